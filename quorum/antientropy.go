@@ -73,15 +73,15 @@ func (r replica) sendSubtree(to engine.NodeID, m tree, mine, theirs string, fx *
 	fx.Send(to, m)
 }
 
-// onSwap merges the peer's object and, if asked, sends back the result when the peer lacks part of
-// it.
+// onSwap handles the last step of anti-entropy, in which two replicas exchange their versions of a key. It merges
+// the peer's version. If the peer has asked for a reply and lacks part of the result, it sends the result back.
 func (r replica) onSwap(from engine.NodeID, m swap, now int64, fx *engine.Effects) replica {
 	if !m.object.Empty() {
 		r = r.storeVersion(entry{key: m.key, since: now, object: m.object}, storeNarration{}, fx)
 	}
 	if held := r.ownObject(m.key); m.ask && !held.Equal(m.object) {
 		fx.Why("swap-back", m.key, string(from), held.String())
-		fx.Send(from, swap{m.id, m.key, held, false})
+		fx.Send(from, swap{id: m.id, key: m.key, object: held})
 	}
 	return r
 }

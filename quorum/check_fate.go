@@ -11,7 +11,9 @@ import (
 	"synod/quorum/version"
 )
 
-// DescribeFate implements [progress.FateSource]. Apart from lost data, it considers the key in use.
+// DescribeFate implements [progress.FateSource]. It says what a crash, a restart or a change of the links means
+// for the data: the gravest risk, and which replicas are behind. Lost values of any key are reported. The other
+// sentences are about the key of the latest request.
 func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
 	v := r.latestView(after)
 	write, read := r.typicalOperations(after)
@@ -29,7 +31,7 @@ func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
 		}
 	}
 
-	gravest := cmp.Or(lostData, newRisk, r.describeBystander(before, after, write.key))
+	gravest := cmp.Or(lostData, newRisk, r.describeHarmlessOutage(before, after, write.key))
 	return progress.Fate{Risk: gravest, State: lag}
 }
 
@@ -47,26 +49,30 @@ func (s *settings) describeNewRisk(before, after *engine.World, v view, write, r
 	return ""
 }
 
-// describeBystander says that a fault is harmless, if it cuts the clients off from just one node, which has no
-// data and no request, and is not a replica of key. Otherwise it returns "".
-func (s *settings) describeBystander(before, after *engine.World, key string) string {
+// describeHarmlessOutage returns a sentence such as "E is not a replica of lunch, and holds no data." if a fault
+// has made exactly one node unreachable for the clients, and that node plays no part. Otherwise it returns "".
+func (s *settings) describeHarmlessOutage(before, after *engine.World, key string) string {
 	isUnaffected := func(id engine.NodeID) bool { return !s.hasClient(before, id) || s.hasClient(after, id) }
-	lost := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isUnaffected)
+	unreachable := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isUnaffected)
 	mayBeFallback := s.standIn != NobodyStandsIn // then even a node that is no replica can matter
-	if len(lost) != 1 || key == "" || mayBeFallback {
+	if len(unreachable) != 1 || key == "" || mayBeFallback {
 		return ""
 	}
 
-	id := lost[0]
-	isContacted := slices.ContainsFunc(s.waitingClients(before), func(c client) bool { return c.pending.via == id })
-	if isContacted || len(before.Node(id).(replica).store.list()) > 0 || slices.Contains(s.replicasOf(key, s.latestView(after)), id) {
+	id := unreachable[0]
+	isCoordinator := slices.ContainsFunc(s.waitingClients(before), func(c client) bool { return c.pending.via == id })
+	if isCoordinator || len(before.Node(id).(replica).store.list()) > 0 {
+		return ""
+	}
+	if slices.Contains(s.replicasOf(key, s.latestView(after)), id) {
 		return ""
 	}
 	return fmt.Sprintf("%s is not a replica of %s, and holds no data.", displayName(after, id), key)
 }
 
-// describeLostValues says where the values survive that a node has lost in a crash. Of several, it names
-// the one with the fewest copies. It returns "" if none is lost.
+// describeLostValues says which nodes still hold a value that the crashed node has lost: "The value tea survives
+// on B and C." If several values are lost, it describes the value with the fewest copies. If none is lost, it
+// returns "".
 func (s *settings) describeLostValues(before, after *engine.World, crashed engine.NodeID) (text string) {
 	fewest := len(s.shape.Nodes)
 	for _, e := range before.Node(crashed).(replica).store.list() {
@@ -96,8 +102,8 @@ func (s *settings) describeLostValues(before, after *engine.World, crashed engin
 	return text
 }
 
-// findHolders returns the nodes, up or down, that have a value of an entry or a version that replaces it.
-// It reports whether any has only the latter.
+// findHolders returns the nodes, up or down, that store value or a newer version. The value belongs to an entry
+// that a crash may have destroyed. isReplaced is true if some holder has a newer version instead of the value.
 func (s *settings) findHolders(w *engine.World, lost entry, value string) (holders []engine.NodeID, isReplaced bool) {
 	hasValue := func(e entry) bool { return isLive(e.object, value) }
 	replacesValue := func(e entry) bool { return !isLive(s.Merge(e.object, lost.object), value) }
@@ -114,6 +120,7 @@ func (s *settings) findHolders(w *engine.World, lost entry, value string) (holde
 	return holders, isReplaced
 }
 
+// isLive reports whether value is one of the object's siblings, and is not a tombstone.
 func isLive(o version.Object, value string) bool { return slices.Contains(listLive(o), value) }
 
 // listLive returns the values of an object, without its tombstones.
@@ -131,16 +138,17 @@ func describeCopyInFlight(w *engine.World, key, value string) string {
 	return ""
 }
 
-// describeHiddenWrite says which coordinators get a read quorum without reaching any copy of the key's last
-// acknowledged put, or returns "".
+// describeHiddenWrite warns that a read can miss the last acknowledged put of its key. That happens if a
+// coordinator can get a read quorum, but cannot reach any node that holds the put. Otherwise it returns "".
 func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) string {
-	ops := recallOps(w)
+	ops := recentReadsAndWrites(w)
 	i := slices.IndexFunc(ops, func(op *engine.Op) bool { return isWriteOp(op) && op.Outcome == engine.OK && op.Args[0] == read.key })
 	if i < 0 || isDelete(ops[i]) {
 		return ""
 	}
 
-	holders := s.findCopies(w, ops[i])
+	lastPut := ops[i]
+	holders := s.findCopies(w, lastPut)
 	reachesCopy := func(id engine.NodeID) bool {
 		return slices.ContainsFunc(holders, func(holder engine.NodeID) bool { return w.Connected(id, holder) })
 	}
@@ -148,8 +156,10 @@ func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) 
 	if len(stale) == 0 || holders == nil {
 		return ""
 	}
+
+	value := lastPut.Args[1]
 	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read via %s can miss it.",
-		ops[i].Args[1], prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, stale), "or"))
+		value, prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, stale), "or"))
 }
 
 // canDiverge reports whether two coordinators that reach no node in common can each get a write quorum.
@@ -176,8 +186,8 @@ func (s *settings) listCoordinators(w *engine.World, v view, op operation) (able
 	return able
 }
 
-// describeLag returns a sentence about the running replicas that lack a version of a key
-// which another one has, and have no put on its way. It returns "" if there are none.
+// describeLag names the running replicas that have missed a write of key: "C lacks a write of lunch." A replica is
+// not named while a put is on its way there. If no replica is behind, describeLag returns "".
 func (s *settings) describeLag(w *engine.World, v view, key string) string {
 	replicas := s.replicasOf(key, v)
 	var behind []engine.NodeID

@@ -17,7 +17,8 @@ type shortfall struct {
 	progress.Shortfall      // with IDs, until named is called
 }
 
-// named returns the shortfall with display names, for a sentence.
+// named returns the description of a missing quorum, with node IDs such as "dev1" replaced by display names such
+// as "A".
 func (lack *shortfall) named(w *engine.World) progress.Shortfall {
 	named := lack.Shortfall
 	named.Asker = displayName(w, lack.Asker)
@@ -26,6 +27,7 @@ func (lack *shortfall) named(w *engine.World) progress.Shortfall {
 	return named
 }
 
+// displayName returns the name of a node on the screen, such as "A" for "dev1".
 func displayName[ID ~string](w *engine.World, id ID) string {
 	return w.System().Protocol().NodeName(engine.NodeID(id))
 }

@@ -19,7 +19,8 @@ import (
 // run grows.
 const maxRecalledOps = 256
 
-// FindSurprise implements [progress.SurpriseSource].
+// FindSurprise implements [progress.SurpriseSource]. It looks for an outcome of the last step that the store
+// allows but a student would not expect, such as a read that returns an older value than the previous read.
 func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
 	for _, id := range r.shape.Nodes {
 		if before.Up(id) && !after.Up(id) {
@@ -31,20 +32,23 @@ func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
 	op := after.History().Last()
 	previous := before.History().Last()
 	hasReturned := op != nil && (previous == nil || previous.ID != op.ID)
-	switch {
-	case !hasReturned || op.Outcome != engine.OK:
-	case op.Name == "put":
-		return r.findHollowAck(after, op)
-	case op.Name == "get":
+	if !hasReturned || op.Outcome != engine.OK {
+		return progress.Surprise{}
+	}
+
+	switch op.Name {
+	case "put":
+		return r.findLossBeforeAck(after, op)
+	case "get":
 		isOtherKey := func(other *engine.Op) bool { return other.Args[0] != op.Args[0] }
-		earlier := slices.DeleteFunc(recallOps(before), isOtherKey)
+		earlier := slices.DeleteFunc(recentReadsAndWrites(before), isOtherKey)
 		return cmp.Or(r.findBackwardRead(after, op, earlier), findUnknownPutRead(after, op, earlier))
 	}
 	return progress.Surprise{}
 }
 
-// recallOps returns the latest reads and writes, newest first.
-func recallOps(w *engine.World) (ops []*engine.Op) {
+// recentReadsAndWrites returns the latest reads and writes, newest first.
+func recentReadsAndWrites(w *engine.World) (ops []*engine.Op) {
 	for op := range w.History().Recent() {
 		if len(ops) == maxRecalledOps {
 			break
@@ -64,12 +68,8 @@ func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []
 	reader := displayName(w, read.Client)
 
 	// Comparing versions comes first, because it also covers the reads of other clients.
-	if old, value := s.findMissedRead(read, found, earlier); old != nil {
-		reason := "The put of " + value + " had not succeeded, so a read quorum can miss every replica that has it."
-		hadSucceeded := func(put *engine.Op) bool { return put.Outcome == engine.OK && put.HappensBefore(read) }
-		if puts := putsOfValue(earlier, value); puts == nil || slices.ContainsFunc(puts, hadSucceeded) {
-			reason = "A get sees only the replicas that answer first, and none of those had " + value + "."
-		}
+	if old, value := s.findFresherRead(read, found, earlier); old != nil {
+		reason := explainMissedValue(read, value, earlier)
 		headline := fmt.Sprintf("The read goes back in time: %s gets %s after %s got %s.", reader, listWords(found.Live()), displayName(w, old.Client), value)
 		return progress.Surprise{Mark: mark, Headline: headline, Reason: reason}
 	}
@@ -87,9 +87,21 @@ func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []
 	return progress.Surprise{}
 }
 
-// findMissedRead compares found, the result of read, with each client's last get before it. It returns such a
-// get and a value of it that found neither has nor supersedes, or nil. earlier is ordered newest first.
-func (s *settings) findMissedRead(read *engine.Op, found version.Object, earlier []*engine.Op) (old *engine.Op, value string) {
+// explainMissedValue says why a read could miss a value that an earlier read has returned. earlier holds the
+// previous operations on the key.
+func explainMissedValue(read *engine.Op, value string, earlier []*engine.Op) string {
+	puts := putsOfValue(earlier, value)
+	hadSucceeded := func(put *engine.Op) bool { return put.Outcome == engine.OK && put.HappensBefore(read) }
+	if puts != nil && !slices.ContainsFunc(puts, hadSucceeded) {
+		return "The put of " + value + " had not succeeded, so a read quorum can miss every replica that has it."
+	}
+	return "A get sees only the replicas that answer first, and none of those had " + value + "."
+}
+
+// findFresherRead looks for an earlier get that saw more than read did. For example, c1 got soup, and then read
+// found only the older tea: the results are c1's get and "soup". It returns nil if there is no such get. found is
+// the result of read. earlier is ordered newest first, and only the last get of each client is compared.
+func (s *settings) findFresherRead(read *engine.Op, found version.Object, earlier []*engine.Op) (old *engine.Op, value string) {
 	if s.truncate > 0 || slices.ContainsFunc(earlier, isDelete) {
 		return nil, "" // a truncated vector or a purged tombstone no longer shows what it has replaced
 	}
@@ -123,8 +135,9 @@ func putsOfValue(ops []*engine.Op, value string) (puts []*engine.Op) {
 	return puts
 }
 
-// findUnknownPutRead returns a surprise if a get is the first to return a value since its put ended with an
-// unknown outcome. earlier has the other operations on its key, newest first.
+// findUnknownPutRead returns a surprise if a read shows that a put took effect although its client gave up
+// waiting. Only the first read that shows this counts. earlier holds the previous operations on the key, newest
+// first.
 func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
 	for value := range strings.FieldsSeq(read.Value) {
 		// The value must have no possible source but puts with an unknown outcome.
@@ -135,13 +148,14 @@ func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) 
 			continue
 		}
 
-		hasShownIt := func(op *engine.Op) bool {
-			return op.Name == "get" && op.ReturnIndex() > puts[0].ReturnIndex() && slices.Contains(strings.Fields(op.Value), value)
+		lastPut := puts[0]
+		hasReadValue := func(op *engine.Op) bool {
+			return op.Name == "get" && op.ReturnIndex() > lastPut.ReturnIndex() && slices.Contains(strings.Fields(op.Value), value)
 		}
-		if !slices.ContainsFunc(earlier, hasShownIt) {
+		if !slices.ContainsFunc(earlier, hasReadValue) {
 			return progress.Surprise{
 				Mark:     "unacked read",
-				Headline: fmt.Sprintf("%s reads %s, although %s's put of it was never acknowledged.", displayName(w, read.Client), value, displayName(w, puts[0].Client)),
+				Headline: fmt.Sprintf("%s reads %s, although %s's put of it was never acknowledged.", displayName(w, read.Client), value, displayName(w, lastPut.Client)),
 				Reason:   "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
 			}
 		}
@@ -151,7 +165,7 @@ func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) 
 
 // findLostCopy returns a surprise if a crash has left an acknowledged put with fewer copies than its quorum.
 func (s *settings) findLostCopy(before, after *engine.World, crashed engine.NodeID) progress.Surprise {
-	for _, put := range recallOps(after) {
+	for _, put := range recentReadsAndWrites(after) {
 		if put.Name != "put" || put.Outcome != engine.OK {
 			continue
 		}
@@ -164,14 +178,15 @@ func (s *settings) findLostCopy(before, after *engine.World, crashed engine.Node
 	return progress.Surprise{}
 }
 
-// findHollowAck returns a surprise if a put already has fewer copies than its quorum when its client gets the ack.
-func (s *settings) findHollowAck(w *engine.World, put *engine.Op) progress.Surprise {
+// findLossBeforeAck returns a surprise if a put has fewer than W copies at the moment its client learns of the
+// success. That happens if a replica acknowledges the put and then loses its data.
+func (s *settings) findLossBeforeAck(w *engine.World, put *engine.Op) progress.Surprise {
 	left := s.findCopies(w, put)
 
 	// Too few copies prove a loss only if each ack stood for a copy that findCopies can recognize. Repeated
 	// acks, hints, truncated vectors and deletes all break that link.
 	areAcksCopies := s.countReplicas && s.standIn == NobodyStandsIn && s.truncate == 0
-	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(recallOps(w), isDelete) {
+	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(recentReadsAndWrites(w), isDelete) {
 		return progress.Surprise{}
 	}
 	return s.describeFewCopies(w, put, left, "A replica has lost it since sending its ack")
@@ -194,6 +209,8 @@ func (s *settings) findCopies(w *engine.World, put *engine.Op) (holders []engine
 	return holders
 }
 
+// describeFewCopies returns the surprise that an acknowledged put has fewer than W copies. left lists the nodes
+// that still hold the put, and cause is a clause such as "B has lost its copy".
 func (s *settings) describeFewCopies(w *engine.World, put *engine.Op, left []engine.NodeID, cause string) progress.Surprise {
 	copies := "no copy left"
 	if left != nil {

@@ -12,7 +12,8 @@ import (
 // This file declares what coordinators and clients wait for. To see what can still arrive, it plays one
 // request to its end with the real handlers, so the answer holds for every kind of quorum.
 
-// Progress implements [progress.Source].
+// Progress implements [progress.Source]. It reports whether new requests can get a quorum, and what each
+// coordinator and client is waiting for. Captions use the report to explain the effect of a fault.
 func (r replica) Progress(w *engine.World) progress.Report {
 	view := r.latestView(w)
 	write, read := r.typicalOperations(w)
@@ -104,7 +105,8 @@ func isResultInFlight(w *engine.World, id string) bool {
 
 func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind() }
 
-// quorumWait returns the wait of a coordinator for the responses to op.
+// quorumWait describes which responses the coordinator still needs for op, and whether they can arrive. A caption
+// turns the result into "A can still get its write quorum. It needs 1 more ack, and 2 can arrive."
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	stages := r.projectResponses(w, op)
 	final := &stages[len(stages)-1].op // op once every response that can still arrive has done so
@@ -286,8 +288,8 @@ func (s *settings) isBlocked(w *engine.World, v view, write, read operation) boo
 	return !slices.ContainsFunc(s.waitingClients(w), func(c client) bool { return s.canSucceed(w, c.pending.id) })
 }
 
-// describeCapacity sets the capacity of a report: whether new requests like write and read can get their
-// quorums, and through which nodes.
+// describeCapacity sets r.Capacity to a sentence on whether new writes and reads can get a quorum, and through
+// which nodes. It sets r.CapacityFirst if the caption should begin with that sentence.
 func (s *settings) describeCapacity(w *engine.World, v view, write, read operation, r *progress.Report) {
 	writeLack := s.findShortfall(w, v, write)
 	readLack := s.findShortfall(w, v, read)
@@ -323,8 +325,9 @@ func (s *settings) describeIdleQuorum(w *engine.World, v view, op operation) str
 	return fmt.Sprintf(" %s %s a quorum, but no client.", prose.List(displayNames(w, idle)), prose.Plural(len(idle), "reaches", "reach"))
 }
 
-// describeCoordinators adds to a report through which nodes requests like write and read can get their
-// quorums, and which clients and running nodes the cut links leave out.
+// describeCoordinators sets r.Capacity to a sentence such as "Reads and writes can get a quorum via B or C, but
+// not via A." It names the clients that reach no usable coordinator in r.Stranded. If any client or running node
+// is left out, it sets r.CapacityFirst, so that the caption begins with this news.
 func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation, r *progress.Report) {
 	lacksQuorum := func(id engine.NodeID) bool {
 		return s.shortfallAt(w, v, id, write) != nil || s.shortfallAt(w, v, id, read) != nil
@@ -382,7 +385,8 @@ func describeLevels(write, read operation) string {
 	return " This assumes " + prose.List(levels) + "."
 }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. It says what the loss of a message means for this replica, its
+// receiver, or returns "".
 func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
 	var missed entry
 	switch body := m.Body.(type) {

@@ -103,8 +103,8 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 	return r
 }
 
-// storeHint keeps the write of op on this node, as a hint for the replica of seat s. It adds the hint to
-// the responses of op, as a durable ack.
+// storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica. s is that
+// replica's place in the key's preference list. The hint is added to the responses of op as a durable ack.
 func (r replica) storeHint(op *operation, s ring.Seat, now int64, fx *engine.Effects) replica {
 	held := r.store.lookup(op.key, s.Name)
 	r = r.storeVersion(entry{key: op.key, seat: s.Name, since: now, object: op.object}, storeNarration{isSilent: true}, fx)

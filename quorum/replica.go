@@ -126,8 +126,8 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 	return r.Merge(held, o)
 }
 
-// whyStored explains how the incoming version relates to the stored one, and which vector entries
-// or timestamps decide that.
+// whyStored narrates a merge: the replica had held, received e, and now has next. The narration cites the vector
+// counters or the timestamps that decided the outcome. remark is an optional closing sentence.
 func (r replica) whyStored(e entry, held, next version.Object, remark string, fx *engine.Effects) {
 	ahead := writersAhead(e.object.Clock, held.Clock)
 	behind := writersAhead(held.Clock, e.object.Clock)
@@ -195,8 +195,8 @@ func formatTimestamp(o version.Object) string {
 	return strconv.Itoa(o.Stamp())
 }
 
-// storeRule returns the ID of the narration for a merge of an incoming object with the one held. The
-// result, merged, equals the one that has won, or neither if they were combined.
+// storeRule returns the ID of the text in rules.txt that explains a merge. It infers the outcome from merged,
+// which equals held if the stored version won, incoming if the new version won, and neither if both were kept.
 func (r replica) storeRule(held, incoming, merged version.Object) string {
 	switch {
 	case !r.compareVersions:

@@ -53,8 +53,8 @@ func startLineIDs(line string, id func(string) string) string {
 	return strings.Join(words, " ")
 }
 
-// parse applies the start lines. It does not check that the state is reachable, because scenarios
-// also use it to show impossible states.
+// parse builds the initial state from the "start" lines of a scenario, such as "A holds lunch soup". It does not
+// check that the state is reachable, because some scenarios show impossible states.
 func (st *startState) parse(lines []string) error {
 	st.collectVersions(lines)
 	for _, line := range lines {
@@ -64,9 +64,12 @@ func (st *startState) parse(lines []string) error {
 			return &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s': %s", line, problem)}
 		}
 	}
-	for _, x := range st.dots {
-		st.reserveDot(x)
+
+	// Later writes must not reuse the version numbers (dots) of the initial state.
+	for _, dot := range st.dots {
+		st.reserveDot(dot)
 	}
+
 	st.observeStart(st.written)
 	if st.reap == ReapAfterTime {
 		st.setStoredSince(int64(max(0, st.startTimestamp-1)))
@@ -125,7 +128,8 @@ func (st *startState) setStoredSince(now int64) {
 	}
 }
 
-// parseLine applies a line "NODE holds KEY VERSIONS", "NODE suspects NODES" or "CLIENT saw KEY VECTOR".
+// parseLine applies a line "NODE holds KEY VERSIONS", "NODE suspects NODES" or "CLIENT saw KEY VECTOR". It returns
+// an error message, or "". isPinned is true for a line from an old recording, which is read as it was then.
 func (st *startState) parseLine(words []string, isPinned bool) (problem string) {
 	if len(words) < 3 {
 		return "expected " + startLineHelp
@@ -153,8 +157,8 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 	return "expected " + startLineHelp
 }
 
-// resolveNode returns the ID of the replica with a name, or else the name itself. The letters name the
-// replicas even if the header gives no names.
+// resolveNode converts the name of a replica to its ID, such as "A" to "dev1". Letters are accepted even if the
+// scenario declares no names. Any other name, such as that of a client, is returned unchanged.
 func (st *startState) resolveNode(name string) engine.NodeID {
 	if id := engine.NodeID(engine.ID(st.names, name)); slices.Contains(st.shape.Nodes, id) {
 		return id

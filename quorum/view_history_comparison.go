@@ -117,7 +117,8 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 	return cmp.Or(c.describeFaultyVector(b), c.describeAncestry(a, b, sight), describeConcurrency(a, b, sight))
 }
 
-// describeWriters relates two versions that have only timestamps, or returns "" if the run does not tell.
+// describeWriters says whether the client that wrote b had seen a, as recorded in sightOfA. It is used under
+// last-writer-wins, where versions have no vectors to compare. It returns "" if the history does not tell.
 func describeWriters(a, b comparedVersion, sightOfA sight) string {
 	switch {
 	case sightOfA == seen && b.descendsFrom(a.writtenVersion):
@@ -164,7 +165,8 @@ func (c *keyChart) describeAncestry(a, b comparedVersion, sightOfA sight) string
 	return "The writer of " + b.label + " knew of " + a.label + ", but its context does not cover it."
 }
 
-// describeConcurrency relates two versions of which neither descends from the other.
+// describeConcurrency explains why two versions are concurrent, and points to the evidence in their vectors.
+// sightOfA tells whether the writer of b had seen a. The chart puts a star on a counter that skips a write.
 func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
 	neither := "context covers the other version"
 	if sightOfA == unseen {
@@ -182,7 +184,8 @@ func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
 	return "Neither " + neither + "."
 }
 
-// describeDecision quotes which of the two versions the replica has kept, and on what basis.
+// describeDecision returns the caption for a replica's choice between the version that it held and a version that
+// arrived, such as "Newer: soup replaces tea."
 func (c *keyChart) describeDecision(x *comparison, held, arrived comparedVersion) string {
 	if x.victim() == nil {
 		return c.describeKeepingBoth(x, held, arrived)

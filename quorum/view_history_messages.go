@@ -76,8 +76,9 @@ func (t transmission) transitIn(w *engine.World) chart.Transit {
 	return chart.InFlight
 }
 
-// describeUndelivered returns a phrase for each message of a request that has not arrived: those to
-// and from the replica id or, if id is "", those to and from the client.
+// describeUndelivered returns the notes for a cell of the history table: a phrase such as "ack lost" for each
+// message of request r that has not arrived. It covers the messages to and from the replica id or, if id is "",
+// those to and from the client. A higher detail gives shorter phrases.
 func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detail int) (phrases chart.Text) {
 	if c.Viewer != "" { // a node cannot see the network
 		return nil

@@ -23,6 +23,8 @@ func whyDuplicate(id string, fx *engine.Effects) {
 	fx.Why("once", id, string(parseRequest(id).client))
 }
 
+// explainLateResponse narrates that a coordinator no longer needs a response to request id. kind is "ack" or
+// "reply".
 func explainLateResponse(from engine.NodeID, id, kind string, fx *engine.Effects) {
 	if fx.Explaining() {
 		fx.Why("late-answer", string(from), id, string(parseRequest(id).client), kind)
@@ -36,7 +38,8 @@ type storeNarration struct {
 	requestID   string
 }
 
-// ackRemark names the write that a replica acknowledges. It is empty unless another node coordinates one.
+// ackRemark returns a sentence to append to a caption: " B acks c1's write to its coordinator, A." It returns ""
+// unless another node coordinates the write.
 func (r replica) ackRemark(n storeNarration) string {
 	if n.coordinator == "" || n.coordinator == r.id {
 		return ""
@@ -53,7 +56,7 @@ func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats [
 	unseen := formatCounters(writersAhead(r.untruncatedClock(held), m.context))
 	r.whyDotted(m, o, fx)
 	fx.Why(r.writeRule(m, held, o), stored.fieldID(), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
-		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedRemark(now))
+		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedTimestampRemark(now))
 	fx.Because(r.ownMerge(m, held, o))
 	r.whySharedVector(m.key, held, o, fx)
 	if len(held.Siblings) > 1 && len(o.Siblings) == 1 && m.context.Descends(held.Clock) {

@@ -17,7 +17,8 @@ var vocabularies = map[string]subject.Vocabulary{
 // Vocabulary implements [subject.Speaker].
 func (replica) Vocabulary(labels string) subject.Vocabulary { return vocabularies[labels] }
 
-// Subject implements [subject.Source].
+// Subject implements [subject.Source]. It lists the keys that the picture shows: the key in use, and then as many
+// other stored keys as fit on a card.
 func (r replica) Subject(w *engine.World) subject.Subject {
 	inUse := r.keyInUse(w)
 	if inUse == "" {
@@ -40,8 +41,8 @@ func (r replica) Subject(w *engine.World) subject.Subject {
 	return subject.Subject{Store: &subject.Store{Keys: keys, More: len(others) - listed}}
 }
 
-// keyInUse returns the key of the latest request. Before the first, it returns a stored key, or else that
-// of the first request in the fault model, or else "".
+// keyInUse returns the key that the picture and the status line focus on: the key of the latest request. Before
+// any request, it falls back to a stored key, then to a key in the calls of the fault model, and then to "".
 func (s *settings) keyInUse(w *engine.World) string {
 	if key := requestedKey(w.History()); key != "" {
 		return key

@@ -61,15 +61,17 @@ func (r replica) laterReadsRemark(op *operation) string {
 	return " " + g.reason + ", so every later read of that many replicas hears from one of them."
 }
 
-// raisedRemark says why the last timestamp is ahead of the clock, or is empty if it is not.
-func (r replica) raisedRemark(now int64) string {
+// raisedTimestampRemark returns a sentence to append to a caption if the timestamp that this node has just issued
+// is ahead of its clock, now. Otherwise it returns "".
+func (r replica) raisedTimestampRemark(now int64) string {
 	if r.issued <= int(now) {
 		return ""
 	}
 	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", above its own and any preloaded timestamps."
 }
 
-// fallbackRemark says whose place this node takes in a seat, or is empty if the seat is its own.
+// fallbackRemark returns "E is asked as a fallback for B. " if seat, the node's place in the preference list,
+// belongs to another replica. Otherwise it returns "".
 func (r replica) fallbackRemark(seat string) string {
 	owner := seatOwner(seat)
 	if owner == "" {

@@ -235,8 +235,9 @@ func dropSummaryRows(rows []row, notes *parseNotes) []row {
 	return rows
 }
 
-// seriesFromTable returns the one column of measurements, as a series for the messages in which (letters of
-// "WARS"). If which has all four and the headings name messages, it returns a series for each column.
+// seriesFromTable extracts measured latencies from a table. which names the measured messages with letters of
+// "WARS": write, ack, read and response. The table must have one column of times, unless which has all four
+// letters and each heading names its messages. Guesses about the layout are recorded in notes.
 func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) ([]series, error) {
 	if len(headings) != len(rows[0]) { // headings that do not match the columns are ignored
 		headings = make(row, len(rows[0]))
