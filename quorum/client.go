@@ -67,7 +67,9 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 	c.pending = pendingCall{id: op.ID, key: o.key, name: op.Name, via: o.via}
 	fx.Arm(timeoutTimer)
 	if !c.pending.isWrite() {
-		fx.Why("client-get", o.key, string(o.via))
+		if fx.Explaining() {
+			fx.Why("client-get", o.key, string(o.via), levelClause(o.level))
+		}
 		fx.Send(o.via, clientGet{op.ID, o.key, o.level})
 		return c
 	}
@@ -100,7 +102,7 @@ func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
 		rule = "client-put-blind"
 	}
 	if fx.Explaining() {
-		fx.Why(rule, m.key, m.value, string(via), m.context.String())
+		fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
 	}
 }
 
@@ -147,7 +149,7 @@ func (c client) onGetOK(m getOK, fx *engine.Effects) client {
 func (c client) succeed(o version.Object, rule string, fx *engine.Effects) client {
 	key := c.pending.key
 	if fx.Explaining() {
-		fx.Why(rule, key, listWords(o.Live()))
+		fx.Why(rule, key, listWords(o.Live()), string(c.pending.via))
 		c.whyShown(o, fx)
 	}
 	c.lastResult = c.pending.name + " " + key + ": " + o.Live()

@@ -10,7 +10,10 @@ import (
 )
 
 var vocabularies = map[string]subject.Vocabulary{
-	"riak":      {System: "Riak", Messages: map[string]string{"getreply": "reply", "putack": "ack", "reap": "reap"}},
+	"riak": {System: "Riak", Messages: map[string]string{
+		"client-get": "get", "get-ok": "result", "put-ok": "ok", "getreply": "reply", "putack": "ack", "reap": "reap",
+		"client-put/put": "put", "client-put/delete": "delete",
+	}},
 	"cassandra": {System: "Cassandra", Fallback: "has hint", Messages: map[string]string{"digestreply": "digest", "put-ok": "RESULT ok"}},
 }
 

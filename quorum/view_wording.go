@@ -38,6 +38,14 @@ func nameWrite(value string) string {
 	return "put of " + value
 }
 
+// levelClause returns ", at level QUORUM" for a request with a consistency level of its own, or else "".
+func levelClause(level string) string {
+	if level == "" {
+		return ""
+	}
+	return ", at level " + level
+}
+
 // overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where R and
 // W alone do not decide that.
 func (r replica) overlapRemark(op *operation) string {
@@ -67,7 +75,7 @@ func (r replica) raisedTimestampRemark(now int64) string {
 	if r.issued <= int(now) {
 		return ""
 	}
-	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", above its own and any preloaded timestamps."
+	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", to stay above its earlier timestamps and the initial data."
 }
 
 // fallbackRemark returns "E is asked as a fallback for B. " if seat, the node's place in the preference list,

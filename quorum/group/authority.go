@@ -80,7 +80,8 @@ func (a authority) onAlter(from engine.NodeID, m alter, fx *engine.Effects) auth
 		return a
 	}
 	if fx.Explaining() {
-		fx.Why("alter", a.formatSet(m.inSync), a.formatSet(a.conf.inSync), a.conf.number(), string(from), a.describeChange(a.conf.inSync, m.inSync))
+		fx.Why("alter", a.formatSet(m.inSync), a.formatSet(a.conf.inSync), a.conf.number(), string(from),
+			a.describeChange(a.conf.inSync, m.inSync), a.describeCommitRule(from, m.inSync))
 	}
 	for _, id := range a.idsOf(m.inSync &^ a.conf.inSync) {
 		a.recordJoin(id, a.conf.epoch, fx)

@@ -54,28 +54,28 @@ func (s *settings) properties() []engine.Property {
 
 func (s *settings) invariants() []engine.Property {
 	return []engine.Property{
-		{ID: "ACK-DURABLE", Name: "acknowledged records survive", Source: ackSources,
+		{ID: "ACK-DURABLE", Name: "acknowledged records survive", Breach: "a lost write", Source: ackSources,
 			Statement: "Every leader of a later epoch has every record that was acknowledged.",
 			Reads:     []string{factLeads, factAcked}, OnFact: checkAckDurable},
-		{ID: "AGREE", Name: "one record per offset", Source: replicationSources,
+		{ID: "AGREE", Name: "one record per offset", Breach: "a conflicting commit", Source: replicationSources,
 			Statement: "No two members consider different records committed at the same offset.",
 			Reads:     []string{factCommitted}, OnFact: checkAgreement},
-		{ID: "PREFIX", Name: "committed stays", Source: replicationSources,
+		{ID: "PREFIX", Name: "committed stays", Breach: "a forgotten commit", Source: replicationSources,
 			Statement: "The records that a member knows to be committed remain a prefix of its log, unless it loses its disk.",
 			OnNode:    checkCommittedPrefix},
-		{ID: "PRIMARY-ORDER", Name: "primary order", Source: "KIP-101; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring",
+		{ID: "PRIMARY-ORDER", Name: "primary order", Breach: "a write out of order", Source: "KIP-101; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring",
 			Statement: "No member appends a record from one leader after a record from a later leader.", OnNode: checkPrimaryOrder},
 		{ID: "ONE-LEADER-PER-EPOCH", Name: "one leader per epoch", Source: replicationSources,
 			Statement: "No two members lead the same epoch.", Reads: []string{factLeads}, OnFact: checkOneLeader},
-		{ID: "EPOCH-CURRENT", Name: "only current copies", Source: "The Google File System §4.5; KIP-320; Apache Hadoop, BlockManager",
+		{ID: "EPOCH-CURRENT", Name: "only current copies", Breach: "a stale copy in use", Source: "The Google File System §4.5; KIP-320; Apache Hadoop, BlockManager",
 			Statement: "No member counts as in sync with a copy older than the authority's epoch, and none answers a client from a copy older than the epoch that the client knows.",
 			Reads:     []string{factJoined, factServed}, OnFact: checkEpochCurrent},
-		{ID: "IN-SYNC-HAS-ALL", Name: "in sync means complete", Source: replicationSources,
+		{ID: "IN-SYNC-HAS-ALL", Name: "in sync means complete", Breach: "an incomplete copy", Source: replicationSources,
 			Statement: "Every member that the authority counts as in sync has every record that was acknowledged.",
 			OnWorld:   s.checkInSyncHasAll, AtRest: true},
-		{ID: "SAME-COPIES", Name: "copies are identical", Source: "The Google File System §2.7; Apache Hadoop, DataStreamer",
+		{ID: "SAME-COPIES", Name: "copies are identical", Breach: "a diverged copy", Source: "The Google File System §2.7; Apache Hadoop, DataStreamer",
 			Statement: "No two members in sync hold different records at the same offset.", OnWorld: s.checkSameCopies, AtRest: true},
-		{ID: "ONCE", Name: "no duplicate records", Source: "The Google File System §2.7",
+		{ID: "ONCE", Name: "no duplicate records", Breach: "a duplicate", Source: "The Google File System §2.7",
 			Statement: "No record appears twice in one log.", OnNode: checkNoDuplicates},
 	}
 }
@@ -146,8 +146,8 @@ func checkLeaderHasAll(leads engine.Fact, all iter.Seq[engine.Fact]) (verdict en
 			log = strings.Fields(leads.Value)
 		}
 		if offset, _ := strconv.Atoi(acked.Key); offset >= len(log) || log[offset] != acked.Value {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged at offset %s by %s, but %s leads epoch %s with the log: %s",
-				acked.Value, acked.Key, acked.Node, leads.Node, leads.Key, leads.Value))
+			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it",
+				parseRecord(acked.Value).value, leads.Node, leads.Key))
 		}
 		verdict = engine.Holds()
 	}
@@ -182,8 +182,8 @@ func checkCommittedPrefix(id engine.NodeID, before, after engine.Node) engine.Ve
 	if now.epoch == 0 {
 		return engine.Verdict{}
 	}
-	if persistent.CommonPrefix(was.log, now.log) < was.committed {
-		return engine.Breaks(fmt.Sprintf("%s knew that %s was committed, but its log is now: %s", id, was.log[:was.committed], now.log))
+	if kept := persistent.CommonPrefix(was.log, now.log); kept < was.committed {
+		return engine.Breaks(fmt.Sprintf("%s has lost %s, which it knew to be committed", id, was.log[kept:was.committed].describe()))
 	}
 	return engine.Holds()
 }
@@ -246,7 +246,7 @@ func (s *settings) checkInSyncHasAll(w *engine.World) engine.Verdict {
 	for _, id := range s.idsOf(w.Node(s.authority).(authority).conf.inSync) {
 		m := w.Node(id).(member)
 		if missing := acked.findMissing(m); missing != nil {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged at offset %d, but %s, which counts as in sync, has the log: %s", missing.record, missing.offset, id, m.logText(len(m.log))))
+			return engine.Breaks(fmt.Sprintf("%s counts as in sync, but lacks the acknowledged %s at offset %d", id, missing.record.value, missing.offset))
 		}
 	}
 	return engine.Holds()
@@ -321,7 +321,7 @@ func checkNoDuplicates(id engine.NodeID, _, after engine.Node) engine.Verdict {
 		return engine.Verdict{}
 	}
 	if value := m.index.prefix(len(m.log)).repeated; value != "" {
-		return engine.Breaks(fmt.Sprintf("%s has %s twice: %s", id, value, m.logText(len(m.log))))
+		return engine.Breaks(fmt.Sprintf("%s has %s twice in its log", id, value))
 	}
 	return engine.Holds()
 }

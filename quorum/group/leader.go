@@ -191,7 +191,7 @@ func (m member) onLagTimer(id engine.NodeID, fx *engine.Effects) member {
 		m.conf.inSync &^= m.setOf(id) // without waiting for the authority's decision
 		return m.advanceHighWatermark(fx)
 	}
-	fx.Why("ask-authority", string(id), m.formatSet(inSync))
+	m.explainLag(id, inSync, fx)
 	return m.sendAlter(inSync, fx)
 }
 
@@ -259,7 +259,7 @@ func (m member) minLogEnd() int {
 
 // ackReplicated acknowledges an append and narrates that the ISR has the record.
 func (m member) ackReplicated(w pendingAppend, fx *engine.Effects) {
-	fx.Why("acknowledge", w.id, m.log[w.offset].String(), strconv.Itoa(w.offset), m.formatSet(m.effectiveISR()), clientOf(w.id), m.log[w.offset].value)
+	m.explainAck(w, fx)
 	if fx.Explaining() && m.waitForAll {
 		fx.Quorum(m.idsOf(m.effectiveISR())...)
 	}

@@ -90,6 +90,8 @@ func (m member) stateWord() string {
 		return "after " + string(m.predecessor())
 	case m.chain:
 		return "catching up"
+	case m.conf.inSync&m.setOf(m.id) == 0:
+		return "not in sync"
 	}
 	return "follower"
 }

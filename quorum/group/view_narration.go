@@ -114,11 +114,48 @@ func (m member) explainNewInSync(before set, fx *engine.Effects) {
 
 	cause := ""
 	if dropped := before &^ m.conf.inSync; dropped != 0 {
-		cause = prose.List(m.idsOf(dropped)) + " did not keep up, or went down. "
+		cause = prose.List(m.idsOf(dropped)) + prose.Plural(dropped.Size(), " was", " were") + " too slow, or unreachable. "
 	}
-	effect := "From now on, " + string(m.id) + " waits only for this set before it commits a record"
-	if m.conf.inSync.Size() < m.minInSync {
-		effect = "The set is below its minimum size, " + strconv.Itoa(m.minInSync) + ", so " + string(m.id) + " refuses new records"
-	}
+	effect := "From now on, " + m.describeCommitRule(m.id, m.conf.inSync)
 	fx.Why("config-leader", m.conf.number(), m.formatSet(m.conf.inSync), cause+effect)
+}
+
+// describeCommitRule returns a clause on how a leader with the given in-sync set treats a new record.
+func (s *settings) describeCommitRule(leader engine.NodeID, inSync set) string {
+	followers := s.idsOf(inSync &^ s.setOf(leader))
+	switch {
+	case inSync.Size() < s.minInSync:
+		return string(leader) + " refuses writes, because it needs " + strconv.Itoa(s.minInSync) + " members in sync"
+	case len(followers) == 0:
+		return string(leader) + " commits each record alone, without waiting for a second copy"
+	}
+	return string(leader) + " commits a record when it has reached " + prose.List(followers)
+}
+
+// explainAck narrates that the leader acknowledges an append, and which members it has waited for.
+func (m member) explainAck(w pendingAppend, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	acked := m.log[w.offset]
+	inSync := m.effectiveISR()
+	reason := "Every member in sync (" + m.formatSet(inSync) + ") has stored it. That is required because any of them may take over"
+	if inSync.Size() == 1 {
+		reason = string(m.id) + " counts no other member as in sync, so it waits for no second copy"
+	}
+	fx.Why("acknowledge", w.id, acked.String(), strconv.Itoa(w.offset), m.formatSet(inSync), clientOf(w.id), acked.value, reason)
+}
+
+// explainLag narrates that the leader asks to remove a slow follower, which would leave the given members in sync.
+func (m member) explainLag(follower engine.NodeID, remaining set, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	symptom := "lacks nothing so far, but has been silent for too long"
+	if end := m.logEnds[m.indexOf(follower)]; end < len(m.log) {
+		symptom = "has not acknowledged " + m.log[end].value + " in time"
+	}
+	fx.Why("ask-authority", string(follower), m.formatSet(remaining), symptom)
 }

@@ -13,8 +13,8 @@ import (
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
 var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
-// recordNotation returns two functions that rewrite a record such as "pear@1" as "pear (epoch 1)", using the label
-// set's word for an epoch. notation is applied to whole texts, and formatArg to the arguments of a caption.
+// recordNotation returns two functions that make a record such as "pear@1" readable. notation rewrites it as "pear
+// (epoch 1)" in any text, with the label set's word for an epoch. formatArg formats an argument of a caption.
 func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
 	word := engine.Reword("epoch", labels.Words)
 	spellOut := func(match string) string { return spellOutRecords(match, word) }
@@ -33,11 +33,20 @@ func recordNotation(labels engine.LabelSet) (notation func(string) string, forma
 		case "phrase":
 			return w.Reword(text, labelSet(w.System().Labels()).Words)
 		case "records":
-			return recordsPattern.ReplaceAllStringFunc(text, spellOut)
+			return listValues(text)
 		}
 		return text
 	}
 	return notation, formatArg
+}
+
+// listValues rewrites "pear@1 tea@2" as "pear, tea". Captions leave the epochs of records to the picture, because
+// they are easily mistaken for the epoch of the member's copy.
+func listValues(records string) string {
+	return prose.JoinFunc(strings.Fields(records), ", ", func(field string) string {
+		value, _, _ := strings.Cut(field, "@")
+		return value
+	})
 }
 
 // spellOutRecords rewrites "pear@1 fig@1 tea@2" as "pear, fig (epoch 1), tea (epoch 2)".
