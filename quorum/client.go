@@ -57,6 +57,8 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return c
 }
 
+// onCall sends a get, a put or a delete to its coordinator, and starts the timeout. A write carries the causal
+// context of its key, unless it is blind. The call "forget" erases the client's state, as a restart would.
 func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 	if op.Name == "forget" {
 		fx.Why("client-forgets")
@@ -89,6 +91,7 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 	return c
 }
 
+// whyPut narrates that the client sends a write to the coordinator via, and which version information it includes.
 func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
 	rule := "client-put"
 	switch {

@@ -133,8 +133,9 @@ func checkAckDurable(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	return engine.Holds()
 }
 
-// checkLeaderHasAll checks that a leader's initial log has the acknowledged records of earlier
-// epochs.
+// checkLeaderHasAll checks that a new leader has the records that were acknowledged in earlier epochs. The key of
+// leads is the epoch, and its value is the leader's log. Each fact in all maps an offset to an acknowledged
+// record.
 func checkLeaderHasAll(leads engine.Fact, all iter.Seq[engine.Fact]) (verdict engine.Verdict) {
 	epoch, _ := strconv.Atoi(leads.Key)
 	var log []string
