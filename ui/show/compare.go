@@ -232,20 +232,32 @@ func describeDecision(value string, m Milestone) string {
 // decidedValues returns the values that the run has decided, by display name. Each has an answer for the comparison
 // screen, such as "b is chosen in slot 1."
 func (s *Side) decidedValues() map[string]Answer {
-	finder := gistFinder{Account: &Account{}, now: s.world(), sys: s.world().System()}
-	displayName := func(value string) string { return s.Call(finder.sys.Protocol().Named(value)) }
-
 	decided := map[string]Answer{}
 	for _, decision := range listDecisions(s.world()) {
-		gist := finder.milestoneGist(Settles, decision) // the value as one word, and where the picture highlights it
-		gist.Node = ""                                  // the answer is about the whole cluster
-
-		name := displayName(gist.Word)
+		gist := gistOfDecision(s.world(), decision)
+		name := s.displayName(gist.Word)
 		if hasValue := name != "empty" && name != ""; hasValue { // an entry without a value is displayed as "empty"
 			decided[name] = Answer{Gist: gist, Why: describeDecision(name, decision)}
 		}
 	}
 	return decided
+}
+
+// displayName returns the name under which a comparison shows a value.
+func (s *Side) displayName(value string) string {
+	inProtocolNotation := s.world().System().Protocol().Named(value)
+	toCommonName := s.Call // gives a value the same name in both runs, even if their protocols differ
+	return toCommonName(inProtocolNotation)
+}
+
+// gistOfDecision returns the value that a decision settles, as one word, with the cell of w's picture to highlight.
+func gistOfDecision(w *engine.World, decision Milestone) Gist {
+	noStep := &Account{} // the decision is read from the state, so there is no step to describe
+	finder := gistFinder{Account: noStep, now: w, sys: w.System()}
+
+	gist := finder.milestoneGist(Settles, decision)
+	gist.Node = "" // a decision holds for the whole cluster
+	return gist
 }
 
 // listDecisions returns a milestone for each fact in w that decides a value, such as "chosen: pear in 1.P1".

@@ -106,18 +106,26 @@ func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
 	why.Node = engine.NodeID(OnScreen(sys, string(why.Node)))
 
-	// If the rule declares the types of its arguments, only the arguments that contain nodes are renamed.
+	// If the rule declares the types of its arguments, Narrate can format each by its type. A value that is spelled
+	// like a node then stays as it is.
 	if rule := sys.Protocol().Rule(why.Rule); rule != nil && rule.Args != "" {
 		why.Args = nameHostsInArgs(s, why.Args, strings.Fields(rule.Args))
 		return s.Narrate(why, template)
 	}
 
-	// Otherwise the IDs are replaced in the finished text. Telling them from values takes the state after the step,
-	// which is costly to build, so check first whether there is anything to replace.
-	text := why.Fill(template)
-	if OnScreen(sys, text) == text {
+	rawText := why.Fill(template) // inserts the arguments verbatim
+	return replaceNodeIDs(s, rawText)
+}
+
+// replaceNodeIDs replaces the node IDs in a text about step s by their display names.
+func replaceNodeIDs(s *engine.Step, text string) string {
+	// OnScreen is cheap, but would also replace a stored value that is spelled like an ID.
+	mayContainIDs := OnScreen(s.From.System(), text) != text
+	if !mayContainIDs {
 		return text
 	}
+
+	// OnScreenIn tells the two apart, but needs the state after the step, which is costly to build.
 	return OnScreenIn(s.World(), text)
 }
 

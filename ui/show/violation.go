@@ -46,6 +46,12 @@ func NewViolation(at *timeline.Point) int {
 	return -1
 }
 
+// isViolatedIn reports whether the state w by itself violates p. It is false for a property that checks only steps.
+func isViolatedIn(p *engine.Property, w *engine.World) bool {
+	checkState := p.OnWorld
+	return checkState != nil && checkState(w).State == engine.Broken
+}
+
 // foreseeViolation returns a sentence about a guaranteed property that taking c in w would newly violate, or "". It
 // looks only at crashes, because no other fault changes a node's state.
 func foreseeViolation(w *engine.World, c engine.Choice) string {
@@ -63,8 +69,9 @@ func foreseeViolation(w *engine.World, c engine.Choice) string {
 		if verdict.State != engine.Broken || !isPromised(w.System(), &p) {
 			continue
 		}
-		if wasViolated := p.OnWorld != nil && p.OnWorld(w).State == engine.Broken; !wasViolated {
-			return Capital(p.Broke()) + ": " + nameHosts(after, verdict.Why) + "."
+		if !isViolatedIn(&p, w) {
+			headline := Capital(p.Broke()) // such as "Agreement is violated"
+			return headline + ": " + nameHosts(after, verdict.Why) + "."
 		}
 	}
 	return ""
