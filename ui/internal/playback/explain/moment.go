@@ -180,19 +180,27 @@ func (f momentFinder) findRoleChange() (Moment, bool) {
 	return f.findLostLeader()
 }
 
-// findLostLeader finds a leader that steps down without a rule for doing so, as when it campaigns again or
-// meets another leader in its own term. The step's usual caption becomes the reason.
+// findLostLeader returns a moment if a leader steps down as a side effect of something else, such as starting a new
+// election. The lost leadership becomes the headline, and the caption of its cause becomes the reason.
 func (f momentFinder) findLostLeader() (Moment, bool) {
 	headline := outlook.DescribeLostLeader(f.step.From, f.at.State())
 	if headline == "" {
 		return Moment{}, false
 	}
-	m, declared := f.findRule()
-	if !declared {
-		m = f.describeStep()
+
+	cause, hasRuleCaption := f.findRule()
+	if !hasRuleCaption {
+		cause = f.describeStep()
 	}
-	reason := strings.TrimSpace(m.Headline + " " + m.Reason)
-	return Moment{Kind: Declared, ID: m.ID, Mark: m.Mark, Nodes: m.Nodes, IsDeclared: true, Headline: show.Clean(headline), Reason: reason}, true
+
+	m := Moment{ID: cause.ID, Mark: cause.Mark, Nodes: cause.Nodes}
+	m.Headline = show.Clean(headline)
+	m.Reason = strings.TrimSpace(cause.Headline + " " + cause.Reason)
+
+	// Treat the headline like one that the protocol declares. Otherwise the step's narration would be shown instead.
+	m.Kind = Declared
+	m.IsDeclared = true
+	return m, true
 }
 
 // listHeadlinesExcept returns the headlines of the step's rules other than the one at an index.
@@ -282,29 +290,37 @@ func (f momentFinder) findFault() (Moment, bool) {
 }
 
 // describeFault returns the caption of a fault or a repair. Its reason starts with the effect on the requests in
-// progress. Moment.Blocked has that effect alone, so that a pane can give it a line of its own.
+// progress.
 func (f momentFinder) describeFault() Moment {
 	consequence := outlook.DescribeAt(f.at)
 	effect := show.Clean(consequence.Text)
 
 	// If the protocol has its own wording for this fault, keep it.
 	if m, found := f.findRule(); found {
-		m.Blocked = effect
-		m.Reason = strings.TrimSpace(effect + " " + m.Reason)
+		m.prependEffect(effect)
 		return m
 	}
 
-	// The simulator's reason is generic, so the effect replaces it.
 	m := f.describeStep()
 	if effect != "" {
 		m.Headline = FaultHeadline(show.Step(f.step))
-		m.Blocked = effect
-		m.Reason = effect
+		m.Reason = "" // the simulator's reason is generic, so the effect replaces it
+		m.prependEffect(effect)
 	}
+
+	// The simulator's wording blames the network for a lost or duplicated message. Prepare a second wording, in
+	// case it was the user who did it.
 	if f.step.Choice.Verb.OfMessage() {
 		m.byUser = f.describeAsUserAction(effect, consequence.Blocks)
 	}
 	return m
+}
+
+// prependEffect starts m's reason with the effect of a fault. It also keeps the effect separately, because a pane
+// gives it a line of its own when the cluster is blocked.
+func (m *Moment) prependEffect(effect string) {
+	m.Reason = strings.TrimSpace(effect + " " + m.Reason)
+	m.Blocked = effect
 }
 
 // maxHeadline is the length of a headline that fits on one line of the smallest window.

@@ -30,28 +30,38 @@ func (m Moment) Story(p *timeline.Point) Story {
 		return s
 	}
 
-	// An event that says what is blocked is shown as the consequence, instead of in the list of events.
-	consequence := s.Consequence
-	isBlocked := func(e show.Event) bool { return e.Kind == show.Blocked }
-	if i := slices.IndexFunc(s.Events, isBlocked); i >= 0 {
-		consequence = s.Events[i].Text
-	}
-	eventsNotInReason := s.BesideWhy()
-	s.Events = slices.DeleteFunc(eventsNotInReason, isBlocked)
+	narration := s.Account.Sentence
+	faultEffect, otherEvents := splitFaultEffect(&s.Account)
+	s.Events = otherEvents
 
 	// Most moments only repeat the step's narration. A violation, or a headline by the protocol, adds to it.
 	hasOwnCaption := m.Headline != "" && (m.IsDeclared || m.Kind == Violation)
 	switch {
 	case hasOwnCaption:
 		s.Headline, s.Reason = m.Headline, m.Reason
-	case consequence != "":
-		s.Headline, s.Reason = FaultHeadline(s.Sentence), consequence
+	case faultEffect != "":
+		s.Headline, s.Reason = FaultHeadline(narration), faultEffect
 	default:
-		s.Headline, s.Reason = SplitNarration(s.Sentence)
+		s.Headline, s.Reason = SplitNarration(narration)
 	}
 
-	s.Details = omitSaid(s.Caption(), s.Lead, s.Rest, consequence)
+	alreadySaid := s.Caption()
+	fullText := []string{narration.Lead, narration.Rest, faultEffect}
+	s.Details = omitSaid(alreadySaid, fullText...)
 	return s
+}
+
+// splitFaultEffect returns what a step's fault means for the cluster, or "", and the events to list separately. An
+// account has that effect as a Blocked event if the fault blocks the cluster, and otherwise as its Consequence.
+func splitFaultEffect(account *show.Account) (effect string, otherEvents []show.Event) {
+	isBlocked := func(e show.Event) bool { return e.Kind == show.Blocked }
+	effect = account.Consequence
+	if i := slices.IndexFunc(account.Events, isBlocked); i >= 0 {
+		effect = account.Events[i].Text
+	}
+
+	events := account.BesideWhy() // all except those that the step's reason already describes
+	return effect, slices.DeleteFunc(events, isBlocked)
 }
 
 // Caption returns the headline and its reason.

@@ -17,7 +17,7 @@ func (x *Index) AfterDelays(p *timeline.Point, delayed delay.Set) *Moment {
 func (at position) addDelays(p *timeline.Point, delayed delay.Set) position {
 	earlier := delay.Set(p.Timing.Delayed)
 	for _, delivery := range delayed.AddedAt(p) {
-		m := at.nextMoment(explain.DelayMoment(p.State(), earlier, delivery), p.Step)
+		m := at.linkAfterLatest(explain.DelayMoment(p.State(), earlier, delivery), p.Step)
 		m.isOfMessage = true
 
 		at.latest = m

@@ -216,20 +216,22 @@ func (at position) advanceTo(p *timeline.Point) position {
 }
 
 // newMoment returns the index entry for a key moment that was found in the step to p.
+// The receiver has the run's clock and its earlier moments.
 func (at position) newMoment(found explain.Moment, p *timeline.Point) *Moment {
-	m := at.nextMoment(found, p.Step)
+	m := at.linkAfterLatest(found, p.Step)
 	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
 	m.isOfLinks = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
 	m.countRepeats()
 
+	// A minor moment must not replace the previous moment's caption before the user has had time to read it.
 	if isMinor := !m.IsStop(); isMinor {
-		m.unread = at.unreadCaption() // that caption stays on the screen a little longer
+		m.unread = at.unreadCaption()
 	}
 	return m
 }
 
-// nextMoment returns a moment that covers a single step, linked into the list after the latest moment.
-func (at position) nextMoment(found explain.Moment, step int) *Moment {
+// linkAfterLatest returns a moment that covers a single step, linked into the list after the latest moment.
+func (at position) linkAfterLatest(found explain.Moment, step int) *Moment {
 	m := &Moment{Moment: found, First: step, Stop: step, Step: step, Time: at.time, previous: at.latest}
 	if m.previous != nil {
 		m.index = m.previous.index + 1
@@ -282,6 +284,13 @@ func (m *Moment) countRepeats() {
 			return
 		}
 	}
+}
+
+// AddressedToUser returns a copy of a fault's moment whose caption says "you" to the user who injected the fault.
+func (m *Moment) AddressedToUser() *Moment {
+	reworded := *m
+	reworded.Moment = m.Moment.ForInjector() // the embedded explain.Moment holds the caption
+	return &reworded
 }
 
 // HasPrecedent reports whether the run has had a like moment before m, however long ago. An incident

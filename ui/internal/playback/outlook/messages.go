@@ -137,8 +137,10 @@ func describeRejection(w *engine.World, m *engine.Message) string {
 // describeDuplicate explains the effect of a duplicated message. Unless the copy counts as an extra reply, it tries
 // delivering both copies, to see what the receiver does with the second.
 func (ch *change) describeDuplicate() Consequence {
-	if old, attempt := ch.findMostAffected(); attempt != nil {
-		return Consequence{Text: join("Both copies can count.", ch.describeProspects(old, attempt)), Wait: attempt}
+	attemptBefore, attempt := ch.findMostAffected()
+	countsAsReply := attempt != nil // a copy can affect an attempt to collect replies in no other way
+	if countsAsReply {
+		return Consequence{Text: join("Both copies can count.", ch.describeProspects(attemptBefore, attempt)), Wait: attempt}
 	}
 
 	deliver := ch.message.Choice(engine.DeliverMsg)

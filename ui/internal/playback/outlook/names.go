@@ -7,9 +7,10 @@ import (
 )
 
 // Name returns the display name of a node or a host. The picture labels hosts, so a node goes by the name of its
-// host, unless the user has renamed the node or its ID may be an ordinary word.
+// host, unless the user has renamed the node.
 //
-// Call Name while building a sentence. In finished text, a node's ID cannot be told from a value with that spelling.
+// An ID that may be an ordinary word is kept too. HostWords substitutes these names in finished sentences, and
+// would otherwise replace every "a" or "leader" there.
 func Name(sys *engine.System, id engine.NodeID) string {
 	name := sys.Protocol().NodeName(id)
 	host := sys.HostOf(id)
@@ -43,7 +44,9 @@ func (ch *change) name(id string) string { return Name(ch.after.System(), engine
 // nameAll replaces the node IDs in a protocol's text by their display names.
 func (ch *change) nameAll(text string) string {
 	w := ch.after
-	return w.Protocol().Named(w.Reword(text, HostWords(w.System(), text)))
+	nodeToHost := HostWords(w.System(), text) // for the nodes that are shown under their host's name
+	withHostNames := w.Reword(text, nodeToHost)
+	return w.Protocol().Named(withHostNames) // applies the names that the user has chosen
 }
 
 // relabel translates a text into the terminology that the user has chosen, which is one of the protocol's label

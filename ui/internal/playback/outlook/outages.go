@@ -76,7 +76,7 @@ func (ch *change) describeConnectivity() Consequence {
 	case unblocksCluster && !isAttemptMainNews:
 		return Consequence{Text: join("The cluster is no longer blocked.", quorumText, ch.report.Decided)}
 	case isQuorumMainNews:
-		return ch.describeQuorumFirst(quorumText, old, attempt)
+		return ch.describeQuorumChange(quorumText, old, attempt)
 	case attempt != nil:
 		return ch.describeAffectedAttempt(quorumText, old, attempt)
 	case quorumText == "": // the protocol does not report on its quorums
@@ -90,18 +90,21 @@ func isActive(attempt *progress.Wait) bool {
 	return attempt != nil && !attempt.IsPassive && !hasObstacle(attempt)
 }
 
-// describeQuorumFirst describes a change whose main news is quorumText, such as "P1 can reach a quorum, but P2
+// describeQuorumChange describes a change whose main news is quorumText, such as "P1 can reach a quorum, but P2
 // cannot." old and attempt are the affected attempt before and after the change, and may both be nil.
-func (ch *change) describeQuorumFirst(quorumText string, old, attempt *progress.Wait) Consequence {
+func (ch *change) describeQuorumChange(quorumText string, old, attempt *progress.Wait) Consequence {
+	decidedText := ch.report.Decided // about a value that is already chosen, or ""
 	isWorthDescribing := isActive(attempt) && (old.CanWin() || attempt.CanWin())
 	if isWorthDescribing {
-		return Consequence{Text: join(ch.report.Decided, quorumText, ch.describeProspects(old, attempt)), Wait: attempt}
+		return Consequence{Text: join(decidedText, quorumText, ch.describeProspects(old, attempt)), Wait: attempt}
 	}
 
 	// quorumText already names who is stuck, so the rest is about who can win and which request fails.
 	doomed := ch.describeDoomedRequest()
-	text := join(ch.report.Decided, ch.describeLostCandidate(), quorumText, ch.describeViableRival(), doomed.Text, ch.report.Decidable)
-	return Consequence{Text: text, Wait: doomed.Wait}
+	decidableText := ch.report.Decidable // about a value that the messages in flight can still decide, or ""
+	past := join(decidedText, ch.describeLostCandidate())
+	future := join(ch.describeViableRival(), doomed.Text, decidableText)
+	return Consequence{Text: join(past, quorumText, future), Wait: doomed.Wait}
 }
 
 // describeAffectedAttempt describes an outage or a repair that changes the prospects of an attempt. old is the attempt
@@ -154,24 +157,48 @@ func (ch *change) describeDoomedRequest() Consequence {
 // describeRemainingAttempts finds something to say about the attempts in progress when none has gained or lost a
 // reply. It prefers the attempt of a node that has itself just crashed or restarted.
 func (ch *change) describeRemainingAttempts() Consequence {
-	for _, attempt := range ch.oldReport.Waits {
-		if !attempt.IsPassive && !ch.after.Up(engine.NodeID(attempt.Node)) {
-			return Consequence{Text: ch.describeCrashedAttempt(&attempt)}
-		}
+	if attempt := ch.findCrashedAttempt(); attempt != nil {
+		return Consequence{Text: ch.describeCrashedAttempt(attempt)}
+	}
+	if attempt := ch.findRestartedAttempt(); attempt != nil {
+		return Consequence{Text: ch.describeRestartedAttempt(attempt), Wait: attempt}
 	}
 
-	for _, attempt := range ch.report.Waits {
-		hasRestartedInTime := attempt.CanFinish && !ch.before.Up(engine.NodeID(attempt.Node))
-		if hasRestartedInTime {
-			whileDown := &progress.Wait{CanFinish: false} // for the wording "can now" instead of "can still"
-			return Consequence{Text: ch.describeProspects(whileDown, &attempt), Wait: &attempt}
-		}
-	}
-
-	if ch.isOutage && ch.report.Decided == "" { // the result is still open, so the user may wonder who carries on
+	decidedText := ch.report.Decided
+	if ch.isOutage && decidedText == "" { // the result is still open, so the user may wonder who carries on
 		return ch.describeSurvivingAttempt()
 	}
-	return Consequence{Text: ch.report.Decided}
+	return Consequence{Text: decidedText}
+}
+
+// findCrashedAttempt returns an attempt that was in progress before the change and whose node is now down, or nil.
+// It skips passive nodes, such as learners, because no request depends on them.
+func (ch *change) findCrashedAttempt() *progress.Wait {
+	for _, attempt := range ch.oldReport.Waits {
+		isDown := !ch.after.Up(engine.NodeID(attempt.Node))
+		if isDown && !attempt.IsPassive {
+			return &attempt
+		}
+	}
+	return nil
+}
+
+// findRestartedAttempt returns an attempt that can finish now and whose node was down before the change, or nil.
+func (ch *change) findRestartedAttempt() *progress.Wait {
+	for _, attempt := range ch.report.Waits {
+		wasDown := !ch.before.Up(engine.NodeID(attempt.Node))
+		if wasDown && attempt.CanFinish {
+			return &attempt
+		}
+	}
+	return nil
+}
+
+// describeRestartedAttempt returns a text such as "L1 can now learn pear." for a node that has just restarted. It
+// contrasts the attempt with the time when the node was down and could finish nothing.
+func (ch *change) describeRestartedAttempt(attempt *progress.Wait) string {
+	whileDown := &progress.Wait{CanFinish: false}
+	return ch.describeProspects(whileDown, attempt)
 }
 
 // describeCrashedAttempt describes an attempt that has ended because its node crashed. The text covers what is or

@@ -49,6 +49,9 @@ func findSource(w *engine.World) progress.Source[*engine.World] {
 	return nil
 }
 
+// hasProgressReports reports whether w's protocol can report which requests are able to finish.
+func hasProgressReports(w *engine.World) bool { return findSource(w) != nil }
+
 // Consequence is what a step means. Its texts have the names of the picture.
 type Consequence struct {
 	Text   string         // sentences, the most important first; may be empty
@@ -73,7 +76,7 @@ func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) C
 
 	// Translate the text into the terminology that the user has chosen. A protocol that has no progress reports
 	// describes a blocked cluster itself, and has translated that text already.
-	isTranslated := consequence.Blocks && findSource(after) == nil
+	isTranslated := consequence.Blocks && !hasProgressReports(after)
 	if !isTranslated {
 		consequence.Text = relabel(after, consequence.Text)
 	}
@@ -144,7 +147,8 @@ func classifyChange(before, after *engine.World, c engine.Choice) (ch change, ok
 	switch c.Verb {
 	case engine.DropMsg, engine.DupMsg:
 		message := findDeliverable(before, c)
-		return change{before: before, after: after, message: message}, message != nil && findSource(after) != nil
+		canExplain := message != nil && hasProgressReports(after)
+		return change{before: before, after: after, message: message}, canExplain
 	case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
 		return change{before: before, after: after, isOutage: true}, true
 	case engine.RestartHost, engine.HealLink:
@@ -190,11 +194,16 @@ func (ch *change) clearUnrelatedHindrances() {
 // fault hits a message, the description starts with the attempt that needed the message.
 func (ch *change) describeBlocking(blockage string) Consequence {
 	old, attempt := ch.findMostAffected()
-	neededMessage := ch.message != nil && attempt != nil && !hasObstacle(attempt)
-	if neededMessage {
+	neededMessage := ch.message != nil && attempt != nil
+
+	// An obstacle, such as an unreachable quorum, is the larger cause of the attempt's failure: it stops retries too.
+	isMessageToBlame := neededMessage && !hasObstacle(attempt)
+	if isMessageToBlame {
 		return Consequence{Text: join(ch.describeProspects(old, attempt), blockage), Blocks: true, Wait: attempt}
 	}
-	return Consequence{Text: join(ch.report.Decided, blockage, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
+
+	decidedText := ch.report.Decided // about a value that is already chosen, or ""
+	return Consequence{Text: join(decidedText, blockage, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
 }
 
 // IsDecision reports whether facts of a kind decide a value, as "chosen" does in Paxos. Protocols mark these kinds
@@ -260,11 +269,14 @@ func (ch *change) describeNewlyUnmetNeed() string {
 }
 
 // DescribeLostLeader returns a sentence such as "S1 is no longer the leader." if a node stops leading between two
-// states, and else "". It also returns "" for a protocol that is no source of progress reports, and so words this
-// itself.
+// states, and else "".
 func DescribeLostLeader(before, after *engine.World) string {
+	if !hasProgressReports(after) { // such a protocol is left to describe its own changes of leader
+		return ""
+	}
+
 	for _, node := range after.System().Nodes() {
-		if Leads(before, node.ID) && !Leads(after, node.ID) && findSource(after) != nil {
+		if Leads(before, node.ID) && !Leads(after, node.ID) {
 			return Name(after.System(), node.ID) + relabel(after, " is no longer the leader.")
 		}
 	}

@@ -85,13 +85,19 @@ func (ch *change) describeStalemate() string {
 	if ch.report.Decided != "" || ch.report.Decidable != "" { // a value is decided, or messages in flight can decide one
 		return ""
 	}
-	if ch.report.CapacityFirst { // the caption opens with who can lead, which a stalemate would contradict
+
+	// The caption may open with the cluster's capacity, such as "P1 can reach a quorum". A stalemate would seem to
+	// contradict that.
+	if ch.report.CapacityFirst {
 		return ""
 	}
 
-	hasRivals := slices.ContainsFunc(ch.report.Waits, func(attempt progress.Wait) bool { return attempt.IsRival })
+	attempts := ch.report.Waits
+	hasRivals := slices.ContainsFunc(attempts, func(attempt progress.Wait) bool { return attempt.IsRival })
+
+	// A passive node, such as a learner, only listens, so it cannot break a stalemate.
 	canWin := func(attempt progress.Wait) bool { return !attempt.IsPassive && attempt.CanWin() }
-	if hasRivals && !slices.ContainsFunc(ch.report.Waits, canWin) {
+	if hasRivals && !slices.ContainsFunc(attempts, canWin) {
 		return "No current attempt can succeed without a retry."
 	}
 	return ""
@@ -105,7 +111,9 @@ func (ch *change) withoutDelayedReplies(attempt *progress.Wait) *progress.Wait {
 
 // describeDelayed describes an attempt that can finish, but not without a delayed message.
 func (ch *change) describeDelayed(attempt *progress.Wait) string {
-	return ch.name(attempt.Node) + " cannot " + ch.withoutDelayedReplies(attempt).Goal + " until a delayed message is released."
+	// The attempt's own goal may say that the result "is on its way", which is untrue while the result is delayed.
+	goal := ch.withoutDelayedReplies(attempt).Goal
+	return ch.name(attempt.Node) + " cannot " + goal + " until a delayed message is released."
 }
 
 // findSameAttempt returns the same attempt in another report, or nil.
@@ -193,8 +201,9 @@ func (ch *change) describeCount(attempt *progress.Wait) string {
 // an attempt that counts replies has a noun for them, such as "promise".
 func awaitsSingleAnswer(attempt *progress.Wait) bool { return attempt.Reply == progress.Noun{} }
 
-// Tally returns a long and a short summary of the replies that the affected node still needs, such as "P2 needs 2
-// promises; 2 can still arrive". It returns nil if no node counts replies, or if the node will lose despite them.
+// Tally summarizes the replies that the affected node still needs, such as "P2 needs 2 promises; 2 can still arrive".
+// It returns three wordings, longest first, so that the caller can pick one that fits. It returns nil if no node
+// counts replies, or if the node will lose despite them.
 func (c Consequence) Tally() []string {
 	attempt := c.Wait
 	if attempt == nil || attempt.Missing == 0 || attempt.Preempted != "" {
