@@ -49,7 +49,7 @@ func OfHistory(p *history.Picture) Panel {
 	}}
 }
 
-// OfNetwork returns a still picture of a network at a point, without animation, simulated time or selection.
+// OfNetwork returns a still picture of a network at a point, without animation or selection.
 func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
 	v.Remaining = 0 // skip to the end of the step's animation
 
@@ -58,6 +58,8 @@ func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
 		v.Next = engine.Choice{}
 	}
 
+	// A running cluster's clock changes with every frame, so it is left out. A paused clock stands still, and is
+	// kept so that the picture matches the screen.
 	if v.Running {
 		v.Running = false
 		v.Time = nil

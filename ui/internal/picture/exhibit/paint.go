@@ -91,10 +91,13 @@ func toPicture(c *canvas.Canvas) *network.Picture {
 	return pic
 }
 
+// colorRoleCount is the number of the network's colour roles. They are numbered from 0, with the hues last.
+const colorRoleCount = network.Hue0 + network.Hues
+
 // toNetworkStyle is the inverse of terminal.Style. A frame's colour, which the network lacks, becomes Muted.
 func toNetworkStyle(s canvas.Style) network.Style {
 	style := network.Muted
-	for role := range network.Hue0 + network.Hues {
+	for role := range colorRoleCount {
 		if terminal.Style(role).Role() == s.Role() {
 			style = role
 			break

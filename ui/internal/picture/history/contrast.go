@@ -86,13 +86,15 @@ func (p *Picture) addMissingRows(t, other *chart.Table) {
 			continue
 		}
 
-		k := slices.IndexFunc(t.Rows, func(r chart.Row) bool { return position(r) > position(row) })
-		if k < 0 {
-			k = len(t.Rows)
+		insertAt := slices.IndexFunc(t.Rows, func(r chart.Row) bool { return position(r) > position(row) })
+		if insertAt < 0 {
+			insertAt = len(t.Rows)
 		}
+
+		// The node may be down in only one of the runs. p draws only its own table, so its own run decides.
 		w, id := p.At.State(), engine.NodeID(row.Node)
 		row.Down = w.Node(id) != nil && !w.Up(id)
-		insertRow(t, k, row)
+		insertRow(t, insertAt, row)
 	}
 }
 

@@ -65,6 +65,7 @@ func (p *Picture) adaptToComparison(c *whatif.Comparison, step, run int) {
 	p.chart.Notes = nil
 	p.chart.Verdict = p.chart.Verdict[max(0, len(p.chart.Verdict)-1):]
 
+	// pointToShow may have rewound the picture to an earlier request, because the verdict is about that request.
 	isRewound := p.At != c.Steps[step][run]
 	switch {
 	case p.chart.Name == cardsChart: // it shows only servers, so the clients' results go below it
@@ -102,8 +103,10 @@ func (p *Picture) numberFaults(faults []whatif.Fault) {
 // chooseFocus returns the index of the most interesting column of two aligned tables. That is the last column that
 // the verdict cites, or else the first in which the runs differ.
 func chooseFocus(left, right *chart.Chart) int {
-	if right.Name != cardsChart { // that chart gives the rank Cited to the nodes' status, whatever the verdict is
-		for i, column := range slices.Backward(right.Table.Columns) {
+	// The chart of node cards has fixed ranks, which say nothing about the verdict.
+	ranksByVerdict := right.Name != cardsChart
+	if ranksByVerdict {
+		for i, column := range slices.Backward(right.Table.Columns) { // both tables have the same ranks
 			if column.Rank == chart.Cited {
 				return i
 			}
@@ -112,7 +115,8 @@ func chooseFocus(left, right *chart.Chart) int {
 	return findFirstDifference(left.Table, right.Table)
 }
 
-// setFocus makes the table keep a column and its neighbours visible for longer when the width runs out.
+// setFocus keeps a column and its neighbours visible for longer when the width runs out. Columns of a low rank are
+// hidden first, so it raises the column's rank. Among equal ranks, the columns nearest to p.focus are hidden last.
 func (p *Picture) setFocus(column int) {
 	p.focus = column
 	if columns := p.chart.Table.Columns; len(columns) > 0 {
@@ -120,15 +124,17 @@ func (p *Picture) setFocus(column int) {
 	}
 }
 
-// rewindToRequest returns the latest point between start and end at which the named history shows the request opID,
-// or else end. A history has columns for only some requests, so by the end of a run newer requests may have
+// rewindToRequest returns the latest point between start and end at which the named chart shows the request opID,
+// or else end. A chart has columns for only some requests, so by the end of a run newer requests may have
 // displaced the one that the user should see.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
-	hasHistory := func(p *timeline.Point) bool { return Exists(p.State().System()) }
+	if hasCharts := Exists(end.State().System()); !hasCharts {
+		return end
+	}
 
 	// Only a new request displaces a column, so it is enough to look just before each one, latest first.
 	candidates := []*timeline.Point{end}
-	for p := end; p.Step > start.Step && hasHistory(p); p = p.Parent {
+	for p := end; p.Step > start.Step; p = p.Parent {
 		if p.Choice.Verb == engine.CallOp {
 			candidates = append(candidates, p.Parent)
 		}
@@ -286,26 +292,44 @@ func (p *Picture) markRow(id engine.NodeID, number chart.Span) bool {
 
 // markMessage puts a fault's number into the cell that shows its message, and reports whether there is such a cell.
 func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
-	// Cells do not record their messages, but a cell's text changes when its message is delayed. So build the table
-	// just before the fault twice, with and without such a delay, and look for the cell that differs.
-	plainView := View{At: fault.Before}
-	delayedView := View{At: fault.Before, Delayed: delay.After(fault.Before).With(fault.Choice)}
-	plain := plainView.chartAt(fault.Before, p.chart.Name).Table
-	delayed := delayedView.chartAt(fault.Before, p.chart.Name).Table
-	if plain == nil || len(plain.Columns) != len(delayed.Columns) {
-		return false
-	}
-
-	for i := range plain.Columns {
-		lane, row, differs := findChangedCell(&plain.Columns[i].Forms[0], &delayed.Columns[i].Forms[0])
-
-		// The picture is of a later step, so it may have the column elsewhere, or not at all.
-		column := slices.IndexFunc(p.chart.Table.Columns, func(c chart.Column) bool { return c.Key == plain.Columns[i].Key })
-		if differs && column >= 0 {
-			return p.markCell(column, lane, plain.Rows[row].Node, number)
+	for _, cell := range findMessageCells(fault, p.chart.Name) {
+		// The picture is of a later step than the fault, so it may no longer have the cell's column.
+		column := slices.IndexFunc(p.chart.Table.Columns, func(c chart.Column) bool { return c.Key == cell.columnKey })
+		if column >= 0 {
+			return p.markCell(column, cell.subcolumn, cell.node, number)
 		}
 	}
 	return false
+}
+
+// cellAddress identifies a table's cell in a way that stays valid when rows and columns are added.
+type cellAddress struct {
+	columnKey string
+	subcolumn int // the index of a chart.Lane
+	node      string
+}
+
+// findMessageCells returns the cells of the named chart that show the message hit by a fault.
+//
+// Cells do not record their messages, but a cell's text changes when its message is delayed. So the table just
+// before the fault is built twice, with and without such a delay, and the two are compared.
+func findMessageCells(fault whatif.Fault, chartName string) (cells []cellAddress) {
+	plainView := View{At: fault.Before}
+	delayedView := View{At: fault.Before, Delayed: delay.After(fault.Before).With(fault.Choice)}
+	plain := plainView.chartAt(fault.Before, chartName).Table
+	delayed := delayedView.chartAt(fault.Before, chartName).Table
+	if plain == nil || len(plain.Columns) != len(delayed.Columns) {
+		return nil
+	}
+
+	const fullDetail = 0 // a column has one form for each level of detail
+	for i, column := range plain.Columns {
+		subcolumn, row, differs := findChangedCell(&column.Forms[fullDetail], &delayed.Columns[i].Forms[fullDetail])
+		if differs {
+			cells = append(cells, cellAddress{columnKey: column.Key, subcolumn: subcolumn, node: plain.Rows[row].Node})
+		}
+	}
+	return cells
 }
 
 // markCell puts a fault's number into a node's cell in a column, and reports whether there is such a cell.

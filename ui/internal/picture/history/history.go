@@ -175,9 +175,17 @@ func (v *View) delayedAt(p *timeline.Point) delay.Set {
 // IsOf reports whether p is still the picture of v, so that it need not be built again. It compares the systems
 // too, because a point gets a new one when the user switches to other labels.
 func (p *Picture) IsOf(v View) bool {
-	isSameState := p.At == v.At && p.Beside == v.Beside && p.Delayed == v.Delayed && p.sys == v.At.State().System()
-	hidesSame := p.Viewer == v.Viewer && p.Player == v.Player && p.Terse == v.Terse && p.Covers == v.Covers && p.Asks == v.Asks && p.Narrated == v.Narrated
-	return isSameState && hidesSame && p.Name == v.Name && slices.Equal(p.Named, v.Named) && slices.Equal(p.Speaks, v.Speaks)
+	return p.View.equal(&v) && p.sys == v.At.State().System()
+}
+
+// equal reports whether two views agree in all their exported fields.
+func (v *View) equal(other *View) bool {
+	sameState := v.At == other.At && v.Beside == other.Beside && v.Delayed == other.Delayed
+	sameChart := v.Name == other.Name
+	sameViewpoint := v.Viewer == other.Viewer && v.Player == other.Player && v.Covers == other.Covers
+	sameText := v.Terse == other.Terse && v.Asks == other.Asks && v.Narrated == other.Narrated
+	sameHighlights := slices.Equal(v.Named, other.Named) && slices.Equal(v.Speaks, other.Speaks)
+	return sameState && sameChart && sameViewpoint && sameText && sameHighlights
 }
 
 // Chart returns the content of the picture. The caller must not modify it.

@@ -208,20 +208,25 @@ func (l *tableLayout) fitColumns() {
 	}
 }
 
-// prefersFolding reports whether to hide one more column rather than shorten the important columns to a level of
-// detail. The two shortest levels are briefest and, shorter still, bare. hidden and visible are indexes of columns,
-// and visible[0] is the next to be hidden.
+// prefersFolding reports whether a table that is too wide should hide one more column, rather than shorten its text
+// to the given level of detail. hidden and visible are indexes of columns, and visible[0] would be hidden next.
 func (l *tableLayout) prefersFolding(hidden, visible []int, detail int) bool {
-	const minColumns = 2 // so few columns are shortened rather than hidden
-	canHideUnimportant := len(hidden)+len(visible) > minColumns && l.rank(visible[0]) == lowestRank
+	const abbreviated, strippedOfWords = briefest, bare // the two lowest levels of detail
+	isSmallTable := len(l.Columns) <= 2
+	if isSmallTable {
+		return false
+	}
+	isNextUnimportant := l.rank(visible[0]) == lowestRank
 
 	switch detail {
-	case briefest:
-		// Hiding the first column saves too little, because it adds a placeholder such as "1 earlier".
-		return canHideUnimportant && len(hidden) > 0
-	case bare:
-		// A comparison hides even important columns, because two in words say more than many bare ones.
-		return canHideUnimportant || (l.isCompared && len(visible) > minColumns)
+	case abbreviated:
+		// Hidden columns need a placeholder such as "1 earlier", so hiding pays only once that is there.
+		hasPlaceholder := len(hidden) > 0
+		return isNextUnimportant && hasPlaceholder
+	case strippedOfWords:
+		// A comparison is hard to read without words, so it gives up even important columns to keep them.
+		const minComparedColumns = 2
+		return isNextUnimportant || (l.isCompared && len(visible) > minComparedColumns)
 	}
 	return false
 }
@@ -391,33 +396,55 @@ type spacing struct{ aboveHead, belowHead, betweenRows, aboveFoot, forNotes int 
 // spacings are tried in order. forNotes is the room that must remain for the argument.
 var spacings = []spacing{{1, 1, 1, 1, 5}, {0, 1, 1, 1, 5}, {0, 0, 1, 1, 4}, {0, 0, 1, 0, 3}, {0, 1, 0, 1, 3}, {}}
 
-// fitRows places the head, the rows and the foot with the first spacing that fits, or else with the last.
+// fitRows places the head, the rows and the foot with the most generous spacing that fits the height.
 func (l *tableLayout) fitRows() {
 	if l.chart.Name == cardsChart {
 		l.fitCardRows()
 		return
 	}
+	l.placeRows(l.chooseSpacing())
+}
+
+// chooseSpacing returns the first spacing with which the table and its notes fit the height, or else the tightest.
+func (l *tableLayout) chooseSpacing() spacing {
+	const footLines = 1
+	lineHeight := l.r.Line
 
 	for _, sp := range spacings {
 		if sp.aboveHead > 0 && !l.Terse { // only a terse picture needs a gap below the status line
 			continue
 		}
 
-		l.headY = sp.aboveHead * l.r.Line
-		l.rowY = l.rowY[:0]
-		line := sp.aboveHead + headLines + sp.belowHead
-		for range l.Rows {
-			l.rowY = append(l.rowY, line*l.r.Line)
-			line += 1 + sp.betweenRows
-		}
-		line += sp.aboveFoot - sp.betweenRows // the gap above the foot replaces the one after the last row
-		l.footY = line * l.r.Line
-
-		height := (line + 1 + sp.forNotes) * l.r.Line
-		if height <= l.h {
-			return
+		lines := sp.footLine(len(l.Rows)) + footLines + sp.forNotes
+		if lines*lineHeight <= l.h {
+			return sp
 		}
 	}
+	return spacings[len(spacings)-1]
+}
+
+// placeRows sets the y coordinates of the table's head, rows and foot.
+func (l *tableLayout) placeRows(sp spacing) {
+	lineHeight := l.r.Line
+	l.headY = sp.aboveHead * lineHeight
+	l.footY = sp.footLine(len(l.Rows)) * lineHeight
+
+	l.rowY = make([]int, len(l.Rows))
+	for row := range l.Rows {
+		l.rowY[row] = sp.rowLine(row) * lineHeight
+	}
+}
+
+// rowLine returns the line on which a row of the table is drawn. Both count from 0.
+func (sp spacing) rowLine(row int) int {
+	firstRowLine := sp.aboveHead + headLines + sp.belowHead
+	return firstRowLine + row*(1+sp.betweenRows)
+}
+
+// footLine returns the line on which the foot of a table with rowCount rows is drawn.
+func (sp spacing) footLine(rowCount int) int {
+	lastRowLine := sp.rowLine(rowCount - 1)
+	return lastRowLine + 1 + sp.aboveFoot
 }
 
 // placeSlot writes a column, or the placeholder for hidden ones. A column is a heading above one or more lanes,
@@ -444,23 +471,41 @@ func (l *tableLayout) placeSlot(sl slot) {
 
 // placeHeading writes the lines of a column's heading. The first line is its title.
 func (l *tableLayout) placeHeading(sl slot, form chart.ColumnForm, target scene.Placed) {
+	lineHeight := l.r.Line
 	x := sl.x + l.headingIndent(sl, form)
+
 	for i, line := range form.Head {
-		end := l.write(x, l.headY+i*l.r.Line, line, target)
+		end := l.write(x, l.headY+i*lineHeight, line, target)
 		if isTitle := i == 0 && len(line) > 0; !isTitle {
 			continue
 		}
 
-		// The title is highlighted if the narration speaks of this column.
-		title := &l.plan.Placed[len(l.plan.Placed)-1] // write has just appended it
-		title.Named = slices.Contains(l.Speaks, target.Key)
-
-		// A horizontal rule after the title shows that it spans several lanes.
-		ruleStart := end + l.r.Sign
-		ruleEnd := sl.x + sl.w - l.r.Sign
-		if len(form.Lanes) > 1 && ruleStart < ruleEnd {
-			l.stroke(ruleStart, l.headY, ruleEnd, l.headY, chart.Span{Style: chart.Faint}, "")
+		if l.isMentionedInNarration(target.Key) {
+			l.highlightLastText()
 		}
+		if hasSubcolumns := len(form.Lanes) > 1; hasSubcolumns {
+			l.placeTitleRule(end, sl.x+sl.w)
+		}
+	}
+}
+
+// isMentionedInNarration reports whether the author's narration speaks of the column with the given key.
+func (l *tableLayout) isMentionedInNarration(key string) bool { return slices.Contains(l.Speaks, key) }
+
+// highlightLastText marks the text that was placed last as named by the narration, so that it is drawn highlighted.
+func (l *tableLayout) highlightLastText() {
+	l.plan.Placed[len(l.plan.Placed)-1].Named = true
+}
+
+// placeTitleRule draws a horizontal line from a column's title to its right edge, to show how far the column
+// extends. It leaves a gap of one character at each end.
+func (l *tableLayout) placeTitleRule(titleEnd, columnEnd int) {
+	charWidth := l.r.Sign
+	start := titleEnd + charWidth
+	end := columnEnd - charWidth
+	if start < end {
+		const noArrowhead = ""
+		l.stroke(start, l.headY, end, l.headY, chart.Span{Style: chart.Faint}, noArrowhead)
 	}
 }
 
