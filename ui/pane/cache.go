@@ -234,7 +234,8 @@ func newStepText(p *timeline.Point) stepText {
 	}
 
 	t := stepText{Sentence: account.Sentence, refusal: show.Refusal(account.Step), consequence: account.Consequence}
-	for _, e := range account.BesideWhy() {
+	eventsNotInReason := account.BesideWhy() // leaves out the state lost in a crash, which the reason describes
+	for _, e := range eventsNotInReason {
 		switch {
 		case e.Kind == show.Blocked:
 			t.blocked = e.Text

@@ -32,10 +32,13 @@ func (v *View) captionText(allActions bool) caption {
 	}
 
 	t := v.visibleStepText(v.Point)
-	if v.Terse {
+	if v.isShortCaption() {
 		t.events = v.dropRedundantEvents(t)
 	}
-	if v.showsMomentAtRest(allActions) {
+
+	// Callers ask for all actions in the headline when they may have no room for the reason below it.
+	hasRoomForReason := !allActions
+	if v.showsMomentWhenPaused(hasRoomForReason) {
 		return v.momentCaption(t)
 	}
 	return v.stepCaption(t, allActions)
@@ -44,12 +47,11 @@ func (v *View) captionText(allActions bool) caption {
 // stepCaption turns the text of an ordinary step into a caption. The headline gets the main action, and the other
 // actions move to the reason, unless allActions is set or the view shows no reasons.
 func (v *View) stepCaption(t stepText, allActions bool) caption {
-	if v.Terse {
+	if v.isShortCaption() { // its few rows must not go to good news while a violation waits for the next page
 		t.events = dropMilestonesIfViolated(t.events)
 	}
 
-	showsReason := !v.Brief
-	if showsReason && !allActions {
+	if v.showsReasons() && !allActions {
 		v.leadWithMainAction(&t)
 	}
 	v.addConsequence(&t)
@@ -65,30 +67,32 @@ func dropMilestonesIfViolated(events []event) []event {
 	return slices.DeleteFunc(events, func(e event) bool { return e.kind == show.Concluded })
 }
 
-// leadWithMainAction shortens the headline (Did) to the step's main action (Lead), if it has one. The other
-// actions move to the reason (Why).
+// leadWithMainAction shortens the headline to the step's main action, if it has one, and moves the other actions to
+// the reason.
 func (v *View) leadWithMainAction(t *stepText) {
-	if t.Lead == "" {
+	headline, reason := t.Lead, t.Rest // the main action, and everything else
+	if headline == "" {
 		return
 	}
 
-	if v.Terse { // a short caption keeps only the action's first sentence in its headline
-		t.Did, t.Why = explain.SplitNarration(t.Sentence)
-		return
+	if v.isShortCaption() { // the headline keeps only its first sentence, and passes the others on to the reason
+		headline, reason = explain.SplitNarration(show.Sentence{Lead: headline, Rest: reason})
 	}
-	t.Did = t.Lead
-	t.Why = t.Rest
+	t.Did = headline
+	t.Why = reason
 }
 
-// addConsequence adds what a fault means for the cluster to the step's reason. In a short caption, it replaces
-// the reason. It is left out while the presenter hides it, or while it might answer a question.
+// addConsequence adds what a fault means for the cluster to the step's reason (Why). The consequence is left out
+// while the presenter hides it, or while it might answer a question.
 func (v *View) addConsequence(t *stepText) {
-	hasConsequence := t.consequence != "" || t.blocked != ""
-	if !hasConsequence || v.isCovered(CoverObserver) || v.awaitsAnswer() {
+	blocksCluster := t.blocked != "" // fillStep shows that consequence on a line of its own
+	hasConsequence := t.consequence != "" || blocksCluster
+	if !hasConsequence || v.hidesGlobalFacts() || v.awaitsAnswer() {
 		return
 	}
 
-	if v.Terse {
+	// A short caption drops the generic reason to make room, so its headline (Did) has to describe the fault alone.
+	if v.isShortCaption() {
 		t.Did = explain.FaultHeadline(t.Sentence)
 		t.Why = t.consequence
 		return
@@ -107,11 +111,16 @@ func (v *View) dropRedundantEvents(t stepText) []event {
 	})
 }
 
-// sentenceStatesDecision reports whether a step's sentence mentions any decision that the node reaches. By
-// convention, a protocol that gives its rules headlines also mentions decisions in the rules' sentences.
+// sentenceStatesDecision reports whether a step's sentence mentions any decision that the node reaches.
 func (v *View) sentenceStatesDecision(t stepText) bool {
 	isFromRule := t.Rule != "" // and not the simulator's generic wording
-	return isFromRule && slices.ContainsFunc(v.World.Protocol().Rules, func(r engine.Rule) bool { return r.Headline != "" })
+	return isFromRule && rulesMentionDecisions(v.World.Protocol())
+}
+
+// rulesMentionDecisions reports whether the sentences of a protocol's rules mention the decisions that they lead to.
+// Protocols do not declare this, but by convention it holds for those that give any rule a headline.
+func rulesMentionDecisions(p *engine.Protocol) bool {
+	return slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Headline != "" })
 }
 
 // sentenceStatesResponse reports whether the last step's sentence mentions the result of a request that ends there.
@@ -125,14 +134,19 @@ func (v *View) sentenceStatesResponse(t stepText) bool {
 	return false
 }
 
-// showsMomentAtRest reports whether the caption of a paused step is that of its key moment. That has
-// to be in the protocol's words, and must not give away what is hidden. A violation's verdict runs on
-// into the reason, so it needs the room for that.
-func (v *View) showsMomentAtRest(allActions bool) bool {
-	if !v.isAtMoment() || v.Held || v.Covered != 0 || v.awaitsAnswer() || v.isAnimationTarget(v.Point) {
+// showsMomentWhenPaused reports whether a paused step gets the caption of its key moment, such as a decision,
+// instead of its ordinary description.
+func (v *View) showsMomentWhenPaused(hasRoomForReason bool) bool {
+	if !v.isAtMoment() || v.mustAvoidSpoilers() || v.isAnimationTarget(v.Point) {
 		return false
 	}
-	return v.Moment.IsDeclared || (v.Moment.Kind == explain.Violation && v.Terse && !allActions && !v.Brief)
+	if hasOwnHeadline := v.Moment.IsDeclared; hasOwnHeadline {
+		return true
+	}
+
+	// A violation's explanation starts in the headline and continues in the reason, so both must be visible.
+	isReasonVisible := v.isShortCaption() && hasRoomForReason && v.showsReasons()
+	return v.Moment.Kind == explain.Violation && isReasonVisible
 }
 
 // momentCaption returns the caption of v.Moment, with those outcomes of t that it does not tell.

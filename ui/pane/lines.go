@@ -51,6 +51,20 @@ func (l *line) draw(c *canvas.Canvas, p *palette, y int) int {
 	return end
 }
 
+// wrap breaks l into lines of width w. Only the first keeps l's mark, such as a bullet.
+func (l line) wrap(w int) []line {
+	const repeatMark = false
+	return wrapLine(l, w, repeatMark)
+}
+
+// withMark returns l with a mark, such as a bullet, in the margin, and with its text indented to clear the mark.
+func (l line) withMark(mark string, markStyle canvas.Style, indent int) line {
+	l.mark = mark
+	l.style = markStyle
+	l.x = indent
+	return l
+}
+
 // wrapLine wraps first to width w. Its mark is kept on the first line only, or on all if every is
 // set.
 func wrapLine(first line, w int, every bool) []line {

@@ -21,8 +21,13 @@ var (
 	plainMark = mark{"●", "step", canvas.Plain}
 	hereMark  = mark{"◉", "here", canvas.Select.Bold()}
 	// assumedMark is for a step that no rule produced.
+	lostMark    = mark{"×", "lost", canvas.Danger}
 	assumedMark = mark{"◇", "assumed", canvas.Select}
 )
+
+// isMilestone reports whether m marks a milestone, such as a chosen value. Each kind of milestone has its own glyph,
+// but they share a style that no other mark has.
+func (m mark) isMilestone() bool { return m.style == canvas.Good.Bold() }
 
 // markOf returns the mark for the step that led to p.
 func markOf(p *timeline.Point) mark {
@@ -45,7 +50,7 @@ func markOf(p *timeline.Point) mark {
 	case engine.CutLink, engine.PartitionHosts:
 		return mark{"╳", "cut", canvas.Danger}
 	case engine.DropMsg:
-		return mark{"×", "lost", canvas.Danger}
+		return lostMark
 	}
 	return plainMark
 }

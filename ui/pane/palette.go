@@ -33,7 +33,8 @@ func newPalette(sys *engine.System) palette {
 func (v *View) captionPalette() palette {
 	sys := v.World.System()
 	hasLeaders := slices.ContainsFunc(sys.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
-	if v.Terse && hasLeaders {
+	isBelowPicture := v.isShortCaption()
+	if isBelowPicture && hasLeaders {
 		return palette{}
 	}
 	return newPalette(sys)

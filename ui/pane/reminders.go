@@ -24,9 +24,10 @@ func (v *View) listReminders() (reminders []string) {
 // allowsReminders reports whether the caption may add reminders, such as that of an earlier violation. They must not
 // give away an outcome that is hidden, and belong only below the generated description of a single step.
 func (v *View) allowsReminders() bool {
-	hidesOutcome := v.Held || v.Covered != 0 || v.awaitsAnswer()
-	hasOtherText := v.Running || v.ForViewer || v.hasNote() || v.Point.Parent == nil
-	return !hidesOutcome && !hasOtherText
+	showsKeyMomentsOnly := v.Running
+	showsAuthorText := v.showsOnlyAuthorText() || v.hasNote()
+	describesStep := !showsKeyMomentsOnly && !showsAuthorText && !v.isBeforeFirstStep()
+	return describesStep && !v.mustAvoidSpoilers()
 }
 
 // recallViolation returns a reminder of a violation at an earlier step. It returns "" if there is none, or if the
@@ -41,13 +42,13 @@ func (v *View) recallViolation() string {
 	return fmt.Sprintf("Violation at step %d: %s.", tally.At, show.Clean(show.OnScreenIn(v.World, tally.Broken)))
 }
 
-// pageWithViolation returns a caption of w by h cells that ends with a reminder of an earlier violation. The step's
-// reason is shortened to make room. It returns nil if no reminder is due, or if the reminder does not fit.
-func (wc *whatContent) pageWithViolation(v *View, w, h int) []line {
+// shortenedPageWithReminder returns a caption of w by h cells that ends with a reminder of an earlier violation. The
+// step's reason is shortened to make room. It returns nil if no reminder is due, or if the reminder does not fit.
+func (wc *whatContent) shortenedPageWithReminder(v *View, w, h int) []line {
 	if !v.prefersReminderToReason() {
 		return nil
 	}
-	reminder := wrapLine(line{text: v.recallViolation(), ink: canvas.Frame}, w, false)
+	reminder := line{text: v.recallViolation(), ink: canvas.Frame}.wrap(w)
 	if len(reminder) == 0 {
 		return nil
 	}
@@ -61,7 +62,8 @@ func (wc *whatContent) pageWithViolation(v *View, w, h int) []line {
 		return nil
 	}
 
-	reason := v.captionText(false).Why
+	const allActionsInHeadline = false
+	reason := v.captionText(allActionsInHeadline).Why
 	p.fillPage(line{text: reason})
 	return append(p.page, reminder...)
 }
@@ -72,8 +74,7 @@ func (wc *whatContent) pageWithViolation(v *View, w, h int) []line {
 func (v *View) prefersReminderToReason() bool {
 	isLive := v.Point.Timing.Timed()
 	isOrdinaryStep := !v.isAtMoment()
-	showsReason := !v.Brief
-	return !isLive && isOrdinaryStep && showsReason && v.allowsReminders()
+	return !isLive && isOrdinaryStep && v.showsReasons() && v.allowsReminders()
 }
 
 // describeRulesOff returns a warning for each rule that is switched off in a model of a real system, such as etcd.

@@ -46,33 +46,50 @@ func narrationLines(v *View, w int) (earlier, answered, asked []line) {
 	return earlier, answered, goalLines(v, w)
 }
 
-// entryLines renders one script entry.
+// entryLines renders one script entry at width w.
 func entryLines(v *View, e *script.Entry, w int) []line {
 	switch e.Kind {
 	case script.Chapter:
-		if v.Terse && v.Point.Parent != nil { // under the picture, a bare title would read as its caption
-			return wrapLine(line{text: "Next chapter: " + cleanParagraphs(e.Text), ink: canvas.Frame}, w, false)
-		}
-		return wrapLine(line{text: cleanParagraphs(e.Text), ink: canvas.Select.Bold()}, w, false)
+		return chapterLines(v, e.Text, w)
 	case script.Narrate:
-		if v.ForViewer {
+		if v.showsOnlyAuthorText() {
 			return boldQuoteLines(e.Text, w)
 		}
 		return quoteLines(e.Text, w)
 	case script.Evidence:
-		return wrapLine(line{mark: "@", style: canvas.Frame, x: 2, text: cleanParagraphs(e.Text), ink: canvas.Frame}, w, false)
+		const indent = 2
+		evidence := line{text: cleanParagraphs(e.Text), ink: canvas.Frame}
+		return evidence.withMark("@", canvas.Frame, indent).wrap(w)
 	case script.Ask:
 		return questionLines(v, e, w)
 	case script.Try:
-		// The instruction to run a search is shown until its result replaces it.
-		mark, text := "◇", v.Waiting
-		if result := v.Trials[e]; result != "" {
-			mark = "·"
-			text = cleanParagraphs(result)
-		}
-		return wrapLine(line{mark: mark, style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
+		return searchTaskLines(v, e, w)
 	}
 	return nil
+}
+
+// chapterLines renders the title of the chapter that begins with the next step.
+func chapterLines(v *View, title string, w int) []line {
+	title = cleanParagraphs(title)
+	if v.isShortCaption() && !v.isBeforeFirstStep() { // a bare title would seem to describe the step in the picture
+		return line{text: "Next chapter: " + title, ink: canvas.Frame}.wrap(w)
+	}
+	return line{text: title, ink: canvas.Select.Bold()}.wrap(w)
+}
+
+// searchTaskLines renders a lesson's task to run the model checker. It shows the instruction while the lesson is
+// waiting, and the result afterwards.
+func searchTaskLines(v *View, task *script.Entry, w int) []line {
+	const indent = 3
+	render := func(bullet, text string) []line {
+		return line{text: text, ink: canvas.Plain.Bold()}.withMark(bullet, canvas.Select.Bold(), indent).wrap(w)
+	}
+
+	if result := v.Trials[task]; result != "" {
+		return render("·", cleanParagraphs(result))
+	}
+	instruction := v.Waiting
+	return render("◇", instruction)
 }
 
 // goalLines renders the goal of the exercise, its parts, and whether it has become unreachable.
@@ -118,6 +135,16 @@ func (v *View) Heard() []*script.Entry {
 
 func (v *View) hasOpenQuestion() bool { return v.Question() != nil }
 
+// isAnsweredQuestion reports whether e is a question that the user has answered. Answers are numbered from 1.
+func (v *View) isAnsweredQuestion(e *script.Entry) bool {
+	return e.Kind == script.Ask && v.Answers[e] != 0
+}
+
+// isPendingSearch reports whether e tells the user to try a search with the model checker, and has no result yet.
+func (v *View) isPendingSearch(e *script.Entry) bool {
+	return e.Kind == script.Try && v.Trials[e] == ""
+}
+
 // awaitsAnswer reports whether a question is open or deferred at the cursor. Until it is answered,
 // reasons and previews are hidden.
 func (v *View) awaitsAnswer() bool { return v.AsksLater || v.hasOpenQuestion() }
@@ -127,9 +154,12 @@ func quoteLines(text string, w int) []line {
 	return wrapLine(line{mark: "│", style: canvas.Select, x: 2, text: cleanParagraphs(text)}, w, true)
 }
 
-// boldQuoteLines is quoteLines for narration that is the main text on the screen.
+// boldQuoteLines renders narration that is the main text on the screen: in bold, with a thick bar down its left side.
 func boldQuoteLines(text string, w int) []line {
-	return wrapLine(line{mark: "┃", style: canvas.Select.Bold(), x: 2, text: cleanParagraphs(text), ink: canvas.Plain.Bold()}, w, true)
+	const indent = 2
+	const barOnEveryLine = true
+	quote := line{text: cleanParagraphs(text), ink: canvas.Plain.Bold()}
+	return wrapLine(quote.withMark("┃", canvas.Select.Bold(), indent), w, barOnEveryLine)
 }
 
 // questionLines renders a question with its numbered answers and, once it is answered, the solution

@@ -294,7 +294,7 @@ func (s *sequenceView) pickMarks(first, per int) *zoomedMarks {
 }
 
 // importance ranks the mark of a step. Where several steps share a place in the diagram, the highest is shown.
-func (s *sequenceView) importance(n *stepMark) int {
+func (s *sequenceView) importance(step *stepMark) int {
 	const (
 		ordinaryStep = iota
 		lostMessage
@@ -304,16 +304,17 @@ func (s *sequenceView) importance(n *stepMark) int {
 		currentStep
 	)
 
-	switch m := &n.mark; {
-	case n.p == s.v.Point:
+	isAtCursor := step.p == s.v.Point
+	switch {
+	case isAtCursor:
 		return currentStep
-	case *m == violationMark:
+	case step.mark == violationMark:
 		return violation
-	case m.style == canvas.Good.Bold(): // each kind of milestone has its own glyph, but all have this style
+	case step.mark.isMilestone():
 		return milestone
-	case m.glyph == "×":
+	case step.mark == lostMark:
 		return lostMessage
-	case m.style == canvas.Plain:
+	case step.mark == plainMark:
 		return ordinaryStep
 	}
 	return otherEvent

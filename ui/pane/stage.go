@@ -67,48 +67,49 @@ const stageMargins = 2
 func stageLines(v *View, w, h int) []stageLine {
 	textWidth := w - stageMargins
 	content := cachedWhatContent(v, textWidth)
-	question, afterQuestion, isOpen := v.stageQuestion(content, textWidth)
+	author := v.stageAuthorLines(content, textWidth)
 
-	note := stageNoteLines(v, min(textWidth, maxNoteWidth))
-	isOutcomeRevealed := !v.Held
-	if isOpen && isOutcomeRevealed {
-		note = nil // the audience has read it together with the outcome, before the question opened
+	noteRows := len(author.note)
+	questionRows := len(author.question) + len(author.solution) // open or answered
+	opening := v.stageOpening(content, noteRows, questionRows, textWidth)
+
+	out := appendLines(titleLines(v, w), opening)
+	if author.isAsking {
+		return appendLines(out, author.note, author.question)
 	}
-
-	out := appendLines(titleLines(v, w), v.stageOpening(content, note, question, textWidth))
-	if isOpen {
-		return appendLines(out, note, question)
-	}
-
-	// The lines of a question that has been answered show its solution.
-	return v.appendOutcomes(out, content, authorLines{solution: question, note: note, rest: afterQuestion}, w, h)
+	return v.appendOutcomes(out, content, author, w, h)
 }
 
 // stageOpening returns the text above the author's note and question in the presenter's pane. That is usually the
 // step's sentence, but a long question displaces it.
-func (v *View) stageOpening(content *whatContent, note, question []line, w int) []line {
-	if v.ForViewer && !v.Running { // a run that plays for an audience shows the author's narration instead
+func (v *View) stageOpening(content *whatContent, noteRows, questionRows, w int) []line {
+	if v.showsOnlyAuthorText() && !v.Running { // a run that plays for an audience shows the author's narration instead
 		return content.blocks[narrationBlock].lines
 	}
 
-	isBold := len(note) == 0 // otherwise the note is the main text
+	isBold := noteRows == 0 // otherwise the note is the main text
 	sentence := sentenceLines(v, w, isBold)
-	if len(question) > 0 && len(sentence)+len(note)+len(question) > maxQuestionLines {
+	if questionRows > 0 && len(sentence)+noteRows+questionRows > maxQuestionLines {
 		return nil
 	}
 	return sentence
 }
 
-// authorLines is the script's text for a step without an open question.
+// authorLines is the script's text for a step.
 type authorLines struct {
-	solution []line // of the last question
-	note     []line
+	note []line
+
+	isAsking bool
+	question []line // only while isAsking
+
+	solution []line // of the last question, unless isAsking
 	rest     []line // what follows the solution
 }
 
 // appendOutcomes adds a step's outcomes and the author's text to the presenter's pane of w by h cells. The main
 // outcome is in large letters if there is room. Otherwise each outcome is a highlighted band.
 func (v *View) appendOutcomes(out []stageLine, content *whatContent, author authorLines, w, h int) []stageLine {
+	// largeOutcome returns nil if there is a solution to show, so this branch has none to add.
 	if letters := v.largeOutcome(author, w, h, len(out)); letters != nil {
 		return appendLines(append(out, letters...), author.note, author.rest)
 	}
@@ -159,34 +160,44 @@ const maxNoteWidth = 100
 // stageNoteLines renders the narration at the cursor that the audience has yet to read: what follows
 // the last answered question, up to the open one.
 func stageNoteLines(v *View, w int) (out []line) {
-	// A note might give away what the presenter has covered. A viewer already sees it, in place of the step's sentence.
-	if v.Covered != 0 || v.ForViewer {
+	if v.isPartlyCovered() { // a note might give away what the presenter hides
+		return nil
+	}
+	if v.showsOnlyAuthorText() { // the note is already shown, in place of the step's sentence
 		return nil
 	}
 
-	for _, e := range v.Heard() {
+	entriesUpToOpenQuestion := v.Heard()
+	for _, e := range entriesUpToOpenQuestion {
 		switch {
 		case e.Kind == script.Narrate:
 			out = append(out, boldQuoteLines(e.Text, w)...)
-		case e.Kind == script.Ask && v.Answers[e] != 0:
-			out = nil
-		case e.Kind == script.Try && v.Trials[e] == "":
-			return out // the user has yet to run this search, and what follows may give its result away
+		case v.isAnsweredQuestion(e):
+			out = nil // the audience has read everything before it
+		case v.isPendingSearch(e):
+			return out // what follows may give the search's result away
 		}
 	}
 	return out
 }
 
-// stageQuestion returns the lines of the open question, or else of the last solution and what
-// follows it. isOpen tells which.
-func (v *View) stageQuestion(a *whatContent, w int) (asking, after []line, isOpen bool) {
-	switch {
-	case v.Leaves:
-		return nil, nil, false
-	case v.hasOpenQuestion():
-		return a.blocks[questionBlock].lines, nil, true
+// stageAuthorLines returns the script's text for the presenter's pane at width w: the note, and either the open
+// question or the solution of the last one.
+func (v *View) stageAuthorLines(content *whatContent, w int) authorLines {
+	note := stageNoteLines(v, min(w, maxNoteWidth))
+	if isQuestionSkipped := v.Leaves; isQuestionSkipped {
+		return authorLines{note: note}
 	}
-	return solutionLines(v, w), a.blocks[questionBlock].lines, false
+
+	task := content.blocks[questionBlock].lines // the open question, or else an exercise's instructions
+	if !v.hasOpenQuestion() {
+		return authorLines{note: note, solution: solutionLines(v, w), rest: task}
+	}
+
+	if !v.withholdsOutcome() {
+		note = nil // the audience has read it together with the outcome, before the question opened
+	}
+	return authorLines{note: note, isAsking: true, question: task}
 }
 
 // titleLines renders the titles of the chapters that begin at the cursor.
@@ -276,26 +287,34 @@ func (v *View) headlineWord(w int) *bigWord {
 // Only whole sentences are shown. If not even the first fits, the result is nil.
 func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
 	const spaceAroundWord = 5
-	textX := bw.width + spaceAroundWord
+	indent := bw.width + spaceAroundWord
 	textRows := max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
-	const allActions = true
-	t := v.captionText(allActions)
 
-	pages := paginator{w: w, h: textRows}
-	for _, paragraph := range t.outcomesByImportance(textX) {
-		overflow := pages.fillPage(paragraph)
-		if nothingFits := overflow != "" && pages.page == nil; nothingFits {
-			return nil
-		}
+	const allActionsInHeadline = true // as in the sentence above the word, so that the reason does not repeat them
+	step := v.captionText(allActionsInHeadline)
+	text, ok := fitSentences(step.outcomesByImportance(indent), w, textRows)
+	if !ok {
+		return nil
 	}
 
-	text := pages.page
-	reason := wrapLine(line{x: textX, text: t.Why}, w, false)
+	reason := line{x: indent, text: step.Why}.wrap(w)
 	if withReason && len(text)+len(reason) <= textRows {
 		text = append(text, reason...)
 	}
-
 	return bw.beside(text)
+}
+
+// fitSentences wraps paragraphs onto a single page of w by h cells, and drops the sentences that do not fit. ok is
+// false if not even the first sentence fits.
+func fitSentences(paragraphs []line, w, h int) (lines []line, ok bool) {
+	p := paginator{w: w, h: h}
+	for _, paragraph := range paragraphs {
+		dropped := p.fillPage(paragraph)
+		if nothingFits := dropped != "" && p.page == nil; nothingFits {
+			return nil, false
+		}
+	}
+	return p.page, true
 }
 
 // beside returns the lines that show the word in large letters next to text, which must be indented to clear it.

@@ -31,13 +31,16 @@ func (wc *whatContent) drawUnpaged(c *canvas.Canvas, v *View, colors *palette) {
 	_, h := c.Size()
 	blocks := wc.allocateLines(h)
 	lastVisible, linesOfHiddenBlocks := hiddenBlocks(blocks)
-	if v.Terse && linesOfHiddenBlocks == 0 { // with hidden blocks, lastVisible has to remain valid
+
+	// Reordering would make the index lastVisible point at the wrong block. That is harmless only if none is hidden.
+	canReorder := linesOfHiddenBlocks == 0
+	if v.isShortCaption() && canReorder {
 		blocks = moveQuestionToEnd(blocks)
 	}
 
 	y := 0
 	for i, b := range blocks {
-		shown := b.lines[:b.n]
+		shown := b.shownLines()
 		omitted := len(b.lines) - len(shown)
 		if i == lastVisible { // its hint also counts the blocks that got no room
 			omitted += linesOfHiddenBlocks
@@ -139,6 +142,9 @@ type block struct {
 	n     int
 }
 
+// shownLines returns the first n lines of the block, for which the pane has room.
+func (b block) shownLines() []line { return b.lines[:b.n] }
+
 // The sections of the What pane, from top to bottom.
 const (
 	narrationBlock = iota
@@ -212,51 +218,77 @@ func cachedWhatContent(v *View, w int) *whatContent {
 
 // newWhatContent returns the author's text at the cursor and the generated text about the step, at width w.
 func newWhatContent(v *View, w int) *whatContent {
-	isLesson := v.Player != nil && v.Player.Script().Head.Lesson.ID != ""
-	wc := &whatContent{favorsNarration: isLesson || v.Point.Timing.Timed()} // a timed run has the user's own notes
-	wc.blocks[narrationBlock].lines, wc.blocks[answeredBlock].lines, wc.blocks[questionBlock].lines = narrationLines(v, w)
-
-	isBeforeFirstStep := v.Point.Parent == nil
+	wc := &whatContent{favorsNarration: v.favorsNarration()}
 	switch {
-	case v.ForViewer: // an audience sees the author's text alone
-	case isBeforeFirstStep:
-		if !v.Brief {
+	case v.showsOnlyAuthorText():
+		wc.fillAuthorText(v, w)
+	case v.isBeforeFirstStep():
+		wc.fillAuthorText(v, w)
+		if v.showsReasons() { // the scenario's summary counts as an explanation
 			wc.fillStart(v, w)
 		}
-	case v.isCovered(CoverSentence): // the author's text would reveal what the presenter hides
-		clear(wc.blocks[:])
+	case v.isCovered(CoverSentence): // the presenter hides the step, and the author's text would reveal it
 		wc.fillStep(v, w)
-	case v.Terse && v.Quiz: // the user has predicted the step, and its description is the answer
-		wc.blocks[narrationBlock].lines = nil
-		wc.fillStep(v, w)
-	case v.Terse && v.hasNote(): // in a short caption, the note replaces the description
+	case v.isShortCaption():
+		wc.fillShortCaption(v, w)
 	default:
+		wc.fillAuthorText(v, w)
 		wc.fillStep(v, w)
 	}
 	return wc
 }
 
-// fillStep fills in the step's sentence, its outcomes and, unless v is Brief, the explanation.
+// favorsNarration reports whether the author's notes get their rows before the generated text does. They do in a
+// lesson, which teaches through its notes, and in a recording, whose notes the user has added by hand.
+func (v *View) favorsNarration() bool {
+	isLesson := v.Player != nil && v.Player.Script().Head.Lesson.ID != ""
+	isRecording := v.Point.Timing.Timed()
+	return isLesson || isRecording
+}
+
+// fillAuthorText fills in the script's notes and questions at the cursor.
+func (wc *whatContent) fillAuthorText(v *View, w int) {
+	notes, answered, open := narrationLines(v, w)
+	wc.blocks[narrationBlock].lines = notes
+	wc.blocks[answeredBlock].lines = answered
+	wc.blocks[questionBlock].lines = open
+}
+
+// fillShortCaption fills in the caption below a picture. Besides any question, it has room for either the author's
+// note or the description of the step. The note has priority, except in a quiz, where the description is the answer.
+func (wc *whatContent) fillShortCaption(v *View, w int) {
+	wc.fillAuthorText(v, w)
+
+	switch {
+	case v.Quiz:
+		wc.blocks[narrationBlock].lines = nil // drops the note, and keeps the question
+		wc.fillStep(v, w)
+	case !v.hasNote():
+		wc.fillStep(v, w)
+	}
+}
+
+// fillStep fills in the step's sentence, its outcomes and, if v shows reasons, the explanation.
 func (wc *whatContent) fillStep(v *View, w int) {
-	isFullPane := !v.Terse // rather than the short caption below a picture
+	isFullPane := !v.isShortCaption()
 
 	// The sentence normally names only the main action, and the reason names the others. An author's narration may
 	// leave no room for the reason, so the sentence must then name every action.
 	allActions := isFullPane && len(wc.blocks[narrationBlock].lines) > 0
 	t := v.captionText(allActions)
-	wc.blocks[stepBlock].lines = wrapLine(v.formatHeadline(t), w, false)
+	wc.blocks[stepBlock].lines = v.formatHeadline(t).wrap(w)
 
 	indent := v.captionIndent()
 	outcomes := &wc.blocks[outcomeBlock]
 	for _, e := range t.events {
-		outcomes.lines = append(outcomes.lines, wrapLine(line{x: indent, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
+		outcomes.lines = append(outcomes.lines, line{x: indent, text: e.glyph + " " + e.text, ink: e.style}.wrap(w)...)
 	}
-	if v.Brief {
+	if !v.showsReasons() {
 		return
 	}
 
-	if !v.isCovered(CoverObserver) { // only an observer knows what blocks progress
-		outcomes.lines = append(outcomes.lines, wrapLine(line{x: indent, text: t.blocked, ink: canvas.Danger}, w, false)...)
+	if !v.hidesGlobalFacts() { // no single node knows what blocks progress
+		outcomes.lines = append(outcomes.lines, line{x: indent, text: t.blocked, ink: canvas.Danger}.wrap(w)...)
 	}
 
 	wc.blocks[reasonBlock].lines = v.reasonLines(t.Why, w)
