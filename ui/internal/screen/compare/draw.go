@@ -174,12 +174,14 @@ func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
 	}
 }
 
-// drawAllDifferences lists how the runs differ. The usual list begins with the step at which they diverged.
-// The list for a projector (the "stage") has that step last, so it also suits an area that cuts the list off.
+// drawAllDifferences lists how the runs differ. The list normally begins with the step at which they diverged. On a
+// projector, or if the list will be cut off, the present differences go first because they matter more.
 func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
 	const padding = 2
-	if c.host.IsPresenting() || pane.DifferencesHeight(&c.view, r.W-padding) > r.H {
-		pane.StageDifferences(f.Padded(r), &c.view)
+	overflows := func() bool { return pane.DifferencesHeight(&c.view, r.W-padding) > r.H }
+
+	if c.host.IsPresenting() || overflows() {
+		pane.StageDifferences(f.Padded(r), &c.view) // puts the diverging step last
 	} else {
 		pane.Differences(f.Padded(r), &c.view)
 	}
@@ -243,14 +245,21 @@ func (c *Comparison) viewFor(f *runview.Frame, kind pictureKind) pane.Beside {
 		const verdictRows = 2
 		view.PictureRows = layout.MinHistoryRows + verdictRows
 
-		// Asks is a question that the two runs answer differently. It would only repeat the verdicts below the
-		// histories if one of them is a violation, or if the runs advance in lockstep.
-		isLockstep := view.Moments == 0 // and not from one shared key moment to the next
-		if isLockstep || c.showsViolation(f) {
-			view.Asks = show.Comparison{}
+		if c.historiesShowDifference(f) {
+			var noQuestion show.Comparison
+			view.Asks = noQuestion // a question such as "Is pear decided?" would repeat the histories' verdicts
 		}
 	}
 	return view
+}
+
+// historiesShowDifference reports whether the two history charts make the difference between the runs plain without
+// further text. They do if the runs take the same steps, so that the charts can be compared directly, or if one
+// chart shows a violation.
+func (c *Comparison) historiesShowDifference(f *runview.Frame) bool {
+	syncPoints := c.view.Moments // only runs with different steps need points at which to line up
+	takeSameSteps := syncPoints == 0
+	return takeSameSteps || c.showsViolation(f)
 }
 
 // fitsSideBySide reports whether two pictures should share the width of r, and not its height.

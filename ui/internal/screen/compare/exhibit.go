@@ -28,17 +28,17 @@ func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 // Exhibit returns a titled picture of each run, for an export or a live lecture.
 func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	c.updateView()
-	kind := c.choosePictures(f, f.Layout.Main)
-	if c.drawsOutcome(f, kind) {
+	pictureType := c.choosePictures(f, f.Layout.Main)
+	if c.drawsOutcome(f, pictureType) {
 		return c.currentOutcome().Exhibit(f)
 	}
 
-	contrast := c.Pairing().Contrast  // a question that the runs answer differently, if any
-	modelCheckerResult := c.view.Says // set if a search has found the second run
-	e := &exhibit.Exhibit{Headline: cmp.Or(modelCheckerResult, contrast.Question)}
+	contrast := c.Pairing().Contrast // a question that the runs answer differently, if any
+	e := &exhibit.Exhibit{Headline: cmp.Or(c.searchResult(), contrast.Question)}
 
-	for i := range c.view.View {
-		panel := c.describeRun(f, i, kind)
+	const runCount = 2
+	for i := range runCount {
+		panel := c.describeRun(f, i, pictureType)
 		if isSummarySlide := f.RunNames != nil; isSummarySlide {
 			panel.Title = f.RunNames[i]
 		} else {
@@ -49,6 +49,9 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	}
 	return e
 }
+
+// searchResult returns the model checker's report if it has found the second run, and otherwise "".
+func (c *Comparison) searchResult() string { return c.view.Says }
 
 // panelCaption returns the text below the exported picture of run i. It is the run's answer to the question
 // that contrasts the two runs. Without such a question, it describes the step that led to the given point.

@@ -26,10 +26,9 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 func (s Situation) MessageMenu(c engine.Choice) []Offer {
 	w := s.Run.View.World
 	drop := offerMessageFault(w, c, engine.DropMsg)
-
-	// A FIFO link loses messages only by breaking. There, "drop" opens the picker, which offers to cut the link.
-	if canDrop := drop.choice().Verb == engine.DropMsg; !canDrop {
-		drop.Action = s.Drop()
+	if needsCutToDrop(w, c) {
+		openPicker := s.Drop() // it explains that the link has to be cut, and asks first
+		drop.Action = openPicker
 	}
 
 	items := []Offer{

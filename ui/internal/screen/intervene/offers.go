@@ -85,6 +85,13 @@ func listMessages(w *engine.World) []engine.Choice {
 	return append(arriving, stuck...)
 }
 
+// needsCutToDrop reports whether a message can be lost only by cutting its link, as is usual on a FIFO network.
+func needsCutToDrop(w *engine.World, message engine.Choice) bool {
+	drop := message
+	drop.Verb = engine.DropMsg
+	return w.System().Config().Network == engine.Fifo && w.Legal(drop) != nil
+}
+
 // offerMessageFault offers to drop or duplicate a message. A FIFO link loses messages only by breaking, so
 // there it offers to cut the link.
 func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
@@ -92,7 +99,7 @@ func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb
 	switch {
 	case fault == engine.DupMsg:
 		return Offer{Text: "duplicate it", Action: Step(message)}
-	case w.System().Config().Network == engine.Fifo && w.Legal(message) != nil:
+	case needsCutToDrop(w, message):
 		cut := offerLinkOf(w, message)
 		if cut.choice().Verb == engine.HealLink {
 			return Offer{Text: "cut its link", Action: alreadyCut}

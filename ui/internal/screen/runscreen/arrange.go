@@ -25,10 +25,9 @@ func (p *plan) arrangeFrame(in *situation) {
 	}
 
 	nextStepRows := max(1, p.banner.rows(in.w)) // one line, or the banner of a challenge
-	coveredRows := p.countCoveredTextRows(in, nextStepRows)
+	popup := p.measurePopup(in, nextStepRows)   // a status message or a picker, at the bottom of the screen
 	textWidth := min(in.w, maxTextWidth)
-	hasPicker := in.pickerRows > 0
-	text := p.chooseText(in, textWidth-padding).makeRoomForPopup(coveredRows, hasPicker)
+	text := p.chooseText(in, textWidth-padding).makeRoomForPopup(popup)
 	p.pages = text.pages
 
 	p.Layout = layout.Frame(in.w, in.h, text.rows, nextStepRows)
@@ -37,19 +36,32 @@ func (p *plan) arrangeFrame(in *situation) {
 	p.place(watchesPane, watches, padded)
 	p.place(timelineRow, p.Timeline, bare)
 	if text.pane != nil {
-		p.place(text.pane, canvas.Rect{Y: p.Narration.Y, W: textWidth, H: p.Narration.H - coveredRows}, padded)
+		p.place(text.pane, canvas.Rect{Y: p.Narration.Y, W: textWidth, H: p.Narration.H - popup.coveredTextRows}, padded)
 	}
-	if hasPopup := hasPicker || p.statusRows(in) > 0; !hasPopup {
+	if !popup.isOpen {
 		p.arrangeNextLine(in)
 	}
 }
 
-// countCoveredTextRows returns how many rows of the text are hidden by a popup, which is a status message or a
-// picker. A popup grows upwards from the key bar. It covers the rows about the next step first, and then the text.
-func (p *plan) countCoveredTextRows(in *situation, nextStepRows int) int {
+// popupArea describes the status message or the picker at the bottom of the screen.
+type popupArea struct {
+	isOpen          bool
+	isPicker        bool
+	coveredTextRows int
+}
+
+// measurePopup returns how much of the screen a status message or a picker covers. Such a popup grows upwards from
+// the key bar. It covers the rows about the next step first, and then the text.
+func (p *plan) measurePopup(in *situation, nextStepRows int) popupArea {
+	isPicker := in.pickerRows > 0
 	pickerRowsAboveKeyBar := in.pickerRows - 1
 	popupRows := max(p.statusRows(in), pickerRowsAboveKeyBar)
-	return max(0, popupRows-nextStepRows)
+
+	return popupArea{
+		isOpen:          isPicker || p.statusRows(in) > 0,
+		isPicker:        isPicker,
+		coveredTextRows: max(0, popupRows-nextStepRows),
+	}
 }
 
 // textArea is the text below the timeline, with its size.
@@ -61,22 +73,27 @@ type textArea struct {
 	mustStayVisible bool      // a status message must not hide the text
 }
 
-// makeRoomForPopup returns the text area adjusted to a status message or a picker that covers its last rows. Text
-// that must stay visible gets extra rows above a status message. Other text is left blank rather than cut off. A
-// picker blanks any text that it overlaps, so that the picture keeps its rows.
-func (t textArea) makeRoomForPopup(coveredRows int, isPicker bool) textArea {
-	rowsForBoth := t.minRows + coveredRows
-	if t.mustStayVisible && !isPicker {
-		t.rows = max(t.rows, rowsForBoth)
+// makeRoomForPopup returns the text area adjusted to a picker or a status message that may cover its last rows.
+func (t textArea) makeRoomForPopup(popup popupArea) textArea {
+	if popup.coveredTextRows == 0 {
 		return t
 	}
 
-	wouldBeCutOff := rowsForBoth > t.rows
-	if coveredRows > 0 && (isPicker || wouldBeCutOff) {
-		blank := textArea{rows: max(t.rows, coveredRows)}
+	blank := textArea{rows: max(t.rows, popup.coveredTextRows)}
+	if popup.isPicker { // the user picks from the picture, so the text must not take rows from it
 		return blank
 	}
-	return t
+
+	// Above a status message, the text is shown in full or not at all.
+	rowsForBoth := t.minRows + popup.coveredTextRows
+	switch {
+	case rowsForBoth <= t.rows:
+		return t
+	case t.mustStayVisible:
+		t.rows = rowsForBoth
+		return t
+	}
+	return blank
 }
 
 // chooseText decides which text goes below the timeline, and measures it at width w. In order of priority, it is
@@ -171,31 +188,37 @@ func measureLongestNote(s *script.Script, w int) int {
 // arrangeViews places the current view in an area. A large area also gets a side pane with further views, such as
 // the history and the sequence diagram.
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
-	p.division = p.divideArea(in, area)
-	panes := &p.division
+	panes := p.divideArea(in, area)
 	var halves sideHalves
-	halves.history, halves.diagram, halves.fit = panes.SplitSide()
+	halves.history, halves.diagram, halves.areLargeEnough = panes.SplitSide()
 
-	// The panes were sized for the usual amount of text below them. A longer text shrinks the area, so clip them.
-	bottom := area.Y + area.H
-	for _, r := range []*canvas.Rect{&panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram} {
-		r.H = max(0, min(r.H, bottom-r.Y))
-	}
+	// The panes were sized for the usual amount of text below them. A longer text shrinks the area.
+	clipToBottom(area, &panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram)
+	p.division = panes
+	p.Main = panes.Main
 
 	hasSidePane := panes.Side.H > 0
-	p.Main = panes.Main
 	p.Boxed = hasSidePane || p.mainView == detailsView
 	if hasSidePane {
-		p.placeWithSidePane(in, halves)
+		focus := p.applyFocus(in.run)
+		p.placeWithSidePane(in, halves, focus)
 	} else {
 		p.placeAlone(area)
+	}
+}
+
+// clipToBottom shortens the panes that extend below area.
+func clipToBottom(area canvas.Rect, panes ...*canvas.Rect) {
+	bottom := area.Y + area.H
+	for _, r := range panes {
+		r.H = max(0, min(r.H, bottom-r.Y))
 	}
 }
 
 // sideHalves is the side pane, divided between the history and the sequence diagram.
 type sideHalves struct {
 	history, diagram canvas.Rect
-	fit              bool // the pane is large enough to be divided
+	areLargeEnough   bool // each half has room for its view
 }
 
 // divideArea divides an area into a main pane and, if there is room, a side pane and a pane for details. A view
@@ -213,14 +236,20 @@ func (p *plan) divideArea(in *situation, area canvas.Rect) layout.Panes {
 	return layout.Divide(usualArea, p.offsets, withDetails, in.run.Network().Heights)
 }
 
+// applyFocus returns the view that has the focus in a window with several panes. If that view has its own pane
+// beside the main one, applyFocus also switches the main pane from the grid back to the network.
+func (p *plan) applyFocus(r *runview.Run) *paneKind {
+	if !p.inOwnPane {
+		return pictureView
+	}
+
+	p.grid = false
+	return p.currentView(r)
+}
+
 // placeWithSidePane places the views of a large window: the picture, the details, and a side pane that has
 // either a single view or both the history and the sequence diagram.
-func (p *plan) placeWithSidePane(in *situation, halves sideHalves) {
-	focus := pictureView
-	if p.inOwnPane { // the user has moved the focus out of the main pane
-		focus = p.currentView(in.run)
-		p.grid = false // the main pane goes back to showing the network
-	}
+func (p *plan) placeWithSidePane(in *situation, halves sideHalves, focus *paneKind) {
 	place := func(view *paneKind, r canvas.Rect) {
 		border := framed
 		if view == focus && !in.isExport {
@@ -240,8 +269,12 @@ func (p *plan) placeWithSidePane(in *situation, halves sideHalves) {
 	}
 }
 
-// chooseSideView returns the view that fills the side pane, given the view that has the focus. If the history
-// and the sequence diagram can each have half of the pane, it reports isShared instead.
+// chooseSideView decides what the side pane shows, given the view that has the focus. In order of priority:
+//
+//  1. the details, if they are wanted and have no pane of their own;
+//  2. the sequence diagram, if the history does not need the pane;
+//  3. both the history and the diagram (isShared), if they fit;
+//  4. the diagram if it has the focus, and otherwise the history.
 func (p *plan) chooseSideView(focus *paneKind, halves sideHalves) (view *paneKind, isShared bool) {
 	// The study layout shows the details by default.
 	wantsDetails := focus == detailsView || (p.layoutMode == layout.Study && focus == pictureView)
@@ -250,14 +283,15 @@ func (p *plan) chooseSideView(focus *paneKind, halves sideHalves) (view *paneKin
 		return detailsView, false
 	}
 
-	isHistoryInMainPane := p.grid
-	if !p.hasHistory || isHistoryInMainPane {
+	if !p.hasHistory || p.mainShowsHistory() {
 		return diagramView, false
 	}
 
-	// A history with the focus should be at least as wide as it is in a small window.
-	isHalfTooNarrow := focus == historyView && halves.history.W < min(p.division.Side.W, layout.MinStudyW)
-	if halves.fit && !isHalfTooNarrow {
+	// A history with the focus should be as wide as in a small window, as far as the side pane allows.
+	const smallWindowWidth = layout.MinStudyW
+	minFocusedWidth := min(smallWindowWidth, p.division.Side.W)
+	isHalfTooNarrow := focus == historyView && halves.history.W < minFocusedWidth
+	if halves.areLargeEnough && !isHalfTooNarrow {
 		return nil, true
 	}
 

@@ -104,7 +104,7 @@ func (s *Screen) promptComparison() tea.Cmd {
 
 	// After the user has injected faults, the first press shows the run without them. The second press asks.
 	if !s.showsFaultComparison() && !r.Asks() {
-		if hasFaults := s.showFaultComparison(); hasFaults {
+		if hasFaults := s.tryOpenComparison(); hasFaults {
 			return s.Notify("")
 		}
 	}

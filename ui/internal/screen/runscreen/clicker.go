@@ -147,24 +147,23 @@ func (s *Screen) advanceToNextScenario() tea.Cmd {
 	return s.Notify(cmp.Or(s.describeUnfinished(end), s.describeResult(end)))
 }
 
-// Retreat handles a clicker's back button. It closes a comparison or a summary, or else goes to the previous stop.
+// Retreat handles a clicker's back button, which undoes the last press of the forward button.
 func (s *Screen) Retreat() tea.Cmd {
+	// The comparison of the run with and without the user's faults is not part of the lecture's sequence.
 	if s.showsFaultComparison() {
 		return s.CloseMode()
 	}
 
-	switch s.clickerState().back() {
-	case clickStop:
-		return s.retreatToStop()
-	case clickSummary:
+	switch clickToUndo := s.clickerState().back(); clickToUndo {
+	case clickEntry: // it opened this scenario, so return to the end of the previous one
+		return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(s.showLastFrame))
+	case clickSummary: // it opened the summary slide
 		s.run.SummaryAt = nil
 		return s.Notify("")
-	case clickContrast:
+	case clickContrast: // it added the author's contrasting run to that slide
 		return tea.Batch(s.Notify(""), s.CloseMode())
 	}
-
-	// The cursor is at the start of a scenario, so go to the end of the previous scenario.
-	return tea.Batch(s.moveInPlaylist(-1), s.playToEnd(s.showLastFrame))
+	return s.retreatToStop()
 }
 
 // showLastFrame shows what a clicker shows last of an entry whose script has been played.
@@ -267,8 +266,9 @@ func (s *Screen) retreatToStop() tea.Cmd {
 	return s.Back()
 }
 
-// moveWithinTrim calls move, which may skip many steps. While a trimmed script is presented, it pulls the
-// cursor back if the move has crossed either end of the trimmed range.
+// moveWithinTrim calls move, which may skip many steps. If the author has trimmed the presented script to a range
+// of steps, a forward move never passes the last of them. A backward move stops at the first, but a further move
+// may go on into the steps before it.
 func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
 	if !s.isOnPresentedScript() {
 		return move()
@@ -279,10 +279,11 @@ func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
 	to := s.run.Time.Cursor().Step
 
 	first, last := s.run.Extent()
+	skipsOverFirst := to < first && first < from
 	switch {
 	case to >= last:
-		return s.seekStep(last)
-	case to < first && first < from:
+		return s.seekStep(last) // also clears any "end of run" message, because the presentation goes on
+	case skipsOverFirst:
 		return s.seekStep(first)
 	}
 	return cmd

@@ -42,7 +42,7 @@ func (c *commands) runCommand(line string) prompt.Result {
 // fails stops the rest of a pasted batch of lines, because those lines assume that it holds.
 func (c *commands) runScriptLine(line string) prompt.Result {
 	before := c.run.Time.Cursor()
-	status, problem := c.run.Say(line)
+	status, problem := c.run.Execute(line)
 
 	// A cluster that kept running would replace the reply, or undo the rewind, before the user has seen it.
 	hasRewound := c.run.Time.Cursor().Step < before.Step
@@ -50,14 +50,22 @@ func (c *commands) runScriptLine(line string) prompt.Result {
 		c.Pause()
 	}
 
-	// The user's first client request switches the automatic clients off, which the status then mentions.
-	call, err := engine.ParseChoice(line)
-	isRequest := err == nil && call.Verb == engine.CallOp
-	if problem == "" && isRequest {
-		canonical := before.State().Spell(call)
-		status = putUserFirst(c.run, canonical, status)
+	if problem == "" {
+		status = c.stopAutomaticClientsOnRequest(line, before, status)
 	}
 	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
+}
+
+// stopAutomaticClientsOnRequest gives the user priority over the automatic clients if the line typed at a point is
+// a client request. It returns the status message, updated to say so. Any other line leaves status unchanged.
+func (c *commands) stopAutomaticClientsOnRequest(line string, at *timeline.Point, status string) string {
+	typed, err := engine.ParseChoice(line)
+	if err != nil || typed.Verb != engine.CallOp {
+		return status
+	}
+
+	request := at.State().Spell(typed) // replaces display names by node IDs
+	return putUserFirst(c.run, request, status)
 }
 
 // isFalseExpectation reports whether a line is a valid expectation that does not hold at a point.

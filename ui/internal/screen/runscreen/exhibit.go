@@ -112,15 +112,25 @@ func (f *frame) describePicture(v *pane.View) exhibit.Panel {
 // IsGrid and IsSequence allow the export to redraw the state grid or the sequence diagram as a vector figure instead.
 // Such a figure can neither hide anything nor apply the user's options, so they are set only for a plain view.
 func (f *frame) describeTextPane(kind *paneKind, v *pane.View) exhibit.Panel {
-	showsEverything := !f.plan.local && !v.Held && v.Covered == 0 && v.Scroll == 0
+	showsEverything := f.hidesNothing(v)
+	isStateGrid := kind == pictureView // the other pictures, the network and the history, are not text panes
 	hasDiagramOptions := v.Space.Causes || v.Space.Clocks || v.Space.Zoom != 0
 
 	return exhibit.Panel{
 		At:         v.Point,
 		Draw:       func(c *canvas.Canvas) { kind.draw(f, c, v) },
-		IsGrid:     showsEverything && kind == pictureView,
+		IsGrid:     showsEverything && isStateGrid,
 		IsSequence: showsEverything && kind == diagramView && !hasDiagramOptions,
 	}
+}
+
+// hidesNothing reports whether v shows the complete state at the cursor.
+func (f *frame) hidesNothing(v *pane.View) bool {
+	showsOneNodesKnowledge := f.plan.local
+	withholdsAnswer := v.Held // to an open question
+	isCoveredByPresenter := v.Covered != 0
+	isScrolled := v.Scroll != 0
+	return !showsOneNodesKnowledge && !withholdsAnswer && !isCoveredByPresenter && !isScrolled
 }
 
 // Shoot captures the screen without its controls.

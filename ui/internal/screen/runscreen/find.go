@@ -158,8 +158,7 @@ func (s *scriptSearch) matches(entry *script.Entry, event script.Event) bool {
 func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 	lesson := &s.run.Script.Head.Lesson
 	isLesson := lesson.ID != ""
-	hasStudentPassedIt := !s.hasCaughtUp && event.Point.Step != s.run.Player.At().Step
-	if !isLesson || hasStudentPassedIt {
+	if !isLesson || s.isBeforeStudentsStep(event) {
 		return false
 	}
 
@@ -172,6 +171,18 @@ func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 		return e.Text == lesson.Begins
 	}
 	return false
+}
+
+// isBeforeStudentsStep reports whether the student has already moved past an event of the script. The search
+// replays the script from the start, so it meets such events until it has caught up with the student.
+func (s *scriptSearch) isBeforeStudentsStep(event script.Event) bool {
+	if s.hasCaughtUp {
+		return false
+	}
+
+	// A script can rewind, so an earlier event may have a higher step number.
+	studentsStep := s.run.Player.At().Step
+	return event.Point.Step != studentsStep
 }
 
 // showsQuery reports whether the text that the user is looking for is in the description of a step, or in the

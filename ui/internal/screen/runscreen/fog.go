@@ -38,8 +38,9 @@ func (s *Screen) compareIndistinguishable() tea.Cmd {
 	return s.Notify(fmt.Sprintf(msgIndistinguishable, node))
 }
 
-// hidesObserver reports whether the screen hides what only an outside observer knows.
-func (c *viewChoices) hidesObserver() bool {
+// showsLocalView reports whether the screen shows only what one node can know, either of a single run or of two
+// compared runs. The rest is said to be "in fog".
+func (c *viewChoices) showsLocalView() bool {
 	comparison, comparing := c.mode.(*compare.Comparison)
 	return c.local || (comparing && comparison.InFog())
 }

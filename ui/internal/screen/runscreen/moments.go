@@ -26,16 +26,12 @@ func (s *Screen) previousMoment() tea.Cmd {
 // nextMoment goes to the next key moment, and takes new steps if it must.
 func (s *Screen) nextMoment() tea.Cmd {
 	r := s.run
-
-	// If no key moment is known ahead, step is as far as the run is known to go.
-	step, isMomentKnown := r.Pace.NextStop()
-	isTooFarToSearch := step-r.Time.Cursor().Step > pace.MaxSearchSteps
-	if isMomentKnown || (isTooFarToSearch && r.Timed()) {
+	if step, ok := findKnownStop(r); ok {
 		return s.seekAhead(step)
 	}
 
 	// Playing ahead would skip a question, or overtake the presenter of a live lecture.
-	if r.Asks() || r.AsksLater() || r.Quizzing || s.config.Follower.HasStarted() {
+	if r.HasOpenQuestion() || r.HasDeferredQuestion() || r.Quizzing || s.config.Follower.HasStarted() {
 		return s.Forward()
 	}
 
@@ -45,6 +41,21 @@ func (s *Screen) nextMoment() tea.Cmd {
 		status += suffixBackToDemo
 	}
 	return s.Notify(status)
+}
+
+// findKnownStop returns a step ahead of the cursor to which "next moment" can jump directly: a key moment that is
+// already known, or else the end of a long recording.
+func findKnownStop(r *runview.Run) (step int, ok bool) {
+	momentOrEnd, isMoment := r.Pace.NextStop()
+	if isMoment {
+		return momentOrEnd, true
+	}
+
+	// A recording in simulated time can end with thousands of routine steps. Playing ahead gives up after
+	// MaxSearchSteps, so it would take the user many presses to get through them.
+	end := momentOrEnd
+	isEndFarAway := end-r.Time.Cursor().Step > pace.MaxSearchSteps
+	return end, isEndFarAway && r.Timed()
 }
 
 // playToNextMoment takes new steps until one is a key moment, and returns the status message. It gives up when

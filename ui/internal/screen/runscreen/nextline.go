@@ -19,7 +19,7 @@ import (
 // arrangeNextLine fills the line above the key bar, which normally describes the next step. Advice on useful keys
 // takes priority, and then a challenge's banner. A replay or an export shows the recorded user's action there.
 func (p *plan) arrangeNextLine(in *situation) {
-	line := p.Choices
+	line := p.nextLineRect()
 	if isReplaying := in.viewed != nil; isReplaying || in.isExport {
 		p.place(actionPane, line, padded)
 		return
@@ -33,12 +33,16 @@ func (p *plan) arrangeNextLine(in *situation) {
 		// The picture marks the next step only if some text explains the mark.
 		isNextStepDescribedElsewhere := in.run.Browsing || p.mainView == detailsView
 		p.hidesNext = !isNextStepDescribedElsewhere
-	case p.showsChallenge || in.run.Running: // a running cluster's banner suggests a challenge
+	case p.showsChallenge || in.run.Running:
+		// decideMode has already set p.banner to the current challenge, or to an invitation to try one.
 		p.place(bannerPane, line, bare)
 	default:
 		p.place(nextStepPane, line, padded)
 	}
 }
+
+// nextLineRect returns the place of the line above the key bar, where the user chooses the next step.
+func (p *plan) nextLineRect() canvas.Rect { return p.Layout.Choices }
 
 // newAdvice returns a banner with a bold text, which may be empty, followed by the suggested keys.
 func newAdvice(text string, keys ...keymap.Hint) banner {
@@ -110,9 +114,12 @@ func adviseOnWhatIf(in *situation, v *pane.View, last whatif.Intervention) banne
 		return banner{}
 	}
 
-	hasStepsLeft := r.IsReplaying()
-	isAtStart := hasStepsLeft && !r.AtScript() && last.Fault == v.Point
-	isAtEnd := !hasStepsLeft && r.HidesSelection() // and the user has not selected a further step
+	// A saved what-if has the fault in its script. The user who replays it has injected nothing to undo.
+	hasJustInjectedFault := last.Fault == v.Point && !r.AtScript()
+
+	hasStepsLeft := r.HasStepsToReplay()
+	isAtStart := hasStepsLeft && hasJustInjectedFault
+	isAtEnd := !hasStepsLeft && r.LacksNextStep()
 
 	switch {
 	case isAtStart:
@@ -148,13 +155,29 @@ func adviseOnRun(in *situation, v *pane.View) banner {
 		return newAdvice("The cluster waits for you.", hint("client", intervene.NameRequests(r)), hint("clients", "automatic clients"))
 	case r.Running:
 		return banner{}
-	case r.AsksLater():
+	}
+	return adviseWhilePaused(in, v)
+}
+
+// adviseWhilePaused returns a banner that tells the user what comes next, if that is not an ordinary step.
+// Otherwise it returns an empty banner.
+func adviseWhilePaused(in *situation, v *pane.View) banner {
+	r, hint := in.run, in.keys.Hint
+	if r.HasDeferredQuestion() {
 		return newAdvice("", hint("forward", "a question about this step"))
-	case v.GoesBack():
+	}
+	if scriptRewindsNext := v.GoesBack(); scriptRewindsNext {
 		return newAdvice("", hint("forward", "rewind, and see another way that this can go"))
-	case hasEnded(r) && in.config.Follower == nil:
+	}
+
+	if hasEnded(r) {
+		if isInAudience := in.config.Follower != nil; isInAudience { // the presenter decides how to go on
+			return banner{}
+		}
 		return adviseAtEnd(in)
-	case !hasEnded(r) && r.HidesSelection() && r.Asked == nil: // no step is due, and no model checker result is shown
+	}
+
+	if r.LacksNextStep() && !r.HasCheckerQuery() {
 		return newAdvice("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
 	}
 	return banner{}

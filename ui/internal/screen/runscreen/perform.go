@@ -55,24 +55,35 @@ func (s *Screen) perform(action intervene.Action) tea.Cmd {
 	return nil
 }
 
-// takeStep applies a fault, a repair or a delivery to the run, and returns the status message. Crashes and cuts
-// go through the run's Crash and Cut methods, which are toggles.
+// takeStep applies a fault, a repair or a delivery to the run, and returns the status message.
 func takeStep(r *runview.Run, c engine.Choice) string {
-	// A fault names hosts, but Crash and Cut expect nodes.
-	nodeOn := func(host engine.NodeID) engine.NodeID { return r.View.World.System().NodesOn(engine.HostID(host))[0] }
 	isPlainCrash := c.Verb == engine.CrashHost && c.Kind == "" // no disk is lost
 	healsAllLinks := c.Verb == engine.HealLink && c.From == ""
 
 	switch {
 	case isPlainCrash, c.Verb == engine.RestartHost:
-		return r.Crash(nodeOn(c.From)) // restarts a host that is down
+		return toggleHost(r, engine.HostID(c.From))
 	case c.Verb == engine.DeliverMsg, healsAllLinks:
-		return r.Choose(c)
+		return r.Choose(c) // these are not faults, so they are simply taken
 	case c.Verb == engine.CutLink, c.Verb == engine.HealLink:
-		messageOnLink := engine.Choice{Verb: engine.DeliverMsg, From: nodeOn(c.From), To: nodeOn(c.To)}
-		return r.Cut(messageOnLink) // heals a link that is cut
+		return toggleLink(r, engine.HostID(c.From), engine.HostID(c.To))
 	}
-	return r.Inject(c)
+	return r.Inject(c) // checks the fault against the scenario's fault model first
+}
+
+// toggleHost crashes a host, or restarts it if it is down. It returns the status message.
+func toggleHost(r *runview.Run, host engine.HostID) string {
+	// Crash does both, and identifies the host by any of its nodes.
+	nodes := r.View.World.System().NodesOn(host)
+	return r.Crash(nodes[0])
+}
+
+// toggleLink cuts the link between two hosts, or heals it if it is cut. It returns the status message.
+func toggleLink(r *runview.Run, from, to engine.HostID) string {
+	// Cut does both, and identifies the link by a message that would cross it.
+	sys := r.View.World.System()
+	message := engine.Choice{Verb: engine.DeliverMsg, From: sys.NodesOn(from)[0], To: sys.NodesOn(to)[0]}
+	return r.Cut(message)
 }
 
 func (s *Screen) openPicker(p *intervene.Picker) tea.Cmd {

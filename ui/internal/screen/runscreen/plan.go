@@ -110,15 +110,15 @@ func decideMode(in *situation) *plan {
 		form:        in.chooseForm(in.w, in.h),
 		grid:        in.prefersGrid(r),
 		hasHistory:  r.Histories() != nil,
-		stage:       r.Stable.Stage,
+		stage:       r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
 		banner:      in.banner,
-		viewed:      in.viewed,
+		viewed:      in.viewed, // the current step of a replay, or nil
 		nodeCursor:  r.NodePinned || r.View.Focus == pane.OnCluster,
+		inFog:       in.showsLocalView(),
 	}
-	p.inFog = p.hidesObserver()
 
 	// A challenge guides the user, except while the user selects a step or queries the model checker.
-	p.showsChallenge = in.banner.ofChallenge && !r.Browsing && r.Asked == nil
+	p.showsChallenge = in.banner.ofChallenge && !r.Browsing && !r.HasCheckerQuery()
 
 	// A caption states a violation with its reason, so the status message need not repeat it.
 	p.hidesStatus = in.statusIsViolation && p.hasCaption()
@@ -142,16 +142,24 @@ func (p *plan) isStandard() bool { return p.form == frameForm }
 // chooseKeyLayers returns the sets of keys that override the usual ones. A challenge uses Enter, so its keys are
 // off where Enter has another meaning.
 func (p *plan) chooseKeyLayers(in *situation) keyLayers {
-	v := &in.run.View
-	selectsInTreeOrLog := v.Focus == pane.OnLog && (p.mainView == treeView || v.Scroll != 0)
-	isEnterTaken := p.inFog || selectsInTreeOrLog
+	isEnterTaken := p.showsLocalView() || p.hasListSelection(&in.run.View)
 
 	return keyLayers{
 		mode:      p.mode,
 		clicker:   p.IsPresenting(),
 		challenge: p.showsChallenge && !isEnterTaken,
-		readOnly:  in.editing,
+		readOnly:  in.editing, // the editor locks the run, so that no key can add a step
 	}
+}
+
+// hasListSelection reports whether the user has selected a branch in the tree, or a step in the log.
+func (p *plan) hasListSelection(v *pane.View) bool {
+	if isListFocused := v.Focus == pane.OnLog; !isListFocused { // the tree and the log share this focus
+		return false
+	}
+
+	// The tree always has a selection. The log has one once it is scrolled away from the current step.
+	return p.mainView == treeView || v.Scroll != 0
 }
 
 // chooseForm returns the form for a window. One that is too small for the frame gets the presenter's form.
@@ -191,13 +199,10 @@ func (p *plan) describeStep(in *situation) {
 	r := in.run
 	p.resetView(r)
 	p.setTextStyle(in)
-
-	v := &p.view
-	moment, replacesStepText := p.chooseMoment(in)
-	v.Moment = moment
-	v.Running = replacesStepText // as in a running cluster
+	p.setCaptionMoment(p.chooseMoment(in))
 
 	// Delaying a message is not a step, but it deserves a caption.
+	v := &p.view
 	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
 		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
 	}
@@ -206,6 +211,13 @@ func (p *plan) describeStep(in *situation) {
 		p.addressUserInCaption(in)
 		p.addViolationToNotes(in)
 	}
+}
+
+// setCaptionMoment makes the caption describe the key moment m, which may be nil. With replacesStepText, the panes
+// treat the run as running, which makes them show the moment alone and leave out the current step.
+func (p *plan) setCaptionMoment(m *moments.Moment, replacesStepText bool) {
+	p.view.Moment = m
+	p.view.Running = replacesStepText
 }
 
 // setTextStyle sets the options of p.view that control the wording and the size of text.
@@ -249,6 +261,10 @@ func (p *plan) resetView(r *runview.Run) {
 // grid, a protocol with a history shows that history instead.
 func (p *plan) prefersStateGrid() bool { return p.grid && !p.hasHistory }
 
+// mainShowsHistory reports whether the history chart replaces the network in the main pane. It does when the grid
+// is asked for and the protocol has a history.
+func (p *plan) mainShowsHistory() bool { return p.grid && p.hasHistory }
+
 // chooseMoment returns the key moment, such as a decision or a crash, for the caption to describe, or nil. When
 // steps pass too fast to be read, the moment replaces the text about the current step, and replacesStep is true.
 func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool) {
@@ -287,10 +303,7 @@ func (p *plan) addressUserInCaption(in *situation) {
 	if v.ForViewer || !in.isOwnFault(v.Moment) {
 		return
 	}
-
-	reworded := *v.Moment // a copy, because the run keeps the original
-	reworded.Moment = reworded.ForInjector()
-	v.Moment = &reworded
+	v.Moment = v.Moment.AddressedToUser()
 }
 
 // addViolationToNotes puts the violation before the notes at the last step of a counterexample, because the model
@@ -338,7 +351,7 @@ func (p *plan) statusRows(in *situation) int {
 
 // pictureHeights returns the least and the ideal height of the network, or of the history that replaces it.
 func (p *plan) pictureHeights(in *situation, w int) (least, ideal int) {
-	if p.grid && p.hasHistory {
+	if p.mainShowsHistory() {
 		return layout.MinHistoryRows, layout.IdealHistoryRows
 	}
 	return in.run.Network().Heights(w)

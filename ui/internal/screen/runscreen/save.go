@@ -121,7 +121,7 @@ func (s *save) writeInPlace() prompt.Result {
 }
 
 // writeCopy saves the run in a new file, and makes that file the target of later saves. In a browser, the file is
-// only downloaded.
+// only downloaded. If the original file is due to get the user's edits too, writeCopy updates it as well.
 func (s *save) writeCopy(file string) prompt.Result {
 	snapshot, err := s.run.Snapshot()
 	if err != nil {
@@ -133,12 +133,9 @@ func (s *save) writeCopy(file string) prompt.Result {
 	}
 
 	status := fmt.Sprintf(msgSavedCopy, shellword.QuotePath(file))
-
-	// New steps are never added to a hand-written file, so they force a copy. Other edits, such as notes, still
-	// belong in the original too.
-	isCopyForced := s.update != nil && s.update.NeedsCopy
-	if isCopyForced && !s.update.IsEmpty {
-		status = "Saved " + file + ". " + s.saveEditsInOriginal()
+	if s.originalNeedsEdits() {
+		outcome := s.saveEditsInOriginal()
+		status = "Saved " + file + ". " + outcome
 	}
 
 	if s.config.Browser {
@@ -150,6 +147,13 @@ func (s *save) writeCopy(file string) prompt.Result {
 	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
 	s.noteSaved()
 	return prompt.Result{Status: status}
+}
+
+// originalNeedsEdits reports whether saving a copy should also update the original file. New steps are never added
+// to a hand-written file, so they force a copy. Other edits, such as notes, still belong in the original.
+func (s *save) originalNeedsEdits() bool {
+	inPlaceUpdate := s.update // nil if the original cannot be updated
+	return inPlaceUpdate != nil && inPlaceUpdate.NeedsCopy && !inPlaceUpdate.IsEmpty
 }
 
 // saveEditsInOriginal updates the file that the run was opened from, and returns a sentence about the result.

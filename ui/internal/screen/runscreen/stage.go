@@ -48,7 +48,7 @@ func (p *plan) arrangePresenter(in *situation) {
 // arrangeStage divides the rows of the presenter layout between the narration and the main view. At the start
 // of a demonstration, a title slide takes the narration's place.
 func (p *plan) arrangeStage(in *situation, rows int) {
-	p.choosePresenterText(in.run)
+	p.adaptViewToClass(in.run)
 	textRows := p.measurePresenterText(in, rows)
 	textPane := stagePane
 
@@ -73,35 +73,46 @@ func (p *plan) showsNetworkOrHistory() bool {
 	return p.mainView == pictureView && !p.prefersStateGrid()
 }
 
-// choosePresenterText adapts p.view to the presenter layout. It removes the author's notes if they are not to be
-// shown, except in a replay. While the presenter pauses at a fully revealed step, it directs the class's attention.
-func (p *plan) choosePresenterText(r *runview.Run) {
+// adaptViewToClass prepares p.view for the presenter layout. It removes the author's notes if the class is not to
+// see them. While the presenter pauses at a fully revealed step, it highlights the note's subject in the picture.
+func (p *plan) adaptViewToClass(r *runview.Run) {
 	v := &p.view
-	isReplay := v.ForViewer
-	if !p.showsPresenterNotes() && !isReplay {
+	keepsNotes := p.showsPresenterNotes() || p.showsOnlyAuthorText()
+	if !keepsNotes {
 		isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
 		v.Script = slices.DeleteFunc(slices.Clone(v.Script), isNote)
 	}
 
 	if !r.IsCovered() && !r.Running {
-		p.directAttention(r)
+		p.highlightSubject(r)
+		p.hideCluesToPrediction(r)
 	}
 }
 
-// showsPresenterNotes reports whether the presenter layout shows the author's notes. That layout is also the
-// fallback for tiny windows. Nobody is presenting then, and the notes would not fit.
-func (p *plan) showsPresenterNotes() bool { return p.IsPresenting() && !p.hidesNotes && !p.zoomed }
+// showsOnlyAuthorText reports whether the generated description of the step is left out, as it is for the viewer
+// of a replay.
+func (p *plan) showsOnlyAuthorText() bool { return p.view.ForViewer }
 
-// directAttention highlights the subject of the note or question that a class sees. While the class is asked for a
-// prediction, it also hides the generated description of the step, which might give the answer away.
-func (p *plan) directAttention(r *runview.Run) {
-	if p.showsPresenterNotes() || (p.IsPresenting() && r.Asks()) {
+// showsPresenterNotes reports whether the presenter layout shows the author's notes.
+func (p *plan) showsPresenterNotes() bool {
+	// IsPresenting is false if this layout is only the fallback for a tiny window, where notes would not fit.
+	return p.IsPresenting() && !p.hidesNotes && !p.zoomed
+}
+
+// highlightSubject makes the picture highlight the nodes and columns that the visible note or question is about.
+func (p *plan) highlightSubject(r *runview.Run) {
+	showsQuestion := p.IsPresenting() && r.HasOpenQuestion()
+	if p.showsPresenterNotes() || showsQuestion {
 		p.view.Subject = r.Subject()
 	}
+}
 
-	isPredictionAskedNow := r.AwaitsPrediction() && !r.AsksLater()
-	if isPredictionAskedNow {
-		p.view.ForViewer = true // shows the author's text alone
+// hideCluesToPrediction hides the generated description of the step while the class is asked to predict the outcome.
+// It does so by switching to the view for a replay's viewer, which has only the author's text.
+func (p *plan) hideCluesToPrediction(r *runview.Run) {
+	isAskingNow := r.AwaitsPrediction() && !r.HasDeferredQuestion()
+	if isAskingNow {
+		p.view.ForViewer = true
 	}
 }
 

@@ -134,10 +134,10 @@ type statusSpace struct {
 // not, because important items can take all cells except those reserved for the title.
 func (s statusSpace) fitBeside(title string, all []statusItem) (items []statusItem, fits bool) {
 	maxForImportant := s.width - s.reservedForTitle
-	besideTitle := s.width - canvas.Width(title)
+	maxForOthers := s.width - canvas.Width(title)
 
-	items = fitStatusItems(all, maxForImportant, besideTitle)
-	return items, statusWidth(items) <= besideTitle
+	items = fitStatusItems(all, maxForImportant, maxForOthers)
+	return items, canvas.Width(title)+statusWidth(items) <= s.width
 }
 
 // shortenRank returns a copy of the items in which those of one rank have their short form, such as "1 rule off".
@@ -156,6 +156,7 @@ func shortenRank(items []statusItem, rank int) []statusItem {
 func (f *frame) shortTitle() (short string, reserved int) {
 	full := f.Run.View.Title
 	if name := f.Run.Scenario; name != "" {
+		// A scenario's name is never truncated, so reserve all of it, or the full title if that is narrower.
 		return name, min(len(name), canvas.Width(full))
 	}
 
@@ -165,7 +166,10 @@ func (f *frame) shortTitle() (short string, reserved int) {
 	if withoutSettings == protocol.Title {
 		short = capitalizeAsIn(protocol.Title, protocol.Name)
 	}
-	return short, min(canvas.Width(short), minTitleWidth)
+
+	// Any other title may be truncated, so reserve only enough to keep it readable.
+	const readableWidth = minTitleWidth
+	return short, min(canvas.Width(short), readableWidth)
 }
 
 // capitalizeAsIn returns name as title writes it, such as "Raft" for "raft", or unchanged if title lacks it.
@@ -274,12 +278,12 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 	return slices.Concat(items, f.budgetItems(), f.settingItems(), f.positionItems(), f.sessionItems())
 }
 
-// favorsTitleOver reports whether the title has priority over facts about the cluster, such as its quorum sizes.
-// It has at the start of a script. The exception is a line that also holds a real system's name and a warning,
-// because no room at all would be left for those facts.
+// favorsTitleOver reports whether the title gets its room before facts about the cluster, such as its quorum sizes.
+// The title comes first at the start of a script. But if the line also holds a real system's name and a warning,
+// the title would crowd those facts out completely, so it gets no priority then.
 func (f *frame) favorsTitleOver(cluster []network.StatusItem) bool {
 	isAtScriptStart := f.Run.View.Point.Parent == nil && !f.Run.Timed()
-	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition
+	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition // warnings are sorted first
 	isCrowded := f.showsSystemName() && hasWarning
 	return isAtScriptStart && !isCrowded
 }
@@ -296,11 +300,13 @@ func (f *frame) showsClusterItem(condition network.Condition) bool {
 	if f.plan.local { // no single node knows the state of the cluster
 		return false
 	}
+	if f.plan.isStandard() || f.plan.showsFaultComparison() {
+		return true
+	}
 
-	// The remaining layouts show only warnings, and only for a cluster that runs in simulated time.
-	showsAll := f.plan.isStandard() || f.plan.showsFaultComparison()
+	// The other layouts show only warnings, and only for a cluster that runs in simulated time.
 	isWarning := condition != network.NoCondition
-	return showsAll || (isWarning && f.Run.Timed())
+	return isWarning && f.Run.Timed()
 }
 
 // newClusterItem converts a fact or a warning about the cluster into an item of the status line.
@@ -320,21 +326,27 @@ func (f *frame) newClusterItem(c network.StatusItem, favorsTitle bool) statusIte
 	return item
 }
 
-// rankClusterItem returns the priority of an item about the cluster in a crowded status line. From high to low,
-// the ranks are rankCondition, rankCluster, rankInvariant and rankDetail. Only the first two may shorten the title.
+// rankClusterItem returns the priority of an item about the cluster in a crowded status line. If favorsTitle is set,
+// only a warning may take room from the run's title.
 func (f *frame) rankClusterItem(c network.StatusItem, favorsTitle bool) int {
+	const (
+		highest    = rankCondition
+		aboveTitle = rankCluster
+		belowTitle = rankInvariant
+		lowest     = rankDetail
+	)
 	isWarning := c.Condition != network.NoCondition
 	isOptional := c.Short == nil // it is left out rather than shortened
 
 	switch {
 	case isWarning:
-		return rankCondition
+		return highest
 	case isOptional || favorsTitle:
-		return rankDetail
+		return lowest
 	case c.IsRoutine && f.showsSystemName(): // that name has already taken room from the title
-		return rankInvariant
+		return belowTitle
 	}
-	return rankCluster
+	return aboveTitle
 }
 
 // hasStepInStatusLine reports whether the status line says "step 3 of 9". The standard layout has that beside the

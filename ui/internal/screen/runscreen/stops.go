@@ -71,12 +71,7 @@ func (s *Screen) isAtStop() bool {
 	if step <= first || step >= last || !s.isOnPresentedScript() {
 		return true
 	}
-
-	// A chapter's entry comes before its first step in the script, but the title is shown with that step.
-	isNotChapter := func(e *script.Entry) bool { return e.Kind != script.Chapter }
-	hasNoteOrQuestion := slices.ContainsFunc(r.Says(), isNotChapter) || r.AsksLater()
-	beginsChapter := len(r.Titles()) > 0
-	return hasNoteOrQuestion || beginsChapter || s.isAtDecisiveStep()
+	return r.HasNoteOrQuestion() || r.BeginsChapter() || s.isAtDecisiveStep()
 }
 
 // isAtDecisiveStep reports whether the step at the cursor deserves a pause even without a note: it decides a

@@ -80,12 +80,10 @@ func findReturnPoint(r *runview.Run) string {
 	if r.Origin != "" { // an earlier change of settings has already fixed the point
 		return r.Origin
 	}
-	if original := r.First(); original.Choices() == 0 {
+	if stepCount := r.OriginalScript().Choices(); stepCount == 0 {
 		return ""
 	}
-
-	lastScripted := r.Left()
-	return lastScripted.ID()
+	return r.LastScriptedUpToCursor().ID()
 }
 
 // switchToVariant ends the current run and puts r on the screen, paused at the same step. r is a newly opened run

@@ -18,9 +18,9 @@ import (
 
 const msgBackFromWhatIf = "Back at the script, where your what-if began."
 
-// showFaultComparison shows the run side by side with the same run without the user's faults. If the user has
+// tryOpenComparison shows the run side by side with the same run without the user's faults. If the user has
 // injected no faults, it does nothing and returns false.
-func (s *Screen) showFaultComparison() bool {
+func (s *Screen) tryOpenComparison() bool {
 	r := s.run
 	runs := r.CompareWithoutFaults()
 	if runs == nil {
@@ -38,31 +38,31 @@ func (s *Screen) showFaultComparison() bool {
 	return true
 }
 
-// hasLeftScriptByFault reports whether the user has left a script by injecting a fault, and page down should
-// therefore show the fault's effect and then lead back to the script.
+// hasLeftScriptByFault reports whether the screen shows a detour from a script that began with the user's fault.
 func (s *Screen) hasLeftScriptByFault() bool {
 	r := s.run
 	isFreePlay := r.Unscripted || r.Free
-	if isFreePlay || !r.DeviatesFromScriptAt(r.Time.Cursor()) {
+	if isFreePlay || !r.DeviatesFromScriptAt(r.Time.Cursor()) || s.showsOtherRun() {
 		return false
 	}
 
-	// Page down has other uses on these screens.
-	showsModelCheckersRun := s.suspended != nil
-	showsOtherComparison := s.mode != nil && !s.showsFaultComparison()
-	isInAudience := s.config.Follower.HasStarted()
-	if showsModelCheckersRun || showsOtherComparison || isInAudience {
-		return false
-	}
-
-	// A fault usually starts a what-if, which plays the rest of the script. After the end of a recording there is
-	// nothing left to play, but a lecturer still needs the way back.
-	return r.IsInWhatIf() || s.hasLeftLectureByFault()
+	// A fault usually starts a what-if, which plays the rest of the script. But if a lecture has played a recording
+	// to its end, nothing is left to play, and the fault starts no what-if.
+	return r.IsInWhatIf() || s.hasInjectedFaultInLecture()
 }
 
-// hasLeftLectureByFault reports whether the user has injected a fault since the last scripted step of a
+// showsOtherRun reports whether the screen shows a run besides the user's own experiment: one found by the model
+// checker, one chosen for a comparison, or the presenter's.
+func (s *Screen) showsOtherRun() bool {
+	showsModelCheckersRun := s.suspended != nil
+	showsChosenComparison := s.mode != nil && !s.showsFaultComparison()
+	isInAudience := s.config.Follower.HasStarted()
+	return showsModelCheckersRun || showsChosenComparison || isInAudience
+}
+
+// hasInjectedFaultInLecture reports whether the user has injected a fault since the last scripted step of a
 // lecture's scenario. Lessons and exercises do not count.
-func (s *Screen) hasLeftLectureByFault() bool {
+func (s *Screen) hasInjectedFaultInLecture() bool {
 	lesson := &s.run.Script.Head.Lesson
 	isLesson := lesson.ID != "" || lesson.Goal != ""
 	if s.playlist.Current() == nil || isLesson {
@@ -70,7 +70,7 @@ func (s *Screen) hasLeftLectureByFault() bool {
 	}
 
 	fault := s.run.LastIntervention().Fault
-	lastScripted := s.run.Left()
+	lastScripted := s.run.LastScriptedUpToCursor()
 	return fault != nil && fault.Step >= lastScripted.Step
 }
 
@@ -91,10 +91,10 @@ func (s *Screen) advanceWhatIf() tea.Cmd {
 	if s.showsFaultComparison() {
 		return s.leaveWhatIf()
 	}
-	if hasStepsLeft := s.run.IsReplaying(); hasStepsLeft {
+	if s.run.HasStepsToReplay() {
 		return s.playWhatIfToStop()
 	}
-	if isShown := s.showFaultComparison(); isShown {
+	if opened := s.tryOpenComparison(); opened {
 		return s.Notify("")
 	}
 	return s.leaveWhatIf()
@@ -103,7 +103,7 @@ func (s *Screen) advanceWhatIf() tea.Cmd {
 // leaveWhatIf returns to the step at which the user left the script by injecting a fault.
 func (s *Screen) leaveWhatIf() tea.Cmd {
 	r := s.run
-	departure := r.Left()
+	departure := r.LastScriptedUpToCursor()
 
 	// Make the current branch end at the script's furthest played step, so that stepping forward follows the
 	// script and does not repeat the fault.

@@ -49,10 +49,18 @@ func (r *Run) ShowsSummary() bool {
 }
 
 // IsAtScriptedStep reports whether the cursor is at one of the script's steps, and not at a step added by the user.
-func (r *Run) IsAtScriptedStep() bool {
-	lastScripted := r.Left()
-	return r.Time.Cursor() == lastScripted
+func (r *Run) IsAtScriptedStep() bool { return r.Time.Cursor() == r.LastScriptedUpToCursor() }
+
+// HasNoteOrQuestion reports whether the author has written something about the step at the cursor. A chapter
+// heading after the step does not count, because it introduces the next step.
+func (r *Run) HasNoteOrQuestion() bool {
+	entriesAtCursor := r.Says()
+	isAboutStep := func(e *script.Entry) bool { return e.Kind != script.Chapter }
+	return slices.ContainsFunc(entriesAtCursor, isAboutStep) || r.HasDeferredQuestion()
 }
+
+// BeginsChapter reports whether the step at the cursor is the first of a chapter, and so shows its title.
+func (r *Run) BeginsChapter() bool { return len(r.Titles()) > 0 }
 
 // HasMoreScript reports whether the script has a next entry to play.
 func (r *Run) HasMoreScript() bool { return r.Coming() != nil }

@@ -84,20 +84,18 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 	view := r.newNetworkView(v)
 	r.markMessages(view, v)
 
-	if isStepHidden := v.Covered&pane.CoverSentence != 0 && v.Before != nil; isStepHidden {
+	if isStepCovered(v) {
 		showBeforeStep(view, v)
 		return view
 	}
-	if isLocalView := v.Fog != nil; isLocalView {
-		view.Eyes = &scene.Eyes{Node: v.Fog.Node, Sight: v.Fog.Sight}
+	if localView := v.Fog; localView != nil {
+		showLocalView(view, localView)
 		return view
 	}
 
 	// Before a prediction, only the bare state is drawn: the marks of earlier steps might give the answer away.
 	if r.AwaitsPrediction() && !r.Running {
-		view.At = nil
-		view.World = v.World
-		view.Remaining = noAnimation
+		showBareState(view, v.World)
 	}
 	if r.Timed() && !isSecondOfComparison(v) { // the scheduler belongs to the first run
 		r.addSimulatedTime(view)
@@ -138,6 +136,24 @@ const noAnimation = 0
 // answer an open question, or because the presenter has covered it.
 func hidesOutcome(v *pane.View) bool {
 	return v.Held || v.Covered&pane.CoverObserver != 0
+}
+
+// isStepCovered reports whether the presenter has covered the sentence that says what v's step did.
+func isStepCovered(v *pane.View) bool {
+	hasStep := v.Before != nil // the start of a run has none
+	return hasStep && v.Covered&pane.CoverSentence != 0
+}
+
+// showLocalView makes the picture show the run through one node's eyes, with only what that node can know.
+func showLocalView(view *network.View, local *pane.Fog) {
+	view.Eyes = &scene.Eyes{Node: local.Node, Sight: local.Sight}
+}
+
+// showBareState makes the picture show the state w without any trace of the steps that led to it.
+func showBareState(view *network.View, w *engine.World) {
+	view.At = nil // without a point in the run, the picture has no steps to mark
+	view.World = w
+	view.Remaining = noAnimation
 }
 
 // showBeforeStep sets the picture back to just before v's step, and marks the node that is about to act, so that

@@ -346,14 +346,16 @@ func (r *Run) MoveChoice(by int) {
 	}
 }
 
-// HidesSelection reports whether the selected next step should not be highlighted. Some step is always selected,
-// even in an idle cluster. In a run that advances by itself, a highlight would suggest that the step is about to
-// happen. So it appears only if that is true, or if the user has picked the step.
-func (r *Run) HidesSelection() bool {
+// HidesSelection reports whether the selected step should not be highlighted. Some step is always selected, even
+// in an idle cluster, where a highlight would wrongly suggest that the step is about to happen.
+func (r *Run) HidesSelection() bool { return r.LacksNextStep() }
+
+// LacksNextStep reports whether a run that advances by itself has no step due, and the user has not picked one.
+func (r *Run) LacksNextStep() bool {
 	runsByItself := r.Timed() || r.IsInWhatIf()
-	willTakeSelected := !r.View.IsSelection
+	isMerelySelected := r.View.IsSelection // stepping forward would not take the selected step
 	isPickedByUser := r.Browsing
-	return runsByItself && !willTakeSelected && !isPickedByUser
+	return runsByItself && isMerelySelected && !isPickedByUser
 }
 
 // IsInWhatIf reports whether the cursor is in a what-if: the user has injected a fault into a script, and the rest

@@ -1,0 +1,29 @@
+package runview
+
+import (
+	"synod/engine/script"
+	"synod/engine/timeline"
+)
+
+// This file gives descriptive names to parts of run.Session, whose own names are released API and cannot change.
+
+// Execute runs a line typed at the prompt. It returns a status message, or else what is wrong with the line.
+func (r *Run) Execute(line string) (status, problem string) { return r.Say(line) }
+
+// HasOpenQuestion reports whether the run asks the user a question at the cursor.
+func (r *Run) HasOpenQuestion() bool { return r.Asks() }
+
+// HasDeferredQuestion reports whether a question at the cursor will be asked once the user has seen the step's outcome.
+func (r *Run) HasDeferredQuestion() bool { return r.AsksLater() }
+
+// HasCheckerQuery reports whether the user has asked the model checker something.
+func (r *Run) HasCheckerQuery() bool { return r.Asked != nil }
+
+// HasStepsToReplay reports whether the next step is already determined, for example by the rest of the script.
+func (r *Run) HasStepsToReplay() bool { return r.IsReplaying() }
+
+// OriginalScript returns the script as it was first opened, before any change of settings.
+func (r *Run) OriginalScript() *script.Script { return r.First() }
+
+// LastScriptedUpToCursor returns the point at which the run left its script, or the cursor if it has not left it.
+func (r *Run) LastScriptedUpToCursor() *timeline.Point { return r.Left() }
