@@ -236,8 +236,11 @@ func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 	if missing := goalBlockers(r, w, a); len(missing) > 0 {
 		out = append(out, phrase("stuck", strings.Join(missing, "; ")))
 	}
-	if w.Resting() != "" && r.Broken == nil {
-		out = append(out, show.Resting(w))
+
+	// The text of a violation already names the user's assumptions, so only other verdicts need this note.
+	hasViolation := r.Broken != nil
+	if assumptionNote := show.Resting(w); assumptionNote != "" && !hasViolation {
+		out = append(out, assumptionNote)
 	}
 	return out
 }
@@ -260,15 +263,14 @@ func (a About) modelNotes(r *explore.Report, w *engine.World) (out []string) {
 // traceNotes returns the caveats about a counterexample or a run to a goal: a shorter run may exist, the reported
 // length differs from the number of listed steps, or the run relies on a timer that may fire at any time.
 func traceNotes(r *explore.Report, w *engine.World) (out []string) {
-	// The run is the shortest only among those that were searched.
+	// To save states, a search may omit advisory messages: those, such as a Nack, whose effect a timeout can also
+	// have. A run that delivers them may be shorter, so a claim to be the shortest needs a caveat.
 	omittedAdvisoryMessages := r.Advised
-	isCalledShortest := len(r.Trace) > 0 && !r.Longer
-	if omittedAdvisoryMessages && isCalledShortest {
-		out = append(out, phrase("longer-advised", advisoryKinds(w.System())))
+	if omittedAdvisoryMessages && claimsShortestRun(r) {
+		out = append(out, phrase("shorter-run-with-omitted-messages", advisoryKinds(w.System())))
 	}
 
-	countsRequestAndReplyAsOne := r.Together && r.Length < len(r.Trace)
-	if countsRequestAndReplyAsOne {
+	if hasMergedSteps(r) {
 		out = append(out, phrase("merged-length", formatSteps(r.Length)))
 	}
 
@@ -279,18 +281,38 @@ func traceNotes(r *explore.Report, w *engine.World) (out []string) {
 	return out
 }
 
+// claimsShortestRun reports whether a search has found a run, and has gone on long enough to rule out a shorter one.
+func claimsShortestRun(r *explore.Report) bool {
+	mayNotBeShortest := r.Longer
+	return len(r.Trace) > 0 && !mayNotBeShortest
+}
+
+// hasMergedSteps reports whether the length that a search reports for its run is less than the number of listed
+// steps, because the search counted a request and its reply as one step.
+func hasMergedSteps(r *explore.Report) bool {
+	mergesRequestAndReply := r.Together
+	return mergesRequestAndReply && r.Length < len(r.Trace)
+}
+
 // coverageNotes returns the notes on what a search has not shown: invariants that no step exercised, liveness, runs
 // beyond the depth at which it stopped, and states that reductions skipped.
 func (a About) coverageNotes(r *explore.Report) (out []string) {
 	isSafe := r.Exhausted && r.Broken == nil
-	if isSafe && len(r.Idle) > 0 {
+	hasUnexercisedInvariants := len(r.Idle) > 0
+	if isSafe && hasUnexercisedInvariants {
 		out = append(out, describeUnexercised(r))
 	}
-	if isSafe && !a.Reaching() && !r.Vacuous() {
-		out = append(out, phrase("no-progress"))
+
+	// A proof of safety is easily mistaken for a proof that the protocol makes progress.
+	isGoalSearch := a.Reaching()
+	exercisedNothing := r.Vacuous()
+	if isSafe && !isGoalSearch && !exercisedNothing {
+		out = append(out, phrase("liveness-not-checked"))
 	}
 
-	hasStoppedEarly := !r.Exhausted && r.Broken == nil && !r.Found && r.Unjudged == ""
+	foundTrace := r.Broken != nil || r.Found
+	failedToEvaluateInvariant := r.Unjudged != ""
+	hasStoppedEarly := !r.Exhausted && !foundTrace && !failedToEvaluateInvariant
 	if hasStoppedEarly {
 		out = append(out, a.describeCompleteDepth(r))
 	}
@@ -320,15 +342,18 @@ func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 // Passed reports whether a complete search from w has exercised the invariants and found no violation.
 // If the file lists reachability properties, such as "a value is chosen", the search must reach those too.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
-	asksOwnInvariant := a.Invariant != ""
-	isSizedByGrow := a.grown.checked != "" // such a model may be too small to reach everything
-	listsProperties := w.System().Config().Promised != nil
+	isSafe := r.Exhausted && r.Broken == nil && !r.Vacuous()
 
-	needsReachability := listsProperties && !asksOwnInvariant && !isSizedByGrow
-	if needsReachability {
-		return r.Passed()
+	listsProperties := w.System().Config().Promised != nil
+	asksOwnInvariant := a.Invariant != ""
+	isSizedAutomatically := a.grown.checkedSize != "" // such a model may be too small to reach everything
+	if listsProperties && !asksOwnInvariant && !isSizedAutomatically {
+		hasReachedAll := len(r.Never) == 0
+		return isSafe && hasReachedAll
 	}
-	return r.Exhausted && r.Broken == nil && !r.Found && !r.Vacuous()
+
+	// The user's own invariant is checked by a search for its negation, so a find is a violation.
+	return isSafe && !r.Found
 }
 
 // unreachedNotes names the reachability properties that a check of invariants did not reach.

@@ -2,6 +2,7 @@ package ask
 
 import (
 	"context"
+	"slices"
 
 	"synod/engine"
 	"synod/engine/explore"
@@ -16,8 +17,8 @@ const growthProbe = 30_000
 
 // modelSizes has the phrases, such as "2 requests and no crash", for an answer about a model that Grow has chosen.
 type modelSizes struct {
-	checked    string // the model that the report is about; empty if the answer need not name it
-	unfinished string // a larger model whose search ran out of budget; may be empty
+	checkedSize    string // the model that the report is about; empty if the answer need not name it
+	unfinishedSize string // a larger model whose search ran out of budget; may be empty
 }
 
 // attempt is the search of one model.
@@ -32,44 +33,51 @@ type attempt struct {
 // With addCalls, it adds the client calls that are needed to exercise the invariant.
 //
 // Grow stores the most informative model in c, and its result in c.Report. A counterexample is best, then the
-// largest completed search, then an unfinished search. isLargest reports whether nothing is left to search.
-func (c *Case) Grow(ctx context.Context, addCalls bool) (isLargest bool, err error) {
+// largest completed search, then an unfinished search. isFinished reports whether the answer is final: Grow has
+// found a counterexample, or has completed the largest model.
+func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err error) {
 	models := c.modelsBySize(addCalls)
 	g := grower{Case: c, largest: models[len(models)-1], statesLeft: c.Options.Budget}
 	if c.Options.Budget == 0 {
 		models = []model{g.largest}
 	}
 
-	var best *attempt // the largest useful model whose search was completed
-	for i, q := range models {
-		a, err := g.searchModel(ctx, q)
+	var lastUseful *attempt // the latest completed search that exercised the invariant
+	for i, current := range models {
+		result, err := g.searchModel(ctx, current)
 		switch {
 		case err != nil:
 			return false, err
-		case a.report.Broken != nil:
-			c.setResult(a, modelSizes{})
+		case result.report.Broken != nil:
+			g.setCounterexample(result)
 			return true, nil
-		case !a.report.Exhausted:
-			c.setPartialResult(q, a, best)
+		case !result.report.Exhausted:
+			g.setPartialResult(current, result, lastUseful)
 			return false, nil
 		case i == len(models)-1:
-			g.setFinalResult(ctx, a, best, addCalls)
-		case g.isUseful(ctx, a):
-			best = a
-			g.announce(a)
+			g.setFinalResult(ctx, result, lastUseful, addCalls)
+		case g.isUseful(ctx, result):
+			lastUseful = result
+			g.announce(result)
 		}
 	}
 	return true, nil
+}
+
+// setCounterexample makes a search that found a violation c's result. A counterexample refutes the invariant
+// however small its model is, so the answer names no model size.
+func (c *Case) setCounterexample(violation *attempt) {
+	c.setResult(violation, modelSizes{})
 }
 
 // setPartialResult chooses what to report when the search of model q did not finish. It prefers the completed
 // search of a smaller model, unless that would hide that the property could not be judged. smaller may be nil.
 func (c *Case) setPartialResult(q model, unfinished, smaller *attempt) {
 	if smaller == nil || unfinished.report.Unjudged != "" {
-		c.setResult(unfinished, modelSizes{checked: unfinished.describe(c.At.World)})
+		c.setResult(unfinished, modelSizes{checkedSize: unfinished.describe(c.At.World)})
 		return
 	}
-	c.setResult(smaller, modelSizes{checked: smaller.describe(c.At.World), unfinished: c.describeLarger(q, smaller.model)})
+	c.setResult(smaller, modelSizes{checkedSize: smaller.describe(c.At.World), unfinishedSize: c.describeLarger(q, smaller.model)})
 }
 
 // setFinalResult reports the completed search of the largest model, which found no violation. usefulSmaller is
@@ -85,7 +93,7 @@ func (g *grower) setFinalResult(ctx context.Context, largest, usefulSmaller *att
 	if usefulSmaller == nil && !g.isUseful(ctx, largest) {
 		largest.report.MarkUnjudged(phrase("too-small"))
 	}
-	g.setResult(largest, modelSizes{checked: largest.describe(g.At.World)})
+	g.setResult(largest, modelSizes{checkedSize: largest.describe(g.At.World)})
 }
 
 // describeLarger returns a phrase that tells a larger model from a smaller one. Usually its size does, as in
@@ -122,7 +130,7 @@ func (c *Case) setResult(a *attempt, sizes modelSizes) {
 // past calls are therefore added to the list. Otherwise an earlier put(x) would cancel a planned put(x).
 func (q model) menuFrom(w *engine.World) engine.Menu {
 	m := q.menu
-	m.Calls = WithCalls(w, nil, m.Calls)
+	m.Calls = slices.Concat(matchingPastCalls(w, m.Calls), m.Calls)
 	return m
 }
 
@@ -134,13 +142,17 @@ type grower struct {
 	hasTriedRandomRuns bool
 }
 
-// searchModel searches q with the rest of the budget. At the first model that proves large, random runs are tried
-// too. If they find a violation, the result is about the largest model instead of q.
+// searchModel searches q, the next in a series of ever larger models, with the rest of the series' budget of states.
+//
+// Once in the series, when a model proves too large for a short search, it also tries random runs of the last and
+// largest model. If those find a violation, the result is about that model instead of q.
 func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
 	const unlimited = 0
 	switch {
 	case g.Options.Budget == unlimited:
-		return g.searchUpTo(ctx, q, unlimited, g.Options.Early)
+		// Without a budget, q is the only model, so its preliminary results go straight to the caller.
+		onPreliminaryResult := g.Options.Early
+		return g.searchUpTo(ctx, q, unlimited, onPreliminaryResult)
 	case g.hasTriedRandomRuns:
 		return g.searchExhaustively(ctx, q, g.statesLeft)
 	}
@@ -246,28 +258,28 @@ func (g *grower) notify(e explore.Early) {
 	}
 }
 
-// reword adapts a "no violation" answer to a model that Grow has chosen. The verdict then names the size of that
-// model, such as "2 requests and no crash", and the exact bounds move to a note. Other answers are returned
-// unchanged.
+// reword adapts a "no violation" answer to a model that Grow has chosen. The new verdict names the size of that
+// model, as in "No: it holds in all 900 states with 2 requests and no crash." Notes are added for the details.
+// Other answers are returned unchanged.
 func (s modelSizes) reword(answer Answer, r *explore.Report, w *engine.World) Answer {
 	isVacuous := r.Exhausted && r.Vacuous()
-	isSizedByGrow := s.checked != ""
+	isSizedByGrow := s.checkedSize != ""
 	hasSpecialVerdict := r.Broken != nil || r.Unjudged != "" || isVacuous
 	if !isSizedByGrow || hasSpecialVerdict {
 		return answer
 	}
 
-	answer.Short = phrase("grown-stopped", s.checked, show.Count(r.States))
+	answer.Short = phrase("undecided-at-size", s.checkedSize, show.Count(r.States))
 	if r.Exhausted {
-		answer.Short = phrase("grown-holds", formatAllStates(r.States), s.checked)
+		answer.Short = phrase("holds-at-size", formatAllStates(r.States), s.checkedSize)
 	}
 
-	notes := []string{phrase("grown-bounds", answer.Bounds)}
+	notes := []string{phrase("list-of-bounds", answer.Bounds)}
 	if calls := w.System().Config().Menu.Calls; len(calls) > 0 {
-		notes = append(notes, phrase("grown-calls", prose.JoinFunc(calls, ", ", formatCall)))
+		notes = append(notes, phrase("list-of-calls", prose.JoinFunc(calls, ", ", formatCall)))
 	}
-	if s.unfinished != "" {
-		notes = append(notes, phrase("grown-tried", s.unfinished))
+	if s.unfinishedSize != "" {
+		notes = append(notes, phrase("larger-size-unfinished", s.unfinishedSize))
 	}
 	answer.More = append(notes, answer.More...)
 	return answer

@@ -33,12 +33,15 @@ func (c *Case) modelsBySize(addCalls bool) []model {
 		largest.menu.Calls = slices.Concat(largest.menu.Calls, missingCalls)
 	}
 
-	return compactModels(w, largest.restrictions(w, addCalls))
+	// If the choice of calls is left to Grow, the smaller models may also make fewer calls, or make them in order.
+	mayChooseCalls := addCalls
+	models := largest.withSmallerModels(w, mayChooseCalls)
+	return removeDuplicateModels(w, models)
 }
 
-// restrictions returns q and ever smaller versions of it, the smallest first. Each adds one restriction to the
+// withSmallerModels returns q and ever smaller versions of it, the smallest first. Each adds one restriction to the
 // next larger one. Only with mayChooseCalls does it restrict the client calls and their order.
-func (q model) restrictions(w *engine.World, mayChooseCalls bool) []model {
+func (q model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
 	oneInvariant := q
 	if q.property == nil {
 		oneInvariant.property = mainInvariant(w.System())
@@ -75,9 +78,9 @@ func (q model) withoutFaults() model {
 	return q
 }
 
-// compactModels removes consecutive duplicates from models, which are sorted by size. A restriction that changes
+// removeDuplicateModels removes consecutive duplicates from models, which are sorted by size. A restriction that changes
 // nothing yields such a duplicate. The last copy is kept, so the list still ends with the unrestricted model.
-func compactModels(w *engine.World, models []model) []model {
+func removeDuplicateModels(w *engine.World, models []model) []model {
 	slices.Reverse(models) // CompactFunc keeps the first
 	models = slices.CompactFunc(models, func(a, b model) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&
@@ -106,18 +109,23 @@ func lowestUsefulBounds(w *engine.World, bounds []engine.Bound) []engine.Bound {
 
 	bounds = slices.Clone(bounds)
 	for rank, limit := range p.Limits {
-		i := slices.IndexFunc(bounds, func(b engine.Bound) bool { return b.Default && b.Limit == limit.Name })
+		isDefaultBound := func(b engine.Bound) bool { return b.Default && b.Limit == limit.Name }
+		i := slices.IndexFunc(bounds, isDefaultBound)
 		if i < 0 {
 			continue
 		}
 
 		limitsBallots := rank == 0 // by convention, a protocol declares that limit first
 		switch {
-		case !limitsBallots:
-			bounds[i].N--
-		case !needsTwoElections:
-			ballotsSoFar := bounds[i].N - limit.Default // a default bound is counted from the ballots in w
+		case limitsBallots && needsTwoElections:
+			// One more ballot would be too few, so the bound stays.
+		case limitsBallots:
+			// A default bound is N = the ballots so far + the protocol's default allowance.
+			allowance := limit.Default
+			ballotsSoFar := bounds[i].N - allowance
 			bounds[i].N = ballotsSoFar + 1
+		default:
+			bounds[i].N--
 		}
 	}
 	return bounds
@@ -154,20 +162,23 @@ func (q model) withTwoRivals(w *engine.World) model {
 		return q
 	}
 
+	// All servers run the same code, so any election timer shows their role and the kind of that timer.
+	serverRole := w.System().Role(elections[0].From).ID
+	electionTimerKind := elections[0].Kind
+
 	// Only the candidates may start an election, and clients talk only to the rivals.
 	q.candidates = candidates
 	q.rivals = rivals
-	q.menu.Never = slices.Concat(q.menu.Never, banTimerExcept(w.System(), elections[0], candidates))
+	q.menu.Never = slices.Concat(q.menu.Never, banTimerExcept(w.System(), serverRole, electionTimerKind, candidates))
 	q.menu.Calls = routeInTurn(w.System(), q.menu.Calls, rivals)
 	return q
 }
 
-// banTimerExcept forbids a kind of timer on all nodes with the role of its owner, except on the allowed ones.
-func banTimerExcept(sys *engine.System, timer engine.Choice, allowed []engine.NodeID) (bans []engine.Ban) {
-	role := sys.Role(timer.From).ID
+// banTimerExcept forbids a kind of timer on all nodes with the given role, except on the allowed ones.
+func banTimerExcept(sys *engine.System, role, timerKind string, allowed []engine.NodeID) (bans []engine.Ban) {
 	for _, n := range sys.Nodes() {
 		if n.Role == role && !slices.Contains(allowed, n.ID) {
-			bans = append(bans, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, From: n.ID, Kind: timer.Kind}})
+			bans = append(bans, engine.Ban{Choice: engine.Choice{Verb: engine.FireTimer, From: n.ID, Kind: timerKind}})
 		}
 	}
 	return bans
@@ -178,6 +189,8 @@ func routeInTurn(sys *engine.System, calls []engine.Choice, servers []engine.Nod
 	routed := slices.Clone(calls)
 	for i, call := range calls {
 		server := servers[i%len(servers)]
+
+		// Routes returns a copy of the call for each possible server, or nothing if the call already names one.
 		for _, route := range sys.Routes(call) {
 			if _, via := route.SplitVia(); via == server {
 				routed[i] = route

@@ -95,21 +95,28 @@ func indexOfCall(calls []engine.Choice, made engine.Choice) int {
 	return slices.Index(calls, open)
 }
 
-// WithCalls returns calls and more, for a fault model that From applies to w. Each of more can then
-// still be made, even if the run to w has made one like it.
+// WithCalls adds more client calls to the calls of a fault model, for a search that starts in w.
+//
+// A search crosses off one listed call for each matching operation in w's history. The result therefore lists
+// those past calls too. Otherwise an earlier put(x) would cancel an added put(x).
 func WithCalls(w *engine.World, calls, more []engine.Choice) []engine.Choice {
 	if len(more) == 0 {
 		return calls
 	}
-	left, _ := splitCalls(w, calls)
-	all := slices.Concat(calls, more)
-	var made []engine.Choice // each is used up by its own operation
+
+	notYetMade, _ := splitCalls(w, calls)
+	past := matchingPastCalls(w, slices.Concat(calls, more))
+	return slices.Concat(past, notYetMade, more)
+}
+
+// matchingPastCalls returns the client calls in w's history that match any of the given calls.
+func matchingPastCalls(w *engine.World, calls []engine.Choice) (past []engine.Choice) {
 	for _, op := range w.History().Ops() {
-		if indexOfCall(all, callOf(op)) >= 0 {
-			made = append(made, callOf(op))
+		if call := callOf(op); indexOfCall(calls, call) >= 0 {
+			past = append(past, call)
 		}
 	}
-	return slices.Concat(made, left, more)
+	return past
 }
 
 // checkBans rejects bans that have no effect on network n. A sent-set loses and duplicates messages
