@@ -84,7 +84,7 @@ func (a *app) dispatchCheck(cmd *cobra.Command, arg string, sf *searchFlags) err
 // searchPlan is a configured search that is ready to run.
 type searchPlan struct {
 	world        *engine.World   // the start state, under the search's fault model and network
-	at           *timeline.Point // the point of the run that the search starts from
+	at           *timeline.Point // the point of the run that the query is about
 	menu         engine.Menu     // the fault model
 	options      explore.Options
 	about        ask.About
@@ -111,7 +111,7 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 	}
 
 	sf.checksProperty = sf.goal == "" && sf.invariant == "" && sf.unknown == ""
-	sf.isCluster = a.namesCluster(arg)
+	sf.namesProtocol = a.namesCluster(arg)
 	ss, err := a.loadSearchStart(arg, sf)
 	if err != nil {
 		return err
@@ -201,23 +201,26 @@ func (p *searchPlan) buildTrace(start *searchStart, r *explore.Report, found []e
 
 // planSearch builds the start state and options of a search from the flags.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
+	// A search usually continues the user's run. But --unknown asks what a node can know, so it has to consider
+	// every run from the initial state.
+	searchFrom := ss.world
+	stepsBefore := ss.before
+	if sf.asksWhatNodeKnows() {
+		searchFrom = ss.start // the initial state
+		stepsBefore = nil
+	}
+
 	plan := &searchPlan{
 		about:        sf.query(ss),
-		from:         ss.world,
-		at:           ss.at,
-		before:       ss.before,
+		at:           ss.at, // the question is about this point of the run, wherever the search starts
+		from:         searchFrom,
+		before:       stepsBefore,
 		script:       ss.script,
 		isAtMark:     ss.isAtMark,
 		skippedSteps: ss.skippedSteps,
 		scriptCalls:  ss.scriptCalls,
 	}
 	plan.expect = func(r *explore.Report) string { return plan.formatExpectation(r, sf) }
-
-	// --unknown asks what a node can know, so it has to consider every run from the initial state.
-	if sf.unknown != "" {
-		plan.from = ss.start
-		plan.before = nil
-	}
 
 	var err error
 	if plan.options, err = a.buildSearchOptions(plan.about, sf); err != nil {
@@ -265,15 +268,17 @@ func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Op
 	return o, err
 }
 
-// setModel sets the plan's fault model (menu) and start state. By default, the query chooses the network, and may
-// adapt the fault model to it, for example by allowing lost messages. A user who passes --net or --drops has made
-// that choice, so the given fault model is then used unchanged.
+// setModel sets the plan's fault model, and prepares its start state with that fault model and a network.
+//
+// Each kind of query has a default network, and may adapt the given fault model to it, for example by allowing lost
+// messages. A user who passes --net or --drops has made that choice, so the given fault model is then used unchanged.
 func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
-	adapted, network := p.about.Place(p.from, given)
-	p.menu = adapted
+	query := p.about
+	faultModel, network := query.Place(p.from, given) // the query's defaults
 	if sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops") {
-		p.menu = given
+		faultModel = given
 	}
+	p.menu = faultModel
 
 	if sf.net != "" {
 		if network, err = engine.ParseNetwork(sf.net); err != nil {
@@ -284,7 +289,7 @@ func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
 		return err
 	}
 
-	if p.world, err = ask.From(p.from, p.menu, network); err != nil {
+	if p.world, err = ask.From(p.from, faultModel, network); err != nil {
 		return usageErrorf("%w", err)
 	}
 	return nil
@@ -338,32 +343,50 @@ func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
 	return about
 }
 
-// selectSearch sets p.search to the kind of search that answers the query.
-func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
-	isPropertyValid := sf.property == "" || p.about.Property != nil
-	checksInvariant := sf.checksProperty && isPropertyValid && !p.about.Reaching()
-	mayChooseModelSize := sf.isCluster && !sf.setsBounds() && !ss.hasBounds // as in "synod check raft"
-	hasExpression := p.about.Goal != ""
+// asksWhatNodeKnows reports whether the command has --unknown, which asks if a node can know an expression's value.
+func (sf *searchFlags) asksWhatNodeKnows() bool { return sf.unknown != "" }
 
+// selectSearch sets p.search to the kind of search that the command line asks for.
+func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 	switch {
-	case checksInvariant && mayChooseModelSize:
+	case sf.asksWhatNodeKnows(): // synod check FILE --unknown EXPR --node A1
+		return p.selectKnowledgeSearch(ss.world, sf.unknown)
+
+	case p.about.Goal != "": // synod check FILE --goal EXPR, or --invariant EXPR
+		return p.selectGoalSearch(sf.invariant)
+
+	case p.shouldGrowModel(ss, sf): // synod check raft
 		p.search = p.searchGrowingModels
-		return nil
-	case !hasExpression: // a property of the protocol, in the given model
+
+	default: // synod check FILE, which checks the protocol's own properties
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 			return ask.Break(ctx, ss.at, p.about.Property, w, o)
 		}
-		return nil
-	case sf.unknown != "":
-		return p.selectKnowledgeSearch(ss.world, sf.unknown)
 	}
-	return p.selectGoalSearch(sf.invariant)
+	return nil
+}
+
+// shouldGrowModel reports whether to check ever larger models instead of a single one. That is so if the user asks
+// about a protocol's invariants and leaves the model's size open, as in "synod check raft".
+func (p *searchPlan) shouldGrowModel(ss *searchStart, sf *searchFlags) bool {
+	hasUserBounds := sf.setsBounds() || ss.hasBounds // from flags such as --crashes, or from --with
+	if !sf.namesProtocol || hasUserBounds {
+		return false
+	}
+
+	// If --property names no single property, the ordinary search handles it: it accepts "all" and rejects a typo.
+	if sf.property != "" && p.about.Property == nil {
+		return false
+	}
+
+	asksReachability := p.about.Reaching()
+	return sf.checksProperty && !asksReachability
 }
 
 // selectKnowledgeSearch sets up the search of --unknown. It looks for a state that the node cannot tell from
 // the actual one, but in which the expression has another value.
 func (p *searchPlan) selectKnowledgeSearch(actual *engine.World, expression string) error {
-	x, err := script.Compile(p.about.Goal, p.world.System())
+	x, err := script.Compile(expression, p.world.System())
 	if err != nil {
 		return usageErrorf("--unknown: %w", err)
 	}
@@ -373,12 +396,17 @@ func (p *searchPlan) selectKnowledgeSearch(actual *engine.World, expression stri
 	p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 		return explore.Unknown(ctx, w, actual, p.about.Node, x.Eval, o)
 	}
-	p.expect = func(r *explore.Report) string { return script.Is(expression, r.There) }
+
+	// A saved trace leads to the state that was found, and asserts the expression's value there.
+	p.expect = func(r *explore.Report) string {
+		otherValue := r.There
+		return script.Is(expression, otherValue)
+	}
 	return nil
 }
 
-// selectGoalSearch sets up the search for a state in which the query's goal holds. If the user has given an
-// invariant instead, the goal is its negation.
+// selectGoalSearch sets up the search for a state in which the expression p.about.Goal holds. With --invariant X,
+// the parameter invariant is X, and p.about.Goal is already "not (X)". With --goal, invariant is empty.
 func (p *searchPlan) selectGoalSearch(invariant string) error {
 	// The invariant is compiled by itself first, so that an error has the column in the user's own text.
 	if invariant != "" {

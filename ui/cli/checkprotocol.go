@@ -19,7 +19,9 @@ import (
 // namesCluster reports whether arg is the name of a protocol, as in "synod check raft", and so stands for that
 // protocol's default cluster. A file of the same name has priority.
 func (a *app) namesCluster(arg string) bool {
-	if a.generated != nil || !namesOnlyProtocol(arg) {
+	// "synod own" builds a scenario from its flags, and arg is then the name of that scenario.
+	hasGeneratedScenario := a.generated != nil
+	if hasGeneratedScenario || !namesOnlyProtocol(arg) {
 		return false
 	}
 
@@ -31,12 +33,14 @@ func (a *app) namesCluster(arg string) bool {
 // loadSearchScript returns the script that arg names. For the name of a protocol, as in "synod check raft",
 // that is a script without steps for the protocol's default cluster.
 func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, error) {
-	if !sf.isCluster {
+	if !sf.namesProtocol {
 		s, _, err := a.loadScript(arg)
 		return s, err
 	}
 
-	session, err := run.Play(arg, "", 0, presets.Protocols())
+	const noOverrides = ""
+	const anySeed = 0 // only the session's configuration is used
+	session, err := run.Play(arg, noOverrides, anySeed, presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +48,8 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 	cfg := &session.Script.Head.Config
 	cfg.Names = nil // flags and traces know the nodes by their IDs
 
-	// Only the invariants are checked. The search makes too few calls to reach, for example, a state with siblings.
+	// Only the invariants are checked. The search makes few client calls, so it could fail a reachability property
+	// such as "a replica holds two conflicting versions" although the protocol is correct.
 	sys := session.Time.Start().World.System()
 	isReachability := func(id string) bool { return ask.Property(sys, id).Sometimes }
 	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), isReachability)
@@ -76,7 +81,7 @@ func (ss *searchStart) supplyCalls(sf *searchFlags) {
 		return
 	}
 
-	if sf.isCluster { // there is no script, so use the calls that exercise the protocol's invariants
+	if sf.namesProtocol { // there is no script, so use the calls that exercise the protocol's invariants
 		ss.menu.Calls = workload.Missing(ss.world, nil)
 		return
 	}
@@ -89,14 +94,19 @@ func (ss *searchStart) supplyCalls(sf *searchFlags) {
 func (ss *searchStart) firstScriptCalls(limit int) (calls []engine.Choice) {
 	for _, e := range ss.script.Entries {
 		isCall := e.Kind == script.Choose && e.Choice.Verb == engine.CallOp
-		if !isCall || len(calls) >= limit {
-			continue
-		}
-		if _, err := ss.world.Under(engine.Menu{Calls: []engine.Choice{e.Choice}}); err == nil {
+		if isCall && len(calls) < limit && acceptsCall(ss.world, e.Choice) {
 			calls = append(calls, e.Choice)
 		}
 	}
 	return calls
+}
+
+// acceptsCall reports whether a client call is valid in w's cluster. The engine validates calls when a fault model
+// is applied, so acceptsCall applies one that has only this call, and discards the resulting state.
+func acceptsCall(w *engine.World, call engine.Choice) bool {
+	faultModel := engine.Menu{Calls: []engine.Choice{call}}
+	_, err := w.Under(faultModel)
+	return err == nil
 }
 
 // setsBounds reports whether the flags set the size of the model or limit the search. If so, synod check must not
@@ -113,12 +123,12 @@ func (p *searchPlan) searchGrowingModels(ctx context.Context, _ *engine.World, o
 	c.Options = o
 	c.Options.Budget = workload.StateBudget
 	const addCalls = true
-	isLargest, err := c.Grow(ctx, addCalls)
+	isFinished, err := c.Grow(ctx, addCalls)
 
 	p.about = c.About
 	p.world = c.World
 	p.menu = c.Menu
 	p.isGrown = true
-	p.hasLarger = !isLargest
+	p.hasLarger = !isFinished
 	return c.Report, err
 }

@@ -121,21 +121,45 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
 func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
 	doc := newChecked(r, answer, plan.about, outcome.run)
-	doc.Assumed = plan.world.Assumed()
-	doc.Unchecked = len(plan.world.System().Config().Start) > 0 // the file dictates the initial state
+	doc.addAssumptions(plan.world)
 	doc.Changes = plan.changesOf(outcome.run)
 	doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
 	doc.addLiveness(r)
-	if limits, _ := ask.Limits(r, plan.world); len(limits) > 0 {
-		doc.Next = formatFlags(limits)
-	}
+	doc.suggestLimits(r, plan.world)
 
 	doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
-	for _, model := range outcome.smaller.Decided {
-		smallerSearch := Less{With: model.What, Found: model.Found(), Worlds: model.Report.States, Command: sf.rerunCommand(model.Flags)}
-		doc.Decided = append(doc.Decided, smallerSearch)
-	}
+	doc.addSmallerSearches(outcome.smaller.Decided, sf)
 	return a.printJSON(doc)
+}
+
+// addAssumptions records the parts of a search's start state that the user has dictated, and that the protocol may
+// thus be unable to reach: the script's "assume" steps, and an initial state that is written in its header.
+func (c *Checked) addAssumptions(start *engine.World) {
+	c.Assumed = start.Assumed()
+
+	hasHandWrittenStart := len(start.System().Config().Start) > 0
+	c.Unchecked = hasHandWrittenStart // "start_unchecked" in JSON
+}
+
+// suggestLimits sets c.Next, the flags to try in the next search, if an undecided search had no limit on
+// something that can grow for ever, such as the number of ballots.
+func (c *Checked) suggestLimits(r *explore.Report, start *engine.World) {
+	if limitFlags, _ := ask.Limits(r, start); len(limitFlags) > 0 {
+		c.Next = formatFlags(limitFlags)
+	}
+}
+
+// addSmallerSearches lists in c.Decided the searches of smaller models that reached a verdict although the full
+// search did not. Each entry has the command that repeats its search.
+func (c *Checked) addSmallerSearches(searches []*ask.Other, sf *searchFlags) {
+	for _, search := range searches {
+		c.Decided = append(c.Decided, Less{
+			With:    search.What, // the restriction that made the model smaller, in words
+			Found:   search.Found(),
+			Worlds:  search.Report.States,
+			Command: sf.rerunCommand(search.Flags),
+		})
+	}
 }
 
 // describeSensitivity names the assumptions that the verdict depends on, with a command that relaxes each.

@@ -142,11 +142,18 @@ func takesText(f *pflag.Flag) bool {
 	return !slices.Contains([]string{"bool", "int", "int64", "uint", "uint64", "float64", "duration"}, f.Value.Type())
 }
 
+// isTypingExternalCommand reports whether the line being completed has reached another program's command. Some
+// commands take one after "--", as in "synod grade WORKLOAD FOLDER -- python3 node.py".
+func (a *app) isTypingExternalCommand(cmd *cobra.Command) bool {
+	takesExternalCommand := strings.Contains(cmd.Use, " -- ")
+	rawArgs := a.args // cobra removes "--" from the arguments that it passes on
+	return takesExternalCommand && slices.Contains(rawArgs, "--")
+}
+
 // completeArguments returns the shell completions of the argument that follows args and starts with prefix.
 // The command's usage line, such as "run NAME|FILE|-", says what may come there.
 func (a *app) completeArguments(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
-	isInUsersCommand := strings.Contains(cmd.Use, " -- ") && slices.Contains(a.args, "--")
-	if isInUsersCommand {
+	if a.isTypingExternalCommand(cmd) { // leave its arguments to the shell
 		return nil, cobra.ShellCompDirectiveDefault
 	}
 

@@ -276,38 +276,48 @@ func playToShow(s *script.Script) (*plain.Run, error) {
 	return r, nil
 }
 
-// exportWriter validates the flags for a format and returns the function that writes a clip.
+// exportWriter validates the flags for a format and returns the function that writes a clip. There are three kinds
+// of output: the run's steps as text or a diagram, a web page with its own layout, and pictures of the terminal.
 func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
-	// A format writes the steps of the run, or pictures of the screen. One that can do both, such as svg, shows
-	// the screen for a single step, and the run for a range.
-	canShowScreen := fm.WriteFilm != nil
-	canShowRun := fm.WriteRun != nil
-	showsRun := !canShowScreen || (canShowRun && !c.Stretch.One)
-
-	isSequenceDiagram := showsRun && fm.Name == "svg"
-	if !isSequenceDiagram {
-		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
-			return nil, err
-		}
+	if err := e.validateForFormat(fm, c); err != nil {
+		return nil, err
 	}
 
-	if showsRun {
-		if err := e.validateForRun(fm, c); err != nil {
-			return nil, err
-		}
+	hasWebLayout := fm.Cards
+	switch {
+	case exportsSteps(fm, c):
 		return a.runWriter(fm, c.Run, c.Stretch, clip.RunOptions{ASCII: a.ascii, Messages: e.messages}), nil
-	}
-
-	if !fm.Timed {
-		if err := e.rejectFlags(fm.Name+" is not animated", "speed", "no-hold"); err != nil {
-			return nil, err
-		}
-	}
-	isWebPage := fm.Cards && !e.asksForScreen() // with the cards of the site, and no terminal
-	if isWebPage {
+	case hasWebLayout && !e.asksForScreen():
 		return a.pageWriter(ctx, e, c)
 	}
 	return a.screenWriter(ctx, fm, e, c)
+}
+
+// exportsSteps reports whether a format writes a clip's steps, as text or a diagram, rather than pictures of its
+// states. A format that can do both, such as svg, writes a picture if the user has selected a single step.
+func exportsSteps(fm *clip.Format, c *clip.Clip) bool {
+	canWritePictures := fm.WriteFilm != nil
+	canWriteSteps := fm.WriteRun != nil
+	isSingleStep := c.Stretch.One
+	return !canWritePictures || (canWriteSteps && !isSingleStep)
+}
+
+// validateForFormat returns a usage error if a flag does not apply to the export of a clip in the given format.
+func (e *exportFlags) validateForFormat(fm *clip.Format, c *clip.Clip) error {
+	isSequenceDiagram := exportsSteps(fm, c) && fm.Name == "svg"
+	if !isSequenceDiagram {
+		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
+			return err
+		}
+	}
+
+	switch {
+	case exportsSteps(fm, c):
+		return e.validateForRun(fm, c)
+	case !fm.Timed:
+		return e.rejectFlags(fm.Name+" is not animated", "speed", "no-hold")
+	}
+	return nil
 }
 
 // validateForRun checks the flags of an export that shows the steps of a run, and no screen.

@@ -24,18 +24,19 @@ var followUpTimeout = 5 * time.Second
 // findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time, to learn which
 // would change the answer. It does nothing for other results, with --first, or after a search of growing models,
 // whose budget it would exceed.
-func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (h ask.Hanging) {
-	hasRun := r.Broken != nil || r.Found || r.Refuted()
-	if sf.first || p.isGrown || hasRun || !r.Exhausted {
-		return h
+func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (sensitivity ask.Hanging) {
+	foundTrace := r.Broken != nil || r.Found || r.Refuted()
+	if sf.first || p.isGrown || foundTrace || !r.Exhausted {
+		return sensitivity
 	}
 
 	ctx, stop := context.WithTimeout(ctx, max(followUpTimeout, sf.timeout))
 	defer stop()
-	c := p.baseCase()
-	c.Report = r
-	c.Untested = r.Vacuous()
-	return c.HangsOn(ctx)
+
+	original := p.baseCase()
+	original.Report = r
+	original.Untested = r.Vacuous() // no step has exercised the invariant
+	return original.HangsOn(ctx)    // the assumptions that the answer depends on
 }
 
 // trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does nothing with
@@ -191,15 +192,19 @@ func (p *searchPlan) baseCase() *ask.Case {
 var searchControlFlags = []string{"json", "timeout", "first", "trace", "force", "max-states", "max-memory", "depth", "workers"}
 
 // rerunCommand returns the user's command line with some flags changed, to suggest as the next search. A change
-// sets a flag or, if it is Gone, removes it. The result is "" if flags cannot express the changes.
+// sets a flag, removes a flag, or removes one value of a repeatable flag, such as --never "crash A1". The result is
+// "" if that value comes from the scenario's file, because no flag can remove it there.
 func rerunCommand(cmd *cobra.Command, scenario string, changes []ask.Flag) string {
-	flags := keptFlags(cmd, changes)
+	flags := keptFlags(cmd, changes) // the user's flags, minus those that are replaced or removed
 	for _, change := range changes {
-		switch {
-		case !change.Gone:
+		isRemoval := change.Gone
+		isOnCommandLine := cmd.Flags().Changed(change.Name)
+		removesValueFromFile := isRemoval && change.Value != "" && !isOnCommandLine
+		if removesValueFromFile {
+			return ""
+		}
+		if !isRemoval {
 			flags = append(flags, change)
-		case change.Value != "" && !cmd.Flags().Changed(change.Name):
-			return "" // the value to remove comes from the file, so there is no flag to leave out
 		}
 	}
 

@@ -117,12 +117,15 @@ func (a *app) reportRecording(path string) {
 	fmt.Fprintln(a.errs, a.sanitize("The run is recorded. To watch, trim, annotate or export it: synod replay "+path))
 }
 
-// presentScript shows s in plain mode, on the screen, or as plain text, depending on the terminal
-// and the flags.
+// presentScript shows s in one of three ways, depending on the terminal and the flags: in line mode, where the
+// user types commands at a prompt (ui.Talk); on the full screen; or as a printed transcript.
 func (a *app) presentScript(s *script.Script, name string) error {
 	if err := a.screen.validate(); err != nil {
 		return err
 	}
+
+	// On a terminal, nodes get the names that the user knows from "synod play", such as A, B and C. Output to a pipe
+	// or a file keeps the script's node IDs.
 	if isTerminal(a.out) {
 		usePlayNames(s)
 		usePlayNames(a.screen.source)

@@ -27,7 +27,7 @@ type searchFlags struct {
 	timeout                      time.Duration
 	depth, maxStates, workers    int
 	checksProperty               bool // the command checks a property, rather than an expression
-	isCluster                    bool // the argument of synod check is a protocol's name
+	namesProtocol                bool // the argument of synod check is a protocol's name
 	leap                         int
 	memory                       string
 	rpc, full, timed, symmetry   bool

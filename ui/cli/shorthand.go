@@ -28,9 +28,14 @@ var startWords = map[string][]string{
 
 // expandShorthand rewrites a short command line to the full form that cobra parses. For example, "synod raft"
 // becomes "synod play raft", and "synod run.synod" becomes "synod open run.synod".
+//
+// It has two side effects. If the line plays a protocol, that protocol's parameters become flags of the play
+// command. If the line names an item of the start screen, the item is stored in a.screen.startItem.
 func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
+	// Find the indexes of the words, which are the arguments other than flags and their values. The command is not
+	// known yet, so the play command decides which flags take a value.
 	play, _, _ := root.Find([]string{"play"})
-	positions := findWords(play, args) // the indexes of the arguments that are not flags
+	positions := findWords(play, args)
 	if len(positions) == 0 {
 		return args
 	}
@@ -41,8 +46,9 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	}
 
 	word := args[positions[0]]
-	rest := slices.Delete(slices.Clone(args), positions[0], positions[0]+1)
-	canOpenStartScreen := len(positions) == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
+	rest := slices.Delete(slices.Clone(args), positions[0], positions[0]+1) // the other words and all flags
+	wordCount := len(positions)
+	canOpenStartScreen := wordCount == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
 	isCommand := func(name string) bool { return slices.Contains(commandNames(root), name) }
 
 	switch {
@@ -51,15 +57,15 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		a.addParameterFlags(play, protocolToPlay(args, positions))
 		return args
 
-	case word == "run" && len(positions) == 2 && a.hasScreen() && namesOnlyProtocol(args[positions[1]]):
-		// "run raft" means "play raft".
+	case word == "run" && wordCount == 2 && a.hasScreen() && namesOnlyProtocol(args[positions[1]]):
+		// "run raft" means "play raft", with the same flags.
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
 
-	case word == "help" && len(args) == 2 && namesOnlyProtocol(args[1]) && !isCommand(args[1]):
-		// "help raft" means "protocol raft".
-		return []string{"protocol", args[1]}
+	case word == "help" && len(rest) == 1 && namesOnlyProtocol(rest[0]) && !isCommand(rest[0]):
+		// "help raft", without flags, means "protocol raft".
+		return []string{"protocol", rest[0]}
 
-	case word == "replay" && len(args) == 1 && canOpenStartScreen:
+	case word == "replay" && len(rest) == 0 && canOpenStartScreen:
 		// "replay" alone opens the start screen's list of recordings.
 		a.screen.startItem = word
 		return rest
