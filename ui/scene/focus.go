@@ -22,23 +22,31 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 }
 
 // isFocus reports whether element t of the grid should be emphasized, because the last step is about it.
+// A wall is the line in a node's row that marks a threshold, such as an acceptor's promise.
 func (s *Scene) isFocus(t *Placed) bool {
 	focus := &s.focus
-	isBound := t.What == Edge // such as an acceptor's promise
-	rejectedColumn := focus.From
+	rejectedColumn := focus.From // the column of a value that the step has rejected, or ""
 
 	switch {
 	case focus.Kind == show.OnlyTime: // nothing has happened, except that time has passed
 		return false
-	case focus.Kind == show.MovesWall: // a node has moved its bound
-		return s.isInFocusRow(t) && isBound && t.New
-	case rejectedColumn != "": // a node's bound has rejected a value
-		isRejectedValue := t.What == Value && t.Col >= 0 && t.Key == rejectedColumn
-		return s.isInFocusRow(t) && (isBound || isRejectedValue)
+	case focus.Kind == show.MovesWall:
+		return s.isInFocusRow(t) && t.isWall() && t.New
+	case rejectedColumn != "": // emphasize the value, and the wall that has stopped it
+		return s.isInFocusRow(t) && (t.isWall() || t.isValueInColumn(rejectedColumn))
 	case s.focusHasColumn(focus):
 		return s.isFocusOfValueStep(t)
 	}
 	return s.showsFocusNode(t)
+}
+
+// isWall reports whether t draws a Wall, such as an acceptor's promise. Such elements have the kind Edge.
+func (t *Placed) isWall() bool { return t.What == Edge }
+
+// isValueInColumn reports whether t draws a value in the grid's column with the given key.
+func (t *Placed) isValueInColumn(key string) bool {
+	hasColumn := t.Col >= 0
+	return t.What == Value && hasColumn && t.Key == key
 }
 
 // isFocusOfValueStep reports whether element t should be emphasized after a step that is about a value. A decision

@@ -153,22 +153,23 @@ func Lanes(w *engine.World, order []engine.NodeID) *Time {
 	return t
 }
 
-// Over returns the sequence diagram of steps from through to of a run, counting from 1. Lanes
+// Over returns the sequence diagram of a run's steps, from step "from" through step "to", counting from 1. Lanes
 // without events are left out.
 func Over(line []*timeline.Point, from, to int) *Time {
-	t := Lanes(line[0].State(), nil)
-	worlds := []*engine.World{line[from-1].State()}
+	diagram := Lanes(line[0].State(), nil) // an empty diagram, with its lanes in the default order
+
+	states := []*engine.World{line[from-1].State()} // before the first step, and then after each step
 	for _, p := range line[from : to+1] {
-		m := t.Take(p.Parent.State(), p.Choice)
-		m.Step, m.Point = p.Step, p
-		t.addOutcomes(&m, show.Tell(p))
-		t.Moments = append(t.Moments, m)
-		worlds = append(worlds, p.State())
+		diagram.addStep(p)
+		states = append(states, p.State())
 	}
-	t.Lasting(worlds)
-	t.addInFlight(line[to].State().Flight(), from)
-	t.Keep(0)
-	return t
+
+	diagram.Lasting(states) // adds bars for conditions that span steps, such as a host being down
+	diagram.addInFlight(line[to].State().Flight(), from)
+
+	const onlyActiveLanes = 0
+	diagram.Keep(onlyActiveLanes)
+	return diagram
 }
 
 // Parcel is a group of messages in flight that have the same text and were sent by the same step.
@@ -215,15 +216,30 @@ func (t *Time) addInFlight(flight []engine.Envelope, from int) {
 	}
 }
 
-// addOutcomes adds a step's results to its entry m in the sequence diagram: a refusal, a decided value (m.Star),
-// the first violated invariant (m.Wrong), and a note for each event.
-func (t *Time) addOutcomes(m *Moment, a show.Account) {
-	// Network faults and waits have no short label, so they get the full sentence.
+// addStep appends the step that leads to p to the sequence diagram, with its label and its outcomes.
+func (t *Time) addStep(p *timeline.Point) {
+	m := t.Take(p.Parent.State(), p.Choice) // the step's arrow, dots and short label
+	m.Step = p.Step
+	m.Point = p
+
+	narration := show.Tell(p)
+	m.labelWithSentence(narration)
+	t.addOutcomes(&m, narration)
+	t.Moments = append(t.Moments, m)
+}
+
+// labelWithSentence labels a network fault or a wait with the sentence that narrates it, since such steps have no
+// short label. Other steps keep their label.
+func (m *Moment) labelWithSentence(a show.Account) {
 	switch a.Step.Choice.Verb {
 	case engine.CutLink, engine.HealLink, engine.PartitionHosts, engine.Wait:
 		m.Text = strings.TrimSuffix(show.Clean(a.Did), ".")
 	}
+}
 
+// addOutcomes adds a step's results to its entry m in the sequence diagram: a refusal, a decided value (m.Star),
+// the first violated invariant (m.Wrong), and a note for each event.
+func (t *Time) addOutcomes(m *Moment, a show.Account) {
 	m.MarkRefusal(show.Refusal(a.Step))
 	for _, s := range show.Milestones(a.Step) {
 		if outlook.IsDecision(a.Step.From.Protocol().Fact(s.Fact.Kind)) {
@@ -232,7 +248,10 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 	}
 
 	for _, e := range a.Events {
-		if !e.IsAside {
+		// An aside is the violation of a lemma, or of a property that the scenario does not promise. It gets a
+		// note, but is not shown as a failure.
+		isFailure := e.Kind == show.Violated && !e.IsAside
+		if isFailure {
 			m.Wrong = cmp.Or(m.Wrong, e.Broke())
 		}
 		if e.Kind == show.Blocked {
@@ -241,7 +260,7 @@ func (t *Time) addOutcomes(m *Moment, a show.Account) {
 
 		note := t.Note(e.Mark, e.Words(), cmp.Or(e.Node, a.Step.Choice.Actor()))
 		note.Good = e.IsDecision || e.Mark == styled.Check
-		note.Bad = e.Kind == show.Violated && !e.IsAside
+		note.Bad = isFailure
 		m.Notes = append(m.Notes, note)
 	}
 }

@@ -113,20 +113,32 @@ func (d *Diagram) wrapNote(text string) []string {
 }
 
 // Now returns the number of cells that the cursor and the selected next step take on the time axis.
-func (d *Diagram) Now() int {
-	long := 1
-	switch {
-	case d.Cell > 0, d.Terse && d.Next == nil:
+func (d *Diagram) Now() int { return d.cursorAndPreviewLength() }
+
+// cursorWidth is the width of the cursor if time runs right: its line, and a blank on each side.
+const cursorWidth = 3
+
+// cursorAndPreviewLength returns the number of cells on the time axis for the line that marks the cursor and for
+// the preview of the next step. A terse diagram has no such line, and a zoomed-out one has neither.
+func (d *Diagram) cursorAndPreviewLength() int {
+	isZoomedOut := d.Cell > 0
+	if isZoomedOut || (d.Terse && d.Next == nil) {
 		return 0
-	case d.Terse:
-		long = 0
-	case d.Right:
-		long = 3
 	}
+
+	previewLength := 1 // a blank, if no next step is selected
 	if d.Next != nil {
-		return long + d.Long(d.Next)
+		previewLength = d.Long(d.Next)
 	}
-	return long + 1
+
+	const cursorHeight = 1
+	switch timeRunsRight := d.Right; {
+	case d.Terse:
+		return previewLength
+	case timeRunsRight:
+		return cursorWidth + previewLength
+	}
+	return cursorHeight + previewLength
 }
 
 // labelWidth returns the smallest step width at which text fits below its lane, capped at limit and
@@ -151,11 +163,7 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 func (d *Diagram) Draw() {
 	d.layOut()
 	d.drawLanes()
-
-	// The highlighted numbers come first, and the others get the room that is left.
-	const highlighted, others = false, true
-	d.drawStepNumbers(highlighted)
-	d.drawStepNumbers(others)
+	d.drawStepNumbers()
 
 	if isZoomedOut := d.Cell != 0; isZoomedOut {
 		d.drawZoomedOut()
@@ -380,34 +388,68 @@ func (d *Diagram) drawBar(b *scene.Bar, from, to, known int) {
 	}
 }
 
-// drawStepNumbers draws either the highlighted step numbers or, with others, the remaining ones
-// that still fit.
-func (d *Diagram) drawStepNumbers(others bool) {
-	w, _ := d.c.Size()
-	d.taken = append(d.taken, make([]bool, w+1-len(d.taken))...)
+// drawStepNumbers labels the steps with their numbers. The highlighted numbers are drawn first, and the others get
+// the room that is left.
+func (d *Diagram) drawStepNumbers() {
+	width, _ := d.c.Size()
+	d.taken = make([]bool, width) // the columns that the numbers occupy so far
+
+	drawNumber := d.drawNumberInMargin
+	if timeRunsRight := d.Right; timeRunsRight {
+		drawNumber = d.drawNumberOnTop
+	}
+
 	for i := range d.Moments {
-		text, look := strconv.Itoa(d.Moments[i].Step), d.Look(&d.Moments[i])
-		if others != (look.Name == canvas.Frame) {
-			continue
-		}
-		x, y := d.xy(d.start[i], 0)
-		on := d.targets[d.start[i]]
-		if !d.Right {
-			x = d.edge - 1 - len(text)
-			on.Text(max(0, x-1), y, look.Lead, canvas.Select.Bold())
-			on.Text(x, y, text, look.Name)
-			on.Text(d.edge-1, y, look.Mark, canvas.Plain.Bold())
-			continue
-		}
-		span := d.taken[min(x, w):min(x+len(text)+1, w)]
-		if others && slices.Contains(span, true) {
-			continue
-		}
-		on.Text(on.Text(x, y, text, look.Name), y, look.Mark, canvas.Plain.Bold())
-		for k := range span {
-			span[k] = true
+		if look := d.Look(&d.Moments[i]); look.highlightsNumber() {
+			drawNumber(i, look)
 		}
 	}
+	for i := range d.Moments {
+		if look := d.Look(&d.Moments[i]); !look.highlightsNumber() {
+			drawNumber(i, look)
+		}
+	}
+}
+
+// highlightsNumber reports whether a step's number stands out. Ordinary numbers have the style of the frame.
+func (l *Look) highlightsNumber() bool {
+	numberStyle := l.Name
+	return numberStyle != canvas.Frame
+}
+
+// drawNumberInMargin draws the number of the i'th visible step, right-aligned in the left margin. The look may add
+// a symbol before the number (Lead) and one after it (Mark). Time must run down.
+func (d *Diagram) drawNumberInMargin(i int, look Look) {
+	number := strconv.Itoa(d.Moments[i].Step)
+	markX := d.edge - 1 // the last column of the margin
+	numberX := markX - len(number)
+	_, y := d.xy(d.start[i], 0)
+
+	clickable := d.targets[d.start[i]]
+	clickable.Text(max(0, numberX-1), y, look.Lead, canvas.Select.Bold())
+	clickable.Text(numberX, y, number, look.Name)
+	clickable.Text(markX, y, look.Mark, canvas.Plain.Bold())
+}
+
+// drawNumberOnTop draws the number of the i'th visible step in the top row, and marks its columns as taken. A number
+// that would overlap another is left out, unless it is highlighted. Time must run to the right.
+func (d *Diagram) drawNumberOnTop(i int, look Look) {
+	number := strconv.Itoa(d.Moments[i].Step)
+	x, y := d.xy(d.start[i], 0)
+
+	const padding = 1
+	width, _ := d.c.Size()
+	isTaken := d.taken[min(x, width):min(x+len(number)+padding, width)]
+	if slices.Contains(isTaken, true) && !look.highlightsNumber() {
+		return
+	}
+	for column := range isTaken {
+		isTaken[column] = true
+	}
+
+	clickable := d.targets[d.start[i]]
+	afterNumber := clickable.Text(x, y, number, look.Name)
+	clickable.Text(afterNumber, y, look.Mark, canvas.Plain.Bold())
 }
 
 // drawCursor draws a line across the lanes at the current step, and a preview of the selected next step.
@@ -435,9 +477,7 @@ func (d *Diagram) drawCursor() {
 func (d *Diagram) drawPreview() {
 	start, end := d.previewSpan()
 	look := d.Look(d.Next)
-	for i := start; i < min(end, len(d.targets)); i++ {
-		d.targets[i] = d.c.Aim(look.Aim)
-	}
+	d.setClickTarget(start, end, look.Aim)
 
 	timeRunsDown := !d.Right
 	x, y := d.xy(start, 0)
@@ -448,30 +488,43 @@ func (d *Diagram) drawPreview() {
 
 	const isNext = true
 	d.drawMoment(d.Next, start, isNext, look)
+
+	// The screen can animate a message along its arrow, but only within one row.
 	if timeRunsDown {
-		d.reportNextArrow(y)
+		d.reportArrowForAnimation(y)
 	}
 }
 
-// previewSpan returns the range of the time axis that the preview of the next step occupies. It follows the
-// cursor's line. If time runs down, it is a single row.
+// setClickTarget makes everything that is later drawn from start up to end on the time axis a link to target.
+func (d *Diagram) setClickTarget(start, end int, target canvas.Target) {
+	// Each position on the axis is drawn through its own view of the canvas, which tags the cells with a target.
+	for i := start; i < min(end, len(d.targets)); i++ {
+		d.targets[i] = d.c.Aim(target)
+	}
+}
+
+// previewSpan returns the range of the time axis that the preview of the next step occupies. The preview comes
+// after the line that marks the cursor. If time runs down, it is a single row.
 func (d *Diagram) previewSpan() (start, end int) {
-	cursorAndPreviewLength := d.Now()
-	end = d.cursor + cursorAndPreviewLength
+	end = d.cursor + d.cursorAndPreviewLength()
 	if timeRunsDown := !d.Right; timeRunsDown {
 		return end - 1, end
 	}
-
-	const cursorWidth = 3 // the line, and a blank on each side
 	return d.cursor + cursorWidth, end
 }
 
-// reportNextArrow tells the optional callback d.Goes where the next step's message is drawn: in row y, between
-// the columns of two lanes.
-func (d *Diagram) reportNextArrow(y int) {
+// reportArrowForAnimation tells the diagram's owner where the next step's message is drawn, so that the owner can
+// animate it: in row y, from the sender's column to the receiver's.
+func (d *Diagram) reportArrowForAnimation(y int) {
+	onNextArrow := d.Goes // an optional callback
 	arrow := d.Next.Arrow
-	isMessage := arrow != nil && arrow.End != scene.Links // and not a link that is cut or healed
-	if isMessage && d.Goes != nil {
-		d.Goes(d.c, y, d.lane[arrow.From], d.lane[arrow.To])
+	if onNextArrow != nil && isMessageArrow(arrow) {
+		onNextArrow(d.c, y, d.lane[arrow.From], d.lane[arrow.To])
 	}
+}
+
+// isMessageArrow reports whether a step's arrow, which may be nil, shows a message. The other arrows, marked with
+// scene.Links, show a network link that is cut or healed.
+func isMessageArrow(arrow *scene.Arrow) bool {
+	return arrow != nil && arrow.End != scene.Links
 }

@@ -79,7 +79,7 @@ func (d *Diagram) drawLabel(m *scene.Moment, at int, look Look) int {
 // labelStyle returns the style of a step's label. A lost message is shown as a danger, and a step without a message
 // matches its first dot. If look has an ink, that overrides both.
 func labelStyle(m *scene.Moment, look Look) canvas.Style {
-	isMessage := m.Arrow != nil && m.Arrow.End != scene.Links // and not a link that is cut or healed
+	isMessage := isMessageArrow(m.Arrow)
 	switch {
 	case isMessage && m.Arrow.End == scene.Lost:
 		return look.inkOr(canvas.Danger)
@@ -92,30 +92,44 @@ func labelStyle(m *scene.Moment, look Look) canvas.Style {
 // drawNote draws an outcome of a step, with its mark, at position at on the time axis. It returns the note's length
 // along that axis: columns if time runs to the right, and otherwise rows.
 func (d *Diagram) drawNote(note scene.Note, at int, look Look) int {
+	if hasNoLane := note.Lane < 0; hasNoLane {
+		note.Lane = 0 // use the first
+	}
+
 	style := noteStyle(note, look)
-	writeWithMark := func(text string, lane, length int) {
-		markAt := d.writeBeside(at, length, lane, text, style)
-		d.putGlyph(at, markAt, note.Mark, style)
+	if timeRunsRight := d.Right; timeRunsRight {
+		return d.drawNoteBelowLane(note, at, style)
+	}
+	return d.drawNoteBesideLane(note, at, style)
+}
+
+// drawNoteBelowLane draws a note's mark on its horizontal lane, and its text below. It returns the note's width.
+func (d *Diagram) drawNoteBelowLane(note scene.Note, column int, style canvas.Style) (width int) {
+	laneRow := d.lane[note.Lane]
+	width = d.labelWidth(note.Text, maxNoteWidth)
+
+	d.writeBelow(column, width, laneRow, note.Text, style)
+	d.putGlyph(column, laneRow, note.Mark, style)
+	return width
+}
+
+// drawNoteBesideLane draws a note's mark on its vertical lane, and its text next to the mark. A note of several
+// lines needs the whole width, so it starts at the left edge instead. The result is the number of rows.
+func (d *Diagram) drawNoteBesideLane(note scene.Note, row int, style canvas.Style) (height int) {
+	column := d.lane[note.Lane]
+	lines := []string{note.Text}
+	if wrapped := d.wrapNote(note.Text); len(wrapped) > 1 {
+		column = d.edge
+		lines = wrapped
 	}
 
-	lane := d.lane[max(0, note.Lane)]
-	if d.Right {
-		columns := d.labelWidth(note.Text, maxNoteWidth)
-		writeWithMark(note.Text, lane, columns)
-		return columns
+	const lineHeight = 1
+	for i, line := range lines {
+		markColumn := d.writeBeside(row+i, lineHeight, column, line, style) // may shift the line to make it fit
+		if i == 0 {
+			d.putGlyph(row, markColumn, note.Mark, style)
+		}
 	}
-
-	lines := d.wrapNote(note.Text)
-	if len(lines) <= 1 {
-		writeWithMark(note.Text, lane, 1)
-		return 1
-	}
-
-	// A long note needs the whole width, so it starts at the left edge.
-	for i := 1; i < len(lines); i++ {
-		d.writeBeside(at+i, 1, d.edge, lines[i], style)
-	}
-	writeWithMark(lines[0], d.edge, len(lines))
 	return len(lines)
 }
 
