@@ -31,6 +31,12 @@ type Phrase struct {
 	Position int
 }
 
+// occursIn reports whether a query contains every keyword of the phrase, in any order and inflection.
+func (p Phrase) occursIn(query string) bool { return Matches(query, p.Text) }
+
+// hasKeyword reports whether the phrase contains a keyword, in any inflection.
+func (p Phrase) hasKeyword(keyword string) bool { return Matches(p.Text, keyword) }
+
 // NewDocument returns a document with the text of each scope.
 func NewDocument(title, group, text string) Document {
 	own := Tokenize(title)
@@ -54,53 +60,69 @@ const positionLimit = 1 << 10
 // IsIncidental reports whether only the document's text matches.
 func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unranked }
 
-// Find returns the documents that match all keywords: first by phrase, then by title or group, and
-// last by their text. find.js does the same in a browser.
+// Find returns the documents that match all keywords, in three tiers. First come those that are listed under a
+// phrase in the query, such as "split brain", the best first. Then come matches in the title or group, and last
+// those that need the document's text. find.js does the same in a browser.
 func Find(documents []Document, keywords []string) []Match {
-	var found, incidental []Match
+	var byPhrase, byTitleOrGroup, byText []Match
 	for i, d := range documents {
-		// The keywords that no phrase covers must be among the document's words. The narrowest scope counts.
+		// The keywords that no phrase covers must be among the document's words.
 		phrase := bestPhraseMatch(d.Phrases, keywords)
-		scope := slices.IndexFunc(d.Words[:], func(words []string) bool {
-			return len(phrase.uncovered) == 0 || MatchesWithSynonyms(words, phrase.uncovered)
-		})
-		if scope < 0 {
+		scope, ok := d.narrowestScopeWith(phrase.uncovered)
+		if !ok {
 			continue
 		}
 
-		m := Match{Index: i, Scope: Scope(scope), Rank: phrase.rank}
-		if m.IsIncidental() {
-			incidental = append(incidental, m)
-		} else {
-			found = append(found, m)
+		m := Match{Index: i, Scope: scope, Rank: phrase.rank}
+		switch hasPhrase := phrase.rank != unranked; {
+		case hasPhrase:
+			byPhrase = append(byPhrase, m)
+		case scope == InText:
+			byText = append(byText, m)
+		default:
+			byTitleOrGroup = append(byTitleOrGroup, m)
 		}
 	}
 
-	slices.SortStableFunc(found, func(a, b Match) int { return cmp.Compare(a.Rank, b.Rank) })
-	return append(found, incidental...)
+	slices.SortStableFunc(byPhrase, func(a, b Match) int { return cmp.Compare(a.Rank, b.Rank) })
+	return slices.Concat(byPhrase, byTitleOrGroup, byText)
+}
+
+// narrowestScopeWith returns the smallest part of d that has all keywords or their synonyms. Each scope includes
+// the narrower ones. ok is false if even the whole document lacks a keyword.
+func (d Document) narrowestScopeWith(keywords []string) (_ Scope, ok bool) {
+	for _, scope := range []Scope{InTitle, InGroup, InText} {
+		if len(keywords) == 0 || MatchesWithSynonyms(d.Words[scope], keywords) {
+			return scope, true
+		}
+	}
+	return 0, false
 }
 
 // phraseMatch describes how well one of a document's phrases matches a query.
 type phraseMatch struct {
-	uncovered []string // the keywords that are not in the phrase
-	position  int      // see Phrase
-	rank      int      // lower is better
+	uncovered    []string // the keywords that are not in the phrase
+	documentRank int      // the document's place among those with the phrase, from 0
+	rank         int      // lower is better
 }
 
-// bestPhraseMatch returns the best match among the phrases that occur in a query. For the query "raft split
-// brain", the phrase "split brain" matches and leaves "raft" uncovered. If no phrase occurs, the match is unranked.
+// bestPhraseMatch returns the best match among those of a document's phrases that occur in a query. For the query
+// "raft split brain", the phrase "split brain" matches and leaves "raft" uncovered. If no phrase occurs, the match
+// is unranked.
 func bestPhraseMatch(phrases []Phrase, keywords []string) phraseMatch {
+	query := strings.Join(keywords, " ")
 	best := phraseMatch{uncovered: keywords, rank: unranked}
 	for _, p := range phrases {
-		if !Matches(strings.Join(keywords, " "), p.Text) {
+		if !p.occursIn(query) {
 			continue
 		}
+		uncovered := slices.DeleteFunc(slices.Clone(keywords), p.hasKeyword)
 
-		// Fewer uncovered keywords are better, and the position breaks ties.
-		uncovered := slices.DeleteFunc(slices.Clone(keywords), func(w string) bool { return Matches(p.Text, w) })
+		// Fewer uncovered keywords are better. Each phrase lists its documents with the most relevant first, and
+		// this document's position in that list, which is below positionLimit, breaks ties.
 		rank := len(uncovered)*positionLimit + p.Position
 		if rank < best.rank {
-			best = phraseMatch{uncovered, p.Position, rank}
+			best = phraseMatch{uncovered: uncovered, documentRank: p.Position, rank: rank}
 		}
 	}
 	return best

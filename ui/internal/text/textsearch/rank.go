@@ -56,7 +56,9 @@ type Index struct {
 
 // NewIndex returns the index of the documents.
 func NewIndex(documents []Document) *Index {
-	idx := &Index{documents: documents, weights: map[string]map[int]float64{}, stems: map[string]string{}, related: maps.Clone(synonyms)}
+	idx := &Index{documents: documents, weights: map[string]map[int]float64{}, stems: map[string]string{}, related: relatedWordsByStem()}
+
+	// addDocument divides by the average length, so 1 is added to keep it above zero.
 	averageLength := 1.0
 	for _, d := range documents {
 		averageLength += float64(len(d.Words[InText])) / float64(len(documents))
@@ -66,14 +68,20 @@ func NewIndex(documents []Document) *Index {
 		idx.addDocument(i, d, averageLength)
 	}
 	idx.words = slices.Sorted(maps.Keys(idx.stems))
+	return idx
+}
 
+// relatedWordsByStem maps the stem of a word to the other words that a user may mean by it. Ranking treats true
+// synonyms and loosely related words, such as "crash" and "outage", alike, so the map has both.
+func relatedWordsByStem() map[string][]string {
+	related := maps.Clone(synonyms)
 	for _, group := range relatedWords {
 		words := strings.Fields(group)
 		for _, w := range words {
-			idx.related[stem(w)] = slices.Concat(idx.related[stem(w)], words)
+			related[stem(w)] = slices.Concat(related[stem(w)], words)
 		}
 	}
-	return idx
+	return related
 }
 
 // addDocument indexes the words of document i, each with a weight for the place where it occurs.
@@ -177,8 +185,9 @@ func scorePhrases(phrases []Phrase, keywords []string, importance map[string]flo
 	}
 	share := 1 - float64(len(match.uncovered))/float64(len(keywords))
 
-	// Of several documents with the phrase, the first gets the whole bonus, the second 2/3, the third 1/2.
-	return score * share / (1 + float64(match.position)/2)
+	// The documents that share a phrase are ranked by relevance. Rank 0 gets the whole bonus, rank 1 gets 2/3,
+	// rank 2 gets 1/2, and so on.
+	return score * share / (1 + float64(match.documentRank)/2)
 }
 
 // importanceOf returns the inverse document frequency of a word: the rarer the word, the higher the result.
