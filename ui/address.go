@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
@@ -127,14 +128,25 @@ func (a *app) shareableURL() (url, omitted string, err error) {
 		return "", "", err
 	}
 
-	preset, isPreset := presets.Find(r.Name)
-	hasAddress := r.Link != "" || (isPreset && preset.Script.Print() == r.Script.Print())
-	lastScripted := r.Left()
-	isOnScript := r.Time.Cursor() == lastScripted
-	if hasAddress && isOnScript && !clip.HasEdits(snapshot, r.Script) {
+	// A short URL names a script and one of its steps. It cannot carry the user's own steps, notes or trim.
+	othersHaveScript := r.Link != "" || isUnmodifiedPreset(r.Name, r.Script)
+	if othersHaveScript && isAtScriptedStep(r) && !clip.HasEdits(snapshot, r.Script) {
 		return a.options.Site + "#" + a.currentAddress(), "", nil
 	}
 	return a.encodeRunInURL(r, snapshot)
+}
+
+// isUnmodifiedPreset reports whether s has the same text as the built-in scenario with the given name.
+func isUnmodifiedPreset(name string, s *script.Script) bool {
+	preset, ok := presets.Find(name)
+	return ok && preset.Script.Print() == s.Print()
+}
+
+// isAtScriptedStep reports whether the cursor is at the start of the run or at a step of its script, rather than
+// at a step that the user has added.
+func isAtScriptedStep(r *runview.Run) bool {
+	cursor := r.Time.Cursor()
+	return cursor.Parent == nil || r.IsScripted(cursor)
 }
 
 // encodeRunInURL returns a URL that contains a snapshot of r, without the branches that the user has undone.
@@ -149,18 +161,30 @@ func (a *app) encodeRunInURL(r *runview.Run, snapshot *script.Script) (url, omit
 		return "", "", err
 	}
 	address, omitted, err := clip.Link(kept, link.Contents{})
-
-	// A suffix such as "@b7" names the point to open at. Removing branches changes such IDs, so the cursor has to
-	// be found again in the run that is kept.
-	cursor := recfile.PointLike(kept.Line()[0], r.Time.Cursor())
-	isPastStart := cursor != nil && cursor.Parent != nil
-	begin, end := r.Trim()
-	isTrimmed := begin != 0 || end != 0
-	if isPastStart && !isTrimmed {
-		withoutPoint, _, _ := strings.Cut(address, "@")
-		address = withoutPoint + "@" + cursor.ID()
+	if err != nil {
+		return "", "", err
 	}
-	return a.options.Site + "#" + address, omitted, err
+
+	begin, end := r.Trim()
+	if isTrimmed := begin != 0 || end != 0; !isTrimmed {
+		address = withOpeningPoint(address, kept, r.Time.Cursor())
+	}
+	return a.options.Site + "#" + address, omitted, nil
+}
+
+// withOpeningPoint gives the address of a shared run a suffix, such as "@b7", that opens it at the user's cursor.
+// The address stays unchanged if the cursor is at the start, or on a branch that is not shared.
+func withOpeningPoint(address string, shared *plain.Run, cursor *timeline.Point) string {
+	// The shared run may have fewer branches than the user's, and thus other IDs. To find the cursor's
+	// counterpart, take the same steps from the shared run's start.
+	start := shared.Line()[0]
+	counterpart := recfile.PointLike(start, cursor)
+	if counterpart == nil || counterpart == start {
+		return address
+	}
+
+	withoutSuffix, _, _ := strings.Cut(address, "@")
+	return withoutSuffix + "@" + counterpart.ID()
 }
 
 // lessonTokenPrefix starts the resume token of a lesson, whose position is in the saved progress.

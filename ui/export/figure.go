@@ -43,6 +43,9 @@ type Figure struct {
 	compact   bool   // grids have narrow columns, and only a host's state beside its row
 }
 
+// notCompared is the side of a panel that is not part of a comparison.
+const notCompared = 0
+
 // Panel is one state of a run with its caption.
 type Panel struct {
 	At, Since *timeline.Point // changes after Since are highlighted; nil means the previous step
@@ -52,7 +55,7 @@ type Panel struct {
 	asks       bool            // a question about the state follows, so an observer's knowledge is hidden
 	heading    string          // spans the panel's row
 	note       string          // follows the title in regular type
-	side       int             // in a comparison: 1 or 2
+	side       int             // in a comparison: 1 or 2; otherwise notCompared
 	beside     *timeline.Point // in a comparison: the other run's point
 	fromScreen *exhibit.Panel  // what a screen shows; nil if the figure chooses that
 }

@@ -161,12 +161,14 @@ func (f *Figure) statesViolationElsewhere(p *Panel) bool {
 	return p.fromScreen != nil || (f.showsHistory(p) && f.historyOf(p).IsViolation())
 }
 
-// namesAlteredRules reports whether the panel's own caption names the altered rules. Most figures name them once,
-// above all panels. But compared runs may have different rules, and a slide of the screen has no such line.
+// namesAlteredRules reports whether the panel's caption has to name the protocol rules that the user has altered.
+// A figure names them in one of three places:
+//   - usually in one line above all panels;
+//   - on a slide that shows the network, in the network's status line;
+//   - in the caption on any other slide, and in a comparison, whose two runs may have different rules.
 func (p *Panel) namesAlteredRules() bool {
-	isInComparison := p.side > 0
-	isSlideWithoutNetwork := p.fromScreen != nil && p.fromScreen.Network == nil // a network names them in its status
-	return isInComparison || isSlideWithoutNetwork
+	slide := p.fromScreen
+	return p.side != notCompared || (slide != nil && slide.Network == nil)
 }
 
 // describeViolations names the invariants that were violated after since, up to at, or returns "".
@@ -180,20 +182,29 @@ func describeViolations(at, since *timeline.Point) string {
 // listViolations names the invariants that were violated after since, up to at, the earliest first.
 func listViolations(at, since *timeline.Point) string {
 	var names []string
-	for ; at.Parent != nil && at != since; at = at.Parent {
-		violatesNothingNew := slices.EqualFunc(at.Score, at.Parent.Score, func(a, b engine.Tally) bool { return a.Broken == b.Broken })
-		if violatesNothingNew {
-			continue
-		}
-		for _, e := range slices.Backward(show.Tell(at).Events) {
-			if e.Kind == show.Violated && !e.IsAside {
-				names = append(names, cmp.Or(e.Breach, "“"+e.Name+"” is violated"))
-			}
-		}
+	for p := at; p.Parent != nil && p != since; p = p.Parent {
+		names = append(violationNamesAt(p), names...) // prepend, since the loop goes back in time
+	}
+	return strings.Join(slices.Compact(names), "; ")
+}
+
+// violationNamesAt names the invariants that the step to p is the first to violate. It leaves out lemmas, and
+// properties that the scenario does not promise.
+func violationNamesAt(p *timeline.Point) (names []string) {
+	// Most steps change no property's verdict, and need not be described.
+	sameVerdict := func(a, b engine.Tally) bool { return a.Broken == b.Broken }
+	if slices.EqualFunc(p.Score, p.Parent.Score, sameVerdict) {
+		return nil
 	}
 
-	slices.Reverse(names) // they were collected from the latest to the earliest
-	return strings.Join(slices.Compact(names), "; ")
+	for _, e := range show.Tell(p).Events {
+		isPromised := !e.IsAside
+		if e.Kind == show.Violated && isPromised {
+			anomaly := e.Breach // such as "a stale read"; not every invariant names one
+			names = append(names, cmp.Or(anomaly, "“"+e.Name+"” is violated"))
+		}
+	}
+	return names
 }
 
 // networkWidths are the widths in cells that a figure tries for the network.

@@ -94,8 +94,9 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 
 	out := script.Script{Head: c.reduceHeader(s.Head, include)}
 	for _, e := range s.Entries {
-		if slices.Contains(keptKinds, e.Kind) || recfile.IsPending(e) {
-			out.Entries = append(out.Entries, withoutFingerprint(e, include.timing))
+		isDelayComment := recfile.IsPending(e) // lists the messages that the user is holding back
+		if slices.Contains(keptKinds, e.Kind) || isDelayComment {
+			out.Entries = append(out.Entries, shortenEntry(e, include.timing))
 		}
 	}
 	return out.Print()
@@ -117,14 +118,24 @@ func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 	return out
 }
 
-// withoutFingerprint returns e without the hash of its state (e.Print), which would not compress.
-//
-// The syntax allows a timing only after a fingerprint. To keep its timing, a step therefore prints the
-// fingerprint 0. That does no harm: fingerprints are checked only if the header names an encoding.
-func withoutFingerprint(e script.Entry, keepTiming bool) script.Entry {
-	e.Print = 0
-	e.Printed = keepTiming && e.Timing(&timeline.Point{}).Timed()
+// shortenEntry returns e without its fingerprint, a hash of the state that would not compress. Unless keepTiming is
+// set, the step's timing is left out too.
+func shortenEntry(e script.Entry, keepTiming bool) script.Entry {
+	// A timing is written only after a fingerprint, so a step that keeps its timing needs a placeholder. That does
+	// no harm: fingerprints are checked only if the header names an encoding.
+	const placeholderFingerprint = 0
+	writesFingerprint := keepTiming && hasTiming(e)
+
+	e.Print = placeholderFingerprint
+	e.Printed = writesFingerprint
 	return e
+}
+
+// hasTiming reports whether e is a step that was recorded with its simulated time.
+func hasTiming(e script.Entry) bool {
+	// A step inherits details of its timing from the previous point. They do not matter here, so any point will do.
+	var previous timeline.Point
+	return e.Timing(&previous).Timed()
 }
 
 // pack returns the link for a text in an encoding.

@@ -61,15 +61,23 @@ func trim(r *plain.Run) (*Clip, error) {
 		return nil, err
 	}
 
+	// The cut keeps the steps up to begin, since the later ones depend on them. Step numbers thus stay valid.
 	cut, err := plain.Play(recfile.CutForReplay(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
 
-	// First and Last count pictures, and From and To count steps. The first picture is the state after step begin,
-	// so the first step of the clip is begin+1.
-	stretch := export.Stretch{First: begin, Last: export.Whole(cut).Last, From: begin + 1, To: end}
-	return &Clip{Run: cut, Stretch: stretch, cutBranches: countBranches(cut) < countBranches(r)}, nil
+	lostBranches := countBranches(cut) < countBranches(r)
+	return &Clip{Run: cut, Stretch: rangeAfterStep(cut, begin, end), cutBranches: lostBranches}, nil
+}
+
+// rangeAfterStep returns the range of r from the state after step begin to r's last step, end. The range is given
+// both in frames, for animations, and in steps, for text formats.
+func rangeAfterStep(r *plain.Run, begin, end int) export.Stretch {
+	firstFrame := begin               // frame 0 shows the initial state
+	lastFrame := export.Whole(r).Last // may exceed end, because side branches have frames too
+	firstStep := begin + 1
+	return export.Stretch{First: firstFrame, Last: lastFrame, From: firstStep, To: end}
 }
 
 func countBranches(r *plain.Run) int {
