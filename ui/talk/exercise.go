@@ -8,7 +8,9 @@ import (
 	"synod/ui/run"
 )
 
-// printGoal prints the status of the exercise.
+// printGoal prints the goal and status of the current exercise, if there is one. A lesson judges the exercise and
+// shows the result on its own card instead. Outside a lesson, nothing is printed while a question awaits an answer,
+// and a solved exercise is followed by its closing text.
 func (r *repl) printGoal() {
 	if isInLesson := r.reader != nil; isInLesson {
 		r.updateExercise()
@@ -17,12 +19,16 @@ func (r *repl) printGoal() {
 	if !r.session.Exercising() || r.session.Question() != nil {
 		return
 	}
-	r.printWords(stripBraces(r.session.Goal()))
-	if !r.session.Solved() {
-		return
-	}
 
-	// The text after the exercise may ask a question, which comes before the recap.
+	r.printWords(stripBraces(r.session.Goal()))
+	if r.session.Solved() {
+		r.printClosingText()
+	}
+}
+
+// printClosingText prints the narration that follows a solved exercise, and then the recap. If the narration asks a
+// question, the recap is left out, because the question comes first.
+func (r *repl) printClosingText() {
 	asksQuestion := r.printNarration()
 	if !asksQuestion {
 		r.printRecap()

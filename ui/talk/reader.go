@@ -99,9 +99,15 @@ func (r *repl) printCard() {
 // showsNewHistory reports whether a card has a history chart that is worth describing. That is so on a card with
 // narration or a solved exercise, unless the previous card had the same chart.
 func showsNewHistory(c, previous run.Card) bool {
-	showsHistory := c.Grid && (c.Kind == run.Telling || c.Kind == run.Reached)
-	isRepeated := previous.Grid && c.Point == previous.Point && c.History == previous.History
-	return showsHistory && !isRepeated && history.Exists(c.Point.World.System())
+	hasChart := c.Grid // a card shows either the history chart ("grid") or the network
+	hasNarration := c.Kind == run.Telling
+	isSolvedExercise := c.Kind == run.Reached
+	if !hasChart || (!hasNarration && !isSolvedExercise) {
+		return false
+	}
+
+	previousHadSameChart := previous.Grid && c.Point == previous.Point && c.History == previous.History
+	return !previousHadSameChart && history.Exists(c.Point.World.System())
 }
 
 // printStepsTo prints the steps between the previous card of a lesson and c. If c shows a textbook diagram, it

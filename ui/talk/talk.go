@@ -88,7 +88,19 @@ func playToOpeningPoint(session *run.Session, recording *script.Script, at strin
 	return session.PlayFrom(at)
 }
 
-// openScript closes the current run and starts script s at position at.
+// sourceAndRecording returns the script to open for s, and the recording, if any, whose steps are then taken again.
+// Usually these are s and nil. But the user may start the program with a recording (opts.Open) that was made from
+// another script (opts.Source). That script is then opened instead, so that it can go on after the recorded steps.
+func (r *repl) sourceAndRecording(s *script.Script) (source, recording *script.Script) {
+	isStartupScript := s == r.opts.Open
+	if isStartupScript && r.opts.Source != nil {
+		return r.opts.Source, s
+	}
+	return s, nil
+}
+
+// openScript closes the current run and starts script s at position at. A recording is resumed by opening the
+// script that it was made from, and taking its steps again.
 func (r *repl) openScript(s *script.Script, name, at string) error {
 	if isFreePlay := r.opts.Play != nil; !isFreePlay {
 		isLesson := r.openLesson(s, name, at)
@@ -97,14 +109,8 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 		}
 	}
 
-	// A recording is resumed by opening the script that it was made from, and taking its steps again.
-	var recording *script.Script
-	resumesRecording := s == r.opts.Open && r.opts.Source != nil
-	if resumesRecording {
-		recording = s
-		s = r.opts.Source
-	}
-	session, err := run.Open(s, presets.Protocols())
+	source, recording := r.sourceAndRecording(s)
+	session, err := run.Open(source, presets.Protocols())
 	if err != nil {
 		return err
 	}
@@ -115,7 +121,7 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	r.startRecording(session, name)
 
 	r.printIntro(playToOpeningPoint(session, recording, at))
-	if warning := document.Open(s, session.Time.Start().State()).Warning; warning != "" {
+	if warning := document.Open(source, session.Time.Start().State()).Warning; warning != "" {
 		r.printf("%s", warning)
 	}
 	return nil
