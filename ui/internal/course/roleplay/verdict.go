@@ -101,12 +101,13 @@ func (d *Decision) describeHarm() string {
 // client's read, it gives the verdict of the history chart and the values that the read returns.
 func (d *Decision) describeViolation(end *timeline.Point) string {
 	if endsWithRead := d.role.read != ""; !endsWithRead {
-		firstViolated := show.Violations(end)[0]
-		reason := end.Score[firstViolated].Broken
-		return reason + "."
+		property := show.Violations(end)[0]
+		whyViolated := end.Score[property].Broken // the checker's explanation, without a full stop
+		return whyViolated + "."
 	}
 
-	verdict := d.historyAt(end).Chart().Verdict.At(0).Words()
+	const longestWording = 0 // a chart words its verdict in several lengths
+	verdict := d.historyAt(end).Chart().Verdict.At(longestWording).Words()
 	read := end.World.History().Last()
 	return verdict + " A get returns only " + prose.ListWith(strings.Fields(read.Value), "and") + "."
 }

@@ -135,39 +135,64 @@ func (l *Lecture) Publish(r *runview.Run, projector Projector) error {
 		return nil
 	}
 
-	newRun := l.recording != r.Record
-	if newRun {
+	isNewRun := l.recording != r.Record
+	if isNewRun {
 		l.startRun(r)
 	}
 	l.showVotesOnAnswered(r)
 
-	event := l.describePosition(r)
-	shown := projector.Exhibit()
-	viewKey := ""
-	if shown != nil {
-		viewKey = shown.Key()
-		event.Card = describeConclusion(shown)
-	}
-
-	pair := projector.Pairing()
-	event.Beside = l.describePairing(r, pair)
-	l.addOpenQuestion(&event, r)
-
-	text := l.takeUnsentText(r)
-	hasChanged := l.rememberState(event, viewKey)
-	if !hasChanged && text == "" {
+	state := l.captureState(r, projector)
+	hasChanged := l.rememberState(state.event, state.viewKey)
+	newText := l.takeUnsentText(r)
+	if !hasChanged && newText == "" {
 		return nil
 	}
 
-	// The remaining fields are sent only once, so they are no part of the comparison above.
-	event.Text = text
-	if newRun {
+	err := l.sendState(r, state, newText, isNewRun)
+	return l.suppressRepeatedFailure(err)
+}
+
+// presenterState is the content of the presenter's screen at one moment.
+type presenterState struct {
+	event      live.Event       // without the fields that are sent only once
+	view       *exhibit.Exhibit // may be nil
+	viewKey    string           // identifies view, for detecting changes
+	comparison *runview.Pairing // may be nil
+}
+
+// captureState returns the content of the presenter's screen: the position in the run, the projector's view, any
+// comparison with a second run, and the open question. It also opens or closes the poll to match that question.
+func (l *Lecture) captureState(r *runview.Run, projector Projector) (state presenterState) {
+	state.event = l.describePosition(r)
+
+	state.view = projector.Exhibit()
+	if state.view != nil {
+		state.viewKey = state.view.Key()
+		state.event.Card = describeConclusion(state.view)
+	}
+
+	state.comparison = projector.Pairing()
+	state.event.Beside = l.describePairing(r, state.comparison)
+
+	l.addOpenQuestion(&state.event, r)
+	return state
+}
+
+// sendState sends the presenter's state to the audience, together with the news that is sent only once: the new
+// text of the recording, the right answers that have just been revealed, and the name of a new run.
+func (l *Lecture) sendState(r *runview.Run, state presenterState, newText string, isNewRun bool) error {
+	event := state.event
+	event.Text = newText
+	event.Right = l.takeRevealedAnswers(r)
+	if isNewRun {
 		event.Run = cmp.Or(r.Name, "run")
 	}
-	event.Right = l.takeRevealedAnswers(r)
 	err := l.config.Feed.Put(event)
-	l.publishCard(r, shown, pair, event.Ask)
-	return l.suppressRepeatedFailure(err)
+
+	// Web pages that do not run the program get a ready-made card, on a feed of their own.
+	openPoll := event.Ask
+	l.publishCard(r, state.view, state.comparison, openPoll)
+	return err
 }
 
 // addOpenQuestion opens or closes the poll to match the presenter's question, and tells the audience in event:

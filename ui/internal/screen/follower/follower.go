@@ -93,24 +93,46 @@ func (f *Follower) InSync() bool {
 	return f.showsMirror() && !f.mirror.Free && f.mirror.Attends(f.lecture.At)
 }
 
+// isOnOwnBranch reports whether the screen shows a step that the student has added to the mirror, which is the
+// local copy of the presenter's run. The presenter's steps are the mirror's script.
+func (f *Follower) isOnOwnBranch() bool {
+	if !f.showsMirror() {
+		return false
+	}
+
+	cursor := f.mirror.Time.Cursor()
+	isAtStart := cursor.Parent == nil
+	return !isAtStart && !f.mirror.IsScripted(cursor)
+}
+
+// mirrorQuestions opens or closes the question at the current step as the presenter has done, and shows the
+// results of the polls.
+func (f *Follower) mirrorQuestions() {
+	isQuestionOpen := f.lecture.Asked
+	isStepOutcomeVisible := f.lecture.Seen
+	f.mirror.Led(isQuestionOpen, isStepOutcomeVisible) // the run is led by the presenter, and asks nothing by itself
+
+	f.applyPollResults()
+}
+
 // CatchUp makes the student's screen match the presenter's: the step, the message labels, the questions and any
 // comparison. If the student has tried steps of their own, the status bar says that their branch is kept.
 func (f *Follower) CatchUp() tea.Cmd {
-	hasOwnBranch := f.showsMirror() && f.mirror.Left() != f.mirror.Time.Cursor() // Left is the last scripted point
+	hadOwnBranch := f.isOnOwnBranch()
 	if err := f.seekPresenter(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))
 	}
-	f.host.SetStatus(f.describeConclusion())
-	if hasOwnBranch {
+	if hadOwnBranch {
 		f.host.SetStatus(msgBranchKept)
+	} else {
+		f.host.SetStatus(f.describeConclusion())
 	}
 
 	r, lecture := f.mirror, &f.lecture
 	if r.Time.Cursor().World.System().Labels() != lecture.Labels {
 		r.Relabel(lecture.Labels)
 	}
-	r.Led(lecture.Asked, lecture.Seen) // the presenter decides when a question is asked
-	f.applyPollResults()
+	f.mirrorQuestions()
 
 	if err := f.mirrorComparison(); err != nil {
 		return f.host.Notify(fmt.Sprintf(msgCannotShow, show.Clean(err.Error())))

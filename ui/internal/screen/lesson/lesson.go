@@ -200,23 +200,24 @@ func (s *Screen) advance() tea.Cmd {
 func (s *Screen) hostToCrash() engine.HostID { return s.reader.Card().Crash }
 
 // showNextCard goes on to the next card, and animates the steps in between. If the student has to answer or act
-// first, it says so instead.
+// first, it resets the view of the current card and shows a reminder instead.
 func (s *Screen) showNextCard() tea.Cmd {
+	if reminder := s.reader.Waits(); reminder != "" {
+		s.card = cardState{}
+		s.host.Notify(reminder)
+		return nil
+	}
+
 	before := s.reader.Card().Point
-	waitsForStudent := s.reader.Waits() != ""
-	status, isOver, err := s.reader.Onward()
+	_, isLessonOver, err := s.reader.Onward()
 	switch {
 	case err != nil:
 		return s.course.notifyError(err)
-	case isOver:
+	case isLessonOver:
 		return s.ContinueAfterEnd()
 	}
 
 	s.card = cardState{}
-	if waitsForStudent {
-		s.host.Notify(status)
-		return nil
-	}
 	s.host.Notify("") // a status message would hide the keys
 	return s.startAnimation(before, s.reader.RoutineSteps())
 }

@@ -77,16 +77,32 @@ func New(host Host, env *runview.Env, round *roleplay.Round, touch bool, back ke
 // DefaultKeys returns the key table for reference.
 func DefaultKeys() keymap.Table { return new(Screen).bindings(3) }
 
-func (s *Screen) bindings(options int) keymap.Table {
+// bindings returns the keys for a decision with optionCount options. Each binding has a menu group, the name of
+// its action, its keys (separated by spaces), its title in the menu, and its handler.
+func (s *Screen) bindings(optionCount int) keymap.Table {
+	// The footer shows the lower slots first, and drops the higher ones in a narrow window.
+	const (
+		mainSlot    = 3
+		backSlot    = 4
+		pictureSlot = 5
+		leaveSlot   = 9
+	)
+	isUndecided := func() bool { return !s.isDecided() }
+
 	return keymap.Table{
-		keymap.NewNumbered(keymap.Teach, "answer", options, "Decide", s.decide).InFooterIf(3, func() bool { return !s.isDecided() }).WithFooterWord("decide"),
-		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).InFooterIf(3, s.isDecided).WithFooterText(s.describeAdvance),
-		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).InFooterIf(4, s.canTakeBack).WithFooterWord("take back"),
-		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).InFooterIf(5, s.hasHistory).WithFooterText(s.describeSwap),
+		keymap.NewNumbered(keymap.Teach, "answer", optionCount, "Decide", s.decide).
+			InFooterIf(mainSlot, isUndecided).WithFooterWord("decide"),
+		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).
+			InFooterIf(mainSlot, s.isDecided).WithFooterText(s.describeAdvance),
+		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).
+			InFooterIf(backSlot, s.canTakeBack).WithFooterWord("take back"),
+		keymap.New(keymap.View, "grid", "F", "History, or the network", s.swapPicture).
+			InFooterIf(pictureSlot, s.hasHistory).WithFooterText(s.describeSwap),
+
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
-		keymap.New(keymap.More, "leave", "q esc", "Leave", s.leave).InFooter(9),
+		keymap.New(keymap.More, "leave", "q esc", "Leave", s.leave).InFooter(leaveSlot),
 		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }

@@ -72,21 +72,25 @@ func New(host Host, s *run.Session, shown explain.Moment) overlay.Overlay {
 }
 
 // listSwitches returns the rules that can be switched off, with those that matter most to the step at the cursor
-// first. phase is that step's phase of the protocol, or "".
-func listSwitches(s *run.Session, phase string) (switches []ruleSwitch) {
+// first. stepPhases lists the protocol phases of that step, as in "Phase 1(b), Phase 2(a)", and may be empty.
+func listSwitches(s *run.Session, stepPhases string) (switches []ruleSwitch) {
 	at := s.Time.Cursor()
 	config := at.World.System().Config()
 	rules := at.World.System().Protocol().Rules
 
 	for i := range rules {
-		if rule := &rules[i]; rule.Switch {
-			switches = append(switches, ruleSwitch{
-				rule:      rule,
-				on:        config.On(rule.ID),
-				samePhase: rule.Phase != "" && strings.Contains(phase, rule.Phase),
-				effect:    s.Flip(rule.ID, at),
-			})
+		rule := &rules[i]
+		if !rule.Switch {
+			continue
 		}
+
+		effectOfFlipping := s.Flip(rule.ID, at) // replays a copy of the run; the session's rules stay as they are
+		switches = append(switches, ruleSwitch{
+			rule:      rule,
+			on:        config.On(rule.ID),
+			samePhase: rule.Phase != "" && strings.Contains(stepPhases, rule.Phase),
+			effect:    effectOfFlipping,
+		})
 	}
 
 	slices.SortStableFunc(switches, func(a, b ruleSwitch) int { return a.sortRank(at.Step) - b.sortRank(at.Step) })
