@@ -32,7 +32,12 @@ func TestCompareRuleOnAndOff(t *testing.T) {
 		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{}).stepTo(11).press("B")
 		p.expect("beside +persist-promise").press("enter")
 		p.expect("no difference so far · other run · same steps, +persist-promise").expectNot("≠", "this run · ")
-		p.press("F", "right").expect("Is an invariant violated?", "A2 had", "All invariants", "≠ promised –", "≠ promised 2.P2")
+		p.press("F", "right").expect("Is an invariant violated?", "A2 had", "All invariants")
+		if size[0] != 120 {
+			p.expect("≠ promised –", "≠ promised 2.P2")
+		} else { // the cards have one line, so their labels are in the heading
+			p.expect("promised accepted", "≠ –      –", "≠ 2.P2   –")
+		}
 		p.expect("A2 crashes and forgets", "Its disk keeps its promise").press("left").expect("no difference so far")
 		p.press("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ chosen: apple")
 		p.press("z").expect("step 12, crash A2. This run: A2 crashes and forgets", "✗ violated in this run only: agreement")

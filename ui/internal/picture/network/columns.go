@@ -25,9 +25,8 @@ const (
 type cardStyle uint8
 
 const (
-	framedCards  cardStyle = iota // they leave out rows
-	tabularCards                  // they move their labels into the heading
-	tabbedCards                   // they lose their frames
+	framedCards cardStyle = iota // they leave out rows
+	tabbedCards                  // they lose their frames
 	cardStyles
 )
 
@@ -233,14 +232,18 @@ func (a *arranger) sizeColumnCard(g *group, area Rect, style cardStyle) slot {
 	card := slot{Rect: area, framed: true}
 	card.H = heightWith(frameLines)
 	isTooShort := card.H < needed+frameLines
-	canMoveLabelsToHeading := g.role.Hub && g.headingLabels != nil && area.Y > 0 // the heading is above area
+
+	// An acceptor must show both its promise and its vote. If a frame leaves only one line for them, their labels
+	// move into the heading. Without a heading, the frame goes instead.
+	hasOneLineForTwoValues := isTooShort && card.H == framedHeight && g.role.Hub && g.headingLabels != nil
+	hasHeading := area.Y > 0
 
 	switch {
-	case card.H < framedHeight || (isTooShort && style == tabbedCards):
+	case hasOneLineForTwoValues && hasHeading:
+		card.isTabular = true
+	case hasOneLineForTwoValues || card.H < framedHeight || (isTooShort && style == tabbedCards):
 		card.framed = false
 		card.H = max(1, heightWith(0))
-	case isTooShort && style == tabularCards && canMoveLabelsToHeading:
-		card.isTabular = true
 	}
 	return card
 }

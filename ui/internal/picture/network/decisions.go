@@ -134,8 +134,8 @@ func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
 	}
 
 	// Beside a highlighted step, even a grey note would seem to describe the card's current values. Refusals are
-	// kept outside the row layout, because one caption may describe several of them.
-	isKeptRefusal := note.refusal && f.plan.shape != rowShape
+	// kept outside the row layout while more of them follow, because one caption may describe several of them.
+	isKeptRefusal := note.refusal && f.plan.shape != rowShape && explain.Refused(f.lastStep())
 	if f.highlightsLastStep && !isKeptRefusal {
 		return note, false
 	}

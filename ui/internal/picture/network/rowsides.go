@@ -208,14 +208,14 @@ func (f *frame) addEnclosure(server *host) {
 	left := f.firstLaneColumn()
 	bottom := s.wallRows[len(s.wallRows)-1]
 
-	// The upper wall continues the card's top edge. In a table, that edge is the line above the card.
+	// The upper wall runs between this server and the one above. For the first server, it meets the card's top edge.
 	top := card.Y
-	if !f.plan.slots[server.index].framed {
-		top--
-	}
 	topEnd := card.X
-	if isFreeAboveCard := slices.Contains(s.wallRows, top); isFreeAboveCard { // otherwise a title is in the way
+	if hasServerAbove := server != s.servers[0]; hasServerAbove {
+		top = s.wallRows[0]
 		topEnd += card.W
+	} else if isInTable := !f.plan.slots[server.index].framed; isInTable {
+		top-- // the table's top edge is the line above its first card
 	}
 
 	f.labelWall(left, bottom)

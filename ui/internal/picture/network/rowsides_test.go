@@ -85,7 +85,8 @@ func TestIsolatedServerIsEnclosed(t *testing.T) {
 	for _, server := range []string{"S1", "S3"} {
 		r := play(t, fiveServersHeader, "partition "+server)
 		pic := r.net.Layout(r.view(), 80, 17)
-		wantText(t, linesOf(pic, engine.HostID(server)), " ┏━━━", " ┗━", "partition: "+server+" cut off")
+		wantText(t, linesOf(pic, engine.HostID(server)), " ┃ ", " ┗━", "partition: "+server+" cut off")
+		wantText(t, r.rowsScreen(), " ┏━━━")
 		wantNoText(t, r.rowsScreen(), "side", "cannot reach")
 	}
 }
