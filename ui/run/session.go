@@ -137,13 +137,16 @@ func (s *Session) Says() []*script.Entry {
 		return []*script.Entry{q}
 	}
 	at := s.Time.Cursor()
-	if s.isOwnWhatIf() && s.IsScripted(at) { // the user has intervened here, so the script's text no longer applies
+
+	// The script's text describes its original run. It does not apply to a step that the script takes after the user
+	// has changed that run (a what-if).
+	if s.isOwnWhatIf() && s.IsScripted(at) {
 		return nil
 	}
 
 	notes := s.notes[at]
-	if deferred := s.Later(); deferred != nil {
-		notes = notes[:slices.Index(notes, deferred)]
+	if deferredQuestion := s.Later(); deferredQuestion != nil { // always one of notes
+		notes = notes[:slices.Index(notes, deferredQuestion)]
 	}
 	if p := &s.predicted; p.at == at && p.entry != nil {
 		return append(slices.Clip(notes), p.entry)

@@ -106,27 +106,32 @@ func (f *frame) addUndrawnCount() {
 	count := len(f.pic.Undrawn)
 	others := prose.Count(count, "other message", "other messages")
 
-	var forms []Line
-	for _, text := range []string{others + " in flight", others, itoa(count) + " more"} {
-		forms = append(forms, Line{{Text: text, Style: Muted}})
-	}
+	long := Line{{Text: others + " in flight", Style: Muted}}
+	medium := Line{{Text: others, Style: Muted}}
+	short := Line{{Text: itoa(count) + " more", Style: Muted}}
+	forms := []Line{long, medium, short}
 
 	if f.plan.shape != rowShape {
 		f.addFootnote(forms...)
 		return
 	}
 
-	longForms := forms[:2]
-	if isPlaced := f.addGutterNote(longForms, avoidAllLinks); isPlaced {
+	// The best place is clear of all links and has room to say what is counted. Failing that, relax both demands.
+	if isPlaced := f.addGutterNote([]Line{long, medium}, avoidAllLinks); isPlaced {
 		return
 	}
 	if isPlaced := f.addGutterNote(forms, avoidMainLanes); isPlaced {
 		return
 	}
+	f.addNoteNearGutter(short)
+}
 
-	shortest := forms[len(forms)-1]
-	if at, found := f.room.findNear(f.plan.gutter.X, f.plan.h-1, shortest.Width(), nil); found {
-		f.addMark(Mark{Text: Text{at.x, at.y, shortest}})
+// addNoteNearGutter writes a note in the free place nearest to the gutter's bottom left corner, if there is any.
+func (f *frame) addNoteNearGutter(note Line) {
+	var noFilter func(Rect) bool
+	left, bottom := f.plan.gutter.X, f.plan.h-1
+	if at, found := f.room.findNear(left, bottom, note.Width(), noFilter); found {
+		f.addMark(Mark{Text: Text{at.x, at.y, note}})
 	}
 }
 

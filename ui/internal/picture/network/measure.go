@@ -49,17 +49,43 @@ const (
 func New(worlds ...*engine.World) *Network { return NewWithout("", worlds...) }
 
 // NewWithout returns a Network whose pictures leave out the hidden parts. worlds are states of one run. It measures
-// an evenly spaced sample of them, so that the cards can keep their sizes throughout that run.
+// an evenly spaced sample of them, so that the cards can keep their sizes throughout that run. The first state
+// determines the system, and must not be nil.
 func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
+	n := newUnmeasured(worlds[0].System(), hidden)
+	samples := n.sampleStates(worlds)
+
+	// The layout depends on which groups ever have a log, and on which exchange messages.
+	for _, w := range samples {
+		n.noteLogs(w)
+		n.noteTraffic(w)
+	}
+
+	firstView := &View{View: scene.View{World: worlds[0]}}
+	n.hasHashRing = n.peers != nil && n.readHashRing(firstView) != nil
+	n.measureExtras(samples)
+	if n.hasHashRing && len(samples) > 1 { // the first state alone does not tell who stays idle
+		n.markIdleHosts(samples)
+	}
+	n.measureCards(samples)
+	return n
+}
+
+// newUnmeasured returns a Network with the hosts of sys grouped and coloured, empty caches, and no card sizes yet.
+func newUnmeasured(sys *engine.System, hidden Hidden) *Network {
 	n := &Network{
-		sys: worlds[0].System(), hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{},
+		sys: sys, hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{},
 		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
 		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
 	}
 	n.words = explain.Vocabulary(n.sys)
 	n.buildGroups()
 	n.assignHues()
+	return n
+}
 
+// sampleStates returns at most maxSamples evenly spaced states. It skips nil states and those of a different system.
+func (n *Network) sampleStates(worlds []*engine.World) []*engine.World {
 	var samples []*engine.World
 	stride := (len(worlds) + maxSamples - 1) / maxSamples
 	for i := 0; i < len(worlds); i += stride {
@@ -67,23 +93,16 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 			samples = append(samples, w)
 		}
 	}
+	return samples
+}
 
-	// The layout depends on which groups ever have a log, and on which exchange messages.
-	for _, w := range samples {
-		for _, h := range n.hosts {
-			cards := (&reader{Network: n, View: &View{}}).readNodes(w, h)
-			h.group.hasLog = h.group.hasLog || slices.ContainsFunc(cards, func(c nodeCard) bool { return c.log != nil })
-		}
-		n.noteTraffic(w)
+// noteLogs marks each group in which some node's card shows a log in the state w.
+func (n *Network) noteLogs(w *engine.World) {
+	for _, h := range n.hosts {
+		defaultReader := &reader{Network: n, View: &View{}}
+		cards := defaultReader.readNodes(w, h)
+		h.group.hasLog = h.group.hasLog || slices.ContainsFunc(cards, func(c nodeCard) bool { return c.log != nil })
 	}
-
-	n.hasHashRing = n.peers != nil && n.readHashRing(&View{View: scene.View{World: worlds[0]}}) != nil
-	n.measureExtras(samples)
-	if n.hasHashRing && len(samples) > 1 { // the first state alone does not tell who stays idle
-		n.markIdleHosts(samples)
-	}
-	n.measureCards(samples)
-	return n
 }
 
 // measureCards keeps one card of each size that the states have, and derives the groups' widths from them.

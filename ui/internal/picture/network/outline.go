@@ -21,18 +21,19 @@ func (t *versionTable) addOutline() {
 	last := t.boxes[lastHost]
 	outline := Outline{Rect: Rect{X: last.X, Y: t.plan.heading.Y, W: t.right + 1 - last.X}, Dividers: t.findDividers()}
 
-	// The bottom edge is the last line of the last card. If the card needs that line, the edge moves below it.
-	// Without room there, the frame stays open rather than cross out text.
-	bottom := last.Y + last.H - 1
-	hasText := bottom < t.textEnds[lastHost]
-	needsLastLine := hasText || last.H < framedHeight
-	if needsLastLine && t.room.isFree(last.X, bottom+1, last.W) {
-		bottom++
-	} else {
-		outline.IsOpen = hasText
+	// The bottom edge takes the last line of the last card, unless the card needs that line.
+	cardEnd := last.Y + last.H // the line below the card
+	outline.H = cardEnd - outline.Y
+	endsInText := t.textEnds[lastHost] >= cardEnd
+	isTooShortForEdge := last.H < framedHeight
+	if endsInText || isTooShortForEdge {
+		if t.room.isFree(last.X, cardEnd, last.W) {
+			outline.H++ // the edge moves below the card
+		} else if endsInText {
+			outline.IsOpen = true // an edge would cross out the text
+		}
 	}
 
-	outline.H = bottom + 1 - outline.Y
 	t.pic.Outlines = append(t.pic.Outlines, outline)
 }
 

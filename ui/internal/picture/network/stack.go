@@ -91,25 +91,29 @@ func (s *rowStack) isStacked(g *group) bool {
 	return s.clients == stackedClients || !s.isClientGroup(g)
 }
 
-// sharedLines returns the clients that are drawn side by side instead of in rows of their own, the width that they
-// share, and how many of them fit across it.
-func (s *rowStack) sharedLines() (clients []*host, width, across int) {
+// clientGrid returns the clients that have no row of their own, and the width and number of columns of the grid
+// that holds them. The grid is either a single column in the gutter, or spans the gutter, the cards and the ring.
+func (s *rowStack) clientGrid() (clients []*host, width, columns int) {
 	for _, g := range s.groups {
 		if !s.isStacked(g) {
 			clients = append(clients, g.hosts...)
 		}
 	}
-	width = s.gutterWidth + s.cardWidth + s.ringWidth
-	if s.clients == gutterClients { // they must leave room for the word before the logs' heading, such as "index"
-		width = s.gutterWidth - max(len("index"), Width(s.words.Index)+1)
-		return clients, width, 1
+
+	if s.clients == gutterClients {
+		// The gutter also holds the label of the logs' heading. The default label sets the minimum width.
+		const defaultLabel, space = "index", 1
+		labelWidth := max(len(defaultLabel), Width(s.words.Index)+space)
+		return clients, s.gutterWidth - labelWidth, 1
 	}
+
+	width = s.gutterWidth + s.cardWidth + s.ringWidth
 	return clients, width, max(1, min(len(clients), width/minClientWidth))
 }
 
 // height returns the number of lines that the stack takes.
 func (s *rowStack) height() int {
-	clients, _, perLine := s.sharedLines()
+	clients, _, perLine := s.clientGrid()
 	clientLines := (len(clients) + perLine - 1) / perLine // rounded up
 	lines := s.serviceHeight + clientLines + s.bannerHeight
 
@@ -249,7 +253,8 @@ func upTo(height int) func(*group) int { return func(*group) int { return height
 func everyGroup(*group) bool { return true }
 
 // fill distributes the picture's free lines among the cards and the parts above them, in order of importance.
-// grow and reserve do nothing once the picture is full.
+// A card grows from one line to two (compactHeight), gains a frame at three (framedHeight), and then gains lines of
+// text. grow never shrinks a card, and grow and reserve do nothing once the picture is full.
 func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
 	hasLog := func(g *group) bool { return g.hasLog }
@@ -268,11 +273,11 @@ func (s *rowStack) fill() {
 		s.reserve(&s.bannerHeight, 1)
 	}
 
-	// Next come the contents of the servers' cards. In between, a client gets a second line if it needs one.
+	// Next come the contents of the servers' cards.
 	s.grow(isServer, upTo(framedHeight))
-	s.grow(isServer, s.usefulHeight)
-	s.grow(everyGroup, s.framelessHeight)
-	s.grow(isServer, s.wantedHeight)
+	s.grow(isServer, s.usefulHeight)      // a moderate height, before the clients get a turn
+	s.grow(everyGroup, s.framelessHeight) // a second line for the clients that need one
+	s.grow(isServer, s.wantedHeight)      // all the remaining text
 
 	s.widenGap()
 	if hadRoomForGaps := s.gap > 0; hadRoomForGaps {
@@ -360,7 +365,7 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 // canUseGutter reports whether the clients can go into the gutter, the space at the left of the cards. That saves a
 // line, because the last client is then beside the heading of the logs.
 func (s *rowStack) canUseGutter() bool {
-	clients, width, _ := s.sharedLines()
+	clients, width, _ := s.clientGrid()
 	if !s.hasLogs() || len(clients) == 0 {
 		return false
 	}
@@ -375,7 +380,7 @@ func (s *rowStack) keepClientRoom(other *rowStack) bool {
 	if s.clients != stackedClients {
 		return s.clients <= other.clients
 	}
-	_, width, across := other.sharedLines()
+	_, width, across := other.clientGrid()
 	for _, g := range s.groups {
 		switch {
 		case !s.isClientGroup(g):
@@ -402,7 +407,7 @@ func (s *rowStack) place() arrangement {
 	y = s.placeSideBySideClients(&c, y)
 	y = s.placeRows(&c, y, s.isAboveHeading)
 	if s.ringWidth > 0 {
-		s.placeCircle(&c, y)
+		s.placeHashRing(&c, y)
 	}
 
 	y = s.placeHeading(&c, y)
@@ -432,7 +437,7 @@ func (s *rowStack) placeHeading(c *arrangement, y int) int {
 
 // placeSideBySideClients places the clients that have no row, starting at line y. It returns the next free line.
 func (s *rowStack) placeSideBySideClients(c *arrangement, y int) int {
-	clients, width, across := s.sharedLines()
+	clients, width, across := s.clientGrid()
 	each := width / across
 	for i, h := range clients {
 		column := i % across
@@ -451,25 +456,31 @@ func (s *rowStack) placeSideBySideClients(c *arrangement, y int) int {
 	return y
 }
 
-// placeCircle puts the hash ring at the right of the cards. It takes the full height, unless clients use the top
-// right corner. It then starts at clientsEnd, the first line below them.
-func (s *rowStack) placeCircle(c *arrangement, clientsEnd int) {
-	clientsUseCorner := s.clients != stackedClients // side by side, they span the whole picture
-
-	// A frameless client has its text on one long line, so it gets the corner if the ring can spare it.
-	fitsBelowClients := s.h-clientsEnd >= minCircleHeight
-	if s.clients == stackedClients && fitsBelowClients {
-		for _, h := range s.hosts {
-			if card := &c.slots[h.index]; s.isClientGroup(h.group) && !card.framed {
-				card.W += s.ringWidth
-				clientsUseCorner = true
-			}
+// widenFramelessClients extends the clients' frameless cards over the hash ring's columns, because such a card has
+// its text on one long line. It reports whether any card was widened.
+func (s *rowStack) widenFramelessClients(c *arrangement) (isAnyWidened bool) {
+	for _, h := range s.hosts {
+		if card := &c.slots[h.index]; s.isClientGroup(h.group) && !card.framed {
+			card.W += s.ringWidth
+			isAnyWidened = true
 		}
 	}
+	return isAnyWidened
+}
+
+// placeHashRing puts the hash ring's circle at the right of the cards. If the ring can spare the top right corner,
+// frameless clients are widened into that corner. clientsEnd is the first line below the clients.
+func (s *rowStack) placeHashRing(c *arrangement, clientsEnd int) {
+	fitsBelowClients := s.h-clientsEnd >= minCircleHeight
 
 	top := 0
-	if clientsUseCorner {
+	switch {
+	case s.clients != stackedClients: // side by side, the clients already span the whole picture
 		top = clientsEnd
+	case fitsBelowClients:
+		if isAnyWidened := s.widenFramelessClients(c); isAnyWidened {
+			top = clientsEnd
+		}
 	}
 	c.circle = Rect{X: s.left + s.gutterWidth + s.cardWidth + 1, Y: top, W: s.ringWidth - 1, H: s.h - top}
 }

@@ -188,7 +188,7 @@ func measureLongestNote(s *script.Script, w int) int {
 // arrangeViews places the current view in an area. A large area also gets a side pane with further views, such as
 // the history and the sequence diagram.
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
-	panes := p.divideArea(in, area)
+	panes := p.choosePanes(in, area)
 	var halves sideHalves
 	halves.history, halves.diagram, halves.areLargeEnough = panes.SplitSide()
 
@@ -221,11 +221,12 @@ type sideHalves struct {
 	areLargeEnough   bool // each half has room for its view
 }
 
-// divideArea divides an area into a main pane and, if there is room, a side pane and a pane for details. A view
-// that is zoomed, or that replaces the picture, gets the whole area instead.
-func (p *plan) divideArea(in *situation, area canvas.Rect) layout.Panes {
-	showsSeveral := !p.zoomed && (p.mainView == pictureView || p.inOwnPane)
-	if !showsSeveral {
+// choosePanes returns a main pane and, if there is room, a side pane and a pane for details. A view that is zoomed,
+// or that replaces the picture, gets all of area. Otherwise the panes are sized from the window and may extend below
+// area, so the caller must clip them.
+func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
+	viewReplacesPicture := p.mainView != pictureView && !p.inOwnPane
+	if p.zoomed || viewReplacesPicture {
 		return layout.Panes{Main: area}
 	}
 
