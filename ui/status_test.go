@@ -86,6 +86,6 @@ func TestSentencesUseTheNamesOnTheScreen(t *testing.T) {
 func TestLongTitleGivesWayToTheScenariosName(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "raft-figure-8", Options{Layout: "network"}).stepTo(14)
 	p.expectStatus("etcd · raft-figure-8", "1 rule off", "violat")
-	p.resize(100, 24).expectStatus("etcd · raft-figure-8", "rule off: commit-own-term")
+	p.resize(100, 24).expectStatus("etcd · Figure 8 of the Raft paper", "1 rule off", "✗ violation")
 	openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: "network"}).stepTo(11).expectStatus("Basic Paxos, phase by phase", "★ pear chosen")
 }

@@ -134,8 +134,9 @@ func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
 	}
 
 	// Beside a highlighted step, even a grey note would seem to describe the card's current values. Refusals are
-	// kept outside the row layout while more of them follow, because one caption may describe several of them.
-	isKeptRefusal := note.refusal && f.plan.shape != rowShape && explain.Refused(f.lastStep())
+	// kept outside the row layout until a node does something else, because one caption may describe several of them.
+	hasMovedOn := actsOnHost(f.lastChoice()) && !explain.Refused(f.lastStep())
+	isKeptRefusal := note.refusal && f.plan.shape != rowShape && !hasMovedOn
 	if f.highlightsLastStep && !isKeptRefusal {
 		return note, false
 	}

@@ -65,7 +65,7 @@ func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
 	pic := r.net.Layout(r.view(), 80, 17)
 	for _, receiver := range []engine.HostID{"S1", "S3", "S4", "S5"} {
-		wantText(t, linesOf(pic, receiver), "── 1 message from S2 ▶")
+		wantText(t, linesOf(pic, receiver), "── RequestVote from S2 ▶")
 	}
 	wantText(t, linesOf(pic, "S5"), "S3→S5:")
 	wantText(t, r.screen(r.view()), "S2→S5:", "S3→S5:")

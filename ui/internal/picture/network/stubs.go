@@ -1,6 +1,10 @@
 package network
 
-import "synod/internal/prose"
+import (
+	"strings"
+
+	"synod/internal/prose"
+)
 
 // This file counts messages between rows on a stub: the end of their link, in front of one of its two cards. The
 // whole link would cross those of the last step, so the text names the other end instead.
@@ -16,6 +20,9 @@ func (f *frame) placeCountOnStub(group []*messageDraft) {
 	sender := group[0].from
 	receiver := group[0].to
 	count := " " + prose.Count(len(group), "message", "messages")
+	if len(group) == 1 { // its name says more than a count
+		count = " " + strings.TrimSuffix(f.lookOf(group[0].Message).name, ":")
+	}
 
 	incoming := Line{{Text: count + " from " + sender.name + " ", Style: Muted}, {Text: "▶", Style: Muted | Arrow}}
 	outgoing := Line{{Text: "◀", Style: Muted | Arrow}, {Text: count + " to " + receiver.name + " ", Style: Muted}}
