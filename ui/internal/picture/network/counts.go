@@ -42,6 +42,7 @@ func (f *frame) addCounts(drafts []*messageDraft) {
 // countSetAside writes a count, such as "2 in flight", for the messages that are not drawn yet. It tries their link,
 // and then a short stub of that link beside a card. Messages without room on either go into one total for the picture.
 func (f *frame) countSetAside() {
+	var leftOver []*messageDraft
 	for _, group := range f.groupByLink(f.setAside) {
 		first := group[0]
 		if f.hasDrawnLink(first.Message) {
@@ -54,14 +55,32 @@ func (f *frame) countSetAside() {
 
 		for _, d := range group {
 			if !d.placed {
-				f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
+				leftOver = append(leftOver, d)
 			}
 		}
 	}
 
-	if f.pic.Undrawn != nil {
-		f.addUndrawnCount()
+	if leftOver != nil {
+		f.addTotalOrDots(leftOver)
 	}
+}
+
+// addTotalOrDots counts messages in one total for the picture. In a very small window, columns of cards may leave
+// no room for that text, and the messages then become dots on their links.
+func (f *frame) addTotalOrDots(drafts []*messageDraft) {
+	_, hasRoom := f.room.findNear(0, 0, Width(itoa(len(drafts))+" more"), f.plan.area.encloses)
+	if !hasRoom && f.plan.shape == columnShape {
+		for _, d := range drafts {
+			d.route = f.routeOf(d.Message)
+		}
+		f.addDots(drafts)
+		return
+	}
+
+	for _, d := range drafts {
+		f.pic.Undrawn = append(f.pic.Undrawn, d.Envelope)
+	}
+	f.addUndrawnCount()
 }
 
 // hasDrawnLink reports whether a message's link is available for a count. In the row layout it must be drawn already,
