@@ -117,7 +117,7 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 	return cmp.Or(c.describeFaultyVector(b), c.describeAncestry(a, b, sight), describeConcurrency(a, b, sight))
 }
 
-// describeWriters says whether the client that wrote b had seen a, as recorded in sightOfA. It is used under
+// describeWriters describes whether the client that wrote b had seen a, as recorded in sightOfA. It is used under
 // last-writer-wins, where versions have no vectors to compare. It returns "" if the history does not tell.
 func describeWriters(a, b comparedVersion, sightOfA sight) string {
 	switch {

@@ -366,7 +366,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 	return nil
 }
 
-// shouldGrowModel reports whether to check ever larger models instead of a single one. That is so if the user asks
+// shouldGrowModel reports whether to check ever larger models instead of a single one. That is true if the user asks
 // about a protocol's invariants and leaves the model's size open, as in "synod check raft".
 func (p *searchPlan) shouldGrowModel(ss *searchStart, sf *searchFlags) bool {
 	hasUserBounds := sf.setsBounds() || ss.hasBounds // from flags such as --crashes, or from --with

@@ -46,7 +46,7 @@ func (s *Session) isDeferred(q *script.Entry) bool {
 	return !hasSeenOutcome && s.showsOutcomeFirst(s.Time.Cursor(), q)
 }
 
-// showsOutcomeFirst reports whether the user should see a step's outcome before its question q. That is so if the
+// showsOutcomeFirst reports whether the user should see a step's outcome before its question q. That is true if the
 // step has a decision or a violation that does not give the answer away. Every frame asks, so the result is cached.
 func (s *Session) showsOutcomeFirst(at *timeline.Point, q *script.Entry) bool {
 	if s.deferral.question != q {

@@ -96,7 +96,7 @@ func (r *repl) printCard() {
 	r.printTask(c)
 }
 
-// showsNewHistory reports whether a card has a history chart that is worth describing. That is so on a card with
+// showsNewHistory reports whether a card has a history chart that is worth describing. That is true on a card with
 // narration or a solved exercise, unless the previous card had the same chart.
 func showsNewHistory(c, previous run.Card) bool {
 	hasChart := c.Grid // a card shows either the history chart ("grid") or the network

@@ -361,7 +361,7 @@ func (m *merger) mergeMarks(changes []recfile.Change) {
 			continue
 		}
 
-		// A mark that was only replayed from the file stays as it is. The test goes by name, because typing the
+		// A mark that was only replayed from the file stays as it is. The test compares names, because typing the
 		// same name at another point takes it away from this one.
 		markName := mark.Entry.Text
 		isOnlyReplayed := !marks.isTypedByUser[markName] && m.hasEntry(filePoint, mark.Entry)

@@ -6,7 +6,7 @@ import (
 	"synod/engine"
 )
 
-// Name returns the display name of a node or a host. The picture labels hosts, so a node goes by the name of its
+// Name returns the display name of a node or a host. The picture labels hosts, so a node has the name of its
 // host, unless the user has renamed the node.
 //
 // An ID that may be an ordinary word is kept too. HostWords substitutes these names in finished sentences, and

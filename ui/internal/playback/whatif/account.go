@@ -108,7 +108,7 @@ func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
 	const staysInWhatIf = true // only the sandbox leaves a what-if
 	a.Note(p, guess, staysInWhatIf)
 
-	// The recording is the open script, so its steps count as scripted, whoever first caused them.
+	// The recording is the open script, so its steps count as scripted, regardless of their author.
 	record := a.steps[p]
 	record.isScripted = true
 	a.store(p, record)
