@@ -132,3 +132,9 @@ func TestTwoClientsOfFiveServersHaveALineEach(t *testing.T) {
 		}
 	}
 }
+
+func TestCutOffNodeIsNotIdle(t *testing.T) {
+	r := play(t, strings.Replace(fiveNodesHeader, "nodes: 5", "nodes: 6", 1), "call c1 get lunch via dev1", "partition dev1")
+	pic := network.New(r.last.Parent.Parent.State()).Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "dev1"), "not a replica", "╰   cut off")
+}

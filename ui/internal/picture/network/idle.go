@@ -48,7 +48,7 @@ func (f *frame) findShrinkableNodes() (idle hostSet) {
 	lacksLines := false
 	for _, h := range f.peers.hosts {
 		// A node that a script uses at any time keeps its size, so that the rows do not move.
-		mayBeIdle := h.isIdleInScript || f.peers.isRunUnmeasured
+		mayBeIdle := h.isIdleInScript || (f.peers.isRunUnmeasured && !f.isCutOffFromReplicas(h))
 		if mayBeIdle && !f.storesCurrentKey(h) {
 			idle = idle.with(h)
 		} else if f.plan.slots[h.index].H < needed {
@@ -60,6 +60,18 @@ func (f *frame) findShrinkableNodes() (idle hostSet) {
 		return noHosts
 	}
 	return idle
+}
+
+// isCutOffFromReplicas reports whether the picture shows that a host can reach no replica of the key in use. Such
+// a host is not idle: it needs room to show that it is cut off.
+func (f *frame) isCutOffFromReplicas(h *host) bool {
+	if f.hashRing == nil || len(f.hashRing.Replicas) == 0 || f.isLocalView() {
+		return false
+	}
+
+	cuts := f.cutsOf(f.World)
+	isReachable := func(replica engine.NodeID) bool { return !cuts.has(h, f.byID[replica]) }
+	return !slices.ContainsFunc(f.hashRing.Replicas, isReachable)
 }
 
 // shrinkIdleRows returns a copy of slots in which the idle nodes of a store have given lines to the other nodes.
