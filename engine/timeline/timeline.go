@@ -211,12 +211,18 @@ func (t *Timeline) Jump(p *Point) {
 		t.moveCursor(p)
 		return
 	}
-	known := len(t.line)
-	line := slices.Grow(t.line, max(0, p.Step+1-known))[:p.Step+1]
-	for q := p; q != nil && (q.Step >= known || line[q.Step] != q); q = q.Parent {
-		line[q.Step] = q
+
+	// Overwrite the current run backwards, one branch at a time, until it meets a fork that both runs share.
+	// Copying a branch's slice is much faster than following the Parent of each point.
+	tip := p.Branch.Tip()
+	length := tip.Step + 1
+	line := slices.Grow(t.line, max(0, length-len(t.line)))[:length]
+	for last := tip; last != nil && !last.On(t.line); last = last.Branch.Fork {
+		points := last.Branch.Points
+		copy(line[points[0].Step:last.Step+1], points)
 	}
-	t.line = append(line, p.Branch.pointsAfter(p)...)
+
+	t.line = line
 	t.moveCursor(p)
 }
 
