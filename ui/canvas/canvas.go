@@ -271,7 +271,12 @@ func (g *grid) encodeRow(row []cell) {
 			g.switchSGR(activeSGR, sgr)
 			activeSGR = sgr
 		}
-		g.out.WriteString(cl.text)
+
+		if len(cl.text) == 1 { // most cells; this is faster than copying a string
+			g.out.WriteByte(cl.text[0])
+		} else {
+			g.out.WriteString(cl.text)
+		}
 	}
 
 	g.switchSGR(activeSGR, "")

@@ -11,14 +11,13 @@ type room struct {
 	run  []uint16 // for each cell, the number of free cells from it to the right
 }
 
+// newRoom returns the room of an empty picture of w by h cells.
 func newRoom(w, h int) *room {
-	r := &room{w, h, make([]uint16, w*h)}
-	for y := range h {
-		for x := range w {
-			r.run[y*w+x] = uint16(w - x)
-		}
+	emptyRow := make([]uint16, max(0, w))
+	for x := range emptyRow {
+		emptyRow[x] = uint16(w - x) // free up to the right edge
 	}
-	return r
+	return &room{w: w, h: h, run: slices.Repeat(emptyRow, max(0, h))}
 }
 
 // isFree reports whether width cells from (x, y) are inside the picture and free.

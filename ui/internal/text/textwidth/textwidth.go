@@ -2,7 +2,6 @@
 package textwidth
 
 import (
-	"strings"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
@@ -41,8 +40,19 @@ func SimpleGlyphLen(s string) int {
 		r >= 0x2500 && r <= 0x25fc, // lines, blocks, shapes
 		r >= 0x2800 && r <= 0x28ff, // braille
 		r >= 0x2190 && r <= 0x2199, // arrows
-		r >= 0xc0 && r <= 0x17f, strings.ContainsRune("·§★✓✗♛♥✂≠⊘⁰¹²³⁴⁵⁶⁷⁸⁹", r):
+		r >= 0xc0 && r <= 0x17f,    // accented Latin letters
+		isPictureSymbol(r):
 		return n
 	}
 	return 0
+}
+
+// isPictureSymbol reports whether r is one of the one-cell marks and superscript digits that the pictures use.
+func isPictureSymbol(r rune) bool {
+	switch r {
+	case '·', '§', '★', '✓', '✗', '♛', '♥', '✂', '≠', '⊘',
+		'⁰', '¹', '²', '³', '⁴', '⁵', '⁶', '⁷', '⁸', '⁹':
+		return true
+	}
+	return false
 }
