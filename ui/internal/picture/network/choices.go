@@ -78,7 +78,7 @@ func (f *frame) distinctLabels(c engine.Choice) []string {
 		return labels
 	}
 	args := c.Args()
-	options := args[len(f.requiredArgs(c.From, c.Kind, args)):]
+	options := args[len(f.operandsOf(c.From, c.Kind, args)):]
 	return []string{strings.TrimSpace(f.formatCall(c.From, c.Kind, args) + " " + f.displayText(strings.Join(options, " ")))}
 }
 

@@ -138,3 +138,15 @@ func TestCutOffNodeIsNotIdle(t *testing.T) {
 	pic := network.New(r.last.Parent.Parent.State()).Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "dev1"), "not a replica", "╰   cut off")
 }
+
+func TestCallShowsOperandsWithoutOptions(t *testing.T) {
+	for _, c := range []struct{ header, call, want string }{
+		{"protocol: journal", "call NN1 edit 3", "edit(3)"},
+		{"protocol: lightweight-transactions", "call c1 delete if-exists", "delete(if-exists)"},
+		{fiveNodesHeader, "call c1 put lunch at via dev1", "put(lunch, at)"},
+		{fiveNodesHeader, "call c1 put lunch soup at ONE", "put(lunch, soup)"},
+	} {
+		r := play(t, c.header, c.call)
+		wantText(t, r.screen(r.view()), c.want)
+	}
+}

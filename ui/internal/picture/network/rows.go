@@ -251,7 +251,7 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 		if r.sys.Role(id).Client {
 			c.state = cmp.Or(c.state, "waiting")
 		}
-		words := slices.Concat([]string{op.Name}, r.requiredArgs(id, op.Name, op.Args))
+		words := slices.Concat([]string{op.Name}, r.operandsOf(id, op.Name, op.Args))
 		full := Line{{Text: call}}
 		tight := Line{{Text: r.displayText(strings.Join(words, " "))}}
 		out.values = [forms]Line{full, full, tight, tight}
@@ -270,20 +270,41 @@ func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.
 	out.spoken = call + " returned " + result.Text
 }
 
-// formatCall returns an operation with its required arguments, such as put(x, 1).
+// formatCall returns an operation without its options, such as put(x, 1).
 func (n *Network) formatCall(id engine.NodeID, name string, args []string) string {
-	args = n.requiredArgs(id, name, n.sys.Protocol().NamedCall(name, args))
+	args = n.operandsOf(id, name, n.sys.Protocol().NamedCall(name, args))
 	return sanitize(name + "(" + strings.Join(args, ", ") + ")")
 }
 
-// requiredArgs returns the arguments of a call without its options, such as "via S2".
-func (n *Network) requiredArgs(id engine.NodeID, name string, args []string) []string {
-	if n.sys.Protocol().Outside { // an argument is optional only because another workload lacks it
+// operandsOf returns the arguments that determine what a call does, without the options that determine how it is sent.
+// For "put x 1 via S2 at ONE", they are x and 1.
+func (n *Network) operandsOf(id engine.NodeID, name string, args []string) []string {
+	if n.sys.Protocol().Outside { // the calls of a user's program have no options
 		return args
 	}
+
 	for _, spec := range n.sys.CallSpecs(id) {
-		if optional := slices.IndexFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Optional }); spec.Name == name && optional >= 0 {
-			return args[:min(len(args), optional)]
+		if spec.Name == name {
+			return withoutOptions(args, spec.Args)
+		}
+	}
+	return args
+}
+
+// withoutOptions truncates the arguments of a call at the keyword of its first option, such as "via" or "at".
+// Protocols declare their options last, starting with "via".
+func withoutOptions(args []string, declared []engine.ArgSpec) []string {
+	via := slices.IndexFunc(declared, func(a engine.ArgSpec) bool { return a.Name == "via" })
+	if via < 0 {
+		return args
+	}
+	options := declared[via:]
+
+	for i, arg := range args {
+		isRequired := i < len(declared) && !declared[i].Optional // a key or a value may be spelled like a keyword
+		isKeyword := slices.ContainsFunc(options, func(o engine.ArgSpec) bool { return o.Name == arg })
+		if isKeyword && !isRequired {
+			return args[:i]
 		}
 	}
 	return args
