@@ -142,7 +142,7 @@ func TestCutOffNodeIsNotIdle(t *testing.T) {
 func TestCallShowsOperandsWithoutOptions(t *testing.T) {
 	for _, c := range []struct{ header, call, want string }{
 		{"protocol: journal", "call NN1 edit 3", "edit(3)"},
-		{"protocol: lightweight-transactions", "call c1 delete if-exists", "delete(if-exists)"},
+		{"protocol: lightweight-transactions", "call X1 delete if-exists", "delete(if-exists)"},
 		{fiveNodesHeader, "call c1 put lunch at via dev1", "put(lunch, at)"},
 		{fiveNodesHeader, "call c1 put lunch soup at ONE", "put(lunch, soup)"},
 	} {
