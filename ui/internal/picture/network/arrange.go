@@ -97,7 +97,7 @@ func (n *Network) planFor(key planKey) *plan {
 		planKey: key, arrangement: a.chooseBest().arrangement, extraParts: n.extras, peers: n.peers,
 		routes: map[[2]*host]*Route{}, tracks: map[trackKey][]track{}, borders: map[string]*border{}, trunkRoutes: map[trunkLink]*Route{},
 	}
-	if key.idle != noHosts {
+	if key.idle != noHosts { // a store's idle nodes give up lines to the replicas that are in use
 		p.slots = n.shrinkIdleRows(p.slots, key.idle, key.h)
 	}
 	for _, s := range p.slots {
@@ -194,19 +194,22 @@ func (a *arranger) isValid(c arrangement) bool {
 
 // The costs by which arrangements are compared.
 const (
-	costCut        = 12.0 // some card truncates a value
-	costHidden     = 2.0  // some card leaves out a row
-	costHiddenAll  = 10.0 // each row that is left out, on average
-	costWrapped    = 1.0
-	costForm       = 0.4 // each step towards the tightest form
-	costBare       = 5.0
-	costNarrow     = 0.35 // each column below the tight width, and a tenth of it below the full width
-	costFrameless  = 6.0  // it has no edge for decisions
-	costNoTimers   = 12.0 // the peers of a running cluster have no frames for their timers and states
-	costShortTitle = 3.0  // each column that the top edge of a peer lacks
-	costShortName  = 3.0
-	rowsPenalty    = 25.0 // of rows in place of a triangle
-	gridPenalty    = 35.0
+	costCut          = 12.0 // some card truncates a value
+	costAnyHidden    = 2.0  // some card leaves out a row
+	costPerHiddenRow = 10.0 // each row that is left out, on average
+	costWrapped      = 1.0
+	costForm         = 0.4 // each step towards the tightest form
+	costBare         = 5.0
+	costNarrow       = 0.35 // each column below the tight width, and a tenth of it below the full width
+	costFrameless    = 6.0  // it has no edge for decisions
+	costNoTimers     = 12.0 // the peers of a running cluster have no frames for their timers and states
+	costShortTitle   = 3.0  // each column that the top edge of a peer lacks
+	costShortName    = 3.0
+	rowsPenalty      = 25.0 // of rows in place of a triangle
+	gridPenalty      = 35.0
+
+	// A card with room only for its name counts as truncated, with two rows left out.
+	costOnlyName = costCut + costAnyHidden + 2*costPerHiddenRow
 )
 
 // costOf returns the cost of an arrangement. It adds the terms that are slow to compute last, and stops
@@ -226,12 +229,13 @@ func (a *arranger) costOf(c arrangement, limit float64) float64 {
 // their title or their name. It is used to compare layouts.
 func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 	for _, g := range a.groups {
-		card := c.slots[g.hosts[0].index] // all cards of a group have one size
-		arePeers := g == a.peers          // their frames show their states and, in free play, their timers
+		card := c.slots[g.hosts[0].index]            // all cards of a group have one size
+		arePeers := g == a.peers                     // such as Raft's servers, whose frames show their states
+		needsTimers := arePeers && g.isRunUnmeasured // an unmeasured run is played live, with timers in the frames
 
 		if !card.framed {
 			cost += costFrameless
-			if arePeers && g.isRunUnmeasured {
+			if needsTimers {
 				cost += costNoTimers
 			}
 		}
@@ -248,7 +252,7 @@ func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 }
 
 // weighMissingColumns returns how many columns the group's cards lack at a width, weighted by importance. A column
-// that even the terse wording needs counts 1, and a column for the full wording a tenth.
+// that even the tight wording needs counts 1, and a column for the full wording a tenth.
 func (g *group) weighMissingColumns(width int) float64 {
 	missingFor := func(needed int) float64 { return float64(max(0, needed-width)) }
 	missing := missingFor(g.tightWidth) + missingFor(g.fullWidth)/10
@@ -275,22 +279,29 @@ func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 	return a.losses[key]
 }
 
-// lossAt returns a penalty for giving the group's cards the size of s, which is used to compare layouts. It tries
-// that size on sample cards from the run. The more text is shortened or omitted, the higher the penalty.
+// lossAt returns a penalty for giving the group's cards the size of s, which is used to compare layouts. It judges
+// that size by sample cards from the run, and by the size that the protocol recommends.
 func (g *group) lossAt(s slot, wraps wrapCache) float64 {
 	if showsOnlyName := g.innerOf(s).W < minInnerWidth; showsOnlyName {
-		return costCut + costHidden + 2*costHiddenAll
+		return costOnlyName
 	}
 
 	ft := g.newFitter(s)
 	ft.wraps = wraps
+	return g.sampleLoss(ft) + g.heightHintLoss(s) + g.widthHintLoss(s)
+}
 
-	var total float64
-	var anyCut, anyHidden float64 // charged once, however few samples are affected
+// sampleLoss fits each of the group's sample cards with ft, and returns their average penalty for shortened or
+// omitted text. Truncating a value or hiding a row also has a fixed cost, so that a rare case is not averaged away.
+func (g *group) sampleLoss(ft *fitter) float64 {
+	mayWrap := g.role.Sink // a node that only listens, such as a learner, may be narrow
+
+	var total, cutPenalty, hiddenPenalty float64
 	for _, c := range g.samples {
 		fit := ft.fitGroup([]*content{c})[0]
-		total += float64(fit.form)*costForm + float64(fit.hidden)*costHiddenAll // later forms are terser
-		if fit.wrapped && !g.role.Sink {                                        // a node that only listens, such as a learner, may be narrow
+		timesShortened := fit.form - fullForm
+		total += float64(timesShortened)*costForm + float64(fit.hidden)*costPerHiddenRow
+		if fit.wrapped && !mayWrap {
 			total += costWrapped
 		}
 		if fit.form == bareForm { // the values have lost their labels
@@ -298,35 +309,47 @@ func (g *group) lossAt(s slot, wraps wrapCache) float64 {
 		}
 
 		if fit.cut {
-			anyCut = costCut
+			cutPenalty = costCut
 		}
 		if fit.hidden > 0 {
-			anyHidden = costHidden
+			hiddenPenalty = costAnyHidden
 		}
 	}
 
 	average := total / float64(len(g.samples))
-	return g.addHintLoss(average+anyCut+anyHidden, s)
+	return average + cutPenalty + hiddenPenalty
 }
 
-// addHintLoss returns cost plus a penalty if s is smaller than the card size that the protocol recommends.
-func (g *group) addHintLoss(cost float64, s slot) float64 {
-	inner := g.innerOf(s)
+// heightHintLoss returns a layout penalty if s has fewer lines than the protocol recommends for the group's cards.
+// The penalty is small if the run's real cards were measured, because they are the better guide.
+func (g *group) heightHintLoss(s slot) float64 {
 	wantedLines := g.recommendedLines(s)
-	missingLines := float64(max(0, wantedLines-inner.H))
-	if !g.isRunUnmeasured { // the real cards were measured, so the recommendation counts for little
-		return cost + costNarrow*missingLines
+	missingLines := float64(max(0, wantedLines-g.innerOf(s).H))
+
+	if g.isRunUnmeasured {
+		// Missing lines will hide rows later. The penalty is quadratic, so that one very short card is worse than
+		// two slightly short ones.
+		const quadraticWeight = 4
+		missingShare := missingLines / float64(max(1, wantedLines))
+		return costPerHiddenRow * missingShare * (1 + quadraticWeight*missingShare)
 	}
 
-	tolerableWidth := g.widthHint * 2 / 3
-	missingColumns := float64(max(0, tolerableWidth-inner.W))
-	if g.role.Sink { // a node that only listens, such as a learner, may be narrow
-		missingColumns = 0
-	}
+	const costPerMissingLine = 0.35
+	return costPerMissingLine * missingLines
+}
 
-	// The penalty is quadratic, so one very short card is worse than two slightly short ones.
-	missingShare := missingLines / float64(max(1, wantedLines))
-	return cost + costHiddenAll*missingShare*(1+4*missingShare) + costWrapped*missingColumns
+// widthHintLoss returns a layout penalty if s is much narrower than the protocol recommends for the group's cards.
+// It applies only if the run's real cards could not be measured.
+func (g *group) widthHintLoss(s slot) float64 {
+	const costPerMissingColumn = 1.0
+
+	mayBeNarrow := g.role.Sink // a node that only listens, such as a learner
+	if g.isRunUnmeasured && !mayBeNarrow {
+		tolerableWidth := g.widthHint * 2 / 3 // a rule of thumb: shorter wordings can save the last third
+		missingColumns := max(0, tolerableWidth-g.innerOf(s).W)
+		return costPerMissingColumn * float64(missingColumns)
+	}
+	return 0
 }
 
 // recommendedLines returns the number of lines that the protocol recommends for the group's cards in the style of s.

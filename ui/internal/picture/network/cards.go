@@ -72,42 +72,56 @@ type cardLook struct {
 	unmarkedState string // the state without its crown or cross; empty if it has neither
 }
 
-// addCards draws each visible host's card in the way that the layout calls for. All three slices are indexed by
-// host. A footer is a mark on a card's bottom edge.
+// addCards draws the card of each visible host. All three slices are indexed by host. A footer is a mark on a
+// card's bottom edge.
 func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 	for i, c := range contents {
-		look, box := f.lookOfCard(c), f.boxes[i]
+		box := f.boxes[i]
 		if box.W <= 0 || box.H <= 0 || f.hidden.has(string(c.host.id)) {
 			continue
 		}
 
-		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fits[i].hidden, Cut: fits[i].cut, Footer: footers[i]}
-		isFramed := f.plan.slots[i].framed
-		row := &rowCard{frame: f, card: &card, content: c, look: look, note: &f.notes[i]}
-
-		switch {
-		case f.table != nil && f.isTableGroup(c.host.group):
-			row.drawTableRow()
-		case f.plan.shape == rowShape && isFramed:
-			row.drawFramed(fits[i])
-		case f.plan.shape == rowShape:
-			card.Cut = false // drawCompact fits the rows itself, and does not use fits[i]
-			row.drawCompact()
-		case isFramed:
-			f.addNote(&card, &f.notes[i])
-			f.addEdges(&card, c, look, &fits[i])
-			f.addLines(&card, c, &fits[i])
-		default:
-			f.addTab(&card, c, look)
-			f.addTabBar(&card, c, look)
-			f.addLines(&card, c, &fits[i])
-		}
-
-		// Only the row layout can show a log. Elsewhere it counts as a hidden field.
-		if c.log != nil && f.plan.shape != rowShape {
-			card.Hidden++
+		look := f.lookOfCard(c)
+		fit := &fits[i]
+		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fit.hidden, Cut: fit.cut, Footer: footers[i]}
+		if f.plan.shape == rowShape {
+			f.drawWideCard(&card, c, look, fit)
+		} else {
+			f.drawNarrowCard(&card, c, look, fit)
 		}
 		f.pic.Cards = append(f.pic.Cards, card)
+	}
+}
+
+// drawWideCard writes a host's content into its card in the row layout, where cards lie one below the other. The
+// card is a row of a store's table, a framed box, or compact text without a frame.
+func (f *frame) drawWideCard(card *Card, c *content, look cardLook, fit *fitted) {
+	row := &rowCard{frame: f, card: card, content: c, look: look, note: &f.notes[c.host.index]}
+	switch {
+	case f.table != nil && f.isTableGroup(c.host.group):
+		row.drawTableRow()
+	case f.plan.slots[c.host.index].framed:
+		row.drawFramed(*fit)
+	default:
+		card.Cut = false // drawCompact fits the text again, and sets Cut if it has to truncate
+		row.drawCompact()
+	}
+}
+
+// drawNarrowCard writes a host's content into its card in a column, a triangle or a grid. A framed card has the
+// host's name in its top edge. A card without a frame has it in a tab, a coloured label at the left of the text.
+func (f *frame) drawNarrowCard(card *Card, c *content, look cardLook, fit *fitted) {
+	if f.plan.slots[c.host.index].framed {
+		f.addNote(card, &f.notes[c.host.index])
+		f.addEdges(card, c, look, fit)
+	} else {
+		f.addTab(card, c, look)
+		f.addTabBar(card, c, look)
+	}
+	f.addLines(card, c, fit)
+
+	if c.log != nil { // only a wide card can show a log, so it counts as a hidden field
+		card.Hidden++
 	}
 }
 
@@ -115,45 +129,53 @@ func (f *frame) addCards(contents []*content, fits []fitted, footers []Mark) {
 // kind of emphasis overrides those before it.
 func (f *frame) lookOfCard(c *content) cardLook {
 	look := f.lookOfState(c)
-	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
-	outline := func(edge Style) {
-		if !c.down && !c.isUnseen { // a crashed or unseen host keeps its special frame
-			look.frame = Heavy
-			look.edge = edge
-		}
-	}
-
-	if look.frame == Light && f.isActor(c.host) {
+	hasOrdinaryFrame := look.frame == Light
+	if hasOrdinaryFrame && f.isActor(c.host) { // it took the last step
 		look.name |= Filled
-		outline(c.hue)
+		look.highlightFrame(c, c.hue)
 	}
 
-	// The host is in a quorum that has just decided something, such as that a value is chosen.
 	note := &f.notes[c.host.index]
-	if note.decided != "" && !c.down {
-		look.edge = Good
-		if !f.highlightsLastStep { // otherwise the host that took that step must stand out from its quorum
-			look.frame = Heavy
-		}
-		if c.state == "" {
-			look.state = Span{Text: "★ " + note.decided, Style: Good | Bold}
-		}
+	if isInDecidingQuorum := note.decided != ""; isInDecidingQuorum && !c.down {
+		f.highlightDecided(&look, c, note.decided)
 	}
 	if note.frame != Plain { // a refusal, for example, asks for a red frame
-		outline(note.frame)
+		look.highlightFrame(c, note.frame)
 	}
 
-	if slices.ContainsFunc(f.AtFault, isOnCard) {
+	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
+	if violatesInvariant := slices.ContainsFunc(f.AtFault, isOnCard); violatesInvariant {
 		look.name = Danger | Filled | Bold
 		look.state.Style = Danger | Bold
-		outline(Danger)
+		look.highlightFrame(c, Danger)
 	}
 
-	if slices.ContainsFunc(f.Highlight, isOnCard) || isOnCard(f.Asked) {
+	if isSelected := slices.ContainsFunc(f.Highlight, isOnCard) || isOnCard(f.Asked); isSelected {
 		look.name = Select | Filled | Bold
-		outline(Select)
+		look.highlightFrame(c, Select)
 	}
 	return look
+}
+
+// highlightFrame gives the card c a heavy frame in a colour. A host that is down or outside the local view keeps
+// the special frame that shows this.
+func (look *cardLook) highlightFrame(c *content, colour Style) {
+	if !c.down && !c.isUnseen {
+		look.frame = Heavy
+		look.edge = colour
+	}
+}
+
+// highlightDecided gives a green frame to a member of a quorum that has just decided something. The outcome, such
+// as "chosen", appears in the card's title if the host has no state to show there.
+func (f *frame) highlightDecided(look *cardLook, c *content, outcome string) {
+	look.edge = Good
+	if !f.highlightsLastStep { // otherwise the heavy frame is kept for the host that took that step
+		look.frame = Heavy
+	}
+	if c.state == "" {
+		look.state = Span{Text: "★ " + outcome, Style: Good | Bold}
+	}
 }
 
 // lookOfState returns the look of a card without emphasis. A card that is down is bright only at the step
@@ -247,6 +269,8 @@ func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
 	if c.badge != "" && !c.down {
 		top.add(card, c.hue|Filled|Bold, " "+c.badge+" ")
 	}
+
+	// Each call of add writes the first of its wordings that fits.
 	if state := look.state; state.Text != "" {
 		padded := " " + state.Text + " "
 		if isPlaced := top.add(card, state.Style, padded, " "+state.Text); !isPlaced {
@@ -320,35 +344,50 @@ func (f *frame) formatTabSign(c *content, nameStyle Style) Span {
 	return Span{Text: " ", Style: nameStyle}
 }
 
-// tabStyle returns the style of the name on a card without a frame. The name normally has a coloured background
-// (Filled), but not if that would draw attention to a host that does not matter now.
+// tabStyle returns the style of the name on a card without a frame. The name normally has a coloured background,
+// but is plain text if a background would draw attention to a host that does not matter now.
 func (f *frame) tabStyle(c *content, look cardLook) Style {
-	colour := look.tabColour(c)
+	background := look.tabColour(c)
+	isGrey := background.Role() == Muted
 	isInactive := f.isBystander(c.host) || (f.highlightsLastStep && c.down)
-	if colour.Role() == Muted && isInactive {
+	if isGrey && isInactive {
 		return Muted
 	}
 
-	// While the last step is highlighted, only emphasized hosts keep the background. So do clients that share a line,
-	// because nothing else separates them.
-	sharesLine := f.isClientGroup(c.host.group) && f.plan.clients == adjacentClients && len(c.host.group.hosts) > 1
-	isEmphasized := look.name&Filled != 0 || look.edge == Danger
-	if f.highlightsLastStep && !isEmphasized && !sharesLine {
-		return c.hue
+	// Clients that share a line need the background, because nothing else separates them.
+	needsBackground := look.isEmphasized() || f.sharesLineWithClients(c.host)
+	if f.highlightsLastStep && !needsBackground {
+		return c.hue // text in the host's own colour, so that it does not compete with the last step
 	}
-	return colour | Filled
+	return background | Filled
 }
 
-// tabColour returns the colour of the name on a card without a frame. The name takes over the green or red that
-// a frame would have, unless the host is selected. It is grey for an ordinary host without a colour of its own.
+// sharesLineWithClients reports whether h is one of several clients whose cards are side by side.
+func (f *frame) sharesLineWithClients(h *host) bool {
+	return f.isClientGroup(h.group) && f.plan.clients == adjacentClients && len(h.group.hosts) > 1
+}
+
+// isEmphasized reports whether the card stands out, by a background behind its name or by a red border.
+func (look cardLook) isEmphasized() bool { return look.name&Filled != 0 || look.edge == Danger }
+
+// tabColour returns the colour of the name on a card without a frame. look describes the card as if it had a
+// frame. A green or red border shows success or failure, so the name takes over that colour.
 func (look cardLook) tabColour(c *content) Style {
-	switch {
-	case (look.edge == Good || look.edge == Danger) && look.name.Role() != Select:
-		return look.edge
-	case look.frame == Light && c.hue == Plain:
+	nameColour := look.name.Role() // without attributes such as bold
+	borderColour := look.edge
+
+	isSelected := nameColour == Select
+	showsOutcome := borderColour == Good || borderColour == Danger
+	if showsOutcome && !isSelected {
+		return borderColour
+	}
+
+	isOrdinary := look.frame == Light // a host that has just acted or is down, for example, has another frame
+	hasOwnColour := c.hue != Plain
+	if isOrdinary && !hasOwnColour {
 		return Muted
 	}
-	return look.name.Role()
+	return nameColour
 }
 
 // addTabBar draws a vertical bar below the name of a card without a frame, to show which lines belong to the card.

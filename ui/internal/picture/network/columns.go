@@ -216,36 +216,63 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	}
 }
 
-// sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. style selects
-// how they save lines if their text does not fit.
+// sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. The cards have
+// frames if their text fits. Otherwise they save lines, where possible in the way that style asks for.
 func (a *arranger) sizeColumnCard(g *group, area Rect, style cardStyle) slot {
-	_, needed, desired := a.linesAt(g, area.W)
+	needed, desired := a.countTextLines(g, area.W)
+
+	framed := slot{Rect: area, framed: true}
+	framed.H = g.cardHeightIn(area, needed+frameLines, desired+frameLines)
+	linesInFrame := framed.H - frameLines
+	if linesInFrame >= needed {
+		return framed
+	}
+
+	// An acceptor must show both its promise and its vote. They fit one line if their labels move above the column.
+	needsLabelsAbove := linesInFrame == 1 && g.hasTwoMainFields()
+	if hasLineAbove := area.Y > 0; needsLabelsAbove && hasLineAbove {
+		framed.isTabular = true
+		return framed
+	}
+
+	mayOmitRows := style == framedCards && !needsLabelsAbove
+	if mayOmitRows && linesInFrame > 0 {
+		return framed
+	}
+
+	frameless := slot{Rect: area}
+	frameless.H = max(1, g.cardHeightIn(area, needed, desired))
+	return frameless
+}
+
+// countTextLines returns how many lines of text the group's fullest card needs at a width, which is at least one,
+// and how many the cards should get if there is room to spare.
+func (a *arranger) countTextLines(g *group, width int) (needed, desired int) {
+	_, needed, desired = a.linesAt(g, width)
 	if g.isRunUnmeasured { // later states may need more lines, so trust the protocol's hint
-		needed = max(needed, min(g.linesHint, desired))
+		hinted := min(g.linesHint, desired)
+		needed = max(needed, hinted)
 	}
+	return needed, desired
+}
 
-	// Cards may touch each other to get the lines that they need. They grow further only if a gap remains.
-	maxTouching := area.H / len(g.hosts)
-	maxWithGap := (area.H+1)/len(g.hosts) - 1
-	heightWith := func(edges int) int { return max(min(needed+edges, maxTouching), min(desired+edges, maxWithGap)) }
+// cardHeightIn returns the height of each of the group's cards when they are stacked in column. They may touch each
+// other to reach the needed height. They grow on to the desired height only while a blank line remains between them.
+func (g *group) cardHeightIn(column Rect, needed, desired int) int {
+	cards := len(g.hosts)
+	ifTouching := min(needed, column.H/cards)
 
-	card := slot{Rect: area, framed: true}
-	card.H = heightWith(frameLines)
-	isTooShort := card.H < needed+frameLines
+	pitch := (column.H + 1) / cards // a card and the blank line below it, which the last card does not need
+	ifApart := min(desired, pitch-1)
+	return max(ifTouching, ifApart)
+}
 
-	// An acceptor must show both its promise and its vote. If a frame leaves only one line for them, their labels
-	// move into the heading. Without a heading, the frame goes instead.
-	hasOneLineForTwoValues := isTooShort && card.H == framedHeight && g.role.Hub && g.headingLabels != nil
-	hasHeading := area.Y > 0
-
-	switch {
-	case hasOneLineForTwoValues && hasHeading:
-		card.isTabular = true
-	case hasOneLineForTwoValues || card.H < framedHeight || (isTooShort && style == tabbedCards):
-		card.framed = false
-		card.H = max(1, heightWith(0))
-	}
-	return card
+// hasTwoMainFields reports whether the hosts are quorum members whose cards always start with the same two fields,
+// such as an acceptor's "promised" and "accepted".
+func (g *group) hasTwoMainFields() bool {
+	areQuorumMembers := g.role.Hub
+	shareFirstLabels := g.headingLabels != nil
+	return areQuorumMembers && shareFirstLabels
 }
 
 // stackUnderLanes is stack with rows above each card for a number of lanes, and for one more label.

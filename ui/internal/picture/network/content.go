@@ -85,9 +85,9 @@ func (r *row) isVersion() bool { return r.kind == storedValueRow || r.kind == ve
 type reader struct {
 	*Network
 	*View
-	notation   notation
-	showsMatch bool     // a leader's card has a row for the match indexes
-	compared   []string // the values to highlight on the card that is being read
+	notation          notation
+	showsMatch        bool     // a leader's card has a row for the match indexes
+	highlightedValues []string // on the card that is being read
 }
 
 // readContents returns the content of each host's card. f is the frame that will show them, or nil if they are
@@ -109,12 +109,12 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 	contents := make([]*content, len(n.hosts))
 	for i, h := range n.hosts {
 		if f != nil {
-			r.compared = f.notes[i].compared // the values that the host's last decision compared
+			r.highlightedValues = f.notes[i].highlightedValues // the values that the host's last decision compared
 		}
 		c := r.buildContent(v.World, h, cards[i])
 
 		r.highlightDifferences(c)
-		r.markCompared(c)
+		r.highlightValues(c)
 		contents[i] = c
 	}
 	return contents
@@ -124,12 +124,14 @@ func (n *Network) readContents(v *View, f *frame) []*content {
 // the previous state.
 func (r *reader) highlightDifferences(c *content) {
 	h := c.host
-	other := cmp.Or(r.Beside, r.Before)
+	other := cmp.Or(r.Beside, r.Before) // Beside is the other run's state, and nil outside a comparison
 	isComparable := other != nil && !c.isUnseen && other.Node(h.nodes[0]) != nil
 	if !isComparable || !r.mayDiffer(h) {
 		return
 	}
-	r.markChanges(c, r.buildContent(other, h, r.readNodes(other, h)))
+
+	otherCard := r.buildContent(other, h, r.readNodes(other, h))
+	r.markChanges(c, otherCard)
 
 	// Reading the other state has switched to its display names, which may lack the newest key or value.
 	r.useNamesOf(r.World)
@@ -174,29 +176,20 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		return r.buildUnseenCard(h)
 	}
 
-	c := &content{host: h, down: !w.HostUp(h.id)}
-
-	// A host such as a proposer always has its own colour. Where there are leaders, only a term or a ballot gives one.
-	if r.sys.Role(h.nodes[0]).Hue && !r.hasLeaders() {
-		c.hue = r.hues[h.nodes[0]]
-	}
-
+	c := &content{host: h, down: !w.HostUp(h.id), hue: r.defaultHue(h)}
+	isShared := len(cards) > 1
 	for _, card := range cards {
 		r.mergeHead(c, w, &card)
 		added := r.addRows(c, w, &card)
 
-		// On a shared card, the rows of a quorum member such as an acceptor matter more than a proposer's.
-		if len(cards) > 1 && !r.sys.Role(card.id).Hub {
+		isQuorumMember := r.sys.Role(card.id).Hub
+		if isShared && !isQuorumMember { // a proposer's rows, for example, matter less than an acceptor's
 			demote(added)
 		}
 	}
 
-	// A clock is worth a row only if it disagrees with the others, and the host takes part in the run.
-	if r.isClockSkewed(w, h) && !h.isIdleInScript {
-		r.addRow(c, w, &cards[0], &engine.Row{Label: "clock", Text: itoa(int(w.Clock(h.id))), Rank: 1})
-	}
-
-	if len(cards) > 1 {
+	r.addClockRow(c, w, &cards[0])
+	if isShared {
 		slices.SortStableFunc(c.rows, compareSharedRows)
 	}
 
@@ -207,6 +200,27 @@ func (r *reader) buildContent(w *engine.World, h *host, cards []nodeCard) *conte
 		c.state = "leader"
 	}
 	return c
+}
+
+// defaultHue returns the colour that identifies a host, such as one of several proposers, or Plain if it has none.
+// In a protocol with leaders no host has one, because colours then identify terms or ballots.
+func (n *Network) defaultHue(h *host) Style {
+	node := h.nodes[0]
+	if wantsOwnColour := n.sys.Role(node).Hue; wantsOwnColour && !n.hasLeaders() {
+		return n.hues[node]
+	}
+	return Plain
+}
+
+// addClockRow shows a host's clock on its card c, if the clock disagrees with the others and the host takes part
+// in the run. card belongs to any node on that host.
+func (r *reader) addClockRow(c *content, w *engine.World, card *nodeCard) {
+	const minorRank = 1 // a small card omits the row before its essential ones
+
+	if r.isClockSkewed(w, c.host) && !c.host.isIdleInScript {
+		reading := itoa(int(w.Clock(c.host.id)))
+		r.addRow(c, w, card, &engine.Row{Label: "clock", Text: reading, Rank: minorRank})
+	}
 }
 
 // addRows appends the rows that a node declares, up to maxRows, to its host's card c. It returns the new part of c.rows.
@@ -345,19 +359,27 @@ func (r *row) brightenValue() {
 	}
 }
 
-// markCompared highlights the values that the card's decision or quorums are about.
-func (r *reader) markCompared(c *content) {
-	mark := func(s *Span) {
-		if s.Text != "" && s.Style != Muted && slices.Contains(r.compared, s.Text) {
+// highlightValues gives a background to each occurrence of r.highlightedValues on a card, such as the ballots that
+// its host has just compared. Grey text is left alone.
+func (r *reader) highlightValues(c *content) {
+	if r.highlightedValues == nil {
+		return
+	}
+	highlightIfListed := func(s *Span) {
+		if s.Text != "" && s.Style != Muted && slices.Contains(r.highlightedValues, s.Text) {
 			s.Style |= Filled | Bold
 		}
 	}
-	for i := 0; i < len(c.rows) && r.compared != nil; i++ {
+
+	for i := range c.rows {
 		row := &c.rows[i]
-		mark(&row.label)
-		for f := 0; f < len(row.values) && row.kind == textRow; f++ {
-			for j := range row.values[f] {
-				mark(&row.values[f][j])
+		highlightIfListed(&row.label) // a stored value is its row's label
+		if row.kind != textRow {      // a number in a count or a vector could match by accident
+			continue
+		}
+		for _, wording := range row.values {
+			for j := range wording {
+				highlightIfListed(&wording[j])
 			}
 		}
 	}

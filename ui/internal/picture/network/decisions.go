@@ -13,14 +13,14 @@ import (
 
 // cardNote is what the picture adds to a host's card.
 type cardNote struct {
-	texts            []string // for the bottom edge, longest first
-	style            Style
-	frame            Style        // lights the frame; Plain for none
-	compared         []string     // the values to highlight
-	step             *engine.Step // the step of the decision; nil for a quorum
-	key              string       // the key of a quorum in a store
-	refusal, notable bool
-	decided          string // the word for the fact that the host's quorum has just decided, such as "chosen"
+	texts             []string // for the bottom edge, longest first
+	style             Style
+	frame             Style        // lights the frame; Plain for none
+	highlightedValues []string     // on the card, such as the ballots that a decision compared
+	step              *engine.Step // the step of the decision; nil for a quorum
+	key               string       // the key of a quorum in a store
+	refusal, notable  bool
+	decided           string // the word for the fact that the host's quorum has just decided, such as "chosen"
 }
 
 // format returns the fullest text of the note that fits into a width, or else the shortest.
@@ -37,27 +37,32 @@ func (note *cardNote) format(width int) Line {
 	return Line{{Text: text, Style: note.style}}
 }
 
-// readNotes returns the note for the bottom edge of each host's card: the host's latest decision, or else the quorum
-// that it is in. It also sets f.overlap to the last write and read quorums, unless the view hides them.
-func (f *frame) readNotes() []cardNote {
-	notes := make([]cardNote, len(f.hosts))
-	if hasHistory := f.At != nil; !hasHistory {
-		return notes
+// readLastQuorums returns the last write quorum and the read quorum after it. It returns the zero value if the view
+// has no history or hides quorums.
+func (f *frame) readLastQuorums() explain.Overlap {
+	if f.At == nil || f.hidesOutcome() || f.hidden.has(quorumsName) {
+		return explain.Overlap{}
 	}
+	return f.tracker.Quorums(f.At)
+}
 
-	if !f.hidesOutcome() && !f.hidden.has(quorumsName) {
-		f.overlap = f.tracker.Quorums(f.At)
+// readNotes returns the note for the bottom edge of each host's card: the host's latest decision, or else the quorum
+// that it is in.
+func (f *frame) readNotes() []cardNote {
+	defaults := make([]cardNote, len(f.hosts))
+	if hasHistory := f.At != nil; !hasHistory {
+		return defaults
 	}
 	if f.keepsOldQuorums() || f.emphasizesQuorums() {
-		f.noteQuorums(notes)
+		f.noteQuorums(defaults)
 	}
 
-	// The picker overwrites each host's entry in notes with the first note offered for that host.
-	picker := notePicker{frame: f, picked: notes, isFinal: make([]bool, len(f.hosts))}
+	// The first note offered for a host replaces its default.
+	picker := notePicker{frame: f, picked: defaults, isFinal: make([]bool, len(f.hosts))}
 	for _, s := range f.recent { // newest first
 		picker.offerStep(s)
 	}
-	return notes
+	return picker.picked
 }
 
 // keepsOldQuorums reports whether quorums stay marked after the step that formed them. The store and single-decree
@@ -75,8 +80,8 @@ type notePicker struct {
 	isFinal []bool     // by host: it has taken an offer
 }
 
-// offerStep offers the notes about one step, the most important first: its notable decisions, the quorum that it
-// has completed, and its routine decisions.
+// offerStep offers notes about one step for the hosts' cards. The first offer for a host wins, so the order is: the
+// step's notable decisions, the quorum that it has completed, and then any decision, however routine.
 func (p *notePicker) offerStep(s recentStep) {
 	decisions := explain.Decisions(s.Step)
 	for _, d := range decisions {
@@ -85,29 +90,40 @@ func (p *notePicker) offerStep(s recentStep) {
 		}
 	}
 
-	for _, id := range p.newMembers(s.Step) {
+	for _, id := range p.membersOfNewQuorum(s.Step) {
 		p.offer(id, p.newMemberNote(id, s))
 	}
 
-	// Earlier routine decisions would distract from a moving picture, or from a message that was just lost.
-	showsRoutine := s.fresh || (!p.Running && p.At.Choice.Verb != engine.DropMsg)
+	// An older step's routine decisions would distract from a moving picture, or from a message that was just lost.
+	wouldDistract := p.Running || p.At.Choice.Verb == engine.DropMsg
+	if !s.fresh && wouldDistract {
+		return
+	}
 	for _, d := range decisions {
-		if showsRoutine && p.World.Up(d.Node) {
+		if p.World.Up(d.Node) {
 			p.offer(d.Node, newDecisionNote(d, s.Step))
 		}
 	}
 }
 
 // newMemberNote returns the note of a member of the quorum that step s has completed. A node that is in both the
-// write and the read quorum is highlighted, with the value that was read, until something newer needs attention.
+// write and the read quorum is highlighted, with the value that was read.
 func (p *notePicker) newMemberNote(id engine.NodeID, s recentStep) cardNote {
 	note := p.picked[p.byID[id].index] // it already names the quorum
-	hasNewerEvent := p.lastChoice().Verb == engine.CrashHost || (p.highlightsLastStep && !s.fresh)
-	if slices.Contains(p.overlap.Both(), id) && !hasNewerEvent {
-		note.style = Select | Filled | Bold
-		note.frame = Select
-		note.compared = strings.Fields(p.displayText(p.overlap.Read.Value)) // the values to highlight on the card
+	if !slices.Contains(p.overlap.Both(), id) {
+		return note
 	}
+
+	// Do not compete with another highlight. A host that has just crashed always has one.
+	highlightsCrash := p.lastChoice().Verb == engine.CrashHost
+	highlightsLaterStep := p.highlightsLastStep && !s.fresh
+	if highlightsCrash || highlightsLaterStep {
+		return note
+	}
+
+	note.style = Select | Filled | Bold
+	note.frame = Select
+	note.highlightedValues = strings.Fields(p.displayText(p.overlap.Read.Value))
 	return note
 }
 
@@ -133,32 +149,48 @@ func (f *frame) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
 		return note, true
 	}
 
-	// Beside a highlighted step, even a grey note would seem to describe the card's current values. Refusals are
-	// kept outside the row layout until a node does something else, because one caption may describe several of them.
-	hasMovedOn := actsOnHost(f.lastChoice()) && !explain.Refused(f.lastStep())
-	isKeptRefusal := note.refusal && f.plan.shape != rowShape && !hasMovedOn
-	if f.highlightsLastStep && !isKeptRefusal {
-		return note, false
+	note.removeEmphasis(Muted)
+	if f.highlightsLastStep { // even a grey note would seem to be about that step, so most are hidden
+		return note, note.refusal && f.keepsOldRefusals()
 	}
-
-	note.style = Muted
-	note.frame = Plain
-	note.compared = nil // no value on the card is highlighted
 	return note, true
 }
 
-// newDecisionNote returns the note for a decision. A routine one is quiet, and highlights nothing.
+// keepsOldRefusals reports whether the refusals of earlier steps stay on their cards. One caption may describe a
+// series of refusals, so they stay if the last step is another refusal, or only a fault such as a crash.
+func (f *frame) keepsOldRefusals() bool {
+	if f.plan.shape == rowShape { // this denser layout shows only the decisions of the highlighted step
+		return false
+	}
+	return f.isAfterFault() || explain.Refused(f.lastStep())
+}
+
+// removeEmphasis turns the note into ordinary text in a colour. It no longer highlights its card's frame or values.
+func (note *cardNote) removeEmphasis(colour Style) {
+	note.style = colour
+	note.frame = Plain
+	note.highlightedValues = nil
+}
+
+// newDecisionNote returns the note that shows a node's decision on its card. A routine decision is bold text. A
+// notable one has a background and highlights the values that the node compared. A refusal is red.
 func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
-	note := cardNote{texts: []string{sanitize(d.Text)}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
-	if _, outcome, found := strings.Cut(note.texts[0], ": "); found && !d.Refusal {
-		note.texts = append(note.texts, outcome) // on a narrow card, the reason gives way
-	}
+	text := sanitize(d.Text) // usually "reason: outcome"
+	note := cardNote{texts: []string{text}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
 	if d.Notable {
-		note.style, note.compared = Plain|Filled|Bold, d.Compared
+		note.style |= Filled
+		note.highlightedValues = d.Compared
 	}
+
 	if d.Refusal {
-		note.texts[0] = refusedMark + " " + note.texts[0]
-		note.style, note.frame = Danger|Filled|Bold, Danger
+		note.texts[0] = refusedMark + " " + text
+		note.style = Danger | Filled | Bold
+		note.frame = Danger
+		return note
+	}
+
+	if _, outcome, found := strings.Cut(text, ": "); found {
+		note.texts = append(note.texts, outcome) // a shorter wording for a narrow card
 	}
 	return note
 }
@@ -172,29 +204,32 @@ func (f *frame) newNotableNote(d explain.Decision, s recentStep) cardNote {
 	}
 
 	isAlarm := func(r recentStep) bool { return r.Choice.Verb == engine.CrashHost || explain.Refused(r.Step) }
-	newestAlarm := slices.IndexFunc(f.recent, isAlarm)
+	newestAlarm := slices.IndexFunc(f.recent, isAlarm) // the newest step comes first
 	isSuperseded := newestAlarm >= 0 && f.recent[newestAlarm].Step != s.Step
 	if isSuperseded {
-		note.style = Danger
-		note.compared = nil
+		note.removeEmphasis(Danger) // the text stays red
 	}
 
 	// In rows, many cards decide at once, so a refusal never colours the frame.
-	if isSuperseded || f.plan.shape == rowShape {
+	if f.plan.shape == rowShape {
 		note.frame = Plain
 	}
 	return note
 }
 
-// newMembers returns the members of the newer quorum in the picture if a step formed it, or else nil.
-func (f *frame) newMembers(s *engine.Step) []engine.NodeID {
-	shown := cmp.Or(f.overlap.Read, f.overlap.Write)
-	if shown == nil || !slices.ContainsFunc(s.Quorums, func(q engine.Quorum) bool {
-		return q.Name == shown.Name && q.By == shown.By && slices.Equal(q.Nodes, shown.Nodes)
-	}) {
+// membersOfNewQuorum returns the nodes of the newest quorum in the picture if step s completed it, or else nil.
+func (f *frame) membersOfNewQuorum(s *engine.Step) []engine.NodeID {
+	newest := cmp.Or(f.overlap.Read, f.overlap.Write) // the read, if there is one, came after the write
+	if newest == nil {
 		return nil
 	}
-	return shown.Nodes
+
+	for _, q := range s.Quorums {
+		if q.Name == newest.Name && q.By == newest.By && slices.Equal(q.Nodes, newest.Nodes) {
+			return newest.Nodes
+		}
+	}
+	return nil
 }
 
 // noteQuorums gives a badge to the members of the last write quorum and of the read quorum after it.
@@ -243,7 +278,7 @@ func (f *frame) areQuorumsApart() bool {
 // emphasizesQuorums reports whether the quorums should stand out. In a picture that highlights only its last step,
 // that step must have completed a quorum.
 func (f *frame) emphasizesQuorums() bool {
-	return !f.highlightsLastStep || f.newMembers(f.lastStep()) != nil
+	return !f.highlightsLastStep || f.membersOfNewQuorum(f.lastStep()) != nil
 }
 
 // addNoOverlapWarning adds a footnote if the last read quorum has no node in common with the write quorum before it.

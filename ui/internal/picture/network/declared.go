@@ -28,10 +28,12 @@ func (n *Network) displayText(s string) string {
 	return sanitize(cmp.Or(n.names, n.sys.Protocol()).Named(s))
 }
 
-// useNamesOf makes displayText leave the keys and values of the run up to w as they are.
+// useNamesOf prepares displayText for texts about the state w. displayText replaces node IDs by display names, and
+// needs the state to recognize stored keys and values that merely look like node IDs.
 func (n *Network) useNamesOf(w *engine.World) {
-	if n.namesOf != w {
-		n.names, n.namesOf = w.Protocol(), w
+	if n.lastReadState != w {
+		n.names = w.Protocol()
+		n.lastReadState = w
 	}
 }
 
@@ -53,11 +55,11 @@ func (n *Network) declaredCard(w *engine.World, id engine.NodeID) (card engine.C
 
 	for _, row := range card.Rows {
 		if l, ok := row.Value.(engine.Log); ok && log == nil {
-			if n.hidden.has(matchName) {
+			if n.hidden.has(matchName) { // the picture omits a leader's match indexes
 				l.Match = nil
 			}
 			log = readLogTail(l)
-			log.numbers, _ = w.Node(id).(subject.Numbered)
+			log.numbers, _ = w.Node(id).(subject.Numbered) // nil unless the node numbers its entries in its own way
 		}
 	}
 	return card, log
@@ -122,27 +124,30 @@ func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine
 
 	chip.Details = slices.Clone(chip.Details)
 	for i, detail := range chip.Details {
-		chip.Details[i] = n.ownWords(n.namesOf, detail)
+		chip.Details[i] = n.translatePhrase(n.lastReadState, detail)
 	}
 	return chip, kind
 }
 
-// nameMessage returns the name and the short name for a message's label. It prefers the name used by the real system
-// that the run models, then the name in the selected terminology, and then the protocol's own.
+// nameMessage returns the name and the short name for a message's label. kind describes the message's type in the
+// terminology that the run has selected. chip is the label that the message declares for itself.
 func (n *Network) nameMessage(kindID string, kind *engine.Kind, chip *engine.Chip) (name, short string) {
-	if own := n.words.MessageName(kindID, chip.Name); own != "" {
-		return own, own
+	// First choice: the name in the real system that the run models, such as Kafka.
+	if systemName := n.words.MessageName(kindID, chip.Name); systemName != "" {
+		return systemName, systemName
 	}
 
-	isDescription := strings.Contains(kind.Name, " ") // a phrase is no use as a name
+	// Second choice: the name in the selected terminology, if that renames this type.
+	isPhrase := strings.Contains(kind.Name, " ") // a description is no use as a name
 	if n.isRelabelled(kindID) {
-		if isDescription || len(kind.Name) > maxNameWidth {
+		if isPhrase || len(kind.Name) > maxNameWidth {
 			return kind.Short, kind.Short
 		}
 		return kind.Name, kind.Short
 	}
 
-	if isDescription {
+	// Otherwise, the name that the protocol declares.
+	if isPhrase {
 		return cmp.Or(chip.Name, kindID), chip.Short
 	}
 	return cmp.Or(chip.Name, kind.Name, kindID), chip.Short

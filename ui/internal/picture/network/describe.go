@@ -36,19 +36,6 @@ func (n *Network) Describe(v *View) (sentences []string) {
 
 // describeCard returns a sentence such as "A1 (acceptor): promised 2.P1; accepted none."
 func (n *Network) describeCard(c *content) string {
-	about := sanitize(n.sys.Role(c.host.nodes[0]).Label())
-	switch {
-	case c.isUnseen:
-		about += ", not visible"
-	case c.down:
-		about += ", down"
-	case c.state != "" && c.state != about:
-		about += ", " + c.state
-	}
-	if c.badge != "" && !c.down {
-		about += ", " + c.badge
-	}
-
 	var b strings.Builder
 	separator := ": "
 	for i := range c.rows {
@@ -64,9 +51,29 @@ func (n *Network) describeCard(c *content) string {
 	}
 
 	if c.log != nil {
-		b.WriteString(separator + c.log.label + " " + n.names.Named(c.log.describe(cmp.Or(n.words.Term, c.termWord, "term"))))
+		termWord := cmp.Or(n.words.Term, c.termWord, "term")
+		entries := n.names.Named(c.log.describe(termWord)) // with display names in place of node IDs
+		b.WriteString(separator + c.log.label + " " + entries)
 	}
-	return c.host.name + " (" + about + ")" + b.String() + "."
+	return c.host.name + " (" + n.describeRoleAndState(c) + ")" + b.String() + "."
+}
+
+// describeRoleAndState returns a host's role and the words in its card's title, such as "server, leader" or
+// "acceptor, down".
+func (n *Network) describeRoleAndState(c *content) string {
+	about := sanitize(n.sys.Role(c.host.nodes[0]).Label())
+	switch {
+	case c.isUnseen:
+		about += ", not visible"
+	case c.down:
+		about += ", down"
+	case c.state != "" && c.state != about: // avoid "leader, leader"
+		about += ", " + c.state
+	}
+	if c.badge != "" && !c.down {
+		about += ", " + c.badge
+	}
+	return about
 }
 
 func (f *frame) describeCuts() (sentences []string) {
@@ -92,39 +99,49 @@ func (f *frame) describeCuts() (sentences []string) {
 	return sentences
 }
 
-// describeTraffic returns one sentence for each link with messages in flight. Of many messages it names the first
-// few, any that are delayed and the next, and counts the rest.
+// describeTraffic returns one sentence for each link with messages in flight.
 func (f *frame) describeTraffic() (sentences []string) {
-	var order [][2]*host
-	links := map[[2]*host][]message{}
+	type link struct{ from, to *host }
+
+	var links []link // in the order of their first messages
+	messagesOn := map[link][]message{}
 	for _, m := range f.readTraffic() {
-		key := [2]*host{m.from, m.to}
-		if links[key] == nil {
-			order = append(order, key)
+		l := link{m.from, m.to}
+		if messagesOn[l] == nil {
+			links = append(links, l)
 		}
-		links[key] = append(links[key], m)
+		messagesOn[l] = append(messagesOn[l], m)
 	}
 
-	for _, key := range order {
-		var labels []string
-		unnamed := 0
-		for i, m := range links[key] {
-			switch label := f.lookOf(m.Message).labels[0]; {
-			case m.isDelayed:
-				labels = append(labels, label+" (delayed)")
-			case m.tier == nextTier && f.Next.Verb == engine.DeliverMsg && !f.IsSelection:
-				labels = append(labels, label+" (next)")
-			case i < maxSpokenMessages:
-				labels = append(labels, label)
-			default:
-				unnamed++
-			}
-		}
-
-		if unnamed > 0 {
-			labels = append(labels, itoa(unnamed)+" more")
-		}
-		sentences = append(sentences, "In flight from "+key[0].name+" to "+key[1].name+": "+strings.Join(labels, "; ")+".")
+	for _, l := range links {
+		sentences = append(sentences, "In flight from "+l.from.name+" to "+l.to.name+": "+f.describeMessages(messagesOn[l])+".")
 	}
 	return sentences
+}
+
+// describeMessages lists messages in words. It names the first few, any that are delayed and the one that will be
+// delivered next, and counts the rest, as in "Prepare 1.P1 (next); Accept 1.P1; 3 more".
+func (f *frame) describeMessages(messages []message) string {
+	willDeliver := f.Next.Verb == engine.DeliverMsg && !f.IsSelection // a step that is only selected may not be taken
+
+	var labels []string
+	unnamed := 0
+	for i, m := range messages {
+		fullLabel := f.lookOf(m.Message).labels[0]
+		switch {
+		case m.isDelayed:
+			labels = append(labels, fullLabel+" (delayed)")
+		case m.tier == nextTier && willDeliver:
+			labels = append(labels, fullLabel+" (next)")
+		case i < maxSpokenMessages:
+			labels = append(labels, fullLabel)
+		default:
+			unnamed++
+		}
+	}
+
+	if unnamed > 0 {
+		labels = append(labels, itoa(unnamed)+" more")
+	}
+	return strings.Join(labels, "; ")
 }

@@ -53,7 +53,7 @@ func (c *content) tabulate(heading []string) *content {
 }
 
 // joinValues returns one row with the values of fields. Each value is padded to the width of its field's name, so
-// that it appears below that name in the heading. The tightest form has no padding, to make room for a long value.
+// that it appears below that name in the heading. Only bareForm, the last resort for long values, has no padding.
 func joinValues(fields []row) (joined row) {
 	var aligned, packed Line
 	nameX := 0

@@ -111,12 +111,16 @@ func (ft *fitter) fit(c *content, f form) fitted {
 	}
 
 	for {
-		nextToDrop := leastImportant(out.rows)
-		ft.packToHeight(&out, nextToDrop)
+		if ft.isWideCard() {
+			ft.packWideCard(&out)
+		} else {
+			ft.packNarrowCard(&out)
+		}
 		if len(out.lines) <= ft.height || !ft.canDropRow(out.rows) {
 			break
 		}
 
+		nextToDrop := leastImportant(out.rows)
 		if r := out.rows[nextToDrop]; r.countsIfHidden() {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.isMain()
@@ -128,22 +132,36 @@ func (ft *fitter) fit(c *content, f form) fitted {
 	return out
 }
 
-// packToHeight lays out a card's rows as lines. If there are too many lines and the wording is already terse, it
-// tries again with several rows to a line. nextToDrop is the index of the row that the caller omits if that fails too.
-func (ft *fitter) packToHeight(out *fitted, nextToDrop int) {
-	const joinAll = true
+// The values of the joinAll parameter of pack.
+const joinAllRows, joinInlineRows = true, false
 
-	ft.pack(out, ft.isWideCard()) // a wide card always joins its rows
-	isTerse := out.form == tightForm || out.form == bareForm
-	if len(out.lines) <= ft.height || !isTerse {
+// packNarrowCard lays out a card's rows as lines, normally one row to a line. If they do not fit although their
+// wording is already short, it puts several rows on a line.
+func (ft *fitter) packNarrowCard(out *fitted) {
+	ft.pack(out, joinInlineRows)
+	if ft.overflowsWhenShortened(out) {
+		ft.pack(out, joinAllRows)
+	}
+}
+
+// packWideCard lays out a card's rows with several on each line. If they do not fit, the caller will omit the least
+// important row. If even that row is essential, the card first tries without its version vectors.
+func (ft *fitter) packWideCard(out *fitted) {
+	ft.pack(out, joinAllRows)
+	if !ft.overflowsWhenShortened(out) {
 		return
 	}
 
-	// A wide card gives up its version vectors rather than an essential row.
-	if ft.isWideCard() && out.rows[nextToDrop].isMain() {
+	if nextToDrop := out.rows[leastImportant(out.rows)]; nextToDrop.isMain() {
 		dropVectors(out.rows)
+		ft.pack(out, joinAllRows)
 	}
-	ft.pack(out, joinAll)
+}
+
+// overflowsWhenShortened reports whether a card has too many lines although it uses one of its two shortest wordings.
+func (ft *fitter) overflowsWhenShortened(out *fitted) bool {
+	isShortened := out.form == tightForm || out.form == bareForm
+	return isShortened && len(out.lines) > ft.height
 }
 
 // canDropRow reports whether a card may leave out one more row. It keeps its last one, unless that is a minor row
@@ -189,11 +207,13 @@ func withoutRow(rows []*row, index int) []*row {
 	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == removed.key })
 }
 
-// dropVectors removes the version vector from each stored value: "soup [1 0]" becomes "soup".
+// dropVectors removes the version vector from each stored value: "soup [1 0]" becomes "soup". Such a row has
+// "soup" in its label and the vector in its values. The row is replaced, not modified, because other attempts to fit
+// the card share it.
 func dropVectors(rows []*row) {
 	for i, r := range rows {
 		if r.kind == storedValueRow {
-			rows[i] = &row{label: r.label, kind: storedValueRow, rank: r.rank}
+			rows[i] = &row{label: r.label, values: [forms]Line{}, kind: storedValueRow, rank: r.rank}
 		}
 	}
 }
@@ -228,14 +248,14 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 			continue
 		}
 
-		// Rows with a line of their own are aligned by padding their labels.
+		// The row starts a new line. Its label is padded only where that aligns it with other rows.
 		sharesLine := r.inline || (i+1 < len(out.rows) && out.rows[i+1].inline)
 		switch {
-		case ft.isWideCard():
+		case ft.isWideCard(): // its rows run on like text, and never wrap
 			ft.appendToRegion(out, r.format(out.form, noPadding))
-		case r.kind == storedValueRow && !joinAll:
+		case r.kind == storedValueRow && !joinAll: // align the vectors in "soup [1 0]" and "salad [0 1]"
 			ft.appendWrapped(out, r, storedValueWidth)
-		case out.form == fullForm && !sharesLine:
+		case out.form == fullForm && !sharesLine: // align the values; shorter forms save that room
 			ft.appendWrapped(out, r, ft.labelWidth)
 		default:
 			ft.appendWrapped(out, r, noPadding)
@@ -277,20 +297,25 @@ func (ft *fitter) continueLine(out *fitted, i int, joinAll bool) bool {
 
 	separator := ft.separatorAfter(out.rows[i-1], last)
 	used := out.lines[last].Width() + Width(separator)
-	text := ft.formatRow(r, out.form, noPadding)
-
-	// As a last resort, a count of replies drops its label rather than exceed the card's width.
-	mayDropLabel := joinAll && out.form == bareForm && r.kind == countRow
-	if mayDropLabel && used+text.Width() > ft.width {
-		text = r.values[bareForm]
-	}
-
-	lineWidth := ft.regionAt(last).width // differs from ft.width if the card shares some lines with its title
-	if used+text.Width() > lineWidth {
+	text := ft.formatJoinedRow(r, out.form, used, joinAll)
+	if lineWidth := ft.regionAt(last).width; used+text.Width() > lineWidth {
 		return false
 	}
+
 	out.lines[last] = slices.Concat(out.lines[last], Line{{Text: separator, Style: Muted}}, text)
 	return true
+}
+
+// formatJoinedRow returns a row as text in the form f, to follow usedWidth cells of other text on a line. As a last
+// resort, on a card that is saving lines, a count of replies drops its label rather than exceed the card's width.
+func (ft *fitter) formatJoinedRow(r *row, f form, usedWidth int, isSavingLines bool) Line {
+	text := ft.formatRow(r, f, noPadding)
+
+	isLastResort := isSavingLines && f == bareForm // no form is shorter
+	if isLastResort && r.kind == countRow && usedWidth+text.Width() > ft.width {
+		return r.values[f] // the count without its label
+	}
+	return text
 }
 
 // mayJoinLine reports whether a row may follow other text on the given line of a card. Usually only inline rows may.

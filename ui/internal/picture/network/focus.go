@@ -144,14 +144,23 @@ func (f *frame) labelStyles(d *messageDraft) (text, payload Style) {
 
 // isSecondary reports whether a message's label has no coloured background, so that more important ones stand out.
 func (f *frame) isSecondary(d *messageDraft) bool {
-	isNext := d.tier == nextTier
-	hasNumberKey := d.number > 0
+	isNext := d.tier == nextTier // the next step takes it
+	hasNumberKey := d.number > 0 // the user can pick it with that key
 
-	isOldInCrowd := !f.Running && d.tier == olderTier && len(f.traffic) > calmTraffic
-	isOrdinaryReply := d.look.isReply && d.route.isInRowLayout() && !f.highlightsLastStep
-	isAlternativeToNext := hasNumberKey && !isNext && f.Next.Verb.OfMessage()
-	isHeldBack := d.isDelayed && !isNext
-	return isOldInCrowd || isOrdinaryReply || isAlternativeToNext || isHeldBack || f.areSeparated(d.from, d.to)
+	switch {
+	case f.areSeparated(d.from, d.to): // a partition blocks it
+		return true
+	case d.isDelayed && !isNext: // the user holds it back
+		return true
+	case hasNumberKey && !isNext && f.Next.Verb.OfMessage(): // it is only an alternative to the next message
+		return true
+	case d.look.isReply && d.route.isInRowLayout() && !f.highlightsLastStep: // requests on the same line matter more
+		return true
+	}
+
+	// In a crowded picture that is paused, the older messages recede.
+	isCrowded := len(f.traffic) > calmTraffic
+	return isCrowded && !f.Running && d.tier == olderTier
 }
 
 // arrivalWeight returns the emphasis for the label of a message that has just arrived. It is strongest if the step

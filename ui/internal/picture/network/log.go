@@ -187,7 +187,8 @@ func (t *logTail) markChanges(other *logTail) {
 // maxSpokenEntries is the number of entries that the description of a log lists.
 const maxSpokenEntries = 8
 
-// describe returns the last entries in words.
+// describe returns the last entries of a log in words, for screen readers. Earlier entries are summarized, as in
+// "entries up to 4". termWord is the protocol's word for a term, such as "epoch".
 func (t *logTail) describe(termWord string) string {
 	var parts []string
 	first := max(t.first, t.last()-maxSpokenEntries+1)
@@ -196,22 +197,29 @@ func (t *logTail) describe(termWord string) string {
 	}
 
 	for index := first; index <= t.last(); index++ {
-		e := t.at(index)
-		var notes []string
-		if e.Tint.By != "" {
-			notes = append(notes, "ballot "+itoa(e.Tint.Round)+"."+string(e.Tint.By))
-		} else if e.Tint.Round > 0 {
-			notes = append(notes, termWord+" "+itoa(e.Tint.Round))
-		}
-		if e.Committed {
-			notes = append(notes, "committed")
-		}
-
-		text := cmp.Or(e.Text, "a gap")
-		if notes != nil {
-			text += " (" + strings.Join(notes, ", ") + ")"
-		}
-		parts = append(parts, text)
+		parts = append(parts, t.describeEntry(index, termWord))
 	}
 	return cmp.Or(strings.Join(parts, ", "), "empty")
+}
+
+// describeEntry returns the log entry at an index in words, such as "x=1 (term 2, committed)" or "x=1 (ballot 2.P1)".
+func (t *logTail) describeEntry(index int, termWord string) string {
+	e := t.at(index)
+	round, proposer := e.Tint.Round, e.Tint.By // an entry is coloured by its ballot or term
+
+	var notes []string
+	if proposer != "" {
+		notes = append(notes, "ballot "+itoa(round)+"."+string(proposer))
+	} else if round > 0 {
+		notes = append(notes, termWord+" "+itoa(round))
+	}
+	if e.Committed {
+		notes = append(notes, "committed")
+	}
+
+	text := cmp.Or(e.Text, "a gap")
+	if notes != nil {
+		text += " (" + strings.Join(notes, ", ") + ")"
+	}
+	return text
 }

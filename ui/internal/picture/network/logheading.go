@@ -97,17 +97,21 @@ func (t *logColumns) formatLegend() (items []Line) {
 		items = append(items, Line{{Text: " " + mark, Style: style}, {Text: " " + meaning + " ", Style: Muted}})
 	}
 
+	// An entry's fate is what an observer of all nodes knows. Its Committed flag is what its own node knows.
+	isCommitted := func(e logEntry) bool { return e.fate == committedEntry }
+	isCommittedUnknowingly := func(e logEntry) bool { return isCommitted(e) && !e.Committed }
 	switch {
-	case !t.hasEntry(func(e logEntry) bool { return e.fate == committedEntry }): // no entry has a mark to explain
-	case t.hidesOutcome():
+	case !t.hasEntry(isCommitted): // no entry has a mark to explain
+	case t.hidesOutcome(): // only the nodes' own knowledge is shown
 		add("✓", Good, t.committedWord())
 	default:
 		add("★", Good, t.committedWord())
-		if t.hasEntry(func(e logEntry) bool { return e.fate == committedEntry && !e.Committed }) {
+		if t.hasEntry(isCommittedUnknowingly) {
 			add("☆", Good, "not told yet")
 		}
 	}
 
+	// The marks of terms are explained by one example, in the protocol's word, such as "epoch".
 	termWord := t.words.Term
 	for _, c := range t.cards {
 		termWord = cmp.Or(termWord, c.termWord)

@@ -220,7 +220,7 @@ func (c *content) titleWidth() int {
 	return Width(c.host.name) + state + 6
 }
 
-// measure sets the card widths that the group needs for its title, for its rows in their terse wording, and for its
+// measure sets the card widths that the group needs for its title, for its rows in their tight wording, and for its
 // rows in full. Each is at least as large as the one before.
 func (g *group) measure() {
 	for _, c := range g.samples {
@@ -234,7 +234,8 @@ func (g *group) measure() {
 	}
 
 	const titleMargin = 2
-	full, tight := g.measureText()
+	full := g.measureFullText()
+	tight := g.measureTightText()
 	g.tightWidth = max(tight+frameWidth, g.titleWidth)
 	g.fullWidth = max(full+frameWidth, g.titleWidth+titleMargin, g.tightWidth)
 	if g.role.Hub { // a quorum member shows its decisions in its bottom edge
@@ -242,27 +243,38 @@ func (g *group) measure() {
 	}
 }
 
-// measureText returns the width of the widest text on the group's sample cards, in the full and in the terse wording,
-// within fixed bounds. It takes account of the width that the protocol recommends.
-func (g *group) measureText() (full, tight int) {
-	const minFullWidth, minTightWidth = 8, 6
+// measureFullText returns the width at which the group's cards need not shorten any text: that of the longest line
+// on the sample cards, or the protocol's recommendation if that is larger. The result is within fixed bounds.
+func (g *group) measureFullText() int {
+	const minFullWidth = 8
 
-	full = max(minFullWidth, g.widthHint)
-	tight = minTightWidth
-	if g.isRunUnmeasured { // the samples show only the first state, so estimate the later ones
-		tight = max(tight, g.widthHint*4/5)
-	}
-
+	width := max(minFullWidth, g.widthHint)
 	ft := g.newFitter(roomySlot(maxFullWidth))
 	for _, c := range g.samples {
 		for _, line := range ft.fit(c, fullForm).lines {
-			full = max(full, line.Width())
-		}
-		for i := range c.rows {
-			tight = max(tight, c.rows[i].format(tightForm, noPadding).Width())
+			width = max(width, line.Width())
 		}
 	}
-	return min(full, maxFullWidth), min(tight, maxTightWidth)
+	return min(width, maxFullWidth)
+}
+
+// measureTightText returns the width that the group's cards need if each row has its tight wording and a line of
+// its own. The result is within fixed bounds.
+func (g *group) measureTightText() int {
+	const minTightWidth = 6
+	const tightPercent = 80 // the estimated length of a tight wording, relative to the full one
+
+	width := minTightWidth
+	if g.isRunUnmeasured { // the samples show only the first state, so estimate the later ones from the protocol's hint
+		width = max(width, g.widthHint*tightPercent/100)
+	}
+
+	for _, c := range g.samples {
+		for i := range c.rows {
+			width = max(width, c.rows[i].format(tightForm, noPadding).Width())
+		}
+	}
+	return min(width, maxTightWidth)
 }
 
 func (g *group) noteLabels(c *content) {

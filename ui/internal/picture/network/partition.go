@@ -115,20 +115,21 @@ const noSide = 0
 func (f *frame) noteSides() {
 	members := map[byte][]string{}
 	for _, h := range f.hosts {
-		if side := f.sides[h.index]; h.group.role.Hub {
+		if isQuorumMember := h.group.role.Hub; isQuorumMember {
+			side := f.sides[h.index]
 			members[side] = append(members[side], h.name)
 		}
 	}
 
 	for i, side := range f.sides {
 		note := &f.notes[i]
-		isNewDecision := note.notable && note.style != Muted
+		isNewDecision := note.notable && note.style != Muted // older decisions have been greyed
 		isViolation := note.frame == Danger
 		if side == noSide || isNewDecision || isViolation {
 			continue
 		}
 
-		texts := []string{cutMark + " cut off", cutMark}
+		texts := []string{cutMark + " cut off", cutMark} // wordings, longest first
 		if names := members[side]; names != nil {
 			texts = []string{cutMark + " side " + strings.Join(names, " "), "with " + names[0]}
 		}
@@ -212,13 +213,19 @@ func (b *border) isLevel(x, y, width int) bool {
 	return count == width
 }
 
-// coversLane reports whether a text would lie on the lane of a link that is not cut.
+// coversLane reports whether a one-line text would hide a lane, the horizontal stretch of a link that carries its
+// labels. It ignores cut links, and links that are drawn only while a message travels on them, since neither
+// is sure to be visible.
 func (f *frame) coversLane(text Rect) bool {
 	for ends, r := range f.plan.routes {
-		if !r.hasLane() || f.cuts.has(ends[0], ends[1]) || !f.isPermanent(ends[0], ends[1]) {
+		from, to := ends[0], ends[1]
+		if !r.hasLane() || f.cuts.has(from, to) || !f.isPermanent(from, to) {
 			continue
 		}
-		if l := r.lanes[0]; l.y == text.Y && l.left < text.X+text.W && text.X < l.right {
+
+		mainLane := r.lanes[0]
+		overlapsColumns := mainLane.left < text.X+text.W && text.X < mainLane.right
+		if mainLane.y == text.Y && overlapsColumns {
 			return true
 		}
 	}

@@ -81,12 +81,16 @@ func (p *plan) obstruction(path Path, left, right *host) (cost float64) {
 	return cost
 }
 
-// straight returns the points of a horizontal or vertical line.
-func straight(from, to Point) (path Path) {
-	steps := math.Round(max(math.Abs(to.X-from.X), math.Abs(to.Y-from.Y)))
-	path = make(Path, 0, int(steps)+1)
+// straight returns the points of a horizontal or vertical line, about one cell apart and including both ends.
+func straight(from, to Point) Path {
+	dx, dy := to.X-from.X, to.Y-from.Y
+	steps := math.Round(max(math.Abs(dx), math.Abs(dy)))
+
+	path := make(Path, 0, int(steps)+1)
 	for i := range int(steps) {
-		path = append(path, Point{from.X + (to.X-from.X)*float64(i)/steps, from.Y + (to.Y-from.Y)*float64(i)/steps})
+		x := from.X + dx*float64(i)/steps
+		y := from.Y + dy*float64(i)/steps
+		path = append(path, Point{x, y})
 	}
 	return append(path, to)
 }

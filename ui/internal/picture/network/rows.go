@@ -157,21 +157,21 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		names = append(names, Span{Text: name, Style: hue | Bold}, Span{Text: " ", Style: Unbroken})
 	}
 
-	// While a lesson asks a question, the words could give away the answer.
 	isWaiting := have > 0 && have < t.Need
-	if isWaiting && t.Need <= maxPips && !r.Asks {
+	isSmallQuorum := t.Need <= maxPips
+	wouldRevealAnswer := r.Asks // a lesson is asking a question
+	if isWaiting && isSmallQuorum && !wouldRevealAnswer {
 		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
 		out.values[fullForm] = append(names[:len(names)-1], needed) // without the space after the last name
 		out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(t.Need)}}
 	}
 }
 
-// formatVersion writes a stored value, a version vector, or both. In a row that has no label, the value
-// takes the label's place, so that the vectors of siblings line up.
+// formatVersion fills a row with a stored value, a version vector, or both, as in "soup [1 0]". In a row that has no
+// label, the value takes the label's place. Labels are padded, so the vectors of siblings then line up.
 func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 	out.kind = vectorRow
 	hue := Plain
-	var beforeVector Line
 
 	if value := r.displayText(v.Value); value != "" {
 		hue = r.writerHue(w, v.Value)
@@ -180,38 +180,57 @@ func (r *reader) formatVersion(out *row, w *engine.World, v engine.Version) {
 			out.kind = storedValueRow
 			out.label = span
 		} else {
-			beforeVector = Line{span}
-			out.spoken = value
+			out.setValue(span)
 		}
 	}
 
-	out.values = [forms]Line{beforeVector, beforeVector, beforeVector, beforeVector}
 	if len(v.Vector) > 0 {
 		r.appendVector(out, v, hue)
 	}
 }
 
-// appendVector adds a version's vector to each form of a row: as [A:1 B:0], or as [1 0] where room is short.
+// setValue gives the row the same value in all its forms, long or short, and in its text for screen readers.
+func (r *row) setValue(value Span) {
+	line := Line{value}
+	for f := range forms {
+		r.values[f] = line
+	}
+	r.spoken = value.Text
+}
+
+// appendVector adds a version's vector to each form of a row, and to its text for screen readers.
 func (r *reader) appendVector(out *row, v engine.Version, hue Style) {
+	followsValue := out.values[fullForm] != nil
 	var gap Line
-	if followsValue := out.values[fullForm] != nil; followsValue {
+	if followsValue {
 		gap = Line{{Text: " ", Style: Muted}}
-	} else {
-		out.counters = len(r.writers) // a table aligns the components of a vector that starts the row's value
 	}
 
 	const withNames, withoutNames = true, false
-	named := r.formatVector(v, hue, withNames, r.compared)
-	bare := r.formatVector(v, hue, withoutNames, r.compared)
+	named := r.formatVector(v, hue, withNames, r.highlightedValues)   // [A:1 B:0]
+	bare := r.formatVector(v, hue, withoutNames, r.highlightedValues) // [1 0]
 	for f := range forms {
 		vector := bare
-		isWideForm := f == fullForm || f == shortForm
-		if r.notation == namedNotation || (r.notation == anyNotation && isWideForm) {
+		if r.namesComponentsIn(f) {
 			vector = named
 		}
 		out.values[f] = slices.Concat(out.values[f], gap, vector)
 	}
 	out.spoken += gap.String() + named.String()
+
+	// If the vector comes first, a table can align its counters in columns. There is one counter for each writer.
+	if !followsValue {
+		out.counters = len(r.writers)
+	}
+}
+
+// namesComponentsIn reports whether a row in the form f writes a vector as [A:1 B:0] rather than [1 0]. Unless the
+// picture prescribes a notation, only the two longest forms have the names.
+func (r *reader) namesComponentsIn(f form) bool {
+	if r.notation == anyNotation {
+		return f == fullForm || f == shortForm
+	}
+	return r.notation == namedNotation
 }
 
 // writerHue returns the colour of the client that last passed a value to an operation.
@@ -237,37 +256,56 @@ func findRecentOp(w *engine.World, match func(*engine.Op) bool) *engine.Op {
 	return nil
 }
 
-// formatRequest writes a node's pending operation, such as put(x, 1), or its last one with the
-// response.
+// formatRequest fills a row with a node's pending operation, or with its last one and the result. While a client's
+// operation is pending, its card c also gets the state "waiting", unless it has a state already.
 func (r *reader) formatRequest(out *row, c *content, w *engine.World, id engine.NodeID, request engine.Request) {
 	op := findRecentOp(w, func(op *engine.Op) bool { return op.Client == id })
-	if op == nil {
+	switch {
+	case op == nil:
 		out.label.Text = cmp.Or(out.label.Text, "idle")
-		return
-	}
 
-	call := r.formatCall(id, op.Name, op.Args)
-	if op.Outcome == engine.Pending {
+	case op.Outcome == engine.Pending:
+		r.formatPendingOp(out, op)
 		if r.sys.Role(id).Client {
 			c.state = cmp.Or(c.state, "waiting")
 		}
-		words := slices.Concat([]string{op.Name}, r.operandsOf(id, op.Name, op.Args))
-		full := Line{{Text: call}}
-		tight := Line{{Text: r.displayText(strings.Join(words, " "))}}
-		out.values = [forms]Line{full, full, tight, tight}
-		out.spoken = call
-		return
+
+	default:
+		r.formatFinishedOp(out, op, r.formatOpResult(w, op, request))
+	}
+}
+
+// formatPendingOp fills a row with an operation that has not returned: "put(x, 1)", or "put x 1" on a narrow card.
+func (r *reader) formatPendingOp(out *row, op *engine.Op) {
+	call := r.formatCall(op.Client, op.Name, op.Args)
+	words := slices.Concat([]string{op.Name}, r.operandsOf(op.Client, op.Name, op.Args))
+
+	asCall := Line{{Text: call}}
+	asWords := Line{{Text: r.displayText(strings.Join(words, " "))}}
+	out.values = [forms]Line{fullForm: asCall, shortForm: asCall, tightForm: asWords, bareForm: asWords}
+	out.spoken = call // for screen readers
+}
+
+// formatFinishedOp fills a row with an operation and its result: "put(x, 1) → ok", or on narrower cards "put → ok"
+// and "→ ok".
+func (r *reader) formatFinishedOp(out *row, op *engine.Op, result Span) {
+	call := r.formatCall(op.Client, op.Name, op.Args)
+
+	withCall := Line{{Text: call + " → ", Style: Muted}, result}
+	withName := Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
+	onlyResult := Line{{Text: "→ ", Style: Muted}, result}
+	out.values = [forms]Line{fullForm: withCall, shortForm: withCall, tightForm: withName, bareForm: onlyResult}
+	out.spoken = call + " returned " + result.Text // for screen readers
+}
+
+// formatOpResult returns the response to a finished operation or, in red, the reason why it did not succeed.
+func (r *reader) formatOpResult(w *engine.World, op *engine.Op, request engine.Request) Span {
+	if op.Outcome == engine.OK {
+		return Span{Text: r.displayText(request.Response(op))}
 	}
 
-	result := Span{Text: r.displayText(request.Response(op))}
-	if op.Outcome != engine.OK {
-		result = Span{Text: cmp.Or(r.displayText(r.ownWords(w, op.Value)), op.Outcome.String()), Style: Danger}
-	}
-	full := Line{{Text: call + " → ", Style: Muted}, result}
-	short := Line{{Text: sanitize(op.Name) + " → ", Style: Muted}, result}
-	bare := Line{{Text: "→ ", Style: Muted}, result}
-	out.values = [forms]Line{full, full, short, bare}
-	out.spoken = call + " returned " + result.Text
+	reason := r.translatePhrase(w, op.Value) // a failed operation has its error message, if any, as its value
+	return Span{Text: cmp.Or(r.displayText(reason), op.Outcome.String()), Style: Danger}
 }
 
 // formatCall returns an operation without its options, such as put(x, 1).

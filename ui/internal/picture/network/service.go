@@ -23,30 +23,30 @@ func (f *frame) addService() {
 	}
 
 	title := Span{Text: " " + f.displayText(service.Title) + " ", Style: Plain | Bold}
-	source := Span{Text: " every server is down ", Style: Muted}
+	remark := Span{Text: " every server is down ", Style: Muted}
 	var lines []subject.Line
 	if hasLiveServer := service.Node != ""; hasLiveServer {
-		source.Text = " as " + f.displayText(service.Node) + " has applied it "
+		remark.Text = " as " + f.displayText(service.Node) + " has applied it "
 		lines = service.Lines
 	}
 
 	inner := Rect{box.X + 1, box.Y, box.W - 2, box.H}
-	sourceX := box.X + box.W - 1 - Width(source.Text)
-	f.addMark(Mark{Text: Text{sourceX, box.Y, Line{source}}})
-	if box.framed { // without a frame there is no title, and the content starts on the first line
+	remarkX := box.X + box.W - 1 - Width(remark.Text)
+	f.addMark(Mark{Text: Text{remarkX, box.Y, Line{remark}}})
+	if box.framed { // the top edge has the title and the remark, and the content moves inside the frame
 		f.pic.Outlines = append(f.pic.Outlines, Outline{Rect: box.Rect})
-		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(sourceX - inner.X)}})
+		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(remarkX - inner.X)}})
 		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}
 	}
 
-	f.addServiceLines(lines, inner, cell{sourceX, box.Y})
+	f.addServiceLines(lines, inner, cell{remarkX, box.Y})
 	f.room.take(box.Rect)
 	f.reserved.take(box.Rect)
 }
 
-// addServiceLines writes as many lines as fit into an area, with their labels aligned. source is where the remark
-// "as S1 has applied it" starts. A line in the same row ends there.
-func (f *frame) addServiceLines(lines []subject.Line, area Rect, source cell) {
+// addServiceLines writes as many lines as fit into an area, with their labels aligned. The caller has already
+// drawn a remark at remarkStart, so a line in that row is shortened to end before it.
+func (f *frame) addServiceLines(lines []subject.Line, area Rect, remarkStart cell) {
 	labelWidth := 0
 	for _, line := range lines {
 		labelWidth = max(labelWidth, Width(line.Label))
@@ -55,8 +55,8 @@ func (f *frame) addServiceLines(lines []subject.Line, area Rect, source cell) {
 	for i := range min(len(lines), area.H) {
 		y := area.Y + i
 		width := area.W
-		if y == source.y {
-			width = source.x - area.X
+		if y == remarkStart.y {
+			width = remarkStart.x - area.X
 		}
 		f.addMark(Mark{Text: Text{area.X, y, f.formatServiceLine(lines[i], labelWidth, width)}})
 	}

@@ -136,6 +136,8 @@ func (n *Network) listLeaders(w *engine.World) (leaders []engine.NodeID) {
 	return leaders
 }
 
+// describeLeaders returns the status line's text about who leads: "no leader", "leader S1" or "S1 and S2 think they
+// lead". It uses the real system's word, such as "primary", if there is one. The unusual cases are highlighted.
 func (n *Network) describeLeaders(leaders []engine.NodeID) Line {
 	word := cmp.Or(n.words.Leader, "leader")
 	switch len(leaders) {
@@ -149,7 +151,9 @@ func (n *Network) describeLeaders(leaders []engine.NodeID) Line {
 	if n.words.Leader != "" {
 		claim = " act as " + word
 	}
-	return Line{{Text: n.joinNames(leaders[:len(leaders)-1], ", ") + " and " + n.joinNames(leaders[len(leaders)-1:], "") + claim, Style: Select}}
+	last := len(leaders) - 1
+	names := n.joinNames(leaders[:last], ", ") + " and " + n.joinNames(leaders[last:], "")
+	return Line{{Text: names + claim, Style: Select}}
 }
 
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {

@@ -14,8 +14,9 @@ import (
 // stubLength is the number of cells of line that a stub has at the left of its text.
 const stubLength = 2
 
-// placeCountOnStub counts the messages of one link in front of their receiver. If the link is cut, or that card
-// has no free line, it counts them in front of their sender. Without room there either, they remain unplaced.
+// placeCountOnStub summarizes the messages of one link, as in "2 messages from S1 ▶", on a short line beside the
+// receiver's card. If the link is cut, or that card has no free line, it uses the sender's card. Without room there
+// either, the messages remain unplaced.
 func (f *frame) placeCountOnStub(group []*messageDraft) {
 	sender := group[0].from
 	receiver := group[0].to

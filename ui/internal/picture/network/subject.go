@@ -78,11 +78,12 @@ func findNodeSet(status []engine.Status) *engine.Status {
 	return &status[i]
 }
 
-// ownWords returns a protocol's phrase in the words of the label set. Keys and values stay as they are.
-func (n *Network) ownWords(w *engine.World, phrase string) string {
-	words := n.sys.Protocol().LabelSet(n.sys.Labels()).Words
-	if len(words) == 0 || phrase == "" {
+// translatePhrase rewrites a protocol's phrase in the terminology that the run has selected, which may, for example,
+// say "primary" for "leader". Words that the user has stored as keys or values, up to the state w, are left alone.
+func (n *Network) translatePhrase(w *engine.World, phrase string) string {
+	terminology := n.sys.Protocol().LabelSet(n.sys.Labels())
+	if len(terminology.Words) == 0 || phrase == "" {
 		return phrase
 	}
-	return w.Reword(phrase, words)
+	return w.Reword(phrase, terminology.Words)
 }

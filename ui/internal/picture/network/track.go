@@ -127,6 +127,7 @@ func splitTrack(places track, keep func(cell) bool) (runs []track) {
 // freeTracks returns the stretches of a link along which a label of the given width can move without meeting another
 // label. During a partition, a label between two hosts on one side stays on that side if it fits there.
 func (f *frame) freeTracks(r *Route, width int) []track {
+	// Left of minX the label would cover vertical lines, and in otherLanes it would seem to belong to another link.
 	minX, otherLanes := f.misleadingPlaces(r, width)
 	isFree := func(at cell) bool {
 		return at.x >= minX && !slices.Contains(otherLanes, at.y) && f.reserved.isFree(at.x, at.y, width)
@@ -134,7 +135,8 @@ func (f *frame) freeTracks(r *Route, width int) []track {
 
 	isPartitioned := f.border != nil
 	if isPartitioned && !f.cuts.has(r.from, r.to) {
-		side := max(f.sides[r.from.index], f.sides[r.to.index]) // a client that reaches several sides has side 0
+		// A client that reaches several sides has side 0, so max picks the side of the other end.
+		side := max(f.sides[r.from.index], f.sides[r.to.index])
 		isOnSide := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
 		if fitsOnSide := f.plan.tracksWhere(r, width, isOnSide) != nil; fitsOnSide {
 			return f.plan.tracksWhere(r, width, func(at cell) bool { return isOnSide(at) && isFree(at) })
@@ -151,8 +153,8 @@ func (p *plan) tracksWhere(r *Route, width int, keep func(cell) bool) (stretches
 	return stretches
 }
 
-// findPlace returns the free track for a label, and the place on it that is nearest to a fraction of the
-// link. It returns nil if there is none.
+// findPlace returns where to draw the label of a message that has travelled a fraction of its route. The result is
+// a track, which is a series of free positions, and an index into it. The track is nil if there is no room.
 func (f *frame) findPlace(route *Route, width int, fraction float64) (best track, index int) {
 	tracks := f.freeTracks(route, width)
 	if route.hasLane() && tracks != nil { // on a straight lane, the first track is the best and represents the whole link

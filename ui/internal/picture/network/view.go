@@ -60,9 +60,9 @@ func (v *View) isLocalView() bool { return v.Eyes != nil }
 // safe for concurrent use.
 type Network struct {
 	sys *engine.System
-	// names displays texts about namesOf, the state whose cards were read last.
-	names   *engine.Protocol
-	namesOf *engine.World
+	// names displays texts about lastReadState, the state whose cards were read last.
+	names         *engine.Protocol
+	lastReadState *engine.World
 
 	hidden      Hidden
 	hosts       []*host // in the order of the system
@@ -268,6 +268,7 @@ func (f *frame) readState() {
 
 	f.recent = f.readRecentSteps()
 	f.highlightsLastStep = f.shouldHighlightLastStep()
+	f.overlap = f.readLastQuorums()
 	f.notes = f.readNotes()
 	f.noteLostData()
 	f.noteQueued()
@@ -277,7 +278,7 @@ func (f *frame) readState() {
 	if f.isLocalView() { // a node cannot see which links are cut
 		f.cuts = f.newCutMatrix()
 	}
-	if slices.Contains(f.cuts.cut, true) {
+	if hasCutLink := slices.Contains(f.cuts.cut, true); hasCutLink {
 		f.sides = f.sidesOf(f.cuts)
 	}
 

@@ -100,11 +100,13 @@ func (p *painter) colour(s network.Style) string {
 	}
 }
 
+// drawOutline draws the rounded border of a table or a box, and its horizontal dividers. The lines run through the
+// middle of their cells, as box-drawing characters do.
 func (p *painter) drawOutline(o *network.Outline) {
 	left := o.X*CellWidth + CellWidth/2
 	width := (o.W - 1) * CellWidth
 	height := (o.H - 1) * CellHeight
-	if o.IsOpen { // unlike a terminal, this has room below the last line of text
+	if o.IsOpen { // the last line holds text, so the bottom edge moves below it
 		height += CellHeight / 2
 	}
 

@@ -88,6 +88,7 @@ func clearCard(c *canvas.Canvas, card *network.Card) {
 	}
 }
 
+// drawOutline draws the border of a table or a box, and its horizontal dividers. An open outline has no bottom edge.
 func drawOutline(c *canvas.Canvas, o *network.Outline) {
 	right := o.X + o.W - 1
 	across := func(y int, leftEnd, rightEnd string) {
@@ -107,6 +108,7 @@ func drawOutline(c *canvas.Canvas, o *network.Outline) {
 	}
 }
 
+// drawCard draws a host's card. A click on it yields that host.
 func drawCard(c *canvas.Canvas, card *network.Card) {
 	c = c.Aim(network.Target{Host: card.Host})
 	if card.Frame != network.NoFrame {
