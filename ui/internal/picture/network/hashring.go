@@ -75,7 +75,8 @@ func (f *frame) formatRingNodes(label string, ids []engine.NodeID, style Style) 
 	return line
 }
 
-// addHashRing draws the ring as a circle if the plan has room for one, and else as a line.
+// addHashRing draws the ring as a circle if the plan has room for one, and otherwise as a line of text, such as
+// "◆ cart → A B C".
 func (f *frame) addHashRing() {
 	ring := f.hashRing
 	if ring == nil {
@@ -95,43 +96,66 @@ func (f *frame) addHashRing() {
 	fallbacks := f.formatRingNodes(" → "+f.fallbackWord(), ring.Fallbacks, Select|Bold)
 	line := slices.Concat(key, replicas, fallbacks)
 
+	// The line starts above the cards. If it is too long for that, it moves left into the gutter.
 	box := f.plan.banner
-	x := max(f.plan.gutter.X+1, min(box.X, f.plan.w-line.Width())) // a long line starts in the gutter
+	leftmost := f.plan.gutter.X + 1
+	rightAligned := f.plan.w - line.Width()
+	x := max(leftmost, min(box.X, rightAligned))
 	f.addMark(Mark{Text: Text{x, box.Y, line.truncate(f.plan.w - x)}})
 }
 
-// addCircle draws the ring with a title above it, the key in its middle and the legend below.
-func (f *frame) addCircle(key Line) {
+// circleLayout is the size of the hash ring's circle, and the y of each of its parts.
+type circleLayout struct {
+	radius                   int // in rows
+	titleY, centreY, legendY int
+}
+
+// layOutCircle centres a title, the largest circle that fits, and a legend in box, one below the other.
+func layOutCircle(box Rect, legendRows int) circleLayout {
 	const (
-		legendRows    = 3
-		extraRows     = 2 // the title, and the row in which the circle ends
-		marginColumns = 4
-		dotsPerRow    = 4 // paths are measured in braille dots
+		titleRows       = 1
+		centreRows      = 1 // the circle has radius rows above its centre row, and as many below
+		gapRows         = 1 // between the circle and the legend
+		usualLegendRows = 3 // a fixed allowance, so that the circle does not move when the legend changes
+		marginColumns   = 4
+		columnsPerRow   = 2 // a cell is twice as high as it is wide
 	)
-	box := f.plan.circle
-	addCentred := func(y int, line Line) { f.addMark(Mark{Text: Text{box.X + (box.W-line.Width()+1)/2, y, line}}) }
 
-	// The diameter is in rows. A row is as high as two columns are wide.
-	diameter := min((box.W-marginColumns)/2, box.H-legendRows-extraRows)
-	diameter &^= 1 // round down to an even number, which puts the centre in the middle of a row
+	diameterByWidth := (box.W - marginColumns) / columnsPerRow
+	diameterByHeight := box.H - titleRows - centreRows - usualLegendRows
+	radius := min(diameterByWidth, diameterByHeight) / 2
 
-	ringRows := diameter + extraRows
-	spareRows := box.H - (ringRows + 1 + legendRows) // with a blank row before the legend
-	titleRow := box.Y + max(0, spareRows/2)
-	middleRow := titleRow + 1 + diameter/2
-
-	addCentred(titleRow, Line{{Text: "HASH RING", Style: Muted}})
-	c := &circle{frame: f, centre: cell{box.X + box.W/2, middleRow}.centre(), radius: float64(diameter / 2 * dotsPerRow)}
-	c.draw()
-	addCentred(middleRow, key)
-
-	legend := f.formatRingLegend(box.W)
-	legendRow := titleRow + ringRows
-	if hasSpareRow := box.H > ringRows+max(legendRows, len(legend)); hasSpareRow {
-		legendRow++
+	rowsAboveLegend := titleRows + 2*radius + centreRows + gapRows
+	topMargin := max(0, box.H-rowsAboveLegend-usualLegendRows) / 2
+	if isTooTall := rowsAboveLegend+max(usualLegendRows, legendRows) > box.H; isTooTall {
+		rowsAboveLegend -= gapRows
 	}
+
+	top := box.Y + topMargin
+	return circleLayout{radius: radius, titleY: top, centreY: top + titleRows + radius, legendY: top + rowsAboveLegend}
+}
+
+// addCircle draws the hash ring with a title above it, the key in its middle and the legend below.
+func (f *frame) addCircle(key Line) {
+	const dotsPerRow = 4 // the circle is measured in braille dots
+
+	box := f.plan.circle
+	legend := f.formatRingLegend(box.W)
+	layout := layOutCircle(box, len(legend))
+	addCentred := func(y int, line Line) {
+		indent := (box.W - line.Width() + 1) / 2 // rounded up
+		f.addMark(Mark{Text: Text{box.X + indent, y, line}})
+	}
+
+	addCentred(layout.titleY, Line{{Text: "HASH RING", Style: Muted}})
+
+	middle := cell{box.X + box.W/2, layout.centreY}
+	ring := &circle{frame: f, centre: middle.centre(), radius: float64(layout.radius * dotsPerRow)}
+	ring.draw()
+	addCentred(layout.centreY, key)
+
 	for i, line := range legend {
-		addCentred(legendRow+i, line)
+		addCentred(layout.legendY+i, line)
 	}
 }
 

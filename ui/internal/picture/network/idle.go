@@ -25,16 +25,37 @@ func (s hostSet) with(h *host) hostSet { return s + hostSet(rune(h.index)) }
 // contains reports whether h is in the set, which holds each host's index as a rune.
 func (s hostSet) contains(h *host) bool { return strings.ContainsRune(string(s), rune(h.index)) }
 
-// markIdleHosts finds the nodes on a hash ring that neither store a key in use nor get a message in any of the
-// given states of a script.
+// size returns the number of hosts in the set, which holds one rune for each.
+func (s hostSet) size() int { return utf8.RuneCountInString(string(s)) }
+
+// markIdleHosts marks the nodes of a store that play no part in any of the sampled states of a script.
 func (n *Network) markIdleHosts(samples []*engine.World) {
 	for _, h := range n.peers.hosts {
-		h.isIdleInScript = !slices.ContainsFunc(samples, func(w *engine.World) bool {
-			ring := n.readHashRing(&View{View: scene.View{World: w}})
-			storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
-			return storesKey || slices.ContainsFunc(w.Flight(), func(m engine.Envelope) bool { return n.byID[m.To] == h })
-		})
+		isEverActive := slices.ContainsFunc(samples, func(w *engine.World) bool { return n.isActiveIn(h, w) })
+		h.isIdleInScript = !isEverActive
 	}
+}
+
+// isActiveIn reports whether, in state w, a host stores the key in use or has a message on its way to it.
+func (n *Network) isActiveIn(h *host, w *engine.World) bool {
+	globalView := &View{View: scene.View{World: w}}
+	ring := n.readHashRing(globalView)
+	storesKey := ring != nil && (n.isAmong(h, ring.Replicas) || n.isAmong(h, ring.Fallbacks))
+
+	isForHost := func(m engine.Envelope) bool { return n.byID[m.To] == h }
+	return storesKey || slices.ContainsFunc(w.Flight(), isForHost)
+}
+
+// isIdleNode reports whether a node of a store plays no part, so that its card may shrink. A script's node must
+// be unused throughout the script, so that the rows never move. Without a script the future is unknown, so any
+// connected node is idle while it does not store the key in use.
+func (f *frame) isIdleNode(h *host) bool {
+	if f.storesCurrentKey(h) {
+		return false
+	}
+
+	isUnscripted := f.peers.isRunUnmeasured
+	return h.isIdleInScript || (isUnscripted && !f.isCutOffFromReplicas(h))
 }
 
 // findShrinkableNodes returns the idle nodes of a store if some active node has fewer lines than it needs.
@@ -47,9 +68,7 @@ func (f *frame) findShrinkableNodes() (idle hostSet) {
 	needed := f.peers.tableHeight()
 	lacksLines := false
 	for _, h := range f.peers.hosts {
-		// A node that a script uses at any time keeps its size, so that the rows do not move.
-		mayBeIdle := h.isIdleInScript || (f.peers.isRunUnmeasured && !f.isCutOffFromReplicas(h))
-		if mayBeIdle && !f.storesCurrentKey(h) {
+		if f.isIdleNode(h) {
 			idle = idle.with(h)
 		} else if f.plan.slots[h.index].H < needed {
 			lacksLines = true
@@ -75,12 +94,13 @@ func (f *frame) isCutOffFromReplicas(h *host) bool {
 }
 
 // shrinkIdleRows returns a copy of slots in which the idle nodes of a store have given lines to the other nodes.
-// The store's table keeps its top, and may grow down to the bottom of the picture.
+// The store's table keeps its top, and may grow down to the bottom of the picture. There must be at least one idle
+// node and one active node.
 func (n *Network) shrinkIdleRows(slots []slot, idle hostSet, pictureHeight int) []slot {
 	nodes := n.peers.hosts
 	y := slots[nodes[0].index].Y
 	lines := pictureHeight - y
-	idleCount := utf8.RuneCountInString(string(idle))
+	idleCount := idle.size()
 	activeCount := len(nodes) - idleCount
 
 	// Each idle node keeps one line for its name. It gets a second, for a divider, if the others can spare that.

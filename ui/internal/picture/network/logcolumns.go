@@ -53,21 +53,22 @@ func (f *frame) newLogColumns(contents []*content) *logColumns {
 	}
 	t.hasInlineRemarks = leastCardHeight < framedHeight // remarks have no line of their own, and follow their entries
 
-	// Raft itself always shows the term of each entry. A real system does so only once some entry is from term 2 or later.
-	t.marksTerms = !f.isRealSystem() || t.hasEntry(func(e logEntry) bool { return e.Tint.Round > 1 })
+	// A textbook protocol always shows each entry's term. A product such as Kafka does so only once the term has changed.
+	isFromLaterTerm := func(e logEntry) bool { return e.Tint.Round > 1 }
+	t.marksTerms = !f.isRealSystem() || t.hasEntry(isFromLaterTerm)
 
 	for _, c := range t.cards {
 		for i := range c.log.entries {
 			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i)
 		}
 	}
-	t.fitColumns(f.plan.heading.W)
+	t.columns = t.chooseColumns(f.plan.heading.W)
 	return t
 }
 
-// fitColumns chooses the log indexes that are shown in a width. Each range of the others is folded into one narrow
-// column.
-func (t *logColumns) fitColumns(width int) {
+// chooseColumns returns the columns of the log indexes that fit into a width, with a narrow placeholder for each
+// range of omitted indexes.
+func (t *logColumns) chooseColumns(width int) []logColumn {
 	last := 0
 	for _, c := range t.cards {
 		last = max(last, c.log.end())
@@ -76,22 +77,25 @@ func (t *logColumns) fitColumns(width int) {
 	// The important indexes are tried first. The remaining width goes to the latest entries.
 	const important, optional = true, false
 	picker := indexPicker{logs: t, width: width, last: last}
-	for _, index := range append(t.listRemarked(), last, t.findConflict()) {
+	importantIndexes := append(t.listRemarked(), last, t.findConflict())
+	for _, index := range importantIndexes {
 		picker.tryIndex(index, important)
 	}
 	for index := last - 1; index > last-maxLogEntries; index-- {
 		if hasRoom := picker.tryIndex(index, optional); !hasRoom {
-			return
+			break
 		}
 	}
+	return picker.columns
 }
 
 // indexPicker adds indexes to the columns of the logs while they fit into a width.
 type indexPicker struct {
-	logs  *logColumns
-	width int
-	last  int         // the last index of the longest log
-	shown []logColumn // in order, without the placeholders
+	logs    *logColumns
+	width   int
+	last    int         // the last index of the longest log
+	shown   []logColumn // in order, without the placeholders
+	columns []logColumn // the result: shown, with the placeholders
 }
 
 // tryIndex adds a column for a log index to the table of logs, unless the table would become too wide. It reports
@@ -102,7 +106,8 @@ func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 		return true // there is nothing to add
 	}
 
-	fits := func(columns []logColumn) bool { return totalWidth(columns) <= p.width+1 } // the last needs no gap
+	const trailingGap = 1 // each column's width includes a gap, which the last column does not need
+	fits := func(columns []logColumn) bool { return totalWidth(columns)-trailingGap <= p.width }
 	shown := slices.Insert(slices.Clone(p.shown), at, p.logs.newColumn(index))
 	columns := p.logs.withPlaceholders(shown, p.last)
 
@@ -115,7 +120,7 @@ func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 	}
 
 	p.shown = shown
-	p.logs.columns = columns
+	p.columns = columns
 	return true
 }
 
@@ -163,10 +168,15 @@ func totalWidth(columns []logColumn) (width int) {
 
 // newPlaceholder returns the placeholder column for a range of log indexes that are not shown.
 func (t *logColumns) newPlaceholder(first, last int) logColumn {
+	const leftPadding, gap = 1, 2
+
 	column := logColumn{first: first, last: last, isPlaceholder: true}
-	column.width = Width(t.titleOf(column)) + 1
-	if first == 1 {
-		column.width += 2 // a log that ends within this range says "ends at 3" here
+	column.width = leftPadding + Width(t.titleOf(column))
+
+	// The start of the logs has a title such as "1–4", which a gap sets apart from the next index. Any other range
+	// is titled "…".
+	if isStartOfLogs := first == 1; isStartOfLogs {
+		column.width += gap
 	}
 	return column
 }
@@ -177,31 +187,31 @@ func (t *logColumns) titleOf(c logColumn) string {
 	case c.isPlaceholder && c.first > 1:
 		return "…"
 	case c.first == c.last:
-		return t.numberAt(c.first)
+		return t.indexLabel(c.first)
 	}
-	return t.numberAt(c.first) + "–" + t.numberAt(c.last)
+	return t.indexLabel(c.first) + "–" + t.indexLabel(c.last)
 }
 
-// numberAt returns the number of the entries at an index. Logs that have diverged may have several, such
-// as "1.2 or 2.1", and each entry then repeats its own.
-func (t *logColumns) numberAt(index int) string {
-	numbers := make([]string, 0, 2)
+// indexLabel returns the heading of a log index. That is the index itself, unless the system has its own numbering,
+// such as ZooKeeper's zxids. Diverged logs may then disagree, which gives a label such as "1.2 or 2.1".
+func (t *logColumns) indexLabel(index int) string {
+	labels := make([]string, 0, 2)
 	for _, c := range t.cards {
-		if c.log.numbers == nil {
+		if hasOwnNumbering := c.log.numbers != nil; !hasOwnNumbering {
 			return itoa(index)
 		}
-		if number := c.log.numberAt(index); number != "" && !slices.Contains(numbers, number) {
-			numbers = append(numbers, number)
+		if label := c.log.numberAt(index); label != "" && !slices.Contains(labels, label) {
+			labels = append(labels, label)
 		}
 	}
-	return strings.Join(numbers, " or ")
+	return strings.Join(labels, " or ")
 }
 
 // newColumn returns the column of a log index, wide enough for its heading and for what any card shows there.
 func (t *logColumns) newColumn(index int) logColumn {
 	const padding, gap = 1, 1 // beside a text, and before the next column
 
-	width := max(minColumnWidth, padding+Width(t.numberAt(index)))
+	width := max(minColumnWidth, padding+Width(t.indexLabel(index)))
 	for _, c := range t.cards {
 		entry := t.formatEntry(c, index).Width()
 		ballot := Width(t.ballotText(c.log.at(index).Entry)) + 2*padding
@@ -275,8 +285,8 @@ func (t *logColumns) formatEntry(c *content, index int) (cell Line) {
 	return cell
 }
 
-// formatValue returns a log entry's text with a mark: ★ if it is committed and this host knows, ☆ if it is committed
-// but this host does not know yet, ≠ if it conflicts with a committed entry, and none while it is undecided.
+// formatValue returns a log entry's text, followed by a mark if the entry is committed or conflicts with a
+// committed entry.
 func (t *logColumns) formatValue(log *logTail, index int) Line {
 	e := log.at(index)
 	value := Span{Text: t.entryLabel(log, index), Style: e.hue}
@@ -285,26 +295,35 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 	}
 
 	var mark Span
-	switch {
-	case e.fate == conflictingEntry:
+	switch e.fate {
+	case committedEntry:
+		mark = Span{Text: t.committedMark(e.Entry), Style: Good}
+	case conflictingEntry:
 		value.Style = Danger | Bold
 		mark = Span{Text: "≠", Style: Danger | Bold}
 		if t.namesConflict(log, index) {
 			mark.Text = " ≠ " + t.committedWord() + " "
 		}
-	case e.fate == openEntry:
+	case openEntry:
+		// An undecided entry keeps a cell free for its later mark, unless a ballot follows its value.
 		value.Style |= Bold
-		if !t.hasInlineBallot(e.Entry) { // a short text keeps a cell free for its later mark
+		if !t.hasInlineBallot(e.Entry) {
 			mark.Text = " "
 		}
-	case t.hidesOutcome(): // a star would reveal what only an observer knows
-		mark = Span{Text: "✓", Style: Good}
-	case e.Committed: // the host itself knows
-		mark = Span{Text: "★", Style: Good}
-	default:
-		mark = Span{Text: "☆", Style: Good}
 	}
 	return Line{{Text: " "}, value, mark}
+}
+
+// committedMark returns the mark of a committed log entry: ★ if its host knows that it is committed, and ☆ if only
+// an observer does. A view that hides the observer's knowledge has a plain ✓ instead.
+func (t *logColumns) committedMark(e engine.Entry) string {
+	switch hostKnows := e.Committed; {
+	case t.hidesOutcome():
+		return "✓"
+	case hostKnows:
+		return "★"
+	}
+	return "☆"
 }
 
 // entryLabel returns a log entry's value, followed by its number or its ballot if those are shown nowhere else.
@@ -312,7 +331,7 @@ func (t *logColumns) entryLabel(log *logTail, index int) string {
 	e := log.at(index).Entry
 
 	// Logs that have diverged may number one index differently, so the heading cannot serve them all.
-	differsFromHeading := log.numbers != nil && log.numberAt(index) != t.numberAt(index)
+	differsFromHeading := log.numbers != nil && log.numberAt(index) != t.indexLabel(index)
 	switch {
 	case differsFromHeading:
 		return truncateText(e.Text, maxEntryWidth) + " " + log.numberAt(index)

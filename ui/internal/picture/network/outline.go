@@ -17,24 +17,35 @@ func (t *versionTable) addOutline() {
 		return
 	}
 
-	lastHost := t.peers.hosts[len(t.peers.hosts)-1].index
-	last := t.boxes[lastHost]
-	outline := Outline{Rect: Rect{X: last.X, Y: t.plan.heading.Y, W: t.right + 1 - last.X}, Dividers: t.findDividers()}
+	lastHost := t.peers.hosts[len(t.peers.hosts)-1]
+	bottom, hasBottomEdge := t.findOutlineBottom(lastHost)
+	top := t.plan.heading.Y
+	left := t.boxes[lastHost.index].X
 
-	// The bottom edge takes the last line of the last card, unless the card needs that line.
-	cardEnd := last.Y + last.H // the line below the card
-	outline.H = cardEnd - outline.Y
-	endsInText := t.textEnds[lastHost] >= cardEnd
-	isTooShortForEdge := last.H < framedHeight
-	if endsInText || isTooShortForEdge {
-		if t.room.isFree(last.X, cardEnd, last.W) {
-			outline.H++ // the edge moves below the card
-		} else if endsInText {
-			outline.IsOpen = true // an edge would cross out the text
-		}
+	t.pic.Outlines = append(t.pic.Outlines, Outline{
+		Rect:     Rect{X: left, Y: top, W: t.right - left + 1, H: bottom - top + 1}, // right and bottom are inclusive
+		Dividers: t.findDividers(),
+		IsOpen:   !hasBottomEdge,
+	})
+}
+
+// findOutlineBottom returns the line in which the table's frame ends, and whether an edge can be drawn there.
+func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
+	card := t.boxes[lastHost.index]
+	lastLine := card.Y + card.H - 1
+	lineBelow := lastLine + 1
+
+	isLastLineBlank := t.textEnds[lastHost.index] <= lastLine
+	isTall := card.H >= framedHeight // a shorter card may need its last line for the next remark
+	switch {
+	case isLastLineBlank && isTall:
+		return lastLine, true
+	case t.room.isFree(card.X, lineBelow, card.W):
+		return lineBelow, true
+	case isLastLineBlank: // a short card gives up its line as a last resort
+		return lastLine, true
 	}
-
-	t.pic.Outlines = append(t.pic.Outlines, outline)
+	return lastLine, false // an edge would cross out the text
 }
 
 // findDividers returns the y of each horizontal line between two replicas. There is none where text or the wall of

@@ -46,27 +46,28 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 	return true
 }
 
-// formatState returns the words after a host's name, such as "fallback · coordinator". A badge follows the state.
-// Without a badge, the host's role is shown if it has no state, or if it is serving as a fallback node.
+// formatState returns the words after a host's name. These are its state, such as "leader" or "down", and either
+// its role before the state, such as "fallback", or its badge after the state, such as "coordinator".
 func (r *rowCard) formatState() Line {
 	if r.isStateOfOtherKey() {
 		return nil
 	}
 
-	words := Line{r.formatStateWord()}
-	role := r.describeRole(r.content.host)
+	isUp := !r.content.down
 	isFallback := r.hashRing != nil && r.isAmong(r.content.host, r.hashRing.Fallbacks)
-	switch {
-	case r.content.badge != "" && !r.content.down:
-		words = append(words, Span{Text: r.content.badge, Style: r.content.hue | Bold})
-	case r.look.state.Text == "" || (isFallback && !r.content.down):
-		words = slices.Insert(words, 0, role)
-	}
+	lacksState := r.look.state.Text == ""
 
-	if r.content.log != nil && r.content.log.differs { // from the other run of a comparison
-		words = append(words, Span{Text: "≠ log", Style: Select | Bold})
+	var role, badge, difference Span // each is omitted if it stays empty
+	switch {
+	case isUp && r.content.badge != "":
+		badge = Span{Text: r.content.badge, Style: r.content.hue | Bold}
+	case lacksState || (isUp && isFallback):
+		role = r.describeRole(r.content.host)
 	}
-	return joinWithDots(words)
+	if r.content.log != nil && r.content.log.differs { // from the other run of a comparison
+		difference = Span{Text: "≠ log", Style: Select | Bold}
+	}
+	return joinWithDots([]Span{role, r.formatStateWord(), badge, difference})
 }
 
 // isStateOfOtherKey reports whether a replica's state and role would mislead. They are about the key in use, but
@@ -79,18 +80,18 @@ func (r *rowCard) isStateOfOtherKey() bool {
 	return len(keys) > 0 && !r.table.startsWithKey(keys[0])
 }
 
-// formatStateWord returns a host's state, without anything that the rest of its card already shows.
+// formatStateWord returns a host's state, such as "♛ leader", reworded where it would repeat another part of the card.
 func (r *rowCard) formatStateWord() Span {
 	word := r.look.state
-	if !r.plan.slots[r.content.host.index].framed { // the crown or the cross is in front of the name
+	if !r.plan.slots[r.content.host.index].framed { // a frameless card has the ♛ or ✗ in front of the name
 		word.Text = cmp.Or(r.look.unmarkedState, word.Text)
 	}
 
-	// A host without a state shows its quorum's decision instead, such as "chosen". If a row has that label too, the
-	// card would read "chosen · chosen pear".
-	showsDecision := r.note.decided != "" && r.content.state == "" && !r.content.down
-	repeatsDecision := func(other row) bool { return other.label.Text == r.note.decided }
-	if showsDecision && slices.ContainsFunc(r.content.rows, repeatsDecision) {
+	// For a host without a state of its own, look.state already holds its quorum's decision, such as "chosen". If a
+	// field has that label too, the card would read "chosen · chosen pear".
+	isWordDecision := r.note.decided != "" && r.content.state == "" && !r.content.down
+	repeatsDecision := func(field row) bool { return field.label.Text == r.note.decided }
+	if isWordDecision && slices.ContainsFunc(r.content.rows, repeatsDecision) {
 		word.Text = "in the quorum"
 	}
 	return word
@@ -110,8 +111,8 @@ func joinWithDots(words []Span) (line Line) {
 	return line
 }
 
-// describeRole returns the word for a host that has no state: its place on the hash ring, or its role if
-// the servers have several.
+// describeRole returns a word for a host's job: its relation to the key on the hash ring, or else the name of its
+// role if that tells it apart from other servers. The word may be empty.
 func (f *frame) describeRole(h *host) Span {
 	switch {
 	case f.hashRing != nil && f.isAmong(h, f.hashRing.Fallbacks):
@@ -123,16 +124,25 @@ func (f *frame) describeRole(h *host) Span {
 	}
 
 	role := f.sys.Role(h.nodes[0]).Label()
-	isSpecialServer := h.group != f.peers && !f.isClientGroup(h.group)
-	hasOtherServers := slices.ContainsFunc(f.groups, func(g *group) bool { return g != h.group && !f.isClientGroup(g) })
-	if isSpecialServer && hasOtherServers && role != h.name {
+	if f.needsRoleLabel(h.group) && role != h.name {
 		return Span{Text: sanitize(role), Style: Muted}
 	}
 	return Span{}
 }
 
-// drawFramed fills a card that has a frame. The title goes into the top edge, and the log and the rows go inside.
-// allInside is a proposed layout with every row inside the frame. If it is too tight, some rows follow the title.
+// needsRoleLabel reports whether g is one of several kinds of server, such as the acceptors in Paxos. Clients need no
+// label, and neither do peers, the cluster's ordinary members, such as Raft's servers.
+func (f *frame) needsRoleLabel(g *group) bool {
+	if g == f.peers || f.isClientGroup(g) {
+		return false
+	}
+
+	isOtherKindOfServer := func(other *group) bool { return other != g && !f.isClientGroup(other) }
+	return slices.ContainsFunc(f.groups, isOtherKindOfServer)
+}
+
+// drawFramed fills a card that has a frame. The title goes into the top edge, and the log and the fields go inside.
+// allInside is a proposed layout with every field inside the frame. If it is too tight, some fields follow the title.
 func (r *rowCard) drawFramed(allInside fitted) {
 	card := r.card
 	top := edge{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
@@ -140,25 +150,37 @@ func (r *rowCard) drawFramed(allInside fitted) {
 
 	title := r.formatTitle(top.width())
 	afterTitle := region{width: top.width() - title.Width() - Width(" · "), separator: " · "}
-	rowsAfterTitle, inside := r.fitFramed(allInside, afterTitle)
+	fieldsAfterTitle, inside := r.fitFramed(allInside, afterTitle)
 	card.Hidden = inside.hidden
 	card.Cut = inside.cut
 
-	if rowsAfterTitle != nil {
-		title = slices.Concat(title, Line{{Text: "· ", Style: Muted}}, greyIf(r.content.down, rowsAfterTitle), Line{{Text: " "}})
+	if fieldsAfterTitle != nil {
+		dot := Line{{Text: "· ", Style: Muted}}
+		title = slices.Concat(title, dot, greyIf(r.content.down, fieldsAfterTitle), Line{{Text: " "}})
 	}
 	r.add(top.left, top.y, top.right, title)
 
-	rowsY := top.y + 1
-	if r.content.log != nil { // the log comes first, and the rows move down to the last lines
-		rowsY = bottom.y - len(inside.lines)
-		bottom = r.drawLog(rowsY, bottom)
-	}
-	for i, line := range inside.lines {
-		r.add(top.left+1, rowsY+i, top.right-1, greyIf(r.content.down, line))
+	freeBottom := r.drawInterior(inside.lines, bottom)
+	r.drawBottomEdge(freeBottom, r.showsHiddenCount(&inside))
+}
+
+// drawInterior writes a framed card's log, if it has one, and the lines of its fields below that. Remarks on the log
+// may overflow into the bottom edge, so it returns the part of that edge that is still free.
+func (r *rowCard) drawInterior(fieldLines []Line, bottom edge) (freeBottom edge) {
+	const padding = 1
+
+	freeBottom = bottom
+	fieldsY := r.card.Y + 1
+	if r.content.log != nil {
+		logEndY := bottom.y - len(fieldLines) // the log has all the lines that the fields leave
+		freeBottom = r.drawLog(logEndY, bottom)
+		fieldsY = logEndY
 	}
 
-	r.drawBottomEdge(bottom, r.showsHiddenCount(&inside))
+	for i, line := range fieldLines {
+		r.add(bottom.left+padding, fieldsY+i, bottom.right-padding, greyIf(r.content.down, line))
+	}
+	return freeBottom
 }
 
 // formatTitle returns a host's name, followed by its state if both fit into a width.
@@ -174,8 +196,8 @@ func (r *rowCard) formatTitle(width int) Line {
 	return title
 }
 
-// fitFramed divides a card's rows between the free part of its top edge and the lines inside its frame. allInside
-// is a layout that does not use the edge.
+// fitFramed divides a card's fields between the free part of its top edge and the lines inside its frame. allInside
+// is a proposed layout that does not use the edge.
 func (r *rowCard) fitFramed(allInside fitted, topEdge region) (edgeText Line, inside fitted) {
 	innerLine := region{width: r.card.W - frameWidth, separator: " · "}
 	innerLines := slices.Repeat([]region{innerLine}, r.card.H-frameLines)
@@ -184,21 +206,22 @@ func (r *rowCard) fitFramed(allInside fitted, topEdge region) (edgeText Line, in
 		return r.fitAroundLog(topEdge, belowLog)
 	}
 
-	// A card with a single inner line is always laid out again, with its rows joined by dots.
-	showsAllWithLabels := allInside.hidden == 0 && allInside.form != bareForm
-	if showsAllWithLabels && len(innerLines) > 1 {
+	// The proposal is kept if it shows every field with its label, and the card has several lines for them.
+	hasLabels := allInside.form != bareForm
+	keepsProposal := allInside.hidden == 0 && hasLabels && len(innerLines) > 1
+	if keepsProposal {
 		return nil, allInside
 	}
 
-	// The edge comes last, so it gets only what overflows.
+	// Otherwise the fields are joined by dots to fill each line. The edge comes last, so it gets only what overflows.
 	fit := fitRegions(r.content, append(innerLines, topEdge)...)
 	edgeText = fit.lines[len(innerLines)]
 	fit.lines = fit.lines[:len(innerLines)]
 	return edgeText, fit
 }
 
-// fitAroundLog lays out the rows of a card that has a log. It prefers to put them all into the top edge, and uses
-// the lines below the log only if a row or a label would otherwise be lost.
+// fitAroundLog lays out the fields of a card that has a log. It prefers to put them all into the top edge, and uses
+// the lines below the log only if a field or a label would otherwise be lost.
 func (r *rowCard) fitAroundLog(topEdge region, belowLog []region) (edgeText Line, inside fitted) {
 	if len(belowLog) > 0 && r.logs.formatRemarks(r.content) != nil { // remarks on the entries take the first line
 		belowLog = belowLog[1:]
@@ -286,15 +309,16 @@ func (r *rowCard) drawBottomEdge(bottom edge, showsHiddenCount bool) {
 // drawTimerWithBar writes a text such as "election in 3 s" at the right of a card's bottom edge, and a bar for the
 // remaining time at the left. It draws nothing unless both fit.
 func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom edge) {
-	barStart := bottom.left
-	bottom.left += minTimerBar
-	if isPlaced := r.addRight(&bottom, timer.format()); !isPlaced {
+	text := timer.format()
+	roomForBar := bottom.width() - text.Width()
+	if text == nil || roomForBar < minTimerBar {
 		return
 	}
+	r.addRight(&bottom, text)
 
-	textStart := bottom.right
-	fullLength := min(maxTimerBar, textStart-barStart)
-	r.card.Timer = timer.share * float64(fullLength)
+	fullLength := min(maxTimerBar, roomForBar)
+	barLength := timer.share * float64(fullLength)
+	r.card.Timer = barLength
 	r.card.TimerStyle = timer.style()
 }
 
@@ -320,36 +344,64 @@ func (r *rowCard) placeFooter(e *edge) bool {
 	return true
 }
 
-// drawCompact fills a card of one or two lines, which has no frame. A log goes on its last line. The other items
-// compete for the first line, and each narrows its free part, so the most important are drawn first.
+// drawCompact fills a card of one or two lines, which has no frame. A log goes on its last line:
+//
+//	S2  follower term 2    election in 3 s
+//	  │ fig★  pear
+//
+// The other items compete for the first line. Each narrows its free part, so the most important are drawn first.
 func (r *rowCard) drawCompact() {
-	card := r.card
-	right := card.X + card.W
-	r.addTab(card, r.content, r.look)
+	r.addTab(r.card, r.content, r.look) // the host's name
+	firstLine := r.compactFirstLine()
 
-	firstLine := edge{left: min(right, card.X+r.content.host.group.textIndent()), right: right, y: card.Y}
-	secondLine := region{width: right - firstLine.left, separator: "  "}
-	logX := r.plan.heading.X
-	if r.content.log != nil && card.H == 1 { // the log has the rest of the only line
-		firstLine.right = max(firstLine.left, logX)
-	}
-
-	coversLog := r.placeUrgentFooter(&firstLine, secondLine.width)
+	coversLog := r.placeUrgentFooter(&firstLine)
 	showsLog := r.content.log != nil && !coversLog
 	r.addPartitionSide(&firstLine, showsLog)
-	r.drawCompactRows(&firstLine, secondLine)
+	r.drawCompactFields(&firstLine)
 
-	usesSecondLine := slices.ContainsFunc(card.Texts, func(t Text) bool { return t.Y > card.Y })
-	if showsLog || usesSecondLine {
-		r.addTabBar(card, r.content, r.look)
+	// A bar below the name shows that a log or fields in the second line belong to this host.
+	hasFieldsBelow := slices.ContainsFunc(r.card.Texts, func(t Text) bool { return t.Y > r.card.Y })
+	if showsLog || hasFieldsBelow {
+		r.addTabBar(r.card, r.content, r.look)
 	}
 	if showsLog {
-		r.add(logX, card.Y+card.H-1, right, r.logs.formatLog(r.content)[0])
+		r.drawCompactLog()
 	}
 
 	r.placeRoutineNote(&firstLine)
-	if timer := r.findTimer(r.content.host); timer != nil && !r.content.isUnseen && !r.isClientGroup(r.content.host.group) {
-		r.addRight(&firstLine, timer.format())
+	r.addServerTimer(&firstLine)
+}
+
+// lineAfterName returns line y of a frameless card, without the columns at its left that hold the host's name.
+func (r *rowCard) lineAfterName(y int) edge {
+	indent := min(r.content.host.group.textIndent(), r.card.W)
+	return edge{left: r.card.X + indent, right: r.card.X + r.card.W, y: y}
+}
+
+// compactFirstLine returns the part of a frameless card's first line that its name and its log leave free.
+func (r *rowCard) compactFirstLine() edge {
+	line := r.lineAfterName(r.card.Y)
+	if sharesLineWithLog := r.content.log != nil && r.card.H == 1; sharesLineWithLog {
+		logStart := r.plan.heading.X
+		line.right = max(line.left, logStart)
+	}
+	return line
+}
+
+// drawCompactLog writes the values of a log into the last line of a frameless card, aligned with the heading of indexes.
+func (r *rowCard) drawCompactLog() {
+	values := r.logs.formatLog(r.content)[0]
+	lastLine := r.card.Y + r.card.H - 1
+	right := r.card.X + r.card.W
+	r.add(r.plan.heading.X, lastLine, right, values)
+}
+
+// addServerTimer writes a text such as "election in 3 s" at the right end of line, if it fits. It skips clients, and
+// hosts whose state the view hides.
+func (r *rowCard) addServerTimer(line *edge) {
+	timer := r.findTimer(r.content.host)
+	if timer != nil && !r.content.isUnseen && !r.isClientGroup(r.content.host.group) {
+		r.addRight(line, timer.format())
 	}
 }
 
@@ -367,27 +419,32 @@ func (r *rowCard) placeRoutineNote(firstLine *edge) {
 	}
 }
 
-// placeUrgentFooter places the user's choice or a notable decision on a frameless card. Such a card has no bottom
-// edge, so the text goes at the right of firstLine, which shrinks. It reports whether the text replaces the log.
-func (r *rowCard) placeUrgentFooter(firstLine *edge, maxWidth int) (coversLog bool) {
-	isChoice := r.card.Footer.Line != nil
-	footer := r.urgentFooter(maxWidth)
+// placeUrgentFooter places a choice for the user, or a notable decision, on a frameless card. Such a card has no
+// bottom edge, so the text goes into its first line, which may also hold a log:
+//
+//	name | firstLine | log | spare room
+//
+// It narrows firstLine by what it uses, and reports whether the text replaces the log.
+func (r *rowCard) placeUrgentFooter(firstLine *edge) (coversLog bool) {
+	footer, isChoice := r.takeUrgentFooter()
 	if footer == nil {
 		return false
 	}
 
 	placeAt := func(x int) { r.card.Footer.Text = Text{x, r.card.Y, footer} }
 	atCardEnd := r.card.X + r.card.W - footer.Width()
+	isWorthHidingLog := isChoice || r.note.refusal
 	switch {
-	case footer.Width() <= firstLine.width():
+	case footer.Width() <= firstLine.width(): // before the log
 		firstLine.right -= footer.Width()
 		placeAt(firstLine.right)
-	case r.logEndsBefore(atCardEnd):
+	case r.logEndsBefore(atCardEnd): // after the log
 		placeAt(atCardEnd)
-	case isChoice || r.note.refusal: // only these are worth hiding the log for
+	case isWorthHidingLog: // instead of the log
 		firstLine.right = atCardEnd
 		placeAt(atCardEnd)
 		return true
+	default: // the footer is omitted
 	}
 	return false
 }
@@ -403,14 +460,15 @@ func (r *rowCard) logEndsBefore(x int) bool {
 }
 
 // addPartitionSide writes a frameless card's side of a partition, such as "S1's side", at the right of firstLine. It
-// uses a longer wording only if that leaves room for the card's rows.
+// uses a longer wording only if that leaves room for the card's fields.
 func (r *rowCard) addPartitionSide(firstLine *edge, showsLog bool) {
-	const roomForRows = minClientWidth
+	const roomForFields = minClientWidth // as much as a client needs on a shared line
 
 	wordings := r.rowSides.formatSideMark(r.content.host)
 	hasSecondLine := r.card.H > 1
 	for i, wording := range wordings {
-		leavesRoom := hasSecondLine || (!showsLog && firstLine.width()-wording.Width() >= roomForRows)
+		fieldsFitBeside := !showsLog && firstLine.width()-wording.Width() >= roomForFields
+		leavesRoom := hasSecondLine || fieldsFitBeside
 		isShortest := i == len(wordings)-1
 		if !leavesRoom && !isShortest {
 			continue
@@ -421,18 +479,23 @@ func (r *rowCard) addPartitionSide(firstLine *edge, showsLog bool) {
 	}
 }
 
-// urgentFooter returns the choice or the notable decision that a compact card shows in place of its rows,
-// or nil.
-func (r *rowCard) urgentFooter(width int) Line {
-	footer := r.card.Footer.Line
-	if footer == nil && r.note.notable {
-		footer = r.note.format(width)
-	}
+// takeUrgentFooter returns the text that has the first claim on a frameless card's room, or nil. If the user can
+// choose a step on this host, the card's footer already holds that choice, which is removed so that the caller can
+// place it again. Otherwise the text is the host's latest decision, if that is notable.
+func (r *rowCard) takeUrgentFooter() (text Line, isChoice bool) {
+	choice := r.card.Footer.Line
 	r.card.Footer.Line = nil
-	if width <= 0 {
-		return nil
+
+	width := r.lineAfterName(r.card.Y).width()
+	switch {
+	case width <= 0:
+		return nil, false
+	case choice != nil:
+		return choice.truncate(width), true
+	case r.note.notable:
+		return r.note.format(width).truncate(width), false
 	}
-	return footer.truncate(width)
+	return nil, false
 }
 
 // stateSeparator returns what comes between the state and the first row of a compact card.
@@ -446,55 +509,77 @@ func (r *rowCard) stateSeparator() Span {
 	return Span{Text: " "}
 }
 
-// fitStateAndRows lays out a frameless card whose first line has the given width. That line starts with the host's
-// state, such as "leader", unless the rows need the room. The returned state is then nil.
-func (r *rowCard) fitStateAndRows(width int, secondLine region) (state Line, rows fitted) {
+// fitStateAndFields lays out a frameless card whose lines have the given free widths. The first line starts with the
+// host's state, such as "leader", unless the fields need the room. The returned state is then nil.
+func (r *rowCard) fitStateAndFields(firstWidth, secondWidth int) (state Line, fields fitted) {
 	state = r.formatState()
 	if state != nil {
 		state = append(state, r.stateSeparator())
 	}
-	fitRows := func(width int) fitted { return r.fitCompact(region{width: width, separator: "  "}, secondLine) }
 
-	withState := fitRows(width - state.Width())
-	losesLabels := withState.form == bareForm && !r.content.down // the state "down" matters more than labels
-	if losesLabels || withState.cut || state.Width() > width {
-		return nil, fitRows(width)
+	withState := r.fitCompact(firstWidth-state.Width(), secondWidth)
+	stateFits := state.Width() <= firstWidth && r.areFieldsLegible(&withState)
+	showsEssentialFields := !withState.hidesMain
+	if stateFits && showsEssentialFields {
+		return state, withState
 	}
 
-	// If an essential row is missing, drop the state only if that brings a row back.
-	if withState.hidesMain {
-		if withoutState := fitRows(width); withoutState.hidden < withState.hidden {
-			return nil, withoutState
-		}
+	// A state that fits is dropped only if that brings a hidden field back.
+	withoutState := r.fitCompact(firstWidth, secondWidth)
+	regainsField := withoutState.hidden < withState.hidden
+	if stateFits && !regainsField {
+		return state, withState
 	}
-	return state, withState
+	return nil, withoutState
 }
 
-// drawCompactRows writes the state and the rows of a frameless card into the free parts of its one or two lines. It
-// narrows firstLine by the text that it writes there.
-func (r *rowCard) drawCompactRows(firstLine *edge, secondLine region) {
-	room := firstLine.width()
-	state, fit := r.fitStateAndRows(room, secondLine)
-
-	r.card.Hidden = fit.hidden
-	if len(fit.lines) > 1 {
-		r.add(firstLine.left, firstLine.y+1, r.card.X+r.card.W, greyIf(r.content.down, fit.lines[1]))
-	}
-	if fit.form == bareForm && r.card.Footer.Line != nil { // values without labels would read as part of the footer
-		return
-	}
-
-	r.card.Cut = r.card.Cut || fit.cut
-	if state != nil && fit.lines[0] == nil { // no row follows, so drop the separator at the end of the state
-		state = state[:len(state)-1]
-	}
-	line := slices.Concat(state, greyIf(r.content.down, fit.lines[0]))
-	r.add(firstLine.left, firstLine.y, firstLine.right, line)
-	firstLine.left += min(line.Width()+1, room)
+// areFieldsLegible reports whether a layout shows its fields untruncated and with their labels. A crashed host can do
+// without labels, because the word "down" matters more.
+func (r *rowCard) areFieldsLegible(fit *fitted) bool {
+	hasLabels := fit.form != bareForm
+	return !fit.cut && (hasLabels || r.content.down)
 }
 
-// fitCompact distributes the rows of a frameless card over its one or two lines.
-func (r *rowCard) fitCompact(firstLine, secondLine region) fitted {
+// drawCompactFields writes the state and the fields of a frameless card into its one or two lines. firstLine is the
+// free part of the first line, and is narrowed by the text that is written there.
+func (r *rowCard) drawCompactFields(firstLine *edge) {
+	secondLine := r.lineAfterName(r.card.Y + 1)
+	state, fields := r.fitStateAndFields(firstLine.width(), secondLine.width())
+	r.card.Hidden = fields.hidden
+
+	if usesSecondLine := len(fields.lines) > 1; usesSecondLine {
+		r.add(secondLine.left, secondLine.y, secondLine.right, greyIf(r.content.down, fields.lines[1]))
+	}
+
+	// A frameless card has its footer in the first line. Values without labels would read as part of the footer.
+	hasFooter := r.card.Footer.Line != nil
+	hasLabels := fields.form != bareForm
+	if hasLabels || !hasFooter {
+		r.drawFirstLine(firstLine, state, &fields)
+	}
+}
+
+// drawFirstLine writes a host's state and the first line of its fields at the left of free, and narrows free by that
+// much. state is nil, or ends in a separator.
+func (r *rowCard) drawFirstLine(free *edge, state Line, fields *fitted) {
+	afterState := greyIf(r.content.down, fields.lines[0])
+	if state != nil && afterState == nil {
+		state = state[:len(state)-1] // nothing follows, so drop the separator
+	}
+
+	line := slices.Concat(state, afterState)
+	r.add(free.left, free.y, free.right, line)
+	r.card.Cut = r.card.Cut || fields.cut
+
+	const gap = 1
+	free.left = min(free.left+line.Width()+gap, free.right)
+}
+
+// fitCompact distributes the fields of a frameless card over its one or two lines, which have the given free widths.
+func (r *rowCard) fitCompact(firstWidth, secondWidth int) fitted {
+	firstLine := region{width: firstWidth, separator: "  "}
+	secondLine := region{width: secondWidth, separator: "  "}
+
 	if r.card.H == 1 || r.content.log != nil { // a log takes the second line
 		return fitRegions(r.content, firstLine)
 	}
@@ -502,7 +587,7 @@ func (r *rowCard) fitCompact(firstLine, secondLine region) fitted {
 		return fitRegions(r.content, firstLine, secondLine)
 	}
 
-	// A server keeps its rows together: all after its state if they fit there, and else on the wider second line.
+	// A server keeps its fields together: all after its state if they fit there, and else on the wider second line.
 	// Only the overflow from the second line goes into the first.
 	if fit := fitRegions(r.content, firstLine); fit.showsAllOf(r.content) {
 		return fit

@@ -109,10 +109,13 @@ func (s *rowSides) formatSideMark(h *host) (forms []Line) {
 	return forms
 }
 
-// needsMark reports whether a host's place in the picture fails to show its side.
+// needsMark reports whether a host's place in the picture fails to show its side of a partition.
 func (s *rowSides) needsMark(h *host) bool {
 	side := s.of[h.index]
-	if side == noSide || s.enclosed != nil {
+	if side == noSide { // a client that reaches several sides has no side to name
+		return false
+	}
+	if s.enclosed != nil { // the only host that is cut off has a wall round it, which shows both sides
 		return false
 	}
 
@@ -124,8 +127,7 @@ func (s *rowSides) needsMark(h *host) bool {
 	}
 
 	// Without walls every host is marked, unless the servers are all on one side. Then only the cut-off clients are.
-	areServersSplit := !s.isWhole()
-	return areServersSplit || side != s.largest
+	return s.areServersSplit() || side != s.largest
 }
 
 // describeSide returns the wordings for a host's side of a partition, longest first, and their style. An isolated
@@ -178,8 +180,8 @@ func (s *rowSides) namesOn(side byte) (names []string) {
 	return names
 }
 
-// isWhole reports whether all servers are on one side.
-func (s *rowSides) isWhole() bool { return len(s.namesOn(s.largest)) == len(s.servers) }
+// areServersSplit reports whether some server is outside the largest side of the partition.
+func (s *rowSides) areServersSplit() bool { return len(s.namesOn(s.largest)) != len(s.servers) }
 
 // addRowWalls draws the lines between the sides of a partition, each with its label.
 func (f *frame) addRowWalls() {
@@ -200,33 +202,38 @@ func (f *frame) addRowWalls() {
 	}
 }
 
-// addEnclosure draws a wall in the shape of a "[" round a server that is cut off. The links between the other
+// addEnclosure draws a wall in the shape of a "[" round the only server that is cut off. The links between the other
 // hosts pass at its left.
 func (f *frame) addEnclosure(server *host) {
-	s := f.rowSides
 	card := f.boxes[server.index]
-	left := f.firstLaneColumn()
-	bottom := s.wallRows[len(s.wallRows)-1]
+	leftX := f.firstLaneColumn()
+	topY, topRightX := f.findEnclosureTop(server)
+	bottomY := slices.Max(f.rowSides.wallRows) // no other server has walls, so the lowest wall is just below this one
 
-	// The upper wall runs between this server and the one above. For the first server, it meets the card's top edge.
-	top := card.Y
-	topEnd := card.X
-	if hasServerAbove := server != s.servers[0]; hasServerAbove {
-		top = s.wallRows[0]
-		topEnd += card.W
-	} else if isInTable := !f.plan.slots[server.index].framed; isInTable {
-		top-- // the table's top edge is the line above its first card
+	f.labelWall(leftX, bottomY)
+	f.addHorizontalWall(leftX+1, topRightX, topY)
+	f.addHorizontalWall(leftX+1, card.X+card.W, bottomY)
+
+	f.addWallCell(leftX, topY, Down|Right)
+	for y := topY + 1; y < bottomY; y++ {
+		f.addWallCell(leftX, y, Up|Down)
 	}
+	f.addWallCell(leftX, bottomY, Up|Right)
+}
 
-	f.labelWall(left, bottom)
-	f.addHorizontalWall(left+1, topEnd, top)
-	f.addHorizontalWall(left+1, card.X+card.W, bottom)
+// findEnclosureTop returns the line of the wall above a server that is cut off, and the column at which that wall ends.
+func (f *frame) findEnclosureTop(server *host) (y, rightX int) {
+	card := f.boxes[server.index]
+	hasServerAbove := server != f.rowSides.servers[0]
+	hasOwnFrame := f.plan.slots[server.index].framed
 
-	f.addWallCell(left, top, Down|Right)
-	for y := top + 1; y < bottom; y++ {
-		f.addWallCell(left, y, Up|Down)
+	switch {
+	case hasServerAbove: // the wall runs between the two cards, for their whole width
+		return card.Y - 1, card.X + card.W
+	case hasOwnFrame: // the wall stops at the card's top left corner
+		return card.Y, card.X
 	}
-	f.addWallCell(left, bottom, Up|Right)
+	return card.Y - 1, card.X // the server is the first of a table, and the wall stops at the table's corner
 }
 
 // labelWall writes a text such as "partition: S1 cut off" in line y, centred between column left and the cards.

@@ -21,13 +21,13 @@ const (
 	// framedHeight is the height of the smallest card with a frame, and airyHeight that of a card on a
 	// tall screen.
 	framedHeight, airyHeight = 3, 5
-	// oneLineHead is the width of what precedes the log on a card of one line.
-	oneLineHead = 24
+	// nameAndStateWidth is the width of what precedes the log on a card of one line.
+	nameAndStateWidth = 24
 	// smallRowsWidth by smallRowsHeight is the most that rows may take of an 80x24 terminal.
 	smallRowsWidth, smallRowsHeight = 80, 17
 )
 
-// clientPlace is where the clients are.
+// clientPlace is where the clients are. The constants go from the most room for a client to the least.
 type clientPlace uint8
 
 const (
@@ -36,6 +36,9 @@ const (
 	adjacentClients                    // they share a line
 	clientPlaces
 )
+
+// isTighterThan reports whether p gives a client less room than other. The constants are declared roomiest first.
+func (p clientPlace) isTighterThan(other clientPlace) bool { return p > other }
 
 // rowStack is the sizes of an arrangement in rows.
 type rowStack struct {
@@ -46,7 +49,7 @@ type rowStack struct {
 	hasHeading    bool // it has a line for the indexes or the keys
 	bannerHeight  int
 	serviceHeight int
-	clients       clientPlace
+	clientLayout  clientPlace
 	heights       map[*group]int
 	gap           int
 }
@@ -61,18 +64,20 @@ func (n *Network) isMainGroup(g *group) bool { return g == n.peers || g.hasLog |
 
 // newRowStack starts a row layout, with one line for every card. From the left, it divides the width among the
 // gutter for the links, the cards, and a bracket (the rail) or a hash ring if the window has room for them.
-func (a *arranger) newRowStack(clients clientPlace) *rowStack {
-	s := &rowStack{arranger: a, clients: clients, heights: map[*group]int{}}
+func (a *arranger) newRowStack(clientLayout clientPlace) *rowStack {
+	const ringPercent, gutterPercent = 27, 42
+
+	s := &rowStack{arranger: a, clientLayout: clientLayout, heights: map[*group]int{}}
 	if a.hasHashRing && a.w >= minCircleScreen && a.h >= minCircleHeight {
-		s.ringWidth = min(max(minCircleWidth, a.w*27/100), maxCircleWidth)
+		s.ringWidth = min(max(minCircleWidth, a.w*ringPercent/100), maxCircleWidth)
 	}
 	if a.w >= minRailScreen {
 		s.railWidth = a.extras.railWidth
 	}
 
-	// The gutter gets about two fifths of what is left, and the whole stack is centred.
+	// The gutter and the cards share what is left, and the whole stack is centred.
 	width := a.w - s.ringWidth - s.railWidth
-	s.gutterWidth = min(width*42/100, maxGutter)
+	s.gutterWidth = min(width*gutterPercent/100, maxGutter)
 	s.cardWidth = min(width-s.gutterWidth, maxRowWidth)
 	s.left = (width - s.gutterWidth - s.cardWidth) / 2
 
@@ -86,9 +91,9 @@ func (a *arranger) newRowStack(clients clientPlace) *rowStack {
 	return s
 }
 
-// isStacked reports whether each host of a group has a row.
+// isStacked reports whether each host of a group has a row of its own. Servers always do.
 func (s *rowStack) isStacked(g *group) bool {
-	return s.clients == stackedClients || !s.isClientGroup(g)
+	return s.clientLayout == stackedClients || !s.isClientGroup(g)
 }
 
 // clientGrid returns the clients that have no row of their own, and the width and number of columns of the grid
@@ -100,10 +105,10 @@ func (s *rowStack) clientGrid() (clients []*host, width, columns int) {
 		}
 	}
 
-	if s.clients == gutterClients {
-		// The gutter also holds the label of the logs' heading. The default label sets the minimum width.
-		const defaultLabel, space = "index", 1
-		labelWidth := max(len(defaultLabel), Width(s.words.Index)+space)
+	if s.clientLayout == gutterClients {
+		// The gutter also holds the label of the logs' heading: "index", or the system's own word, such as "offset".
+		const minLabelWidth, space = len("index"), 1
+		labelWidth := max(minLabelWidth, Width(s.words.Index)+space)
 		return clients, s.gutterWidth - labelWidth, 1
 	}
 
@@ -117,7 +122,7 @@ func (s *rowStack) height() int {
 	clientLines := (len(clients) + perLine - 1) / perLine // rounded up
 	lines := s.serviceHeight + clientLines + s.bannerHeight
 
-	headingSharesLine := s.clients == gutterClients && clientLines > 0
+	headingSharesLine := s.clientLayout == gutterClients && clientLines > 0
 	if s.hasHeading && !headingSharesLine {
 		lines++
 	}
@@ -145,7 +150,9 @@ func (s *rowStack) wantedHeight(g *group) int {
 	case s.isTableGroup(g):
 		return g.tableHeight()
 	case g.hasLog:
-		return framedHeight + min(s.linesBelowLog(g), maxCardLines-1)
+		const logLines = 1
+		innerLines := min(logLines+s.linesBelowLog(g), maxCardLines)
+		return innerLines + frameLines
 	}
 
 	_, measured, estimated := s.linesAt(g, s.cardWidth)
@@ -155,27 +162,34 @@ func (s *rowStack) wantedHeight(g *group) int {
 	return measured + frameLines
 }
 
-// linesBelowLog returns the lines that a group's cards need inside their frames besides the log. A card's other
-// rows follow its title in the top edge, and only what overflows from there needs lines.
+// linesBelowLog returns the lines that a group's cards need inside their frames besides the log. A card's fields
+// follow its title in the top edge, and only what overflows from there needs lines.
 func (s *rowStack) linesBelowLog(g *group) (lines int) {
-	if g.isRunUnmeasured { // no later state was measured, so start from the protocol's estimate, less the top edge
-		lines = g.linesHint - 1
+	const topEdge = 1
+	if g.isRunUnmeasured { // no later state was measured, so start from the protocol's estimate
+		lines = g.linesHint - topEdge
 	}
 	for _, c := range g.samples {
-		width := c.titleWidth()
-		for i := range c.rows {
-			if r := &c.rows[i]; r.rank < optionalRank {
-				width += r.format(shortForm, noPadding).Width() + Width(" · ")
-			}
-		}
-		overflowLines := (width - 1) / s.cardWidth
-		lines = max(lines, overflowLines)
+		textLines := (c.titleAndFieldsWidth() + s.cardWidth - 1) / s.cardWidth // rounded up
+		lines = max(lines, textLines-topEdge)
 	}
 
 	if s.hasBallots() {
 		lines += 2 // one for the entries' ballots, and one for the votes that promises have reported
 	}
 	return lines
+}
+
+// titleAndFieldsWidth returns the width of a card's title and its required fields on one line, joined by dots.
+func (c *content) titleAndFieldsWidth() int {
+	width := c.titleWidth()
+	for i := range c.rows {
+		field := &c.rows[i]
+		if isRequired := field.rank < optionalRank; isRequired {
+			width += Width(" · ") + field.format(shortForm, noPadding).Width()
+		}
+	}
+	return width
 }
 
 // framelessHeight returns the height that a group's cards need without frames, up to compactHeight.
@@ -269,7 +283,7 @@ func (s *rowStack) fill() {
 	}
 
 	// A marker such as Kafka's high watermark needs the line above the logs' heading, unless clients are there.
-	if s.extras.hasPosition && s.clients != gutterClients {
+	if s.extras.hasPosition && s.clientLayout != gutterClients {
 		s.reserve(&s.bannerHeight, 1)
 	}
 
@@ -307,19 +321,23 @@ func (s *rowStack) fillSpareLines() {
 // serverLines rates a layout by the number of lines that show the servers and their state. Lines beyond a card's
 // useful height do not count, so that a layout gains nothing by taking those from the clients.
 func (s *rowStack) serverLines() int {
-	// With a service or a real system, the clients' requests matter more than the details below a log.
-	favoursClients := s.serviceHeight > 0 || s.isRealSystem()
+	// If the log drives a service, such as a lock, or belongs to a product, such as Kafka, the clients' requests
+	// matter more than the details below the log.
+	countsOnlyLog := s.serviceHeight > 0 || s.isRealSystem()
 
 	lines := s.serviceHeight + s.bannerHeight
 	for _, g := range s.groups {
 		if s.isClientGroup(g) {
 			continue
 		}
-		if g.hasLog && favoursClients {
-			lines += len(g.hosts) * min(s.heights[g], framedHeight)
+
+		var maxCountedHeight int
+		if g.hasLog && countsOnlyLog {
+			maxCountedHeight = framedHeight // a frame with only the log in it
 		} else {
-			lines += len(g.hosts) * min(s.heights[g], s.usefulHeight(g))
+			maxCountedHeight = s.usefulHeight(g)
 		}
+		lines += len(g.hosts) * min(s.heights[g], maxCountedHeight)
 	}
 	return lines
 }
@@ -344,9 +362,10 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 	for placement := range clientPlaces {
 		s := a.newRowStack(placement)
 		if small != nil {
-			if isKept := s.keepClientRoom(small); !isKept {
+			if placement.isTighterThan(small.clientLayout) {
 				continue
 			}
+			s.keepClientRoom(small)
 		}
 
 		fits := a.w >= minRowsWidth && s.height() <= a.h
@@ -365,37 +384,41 @@ func (a *arranger) chooseStack(small *rowStack) (best *rowStack) {
 // canUseGutter reports whether the clients can go into the gutter, the space at the left of the cards. That saves a
 // line, because the last client is then beside the heading of the logs.
 func (s *rowStack) canUseGutter() bool {
-	clients, width, _ := s.clientGrid()
+	clients, widthInGutter, _ := s.clientGrid()
 	if !s.hasLogs() || len(clients) == 0 {
 		return false
 	}
 
-	// Several clients can share a line with each other instead, which is better than a narrow gutter.
-	return len(clients) == 1 || width >= minClientWidth
+	// A single client always qualifies. Several need a wide gutter, or they are better off side by side.
+	isGutterWideEnough := widthInGutter >= minClientWidth
+	return len(clients) == 1 || isGutterWideEnough
 }
 
-// keepClientRoom gives the clients' cards as much room as they have in another stack, and reports whether
-// that is possible.
-func (s *rowStack) keepClientRoom(other *rowStack) bool {
-	if s.clients != stackedClients {
-		return s.clients <= other.clients
+// keepClientRoom sets the height of the clients' rows so that they show as much text as in the layout of a smaller
+// window. It gives them at most compactHeight, the two lines of a card without a frame.
+func (s *rowStack) keepClientRoom(small *rowStack) {
+	if s.clientLayout != stackedClients { // clients without rows of their own always have one line
+		return
 	}
-	_, width, across := other.clientGrid()
+
+	_, gridWidth, columns := small.clientGrid()
+	widthInSmallGrid := gridWidth / columns
 	for _, g := range s.groups {
-		switch {
-		case !s.isClientGroup(g):
-		case other.isStacked(g):
-			s.heights[g] = min(other.heights[g], framedHeight-1)
-		case s.cardWidth < width/across: // a second line makes up for the width
-			s.heights[g] = min(s.wantedHeight(g)-2, framedHeight-1)
+		if !s.isClientGroup(g) {
+			continue
+		}
+
+		if hadOwnRows := small.isStacked(g); hadOwnRows {
+			s.heights[g] = min(small.heights[g], compactHeight)
+		} else if s.cardWidth < widthInSmallGrid { // a second line makes up for the lost width
+			s.heights[g] = s.framelessHeight(g)
 		}
 	}
-	return true
 }
 
 // place turns the stack's sizes into positions, from top to bottom, centred vertically in the picture.
 func (s *rowStack) place() arrangement {
-	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clients}
+	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clientLayout}
 	c.gutter = Rect{X: s.left, W: s.gutterWidth, H: s.h}
 	c.rail = Rect{X: s.left + s.gutterWidth + s.cardWidth, W: s.railWidth, H: s.h}
 
@@ -404,7 +427,7 @@ func (s *rowStack) place() arrangement {
 	c.service.framed = s.serviceHeight > s.extras.serviceLines // it has more lines than its text needs
 	y += s.serviceHeight
 
-	y = s.placeSideBySideClients(&c, y)
+	y = s.placeClientGrid(&c, y)
 	y = s.placeRows(&c, y, s.isAboveHeading)
 	if s.ringWidth > 0 {
 		s.placeHashRing(&c, y)
@@ -435,25 +458,29 @@ func (s *rowStack) placeHeading(c *arrangement, y int) int {
 	return y
 }
 
-// placeSideBySideClients places the clients that have no row, starting at line y. It returns the next free line.
-func (s *rowStack) placeSideBySideClients(c *arrangement, y int) int {
-	clients, width, across := s.clientGrid()
-	each := width / across
+// placeClientGrid places the clients that have no row of their own in a grid that starts at line y. It returns the
+// next free line.
+func (s *rowStack) placeClientGrid(c *arrangement, y int) int {
+	const margin = 1 // at the left of each card
+
+	clients, gridWidth, perLine := s.clientGrid()
+	columnWidth := gridWidth / perLine
 	for i, h := range clients {
-		column := i % across
-		line := i / across
-		c.slots[h.index] = slot{Rect: Rect{X: s.left + 1 + column*each, Y: y + line, W: each - 1, H: 1}}
+		column := i % perLine
+		line := i / perLine
+		x := s.left + column*columnWidth + margin
+		c.slots[h.index] = slot{Rect: Rect{X: x, Y: y + line, W: columnWidth - margin, H: 1}}
 	}
-	y += (len(clients) + across - 1) / across
+	gridLines := (len(clients) + perLine - 1) / perLine // rounded up
 
 	// In the gutter, the last client shares its line with the logs' heading. Those above it can use the full width.
-	if s.clients == gutterClients {
-		y--
+	if s.clientLayout == gutterClients {
+		gridLines-- // the shared line counts as free
 		for _, h := range clients[:len(clients)-1] {
-			c.slots[h.index].W = s.gutterWidth + s.cardWidth - 1
+			c.slots[h.index].W = s.gutterWidth + s.cardWidth - margin
 		}
 	}
-	return y
+	return y + gridLines
 }
 
 // widenFramelessClients extends the clients' frameless cards over the hash ring's columns, because such a card has
@@ -475,7 +502,7 @@ func (s *rowStack) placeHashRing(c *arrangement, clientsEnd int) {
 
 	top := 0
 	switch {
-	case s.clients != stackedClients: // side by side, the clients already span the whole picture
+	case s.clientLayout != stackedClients: // side by side, the clients already span the whole picture
 		top = clientsEnd
 	case fitsBelowClients:
 		if isAnyWidened := s.widenFramelessClients(c); isAnyWidened {
@@ -505,20 +532,27 @@ func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) 
 func (s *rowStack) isAboveHeading(g *group) bool {
 	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
 	precedesLogs := firstLog >= 0 && g.index < firstLog
-	clientSharesHeading := s.clients == gutterClients
+	clientSharesHeading := s.clientLayout == gutterClients
 	return s.isClientGroup(g) || (precedesLogs && !clientSharesHeading)
 }
 
-// logIndent returns the distance of the logs from the left edge of their cards.
+// logIndent returns the distance of the logs from the left edge of their cards. All logs line up, so the card with
+// the most text before its log decides. That text gets at most about half of the card.
 func (s *rowStack) logIndent() int {
-	indent := 1
+	const frameEdge, namePadding = 1, 2
+
+	halfCard := s.cardWidth / 2
+	indent := frameEdge
 	for _, g := range s.groups {
-		switch {
-		case !g.hasLog:
-		case s.heights[g] == 1:
-			indent = max(indent, min(oneLineHead, s.cardWidth/2+1))
-		case s.heights[g] < framedHeight:
-			indent = max(indent, min(g.nameWidth()+2, s.cardWidth/2))
+		if !g.hasLog {
+			continue
+		}
+
+		switch s.heights[g] {
+		case 1: // the log follows the host's name and state
+			indent = max(indent, min(nameAndStateWidth, halfCard+1))
+		case compactHeight: // the log has the second line, indented past the name
+			indent = max(indent, min(g.nameWidth()+namePadding, halfCard))
 		}
 	}
 	return indent
@@ -527,7 +561,7 @@ func (s *rowStack) logIndent() int {
 // rowHeights returns the least and the ideal height of a picture in rows. The ideal one leaves nothing out, and has
 // gaps between the cards.
 func (a *arranger) rowHeights() (least, ideal int) {
-	a.h = maxHeight
+	a.h = maxHeight // measure as if the window were tall
 	s := a.newRowStack(stackedClients)
 	for _, g := range a.groups {
 		s.heights[g] = s.wantedHeight(g)
@@ -547,7 +581,8 @@ func (a *arranger) leastRowsHeight() int {
 	s.shrinkToSmallScreen()
 	forCards := s.height()
 
-	// A real system, a table or a service's state is worth more lines, up to the most that such a terminal can spare.
+	// Extra parts, such as a table of versions, are worth more lines, and so is a model of a product such as Kafka.
+	// The limit is the most that an 80x24 terminal can spare.
 	forExtras := 0
 	hasExtras := a.extras != extraParts{}
 	if hasExtras || a.isRealSystem() {
@@ -563,18 +598,24 @@ func (a *arranger) leastRowsHeight() int {
 	return max(forCards, forExtras, forRing)
 }
 
-// shrinkToSmallScreen lowers the tallest cards until the stack fits into the picture of an 80x24 terminal.
+// shrinkToSmallScreen lowers the tallest cards until the stack fits into the picture of an 80x24 terminal. The rest of
+// the screen can spare one more line, which is taken only once the cards are down to their smallest frames.
 func (s *rowStack) shrinkToSmallScreen() {
-	for limit := maxCardLines + frameLines; limit >= 1; limit-- {
+	const (
+		usualPictureHeight = smallHeight
+		maxPictureHeight   = smallRowsHeight
+	)
+
+	for cardLimit := maxCardLines + frameLines; cardLimit >= 1; cardLimit-- {
 		for _, g := range s.groups {
-			s.heights[g] = min(limit, s.wantedHeight(g))
+			s.heights[g] = min(cardLimit, s.wantedHeight(g))
 		}
 
-		allowed := smallHeight
-		if limit <= framedHeight { // cards this low get slightly more room before they shrink again
-			allowed = smallRowsHeight
+		pictureHeight := usualPictureHeight
+		if cardLimit <= framedHeight {
+			pictureHeight = maxPictureHeight
 		}
-		if s.height() <= allowed {
+		if s.height() <= pictureHeight {
 			return
 		}
 	}
@@ -591,7 +632,7 @@ func (s *rowStack) expandForExtras() {
 			s.heights[g] = 1
 		}
 	}
-	s.clients = stackedClients
+	s.clientLayout = stackedClients
 	s.reserveExtras()
 }
 

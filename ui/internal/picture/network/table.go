@@ -70,7 +70,7 @@ func (f *frame) newVersionTable() *versionTable {
 	t := &versionTable{frame: f, left: box.X + f.peers.textIndent(), right: box.X + box.W - 1}
 	t.textEnds = map[int]int{}
 
-	// Beside a hash ring the table is narrow. It takes one more column, unless it has to line up with a card's frame.
+	// Beside a hash ring the table is narrow. It gets one cell wider, unless it has to line up with a card's frame.
 	hasFramedCard := slices.ContainsFunc(f.plan.slots, func(s slot) bool { return s.framed })
 	if f.plan.hasRingCircle() && !hasFramedCard {
 		t.right++
@@ -139,7 +139,11 @@ func (t *versionTable) startsWithKey(key string) bool {
 
 // measureColumn returns the column of a key, wide enough for its versions on every replica.
 func (t *versionTable) measureColumn(key string) keyColumn {
-	column := keyColumn{key: key, valueWidth: max(minValueWidth, min(Width(key), 2*maxEntryWidth))}
+	const maxKeyWidth = 2 * maxEntryWidth
+
+	// First measure the parts that line up: the values, with the key above them, and the components of the vectors.
+	keyWidth := min(Width(key), maxKeyWidth)
+	column := keyColumn{key: key, valueWidth: max(minValueWidth, keyWidth)}
 	for _, h := range t.peers.hosts {
 		rows := t.contents[h.index].rows
 		for i := range rows {
@@ -152,6 +156,7 @@ func (t *versionTable) measureColumn(key string) keyColumn {
 	room := max(0, t.right-t.left)
 	t.widenForWriterNames(&column, room)
 
+	// Then format the versions to those widths. The longest one sets the width of the column.
 	column.width = column.valueWidth
 	column.versions = make([][]tableVersion, len(t.hosts))
 	for _, h := range t.peers.hosts {
@@ -188,15 +193,19 @@ func (t *versionTable) writerName(component int) string {
 // counterSpan returns the index of a component among the spans of a formatted vector: "[", "1", " ", "0", "]".
 func counterSpan(component int) int { return 1 + 2*component }
 
-// widenFor makes the column wide enough for a version: for its value, which is the row's label, and for each
-// component of its vector.
-func (column *keyColumn) widenFor(r *row) {
-	column.valueWidth = max(column.valueWidth, Width(r.label.Text))
-	for i := range r.counters {
+// widenFor makes the column wide enough for a version such as "soup [1 0]": for its value, and for each component
+// of its vector.
+func (column *keyColumn) widenFor(version *row) {
+	value := version.label.Text
+	column.valueWidth = max(column.valueWidth, Width(value))
+
+	vector := version.values[bareForm] // the form without the writers' names
+	for i := range version.counters {
 		if i == len(column.counterWidths) {
 			column.counterWidths = append(column.counterWidths, 0)
 		}
-		column.counterWidths[i] = max(column.counterWidths[i], Width(r.values[bareForm][counterSpan(i)].Text))
+		counter := vector[counterSpan(i)].Text
+		column.counterWidths[i] = max(column.counterWidths[i], Width(counter))
 	}
 }
 
@@ -235,14 +244,18 @@ func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
 
 // alignVersion returns a version such as "soup [1 0]", padded so that each component of its vector lines up with
 // the others in the column.
-func (column *keyColumn) alignVersion(r *row) Line {
-	value := Line{r.label, {Text: spaces(column.valueWidth + 1 - Width(r.label.Text))}}
-	line := slices.Concat(value, r.values[bareForm])
+func (column *keyColumn) alignVersion(version *row) Line {
+	value := version.label
+	gap := Span{Text: spaces(column.valueWidth - Width(value.Text) + len(" "))}
+	beforeVector := Line{value, gap}
+	vector := version.values[bareForm] // the form without the writers' names
+	line := slices.Concat(beforeVector, vector)
 
-	vector := line[len(value):]
-	for component := range r.counters {
-		span := &vector[counterSpan(component)]
-		span.Text = spaces(column.counterWidths[component]-Width(span.Text)) + span.Text
+	for component := range version.counters {
+		i := len(beforeVector) + counterSpan(component)
+		counter := line[i].Text
+		padding := spaces(column.counterWidths[component] - Width(counter))
+		line[i].Text = padding + counter
 	}
 	return line
 }
@@ -253,11 +266,13 @@ func (t *versionTable) addHeading() {
 	for _, column := range t.columns {
 		t.addMark(Mark{Text: Text{column.x - 1, y, t.formatHeading(&column)}}) // it starts with a space
 	}
+	t.addOmittedKeyCount(y)
 
-	// The count comes first. If it needs the place of the word "key", that word finds no room and is left out.
-	t.countOmittedKeys(y)
+	// The label goes just left of the table. addMark skips it if the count has taken those cells.
 	if t.columns != nil {
-		t.addMark(Mark{Text: Text{t.plan.gutter.X + t.plan.gutter.W - len(" key "), y, Line{{Text: " key ", Style: Muted}}}})
+		label := Line{{Text: " key ", Style: Muted}}
+		gutterEnd := t.plan.gutter.X + t.plan.gutter.W
+		t.addMark(Mark{Text: Text{gutterEnd - label.Width(), y, label}})
 	}
 }
 
@@ -281,23 +296,28 @@ func (t *versionTable) formatHeading(column *keyColumn) Line {
 	return append(line.truncate(len(" ")+column.width), Span{Text: " "})
 }
 
-// countOmittedKeys writes a text such as "2 more keys: x, y" in line y, at the end of the heading or else before it.
-func (t *versionTable) countOmittedKeys(y int) {
-	more := t.subject.Store.More // keys that the protocol only counts, and does not name
-	if len(t.omitted)+more == 0 {
+// addOmittedKeyCount writes a text such as "2 more keys: x, y" in line y. The text goes at the right end of the table's
+// heading, or else into the gutter at the left of the table.
+func (t *versionTable) addOmittedKeyCount(y int) {
+	unnamed := t.subject.Store.More // keys that the protocol only counts
+	total := len(t.omitted) + unnamed
+	if total == 0 {
 		return
 	}
 
-	count := prose.Count(len(t.omitted)+more, "more key", "more keys")
-	texts := []string{count}
-	if more == 0 {
-		texts = []string{count + ": " + sanitize(strings.Join(t.omitted, ", ")), count}
+	count := prose.Count(total, "more key", "more keys")
+	wordings := []string{count}
+	if unnamed == 0 {
+		withNames := count + ": " + sanitize(strings.Join(t.omitted, ", "))
+		wordings = []string{withNames, count}
 	}
 
-	for _, text := range texts {
-		line := Line{{Text: " " + text + " ", Style: Muted}}
-		for _, end := range []int{t.right, t.plan.gutter.X + t.plan.gutter.W} {
-			if t.addMark(Mark{Text: Text{end - line.Width(), y, line}}) {
+	headingEnd := t.right
+	gutterEnd := t.plan.gutter.X + t.plan.gutter.W
+	for _, wording := range wordings {
+		line := Line{{Text: " " + wording + " ", Style: Muted}}
+		for _, end := range []int{headingEnd, gutterEnd} {
+			if isPlaced := t.addMark(Mark{Text: Text{end - line.Width(), y, line}}); isPlaced {
 				return
 			}
 		}

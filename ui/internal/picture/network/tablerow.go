@@ -69,18 +69,27 @@ func (t *tableRow) drawVersions(column *keyColumn) {
 
 	for i, v := range versions[:min(len(versions), t.card.H)] {
 		line := v.full
+		isLastLine := i == t.card.H-1
 		switch {
-		case i == t.card.H-1 && len(versions) > t.card.H:
-			var values []Line
-			for _, rest := range versions[i:] {
-				values = append(values, rest.value)
-			}
-			line, _ = joinWithin(values, ", ", 0, column.width)
+		case isLastLine && len(versions) > t.card.H:
+			line = joinVersionValues(versions[i:], column.width)
 		case line.Width() > column.width: // there is no room for the vector
 			line = slices.Concat(v.value, Line{{Text: " …", Style: Muted}})
 		}
 		t.write(i, column.x, greyIf(t.content.down, line))
 	}
+}
+
+// joinVersionValues lists the values of some versions within a width, as in "eggs, ham, 2 more".
+func joinVersionValues(versions []tableVersion, width int) Line {
+	var values []Line
+	for _, v := range versions {
+		values = append(values, v.value)
+	}
+
+	const alreadyOmitted = 0
+	line, _ := joinWithin(values, ", ", alreadyOmitted, width)
+	return line
 }
 
 // listNotes returns the notes on the replica's versions of a key, each with the line of its version. If the table
@@ -110,7 +119,7 @@ func (t *tableRow) write(line, x int, text Line) {
 }
 
 // drawRemarks writes the rest of a replica's card beside its versions: its state, the notes on the versions, its
-// other rows and so on. The most important come first, and what finds no room is counted as hidden.
+// other fields and so on. The most important come first, and what finds no room is counted as hidden.
 func (t *tableRow) drawRemarks(notes []tableNote) {
 	// The footer holds a choice that the user can take. There is no bottom edge for it, so it is placed again below.
 	choice := t.card.Footer
@@ -124,12 +133,13 @@ func (t *tableRow) drawRemarks(notes []tableNote) {
 		t.addFooter(choice.Target, choice.Line)
 	}
 
-	t.addFieldRemarks(func(r *row) bool { return r.kind == countRow })
+	isReplyCount := func(field *row) bool { return field.kind == countRow }
+	t.addFieldRemarks(isReplyCount)
 	t.drawNote()
 	if forms := t.rowSides.formatSideMark(t.content.host); forms != nil {
 		t.addRemark(topLine, forms...)
 	}
-	t.addFieldRemarks(func(r *row) bool { return r.kind != countRow })
+	t.addFieldRemarks(func(field *row) bool { return !isReplyCount(field) })
 
 	if t.card.Hidden > 0 {
 		t.tryRemark(topLine, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
@@ -169,12 +179,15 @@ func (t *tableRow) addFieldRemarks(isChosen func(*row) bool) {
 // being about the table's first key, so a quorum for another key is omitted.
 func (t *tableRow) drawNote() {
 	note := t.note
-	if note.texts == nil || (note.key != "" && !t.table.startsWithKey(note.key)) {
+	isQuorum := note.key != "" // a decision has no key
+	isAboutOtherKey := isQuorum && !t.table.startsWithKey(note.key)
+	if note.texts == nil || isAboutOtherKey {
 		return
 	}
 
+	// The wordings are sorted longest first. A quorum's shortest, such as "write", would be unclear among other remarks.
 	texts := note.texts
-	if isQuorum := note.key != ""; isQuorum { // its shortest wording, such as "write", would be unclear among other remarks
+	if isQuorum {
 		texts = texts[:len(texts)-1]
 	}
 	forms := make([]Line, len(texts))
@@ -237,10 +250,10 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 }
 
 // findRemarkX returns the x for a remark on a line of a replica's card, and whether the remark fits. Remarks normally
-// line up after the table's last column. One that is too long for that starts further left, if the line is free there.
+// line up after the table's last column, or as close to there as the free part of the line allows.
 func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
 	leftmost := t.ends[line]
-	if leftmost > t.table.left { // it follows other text
+	if followsText := leftmost > t.table.left; followsText {
 		leftmost += keyGap
 	}
 	rightmost := t.table.right - width
@@ -248,18 +261,31 @@ func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
 		return 0, false
 	}
 
-	aligned := t.table.left
-	if n := len(t.table.columns); n > 0 {
-		last := &t.table.columns[n-1]
-		aligned = last.x + last.width + keyGap
-	}
-
-	// In a narrow table, aligning would waste most of a free line. Beside a hash ring, only the top line is aligned.
-	isNarrow := t.table.right-aligned < minRemarkWidth/2
-	if isNarrow || (line > topLine && t.plan.hasRingCircle()) {
+	if !t.alignsRemarks(line) {
 		return leftmost, true
 	}
-	return min(max(aligned, leftmost), rightmost), true
+	return min(max(t.table.alignedRemarkX(), leftmost), rightmost), true
+}
+
+// alignsRemarks reports whether the remarks on a line of a replica's card start after the table's last column. That
+// wastes any free cells before them, which a narrow table cannot afford.
+func (t *tableRow) alignsRemarks(line int) bool {
+	if t.plan.hasRingCircle() && line > topLine { // a hash ring narrows the table, so the lower lines are used in full
+		return false
+	}
+
+	const shortRemarkWidth = minRemarkWidth / 2 // enough for "2 siblings"
+	roomAfterColumns := t.table.right - t.table.alignedRemarkX()
+	return roomAfterColumns >= shortRemarkWidth
+}
+
+// alignedRemarkX returns the x at which remarks line up, after the column of the last key.
+func (t *versionTable) alignedRemarkX() int {
+	if len(t.columns) == 0 {
+		return t.left
+	}
+	last := &t.columns[len(t.columns)-1]
+	return last.x + last.width + keyGap
 }
 
 // textLines returns the number of the card's lines without its divider. A card that is tall enough keeps its last

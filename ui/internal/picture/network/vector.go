@@ -38,7 +38,8 @@ func (n *Network) notationFor(p *plan) notation {
 	}
 
 	const withNames = true
-	vectorWidth := n.formatVector(engine.Version{}, Plain, withNames, nil).Width()
+	zeroVector := n.formatVector(engine.Version{}, Plain, withNames, nil) // such as [A:0 B:0]
+	vectorWidth := zeroVector.Width()
 	for _, g := range n.groups {
 		inner := g.innerOf(p.slots[g.hosts[0].index])
 		if inner.W < p.widthBeforeVector(g, inner.H)+vectorWidth {
@@ -48,17 +49,20 @@ func (n *Network) notationFor(p *plan) notation {
 	return namedNotation
 }
 
-// widthBeforeVector estimates the width of what precedes a version vector in its line, on a card of the group g
-// that has a number of lines.
-func (p *plan) widthBeforeVector(g *group, lines int) int {
+// widthBeforeVector estimates the width of the text before a version vector on a group's cards, such as the value in
+// "soup [1 0]". cardLines is the number of lines of text on such a card.
+func (p *plan) widthBeforeVector(g *group, cardLines int) int {
 	const space = 1
-	switch isReplica := g.role.Hub; {
-	case isReplica:
+	if isReplica := g.role.Hub; isReplica {
 		return typicalValueWidth + space
-	case p.shape != rowShape: // a client's vector can wrap onto a line of its own
+	}
+
+	// On a client's card, the vector follows a label.
+	switch {
+	case p.shape != rowShape: // the vector can wrap onto a line of its own
 		return 0
-	case lines == 1: // the client's state and its other rows share the line
-		return oneLineHead + typicalLabelWidth + space
+	case cardLines == 1: // the whole card shares the vector's line
+		return nameAndStateWidth + typicalLabelWidth + space
 	}
 	return typicalLabelWidth + space
 }
