@@ -70,8 +70,8 @@ func (f *frame) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft)
 	}
 }
 
-// addSlotRanges gives a batch of messages one label, such as "Accept slots 2–11", if they are too many to label
-// singly. The messages of a batch have the same kind, were sent in the same step, and wait on the same link.
+// addSlotRanges gives each batch of messages about log slots one label, such as "Accept slots 2–11", if the messages
+// are too many to label singly.
 func (f *frame) addSlotRanges(drafts []*messageDraft) {
 	for i, first := range drafts {
 		if first.placed || first.isMoving() || first.tier == stuckTier {
@@ -81,41 +81,71 @@ func (f *frame) addSlotRanges(drafts []*messageDraft) {
 			continue
 		}
 
-		batch := slices.DeleteFunc(slices.Clone(drafts[i:]), func(d *messageDraft) bool {
-			isSameBatch := d.route == first.route && d.Kind == first.Kind && d.Sent == first.Sent
-			return !isSameBatch || d.placed || d.isMoving()
-		})
-		if len(batch) <= maxLinkLabels {
-			continue
-		}
-
-		first.look = f.newRangeLook(batch)
-		line := f.formatBestLabel(first)
-		if t, place := f.findPlace(first.route, line.Width(), f.fractionOf(&first.message)); t != nil {
-			f.commitLabel(first, line, t, place, batch[1:]...)
+		if batch := collectBatch(first, drafts[i:]); len(batch) > maxLinkLabels {
+			f.placeBatchLabel(batch)
 		}
 	}
 }
 
-// moveOntoLanes puts displaced labels back on their links. A moving label travels above or below its link's line
-// (its lane) while another label is in the way. It returns in the next frame if the lane now has as much free room.
-func (f *frame) moveOntoLanes(drafts []*messageDraft) {
-	for _, d := range drafts {
-		current := f.plan.keptTracks[d.Envelope]
-		if !f.Running || current == nil || !d.route.hasLane() {
-			continue
+// collectBatch returns the candidates that can share a label with first. They have its kind, were sent in the same
+// step, rest on the same link, and are not drawn yet.
+func collectBatch(first *messageDraft, candidates []*messageDraft) []*messageDraft {
+	batch := make([]*messageDraft, 0, len(candidates))
+	for _, d := range candidates {
+		isSameBatch := d.route == first.route && d.Kind == first.Kind && d.Sent == first.Sent
+		if isSameBatch && !d.placed && !d.isMoving() {
+			batch = append(batch, d)
 		}
-		isOnLane := func(t track) bool { return t[0].y == d.route.lanes[0].y }
-		if isOnLane(current) {
+	}
+	return batch
+}
+
+// placeBatchLabel draws one label, such as "Accept slots 2–11", for several messages on a link, if there is room.
+func (f *frame) placeBatchLabel(batch []*messageDraft) {
+	first, others := batch[0], batch[1:]
+	first.look = f.newRangeLook(batch) // the first message carries the label for all
+	label := f.formatBestLabel(first)
+
+	freeTrack, index := f.findPlace(first.route, label.Width(), f.fractionOf(&first.message))
+	if freeTrack != nil {
+		f.commitLabel(first, label, freeTrack, index, others...)
+	}
+}
+
+// moveOntoLanes puts displaced labels back on their links. A moving label travels above or below its link's line
+// (its lane) while another label is in the way. The label moves back in the next frame if the lane now has room.
+func (f *frame) moveOntoLanes(drafts []*messageDraft) {
+	if !f.Running {
+		return
+	}
+
+	for _, d := range drafts {
+		currentTrack := f.plan.keptTracks[d.Envelope]
+		isDisplaced := currentTrack != nil && d.route.hasLane() && !d.route.isOnLane(currentTrack[0])
+		if !isDisplaced {
 			continue
 		}
 
 		width := f.bestForm(d.look, d.route).width()
-		if free := f.findFlightTrack(d.route, width); len(free) >= len(current) && isOnLane(free) {
-			f.plan.keptTracks[d.Envelope] = free
-			f.reserve(free, width)
+		freeTrack := f.findFlightTrack(d.route, width)
+		hasAsMuchRoom := len(freeTrack) >= len(currentTrack) // a track lists the cells that a label moves through
+		if hasAsMuchRoom && d.route.isOnLane(freeTrack[0]) {
+			f.plan.keptTracks[d.Envelope] = freeTrack
+			f.reserve(freeTrack, width)
 		}
 	}
+}
+
+// isOnLane reports whether a cell is level with the route's lane, the horizontal stretch of the link that is meant
+// for labels. The route must have a lane.
+func (r *Route) isOnLane(at cell) bool {
+	drawnLine := r.lanes[0] // the other entries are spare lines above and below the link
+	return at.y == drawnLine.y
+}
+
+// isBesideLane reports whether a label in the row layout would be above or below its link's line, instead of on it.
+func (r *Route) isBesideLane(label cell) bool {
+	return r.isInRowLayout() && r.hasLane() && !r.isOnLane(label)
 }
 
 // newDrafts returns the messages to draw, each with its route but without a place yet.
@@ -135,20 +165,23 @@ func (f *frame) placeUrgentLabels(drafts []*messageDraft) {
 	}
 
 	for _, d := range drafts {
-		switch {
-		case f.isDimmedNextMessage(d): // left to placeDimmedLabels
-		case d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier:
+		if f.isDimmedNextMessage(d) {
+			continue // placeDimmedLabels labels it after the messages of the last step
+		}
+
+		isChoiceOrDelayed := d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier
+		if isChoiceOrDelayed {
 			f.placeChoiceLabel(d)
-		default:
-			f.advanceLabel(d, previousTracks[d.Envelope])
+		} else if previous, wasMoving := previousTracks[d.Envelope]; wasMoving {
+			f.advanceLabel(d, previous)
 		}
 	}
 }
 
 // advanceLabel moves a message's label along the track that it followed in the previous frame, so that it does not
-// jump. It does nothing if there is no such track, the message is stopped or cut off, or the new place is taken.
+// jump. It does nothing if the message is stopped or cut off, or if the new place is taken.
 func (f *frame) advanceLabel(d *messageDraft, previous track) {
-	if previous == nil || !d.isMoving() || f.areSeparated(d.from, d.to) {
+	if !d.isMoving() || f.areSeparated(d.from, d.to) {
 		return
 	}
 
@@ -162,7 +195,6 @@ func (f *frame) advanceLabel(d *messageDraft, previous track) {
 
 // formatBestLabel returns a message's label in the longest wording that fits on its link.
 func (f *frame) formatBestLabel(d *messageDraft) Line {
-	const noHostNames = ""
 	return f.formatLabel(d, f.bestForm(d.look, d.route), noHostNames)
 }
 
@@ -216,7 +248,10 @@ func (f *frame) isClutter(d *messageDraft) bool {
 	if !d.route.isInRowLayout() {
 		return false
 	}
-	return f.hasSameLabel(d) || f.hasCrashedRequester(d) || f.isOverdue(d) || (f.isSimulated() && f.isBackground(d))
+	if f.hasSameLabel(d) || f.isLeftOverFromCrash(d) || f.isOverdue(d) {
+		return true
+	}
+	return f.isSimulated() && !f.mattersInSimulation(d)
 }
 
 // isWorthFollowing reports whether a message may have a label during an animation, where the eye can follow only a
@@ -234,20 +269,27 @@ func (f *frame) isBroadcastLabelled(d *messageDraft) bool {
 	})
 }
 
-// isBackground reports whether a message in a simulation is too unimportant for a label.
-func (f *frame) isBackground(d *messageDraft) bool {
+// mattersInSimulation reports whether a message in a simulation is important enough for a label.
+func (f *frame) mattersInSimulation(d *messageDraft) bool {
 	// Of the messages that a partition blocks, only the first from each sender in the minority gets a label.
 	if f.areSeparated(d.from, d.to) {
-		hasSameSender := func(c Chip) bool { return c.Route.from == d.from }
-		return f.leavesMajority(d.from, d.to) || slices.ContainsFunc(f.pic.Chips, hasSameSender)
+		isFromMinority := !f.leavesMajority(d.from, d.to)
+		senderHasLabel := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool { return c.Route.from == d.from })
+		return isFromMinority && !senderHasLabel
 	}
 	if f.Running || f.isJustSent(&d.message) {
-		return false
+		return true
 	}
 
-	// During a pause, an older message gets no label if it is routine or if its link already shows a message.
-	isOnSameLink := func(c Chip) bool { return c.Route == d.route || (c.Route.from == d.to && c.Route.to == d.from) }
-	return (d.look.isRoutine && !f.isAwaited(d)) || slices.ContainsFunc(f.pic.Chips, isOnSameLink)
+	// This is an older message in a paused picture. A routine one matters only if a quorum is waiting for it.
+	if d.look.isRoutine && !f.isAwaited(d) {
+		return false
+	}
+	linkHasLabel := slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
+		isOppositeDirection := c.Route.from == d.to && c.Route.to == d.from
+		return c.Route == d.route || isOppositeDirection
+	})
+	return !linkHasLabel
 }
 
 // hasSameLabel reports whether a message's link already shows its label, as after a retransmission.
@@ -257,10 +299,12 @@ func (f *frame) hasSameLabel(d *messageDraft) bool {
 	})
 }
 
-// hasCrashedRequester reports whether a message is a request from, or a reply to, a host that has since crashed. In a
-// paused picture only older messages count, since the caption describes the new ones.
-func (f *frame) hasCrashedRequester(d *messageDraft) bool {
-	return !f.World.HostUp(f.requesterOf(d.Message).id) && (f.Running || d.tier == olderTier)
+// isLeftOverFromCrash reports whether a message needs no label because it is a request from, or a reply to, a host
+// that has since crashed. A paused picture still labels its new messages, because the caption describes them.
+func (f *frame) isLeftOverFromCrash(d *messageDraft) bool {
+	isRequesterDown := !f.World.HostUp(f.requesterOf(d.Message).id)
+	isNewDuringPause := !f.Running && d.tier != olderTier
+	return isRequesterDown && !isNewDuringPause
 }
 
 // isAwaited reports whether a message is a reply to a host that is counting replies towards a quorum. Only the row
@@ -278,25 +322,34 @@ func (f *frame) isCrowded() bool {
 // fittingForms returns the wordings of a message's label, longest first, from the first that fits on its link. If none
 // fits, it returns the shortest. It ignores other labels, so that the wording does not change during a flight.
 func (f *frame) fittingForms(look *messageLook, r *Route) []labelForm {
-	const minCurveLimit = 22 // cells, however narrow the picture is
-
-	limit := math.MaxInt
+	maxWidth := f.plan.labelWidthLimit(r)
 	forms := look.forms
-	switch {
-	case !r.hasLane(): // a long label on a curve would cover other links
-		limit = max(minCurveLimit, f.plan.area.W/3)
-	case r.isInRowLayout(): // the label needs some room to move, and names its sender if that fits
-		travel := max(minTravel, f.plan.gutter.W/9)
-		limit = f.plan.gutter.W - travel
-		forms = append(f.namedForms(look, r, limit), forms...)
+	if r.hasLane() && r.isInRowLayout() { // these links are hard to trace, so prefer "S1→S2: Append" to "Append"
+		forms = append(f.namedForms(look, r, maxWidth), forms...)
 	}
 
 	for i, form := range forms {
-		if width := form.width(); width <= limit && f.plan.tracksFor(r, width) != nil {
+		width := form.width()
+		fitsOnLink := width <= maxWidth && f.plan.tracksFor(r, width) != nil
+		if fitsOnLink {
 			return forms[i:]
 		}
 	}
 	return forms[len(forms)-1:]
+}
+
+// labelWidthLimit returns how many cells wide a label on a route may be, or math.MaxInt if it may fill its link.
+func (p *plan) labelWidthLimit(r *Route) int {
+	const minCurveLimit = 22 // however narrow the picture is
+
+	switch {
+	case !r.hasLane(): // a long label on a curve would cover other links, so it gets a third of the picture
+		return max(minCurveLimit, p.area.W/3)
+	case r.isInRowLayout(): // a ninth of the gutter stays free, so that the label can be seen to move
+		travel := max(minTravel, p.gutter.W/9)
+		return p.gutter.W - travel
+	}
+	return math.MaxInt
 }
 
 // namedForms returns the labels of a message between rows with the fullest prefix that costs no evidence
@@ -330,15 +383,17 @@ func (f *frame) placeLabel(d *messageDraft) {
 }
 
 // placeOnTrack puts a label at the free place that is nearest to its message's position, if there is one.
-func (f *frame) placeOnTrack(d *messageDraft, line Line) {
-	t, place := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
-	if t == nil {
+func (f *frame) placeOnTrack(d *messageDraft, label Line) {
+	freeTrack, index := f.findPlace(d.route, label.Width(), f.fractionOf(&d.message))
+	if freeTrack == nil {
 		return
 	}
-	if d.tier == olderTier && isBesideLane(d.route, t) { // an old message is not worth a label off its link's line
+
+	// An old message is not worth a label off its link's line.
+	if d.tier == olderTier && d.route.isBesideLane(freeTrack[index]) {
 		return
 	}
-	f.commitLabel(d, line, t, place)
+	f.commitLabel(d, label, freeTrack, index)
 }
 
 // placeChoiceLabel labels a message that the user can choose or has delayed, on its link if possible.
@@ -379,7 +434,7 @@ func (f *frame) placeLongestForm(d *messageDraft) {
 			f.placeOnTrack(d, f.formatLabel(d, form, d.to.name))
 		}
 		if !d.placed {
-			f.placeOnTrack(d, f.formatLabel(d, form, ""))
+			f.placeOnTrack(d, f.formatLabel(d, form, noHostNames))
 		}
 	}
 }
@@ -392,43 +447,65 @@ func (f *frame) placeNearLink(d *messageDraft) {
 	for _, form := range d.look.forms {
 		line := f.formatLabel(d, form, d.from.name+"▸"+d.to.name)
 		if at, found := f.reserved.findNear(x, y, line.Width(), isClear); found {
-			f.commitLabel(d, line, track{at}, 0)
+			f.commitFixedLabel(d, line, at)
 			return
 		}
 	}
 }
 
 // placeOnEdge writes a message's label into the bottom edge of its sender's card, for a link that is too short to
-// hold it. The arrowhead sticks out past the right corner, and the link is rerouted to start there.
+// hold it. The label's text becomes the card's footer. Only the arrowhead is on the link, which is rerouted to
+// start at the card's corner:
+//
+//	╰── Accepted pear ▶───
 func (f *frame) placeOnEdge(d *messageDraft) {
 	card := f.findCardWithFreeFooter(d.from)
 	if card == nil || d.route.leftwards {
 		return
 	}
-	corner := cell{card.X + card.W - 1, card.Y + card.H - 1}
+	body, arrowhead, fits := f.fitLabelOnEdge(d, card)
+	if !fits {
+		return
+	}
+
+	card.Footer = Mark{Text: body, Target: Target{Choice: d.Choice(engine.DeliverMsg)}}
+
+	bottomRight := cell{card.X + card.W - 1, card.Y + card.H - 1}
+	d.route = f.plan.routeFromCorner(d.route, bottomRight)
+	f.commitFixedLabel(d, arrowhead.Line, cell{arrowhead.X, arrowhead.Y})
+}
+
+// fitLabelOnEdge returns the longest wording of a message's label that fits on the bottom edge of a card. The body
+// is aligned with the card's right side, and the arrowhead follows just outside the card.
+func (f *frame) fitLabelOnEdge(d *messageDraft, card *Card) (body, arrowhead Text, fits bool) {
+	right := card.X + card.W
+	bottom := card.Y + card.H - 1
 
 	for _, form := range d.look.forms {
-		line := f.formatLabel(d, form, "")
-		body, tip := line[:len(line)-1], line[len(line)-1:]
-		tipBox := Rect{X: corner.x + 1, Y: corner.y, W: tip.Width(), H: 1}
-		bodyX := tipBox.X - body.Width()
+		spans := f.formatLabel(d, form, noHostNames)
+		words, tip := spans[:len(spans)-1], spans[len(spans)-1:]
 
-		isInTheWay := func(t Text) bool { return t.Y == corner.y && t.X+t.Line.Width() > bodyX }
-		bodyFits := body.Width() < card.W && !slices.ContainsFunc(card.Texts, isInTheWay)
+		left := right - words.Width()
+		isInTheWay := func(t Text) bool { return t.Y == bottom && t.X+t.Line.Width() > left }
+		wordsFit := left > card.X && !slices.ContainsFunc(card.Texts, isInTheWay)
+
+		tipBox := Rect{X: right, Y: bottom, W: tip.Width(), H: 1}
 		tipFits := f.room.isFree(tipBox.X, tipBox.Y, tipBox.W) && f.plan.isClear(tipBox, d.from, d.to)
-		if bodyFits && tipFits {
-			card.Footer = Mark{Text: Text{bodyX, corner.y, body}, Target: Target{Choice: d.Choice(engine.DeliverMsg)}}
-			d.route = f.plan.routeFromCorner(d.route, corner)
-			f.commitLabel(d, tip, track{{tipBox.X, tipBox.Y}}, 0)
-			return
+
+		if wordsFit && tipFits {
+			return Text{left, bottom, words}, Text{right, bottom, tip}, true
 		}
 	}
+	return Text{}, Text{}, false
 }
 
 // findCardWithFreeFooter returns a host's card if it has a frame whose bottom edge shows neither a clickable choice
 // nor a notable decision. Otherwise it returns nil.
 func (f *frame) findCardWithFreeFooter(h *host) *Card {
-	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool { return c.Host == h.id && c.Frame != NoFrame && c.Footer.Target == Target{} })
+	i := slices.IndexFunc(f.pic.Cards, func(c Card) bool {
+		hasClickableFooter := c.Footer.Target != Target{}
+		return c.Host == h.id && c.Frame != NoFrame && !hasClickableFooter
+	})
 	if i < 0 || f.notes[h.index].notable {
 		return nil
 	}
@@ -453,7 +530,8 @@ func (f *frame) fractionOf(m *message) float64 {
 	return restingPlace
 }
 
-// commitLabel adds the label of d to the picture at t[index]. others are further messages that it represents.
+// commitLabel adds the label of message d to the picture. The track t lists the cells that the label can move
+// through, and index selects the current one. others are further messages that share the label.
 func (f *frame) commitLabel(d *messageDraft, line Line, t track, index int, others ...*messageDraft) {
 	at := t[index]
 	width := line.Width()
@@ -473,6 +551,20 @@ func (f *frame) commitLabel(d *messageDraft, line Line, t track, index int, othe
 		f.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded
 	}
 	f.commitChip(chip, append([]*messageDraft{d}, others...)...)
+}
+
+// commitFixedLabel adds a label that does not move to the picture.
+func (f *frame) commitFixedLabel(d *messageDraft, label Line, at cell) {
+	const onlyIndex = 0
+	f.commitLabel(d, label, track{at}, onlyIndex)
+}
+
+// commitFixedChip draws the dots or the count for a group of resting messages, and keeps labels away from that place.
+func (f *frame) commitFixedChip(group []*messageDraft, line Line, at cell) {
+	width := line.Width()
+	fixed := track{at} // the chip does not move, so its track is one cell
+	f.reserve(fixed, width)
+	f.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: fixed.centres(width)}, group...)
 }
 
 // commitChip adds a chip (a label, dots or a count) to the picture, and marks the messages that it represents as
@@ -495,25 +587,34 @@ func (f *frame) commitChip(chip Chip, drafts ...*messageDraft) {
 	}
 }
 
-// lightTrail highlights the link of a message that is next, new or moving, in the message's colour.
+// lightTrail highlights the link of a message that is next, moving or new, in the message's colour.
 func (f *frame) lightTrail(d *messageDraft, isLabelled bool) {
-	way := f.passablePart(d.route)
-	isCurve := !d.route.Square
-
 	switch {
 	case d.tier == nextTier:
 		f.lightLink(d.route, d.route.Path, d.look.hue, Selected)
-	case !d.isMoving():
-		if d.tier == freshTier {
-			f.lightLink(d.route, way, d.look.hue, Trail)
-		}
-	case d.look.isRoutine && (isCurve || !isLabelled): // a heartbeat, for example, leaves no trail
-	case isCurve: // curves cross each other, so as little as possible is highlighted
-		travelled := way[:way.index(d.progress)+1]
-		f.lightLink(d.route, travelled, d.look.hue, Trail)
-	default:
-		f.lightLink(d.route, way, d.look.hue, Trail)
+	case d.isMoving():
+		f.lightMovingTrail(d, isLabelled)
+	case d.tier == freshTier:
+		f.lightLink(d.route, f.passablePart(d.route), d.look.hue, Trail)
 	}
+}
+
+// lightMovingTrail highlights the link of a moving message, which shows where its label or dot belongs.
+func (f *frame) lightMovingTrail(d *messageDraft, isLabelled bool) {
+	// Routine messages, such as heartbeats, would keep all links lit. Those that matter have been given a label.
+	if d.look.isRoutine && !isLabelled {
+		return
+	}
+	trail := f.passablePart(d.route)
+
+	// Curves cross each other, so they show less: no routine message at all, and only the part already travelled.
+	if isCurve := !d.route.Square; isCurve {
+		if d.look.isRoutine {
+			return
+		}
+		trail = trail[:trail.index(d.progress)+1]
+	}
+	f.lightLink(d.route, trail, d.look.hue, Trail)
 }
 
 // passablePart returns the path on which a link's messages are drawn. If the link is cut, the path ends at the cut.
@@ -521,7 +622,8 @@ func (f *frame) lightTrail(d *messageDraft, isLabelled bool) {
 func (f *frame) passablePart(r *Route) Path {
 	path := r.Path
 	if f.cuts.has(r.from, r.to) && !r.isInRowLayout() {
-		return path[:path.index(f.border.reach(path))+1]
+		fractionAtCut := f.border.reach(path)
+		return path[:path.index(fractionAtCut)+1]
 	}
 	return path
 }
@@ -575,7 +677,9 @@ func (f *frame) addDotKey() {
 
 	slices.Sort(symbols)
 	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
-		f.addFootnote(Line{{Text: " " + marks + " other messages ", Style: Muted}}, Line{{Text: " " + marks + " messages ", Style: Muted}})
+		long := Line{{Text: " " + marks + " other messages ", Style: Muted}}
+		short := Line{{Text: " " + marks + " messages ", Style: Muted}}
+		f.addFootnote(long, short)
 	}
 }
 
@@ -617,10 +721,11 @@ func (f *frame) locateDots(d *messageDraft) (way Path, fraction float64) {
 		way = f.passablePart(d.route)
 	}
 
-	switch isCut := f.stopsAtCut(d); {
+	isCut := f.stopsAtCut(d)
+	switch {
 	case d.isMoving() && isCut: // the way up to the cut represents the first half of the flight
 		return way, min(1, 2*d.progress)
-	case !d.isMoving() && (isCut || !f.World.HostUp(d.to.id)): // it waits at the cut or at its crashed receiver
+	case !d.isMoving() && (isCut || !f.World.HostUp(d.to.id)): // the dot waits at the cut or at its crashed receiver
 		return way, 1
 	}
 	return way, f.fractionOf(&d.message)
@@ -630,15 +735,23 @@ func (f *frame) locateDots(d *messageDraft) (way Path, fraction float64) {
 // for labels. It reports whether there was room.
 func (f *frame) placeDotsOnLane(group []*messageDraft, dots Line, fraction float64) bool {
 	width := dots.Width()
-	t, i := f.findPlace(group[0].route, width, fraction)
-	if t == nil || !f.room.isFree(t[i].x, t[i].y, width) {
+	at, found := f.findFixedPlace(group[0].route, width, fraction)
+	if !found || !f.room.isFree(at.x, at.y, width) {
 		return false
 	}
 
-	fixed := t[i : i+1] // the dots do not move, so their track is one place
-	f.reserve(fixed, width)
-	f.commitChip(Chip{Text: Text{t[i].x, t[i].y, dots}, Track: fixed.centres(width)}, group...)
+	f.commitFixedChip(group, dots, at)
 	return true
+}
+
+// findFixedPlace returns where on a link a text that does not move can start. fraction is the preferred position,
+// from 0 at the sender to 1 at the receiver. The place is clear of cards and labels, but may hold a dot or a stub.
+func (f *frame) findFixedPlace(r *Route, width int, fraction float64) (at cell, found bool) {
+	freeTrack, index := f.findPlace(r, width, fraction)
+	if freeTrack == nil {
+		return cell{}, false
+	}
+	return freeTrack[index], true
 }
 
 // findDotPlace finds free cells for the dots that represent messages. way is the visible part of the route r, and
@@ -651,27 +764,31 @@ func (f *frame) findDotPlace(r *Route, way Path, fraction float64, width int) (a
 		return at, true
 	}
 
-	// A single dot may go beside its link. In the row layout it would seem to be on a neighbouring link, so there
-	// the caller attaches the message to an existing label or dot instead, if the picture has one.
-	prefersAttaching := r.isInRowLayout() && len(f.pic.Chips) > 0
-	mayLeaveLink := width == 1 && !prefersAttaching
-	if !mayLeaveLink {
+	// The link is full. Only a single dot may go beside it.
+	if width != 1 {
 		return cell{}, false
 	}
+
+	// In the row layout, the dot would seem to be on a neighbouring link. That is accepted only if the picture
+	// would otherwise show no message at all.
+	if showsOtherMessages := len(f.pic.Chips) > 0; showsOtherMessages && r.isInRowLayout() {
+		return cell{}, false
+	}
+
 	x, y := way[wanted].Cell()
-	return f.room.findNear(x, y, width, nil)
+	return f.room.findNear(x, y, width, acceptAnyPlace)
 }
 
 // placeStoppedLabel writes the label of a message that has arrived or was lost at a fraction of its link, and reports
 // whether there was room.
 func (f *frame) placeStoppedLabel(m *engine.Message, line Line, fraction float64) bool {
 	route := f.routeOf(m)
-	t, i := f.findPlace(route, line.Width(), fraction)
-	if t == nil {
+	at, found := f.findFixedPlace(route, line.Width(), fraction)
+	if !found {
 		return false
 	}
 
-	mark := Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}
+	mark := Mark{Text: Text{at.x, at.y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}
 	isPlaced := f.addMark(mark)
 	if isPlaced && !route.hasLane() {
 		f.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded

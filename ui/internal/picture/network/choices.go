@@ -35,7 +35,9 @@ func (f *frame) addChoices() []Mark {
 // omitsNextRequest reports whether the next step is a client's request that is not announced on the client's card.
 // In the row layout, its label would cover the client's last result. A request that the user has selected is shown.
 func (f *frame) omitsNextRequest() bool {
-	return f.Next.Verb == engine.CallOp && f.plan.shape == rowShape && f.highlightsLastStep && !f.IsSelection
+	isRequestNext := f.Next.Verb == engine.CallOp
+	wouldCoverLastResult := f.plan.shape == rowShape && f.highlightsLastStep
+	return isRequestNext && wouldCoverLastResult && !f.IsSelection
 }
 
 // formatChoice returns the wordings of a choice's label, longest first. Each starts with the number key, if there
@@ -64,22 +66,31 @@ func (f *frame) formatChoice(c engine.Choice, numberKey string) (lines []Line) {
 	return lines
 }
 
-// distinctLabels returns the labels of a choice that no other numbered choice of its node has. A call
-// that would be left without one gets its options too, such as "via B".
+// distinctLabels returns the wordings of a choice's label that distinguish it from its node's other numbered choices.
+// If two calls differ only in their options, such as "via B", the label includes those.
 func (f *frame) distinctLabels(c engine.Choice) []string {
 	labels := f.choiceLabels(c)
-	for _, other := range f.Press {
-		if other != c && other.From == c.From && other.To == c.To && other.Verb == c.Verb {
-			shared := f.choiceLabels(other)
-			labels = slices.DeleteFunc(labels, func(label string) bool { return slices.Contains(shared, label) })
+	numberedChoices := f.Press
+	for _, other := range numberedChoices {
+		isSimilar := other != c && other.From == c.From && other.To == c.To && other.Verb == c.Verb
+		if isSimilar {
+			ambiguous := f.choiceLabels(other)
+			labels = slices.DeleteFunc(labels, func(label string) bool { return slices.Contains(ambiguous, label) })
 		}
 	}
-	if len(labels) > 0 || c.Verb != engine.CallOp {
-		return labels
+
+	if len(labels) == 0 && c.Verb == engine.CallOp {
+		return []string{f.formatCallWithOptions(c)}
 	}
-	args := c.Args()
-	options := args[len(f.operandsOf(c.From, c.Kind, args)):]
-	return []string{strings.TrimSpace(f.formatCall(c.From, c.Kind, args) + " " + f.displayText(strings.Join(options, " ")))}
+	return labels
+}
+
+// formatCallWithOptions returns a client's call followed by its options, such as "via B", which labels usually omit.
+func (f *frame) formatCallWithOptions(call engine.Choice) string {
+	args := call.Args()
+	operands := f.operandsOf(call.From, call.Kind, args)
+	options := strings.Join(args[len(operands):], " ")
+	return strings.TrimSpace(f.formatCall(call.From, call.Kind, args) + " " + f.displayText(options))
 }
 
 // choiceLabels returns the labels of a choice, longest first.
@@ -169,7 +180,7 @@ func (f *frame) placeHostChoice(c engine.Choice, wordings []Line, footer *Mark) 
 // placeChoiceNear draws the first wording of a choice's label that has room, as close to anchor as possible.
 func (f *frame) placeChoiceNear(c engine.Choice, wordings []Line, anchor cell) {
 	for _, line := range wordings {
-		if at, found := f.room.findNear(anchor.x, anchor.y, line.Width(), nil); found {
+		if at, found := f.room.findNear(anchor.x, anchor.y, line.Width(), acceptAnyPlace); found {
 			f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Choice: c}})
 			return
 		}
@@ -178,7 +189,8 @@ func (f *frame) placeChoiceNear(c engine.Choice, wordings []Line, anchor cell) {
 
 // fitFooter returns the first line that fits on the bottom edge of a card, unless an important note is there.
 func (f *frame) fitFooter(h *host, lines []Line) (Line, bool) {
-	if note := &f.notes[h.index]; note.notable || note.frame != Plain {
+	note := &f.notes[h.index]
+	if coloursFrame := note.frame != Plain; coloursFrame || note.notable {
 		return nil, false
 	}
 
@@ -187,8 +199,8 @@ func (f *frame) fitFooter(h *host, lines []Line) (Line, bool) {
 	case f.plan.slots[h.index].framed:
 		room -= 2 // the corners
 	case f.plan.shape == rowShape:
-		room -= h.group.textIndent() // it shares the line with the name
-	default:
+		room -= h.group.textIndent() // without a frame, the footer shares a line with the host's name
+	default: // other cards without a frame have no place for a footer
 		return nil, false
 	}
 

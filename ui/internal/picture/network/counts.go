@@ -27,8 +27,9 @@ func (f *frame) isOverdue(d *messageDraft) bool {
 func (f *frame) addCounts(drafts []*messageDraft) {
 	for _, d := range drafts {
 		if !d.placed && d.route.isInRowLayout() {
-			onSameLane := slices.DeleteFunc(slices.Clone(drafts), func(other *messageDraft) bool { return !f.shareLane(d, other) })
-			f.placeCount(onSameLane)
+			isOnOtherLane := func(other *messageDraft) bool { return !f.shareLane(d, other) }
+			group := slices.DeleteFunc(slices.Clone(drafts), isOnOtherLane)
+			f.placeCount(group, group[0].route)
 		}
 	}
 
@@ -44,19 +45,8 @@ func (f *frame) addCounts(drafts []*messageDraft) {
 func (f *frame) countSetAside() {
 	var leftOver []*messageDraft
 	for _, group := range f.groupByLink(f.setAside) {
-		first := group[0]
-		if f.hasDrawnLink(first.Message) {
-			first.route = f.routeOf(first.Message)
-			f.placeCount(group)
-		}
-		if !first.placed && f.plan.shape == rowShape {
-			f.placeCountOnStub(group)
-		}
-
-		for _, d := range group {
-			if !d.placed {
-				leftOver = append(leftOver, d)
-			}
+		if isPlaced := f.placeCountOnLinkOrStub(group); !isPlaced {
+			leftOver = append(leftOver, group...)
 		}
 	}
 
@@ -65,10 +55,25 @@ func (f *frame) countSetAside() {
 	}
 }
 
+// placeCountOnLinkOrStub writes a text such as "2 in flight" on the link of a group of messages, and reports whether
+// there was room. The row layout falls back on a stub, a short piece of the link beside a card.
+func (f *frame) placeCountOnLinkOrStub(group []*messageDraft) bool {
+	first := group[0] // each attempt below marks the whole group as placed if it succeeds
+
+	if f.canShowCountOnLink(first.Message) {
+		f.placeCount(group, f.routeOf(first.Message))
+	}
+	if !first.placed && f.plan.shape == rowShape {
+		f.placeCountOnStub(group)
+	}
+	return first.placed
+}
+
 // addTotalOrDots counts messages in one total for the picture. In a very small window, columns of cards may leave
 // no room for that text, and the messages then become dots on their links.
 func (f *frame) addTotalOrDots(drafts []*messageDraft) {
-	_, hasRoom := f.room.findNear(0, 0, Width(itoa(len(drafts))+" more"), f.plan.area.encloses)
+	shortestTotal := itoa(len(drafts)) + " more"
+	_, hasRoom := f.room.findNear(0, 0, Width(shortestTotal), f.plan.area.encloses) // searches the whole picture
 	if !hasRoom && f.plan.shape == columnShape {
 		for _, d := range drafts {
 			d.route = f.routeOf(d.Message)
@@ -83,20 +88,22 @@ func (f *frame) addTotalOrDots(drafts []*messageDraft) {
 	f.addUndrawnCount()
 }
 
-// hasDrawnLink reports whether a message's link is available for a count. In the row layout it must be drawn already,
-// because a new link would cross others. In the other layouts every link has a fixed place.
-func (f *frame) hasDrawnLink(m *engine.Message) bool {
+// canShowCountOnLink reports whether a text such as "2 in flight" may go on a message's link. In the row layout the link
+// must be drawn already, because a new one would cross others. In the other layouts every link has a fixed place.
+func (f *frame) canShowCountOnLink(m *engine.Message) bool {
 	if f.plan.shape != rowShape {
 		return true
 	}
 
-	// A link runs along its requester's vertical line (trunk) or along a chain. This is checked first, because
-	// routeOf would allocate a missing trunk.
+	// A drawn link runs along its requester's vertical line (trunk) or along a replication chain. This is checked
+	// first, because routeOf would create a missing trunk.
 	_, hasTrunk := f.trunks[f.requesterOf(m)]
 	if !hasTrunk && !f.areChained(f.byID[m.From], f.byID[m.To]) {
 		return false
 	}
-	return f.hasIdleLink(f.routeOf(m))
+
+	isDrawn := f.hasIdleLink(f.routeOf(m))
+	return isDrawn
 }
 
 // groupByLink returns a draft for each message, grouped by sender and receiver. The messages that a partition
@@ -147,9 +154,8 @@ func (f *frame) addUndrawnCount() {
 
 // addNoteNearGutter writes a note in the free place nearest to the gutter's bottom left corner, if there is any.
 func (f *frame) addNoteNearGutter(note Line) {
-	var noFilter func(Rect) bool
 	left, bottom := f.plan.gutter.X, f.plan.h-1
-	if at, found := f.room.findNear(left, bottom, note.Width(), noFilter); found {
+	if at, found := f.room.findNear(left, bottom, note.Width(), acceptAnyPlace); found {
 		f.addMark(Mark{Text: Text{at.x, at.y, note}})
 	}
 }
@@ -160,28 +166,31 @@ func (f *frame) shareLane(a, b *messageDraft) bool {
 	return a.route == b.route || (a.from == b.from && f.areSeparated(a.from, a.to) && f.areSeparated(b.from, b.to))
 }
 
-// placeCount writes the number of a group of messages on their link, in the longest wording that has room.
-func (f *frame) placeCount(group []*messageDraft) {
-	d := group[0]
-	d.look = f.currentLook(d)
+// placeCount writes the number of a group of messages on their route, in the longest wording that has room.
+func (f *frame) placeCount(group []*messageDraft, route *Route) {
+	// The first message represents the group, so the count is drawn from its fields.
+	first := group[0]
+	first.route = route
+	first.look = f.currentLook(first)
 
-	// At a partition, the count reads "2 cut off" and is beside the sender. That would mislead beside the majority.
-	if f.leavesMajority(d.from, d.to) {
+	// At a partition, the count reads "2 cut off" and is beside the sender. A sender in the majority would then
+	// seem to be the isolated host.
+	if f.leavesMajority(first.from, first.to) {
 		return
 	}
 
-	tip := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: Muted | Arrow}
-	for _, text := range f.describeCount(d, len(group)) {
-		line := pointAlong(d.route, Line{{Text: " " + text + " ", Style: Muted}}, tip)
-		t, i := f.findPlace(d.route, line.Width(), f.fractionOf(&d.message))
-		if t == nil || !f.room.isFree(t[i].x, t[i].y, line.Width()) || isBesideLane(d.route, t) {
+	arrowhead := Span{Text: arrowFor(route.heading(), f.ASCII), Style: Muted | Arrow}
+	for _, text := range f.describeCount(first, len(group)) {
+		line := pointAlong(route, Line{{Text: " " + text + " ", Style: Muted}}, arrowhead)
+		at, found := f.findFixedPlace(route, line.Width(), f.fractionOf(&first.message))
+		if !found || route.isBesideLane(at) {
 			continue
 		}
 
-		fixed := t[i : i+1] // a count does not move, so its track is one cell
-		f.reserve(fixed, line.Width())
-		f.commitChip(Chip{Text: Text{t[i].x, t[i].y, line}, Track: fixed.centres(line.Width())}, group...)
-		return
+		if f.room.isFree(at.x, at.y, line.Width()) { // findFixedPlace does not check for dots
+			f.commitFixedChip(group, line, at)
+			return
+		}
 	}
 }
 
@@ -195,18 +204,16 @@ func (f *frame) describeCount(d *messageDraft, n int) []string {
 		return []string{messages + " cut off", itoa(n) + " cut off"}
 	case linkHasLabel:
 		return []string{itoa(n) + " more in flight"}
-	case n == 1 && !d.route.isInRowLayout():
-		return []string{d.look.name, "1 in flight"}
-	case n == 1: // its name says more than a count
-		return []string{f.bestForm(d.look, d.route).String(), d.look.name, "1 in flight"}
+	case n > 1:
+		return []string{messages + " in flight", itoa(n) + " in flight"}
 	}
-	return []string{messages + " in flight", itoa(n) + " in flight"}
-}
 
-// isBesideLane reports whether a label on track t would be above or below its link's line, instead of on it. It
-// applies only to the row layout. A route's first lane is the line that is drawn.
-func isBesideLane(r *Route, t track) bool {
-	return r.isInRowLayout() && r.hasLane() && t[0].y != r.lanes[0].y
+	// A single message's name says more than a count. In the row layout, its full label can also name the sender.
+	if d.route.isInRowLayout() {
+		fullLabel := f.bestForm(d.look, d.route).String()
+		return []string{fullLabel, d.look.name, "1 in flight"}
+	}
+	return []string{d.look.name, "1 in flight"}
 }
 
 // joinChip attaches a message that has no room of its own to a label or a dot in the picture: one on its link if

@@ -67,14 +67,16 @@ const (
 // addArrival shows the last message that has arrived, at its receiver, if it is of the given kind. The caller adds
 // the kinds separately, because a refusal gets its room before other labels do.
 func (f *frame) addArrival(kind arrivalKind) {
-	i := slices.IndexFunc(f.recent, f.isShownArrival)
+	i := slices.IndexFunc(f.recent, f.isShownArrival) // the steps are sorted newest first
 	if i < 0 || f.isLocalView() {
 		return
 	}
 
-	refused := explain.Refused(f.recent[i].Step)
-	if arrivalKind(refused) == kind {
-		f.placeArrival(f.recent[i].Taken, refused)
+	delivery := f.recent[i].Step
+	isRefused := explain.Refused(delivery)
+	wantsRefused := kind == refusedArrival
+	if isRefused == wantsRefused {
+		f.placeArrival(delivery.Taken, isRefused)
 	}
 }
 
@@ -89,12 +91,15 @@ func (f *frame) isShownArrival(s recentStep) bool {
 		return false
 	}
 
+	hasJustArrived := s.fresh
 	if !f.Running {
-		return s.fresh
+		return hasJustArrived
 	}
+
+	// A refused message stays as long as its note does. A message that led to a notable decision only flashes.
 	note := &f.notes[receiver.index]
 	hasCausedNote := note.step == s.Step
-	return hasCausedNote && (note.refusal || (note.notable && s.fresh))
+	return hasCausedNote && (note.refusal || (note.notable && hasJustArrived))
 }
 
 // placeArrival highlights the link of a message that has arrived. It marks the receiver's end with the message's
@@ -121,7 +126,8 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 
 	// Without a label, the tip sits on the link itself, so it points in the direction in which the link ends.
 	if !refused {
-		tip = Span{Text: arrowFor(route.Path.angleAt(len(route.Path)-1), f.ASCII), Style: look.hue | Arrow}
+		endAngle := route.Path.angleAt(len(route.Path) - 1)
+		tip = Span{Text: arrowFor(endAngle, f.ASCII), Style: look.hue | Arrow}
 	}
 	f.markPath(route.Path, atReceiver, Line{tip})
 }
@@ -173,37 +179,46 @@ func (f *frame) formatArrival(m *engine.Message, route *Route, refused bool) []L
 	body := formatBody(form, look.hue|weight, look.payloadHue|weight|Bold)
 
 	// A highlighted label could be taken for a message in flight, so it says "arrived" if that fits.
-	withWord := append(slices.Clip(body), Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold})
-	if f.highlightsLastStep && !form.tight && f.fitsLane(route, withWord) {
+	word := Span{Text: "arrived ", Style: body[len(body)-1].Style &^ Bold}
+	withWord := append(slices.Clip(body), word)
+	isPadded := !form.tight // otherwise the word would touch the text
+	if f.highlightsLastStep && isPadded && f.fitsLane(route, withWord) {
 		return []Line{withWord, body}
 	}
 	return []Line{body}
 }
 
-// placeReplyAtReceiver labels a reply that has arrived in a paused picture in rows, and reports whether it did. In
-// flight, a reply's label is in front of its sender. Here it goes where the link enters the receiver's card.
+// placeReplyAtReceiver labels a reply that has arrived, and reports whether it did. It applies to the row layout
+// while the last step is highlighted. There, a reply sets out to the left, but enters its receiver heading right:
+//
+//	╭── label on arrival ▸ receiver
+//	╰─◀ label in flight ── sender
 func (f *frame) placeReplyAtReceiver(route *Route, body Line, tip Span) bool {
-	isReplyInRows := route.isInRowLayout() && route.leftwards // there, requests move right and replies left
+	isReplyInRows := route.isInRowLayout() && route.leftwards
 	if !f.highlightsLastStep || !isReplyInRows || f.areSeparated(route.from, route.to) {
 		return false
 	}
 
-	if tip.Text != refusedMark { // every link enters its card from the left
+	if isArrowhead := tip.Text != refusedMark; isArrowhead {
 		tip.Text = "▸"
 	}
 	line := append(slices.Clip(body), tip)
 	endX, endY := route.Path[len(route.Path)-1].Cell()
 	label := Rect{X: endX - line.Width(), Y: endY, W: line.Width(), H: 1}
 
-	// The label must not cover a vertical line. Clients are at the top, above the servers' vertical lines.
-	leftmost := f.firstLaneColumn()
-	if f.isClientGroup(route.to.group) {
-		leftmost = f.plan.trunkColumn(clientTrunk) + 1
-	}
-	if label.X < leftmost || !f.plan.isClear(label, route.from, route.to) {
+	if label.X < f.leftmostLabelColumn(route.to) || !f.plan.isClear(label, route.from, route.to) {
 		return false
 	}
 	return f.addMark(Mark{Text: Text{label.X, label.Y, line}, Target: Target{Host: route.From, Peer: route.To}})
+}
+
+// leftmostLabelColumn returns the smallest x at which a label at the left of a host's card covers none of the links'
+// vertical lines (trunks).
+func (f *frame) leftmostLabelColumn(h *host) int {
+	if f.isClientGroup(h.group) { // clients are at the top, where the servers' trunks do not reach
+		return f.plan.trunkColumn(clientTrunk) + 1
+	}
+	return f.firstLaneColumn()
 }
 
 // explainCrashedSender adds a remark to the label of an arrival if its sender is down, since the message would
@@ -278,6 +293,9 @@ func (f *frame) markPath(path Path, fraction float64, line Line) {
 	}
 }
 
+// lossSymbol marks the place where a message was lost.
+var lossSymbol = Span{Text: lostMark, Style: Danger | Bold}
+
 // addLosses marks each message that has just been lost.
 func (f *frame) addLosses() {
 	if f.isLocalView() {
@@ -306,37 +324,53 @@ func (f *frame) isLastSimulatedLoss(m *engine.Message) bool {
 	return f.Time.Losses[len(f.Time.Losses)-1].Choice(engine.DropMsg) == m.Choice(engine.DropMsg)
 }
 
-// addLoss draws a lost message. progress is the fraction of its flight that it had completed.
+// addLoss draws a lost message. progress is the fraction of its flight that it had completed. A picture that
+// highlights its last step omits earlier losses, which the user can find in the timeline.
 func (f *frame) addLoss(m *engine.Message, progress float64) {
 	look := f.lookOf(m)
 	route := f.routeOf(m)
 
-	isJustLost := f.isDroppedByLastStep(m)
-	if f.highlightsLastStep && !isJustLost { // the timeline has the earlier losses
-		return
+	if f.isDroppedByLastStep(m) {
+		f.addIdleLink(route)
+		f.lightLink(route, f.passablePart(route), look.hue, Recent)
+		f.placeLossLabelOrMark(m, route, progress)
+	} else if !f.highlightsLastStep {
+		f.addEarlierLoss(m, route, progress)
 	}
+}
 
-	if !f.Running {
+// addEarlierLoss draws a message that the simulated network lost a moment ago, without highlighting its link.
+// progress is the fraction of its flight that it had completed.
+func (f *frame) addEarlierLoss(m *engine.Message, route *Route, progress float64) {
+	if isPaused := !f.Running; isPaused {
 		f.addIdleLink(route)
 	}
-	if isJustLost {
-		f.lightLink(route, f.passablePart(route), look.hue, Recent)
-	} else if f.isMisleadingLoss(look, route) {
+
+	look := f.lookOf(m)
+	if f.isMisleadingLoss(look, route) {
 		return
 	}
 
-	mark := Span{Text: lostMark, Style: Danger | Bold}
-	if isJustLost || f.deservesLossLabel(look, route) {
-		if isPlaced := f.placeLossLabel(m, route, mark, progress); isPlaced {
-			return
-		}
+	if f.deservesLossLabel(look, route) {
+		f.placeLossLabelOrMark(m, route, progress)
+	} else {
+		f.placeLossMark(route, progress)
 	}
-	f.placeLossMark(route, mark, progress)
+}
+
+// placeLossLabelOrMark labels a lost message. If no label fits, it only marks the place of the loss.
+func (f *frame) placeLossLabelOrMark(m *engine.Message, route *Route, progress float64) {
+	if isPlaced := f.placeLossLabel(m, route, progress); !isPlaced {
+		f.placeLossMark(route, progress)
+	}
 }
 
 // isDroppedByLastStep reports whether the run is paused at the step that dropped m.
 func (f *frame) isDroppedByLastStep(m *engine.Message) bool {
-	return f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 && f.lastStep().Taken.Same(m)
+	if f.Running || len(f.recent) == 0 {
+		return false
+	}
+	return f.lastChoice().Verb == engine.DropMsg && f.lastStep().Taken.Same(m)
 }
 
 // isMisleadingLoss reports whether marking a lost message on its route would confuse the user.
@@ -359,26 +393,26 @@ func (f *frame) deservesLossLabel(look *messageLook, r *Route) bool {
 }
 
 // placeLossMark puts a mark where a message was lost, after the fraction progress of its flight.
-func (f *frame) placeLossMark(route *Route, mark Span, progress float64) {
+func (f *frame) placeLossMark(route *Route, progress float64) {
 	if route.isInRowLayout() {
-		f.markPath(f.lanePath(route), progress, Line{mark})
+		f.markPath(f.lanePath(route), progress, Line{lossSymbol})
 		return
 	}
 
 	if f.cuts.has(route.from, route.to) {
 		progress = min(1, 2*progress) // the way up to the cut represents the first half of the flight
 	}
-	f.markPath(f.passablePart(route), progress, Line{mark})
+	f.markPath(f.passablePart(route), progress, Line{lossSymbol})
 }
 
 // placeLossLabel places the longest label of a lost message that fits, and reports whether there is one.
-func (f *frame) placeLossLabel(m *engine.Message, route *Route, mark Span, progress float64) bool {
+func (f *frame) placeLossLabel(m *engine.Message, route *Route, progress float64) bool {
 	style := Danger
 	if f.highlightsLastStep {
 		style |= Filled | Bold
 	}
 	word := Span{Text: "lost ", Style: style}
-	place := func(body Line) bool { return f.placeStoppedLabel(m, pointAlong(route, body, mark), progress) }
+	place := func(body Line) bool { return f.placeStoppedLabel(m, pointAlong(route, body, lossSymbol), progress) }
 
 	for _, form := range f.fittingForms(f.lookOf(m), route) {
 		body := formatBody(form, style, style)

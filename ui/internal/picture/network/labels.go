@@ -130,29 +130,32 @@ func (f *frame) newRangeLook(group []*messageDraft) *messageLook {
 	for _, d := range group {
 		slots = append(slots, f.lookOf(d.Message).slot)
 	}
+
 	first, last := slices.Min(slots), slices.Max(slots)
 	text := "slots " + itoa(first) + "–" + itoa(last)
-	if last-first+1 != len(slots) {
+	if areConsecutive := last-first+1 == len(slots); !areConsecutive {
 		text = itoa(len(slots)) + " slots"
 	}
-	look := *f.lookOf(group[0].Message)
+
+	look := *f.lookOf(group[0].Message) // a copy, because the original is cached
 	look.forms = []labelForm{{text: look.name + " " + text}, {text: text, nameless: true}}
 	return &look
 }
 
-// currentLook returns the look of a message in this frame. In a recording of external programs, a message that is
-// known never to arrive is grey from the step that sends it.
+// currentLook returns the look of a message in this frame. In a recording of external programs, a new message that is
+// known never to arrive is grey. Older ones need no special look, because classify marks them as stuck.
 func (f *frame) currentLook(d *messageDraft) *messageLook {
 	look := f.lookOf(d.Message)
-	isExternal := f.sys.Protocol().Outside
-	if !isExternal || d.tier != freshTier || !f.isObsolete(d.Message) {
-		return look
-	}
 
-	grey := *look
-	grey.hue = Muted
-	grey.payloadHue = Muted
-	return &grey
+	isRecording := f.sys.Protocol().Outside
+	isNewButNeverArrives := isRecording && d.tier == freshTier && f.isObsolete(d.Message)
+	if isNewButNeverArrives {
+		grey := *look
+		grey.hue = Muted
+		grey.payloadHue = Muted
+		return &grey
+	}
+	return look
 }
 
 // addForms lists the wordings of a message's label in look, longest first. A label has a name, details such as a
@@ -180,38 +183,47 @@ func namesWithDetails(chip *engine.Chip) (texts []string) {
 	return texts
 }
 
-// addFormsWithoutPayload lists the labels of a message that carries no value, from "Prepare 1.P1" down to its name.
+// addFormsWithoutPayload lists the labels of a message that carries no value, longest first: "Prepare 1.P1", and then
+// "Prepare". A message with a long name is shortened to its details instead: "RequestVote term 2", and then "term 2".
 func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
-	short := cmp.Or(chip.Short, chip.Name)
+	shortName := cmp.Or(chip.Short, chip.Name)
 	texts := namesWithDetails(chip)
 
-	// A long name is dropped before the details are, except in a real system, which is known by such names.
-	if Width(short) > longNameWidth && !n.isRealSystem() {
+	// A model of a product, such as Kafka, keeps even long names, because users know its messages by them.
+	mayOmitName := Width(shortName) > longNameWidth && !n.isRealSystem()
+	if mayOmitName {
 		texts = append(texts, chip.Details...)
 	}
+	texts = append(texts, chip.Name, shortName)
 
-	for _, text := range append(texts, chip.Name, short) {
-		n.addLabelForm(look, chip, text, "")
+	const noPayload = ""
+	for _, text := range texts {
+		n.addLabelForm(look, chip, text, noPayload)
 	}
 }
 
-// addFormsWithPayload lists the labels that have a message's name and one wording of its payload.
+// addFormsWithPayload lists the labels that have a message's name and its payload, such as "Promise 2.P2 fig" and
+// "Promise fig". payloads are the wordings of the payload, longest first.
 func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payloads []string) {
-	short := cmp.Or(chip.Short, chip.Name)
-	texts := append(namesWithDetails(chip), chip.Name, short)
+	detailedNames := namesWithDetails(chip)
+	bareNames := []string{chip.Name, cmp.Or(chip.Short, chip.Name)}
 
 	for i, payload := range payloads {
-		// A promise for ballot 2.P2 may report the vote "1.P1 fig". Without the details, "Promise 1.P1 fig" would
-		// seem to promise the wrong ballot.
-		startsWithBallot := strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
-		isShortest := i == len(payloads)-1
-		needsDetails := chip.Details != nil && startsWithBallot && !isShortest
+		for _, name := range detailedNames {
+			n.addLabelForm(look, chip, name, payload)
+		}
 
-		for _, text := range texts {
-			hasDetails := text != chip.Name && text != short
-			if hasDetails || !needsDetails {
-				n.addLabelForm(look, chip, text, payload)
-			}
+		// A promise for ballot 2.P2 may report the vote "1.P1 fig". With the bare name, "Promise 1.P1 fig" would
+		// seem to promise the wrong ballot. Skip that wording if a shorter payload can take its place.
+		startsWithBallot := strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
+		isMisleading := chip.Details != nil && startsWithBallot
+		hasShorterPayload := i < len(payloads)-1
+		if isMisleading && hasShorterPayload {
+			continue
+		}
+
+		for _, name := range bareNames {
+			n.addLabelForm(look, chip, name, payload)
 		}
 	}
 }
@@ -246,12 +258,13 @@ func findDetail(chip *engine.Chip, text string) string {
 	return ""
 }
 
-// addLabelForm adds one wording of a message's label to look. It consists of a text, such as "Promise 2.P2", and a
-// payload, such as "pear". Either may be empty.
+// addLabelForm adds one wording of a message's label to look. text has the message's name, its details or both:
+// "Promise", "2.P2" or "Promise 2.P2". payload is a value, such as "pear". Either may be empty.
 func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
+	isOnlyDetails := slices.Contains(chip.Details, text)
 	form := labelForm{
-		evidence: payload + findDetail(chip, text), // what the label tells besides the message's name
-		nameless: text == "" || slices.Contains(chip.Details, text),
+		nameless: text == "" || isOnlyDetails,
+		evidence: payload + findDetail(chip, text), // compared later, to see if a shorter wording loses information
 	}
 
 	if chip.Denied && !strings.Contains(text, refusedMark) {
@@ -324,37 +337,56 @@ func pointAlong(r *Route, body Line, tip ...Span) Line {
 	return append(tip, body...)
 }
 
-// formatLabel returns the label of a message in flight: its number key, its text and an arrowhead. hostNames, such as
-// "P1▸A2", follows the arrowhead, and may be empty. A delayed or blocked message has a symbol instead of the arrowhead.
+// noHostNames is the argument of formatLabel for a label that names neither its sender nor its receiver.
+const noHostNames = ""
+
+// formatLabel returns the label of a message in flight: its number key, its text and a tip, which is usually an
+// arrowhead. hostNames, such as "P1▸A2", follows the tip, and may be empty.
 func (f *frame) formatLabel(d *messageDraft, form labelForm, hostNames string) Line {
-	text, payload := f.labelStyles(d)
-	body := formatBody(form, text, payload)
+	textStyle, payloadStyle := f.labelStyles(d)
+	body := formatBody(form, textStyle, payloadStyle)
 	if d.number > 0 {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
 
-	isCut := f.cuts.has(d.from, d.to)
-	isLostToCut := isCut && f.Next.Verb == engine.DropMsg // the mark of the cut explains that best
-	head := Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: text.Role() | Bold | Arrow}
-	switch {
-	case d.isDelayed:
-		head = Span{Text: delayMark, Style: Select | Filled | Bold}
-	case d.tier == nextTier && !isLostToCut:
-		head = f.formatNextArrow(head.Text, d.route, form)
+	tip := f.formatTip(d, textStyle.Role())
+	if f.isMarkedAsNext(d) {
 		body = f.prefixNextVerb(body)
-	case isCut:
-		head = Span{Text: cutMark, Style: Danger | Bold}
+		tip = f.formatNextArrow(d.route, form)
 	}
 
-	if hostNames == "" {
-		return pointAlong(d.route, body, head)
+	if hostNames == noHostNames {
+		return pointAlong(d.route, body, tip)
 	}
-	return pointAlong(d.route, body, head, Span{Text: " "}, Span{Text: hostNames})
+	return pointAlong(d.route, body, tip, Span{Text: " "}, Span{Text: hostNames})
+}
+
+// formatTip returns the symbol at the front of a message's label. It is an arrowhead in the given colour, unless the
+// user has delayed the message or its link is cut.
+func (f *frame) formatTip(d *messageDraft, colour Style) Span {
+	switch {
+	case d.isDelayed:
+		return Span{Text: delayMark, Style: Select | Filled | Bold}
+	case f.cuts.has(d.from, d.to):
+		return Span{Text: cutMark, Style: Danger | Bold}
+	}
+	return Span{Text: arrowFor(d.route.heading(), f.ASCII), Style: colour | Bold | Arrow}
+}
+
+// isMarkedAsNext reports whether a message's label announces that the next step takes it. A delayed message keeps
+// its delay symbol instead. A message about to be dropped on a cut link keeps its scissors, which explain the loss.
+func (f *frame) isMarkedAsNext(d *messageDraft) bool {
+	if d.tier != nextTier {
+		return false
+	}
+	isDroppedAtCut := f.Next.Verb == engine.DropMsg && f.cuts.has(d.from, d.to)
+	return !d.isDelayed && !isDroppedAtCut
 }
 
 // formatNextArrow returns the arrowhead of the message that is taken next. It is filled if the user has selected
 // the message, and else doubled if the label has a cell to spare.
-func (f *frame) formatNextArrow(arrow string, r *Route, form labelForm) Span {
+func (f *frame) formatNextArrow(r *Route, form labelForm) Span {
+	arrow := arrowFor(r.heading(), f.ASCII)
 	head := Span{Text: arrow, Style: Select | Bold | Arrow}
 
 	// A label that has already given up its name or its padding cannot shrink to make room for a second arrowhead.
@@ -378,7 +410,8 @@ func (f *frame) prefixNextVerb(body Line) Line {
 	return slices.Insert(body, 0, Span{Text: " " + f.Next.Verb.String() + ":", Style: Select | Filled | Bold})
 }
 
-// formatDots returns one dot for each message. Resting ones also get an arrowhead.
+// formatDots returns one dot for each message on a link, with "…" for those beyond maxDots. Dots that do not move
+// also get an arrowhead, to show their direction.
 func (f *frame) formatDots(group []*messageDraft) (line Line) {
 	first := group[0]
 	for _, d := range group[:min(len(group), maxDots)] {
@@ -399,5 +432,7 @@ func (f *frame) formatDots(group []*messageDraft) (line Line) {
 	if first.isMoving() {
 		return line
 	}
-	return pointAlong(first.route, line, Span{Text: arrowFor(first.route.heading(), f.ASCII), Style: line[0].Style | Arrow})
+	firstDot := line[0]
+	arrowhead := Span{Text: arrowFor(first.route.heading(), f.ASCII), Style: firstDot.Style | Arrow}
+	return pointAlong(first.route, line, arrowhead)
 }

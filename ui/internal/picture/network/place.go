@@ -11,7 +11,8 @@ type room struct {
 	run  []uint16 // for each cell, the number of free cells from it to the right
 }
 
-// newRoom returns the room of an empty picture of w by h cells.
+// newRoom returns a map of free space for an empty picture of w by h cells. Each cell stores the length of the run of
+// free cells that starts there, so that one lookup shows whether a text fits.
 func newRoom(w, h int) *room {
 	emptyRow := make([]uint16, max(0, w))
 	for x := range emptyRow {
@@ -54,6 +55,9 @@ func (r *room) findOnPath(path Path, point, width int) (at cell, found bool) {
 	}
 	return cell{}, false
 }
+
+// acceptAnyPlace is the filter for findNear when any free place will do.
+func acceptAnyPlace(Rect) bool { return true }
 
 // findNear returns the free place for a text of a width whose middle is nearest to a cell. If accept is
 // not nil, it must accept the place.

@@ -14,9 +14,17 @@ func (f *frame) noteQueued() {
 		if h == nil || f.notes[h.index].notable {
 			continue
 		}
-		args, _ := engine.SplitVia(call.Args())
-		words := append([]string{call.Kind}, args...)
-		texts := []string{sanitize("then: " + strings.Join(words, " ")), sanitize("then: " + words[len(words)-1]), "queued"}
-		f.notes[h.index] = cardNote{texts: texts, style: Select | Bold}
+		f.notes[h.index] = cardNote{texts: describeQueuedCall(call), style: Select | Bold}
 	}
+}
+
+// describeQueuedCall returns the wordings for a request that waits for its client, longest first. For
+// "put lunch soup via B", they are "then: put lunch soup", "then: soup" and "queued".
+func describeQueuedCall(call engine.Choice) []string {
+	args, _ := engine.SplitVia(call.Args())
+	words := append([]string{call.Kind}, args...)
+
+	full := sanitize("then: " + strings.Join(words, " "))
+	lastWordOnly := sanitize("then: " + words[len(words)-1])
+	return []string{full, lastWordOnly, "queued"}
 }

@@ -9,7 +9,12 @@ import (
 // This file marks a set of rows, such as an in-sync set, and a position in a log.
 
 // addRail draws a bracket at the right of the cards of a set of nodes that the protocol's status names, such as
-// Kafka's in-sync replicas, with the set's name on top.
+// Kafka's in-sync replicas, with the set's name on top:
+//
+//	    ISR
+//	B1 ──┤
+//	B2   │
+//	B3 ──╯
 func (f *frame) addRail() {
 	if f.plan.rail.W == 0 || f.isLocalView() {
 		return
@@ -22,7 +27,7 @@ func (f *frame) addRail() {
 	var rows []int
 	for _, h := range f.hosts {
 		if f.isAmong(h, set.Nodes) {
-			rows = append(rows, f.plan.laneRow(f.boxes[h.index], firstTrunk))
+			rows = append(rows, f.plan.mainRow(f.boxes[h.index]))
 		}
 	}
 	if rows == nil {
@@ -30,12 +35,14 @@ func (f *frame) addRail() {
 	}
 
 	left := f.plan.rail.X
+	spineX := left + 2
 	top := slices.Min(rows) - 1
 	for _, y := range rows {
-		f.addRule("rail", Good, cell{left, y}, cell{left + 2, y}, cell{left + 2, top})
+		f.addRule("rail", Good, cell{left, y}, cell{spineX, y}, cell{spineX, top})
 	}
+
 	name := Line{{Text: f.displayText(set.Text), Style: Good | Bold}}
-	f.addMark(Mark{Text: Text{left + 1, top, name.truncate(f.plan.rail.W - 1)}})
+	f.addMark(Mark{Text: Text{spineX - 1, top, name.truncate(f.plan.rail.W - 1)}})
 }
 
 // addPosition draws a labelled ▼ above the logs at a position that the protocol declares, such as Kafka's high

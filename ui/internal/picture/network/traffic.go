@@ -38,28 +38,38 @@ func (m *message) isMoving() bool { return m.progress >= 0 }
 // readTraffic returns the messages that the picture shows, in the order in which they were sent, each with its
 // tier of importance.
 func (f *frame) readTraffic() []message {
-	// A node cannot see the network. With AtDoor, the picture has just the message that is about to arrive.
-	if f.Quiet || (f.isLocalView() && !f.AtDoor) {
+	hidesMessages := f.Quiet
+	showsOnlyNext := f.AtDoor
+
+	// A node cannot see the network, so its local view shows at most the message that is about to arrive.
+	if hidesMessages || (f.isLocalView() && !showsOnlyNext) {
 		return nil
 	}
 	all := slices.DeleteFunc(f.listInFlight(), func(m message) bool { return f.isHidden(m.Message) })
 
-	// Each of these tiers overrides those before it: delayed, with a number key, and next.
+	// Each of these tiers overrides those before it.
 	f.markDelayed(all)
-	for i, c := range f.Press {
+	f.markNumbered(all)
+	if m := findMessage(all, f.Next); m != nil {
+		m.tier = nextTier
+	}
+
+	if showsOnlyNext {
+		return slices.DeleteFunc(all, func(m message) bool { return m.tier != nextTier })
+	}
+	return all
+}
+
+// markNumbered marks the messages that the user can choose with a number key. If several keys act on one message,
+// it shows the lowest.
+func (f *frame) markNumbered(all []message) {
+	numberedChoices := f.Press
+	for i, c := range numberedChoices {
 		if m := findMessage(all, c); m != nil && m.number == 0 {
 			m.tier = numberedTier
 			m.number = i + 1
 		}
 	}
-	if m := findMessage(all, f.Next); m != nil {
-		m.tier = nextTier
-	}
-
-	if f.AtDoor {
-		all = slices.DeleteFunc(all, func(m message) bool { return m.tier != nextTier })
-	}
-	return all
 }
 
 // notMoving is the progress of a message that rests on its link.
@@ -127,7 +137,8 @@ func (f *frame) isFresh(m *message) bool {
 // isStuck reports whether a message loses its label because it is blocked or obsolete. A message that the text below
 // the picture is about never does.
 func (f *frame) isStuck(m *message) bool {
-	isOnlyMessageOfLesson := f.NamesDots && len(f.World.Flight()) == 1
+	isLesson := f.NamesDots // only lessons explain the dots
+	isOnlyMessageOfLesson := isLesson && len(f.World.Flight()) == 1
 	if isOnlyMessageOfLesson || f.isNarratedNext(m.Envelope) {
 		return false
 	}
@@ -136,30 +147,40 @@ func (f *frame) isStuck(m *message) bool {
 	return isBlocked || f.isObsolete(m.Message)
 }
 
-// findMessage returns the message that a choice takes, or nil. The choice may omit the key and the
-// text.
-func findMessage(all []message, c engine.Choice) (found *message) {
+// findMessage returns the message that a choice acts on, or nil. An empty Kind, Key or Text in the choice is a
+// wildcard, but a message with exactly that Key and Text is preferred. Among such exact matches, a message that the
+// user has delayed comes last, because its copies overtake it.
+func findMessage(all []message, c engine.Choice) *message {
 	if !c.Verb.OfMessage() {
 		return nil
 	}
+
+	var exactButDelayed, firstInexact *message
 	for i := range all {
 		m := &all[i]
-		if m.From != c.From || m.To != c.To || (c.Kind != "" && m.Kind != c.Kind) {
+		if !m.matchesChoice(&c) {
 			continue
 		}
 
 		isExact := m.Key == c.Key && m.Text == c.Text
-		isPartial := (c.Key == "" || m.Key == c.Key) && (c.Text == "" || m.Text == c.Text)
 		switch {
 		case isExact && !m.isDelayed:
 			return m
-		case isExact: // an identical message may follow, which overtakes this delayed one
-			found = m
-		case isPartial && found == nil:
-			found = m
+		case isExact:
+			exactButDelayed = m
+		case firstInexact == nil:
+			firstInexact = m
 		}
 	}
-	return found
+	return cmp.Or(exactButDelayed, firstInexact)
+}
+
+// matchesChoice reports whether a choice describes the message. An empty Kind, Key or Text in the choice is a wildcard.
+func (m *message) matchesChoice(c *engine.Choice) bool {
+	return m.From == c.From && m.To == c.To &&
+		(c.Kind == "" || m.Kind == c.Kind) &&
+		(c.Key == "" || m.Key == c.Key) &&
+		(c.Text == "" || m.Text == c.Text)
 }
 
 // sortTraffic sorts messages, given oldest first, into the order in which they get room: by tier of importance, and

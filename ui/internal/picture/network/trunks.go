@@ -76,7 +76,8 @@ func (f *frame) isAnsweredByRequest(m *engine.Message) bool {
 	if !f.highlightsLastStep || f.lastStep().Taken != m {
 		return false
 	}
-	return slices.ContainsFunc(f.lastStep().Sent, func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).isReply })
+	isRequestToSender := func(sent *engine.Message) bool { return sent.To == m.From && !f.lookOf(sent).isReply }
+	return slices.ContainsFunc(f.lastStep().Sent, isRequestToSender)
 }
 
 // assignTrunks numbers the trunks, the vertical lines that carry each server's requests to the other rows. A server
@@ -85,33 +86,46 @@ func (f *frame) assignTrunks(contents []*content) {
 	owners, busy := f.listTrunkOwners(contents)
 	f.trunks = keepTrunks(f.plan.trunks, owners, busy)
 
-	isPartitioned := f.sides != nil
 	for _, h := range owners {
-		// A partition's wall may hide the links of all trunks but the first, so one server on each side moves there.
-		movesToFirst := isPartitioned && !slices.Contains(busy, h) && !f.isTrunkTaken(firstTrunk, h)
-
-		// When the partition heals, those servers collide.
-		collides := f.isTrunkTaken(f.trunks[h], h)
-
-		if movesToFirst || collides {
-			delete(f.trunks, h)
+		hasMovingMessage := slices.Contains(busy, h)
+		if f.needsNewTrunk(h, hasMovingMessage) {
+			f.trunks[h] = f.lowestFreeTrunk(h)
 		}
-		f.trunkOf(h) // assigns the lowest free number if h has none
 	}
 	f.plan.trunks = f.trunks // for the next frame
 }
 
-// keepTrunks returns the entries of previous, a numbering of the hosts' vertical lines, that carry over to the next
-// frame. Only owners still need a line. To close gaps in the numbering, hosts with high numbers are dropped too, for
-// the caller to renumber, unless they are busy with a moving message.
-func keepTrunks(previous map[*host]int, owners, busy []*host) map[*host]int {
+// needsNewTrunk reports whether a server should take the lowest free trunk. Trunks are the numbered vertical lines
+// that carry the servers' requests. Each side of a partition numbers its trunks separately.
+func (f *frame) needsNewTrunk(h *host, hasMovingMessage bool) bool {
+	current, hasTrunk := f.trunks[h]
+	if !hasTrunk {
+		return true
+	}
+	if f.isTrunkTakenOnSideOf(h, current) { // two servers can have the same number after a partition heals
+		return true
+	}
+	if hasMovingMessage { // the message's label would jump
+		return false
+	}
+
+	// The wall that shows a partition may hide the links of all trunks but the first, so that one is preferred.
+	isPartitioned := f.sides != nil
+	return isPartitioned && !f.isTrunkTakenOnSideOf(h, firstTrunk)
+}
+
+// keepTrunks returns the hosts that keep their vertical line (trunk) from the previous frame, each with the line's
+// number. needed lists the hosts that still need a line, and busy those with a message moving on it.
+func keepTrunks(previous map[*host]int, needed, busy []*host) map[*host]int {
 	kept := map[*host]int{}
 	for h, number := range previous {
-		if slices.Contains(owners, h) {
+		if slices.Contains(needed, h) {
 			kept[h] = number
 		}
 	}
 
+	// The numbers should run from 0 without gaps. From {A: 0, C: 2}, drop C, so that the caller can give it 1.
+	// A busy host stays, because its message would jump.
 	count := len(kept)
 	maps.DeleteFunc(kept, func(h *host, number int) bool { return number >= count && !slices.Contains(busy, h) })
 	return kept
@@ -147,34 +161,46 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 			owners = append(owners, f.requesterOf(s.Taken))
 		}
 	}
-	return slices.DeleteFunc(owners, func(h *host) bool { return f.isClientGroup(h.group) }), busy
+
+	isClient := func(h *host) bool { return f.isClientGroup(h.group) } // all clients share one fixed trunk
+	return slices.DeleteFunc(owners, isClient), busy
 }
 
-// isCoordinating reports whether a live host leads, or is running an election or a request. In the latter case, its
-// card has the colour of that round.
+// isCoordinating reports whether a card shows its host as a live leader, or as running a round: an election, a ballot
+// or a request. A card shows a round by its colour, so a round whose owner has no colour does not count.
 func isCoordinating(c *content) bool {
-	return !c.down && (c.leads || (c.hue != Plain && c.hasActiveRound))
+	showsRound := c.hasActiveRound && c.hue != Plain
+	return !c.down && (c.leads || showsRound)
 }
 
-// trunkOf returns the number of a host's trunk. If it has none, it gets the first that is free.
-func (f *frame) trunkOf(h *host) int {
+// ensureTrunk returns the number of a host's trunk, the vertical line that carries its requests. It assigns a number
+// if the host has none yet. All clients share one trunk.
+func (f *frame) ensureTrunk(h *host) int {
 	if f.isClientGroup(h.group) {
 		return clientTrunk
 	}
-	trunk, known := f.trunks[h]
-	if !known {
-		for f.isTrunkTaken(trunk, h) {
-			trunk++
-		}
+
+	trunk, hasTrunk := f.trunks[h]
+	if !hasTrunk {
+		trunk = f.lowestFreeTrunk(h)
 		f.trunks[h] = trunk
 	}
 	return trunk
 }
 
-// isTrunkTaken reports whether a host other than h uses the trunk with this number. Hosts on different sides of a
-// partition's wall can share a number, because their lines do not meet.
-func (f *frame) isTrunkTaken(trunk int, h *host) bool {
-	if f.hasChain && trunk == firstTrunk { // the links of the chain run there
+// lowestFreeTrunk returns the lowest number that a server's vertical line (trunk) can have without overlapping another.
+func (f *frame) lowestFreeTrunk(h *host) int {
+	trunk := firstTrunk
+	for f.isTrunkTakenOnSideOf(h, trunk) {
+		trunk++
+	}
+	return trunk
+}
+
+// isTrunkTakenOnSideOf reports whether a host other than h uses the vertical line (trunk) with this number. Hosts on
+// different sides of a partition's wall can share a number, because their lines do not meet.
+func (f *frame) isTrunkTakenOnSideOf(h *host, trunk int) bool {
+	if f.hasChain && trunk == firstTrunk { // reserved for the links of a replication chain
 		return true
 	}
 	for other, taken := range f.trunks {
@@ -208,11 +234,16 @@ func (f *frame) trunkRoute(from, to, requester *host) *Route {
 func (f *frame) newTrunkLink(from, to, requester *host) trunkLink {
 	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
 
-	isReply := from != requester
-	if link.chained { // in a replication chain, requests go down and replies go up
-		isReply = f.boxes[from.index].Y > f.boxes[to.index].Y
+	// Each requester has its own vertical line (trunk), but all links of a replication chain share the first.
+	if link.chained {
+		link.trunk = firstTrunk
 	} else {
-		link.trunk = f.trunkOf(requester)
+		link.trunk = f.ensureTrunk(requester)
+	}
+
+	isReply := from != requester
+	if link.chained { // in a chain, requests go down and replies go up
+		isReply = f.boxes[from.index].Y > f.boxes[to.index].Y
 	}
 
 	// A message that a partition blocks is reversed too, so that its label stays beside its sender.
@@ -224,22 +255,28 @@ func (f *frame) newTrunkLink(from, to, requester *host) trunkLink {
 }
 
 // laneRow returns the y at which a link enters a card from one of the numbered vertical lines (trunks) at its left.
-// Different trunks get different lines of the card, so that their labels do not collide, and wrap around if the card
-// is too low. Servers' trunks count from 0, and the clients' trunk is -1.
-func (p *plan) laneRow(box Rect, trunk int) int {
-	// In a table, trunk 0 meets the replica's name in the first line, and all others come below it.
-	if isInTable := p.hasTable && box.Y > p.heading.Y; isInTable {
-		return box.Y + abs(trunk)%box.H
+// Trunks are spread over the card's lines, so that their labels do not collide. They wrap around on a short card.
+//
+//	clientTrunk (-1) ──╭────╮
+//	firstTrunk   (0) ──│ S2 │
+//	next trunk   (1) ──╰────╯
+func (p *plan) laneRow(card Rect, trunk int) int {
+	// In a table, firstTrunk meets the replica's name in the top line. Nothing is above that line, so clientTrunk
+	// shares the second line with trunk 1.
+	if isInTable := p.hasTable && card.Y > p.heading.Y; isInTable {
+		return card.Y + abs(trunk)%card.H
 	}
 
-	// Elsewhere, trunk 0 meets the middle line, with the clients above it and the others below.
-	middle := (box.H - 1) / 2
+	middle := (card.H - 1) / 2
 	line := middle + trunk
-	if p.hasChain && trunk > firstTrunk { // skip the line by which the chain leaves the card
+	if p.hasChain && trunk > firstTrunk { // skip the line by which a replication chain leaves the card
 		line++
 	}
-	return box.Y + (line+box.H)%box.H
+	return card.Y + (line+card.H)%card.H
 }
+
+// mainRow returns the y at which a single link meets a card: the card's middle line or, in a table, its top line.
+func (p *plan) mainRow(card Rect) int { return p.laneRow(card, firstTrunk) }
 
 // trunkColumn returns the column of a trunk. The later ones run between the first.
 func (p *plan) trunkColumn(trunk int) int {
@@ -322,7 +359,7 @@ func (p *plan) exitCell(link trunkLink) cell {
 	case link.chained: // a replication chain enters a card in the middle, and leaves by its last line
 		return cell{card.X, card.Y + card.H - 1}
 	case link.trunk == clientTrunk: // a client has only this link, so it uses the card's main line
-		return cell{card.X, p.laneRow(card, firstTrunk)}
+		return cell{card.X, p.mainRow(card)}
 	}
 	return cell{card.X, p.laneRow(card, link.trunk)}
 }
@@ -339,9 +376,13 @@ func otherRows(box Rect, y int) (rows []int) {
 	return rows
 }
 
-// misleadingPlaces returns where the label of a link between rows must not be: left of minX, where it would cover
-// the vertical lines of links, and in otherLanes, where it would seem to belong to another link.
-func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []int) {
+// misleadingPlaces returns where a label in the row layout must not be. Left of minX, it would cover the links'
+// vertical lines (trunks). On another link's horizontal line (lane), it would seem to belong to that link.
+//
+//	│ │minX
+//	╰─┼── label ▶│ card │  the label's own lane
+//	  ╰──────────╰──────╯  one of otherLaneYs
+func (f *frame) misleadingPlaces(r *Route, labelWidth int) (minX int, otherLaneYs []int) {
 	if !r.isInRowLayout() || !r.hasLane() {
 		return 0, nil
 	}
@@ -354,42 +395,56 @@ func (f *frame) misleadingPlaces(r *Route, width int) (minX int, otherLanes []in
 	}
 	for _, trunk := range f.trunks {
 		if y := f.plan.laneRow(card, trunk); y != ownLane.y {
-			otherLanes = append(otherLanes, y)
+			otherLaneYs = append(otherLaneYs, y)
 		}
 	}
 
-	minX = min(f.firstLaneColumn(), ownLane.right-width) // a long label may start as far left as it has to
-	return minX, otherLanes
+	minX = min(f.firstLaneColumn(), ownLane.right-labelWidth) // a long label may start as far left as it has to
+	return minX, otherLaneYs
 }
 
 // addTrunks draws the links of the row layout that are visible even while no message travels on them.
 func (f *frame) addTrunks(contents []*content) {
-	// The links of several senders would cross and distract from the last step, so then only cut links are drawn.
-	hasSeveralSenders := len(f.trunks) > 1 && !f.hasChain
-	showsOnlyCuts := f.highlightsLastStep && hasSeveralSenders
+	links := f.listRestingLinks(contents)
+	if f.highlightsLastStep {
+		links = f.omitDistractingLinks(links)
+	}
 
-	var drawn [][2]*host
-	for _, link := range f.listRestingLinks(contents) {
+	for _, link := range links {
 		from, to := link[0], link[1]
-		if f.highlightsLastStep && f.areSeparated(from, to) { // the partition's wall already shows this cut
+		requester := from
+		f.addIdleLink(f.trunkRoute(from, to, requester))
+	}
+}
+
+// omitDistractingLinks returns the idle links that are still worth drawing while the picture highlights its last
+// step. Each link is a sender and a receiver.
+func (f *frame) omitDistractingLinks(links [][2]*host) (kept [][2]*host) {
+	hasSeveralSenders := len(f.trunks) > 1 && !f.hasChain
+
+	for _, link := range links {
+		from, to := link[0], link[1]
+		if f.areSeparated(from, to) { // the partition's wall already shows this cut
 			continue
 		}
 
-		isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
-		isUndrawnCut := isCut && !slices.Contains(drawn, [2]*host{to, from})
-		if !showsOnlyCuts || isUndrawnCut {
-			requester := from
-			f.addIdleLink(f.trunkRoute(from, to, requester))
-			drawn = append(drawn, link)
+		// The links of several senders would cross, so keep only enough of them to show each cut once.
+		if hasSeveralSenders {
+			isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
+			if !isCut || slices.Contains(kept, [2]*host{to, from}) {
+				continue
+			}
 		}
+		kept = append(kept, link)
 	}
+	return kept
 }
 
 // listRestingLinks returns the sender and the receiver of each link that is drawn even without a message. Unless the
 // protocol declares its links, they lead from each leader, candidate or coordinator to the members of its quorums.
 func (f *frame) listRestingLinks(contents []*content) (links [][2]*host) {
-	if f.subject.Links != nil {
-		return f.links
+	if areDeclared := f.subject.Links != nil; areDeclared {
+		return f.links // the declared links, resolved to visible hosts
 	}
 
 	for _, c := range contents {
@@ -397,13 +452,20 @@ func (f *frame) listRestingLinks(contents []*content) (links [][2]*host) {
 			continue
 		}
 		for _, peer := range f.hosts {
-			isQuorumMember := peer.group.role.Hub || (peer.group == c.host.group && peer.group == f.peers)
-			if peer != c.host && isQuorumMember && f.storesCurrentKey(peer) && !f.hidden.has(string(peer.id)) {
+			if peer != c.host && f.isQuorumMember(peer, c.host) && !f.hidden.has(string(peer.id)) {
 				links = append(links, [2]*host{c.host, peer})
 			}
 		}
 	}
 	return links
+}
+
+// isQuorumMember reports whether h is one of the hosts from which a coordinator collects its quorums. In a key-value
+// store, only the replicas of the current key are.
+func (f *frame) isQuorumMember(h, coordinator *host) bool {
+	isAcceptorOrReplica := h.group.role.Hub
+	arePeers := h.group == f.peers && coordinator.group == f.peers // such as two Raft servers
+	return (isAcceptorOrReplica || arePeers) && f.storesCurrentKey(h)
 }
 
 // trunkStyle returns the style of a link between rows. That is the colour of the host whose requests it carries,
@@ -416,6 +478,7 @@ func (f *frame) trunkStyle(r *Route, fallback Style) Style {
 		fallback = Muted
 	}
 
+	// Requests are drawn moving right, and replies left. A message that a partition blocks points left in either case.
 	requester := r.from
 	if isReply := r.leftwards && !f.areSeparated(r.from, r.to); isReply {
 		requester = r.to
@@ -468,9 +531,9 @@ func (f *frame) nameCutLane(r *Route) bool {
 	}
 
 	line := Line{{Text: " " + cutMark + " " + r.from.name + "–" + r.to.name + " cut ", Style: Danger | Bold}}
-	t, i := f.findPlace(r, line.Width(), restingPlace)
-	if t == nil || isBesideLane(r, t) {
+	at, found := f.findFixedPlace(r, line.Width(), restingPlace)
+	if !found || r.isBesideLane(at) {
 		return false
 	}
-	return f.addMark(Mark{Text: Text{t[i].x, t[i].y, line}, Target: Target{Host: r.From, Peer: r.To}})
+	return f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Host: r.From, Peer: r.To}})
 }
