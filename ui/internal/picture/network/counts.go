@@ -23,7 +23,7 @@ func (f *frame) isOverdue(d *messageDraft) bool {
 }
 
 // addCounts writes on each link how many of its messages have no label. The messages of links without room for
-// that are set aside for countSetAside.
+// that are set aside for addSetAsideCounts.
 func (f *frame) addCounts(drafts []*messageDraft) {
 	for _, d := range drafts {
 		if !d.placed && d.route.isInRowLayout() {
@@ -40,9 +40,9 @@ func (f *frame) addCounts(drafts []*messageDraft) {
 	}
 }
 
-// countSetAside writes a count, such as "2 in flight", for the messages that are not drawn yet. It tries their link,
+// addSetAsideCounts writes a count, such as "2 in flight", for the messages that are not drawn yet. It tries their link,
 // and then a short stub of that link beside a card. Messages without room on either go into one total for the picture.
-func (f *frame) countSetAside() {
+func (f *frame) addSetAsideCounts() {
 	var leftOver []*messageDraft
 	for _, group := range f.groupByLink(f.setAside) {
 		if isPlaced := f.placeCountOnLinkOrStub(group); !isPlaced {

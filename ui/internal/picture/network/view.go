@@ -255,7 +255,7 @@ func (f *frame) build() {
 
 	f.addDotKey()
 	f.addTally()
-	f.countSetAside()
+	f.addSetAsideCounts()
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
