@@ -52,8 +52,7 @@ func (s *settings) describeNewRisk(before, after *engine.World, v view, write, r
 // describeHarmlessOutage returns a sentence such as "E is not a replica of lunch, and holds no data." if a fault
 // has made exactly one node unreachable for the clients, and that node plays no part. Otherwise it returns "".
 func (s *settings) describeHarmlessOutage(before, after *engine.World, key string) string {
-	isUnaffected := func(id engine.NodeID) bool { return !s.hasClient(before, id) || s.hasClient(after, id) }
-	unreachable := slices.DeleteFunc(slices.Clone(s.shape.Nodes), isUnaffected)
+	unreachable := s.listNewlyUnreachable(before, after)
 	mayBeFallback := s.standIn != NobodyStandsIn // then even a node that is no replica can matter
 	if len(unreachable) != 1 || key == "" || mayBeFallback {
 		return ""
@@ -61,58 +60,88 @@ func (s *settings) describeHarmlessOutage(before, after *engine.World, key strin
 
 	id := unreachable[0]
 	isCoordinator := slices.ContainsFunc(s.waitingClients(before), func(c client) bool { return c.pending.via == id })
-	if isCoordinator || len(before.Node(id).(replica).store.list()) > 0 {
-		return ""
-	}
-	if slices.Contains(s.replicasOf(key, s.latestView(after)), id) {
+	holdsData := len(before.Node(id).(replica).store.list()) > 0
+	if isCoordinator || holdsData || s.isReplica(id, key, s.latestView(after)) {
 		return ""
 	}
 	return fmt.Sprintf("%s is not a replica of %s, and holds no data.", displayName(after, id), key)
 }
 
+// listNewlyUnreachable returns the nodes that a client could reach before a step, and no client can reach after it.
+func (s *settings) listNewlyUnreachable(before, after *engine.World) (nodes []engine.NodeID) {
+	for _, id := range s.shape.Nodes {
+		if s.isReachableByClient(before, id) && !s.isReachableByClient(after, id) {
+			nodes = append(nodes, id)
+		}
+	}
+	return nodes
+}
+
 // describeLostValues says which nodes still hold a value that the crashed node has lost: "The value tea survives
 // on B and C." If several values are lost, it describes the value with the fewest copies. If none is lost, it
 // returns "".
-func (s *settings) describeLostValues(before, after *engine.World, crashed engine.NodeID) (text string) {
-	fewest := len(s.shape.Nodes)
-	for _, e := range before.Node(crashed).(replica).store.list() {
-		for _, value := range listLive(e.object) {
-			holders, isReplaced := s.findHolders(after, e, value)
-			if slices.Contains(holders, crashed) || len(holders) >= fewest {
-				continue
-			}
-			fewest = len(holders)
+func (s *settings) describeLostValues(before, after *engine.World, crashed engine.NodeID) string {
+	losses := s.listLostValues(before, after, crashed)
+	if len(losses) == 0 {
+		return ""
+	}
 
-			names := prose.List(displayNames(after, holders))
-			switch {
-			case holders == nil:
-				text = fmt.Sprintf("It had the only stored copy of %s%s.", value, describeCopyInFlight(after, e.key, value))
-			case isReplaced:
-				text = fmt.Sprintf("The value %s, or a newer one, survives on %s.", value, names)
-			default:
-				text = fmt.Sprintf("The value %s survives on %s.", value, names)
-			}
+	rarest := slices.MinFunc(losses, func(a, b lostValue) int { return len(a.holders) - len(b.holders) })
+	if len(rarest.holders) == 0 {
+		return fmt.Sprintf("It had the only stored copy of %s%s.", rarest.value, describeCopyInFlight(after, rarest.key, rarest.value))
+	}
 
-			// The restarted node replies "not found", and that one reply may be a read quorum.
-			if holders != nil && s.quorumSize(&operation{key: e.key}) == 1 && s.notfoundOK {
-				text += " With R = 1, a read can miss it once " + displayName(after, crashed) + " is back."
-			}
-		}
+	survivor := rarest.value
+	if rarest.isReplaced {
+		survivor += ", or a newer one,"
+	}
+	text := fmt.Sprintf("The value %s survives on %s.", survivor, prose.List(displayNames(after, rarest.holders)))
+
+	// The restarted node replies "not found", and that one reply may be a read quorum.
+	readQuorum := s.quorumSize(&operation{key: rarest.key, write: false})
+	if readQuorum == 1 && s.notfoundOK {
+		text += " With R = 1, a read can miss it once " + displayName(after, crashed) + " is back."
 	}
 	return text
 }
 
-// findHolders returns the nodes, up or down, that store value or a newer version. The value belongs to an entry
-// that a crash may have destroyed. isReplaced is true if some holder has a newer version instead of the value.
-func (s *settings) findHolders(w *engine.World, lost entry, value string) (holders []engine.NodeID, isReplaced bool) {
+// lostValue is a value that one node has lost in a crash.
+type lostValue struct {
+	key, value string
+	holders    []engine.NodeID // the nodes that still store the value or a newer version
+	isReplaced bool            // some holder has a newer version instead of the value
+}
+
+// listLostValues returns the values that a node stored before its crash, and no longer stores after it.
+func (s *settings) listLostValues(before, after *engine.World, crashed engine.NodeID) (losses []lostValue) {
+	for _, e := range before.Node(crashed).(replica).store.list() {
+		for _, value := range listLive(e.object) {
+			holders, isReplaced := s.findHolders(after, e, value)
+			if !slices.Contains(holders, crashed) {
+				losses = append(losses, lostValue{key: e.key, value: value, holders: holders, isReplaced: isReplaced})
+			}
+		}
+	}
+	return losses
+}
+
+// findHolders returns the nodes, up or down, that store value or a newer version. original is the entry that
+// contained value before a crash. isReplaced is true if some holder has a newer version instead of the value.
+func (s *settings) findHolders(w *engine.World, original entry, value string) (holders []engine.NodeID, isReplaced bool) {
 	hasValue := func(e entry) bool { return isLive(e.object, value) }
-	replacesValue := func(e entry) bool { return !isLive(s.Merge(e.object, lost.object), value) }
+
+	// A merge drops a value only in favour of a newer version, so a trial merge tests for one.
+	hasNewerVersion := func(e entry) bool {
+		merged := s.Merge(e.object, original.object)
+		return !isLive(merged, value)
+	}
 
 	for _, id := range s.shape.Nodes {
-		switch stored := w.Node(id).(replica).store.ofKey(lost.key); {
+		stored := w.Node(id).(replica).store.ofKey(original.key)
+		switch {
 		case slices.ContainsFunc(stored, hasValue):
 			holders = append(holders, id)
-		case slices.ContainsFunc(stored, replacesValue):
+		case slices.ContainsFunc(stored, hasNewerVersion):
 			holders = append(holders, id)
 			isReplaced = true
 		}
@@ -141,30 +170,48 @@ func describeCopyInFlight(w *engine.World, key, value string) string {
 // describeHiddenWrite warns that a read can miss the last acknowledged put of its key. That happens if a
 // coordinator can get a read quorum, but cannot reach any node that holds the put. Otherwise it returns "".
 func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) string {
-	ops := recentReadsAndWrites(w)
-	i := slices.IndexFunc(ops, func(op *engine.Op) bool { return isWriteOp(op) && op.Outcome == engine.OK && op.Args[0] == read.key })
-	if i < 0 || isDelete(ops[i]) {
+	lastWrite := findLastAckedWrite(w, read.key)
+	if lastWrite == nil || isDelete(lastWrite) {
+		return ""
+	}
+	holders := s.findCopies(w, lastWrite)
+	if len(holders) == 0 { // the write is lost, not hidden
 		return ""
 	}
 
-	lastPut := ops[i]
-	holders := s.findCopies(w, lastPut)
-	reachesCopy := func(id engine.NodeID) bool {
-		return slices.ContainsFunc(holders, func(holder engine.NodeID) bool { return w.Connected(id, holder) })
+	var cutOff []engine.NodeID
+	for _, coordinator := range s.listCoordinatorsWithQuorum(w, v, read) {
+		if !reachesAny(w, coordinator, holders) {
+			cutOff = append(cutOff, coordinator)
+		}
 	}
-	stale := slices.DeleteFunc(s.listCoordinators(w, v, read), reachesCopy)
-	if len(stale) == 0 || holders == nil {
+	if len(cutOff) == 0 {
 		return ""
 	}
 
-	value := lastPut.Args[1]
+	value := lastWrite.Args[1]
 	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read via %s can miss it.",
-		value, prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, stale), "or"))
+		value, prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, cutOff), "or"))
+}
+
+// findLastAckedWrite returns the newest successful put or delete of key among the recent operations, or nil.
+func findLastAckedWrite(w *engine.World, key string) *engine.Op {
+	for _, op := range recentReadsAndWrites(w) {
+		if isWriteOp(op) && op.Outcome == engine.OK && op.Args[0] == key {
+			return op
+		}
+	}
+	return nil
+}
+
+// reachesAny reports whether a node is connected to at least one of the targets.
+func reachesAny(w *engine.World, from engine.NodeID, targets []engine.NodeID) bool {
+	return slices.ContainsFunc(targets, func(target engine.NodeID) bool { return w.Connected(from, target) })
 }
 
 // canDiverge reports whether two coordinators that reach no node in common can each get a write quorum.
 func (s *settings) canDiverge(w *engine.World, v view, write operation) bool {
-	coordinators := s.listCoordinators(w, v, write)
+	coordinators := s.listCoordinatorsWithQuorum(w, v, write)
 	for i, a := range coordinators {
 		for _, b := range coordinators[:i] {
 			isShared := func(id engine.NodeID) bool { return w.Connected(a, id) && w.Connected(b, id) }
@@ -176,10 +223,10 @@ func (s *settings) canDiverge(w *engine.World, v view, write operation) bool {
 	return false
 }
 
-// listCoordinators returns the nodes through which some client can get a quorum for a request like op.
-func (s *settings) listCoordinators(w *engine.World, v view, op operation) (able []engine.NodeID) {
+// listCoordinatorsWithQuorum returns the nodes through which some client can get a quorum for a request like op.
+func (s *settings) listCoordinatorsWithQuorum(w *engine.World, v view, op operation) (able []engine.NodeID) {
 	for _, id := range s.shape.Nodes {
-		if s.hasClient(w, id) && s.shortfallAt(w, v, id, op) == nil {
+		if s.isReachableByClient(w, id) && s.shortfallAt(w, v, id, op) == nil {
 			able = append(able, id)
 		}
 	}
@@ -192,15 +239,7 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 	replicas := s.replicasOf(key, v)
 	var behind []engine.NodeID
 	for _, id := range slices.Sorted(slices.Values(replicas)) {
-		held := w.Node(id).(replica).ownObject(key)
-		hasMore := func(other engine.NodeID) bool {
-			return !s.Merge(held, w.Node(other).(replica).ownObject(key)).Equal(held)
-		}
-		bringsWrite := func(e engine.Envelope) bool {
-			m, isPut := e.Body.(put)
-			return isPut && m.key == key && e.To == id && w.Blocked(e.Message) == ""
-		}
-		if w.Up(id) && slices.ContainsFunc(replicas, hasMore) && !slices.ContainsFunc(w.Flight(), bringsWrite) {
+		if w.Up(id) && s.isBehindAny(w, id, replicas, key) && !canPutArrive(w, id, key) {
 			behind = append(behind, id)
 		}
 	}
@@ -208,4 +247,22 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 		return ""
 	}
 	return fmt.Sprintf("%s %s a write of %s.", prose.List(displayNames(w, behind)), prose.Plural(len(behind), "lacks", "lack"), key)
+}
+
+// isBehindAny reports whether one of the peers has a write of key that node id lacks. Merging that peer's copy
+// would then change the node's copy.
+func (s *settings) isBehindAny(w *engine.World, id engine.NodeID, peers []engine.NodeID, key string) bool {
+	own := w.Node(id).(replica).ownObject(key)
+	return slices.ContainsFunc(peers, func(peer engine.NodeID) bool {
+		theirs := w.Node(peer).(replica).ownObject(key)
+		return !s.Merge(own, theirs).Equal(own)
+	})
+}
+
+// canPutArrive reports whether a put of key is in flight to the receiver, and nothing blocks its delivery.
+func canPutArrive(w *engine.World, receiver engine.NodeID, key string) bool {
+	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
+		m, isPut := e.Body.(put)
+		return isPut && m.key == key && e.To == receiver && w.Blocked(e.Message) == ""
+	})
 }

@@ -36,35 +36,46 @@ func displayNames[ID ~string](w *engine.World, ids []ID) []string {
 	return prose.FormatEach(ids, func(id ID) string { return displayName(w, id) })
 }
 
-// findShortfall returns how far the best coordinator that a client can reach is from a quorum for op,
-// or nil if it has one.
-func (s *settings) findShortfall(w *engine.World, v view, op operation) (best *shortfall) {
+// findShortfall returns nil if some client can get a quorum for op. Otherwise it returns the shortfall (the
+// replicas available and needed) of the reachable coordinator that comes closest.
+func (s *settings) findShortfall(w *engine.World, v view, op operation) (closest *shortfall) {
 	for _, id := range s.shape.Nodes {
-		if !s.hasClient(w, id) {
+		if !s.isReachableByClient(w, id) {
 			continue
 		}
 		lack := s.shortfallAt(w, v, id, op)
 		if lack == nil {
 			return nil
 		}
-		isWaiting := len(w.Node(id).(replica).ops) > 0
-		if best == nil || lack.have > best.have || (lack.have == best.have && isWaiting) {
-			best = lack
+
+		// In a tie, report on a node that has a request in progress.
+		isCoordinating := len(w.Node(id).(replica).ops) > 0
+		if closest == nil || lack.have > closest.have || (lack.have == closest.have && isCoordinating) {
+			closest = lack
 		}
 	}
-	if best != nil || len(s.clients) == 0 {
-		return best
+
+	if areClientsCutOff := closest == nil && len(s.clients) > 0; areClientsCutOff {
+		return s.shortfallWithoutCoordinator(w, op)
 	}
-	best = &shortfall{need: s.quorumSize(&op)}
-	best.Down, best.Rule = prose.Strings(s.shape.Nodes), "no client reaches a coordinator"
-	if slices.ContainsFunc(s.shape.Nodes, w.Up) {
-		best.Asker = string(s.clients[0])
-	}
-	return best
+	return closest
 }
 
-// hasClient reports whether any client can reach a node.
-func (s *settings) hasClient(w *engine.World, id engine.NodeID) bool {
+// shortfallWithoutCoordinator describes the missing quorum for op when no client reaches any node.
+func (s *settings) shortfallWithoutCoordinator(w *engine.World, op operation) *shortfall {
+	lack := &shortfall{need: s.quorumSize(&op)}
+	lack.Down = prose.Strings(s.shape.Nodes)
+	lack.Rule = "no client reaches a coordinator"
+
+	// If a node is running, the nodes are down only from a client's point of view, so name a client.
+	if slices.ContainsFunc(s.shape.Nodes, w.Up) {
+		lack.Asker = string(s.clients[0])
+	}
+	return lack
+}
+
+// isReachableByClient reports whether any client can reach a node.
+func (s *settings) isReachableByClient(w *engine.World, id engine.NodeID) bool {
 	return slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) })
 }
 

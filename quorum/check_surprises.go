@@ -139,28 +139,43 @@ func putsOfValue(ops []*engine.Op, value string) (puts []*engine.Op) {
 // waiting. Only the first read that shows this counts. earlier holds the previous operations on the key, newest
 // first.
 func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
+	key := read.Args[0]
+	hasKnownOutcome := func(put *engine.Op) bool { return put.Outcome != engine.Unknown }
+
 	for value := range strings.FieldsSeq(read.Value) {
-		// The value must have no possible source but puts with an unknown outcome.
+		// The read proves nothing if the value may have another source.
 		puts := putsOfValue(earlier, value)
-		isInitial := slices.ContainsFunc(w.History().First(), func(f engine.First) bool { return f.Key == read.Args[0] && f.Value == value })
-		hasResult := func(put *engine.Op) bool { return put.Outcome != engine.Unknown }
-		if puts == nil || isInitial || slices.ContainsFunc(puts, hasResult) {
+		if puts == nil || isInitialValue(w, key, value) || slices.ContainsFunc(puts, hasKnownOutcome) {
 			continue
 		}
 
 		lastPut := puts[0]
-		hasReadValue := func(op *engine.Op) bool {
-			return op.Name == "get" && op.ReturnIndex() > lastPut.ReturnIndex() && slices.Contains(strings.Fields(op.Value), value)
+		if wasReadAfter(lastPut, value, earlier) {
+			continue
 		}
-		if !slices.ContainsFunc(earlier, hasReadValue) {
-			return progress.Surprise{
-				Mark:     "unacked read",
-				Headline: fmt.Sprintf("%s reads %s, although %s's put of it was never acknowledged.", displayName(w, read.Client), value, displayName(w, lastPut.Client)),
-				Reason:   "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
-			}
+
+		reader := displayName(w, read.Client)
+		writer := displayName(w, lastPut.Client)
+		return progress.Surprise{
+			Mark:     "unacked read",
+			Headline: fmt.Sprintf("%s reads %s, although %s's put of it was never acknowledged.", reader, value, writer),
+			Reason:   "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
 		}
 	}
 	return progress.Surprise{}
+}
+
+// isInitialValue reports whether the scenario declares value as an initial value of key.
+func isInitialValue(w *engine.World, key, value string) bool {
+	return slices.ContainsFunc(w.History().First(), func(f engine.First) bool { return f.Key == key && f.Value == value })
+}
+
+// wasReadAfter reports whether a get among ops returned value after put had ended.
+func wasReadAfter(put *engine.Op, value string, ops []*engine.Op) bool {
+	return slices.ContainsFunc(ops, func(op *engine.Op) bool {
+		isLaterGet := op.Name == "get" && op.ReturnIndex() > put.ReturnIndex()
+		return isLaterGet && slices.Contains(strings.Fields(op.Value), value)
+	})
 }
 
 // findLostCopy returns a surprise if a crash has left an acknowledged put with fewer copies than its quorum.
@@ -200,9 +215,13 @@ func (s *settings) copiesPromised(put *engine.Op) int {
 
 // findCopies returns the nodes, up or down, that hold an acknowledged put or a version that replaces it.
 func (s *settings) findCopies(w *engine.World, put *engine.Op) (holders []engine.NodeID) {
-	dot := version.ParseDot(put.Detail)
+	key := put.Args[0]
+	versionID := version.ParseDot(put.Detail)
+	hasPutOrNewer := func(e entry) bool { return s.Sees(e.object, versionID) }
+
 	for _, id := range s.shape.Nodes {
-		if slices.ContainsFunc(w.Node(id).(replica).store.ofKey(put.Args[0]), func(e entry) bool { return s.Sees(e.object, dot) }) {
+		stored := w.Node(id).(replica).store.ofKey(key)
+		if slices.ContainsFunc(stored, hasPutOrNewer) {
 			holders = append(holders, id)
 		}
 	}

@@ -20,6 +20,7 @@ func (r replica) Progress(w *engine.World) progress.Report {
 	report := progress.Report{Subject: "quorum", IsBlocked: r.isBlocked(w, view, write, read)}
 	r.describeCapacity(w, view, write, read, &report)
 	report.Capacity += describeLevels(write, read)
+
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
 		for _, op := range coordinator.ops {
@@ -108,6 +109,27 @@ func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Ki
 // quorumWait describes which responses the coordinator still needs for op, and whether they can arrive. A caption
 // turns the result into "A can still get its write quorum. It needs 1 more ack, and 2 can arrive."
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
+	wait := r.forecastQuorum(w, op)
+	if lacksResponses := !wait.CanFinish && wait.Missing > 0; !lacksResponses {
+		return wait
+	}
+
+	// Hints, the node's own disk or "not found" replies may complete the request without the missing responses.
+	// The caption then has no responses to count.
+	if succeedsAnyway, _ := r.findSuccess(w, op.id); succeedsAnyway {
+		goal := "complete " + displayName(w, op.client()) + "'s request"
+		return progress.Wait{Node: wait.Node, ID: wait.ID, Goal: goal, CanFinish: true, Otherwise: wait.Otherwise}
+	}
+
+	// The request will fail. If an outage would defeat a retry too, name the outage.
+	if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
+		wait.Obstacle = lack.named(w).String()
+	}
+	return wait
+}
+
+// forecastQuorum compares the responses that the coordinator still needs for op with those that can still arrive.
+func (r replica) forecastQuorum(w *engine.World, op operation) progress.Wait {
 	stages := r.projectResponses(w, op)
 	final := &stages[len(stages)-1].op // op once every response that can still arrive has done so
 	getsQuorum := r.quorumProgress(final) == met
@@ -117,32 +139,19 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	if !getsQuorum {
 		required = r.firstUnmet(final)
 	}
-	missing := max(0, required.count-r.countReceived(&op, required))
-	coming := r.listCountedSenders(stages, required)
-	canSucceed, _ := r.findSuccess(w, op.id)
 
-	wait := progress.Wait{Node: string(r.id), ID: op.id, CanFinish: getsQuorum}
-	wait.Goal = describeGoal(&op, required)
-	wait.Otherwise = describeFailure(w, &op)
-	if missing == 0 { // it has enough digests, and waits for the value
-		return wait
+	wait := progress.Wait{
+		Node:      string(r.id),
+		ID:        op.id,
+		Goal:      describeGoal(&op, required),
+		CanFinish: getsQuorum,
+		Otherwise: describeFailure(w, &op),
 	}
-
-	if !getsQuorum {
-		// Hints, its own disk or empty replies may settle the request without the missing responses.
-		if canSucceed {
-			wait.CanFinish = true
-			wait.Goal = "complete " + displayName(w, op.client()) + "'s request"
-			return wait
-		}
-		if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
-			wait.Obstacle = lack.named(w).String()
-		}
+	if missing := required.count - r.countReceived(&op, required); missing > 0 {
+		wait.Reply = r.responseNoun(&op)
+		wait.Missing = missing
+		wait.Coming = r.listCountedSenders(stages, required)
 	}
-
-	wait.Reply = r.responseNoun(&op)
-	wait.Missing = missing
-	wait.Coming = coming
 	return wait
 }
 
@@ -235,40 +244,55 @@ func (r replica) toResponse(op *operation, m *engine.Message) (response, bool) {
 	return response{}, false
 }
 
-// resultWait returns the wait of a client for the result of its request.
+// resultWait describes whether the client's pending request can still succeed, and what follows if it does not.
+// A caption turns the result into "c1 can still finish its put via A."
 func (c client) resultWait(w *engine.World) progress.Wait {
-	wait := progress.Wait{Node: string(c.id), ID: c.pending.id, CanFinish: c.canSucceed(w, c.pending.id), Otherwise: "The get will fail, and is safe to retry."}
-	wait.Goal = fmt.Sprintf("finish its %s via %s", c.pending.name, displayName(w, c.pending.via))
-	if wait.CanFinish && isResultInFlight(w, c.pending.id) {
-		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", c.pending.name)
+	call := c.pending
+	wait := progress.Wait{Node: string(c.id), ID: call.id, CanFinish: c.canSucceed(w, call.id)}
+
+	if wait.CanFinish && isResultInFlight(w, call.id) {
+		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", call.name)
+	} else {
+		wait.Goal = fmt.Sprintf("finish its %s via %s", call.name, displayName(w, call.via))
 	}
-	if c.pending.isWrite() {
+
+	if call.isWrite() {
 		wait.Otherwise = "A timeout will not tell it whether the write took effect."
+	} else {
+		wait.Otherwise = "The get will fail, and is safe to retry."
 	}
+
 	if !wait.CanFinish {
 		wait.Hindrance = c.describeHindrance(w)
 	}
 	return wait
 }
 
-// describeHindrance returns a clause about the outage that is in the way of the client's request, or "".
+// describeHindrance names the outage that blocks the client's request, or returns "". The result continues a
+// sentence, so it starts with a colon: ": A is down".
 func (c client) describeHindrance(w *engine.World) string {
-	if why := unreachableReason(w, c.id, c.pending.via); why != "" {
-		return ": " + w.System().Protocol().Named(why) // safe, since why has no key or value that could be taken for a node ID
+	// The client may be cut off from its coordinator.
+	coordinator := c.pending.via
+	if reason := unreachableReason(w, c.id, coordinator); reason != "" {
+		// Named replaces node IDs by display names. The reason contains no user text that it could garble.
+		return ": " + w.System().Protocol().Named(reason)
 	}
+
+	// Or the coordinator may reach too few replicas for the request's consistency level.
 	call := w.History().Pending(c.id)
 	if call == nil {
 		return ""
 	}
 	options, _ := c.parseCall(call.Name, call.Args)
 	op := operation{key: c.pending.key, write: c.pending.isWrite(), level: options.level}
-	if lack := c.shortfallAt(w, c.latestView(w), c.pending.via, op); lack != nil {
-		return fmt.Sprintf(": %s reaches %s, and needs %d", displayName(w, c.pending.via), prose.Count(lack.have, "replica", "replicas"), lack.need)
+	if lack := c.shortfallAt(w, c.latestView(w), coordinator, op); lack != nil {
+		return fmt.Sprintf(": %s reaches %s, and needs %d", displayName(w, coordinator), prose.Count(lack.have, "replica", "replicas"), lack.need)
 	}
 	return ""
 }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. If the lost message m was a coordinator's error response, it says
+// what the client would have learned. Otherwise it returns "".
 func (c client) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if _, isError := m.Body.(noQuorum); isError {
 		return fmt.Sprintf("%s had given up, because too few replicas replied.", displayName(w, m.From))
@@ -332,41 +356,50 @@ func (s *settings) describeCoordinators(w *engine.World, v view, write, read ope
 	lacksQuorum := func(id engine.NodeID) bool {
 		return s.shortfallAt(w, v, id, write) != nil || s.shortfallAt(w, v, id, read) != nil
 	}
+	listNames := func(ids []engine.NodeID) string { return prose.ListWith(displayNames(w, ids), "or") }
 
-	var able, unable, stranded []engine.NodeID
+	var usable, unusable []engine.NodeID
 	for _, id := range s.shape.Nodes {
 		switch {
-		case s.hasClient(w, id) && !lacksQuorum(id):
-			able = append(able, id)
+		case s.isReachableByClient(w, id) && !lacksQuorum(id):
+			usable = append(usable, id)
 		case w.Up(id):
-			unable = append(unable, id)
+			unusable = append(unusable, id)
 		}
 	}
-	if able == nil {
+	if usable == nil {
 		r.Capacity = "No one node can get both a read and a write quorum."
 		r.CapacityFirst = true
 		return
 	}
 
-	for _, c := range s.clients {
-		if w.Up(c) && !slices.ContainsFunc(able, func(id engine.NodeID) bool { return w.Connected(c, id) }) {
-			stranded = append(stranded, c)
+	r.Capacity = "Reads and writes can get a quorum via " + listNames(usable)
+	switch {
+	case unusable == nil:
+		r.Capacity += "."
+	case slices.ContainsFunc(unusable, lacksQuorum):
+		r.Capacity += ", but not via " + listNames(unusable) + "."
+	default: // the unusable nodes have quorums, and lack only a client
+		r.Capacity += ". No client reaches " + listNames(unusable) + "."
+	}
+
+	r.Stranded = s.describeStrandedClients(w, usable)
+	r.CapacityFirst = r.Stranded != "" || unusable != nil
+}
+
+// describeStrandedClients returns a sentence about the running clients that reach none of the usable coordinators,
+// or "" if there are no such clients.
+func (s *settings) describeStrandedClients(w *engine.World, usable []engine.NodeID) string {
+	var stranded []engine.NodeID
+	for _, id := range s.clients {
+		if w.Up(id) && !reachesAny(w, id, usable) {
+			stranded = append(stranded, id)
 		}
 	}
-
-	text := "Reads and writes can get a quorum via " + prose.ListWith(displayNames(w, able), "or")
-	switch {
-	case unable != nil && !slices.ContainsFunc(unable, lacksQuorum):
-		text += ". No client reaches " + prose.ListWith(displayNames(w, unable), "or")
-	case unable != nil:
-		text += ", but not via " + prose.ListWith(displayNames(w, unable), "or")
+	if stranded == nil {
+		return ""
 	}
-	r.Capacity = text + "."
-	r.CapacityFirst = stranded != nil || unable != nil
-
-	if stranded != nil {
-		r.Stranded = prose.List(displayNames(w, stranded)) + prose.Plural(len(stranded), " is", " are") + " cut off from every quorum."
-	}
+	return prose.List(displayNames(w, stranded)) + prose.Plural(len(stranded), " is", " are") + " cut off from every quorum."
 }
 
 // describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
@@ -410,15 +443,22 @@ func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
 	return fmt.Sprintf("%s misses this write until it is repaired.", displayName(w, r.id))
 }
 
-// describeLateResponse says why a coordinator does not need a response, or returns "" if it may.
+// describeLateResponse explains why the coordinator can do without the ack or reply m. It returns "" while the
+// client is still waiting for its answer, because m may then be needed.
 func (r replica) describeLateResponse(w *engine.World, m *engine.Message) string {
-	switch i := r.findOp(m.Key); {
-	case i < 0:
-		return fmt.Sprintf("%s is done with this request, so it does not need the response.", displayName(w, r.id))
-	case r.ops[i].phase != answered:
-		return ""
-	case r.ops[i].write:
-		return fmt.Sprintf("%s already has its quorum. It waits for %s only to see whether a hint is needed.", displayName(w, r.id), displayName(w, m.From))
+	coordinator := displayName(w, r.id)
+	sender := displayName(w, m.From)
+
+	i := r.findOp(m.Key)
+	if i < 0 {
+		return fmt.Sprintf("%s is done with this request, so it does not need the response.", coordinator)
 	}
-	return fmt.Sprintf("%s has already answered the client. It wanted %s's reply only for read repair.", displayName(w, r.id), displayName(w, m.From))
+
+	switch op := &r.ops[i]; {
+	case op.phase != answered:
+		return ""
+	case op.write:
+		return fmt.Sprintf("%s already has its quorum. It waits for %s only to see whether a hint is needed.", coordinator, sender)
+	}
+	return fmt.Sprintf("%s has already answered the client. It wanted %s's reply only for read repair.", coordinator, sender)
 }

@@ -57,56 +57,82 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return c
 }
 
-// onCall sends a get, a put or a delete to its coordinator, and starts the timeout. A write carries the causal
-// context of its key, unless it is blind. The call "forget" erases the client's state, as a restart would.
+// onCall sends a get, a put or a delete to its coordinator, and starts the timeout. The call "forget" erases the
+// client's state, as a restart would.
 func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 	if op.Name == "forget" {
 		fx.Why("client-forgets")
 		fx.Return(op.ID, engine.OK, "", "")
 		return client{settings: c.settings, id: c.id}
 	}
-	o, _ := c.parseCall(op.Name, op.Args)
-	c.pending = pendingCall{id: op.ID, key: o.key, name: op.Name, via: o.via}
+
+	call, _ := c.parseCall(op.Name, op.Args) // the engine has already refused invalid calls
+	c.pending = pendingCall{id: op.ID, key: call.key, name: op.Name, via: call.via}
 	fx.Arm(timeoutTimer)
-	if !c.pending.isWrite() {
-		if fx.Explaining() {
-			fx.Why("client-get", o.key, string(o.via), levelClause(o.level))
-		}
-		fx.Send(o.via, clientGet{op.ID, o.key, o.level})
-		return c
+	if c.pending.isWrite() {
+		return c.sendWrite(call, fx)
 	}
-	m := clientPut{id: op.ID, key: o.key, value: o.value, level: o.level, blind: c.Scheme == version.LastWriter}
-	if !o.blind && !m.blind {
-		m.context = c.contexts.Get(o.key)
+
+	if fx.Explaining() {
+		fx.Why("client-get", call.key, string(call.via), levelClause(call.level))
 	}
+	fx.Send(call.via, clientGet{id: op.ID, key: call.key, level: call.level})
+	return c
+}
+
+// sendWrite sends the pending put or delete to its coordinator. The message carries the client's causal context,
+// which tells the store which versions the write replaces.
+func (c client) sendWrite(call callOptions, fx *engine.Effects) client {
+	m := clientPut{id: c.pending.id, key: call.key, value: call.value, level: call.level}
+	switch {
+	case c.Scheme == version.LastWriter: // timestamps decide, so the message has no context at all
+		m.blind = true
+	case call.blind: // the user has asked for an empty context
+		m.context = nil
+	default:
+		m.context = c.contexts.Get(call.key)
+	}
+
+	// With client-side version vectors, the client numbers its own writes.
 	if c.Scheme == version.Clients {
-		c.counts = c.counts.Bump(engine.NodeID(o.key))
-		m.count = c.counts.At(engine.NodeID(o.key))
+		c.counts, m.count = incrementWriteCount(c.counts, call.key)
 	}
-	if op.Name == "delete" {
+
+	// When a delete returns, the history records which versions it has removed.
+	if c.pending.name == "delete" {
 		c.pending.replaces = m.context
 	}
-	c.whyPut(m, o.via, fx)
-	fx.Send(o.via, m)
+
+	c.whyPut(m, call.via, fx)
+	fx.Send(call.via, m)
 	return c
+}
+
+// incrementWriteCount adds 1 to a client's number of writes of key, and returns the updated counts and that number.
+// The vector serves as an immutable map of counters here, with keys in place of node IDs.
+func incrementWriteCount(counts version.Vector, key string) (updated version.Vector, count int) {
+	updated = counts.Bump(engine.NodeID(key))
+	return updated, updated.At(engine.NodeID(key))
 }
 
 // whyPut narrates that the client sends a write to the coordinator via, and which version information it includes.
 func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
 	rule := "client-put"
 	switch {
 	case m.value == version.Deleted:
 		rule = "client-delete"
-	case m.blind:
+	case c.Scheme == version.LastWriter:
 		rule = "client-put-lww"
-	case m.count > 0:
+	case c.Scheme == version.Clients: // the put includes the client's own write counter
 		rule = "client-put-count"
 	case len(m.context) == 0:
 		rule = "client-put-blind"
 	}
-	if fx.Explaining() {
-		fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
-	}
+	fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
 }
 
 func (c client) onPutOK(from engine.NodeID, m putOK, fx *engine.Effects) client {

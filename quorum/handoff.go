@@ -103,15 +103,20 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 	return r
 }
 
-// storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica. s is that
-// replica's place in the key's preference list. The hint is added to the responses of op as a durable ack.
-func (r replica) storeHint(op *operation, s ring.Seat, now int64, fx *engine.Effects) replica {
-	held := r.store.lookup(op.key, s.Name)
-	r = r.storeVersion(entry{key: op.key, seat: s.Name, since: now, object: op.object}, storeNarration{isSilent: true}, fx)
-	if kept := r.store.lookup(op.key, s.Name); fx.Explaining() && !kept.Equal(held) {
-		fx.Because(storedHint{op.id, s.For, kept})
+// storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica. slot says
+// which replica that is, and under which name the hint is stored. The hint is added to op as a durable ack.
+func (r replica) storeHint(op *operation, slot ring.Seat, now int64, fx *engine.Effects) replica {
+	hint := entry{key: op.key, seat: slot.Name, since: now, object: op.object}
+	before := r.store.lookup(hint.key, hint.seat)
+	r = r.storeVersion(hint, storeNarration{isSilent: true}, fx)
+	after := r.store.lookup(hint.key, hint.seat)
+
+	// Record a new or changed hint for the history chart.
+	if fx.Explaining() && !after.Equal(before) {
+		fx.Because(storedHint{request: op.id, owner: slot.For, object: after})
 	}
-	op.responses = op.responses.addOnce(response{from: r.id, seat: s.Name, durable: true})
+
+	op.responses = op.responses.addOnce(response{from: r.id, seat: hint.seat, durable: true})
 	return r
 }
 

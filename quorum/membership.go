@@ -157,27 +157,38 @@ func (r replica) onRingUpdate(from engine.NodeID, v view, fx *engine.Effects) re
 	return r.adoptView(v, fx)
 }
 
-// adoptView switches to v if it is newer. Keys that the node no longer replicates become hints for
-// their new owners, because a late write may have reached no other node.
+// adoptView switches to the ring membership v, if v is newer than the node's own view.
 func (r replica) adoptView(v view, fx *engine.Effects) replica {
 	if v.epoch <= r.view.epoch {
 		fx.Why("old-ring", strconv.Itoa(v.epoch), strconv.Itoa(r.view.epoch))
 		return r
 	}
+
 	before := r
 	r.view = v
 	fx.Why("new-ring", prose.List(v.members))
 	fx.Fact("ring", strconv.Itoa(v.epoch), spaceList(v.members))
+
+	// The user can switch the rule transfer-first off, to see a ring change that moves no data.
 	if !r.transferFirst {
 		return r
 	}
+	return r.convertMovedKeysToHints(before, fx)
+}
+
+// convertMovedKeysToHints turns the keys that this node no longer replicates into hints, which it will hand off.
+// Dropping them could lose a late write that has reached no other node. before is the node before the ring changed.
+func (r replica) convertMovedKeysToHints(before replica, fx *engine.Effects) replica {
 	for _, e := range before.store.list() {
-		if isHint := e.seat != ""; isHint || r.isReplica(r.id, e.key, v) {
+		hasMoved := e.isOwnCopy() && !r.isReplica(r.id, e.key, r.view)
+		if !hasMoved {
 			continue
 		}
-		if owners := before.newReplicas(e.key, v); len(owners) > 0 {
-			r = r.dropEntry(e.key, "")
-			r = r.storeVersion(entry{key: e.key, seat: "for " + string(owners[0]), since: e.since, object: e.object}, storeNarration{isSilent: true}, fx)
+
+		// One new replica is enough to keep the write from being lost.
+		if successors := before.newReplicas(e.key, r.view); len(successors) > 0 {
+			r = r.dropEntry(e.key, e.seat)
+			r = r.storeVersion(e.asHintFor(successors[0]), storeNarration{isSilent: true}, fx)
 		}
 	}
 	return r

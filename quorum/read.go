@@ -77,43 +77,56 @@ func (r replica) onDigestReply(from engine.NodeID, m digestReply, fx *engine.Eff
 	return r.onReadResponse(m.id, response{from: from, seat: m.seat, digest: m.digest, durable: true}, fx)
 }
 
-// onReadResponse handles a full or digest reply according to the read's phase.
-func (r replica) onReadResponse(id string, x response, fx *engine.Effects) replica {
-	i := r.findOpAsking(id, x)
-	isDigest := x.digest != ""
+// onReadResponse handles a replica's reply to the read request id. The reply has an object, or only its digest.
+func (r replica) onReadResponse(id string, reply response, fx *engine.Effects) replica {
+	i := r.findOpAsking(id, reply)
+	isDigest := reply.digest != ""
 	if i < 0 || (r.ops[i].needsFull && isDigest) { // once digests have differed, only full objects count
-		explainLateResponse(x.from, id, "reply", fx)
+		explainLateResponse(reply.from, id, "reply", fx)
 		return r
 	}
-	op := r.ops[i]
-	switch op.phase {
-	case repairing:
-		// A late reply that already has the read's result is as good as the ack of a repair.
-		r.whyTie(op.object, x.object, fx)
-		hasResult := len(responses{x}.upToDate(r.Scheme, op.object)) > 0
-		if !hasResult {
-			fx.Why("reply-lacks", string(x.from), id)
-			return r
-		}
-		return r.countRepaired(i, x, fx)
-	case answered:
-		return r.awaitLateReplies(i, r.recordResponse(op, x, fx), x.from, fx)
-	}
 
-	// The read is still collecting its quorum.
-	op = r.recordResponse(op, x, fx)
+	switch r.ops[i].phase {
+	case repairing:
+		return r.onReplyDuringRepair(i, reply, fx)
+	case answered: // the client has its result, but read repair still needs the reply
+		op := r.recordResponse(r.ops[i], reply, fx)
+		return r.awaitLateReplies(i, op, reply.from, fx)
+	}
+	return r.onReplyBeforeQuorum(i, reply, fx)
+}
+
+// onReplyBeforeQuorum adds a reply to the read r.ops[i], and acts on the outcome once the replies decide it.
+func (r replica) onReplyBeforeQuorum(i int, reply response, fx *engine.Effects) replica {
+	op := r.recordResponse(r.ops[i], reply, fx)
 	switch r.decideRead(&op) {
 	case readFound:
-		return r.compareDigests(i, op, x.from, fx)
+		return r.compareDigests(i, op, reply.from, fx)
 	case readNotFound:
-		r.whyProgress("not-found", &op, x.from, fx)
+		r.whyProgress("not-found", &op, reply.from, fx)
 		op.object = version.Object{}
 		return r.finishRead(i, op, fx)
 	case readNoQuorum:
-		return r.failRead(i, op, x.from, fx)
+		return r.failRead(i, op, reply.from, fx)
 	}
-	r.whyWaits(&op, x, fx)
+
+	// The read needs more replies.
+	r.whyWaits(&op, reply, fx)
 	return r.updateOp(i, op)
+}
+
+// onReplyDuringRepair handles a late reply while the read r.ops[i] waits for the acks of its read repair. A reply
+// that already has the read's result is as good as such an ack.
+func (r replica) onReplyDuringRepair(i int, reply response, fx *engine.Effects) replica {
+	result := r.ops[i].object
+	r.whyTie(result, reply.object, fx) // narrates a tie of their timestamps, if there is one
+
+	hasResult := len(responses{reply}.upToDate(r.Scheme, result)) > 0
+	if !hasResult {
+		fx.Why("reply-lacks", string(reply.from), r.ops[i].id)
+		return r
+	}
+	return r.countRepaired(i, reply, fx)
 }
 
 // readOutcome is what a coordinator can conclude from the replies so far.

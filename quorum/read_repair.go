@@ -39,9 +39,14 @@ func (r replica) awaitLateReplies(i int, op operation, from engine.NodeID, fx *e
 func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	op.object = op.responses.merged(r.Scheme)
 	r.whyTies(op.responses, fx)
+
 	stale := op.staleSeats(op.object)
 	if len(stale) == 0 {
-		fx.Why("nothing-to-repair", op.responses.sentenceList(), op.key, r.seatList(op.responses.seats()), string(op.client()))
+		responders := op.responses.sentenceList()              // "A and B"
+		respondersFromHere := r.seatList(op.responses.seats()) // "B and itself"
+		fx.Why("nothing-to-repair", responders, op.key, respondersFromHere, string(op.client()))
+
+		// A tombstone that every replica has may now be purged.
 		r.reapIfUnanimous(op, fx)
 		return
 	}
@@ -55,6 +60,7 @@ func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *
 	}
 }
 
+// onRepairAck counts the sender as holding the result of a read, if that read still waits for its repairs.
 func (r replica) onRepairAck(from engine.NodeID, m repairAck, fx *engine.Effects) replica {
 	i := r.findOp(m.id)
 	if i < 0 || r.ops[i].phase != repairing {

@@ -11,14 +11,24 @@ import (
 
 // onPut stores a version and acknowledges it.
 func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects) replica {
-	// A coordinator has already narrated the version that it created, so its put to itself is news only
-	// if the merge discards that version.
-	isOwn := from == r.id
-	isOwnDiscarded := isOwn && fx.Explaining() && !r.reconcile(r.store.lookup(m.key, m.seat), m.object).Has(m.object)
-	narration := storeNarration{isSilent: isOwn && !isOwnDiscarded, coordinator: from, requestID: m.id}
+	incoming := entry{key: m.key, seat: m.seat, since: now, object: m.object}
 
-	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, narration, fx)
+	// A coordinator has already narrated the version that it created. Its put to itself needs no second
+	// caption, as long as the merge keeps that version.
+	narration := storeNarration{coordinator: from, requestID: m.id}
+	if from == r.id && fx.Explaining() {
+		narration.isSilent = r.wouldKeep(incoming)
+	}
+
+	r = r.storeVersion(incoming, narration, fx)
 	return r.acknowledgePut(from, m, fx)
+}
+
+// wouldKeep reports whether every value of an incoming entry would survive a merge with the stored object.
+func (r replica) wouldKeep(incoming entry) bool {
+	held := r.store.lookup(incoming.key, incoming.seat)
+	merged := r.reconcile(held, incoming.object)
+	return merged.Has(incoming.object)
 }
 
 func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) replica {
@@ -29,24 +39,41 @@ func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) r
 	return r.ackBeforeFlush(from, m, fx)
 }
 
-// onRepairPut stores a read repair. Only blocking read repair needs an ack.
+// onRepairPut stores a read repair. Only blocking read repair needs an ack, because the coordinator then waits
+// for the repair before it answers the client.
 func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
 	fx.Fact("repaired", m.key, m.id+" "+m.object.String())
-	held := r.store.lookup(m.key, m.seat)
+
+	before := r.store.lookup(m.key, m.seat)
 	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, storeNarration{}, fx)
-	if next := r.store.lookup(m.key, m.seat); fx.Explaining() && !next.Equal(held) {
-		fx.Why("repaired", m.key, string(from), held.String(), next.String(), valueList(held), valueList(next), spaceList(writersAhead(next.Clock, held.Clock)))
-	}
-	if r.repair == RepairBefore {
+	after := r.store.lookup(m.key, m.seat)
+	narrateRepair(m.key, from, before, after, fx)
+
+	if isBlocking := r.repair == RepairBefore; isBlocking {
 		fx.Send(from, repairAck{m.id, m.seat})
 	}
 	return r
 }
 
+// narrateRepair adds the caption "That is a read repair." if a repair has changed the stored object of key.
+func narrateRepair(key string, coordinator engine.NodeID, before, after version.Object, fx *engine.Effects) {
+	if !fx.Explaining() || after.Equal(before) {
+		return
+	}
+
+	raisedCounters := spaceList(writersAhead(after.Clock, before.Clock))
+	fx.Why("repaired", key, string(coordinator),
+		before.String(), after.String(), // with their version vectors
+		valueList(before), valueList(after), // only the values
+		raisedCounters)
+}
+
+// onGet sends the coordinator of a read the object that this node stores for the key.
 func (r replica) onGet(from engine.NodeID, m get, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
 	if fx.Explaining() && from != r.id {
-		fx.Why("replica-answers", m.key, held.String(), string(from), string(parseRequest(m.id).client), r.fallbackRemark(m.seat))
+		reader := parseRequest(m.id).client
+		fx.Why("replica-answers", m.key, held.String(), string(from), string(reader), r.fallbackRemark(m.seat))
 	}
 	fx.Send(from, getReply{m.id, held, m.seat})
 	return r
@@ -65,6 +92,7 @@ func (r replica) readObject(key, seat string) version.Object {
 	return held
 }
 
+// onGetDigest sends the coordinator of a read a hash of the stored object, which is enough to compare replicas.
 func (r replica) onGetDigest(from engine.NodeID, m getDigest, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
 	if fx.Explaining() {
@@ -74,25 +102,25 @@ func (r replica) onGetDigest(from engine.NodeID, m getDigest, fx *engine.Effects
 	return r
 }
 
-// storeVersion merges e into the store. Merging is idempotent and commutative, so late and duplicate
-// messages are harmless.
-func (r replica) storeVersion(e entry, narration storeNarration, fx *engine.Effects) replica {
-	held, o := r.store.lookup(e.key, e.seat), e.object
-	next := r.reconcile(held, o)
-	if e.seat == "" {
-		fx.Fact("took", e.key, o.String())
+// storeVersion merges an incoming entry into the store. Merging is idempotent and commutative, so late and
+// duplicate messages are harmless.
+func (r replica) storeVersion(incoming entry, narration storeNarration, fx *engine.Effects) replica {
+	held := r.store.lookup(incoming.key, incoming.seat)
+	merged := r.reconcile(held, incoming.object)
+
+	// Invariants such as convergence need to know which versions a replica has received, even if it drops them.
+	if incoming.isOwnCopy() {
+		fx.Fact("took", incoming.key, incoming.object.String())
 	}
-	if !narration.isSilent && fx.Explaining() {
-		r.whyStored(e, held, next, r.ackRemark(narration), fx)
+	if fx.Explaining() {
+		r.narrateMerge(incoming, held, merged, narration, fx)
 	}
-	if r.compareVersions {
-		r.whyTie(held, o, fx)
-	}
-	if next.Equal(held) {
+
+	if merged.Equal(held) {
 		return r
 	}
-	e.object = next
-	return r.writeEntry(e, fx)
+	incoming.object = merged
+	return r.writeEntry(incoming, fx)
 }
 
 // writeEntry replaces the stored object with that of e.
@@ -126,36 +154,74 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 	return r.Merge(held, o)
 }
 
-// whyStored narrates a merge: the replica had held, received e, and now has next. The narration cites the vector
-// counters or the timestamps that decided the outcome. remark is an optional closing sentence.
-func (r replica) whyStored(e entry, held, next version.Object, remark string, fx *engine.Effects) {
-	ahead := writersAhead(e.object.Clock, held.Clock)
-	behind := writersAhead(held.Clock, e.object.Clock)
-	incomingEvidence := formatCounters(ahead)
-	heldEvidence := formatCounters(behind)
-	if r.Scheme == version.LastWriter || r.decidedByTime(held, e.object) {
-		incomingEvidence = formatTimestamp(e.object)
-		heldEvidence = formatTimestamp(held)
+// narrateMerge adds the captions for a replica that had the object held, received incoming, and now has merged.
+func (r replica) narrateMerge(incoming entry, held, merged version.Object, narration storeNarration, fx *engine.Effects) {
+	if !narration.isSilent {
+		basis := r.mergeBasis(held, incoming.object)
+		m := merge{key: incoming.key, held: held, arrived: incoming.object, kept: merged, basis: basis}
+		r.narrateMergeOutcome(m, incoming.fieldID(), r.ackRemark(narration), fx)
 	}
 
-	// All of these rules take the same arguments. Each text in rules.txt picks those that it needs.
-	rule := r.storeRule(held, e.object, next)
-	args := []string{
-		e.fieldID(), e.object.String(), held.String(), next.String(), incomingEvidence, heldEvidence, e.key,
-		shortValue(held), shortValue(next), valueList(e.object), valueList(next), spaceList(slices.Concat(ahead, behind)), remark,
+	// A silent merge is covered by the caller's caption, but that caption never explains a tie of timestamps.
+	// Ties matter only if the replica compares versions, instead of keeping the last to arrive.
+	if r.compareVersions {
+		r.whyTie(held, incoming.object, fx)
 	}
+}
+
+// narrateMergeOutcome explains which versions a merge has kept, and why. entryName is the name of the stored entry
+// on the screen, and remark is an optional closing sentence.
+func (r replica) narrateMergeOutcome(m merge, entryName, remark string, fx *engine.Effects) {
+	rule := r.storeRule(m.held, m.arrived, m.kept)
+	args := r.mergeCaptionArgs(m, entryName, remark)
 	fx.Why(rule, args...)
-	basis := r.mergeBasis(held, e.object)
-	fx.Because(merge{e.key, held, e.object, next, basis})
-	r.whySharedVector(e.key, held, next, fx)
+	fx.Because(m) // lets the history chart show the comparison
 
-	// Two outcomes need a further sentence: the incoming version is older rather than a duplicate, or the
-	// coordinators' names have broken a tie.
+	// Some outcomes need a further sentence: siblings that share one vector, a version that adds nothing
+	// because it is older (not a duplicate), and a tie that the coordinators' names have broken.
+	r.whySharedVector(m.key, m.held, m.kept, fx)
+
+	addsNothing := rule == "replica-has-it"
+	isOlder := len(writersAhead(m.held.Clock, m.arrived.Clock)) > 0
+	isDuplicate := m.held.Has(m.arrived)
 	switch {
-	case rule == "replica-has-it" && len(behind) > 0 && !held.Has(e.object):
+	case addsNothing && isOlder && !isDuplicate:
 		fx.Why("replica-older", args...)
-	case basis == byCoordinator:
-		fx.Why("name-wins-tie", incomingEvidence, string(next.Siblings[0].Dot.Node), next.String())
+	case m.basis == byCoordinator:
+		winner := m.kept.Siblings[0].Dot.Node
+		fx.Why("name-wins-tie", formatTimestamp(m.arrived), string(winner), m.kept.String())
+	}
+}
+
+// mergeCaptionArgs returns the values for the numbered placeholders that all captions of a merge share in
+// rules.txt. Each caption uses a few, as in "{node} replaces its version of {7}, {3}, with {2}."
+func (r replica) mergeCaptionArgs(m merge, entryName, remark string) []string {
+	arrivedAhead := writersAhead(m.arrived.Clock, m.held.Clock)
+	heldAhead := writersAhead(m.held.Clock, m.arrived.Clock)
+	differingCounters := spaceList(slices.Concat(arrivedAhead, heldAhead))
+
+	// A caption cites the counters in which each version is ahead, unless timestamps have decided the merge.
+	arrivedEvidence := formatCounters(arrivedAhead)
+	heldEvidence := formatCounters(heldAhead)
+	if r.Scheme == version.LastWriter || r.decidedByTime(m.held, m.arrived) {
+		arrivedEvidence = formatTimestamp(m.arrived)
+		heldEvidence = formatTimestamp(m.held)
+	}
+
+	return []string{
+		entryName,            // {1}
+		m.arrived.String(),   // {2}
+		m.held.String(),      // {3}
+		m.kept.String(),      // {4}
+		arrivedEvidence,      // {5}
+		heldEvidence,         // {6}
+		m.key,                // {7}
+		shortValue(m.held),   // {8}
+		shortValue(m.kept),   // {9}
+		valueList(m.arrived), // {10}
+		valueList(m.kept),    // {11}
+		differingCounters,    // {12}
+		remark,               // {13}
 	}
 }
 
@@ -195,42 +261,70 @@ func formatTimestamp(o version.Object) string {
 	return strconv.Itoa(o.Stamp())
 }
 
-// storeRule returns the ID of the text in rules.txt that explains a merge. It infers the outcome from merged,
-// which equals held if the stored version won, incoming if the new version won, and neither if both were kept.
+// storeRule returns the ID of the caption in rules.txt that explains how held and incoming became merged.
 func (r replica) storeRule(held, incoming, merged version.Object) string {
 	switch {
 	case !r.compareVersions:
 		return "keep-last"
-	case r.decidedByTime(held, incoming) && slices.Equal(merged.Siblings, held.Siblings):
-		return "sibling-earlier"
+	case r.Scheme == version.LastWriter:
+		return r.lastWriterMergeRule(held, incoming, merged)
 	case r.decidedByTime(held, incoming):
-		return "sibling-later"
-	case merged.Equal(held) && !held.Equal(incoming) && r.Scheme == version.LastWriter:
-		if r.timestampBasis(held, incoming) != byTimestamp {
-			return "replica-tie"
+		// The vectors do not order the versions, and this store keeps only the sibling with the later timestamp.
+		if heldWon := slices.Equal(merged.Siblings, held.Siblings); heldWon {
+			return "sibling-earlier"
 		}
-		return "replica-earlier"
-	case merged.Equal(held):
+		return "sibling-later"
+	}
+	return vectorMergeRule(held, incoming, merged)
+}
+
+// lastWriterMergeRule returns the ID of the caption for a merge under last-writer-wins. The winner is either held
+// or incoming. "Earlier" and "later" in an ID describe the incoming version.
+func (s *settings) lastWriterMergeRule(held, incoming, winner version.Object) string {
+	incomingWon := !winner.Equal(held)
+	isTie := s.timestampBasis(held, incoming) != byTimestamp
+
+	switch {
+	case held.Equal(incoming):
 		return "replica-has-it"
 	case held.Empty():
 		return "replica-first"
-	case merged.Equal(incoming) && r.Scheme == version.LastWriter:
+	case incomingWon:
 		return "replica-later"
-	case merged.Equal(incoming) && len(merged.Siblings) > 1 && !held.Has(merged) && sharesSibling(held, merged):
-		// The merged vector descends from the stored one, but the write that is new here does not.
+	case isTie:
+		return "replica-tie"
+	}
+	return "replica-earlier"
+}
+
+// vectorMergeRule returns the ID of the caption for a merge that version vectors have decided.
+func vectorMergeRule(held, incoming, merged version.Object) string {
+	heldWon := merged.Equal(held)
+	incomingWon := merged.Equal(incoming)
+	areVectorsOrdered := held.Clock.Descends(incoming.Clock) || incoming.Clock.Descends(held.Clock)
+
+	switch {
+	case heldWon:
+		return "replica-has-it"
+	case held.Empty():
+		return "replica-first"
+	case incomingWon && addsSibling(held, incoming):
 		return "replica-adds-sibling"
-	case merged.Equal(incoming):
+	case incomingWon:
 		return "replica-newer"
-	case held.Clock.Descends(incoming.Clock) || incoming.Clock.Descends(held.Clock):
-		// One vector descends from the other, yet neither object has won: a counter was reused or truncated.
+	case areVectorsOrdered: // one side should have won, so a counter was used twice or truncated
 		return "replica-name-twice"
 	}
 	return "replica-siblings"
 }
 
-// sharesSibling reports whether some version is in both objects.
-func sharesSibling(a, b version.Object) bool {
-	return slices.ContainsFunc(a.Siblings, func(x version.Sibling) bool { return slices.Contains(b.Siblings, x) })
+// addsSibling reports whether incoming has a new value beside a value of held, as when a replica holds tea and
+// receives the siblings tea and soup.
+func addsSibling(held, incoming version.Object) bool {
+	isHeld := func(x version.Sibling) bool { return slices.Contains(held.Siblings, x) }
+	hasOldValue := slices.ContainsFunc(incoming.Siblings, isHeld)
+	hasNewValue := !held.Has(incoming)
+	return hasOldValue && hasNewValue
 }
 
 // flushTimer makes a replica write its in-memory data to disk.

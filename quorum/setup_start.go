@@ -57,10 +57,12 @@ func startLineIDs(line string, id func(string) string) string {
 // check that the state is reachable, because some scenarios show impossible states.
 func (st *startState) parse(lines []string) error {
 	st.collectVersions(lines)
+	nameToID := func(name string) string { return engine.ID(st.names, name) }
 	for _, line := range lines {
+		// A suffix pins a line of an old recording to the meaning that it had when it was recorded.
 		text, isPinned := strings.CutSuffix(line, asRecorded)
-		text = startLineIDs(text, func(name string) string { return engine.ID(st.names, name) })
-		if problem := st.parseLine(strings.Fields(text), isPinned); problem != "" {
+		words := strings.Fields(startLineIDs(text, nameToID))
+		if problem := st.parseLine(words, isPinned); problem != "" {
 			return &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s': %s", line, problem)}
 		}
 	}
@@ -70,9 +72,14 @@ func (st *startState) parse(lines []string) error {
 		st.reserveDot(dot)
 	}
 
+	// The chart of version ancestry begins with the initial versions.
 	st.observeStart(st.written)
+
+	// The grace period of an initial tombstone begins with the run. The engine starts all clocks one tick
+	// before the highest initial timestamp.
 	if st.reap == ReapAfterTime {
-		st.setStoredSince(int64(max(0, st.startTimestamp-1)))
+		initialClock := max(0, st.startTimestamp-1)
+		st.setStoredSince(int64(initialClock))
 	}
 	return nil
 }
@@ -157,11 +164,13 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 	return "expected " + startLineHelp
 }
 
-// resolveNode converts the name of a replica to its ID, such as "A" to "dev1". Letters are accepted even if the
-// scenario declares no names. Any other name, such as that of a client, is returned unchanged.
+// resolveNode converts the name of a replica to its ID, such as "A" to "dev1". Any other name, such as that of a
+// client, is returned unchanged.
 func (st *startState) resolveNode(name string) engine.NodeID {
-	if id := engine.NodeID(engine.ID(st.names, name)); slices.Contains(st.shape.Nodes, id) {
-		return id
+	// Look the name up among the scenario's own names and the default letters A, B, C and so on.
+	id := engine.ID(st.names, name)
+	if isReplica := slices.Contains(st.shape.Nodes, engine.NodeID(id)); isReplica {
+		return engine.NodeID(id)
 	}
 	return engine.NodeID(name)
 }
@@ -176,8 +185,10 @@ func (st *startState) addSuspects(r *replica, names []string) (problem string) {
 		return problem
 	}
 
+	// The initial state is not narrated, so there is no caption, and the effects are discarded.
+	const noCaption = ""
 	for _, id := range ids {
-		*r = r.suspect([]engine.NodeID{engine.NodeID(id)}, "", &engine.Effects{})
+		*r = r.suspect([]engine.NodeID{engine.NodeID(id)}, noCaption, &engine.Effects{})
 	}
 	return ""
 }

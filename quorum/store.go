@@ -20,6 +20,21 @@ type entry struct {
 // fieldID returns the entry's name on screen and in expressions.
 func (e entry) fieldID() string { return joinWords(e.key, e.seat) }
 
+// isOwnCopy reports whether e is the node's regular copy of its key. Any further copy, such as a hint, is stored
+// under a seat name like "for dev2".
+func (e entry) isOwnCopy() bool { return e.seat == "" }
+
+// isHint reports whether the node stores e on behalf of another node, its owner.
+func (e entry) isHint() bool { return e.owner != "" }
+
+// asHintFor returns a copy of e to be kept until it can be handed off to owner. Its seat name, such as "for dev2",
+// keeps it apart from the node's own copy of the key.
+func (e entry) asHintFor(owner engine.NodeID) entry {
+	e.seat = "for " + string(owner)
+	e.owner = owner
+	return e
+}
+
 // entries is a node's store. It is immutable.
 type entries struct {
 	byKey persistent.Map[string, []entry] // each list is sorted by seat, and not empty

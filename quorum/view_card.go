@@ -1,7 +1,6 @@
 package quorum
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,12 +17,16 @@ const maxCardKeys = 4
 // maxZeroCounters is the longest vector with which a card shows an empty context. A longer one is clutter.
 const maxZeroCounters = 4
 
-// observedCard implements [engine.Setup.Card].
+// observedCard implements [engine.Setup.Card]. It returns a node's card with details that come from the history of
+// the run and that the node does not store, such as the vector with which each sibling was written.
 func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	if r, isReplica := w.Node(id).(replica); isReplica {
-		r.settings = s // a node from an assume step has settings of its own
+		// The run's settings hold the history of versions. A node that a script has replaced with "assume"
+		// was built with fresh settings, which lack that history.
+		r.settings = s
 		return r.cardIn(w)
 	}
+
 	request := engine.Request{Format: func(op *engine.Op) string { return s.formatResponse(w, op) }}
 	return w.Node(id).(client).cardWith(request, s.keyInUse(w))
 }
@@ -31,90 +34,133 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 // Card shows what the replica stores, without what only an observer knows.
 func (r replica) Card() engine.Card { return r.cardIn(nil) }
 
+// The room that a card usually needs, in lines and characters.
+const (
+	replicaCardLines = 4
+	clientCardLines  = 2
+	clientCardWidth  = 22
+)
+
+// The ranks of a card's rows. A small card drops the highest rank first.
+const (
+	mainKeyRank  = 0
+	optionalRank = 1
+)
+
 // cardIn shows the replica's keys with their versions, and the quorums that it is waiting for. w may be nil.
 func (r replica) cardIn(w *engine.World) engine.Card {
-	store := r.store.list()
-	c := engine.Card{Width: r.vectorWidth(), Lines: 4, State: r.edgeText(w, store)}
-
-	c.Rows = r.storeRows(w, len(store) == 1)
-	if len(store) == 0 {
-		c.Rows = []engine.Row{{Label: "empty", Rank: 1}}
+	stored := r.store.list()
+	c := engine.Card{Width: r.vectorWidth(), Lines: replicaCardLines, State: r.edgeText(w, stored)}
+	if len(stored) == 0 {
+		c.Rows = []engine.Row{{Label: "empty", Rank: optionalRank}}
+	} else {
+		c.Rows = r.storeRows(w)
 	}
+
 	for i := range r.ops {
 		op := &r.ops[i]
-		if op.phase != answered || !op.write { // an answered read still collects replies, for read repair
+		awaitsQuorum := op.phase != answered
+		isRead := !op.write
+		if awaitsQuorum || isRead { // an answered read still collects replies, for read repair
 			c.Badge = "coordinator"
 		}
-		if op.phase != answered {
+		if awaitsQuorum {
 			c.Tint = engine.Tint{By: op.client()}
 			c.Rows = append(c.Rows, r.quorumRow(op))
 		}
 	}
+
 	if len(r.suspects) > 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "suspects", Field: "down", Text: spaceList(r.suspects), Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "suspects", Field: "down", Text: spaceList(r.suspects), Rank: optionalRank})
 	}
 	return c
 }
 
-// edgeText returns the words in the top edge of the replica's card: its state, or else its data centre.
-// w may be nil.
+// edgeText returns the words in the top edge of the replica's card: its state, or else its data centre. The state
+// is about the node, as in "off ring", or about its stored entries, as in "2 siblings". w may be nil.
 func (r replica) edgeText(w *engine.World, stored []entry) string {
-	// The edge names no key, so a note on the entry of another key would seem to be about the key in use.
+	// The user would take "2 siblings" to be about the key in use. If the node stores only other keys,
+	// describe none of its entries.
+	entriesToDescribe := stored
 	if lacksKeyInUse := w != nil && r.store.ofKey(r.keyInUse(w)) == nil; lacksKeyInUse {
-		stored = nil
+		entriesToDescribe = nil
 	}
 
-	state := r.cardState(stored)
+	state := r.cardState(entriesToDescribe)
 	if state == "" && r.numCentres() > 1 {
 		return "centre " + strconv.Itoa(r.shape.Centre(r.id)+1)
 	}
 	return state
 }
 
-// storeRows returns the rows of up to maxCardKeys keys, and a count of the rest. The key in use has rank 0
-// and the others 1, 2 and so on, because a small card drops the highest rank first. w may be nil.
-func (r replica) storeRows(w *engine.World, hasOneEntry bool) (rows []engine.Row) {
-	inUse := ""
-	if w != nil {
-		inUse = r.keyInUse(w)
-	}
+// storeRows returns the card's rows for up to maxCardKeys keys, and a count of the rest. A small card drops the
+// highest rank first, so the main key has the lowest rank and the others follow in order. w may be nil.
+func (r replica) storeRows(w *engine.World) (rows []engine.Row) {
+	const maxOtherKeys = maxCardKeys - 1
+	mainKey := r.chooseMainKey(w)
 
-	others := 0
-	for key, seats := range r.store.byKey.All() {
-		inUse = cmp.Or(inUse, key) // if no key is in use, the first takes its place
-		rank := 0
-		if key != inUse {
-			others++
-			rank = others
-		}
-		if rank >= maxCardKeys {
+	otherKeys := 0
+	for key := range r.store.byKey.All() {
+		if key == mainKey {
+			rows = r.appendKeyRows(rows, w, key, mainKeyRank)
 			continue
 		}
-
-		for _, e := range r.mergeHints(seats) {
-			for _, row := range r.entryRows(w, e, rank, hasOneEntry && key == inUse) {
-				row.Field = subject.KeyField(key)
-				rows = append(rows, row)
-			}
+		otherKeys++
+		if otherKeys <= maxOtherKeys {
+			rows = r.appendKeyRows(rows, w, key, mainKeyRank+otherKeys)
 		}
 	}
 
-	if more := others - (maxCardKeys - 1); more > 0 {
-		rows = append(rows, engine.Row{Label: prose.Count(more, "more key", "more keys"), Rank: maxCardKeys})
+	if omitted := otherKeys - maxOtherKeys; omitted > 0 {
+		rows = append(rows, engine.Row{Label: prose.Count(omitted, "more key", "more keys"), Rank: maxCardKeys})
 	}
 	return rows
 }
 
-// mergeHints returns the entries of one key for display: equal hints become one that lists their owners.
-func (r replica) mergeHints(seats []entry) (merged []entry) {
-	for _, e := range seats {
-		i := slices.IndexFunc(merged, func(o entry) bool {
-			return o.owner != "" && e.owner != "" && o.object.Equal(e.object) && r.isOnDisk(o) == r.isOnDisk(e)
-		})
-		if i < 0 {
-			merged = append(merged, e)
-		} else {
+// chooseMainKey returns the key that has priority on the replica's card: the key that the clients are using, or
+// else the first stored key. w may be nil.
+func (r replica) chooseMainKey(w *engine.World) string {
+	if w != nil {
+		if key := r.keyInUse(w); key != "" {
+			return key
+		}
+	}
+	for key := range r.store.byKey.All() {
+		return key
+	}
+	return ""
+}
+
+// appendKeyRows appends the card's rows for one key, at the given rank: the node's own copy and any hints.
+func (r replica) appendKeyRows(rows []engine.Row, w *engine.World, key string, rank int) []engine.Row {
+	copies := r.store.ofKey(key)
+
+	// If the node stores nothing but one copy of the main key, the card can do without the key's name.
+	isOnlyEntry := r.store.byKey.Len() == 1 && len(copies) == 1
+	isHeadingOptional := isOnlyEntry && rank == mainKeyRank
+
+	for _, e := range r.mergeHints(copies) {
+		for _, row := range r.entryRows(w, e, rank, isHeadingOptional) {
+			row.Field = subject.KeyField(key)
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// mergeHints shortens the entries of one key for display. Hints that would look the same become one entry that
+// lists their owners, as in "hint for B C".
+func (r replica) mergeHints(stored []entry) (merged []entry) {
+	for _, e := range stored {
+		isSameHint := func(other entry) bool {
+			areHints := e.isHint() && other.isHint()
+			return areHints && other.object.Equal(e.object) && r.isOnDisk(other) == r.isOnDisk(e)
+		}
+
+		if i := slices.IndexFunc(merged, isSameHint); i >= 0 {
 			merged[i].owner += " " + e.owner
+		} else {
+			merged = append(merged, e)
 		}
 	}
 	return merged
@@ -199,28 +245,29 @@ func (c client) Card() engine.Card {
 }
 
 // cardWith shows the client's request and its causal context for each key. A context is labelled with its
-// key, unless it is the only one and belongs to the key in use.
-func (c client) cardWith(request engine.Request, inUse string) engine.Card {
-	out := engine.Card{Width: 22, Lines: 2, Rows: []engine.Row{{Value: request}}}
+// key, unless it is the only one and belongs to the key in use. keyInUse is "" if that key is unknown.
+func (c client) cardWith(request engine.Request, keyInUse string) engine.Card {
+	card := engine.Card{Width: clientCardWidth, Lines: clientCardLines, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
 
-	// A client without a context shows a vector of zeros, if the store uses vectors and they are short.
-	if len(contexts) == 0 && c.Scheme != version.LastWriter && len(c.writers) <= maxZeroCounters {
-		contexts = []keyContext{{}}
+	// A client without a context shows a vector of zeros, unless that would be long.
+	usesShortVectors := c.Scheme != version.LastWriter && len(c.writers) <= maxZeroCounters
+	if len(contexts) == 0 && usesShortVectors {
+		contexts = []keyContext{{key: keyInUse}}
 	}
-	for _, k := range contexts[:min(len(contexts), maxCardKeys)] {
-		label := "context"
-		rank := 0
-		isOfOtherKey := k.key != "" && inUse != "" && k.key != inUse
+
+	for _, context := range contexts[:min(len(contexts), maxCardKeys)] {
+		row := engine.Row{Label: "context", Value: engine.Version{Vector: counters(context.clock, c.writers)}}
+		isOfOtherKey := keyInUse != "" && context.key != keyInUse
 		if len(contexts) > 1 || isOfOtherKey {
-			label = k.key
+			row.Label = context.key
 		}
 		if isOfOtherKey {
-			rank = 1 // left out first if room is short
+			row.Rank = optionalRank
 		}
-		out.Rows = append(out.Rows, engine.Row{Label: label, Value: engine.Version{Vector: counters(k.clock, c.writers)}, Rank: rank})
+		card.Rows = append(card.Rows, row)
 	}
-	return out
+	return card
 }
 
 // formatResponse returns all that the reply to an operation shows its client: "ok",

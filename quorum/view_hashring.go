@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -19,32 +20,44 @@ func (s *settings) hashRing() func(*engine.World) engine.HashRing {
 	return s.placeKey
 }
 
-// placeKey returns the place of the key in use on the newest ring.
+// placeKey returns the picture of the newest hash ring: the nodes' tokens, and the position, the replicas and the
+// fallback nodes of the key in use.
 func (s *settings) placeKey(w *engine.World) engine.HashRing {
 	key := s.keyInUse(w)
 	v := s.latestView(w)
 	placed := engine.HashRing{Key: key, Fallbacks: s.fallbacksOf(w, key)}
 	if key != "" {
-		for _, seat := range s.primarySeats(key, v) {
-			placed.Replicas = append(placed.Replicas, seat.Node)
+		for _, primary := range s.primarySeats(key, v) {
+			placed.Replicas = append(placed.Replicas, primary.Node)
 		}
 	}
 
 	// A ring with too many parts to draw shows only the order of the nodes.
+	scaleNote := ""
 	if s.shape.Size() <= maxPlacedParts {
 		placed.Tokens = s.placeTokens(v)
 		placed.At = s.shape.KeyPosition(key)
 	} else {
 		placed.Tokens, placed.At = s.orderNodes(key, v)
-		placed.Note = "not to scale"
+		scaleNote = "not to scale"
 	}
 
-	last := len(v.members) - 1
-	if newest := v.members[last]; s.hasJoined(newest) {
-		shares := s.shape.Shares(v.members, 0)
-		placed.Note = fmt.Sprintf("%.0f%% moved to %s", 100*shares[len(shares)-1].Ring, newest)
-	}
+	// The picture has one note, and the effect of a node joining takes precedence.
+	placed.Note = cmp.Or(s.describeJoin(v), scaleNote)
 	return placed
+}
+
+// describeJoin says how much of the ring its newest member has taken over: "25% moved to dev4". It returns "" if
+// that member has been on the ring from the start.
+func (s *settings) describeJoin(v view) string {
+	newest := len(v.members) - 1 // members are in the order in which they joined
+	if !s.hasJoined(v.members[newest]) {
+		return ""
+	}
+
+	const sampleKeys = 0 // only the fraction of the ring is needed, not a count of keys
+	fraction := s.shape.Shares(v.members, sampleKeys)[newest].Ring
+	return fmt.Sprintf("%.0f%% moved to %s", 100*fraction, v.members[newest])
 }
 
 // hasJoined reports whether a member was not on the first ring.

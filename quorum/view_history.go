@@ -56,6 +56,9 @@ func (r *requestRecord) counts(id engine.NodeID) bool {
 	return r.quorum != nil && r.quorum.counted.hasNode(id)
 }
 
+// isStaleRead reports whether the request is a get that has missed a finished write.
+func (r *requestRecord) isStaleRead() bool { return r.missed != nil }
+
 func (r *requestRecord) key() string { return r.op.Args[0] }
 
 // part is what a node did for a request.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/chart"
@@ -117,119 +118,171 @@ func (c *keyChart) describeRelation(a, b comparedVersion) string {
 	return cmp.Or(c.describeFaultyVector(b), c.describeAncestry(a, b, sight), describeConcurrency(a, b, sight))
 }
 
-// describeWriters describes whether the client that wrote b had seen a, as recorded in sightOfA. It is used under
+// describeWriters describes whether the client that wrote later had seen earlier. It is used under
 // last-writer-wins, where versions have no vectors to compare. It returns "" if the history does not tell.
-func describeWriters(a, b comparedVersion, sightOfA sight) string {
+func describeWriters(earlier, later comparedVersion, sightOfEarlier sight) string {
+	// Without vectors, a write's parent is the version in the last reply that its client received.
+	isFromLastReply := later.descendsFrom(earlier.writtenVersion)
+
 	switch {
-	case sightOfA == seen && b.descendsFrom(a.writtenVersion):
-		return "The writer of " + b.label + " had seen " + a.label + "."
-	case sightOfA == seen:
-		return "The writer of " + b.label + " knew of " + a.label + ", but not from its last reply."
-	case sightOfA == unseen:
+	case sightOfEarlier == seen && isFromLastReply:
+		return "The writer of " + later.label + " had seen " + earlier.label + "."
+	case sightOfEarlier == seen:
+		return "The writer of " + later.label + " knew of " + earlier.label + ", but not from its last reply."
+	case sightOfEarlier == unseen: // and the earlier writer cannot have seen the later value
 		return "Neither writer had seen the other value."
 	}
 	return ""
 }
 
-// describeFaultyVector says why the vector of a version is misleading, or returns "".
+// describeFaultyVector says why the vector of a version is misleading: a counter was used twice, or was dropped to
+// keep the vector short. It returns "" if neither has happened.
 func (c *keyChart) describeFaultyVector(v comparedVersion) string {
 	if v.reusesDot {
 		return c.name(v.dot.Node) + "'s counter " + strconv.Itoa(v.dot.Count) + " was used twice: " + v.label + " got it again."
 	}
-
-	sent := v.clock
-	if r := c.find(v.op); r != nil && r.sentClock != nil {
-		sent = r.sentClock
+	if truncatesVectors := c.truncate > 0; !truncatesVectors {
+		return ""
 	}
-	if pruned := writersAhead(v.vector(), sent); len(pruned) > 0 && c.truncate > 0 {
-		return "Truncation has dropped " + c.name(pruned[0]) + "'s counter: " + v.label + " was sent as " + c.formatVector(sent, nil, false) + "."
+
+	untruncated := v.vector()
+	sent := c.sentVector(v)
+	dropped := writersAhead(untruncated, sent)
+	if len(dropped) == 0 {
+		return ""
+	}
+	return "Truncation has dropped " + c.name(dropped[0]) + "'s counter: " + v.label + " was sent as " + c.formatBareVector(sent) + "."
+}
+
+// sentVector returns the vector with which the coordinator sent v to the replicas. If the history has no record of
+// that message, it returns the vector that the comparing replica had for v.
+func (c *keyChart) sentVector(v comparedVersion) version.Vector {
+	if request := c.findRequestOf(v.writtenVersion); request != nil && request.sentClock != nil {
+		return request.sentClock
+	}
+	return v.clock
+}
+
+// formatBareVector formats a vector without node names and without stars on its counters: "[2 0 1]".
+func (c *keyChart) formatBareVector(v version.Vector) string {
+	const withNames = false
+	return c.formatVector(v, nil, withNames)
+}
+
+// describeAncestry says that one version descends from the other, which means that the causal context of its put
+// covers the other. Failing that, it says why b does not descend from a although its writer had seen a. It returns
+// "" if neither applies.
+func (c *keyChart) describeAncestry(a, b comparedVersion, sightOfA sight) string {
+	bCoversA := b.descendsFrom(a.writtenVersion)
+	aCoversB := a.descendsFrom(b.writtenVersion)
+	writerSawA := sightOfA == seen
+
+	// The vectors on the screen can hide the ancestry, because they may be truncated or shared by siblings.
+	countersShowAncestry := b.clock.Descends(a.clock)
+
+	switch {
+	case bCoversA && writerSawA && countersShowAncestry:
+		return "No counter of " + b.label + " is behind: its writer had seen " + a.label + "."
+	case bCoversA:
+		return "The context of " + b.label + " covers " + a.label + "."
+	case aCoversB:
+		return "The context of " + a.label + " covers " + b.label + "."
+	case writerSawA && a.client == b.client && len(b.context) == 0:
+		return c.name(b.client) + " wrote both, but sent no context with " + b.label + "."
+	case writerSawA:
+		return "The writer of " + b.label + " knew of " + a.label + ", but its context does not cover it."
 	}
 	return ""
 }
 
-// describeAncestry says that one version descends from the other, or why b does not although its writer
-// had seen a. Otherwise it returns "".
-func (c *keyChart) describeAncestry(a, b comparedVersion, sightOfA sight) string {
-	switch {
-	case b.descendsFrom(a.writtenVersion) && b.clock.Descends(a.clock) && sightOfA == seen:
-		return "No counter of " + b.label + " is behind: its writer had seen " + a.label + "."
-	case b.descendsFrom(a.writtenVersion):
-		return "The context of " + b.label + " covers " + a.label + "."
-	case a.descendsFrom(b.writtenVersion):
-		return "The context of " + a.label + " covers " + b.label + "."
-	case sightOfA != seen:
-		return ""
-	case a.client == b.client && len(b.context) == 0:
-		return c.name(b.client) + " wrote both, but sent no context with " + b.label + "."
-	}
-	return "The writer of " + b.label + " knew of " + a.label + ", but its context does not cover it."
-}
-
 // describeConcurrency explains why two versions are concurrent, and points to the evidence in their vectors.
-// sightOfA tells whether the writer of b had seen a. The chart puts a star on a counter that skips a write.
+// sightOfA tells whether the writer of b had seen a.
 func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
-	neither := "context covers the other version"
+	reason := "Neither context covers the other version"
 	if sightOfA == unseen {
-		neither = "writer had seen the other"
+		reason = "Neither writer had seen the other"
 	}
 
 	switch {
-	case a.clock.Concurrent(b.clock):
-		return "Each is ahead in one counter: neither " + neither + "."
-	case len(a.stars)+len(b.stars) > 0:
-		return "Neither " + neither + ": * skips a write."
-	case a.isShared || b.isShared:
-		return "Neither " + neither + ", but one vector covers both."
+	case a.clock.Concurrent(b.clock): // as with [1 0] and [0 1]
+		return "Each is ahead in one counter: " + strings.ToLower(reason) + "."
+	case a.skipsWrite() || b.skipsWrite(): // as with [1 0] and [2* 0], where write 2 does not include write 1
+		return reason + ": * skips a write."
+	case a.isShared || b.isShared: // the replica stores a single vector, such as [1 1], for all siblings
+		return reason + ", but one vector covers both."
 	}
-	return "Neither " + neither + "."
+	return reason + "."
 }
+
+// skipsWrite reports whether the chart puts a star on a counter of v. For example, [2* 0] is a coordinator's second
+// write, from a client that had not seen the first.
+func (v comparedVersion) skipsWrite() bool { return len(v.stars) > 0 }
 
 // describeDecision returns the caption for a replica's choice between the version that it held and a version that
 // arrived, such as "Newer: soup replaces tea."
-func (c *keyChart) describeDecision(x *comparison, held, arrived comparedVersion) string {
-	if x.victim() == nil {
-		return c.describeKeepingBoth(x, held, arrived)
+func (c *keyChart) describeDecision(choice *comparison, held, arrived comparedVersion) string {
+	if choice.keepsHeld && choice.keepsArrived {
+		return c.describeKeepingBoth(choice, held, arrived)
 	}
 
 	winner, loser := arrived, held
-	if x.keepsHeld {
+	if choice.keepsHeld {
 		winner, loser = loser, winner
 	}
 
-	replica := c.name(x.by)
-	switch basis := x.merge.basis; {
-	case basis == byDeviation:
+	replica := c.name(choice.by)
+	switch basis := choice.merge.basis; {
+	case basis == byDeviation: // the user has made the replica break the merge rule
 		return replica + " drops " + loser.label + " all the same."
-	case !x.keepsHeld && !x.keepsArrived:
+	case !choice.keepsHeld && !choice.keepsArrived:
 		return replica + " drops both."
 	case basis == byTimestamp:
 		return "The timestamp decides: " + loser.label + " is dropped."
-	case basis != byVectors:
+	case basis != byVectors: // a tie-break, or the order of arrival
 		return c.describeWinner(basis, winner.writtenVersion)
-	case !c.replaces(winner.writtenVersion, loser.writtenVersion): // "newer" would be untrue
+	}
+
+	// The vectors have decided. They can mislead: a reused counter covers a version that the writer never saw.
+	isReallyNewer := c.replaces(winner.writtenVersion, loser.writtenVersion)
+	switch {
+	case !isReallyNewer:
 		return replica + " drops " + loser.label + "."
-	case x.keepsHeld:
+	case choice.keepsHeld:
 		return "Older: ignore " + loser.label + "."
 	}
 	return "Newer: " + winner.label + " replaces " + loser.label + "."
 }
 
-// describeKeepingBoth says why a replica has dropped neither version. It calls them concurrent only if they
-// are, and the chart shows it.
-func (c *keyChart) describeKeepingBoth(x *comparison, held, arrived comparedVersion) string {
-	skipsWrite := len(held.stars)+len(arrived.stars) > 0
-	sharesVector := held.isShared || arrived.isShared
-	looksConcurrent := held.clock.Concurrent(arrived.clock) || skipsWrite || sharesVector
+// describeKeepingBoth returns the caption for a replica that keeps both the version that it held and the version
+// that arrived.
+func (c *keyChart) describeKeepingBoth(choice *comparison, held, arrived comparedVersion) string {
+	m := choice.merge
+	breaksMergeRule := m.basis == byDeviation // on the user's command
+	hasCompared := m.basis != byArrival       // rather than just storing the last object to arrive
+	messageHasBoth := m.arrived.Has(m.held)   // as siblings
 
-	switch basis := x.merge.basis; {
-	case basis == byDeviation:
-		return c.name(x.by) + " keeps both all the same."
-	case basis != byArrival && looksConcurrent && areConcurrent(x.held, x.arrived):
+	switch {
+	case breaksMergeRule:
+		return c.name(choice.by) + " keeps both all the same."
+	case hasCompared && areVisiblyConcurrent(held, arrived):
 		return "Concurrent: keep both."
-	case x.merge.arrived.Has(x.merge.held):
+	case messageHasBoth:
 		return "The incoming version has both."
 	}
-	return c.name(x.by) + " cannot tell, and keeps both."
+	return c.name(choice.by) + " cannot tell, and keeps both."
+}
+
+// areVisiblyConcurrent reports whether two versions are concurrent, and their vectors in the chart do not
+// contradict that.
+func areVisiblyConcurrent(a, b comparedVersion) bool {
+	if !areConcurrent(a.writtenVersion, b.writtenVersion) {
+		return false
+	}
+
+	eachIsAhead := a.clock.Concurrent(b.clock)       // as with [1 0] and [0 1]
+	hasMarkedGap := a.skipsWrite() || b.skipsWrite() // the star in [2* 0] says that it does not include [1 0]
+	hasSharedVector := a.isShared || b.isShared      // one vector for several siblings implies no order for each
+	return eachIsAhead || hasMarkedGap || hasSharedVector
 }
 
 // describeWinner says why a version has won a merge that vectors did not decide, or else returns "".

@@ -78,57 +78,85 @@ func (t transmission) transitIn(w *engine.World) chart.Transit {
 
 // describeUndelivered returns the notes for a cell of the history table: a phrase such as "ack lost" for each
 // message of request r that has not arrived. It covers the messages to and from the replica id or, if id is "",
-// those to and from the client. A higher detail gives shorter phrases.
-func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, detail int) (phrases chart.Text) {
-	if c.Viewer != "" { // a node cannot see the network
+// those to and from the client. A brevity above 0 gives fewer and shorter phrases, for a narrow column.
+func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, brevity int) (phrases chart.Text) {
+	if isNodeView := c.Viewer != ""; isNodeView { // a node cannot see the network
 		return nil
 	}
 
+	isBrief := brevity > 0
 	for _, t := range r.messages {
-		l, replica, name := classifyMessage(t.Message)
-		if t.isDelivered || l == otherLeg || replica != id {
-			continue
-		}
-		if l == replyLeg && r.counts(id) { // another copy of the reply has arrived
+		_, replica, _ := classifyMessage(t.Message)
+		if t.isDelivered || replica != id {
 			continue
 		}
 
 		transit := t.transitIn(c.w)
-		if slices.Contains(c.Delayed, t.Line()) {
+		if slices.Contains(c.Delayed, t.Line()) { // the user is holding the message back
 			transit = chart.Delayed
 		}
-
-		// Two messages in flight need no phrase. One is the client's, since the column's heading says that it
-		// waits. The other is a reply after the quorum, which only the widest form (detail 0) mentions.
-		isLateReply := l == replyLeg && r.quorum != nil
-		goesWithoutSaying := l == clientLeg || (isLateReply && detail > 0)
-		if transit == chart.InFlight && goesWithoutSaying {
+		if !r.isWorthNoting(t, transit, isBrief) {
 			continue
 		}
 
-		if l == askLeg { // only the widest form names the request to a replica
-			name = chart.Pick(detail, name, "")
-		}
-		phrase := transit.Describe(name, c.name(t.To))
-		if transit == chart.Lost {
-			phrase.Text = cmp.Or(c.describeOutage(t, l, name), phrase.Text)
-		}
-		if !slices.Contains(phrases, phrase) {
+		if phrase := c.describeTransit(t, transit, isBrief); !slices.Contains(phrases, phrase) {
 			phrases = append(phrases, phrase)
 		}
 	}
 	return phrases
 }
 
-// describeOutage names the cut or the crash to which a message was lost, or returns "".
-func (c *keyChart) describeOutage(t transmission, l leg, name string) string {
+// isWorthNoting reports whether the history table mentions an undelivered message of the request. That depends on
+// which leg of the request's path the message travels. isBrief is set for a narrow column.
+func (r *requestRecord) isWorthNoting(t transmission, transit chart.Transit, isBrief bool) bool {
+	isObstructed := transit != chart.InFlight // lost, blocked or delayed
+
+	switch leg, replica, _ := classifyMessage(t.Message); leg {
+	case clientLeg: // the column's heading already says that the client waits
+		return isObstructed
+
+	case askLeg, repairLeg: // a request to a replica, or a read repair
+		return true
+
+	case replyLeg:
+		if r.counts(replica) { // another copy of the reply has arrived
+			return false
+		}
+		isAwaited := r.quorum == nil
+		return isObstructed || isAwaited || !isBrief
+	}
+	return false
+}
+
+// describeTransit returns a phrase such as "⊘ ack lost" for an undelivered message. If isBrief is set, a request to
+// a replica goes unnamed ("⊘ lost"), since the column's heading names the operation.
+func (c *keyChart) describeTransit(t transmission, transit chart.Transit, isBrief bool) chart.Span {
+	leg, _, messageName := classifyMessage(t.Message)
+	if isRequestToReplica := leg == askLeg; isRequestToReplica && isBrief {
+		messageName = ""
+	}
+
+	phrase := transit.Describe(messageName, c.name(t.To))
+	if transit == chart.Lost { // prefer the cause of the loss, if it is known
+		phrase.Text = cmp.Or(c.describeOutage(t, leg, messageName), phrase.Text)
+	}
+	return phrase
+}
+
+// describeOutage returns a phrase for the history table about the cut link or the crash to which a message was lost.
+// messageName is a word such as "ack". For other losses, including replies and repairs to a crashed node, it
+// returns "", and the table just says "lost".
+func (c *keyChart) describeOutage(t transmission, route leg, messageName string) string {
+	receiver := c.name(t.To)
+	wasReceiverDown := t.droppedAs == chart.ReceiverDown
+
 	switch {
 	case t.droppedAs == chart.CutOff:
-		return "⊘ " + chart.CutOff.Describe(name, "").Text
-	case t.droppedAs == chart.ReceiverDown && l == askLeg: // the row names the receiver
+		return "⊘ " + chart.CutOff.Describe(messageName, receiver).Text
+	case wasReceiverDown && route == askLeg: // a request to a replica, whose row already names it
 		return "⊘ was down"
-	case t.droppedAs == chart.ReceiverDown && l == clientLeg:
-		return "⊘ " + c.name(t.To) + " was down"
+	case wasReceiverDown && route == clientLeg: // between the client and its coordinator
+		return "⊘ " + receiver + " was down"
 	}
 	return ""
 }

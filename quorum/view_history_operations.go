@@ -102,38 +102,63 @@ func (c *keyChart) operations() *chart.Chart {
 
 	t := &chart.Table{}
 	for _, id := range nodes {
-		t.Rows = append(t.Rows, chart.Row{Node: string(id), Name: c.name(id), Down: !c.w.Up(id) && !c.hides(id)})
+		isVisiblyDown := !c.w.Up(id) && !c.hides(id)
+		t.Rows = append(t.Rows, chart.Row{Node: string(id), Name: c.name(id), Down: isVisiblyDown})
 	}
-	shown := c.addRequestColumns(t, nodes, write, read)
+	columns := c.addRequestColumns(t, nodes, write, read)
 
 	out := &chart.Chart{Name: operationsChart, Table: t, Empty: "No request has been made."}
-	if write == nil || !c.Observes() {
-		return out
+	if write != nil && c.Observes() {
+		t.Arrows = c.listOverlapArrows(nodes, columns, write, read)
+		c.addOverlapNotes(out, columns, write, read)
+		c.addReadVerdict(out, write, read)
 	}
+	return out
+}
 
-	// An arrow shows each replica through which the write has reached the read.
-	writeColumn := slices.Index(shown, write)
-	readColumn := slices.Index(shown, read)
+// listOverlapArrows returns an arrow from the write's column to the read's column for each replica that is in both
+// quorums and has passed the write on to the read.
+func (c *keyChart) listOverlapArrows(rows []engine.NodeID, columns []*requestRecord, write, read *requestRecord) (arrows []chart.Arrow) {
+	writeColumn := slices.Index(columns, write)
+	readColumn := slices.Index(columns, read)
+
 	for _, id := range overlap(write, read) {
-		if c.finds(read.parts[c.index(id)].object, write) {
-			t.Arrows = append(t.Arrows, chart.Arrow{Row: slices.Index(nodes, id), From: writeColumn, To: readColumn, Tone: chart.Lit})
+		reply := read.parts[c.index(id)].object
+		if includesWrite := c.finds(reply, write); includesWrite {
+			arrows = append(arrows, chart.Arrow{Row: slices.Index(rows, id), From: writeColumn, To: readColumn, Tone: chart.Lit})
 		}
 	}
+	return arrows
+}
 
-	argument := c.explainRead(write, read)
-	out.Verdict = c.judgeRead(write, read)
-	out.Notes = append(c.noteDeviation(), argument...)
-	if explainsFreshRead := argument != nil && read.missed == nil; explainsFreshRead {
-		t.Argued = []int{writeColumn, readColumn}
+// addOverlapNotes sets the chart's notes: whether a replica has deviated from the protocol, and where the quorums of
+// a write and a later read overlap. columns holds the request of each column.
+func (c *keyChart) addOverlapNotes(out *chart.Chart, columns []*requestRecord, write, read *requestRecord) {
+	overlapNote := c.explainRead(write, read)
+	out.Notes = append(c.noteDeviation(), overlapNote...)
+
+	// The note would mislead if a narrow table dropped either column, so Argued ties it to both. That is
+	// unnecessary for a stale read, whose columns are the last to be dropped.
+	if overlapNote != nil && !read.isStaleRead() {
+		out.Table.Argued = []int{slices.Index(columns, write), slices.Index(columns, read)}
 	}
+}
 
-	if out.IsViolation() && read == c.ofKey[len(c.ofKey)-1] {
+// addReadVerdict sets the chart's verdict on whether a read has found the write before it. If the read allows no
+// verdict but the write is lost, the verdict reports the loss.
+func (c *keyChart) addReadVerdict(out *chart.Chart, write, read *requestRecord) {
+	out.Verdict = c.judgeRead(write, read)
+
+	// Evidence marks the two quorums in the network view. That view shows the present, so the marks last only
+	// until the next request.
+	latestRequest := c.ofKey[len(c.ofKey)-1]
+	if out.IsViolation() && read == latestRequest {
 		out.Evidence = staleEvidence(write, read)
 	}
+
 	if out.Verdict == nil && c.isLost(write.version) {
 		out.Verdict = c.describeLoss(write.version)
 	}
-	return out
 }
 
 // addRequestColumns adds columns for the latest requests, and for older ones that matter, such as the write
@@ -144,36 +169,50 @@ func (c *keyChart) addRequestColumns(t *chart.Table, nodes []engine.NodeID, writ
 		shown = append(shown, nil)
 	}
 
-	isReadStale := read != nil && (read == c.staleGet() || read.missed != nil)
-	omitted := 0 // since the previous column
-	for i, r := range c.ofKey {
-		isExplained := r == read || r == write
-		column := chart.Column{Key: r.id, Omitted: omitted}
-
-		// The rank decides which columns stay if the table is too wide.
-		switch {
-		case isExplained && isReadStale:
-			column.Rank = chart.Cited
-		case r.id == c.current, r.version != nil && r.version.index == c.lineage.newest.index:
-			column.Rank = chart.Current
-		case isExplained:
-			column.Rank = chart.Evidence
-		case i < len(c.ofKey)-maxColumns:
+	omitted := 0 // requests since the previous column
+	for i, request := range c.ofKey {
+		rank := c.rankColumn(request, write, read)
+		matters := rank > chart.Old
+		isRecent := i >= len(c.ofKey)-maxColumns
+		if !matters && !isRecent {
 			omitted++
 			continue
 		}
 
+		// Prepare every level of detail, so that the view can choose the one that fits.
+		column := chart.Column{Key: request.id, Rank: rank, Omitted: omitted}
+		isExplained := request == read || request == write
 		for detail := range chart.Details {
 			column.Forms[detail] = chart.ColumnForm{
-				Head:  c.head(r, detail),
-				Lanes: []chart.Lane{c.lane(r, nodes, detail, isExplained)},
+				Head:  c.head(request, detail),
+				Lanes: []chart.Lane{c.lane(request, nodes, detail, isExplained)},
 			}
 		}
+
 		t.Columns = append(t.Columns, column)
-		shown = append(shown, r)
+		shown = append(shown, request)
 		omitted = 0
 	}
 	return shown
+}
+
+// rankColumn returns the priority with which a request's column stays if the table is too wide. The cases run from
+// the highest priority to the lowest. write and read are the requests that the chart explains, and may be nil.
+func (c *keyChart) rankColumn(request, write, read *requestRecord) chart.Rank {
+	isExplained := request == read || request == write
+	explainsStaleRead := read != nil && read.isStaleRead()
+	isInLatestStep := request.id == c.current
+	wroteNewestVersion := request.version != nil && request.version.index == c.lineage.newest.index
+
+	switch {
+	case isExplained && explainsStaleRead:
+		return chart.Cited
+	case isInLatestStep || wroteNewestVersion:
+		return chart.Current
+	case isExplained:
+		return chart.Evidence
+	}
+	return chart.Old
 }
 
 // involvedNodes returns the key's replicas, and the other nodes that have taken part in its requests.

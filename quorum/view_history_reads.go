@@ -29,7 +29,7 @@ func (c *keyChart) judgeRead(write, read *requestRecord) chart.Forms {
 	switch {
 	case read.op.Outcome != engine.OK:
 		return nil
-	case read.missed != nil:
+	case read.isStaleRead():
 		tone := c.staleTone(read)
 		return chart.Forms{
 			chart.SayViolated(tone, fmt.Sprintf("Stale read: %s gets %s, although the %s had finished.", c.name(read.op.Client), found, nameWrite(write.version.value))),

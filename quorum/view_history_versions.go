@@ -48,29 +48,24 @@ func (c *keyChart) versions() *chart.Chart {
 	return out
 }
 
-// describeNode returns a version as a node of the graph of the versions in shown.
+// describeNode returns the box that represents v in the graph of which version replaced which. shown lists the
+// versions in the graph, oldest first.
 func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) chart.Version {
 	newest := shown[len(shown)-1]
 	node := chart.Version{
 		Value:  chart.Span{Text: v.value, Owner: string(v.client), Style: chart.Strong | chart.Filled},
-		Writer: chart.Say(chart.Faint, "at the start"),
+		Vector: c.listVectorForms(v),
 		IsLive: true,
-		IsLit:  v == newest || c.replaces(newest, v),
+		IsLit:  v == newest || c.replaces(newest, v), // highlight the newest version and its ancestors
 	}
 
-	for _, named := range []bool{true, false} { // the long form, then the short one
-		vector := chart.Say(chart.Plain, c.formatVector(v.vector(), v.starred, named))
-		if v.timestamp > 0 {
-			vector = chart.Text{{Text: "t=" + strconv.Itoa(v.timestamp) + " " + vector[0].Text}}
-		}
-		node.Vector = append(node.Vector, vector)
-	}
-
-	if v.op != "" {
+	if isInitial := v.op == ""; isInitial {
+		node.Writer = chart.Say(chart.Faint, "at the start")
+	} else {
 		node.Writer = chart.Say(chart.Plain, c.name(v.client)+" via "+c.name(v.coordinator))
 	}
-	if r := c.find(v.op); r != nil {
-		node.Step = r.writtenAt
+	if request := c.findRequestOf(v); request != nil {
+		node.Step = request.writtenAt
 	}
 
 	for _, parent := range v.parents {
@@ -79,44 +74,81 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 		}
 	}
 
-	if c.Observes() {
+	// A single node cannot know whether a version is lost or replaced elsewhere.
+	if seesAllReplicas := c.Observes(); seesAllReplicas {
 		c.addFate(&node, v)
 	}
 	return node
 }
 
-// addFate notes what has become of a version, which only an observer of all replicas can know.
-func (c *keyChart) addFate(node *chart.Version, v *writtenVersion) {
-	node.IsLive = !c.isReplaced(v)
-	holders := strings.Join(prose.FormatEach(c.holders(v), c.name), ", ")
+// listVectorForms returns the vector of v in a long form, "[A:2 B:0]", and in a short form, "[2 0]". Both begin
+// with the version's timestamp, if it has one.
+func (c *keyChart) listVectorForms(v *writtenVersion) (forms chart.Forms) {
+	timestamp := ""
+	if v.timestamp > 0 {
+		timestamp = "t=" + strconv.Itoa(v.timestamp) + " "
+	}
 
+	for _, withNames := range []bool{true, false} {
+		vector := c.formatVector(v.vector(), v.starred, withNames)
+		forms = append(forms, chart.Say(chart.Plain, timestamp+vector))
+	}
+	return forms
+}
+
+// findRequestOf returns the put or delete that wrote v. It returns nil if v is part of the initial state, or if the
+// history no longer keeps the request.
+func (c *keyChart) findRequestOf(v *writtenVersion) *requestRecord { return c.find(v.op) }
+
+// addFate labels a version's box in the graph with what has become of it, such as "lost" or "at A, B". The value of
+// a superseded version loses its filled background.
+func (c *keyChart) addFate(node *chart.Version, v *writtenVersion) {
+	const unfilled = chart.Strong
+	holders := strings.Join(prose.FormatEach(c.holders(v), c.name), ", ")
+	isStored := holders != ""
+	isLost := c.isLost(v)
+	isOnlyInFlight := isLost && awaitingCopy(c.w, c.lostPut(v)) != ""
+	isReplaced := c.isReplaced(v)
+
+	node.IsLive = !isReplaced
 	switch {
-	case c.isLost(v) && awaitingCopy(c.w, c.lostPut(v)) != "":
+	case isOnlyInFlight:
 		node.Fate = chart.Say(c.lossTone(), "only in flight")
-	case c.isLost(v):
+	case isLost:
 		node.Value = chart.Span{Text: "✗ " + v.value, Style: c.lossTone() | chart.Filled}
 		node.Fate = chart.Say(c.lossTone(), "lost")
 
-	case !node.IsLive && holders != "":
-		node.Value.Style = chart.Strong
+	case isReplaced && isStored:
+		node.Value.Style = unfilled
 		node.Fate = chart.Say(chart.Plain, "still at "+holders)
-	case !node.IsLive:
-		node.Value.Style = chart.Strong
+	case isReplaced:
+		node.Value.Style = unfilled
 		node.Fate = chart.Say(chart.Faint, "replaced")
 
-	case holders != "":
+	case isStored:
 		node.Fate = chart.Say(chart.Plain, "at "+holders)
-	case c.Scheme == version.LastWriter && c.describeDrop(c.find(v.op)) != "": // it has lost under last-writer-wins
+	case c.hasLostToLastWriter(v):
 		node.IsLive = false
-		node.Value.Style = chart.Strong
+		node.Value.Style = unfilled
 		node.Fate = chart.Say(chart.Faint, "overwritten")
 	default:
 		node.Fate = chart.Say(chart.Faint, "on no node")
 	}
 
-	if x := c.deviated; x != nil && x.victim() == v {
-		node.Fate = node.Fate.With(c.DeviationMark(string(x.by), 0))
+	// If the user has made a replica drop this version against the rules, point that out.
+	if deviation := c.deviated; deviation != nil && deviation.victim() == v {
+		const fullDetail = 0
+		node.Fate = node.Fate.With(c.DeviationMark(string(deviation.by), fullDetail))
 	}
+}
+
+// hasLostToLastWriter reports whether a replica has dropped v in favour of another write under last-writer-wins.
+func (c *keyChart) hasLostToLastWriter(v *writtenVersion) bool {
+	if c.Scheme != version.LastWriter {
+		return false
+	}
+	dropReason := c.describeDrop(c.findRequestOf(v))
+	return dropReason != ""
 }
 
 // replaces reports whether v was written over other. A context may also cover a version that its client
@@ -205,13 +237,20 @@ func (c *keyChart) judgeVersions(shown []*writtenVersion) (verdict chart.Forms, 
 	return chart.Forms{chart.Say(chart.Good, "✓ None of these writes is lost.")}, nil
 }
 
-// describeLoss returns the verdict on a lost version.
+// describeLoss returns the verdict on an acknowledged version that no node holds, in a long and a short form.
 func (c *keyChart) describeLoss(v *writtenVersion) chart.Forms {
-	tone, fact := c.lossTone(), v.value+" was acknowledged, but no node holds it"
-	if node := awaitingCopy(c.w, c.lostPut(v)); node != "" {
-		return chart.Forms{chart.SayViolated(tone, fact+onItsWay(c.name(node))+"."), chart.SayViolated(tone, v.value+" is only in flight.")}
+	fact := v.value + " was acknowledged, but no node holds it"
+	long := "Lost write: " + fact + "."
+	short := v.value + " is lost."
+
+	// A message in flight may still save the version.
+	if receiver := awaitingCopy(c.w, c.lostPut(v)); receiver != "" {
+		long = fact + onItsWay(c.name(receiver)) + "."
+		short = v.value + " is only in flight."
 	}
-	return chart.Forms{chart.SayViolated(tone, "Lost write: "+fact+"."), chart.SayViolated(tone, v.value+" is lost.")}
+
+	tone := c.lossTone()
+	return chart.Forms{chart.SayViolated(tone, long), chart.SayViolated(tone, short)}
 }
 
 // describeDrop quotes why a replica last dropped the version of a request, which may be nil, or returns "".

@@ -47,20 +47,52 @@ func (r replica) ackRemark(n storeNarration) string {
 	return " " + string(r.id) + " acks " + string(parseRequest(n.requestID).client) + "'s write to its coordinator, " + string(n.coordinator) + "."
 }
 
-// whyCreated explains the object o that a put has made of the stored entry, and where it is sent.
-func (r replica) whyCreated(m clientPut, stored entry, o version.Object, seats []ring.Seat, now int64, fx *engine.Effects) {
-	if !fx.Explaining() || (m.value == version.Deleted && !r.tombstones) {
+// whyCreated narrates that a coordinator has applied the put m to its stored entry, and sends the created object to
+// the given replicas.
+func (r replica) whyCreated(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64, fx *engine.Effects) {
+	onlyErases := m.value == version.Deleted && !r.tombstones // such a delete stores no new version
+	if !fx.Explaining() || onlyErases {
 		return
 	}
-	held := stored.object
-	unseen := formatCounters(writersAhead(r.untruncatedClock(held), m.context))
-	r.whyDotted(m, o, fx)
-	fx.Why(r.writeRule(m, held, o), stored.fieldID(), m.value, o.String(), held.String(), m.context.String(), strconv.FormatInt(now, 10),
-		unseen, m.key, r.sendingClause(seats), shortValue(held), valueList(o), shortValue(o), r.describeCounters(), r.raisedTimestampRemark(now))
-	fx.Because(r.ownMerge(m, held, o))
-	r.whySharedVector(m.key, held, o, fx)
-	if len(held.Siblings) > 1 && len(o.Siblings) == 1 && m.context.Descends(held.Clock) {
-		fx.Why("siblings-merged", m.key, o.Values(), valueList(held), o.String())
+
+	// If the new vector is shown with a star, as in [2* 0], explain that first.
+	r.whyDotted(m, created, fx)
+
+	previous := stored.object
+	rule := r.writeRule(m, previous, created)
+	fx.Why(rule, r.writeCaptionArgs(m, stored, created, replicas, now)...)
+	fx.Because(r.ownMerge(m, previous, created)) // lets the history chart compare the two versions
+
+	// Add a sentence if the put has created siblings that share one vector, or has resolved siblings.
+	r.whySharedVector(m.key, previous, created, fx)
+	clientSawAll := m.context.Descends(previous.Clock)
+	resolvesSiblings := clientSawAll && len(previous.Siblings) > 1 && len(created.Siblings) == 1
+	if resolvesSiblings {
+		fx.Why("siblings-merged", m.key, created.Values(), valueList(previous), created.String())
+	}
+}
+
+// writeCaptionArgs returns the values for the numbered placeholders that all captions of a new version share in
+// rules.txt. Each caption uses a few, as in "{node} adds {2} as a sibling. Its version of {8} is now {3}{9}."
+func (r replica) writeCaptionArgs(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64) []string {
+	previous := stored.object
+	unseenByClient := writersAhead(r.untruncatedClock(previous), m.context)
+
+	return []string{
+		stored.fieldID(),               // {1}
+		m.value,                        // {2}
+		created.String(),               // {3}
+		previous.String(),              // {4}
+		m.context.String(),             // {5}
+		strconv.FormatInt(now, 10),     // {6}
+		formatCounters(unseenByClient), // {7}, such as "A's counter"
+		m.key,                          // {8}
+		r.sendingClause(replicas),      // {9}, such as ", and sends it to B and C"
+		shortValue(previous),           // {10}
+		valueList(created),             // {11}
+		shortValue(created),            // {12}
+		r.describeCounters(),           // {13}, such as "a counter each for A and B"
+		r.raisedTimestampRemark(now),   // {14}
 	}
 }
 
@@ -120,21 +152,32 @@ func whySiblingLimit(rule, key string, o version.Object, limit int, fx *engine.E
 	fx.Why(rule, key, strconv.Itoa(len(o.Siblings)), strconv.Itoa(limit))
 }
 
-// whyAsked explains which replicas a read asks, and for what.
+// whyAsked narrates which replicas a read asks, and for what: "A coordinates c1's get, and asks B and C for lunch."
 func (r replica) whyAsked(op *operation, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
+
+	replicas := op.seats[:op.asked]
 	rule := "ask-replicas"
 	switch {
-	case r.digests && op.asked > 1:
+	case r.digests && len(replicas) > 1:
 		rule = "ask-digests"
-	case r.askEnough:
+	case r.askEnough: // only as many replicas as the quorum needs
 		rule = "ask-enough"
 	}
-	x := r.firstUnmet(op)
-	fx.Why(rule, op.key, r.seatList(op.seats[:op.asked]), strconv.Itoa(x.count), x.name, r.seatList(op.seats[:1]), r.seatList(op.seats[1:op.asked]),
-		r.listRequirements(op), string(op.client()))
+
+	// In a digest read, the first replica sends the value, and the others send only its hash.
+	allAsked := r.seatList(replicas)
+	askedForValue := r.seatList(replicas[:1])
+	askedForDigest := r.seatList(replicas[1:])
+
+	quorum := r.firstUnmet(op) // such as R = 2
+	quorumSize := strconv.Itoa(quorum.count)
+	allRequirements := r.listRequirements(op) // such as "R = 2 and PR = 1"
+
+	// The three captions take the same arguments, and each uses those that it needs.
+	fx.Why(rule, op.key, allAsked, quorumSize, quorum.name, askedForValue, askedForDigest, allRequirements, string(op.client()))
 }
 
 // whyWaits explains a response that does not complete a quorum.

@@ -10,23 +10,28 @@ import (
 	"synod/quorum/version"
 )
 
-// summarize reports why the store is blocked or may be stale, N, W and R, the replicas of the key in
-// use, and whether they hold the same.
+// summarize returns the items of the status line: any missing quorum, whether read and write quorums overlap, a
+// warning if replicas differ, and the replicas of the key in use.
 func (s *settings) summarize(w *engine.World) []engine.Status {
 	view := s.latestView(w)
 	write, read := s.typicalOperations(w)
+	key := write.key
+
 	items := s.missingQuorum(w, view, write, read)
 	items = append(items, s.describeOverlap(&write, &read)...)
-	if differing := s.differingKey(w, view, write.key); differing != "" {
+
+	if differing := s.differingKey(w, view, key); differing != "" {
 		item := engine.Status{Text: "replicas differ on " + differing, Warn: true, Property: "CONVERGE"}
-		if differing == write.key { // without its key, the item reads as being about the key in use
+		if differing == key { // only the key in use can go unnamed
 			item.Short = "replicas differ"
 		}
 		items = append(items, item)
 	}
-	replicas := s.replicasOf(write.key, view)
-	if len(replicas) < len(s.shape.Nodes) && s.keyInUse(w) != "" {
-		items = append(items, engine.Status{Text: "replicas of " + write.key, Nodes: replicas})
+
+	replicas := s.replicasOf(key, view)
+	isOnEveryNode := len(replicas) >= len(s.shape.Nodes)
+	if !isOnEveryNode && s.keyInUse(w) != "" {
+		items = append(items, engine.Status{Text: "replicas of " + key, Nodes: replicas})
 	}
 	return items
 }
@@ -147,7 +152,7 @@ func (s *settings) doReplicasDiffer(w *engine.World, v view, holder engine.NodeI
 
 	// All copies are compared with one of them. The entry saves a lookup, if it is a replica's own copy.
 	reference := e.object
-	if isHint := e.seat != ""; !slices.Contains(replicas, holder) || isHint {
+	if isReplicaCopy := e.isOwnCopy() && slices.Contains(replicas, holder); !isReplicaCopy {
 		reference = copyAt(replicas[0])
 	}
 	for _, id := range replicas {

@@ -101,6 +101,7 @@ func (r replica) sendPuts(op *operation, fx *engine.Effects) {
 	}
 }
 
+// onPutAck counts a replica's ack towards the write quorum, unless the coordinator no longer waits for it.
 func (r replica) onPutAck(from engine.NodeID, m putAck, fx *engine.Effects) replica {
 	ack := response{from: from, seat: m.seat, durable: !m.inMemory}
 	i := r.findOpAsking(m.id, ack)
