@@ -150,3 +150,14 @@ func TestCallShowsOperandsWithoutOptions(t *testing.T) {
 		wantText(t, r.screen(r.view()), c.want)
 	}
 }
+
+func TestRowsHaveAHeightAtEveryWidth(t *testing.T) {
+	for _, header := range []string{fiveServersHeader, fiveNodesHeader, fiveAcceptorsHeader} {
+		r := play(t, header)
+		for width := range 40 {
+			if least, ideal := r.net.Heights(width); least < 1 || ideal < least {
+				t.Errorf("Heights(%d) = %d, %d, want at least 1 and no decrease, for:\n%s", width, least, ideal, header)
+			}
+		}
+	}
+}

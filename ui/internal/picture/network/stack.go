@@ -169,8 +169,10 @@ func (s *rowStack) linesBelowLog(g *group) (lines int) {
 	if g.isRunUnmeasured { // no later state was measured, so start from the protocol's estimate
 		lines = g.linesHint - topEdge
 	}
+
+	width := max(1, s.cardWidth) // a tiny picture leaves its cards no width
 	for _, c := range g.samples {
-		textLines := (c.titleAndFieldsWidth() + s.cardWidth - 1) / s.cardWidth // rounded up
+		textLines := (c.titleAndFieldsWidth() + width - 1) / width // rounded up
 		lines = max(lines, textLines-topEdge)
 	}
 
