@@ -11,18 +11,20 @@ import (
 // reduceCalls lets a search from w skip client calls that cannot lead to a new verdict. The protocol declares
 // which calls those are.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
-	nodesServeAlike, isVerdictFinal := w.CallReductions()
+	nodesServeAlike, settledFunc := w.CallReductions()
 
-	// If all nodes serve requests alike, "put x 1 via B" only mirrors "put x 1 via A" and can be skipped. That is
-	// unsound if the search also renames nodes, because a renamed state may need the call via B.
+	// If all nodes serve requests alike, "put x 1 via B" only mirrors "put x 1 via A" and can be skipped. This is
+	// the fallback for a search that asks for symmetry but cannot rename nodes, as when the history names them.
+	// The two cannot be combined, because a renamed state may need the call via B.
 	renamesNodes := p.renamings != nil
 	if nodesServeAlike && o.Reduce.Symmetry && !renamesNodes {
 		p.mirrored = p.mirroredRoutes()
 	}
 
-	// A run can end once no further call can change the verdict on the client history.
+	// A verdict on the client history is settled once no further call can change it. The workers will ask
+	// settledFunc about each state, and omit the successors of those that are settled.
 	if readsOnlyHistory(p, o) {
-		p.omit.settled = isVerdictFinal
+		p.omit.settled = settledFunc
 	}
 }
 

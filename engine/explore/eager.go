@@ -23,6 +23,11 @@ func mayEcho(p *pool, w *engine.World) bool {
 		p.menu.Cuts == 0 && len(w.Cuts()) == 0 && !slices.ContainsFunc(p.menu.Never, bansDelivery)
 }
 
+// needsShortestRun reports whether the search must visit states in the order of their distance from the start.
+// That is pointless if it omits the states between echoes (steps that only send, such as heartbeats): it then takes
+// every possible echo at once, so its runs contain needless steps anyway.
+func (p *pool) needsShortestRun() bool { return !p.omit.echoes }
+
 // echo is a step that leaves its host unchanged and sends messages.
 type echo struct {
 	choice *engine.Choice

@@ -135,8 +135,7 @@ func (wk *worker) mayCommuteSteps() bool {
 	// Each of these reductions could skip the remaining order too, and the state would never be reached.
 	usesSymmetry := wk.symmetry != nil
 	discardsMessages := p.omit.messages
-	mergesCrashWithRestart := p.delay.hosts
-	return !orderMatters && !usesSymmetry && !discardsMessages && !mergesCrashWithRestart
+	return !orderMatters && !usesSymmetry && !discardsMessages && !p.delay.mergesCrashWithRestart()
 }
 
 // expandRow takes every enabled choice in the state r.
@@ -208,6 +207,9 @@ type move struct {
 	followUp     *effect // the merged follow-up, or nil
 	followUpHost int32   // who takes it: the receiver of the reply, or the restarting host; -1 if there is none
 }
+
+// nextEnvironment returns the ID of the environment after the move: the cut links and the spent fault budgets.
+func (mv *move) nextEnvironment() uint32 { return mv.env.env }
 
 // length returns the number of steps that the move counts as.
 func (mv *move) length(p *pool) int {

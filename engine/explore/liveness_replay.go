@@ -25,6 +25,9 @@ type position struct {
 	taken    []engine.Choice // the step, followed by the drops of merged messages
 }
 
+// nextStep returns the step that the run takes from p. The rest of p.taken only drops duplicate messages.
+func (p *position) nextStep() engine.Choice { return p.taken[0] }
+
 func (a *abstraction) positionAt(w *engine.World) (*position, error) {
 	p := &position{world: w, view: a.viewOf(w)}
 	p.abstract = a.represent(&p.view, p.view.gaps())
@@ -172,9 +175,8 @@ func leavesMessage(rounds [][]*position) bool {
 func staysInFlight(delivery engine.Choice, run []*position) bool {
 	isMessage := func(m *engine.Message) bool { return m.Choice(delivery.Verb) == delivery }
 	for _, state := range run {
-		nextStep := state.taken[0]
 		inFlight := state.view.parts.Flight
-		if nextStep == delivery || !slices.ContainsFunc(inFlight, isMessage) {
+		if state.nextStep() == delivery || !slices.ContainsFunc(inFlight, isMessage) {
 			return false
 		}
 	}

@@ -21,11 +21,11 @@ const (
 )
 
 // searchPastBounds checks liveness, and lifts bounds such as the highest ballot if they hide the answer. It starts
-// with a small search, and goes on to slower ones only if that has no verdict (Report.Exhausted).
+// with a small search, and goes on to slower ones only if that has no verdict.
 func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness) (*Report, error) {
 	maxStates := min(cmp.Or(o.MaxStates, defaultLivenessStates), firstStageStates)
 	first, err := searchExactly(ctx, w, withLimits(o, maxStates, firstStageDepth), fairness)
-	if err != nil || first.Exhausted || ctx.Err() != nil {
+	if err != nil || first.hasLivenessVerdict() || ctx.Err() != nil {
 		return first, err
 	}
 
@@ -35,65 +35,86 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 	return retryExactly(ctx, w, o, fairness, first)
 }
 
-// retryExactly repeats a small liveness search that had no verdict, and whose report is first. It allows more
-// states, and then lifts bounds such as the highest ballot. A report is Exhausted if it has a verdict.
-func retryExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (bounded *Report, err error) {
+// hasLivenessVerdict reports whether a liveness search has either proved the property or found a counterexample.
+func (r *Report) hasLivenessVerdict() bool { return r.Exhausted }
+
+// retryExactly follows up a small liveness search that had no verdict, and whose report is first. It uses only exact
+// searches, which explore real states and not abstractions of them.
+func retryExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (*Report, error) {
 	maxStates := cmp.Or(o.MaxStates, defaultLivenessStates)
 	wasCutShort := first.Stop != 0
-	wouldHitSameLimit := first.Stop == StopStates && maxStates <= firstStageStates
+	wouldStopAgain := first.Stop == StopStates && maxStates <= firstStageStates
 
-	bounded = first
-	if wasCutShort && !wouldHitSameLimit {
-		bounded, err = searchExactly(ctx, w, withLimits(o, maxStates, wholeDepth), fairness)
-		if err != nil || bounded.Exhausted {
-			return bounded, err
+	// Allow more states and longer runs, if that can help.
+	latest := first
+	if wasCutShort && !wouldStopAgain {
+		larger, err := searchExactly(ctx, w, withLimits(o, maxStates, wholeDepth), fairness)
+		if err != nil || larger.hasLivenessVerdict() {
+			return larger, err
 		}
-	}
-	if !bounded.isBlockedByBounds() {
-		return bounded, nil
+		latest = larger
 	}
 
-	limited := withLimits(o, cmp.Or(o.MaxStates, unboundedStates), unboundedDepth)
-	unbounded, err := searchExactly(ctx, withoutBounds(w), limited, fairness)
-	if err != nil || unbounded.Exhausted {
+	// The obstacle may be the model itself, as when it allows no ballot above 3.
+	if latest.isBlockedByBounds() {
+		return retryWithoutBounds(ctx, w, o, fairness, latest)
+	}
+	return latest, nil
+}
+
+// retryWithoutBounds repeats a liveness search without the model's bounds, such as the highest ballot. bounded is
+// the report of the search that they have blocked.
+func retryWithoutBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness, bounded *Report) (*Report, error) {
+	// The state space may now be infinite, so the search must give up at some point.
+	o.MaxStates = cmp.Or(o.MaxStates, unboundedStates)
+	o.Depth = unboundedDepth
+
+	unbounded, err := searchExactly(ctx, withoutBounds(w), o, fairness)
+	if err != nil || unbounded.hasLivenessVerdict() {
 		return unbounded, err
 	}
 
-	// There is still no verdict, so report how far both searches got.
-	bounded.Course.Unbounded = unbounded
-	bounded.Course.Reachable = bounded.Course.Reachable || unbounded.Course.Reachable
+	// There is still no verdict, so report how far both searches got, and whether either has seen the goal.
+	liveness := bounded.Course
+	liveness.Unbounded = unbounded
+	liveness.Reachable = liveness.Reachable || unbounded.Course.Reachable
 	return bounded, nil
 }
 
-// retryWithAbstraction follows up a small liveness search that had no verdict, and whose report is first. It
-// combines larger exact searches with an abstract search, which compares ballots only by their order and so can
-// find a livelock in which they rise forever. A report is Exhausted if it has a verdict.
-func retryWithAbstraction(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (*Report, error) {
+// retryWithAbstraction follows up a small liveness search that had no verdict, and whose report is first. It tries
+// three stages, and returns the first verdict. An abstract search compares ballots only by their order, so it can
+// find a livelock in which they rise forever.
+//
+// An exact search weakens the requested fairness if timers could otherwise never fire. An abstract search starts
+// from the fairness that the exact search before it has ended with.
+func retryWithAbstraction(ctx context.Context, w *engine.World, o Options, requested Fairness, first *Report) (*Report, error) {
+	// 1. An abstract search. Its full state graph is slow to build, so it only tries a few schedules unless
+	// rising ballots are likely.
 	unbounded := withoutBounds(w)
-
-	// The graph of abstract states is slow to build. Without it, the abstract search only tries a few schedules.
-	buildsGraphFirst := ballotsMayRiseForever(w.System(), first)
-	abstract, err := searchAbstractly(ctx, unbounded, &o, first.Course.Fairness, buildsGraphFirst)
-	if err != nil || abstract.Exhausted {
+	withGraph := ballotsMayRiseForever(w.System(), first)
+	abstract, err := searchAbstractly(ctx, unbounded, &o, first.Course.Fairness, withGraph)
+	if err != nil || abstract.hasLivenessVerdict() {
 		return abstract, err
 	}
 
-	exact, err := retryExactly(ctx, w, o, fairness, first)
-	if err != nil || exact.Exhausted {
+	// 2. Larger searches of the real states.
+	exact, err := retryExactly(ctx, w, o, requested, first)
+	if err != nil || exact.hasLivenessVerdict() {
 		return exact, err
 	}
 
-	// As a last resort, build the graph after all.
+	// 3. The full abstract graph, if stage 1 has skipped it.
 	mayHaveEndlessRun := exact.isBlockedByBounds() || exact.Stop == StopDepth
-	if !buildsGraphFirst && ctx.Err() == nil && mayHaveEndlessRun {
-		const withGraph = true
+	if !withGraph && ctx.Err() == nil && mayHaveEndlessRun {
+		withGraph = true
 		abstract, err = searchAbstractly(ctx, unbounded, &o, exact.Course.Fairness, withGraph)
-		if err != nil || abstract.Exhausted {
+		if err != nil || abstract.hasLivenessVerdict() {
 			return abstract, err
 		}
 	}
 
-	exact.Course.Spurious = abstract.Course.Spurious // an abstract cycle that no real run was shown to follow
+	// There is no verdict. Mention any abstract cycle that no real run was shown to follow.
+	exact.Course.Spurious = abstract.Course.Spurious
 	return exact, nil
 }
 

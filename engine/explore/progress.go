@@ -149,14 +149,14 @@ func (s *search) withinLimits(wk *worker, n int) bool {
 	return !s.control.stopped.Load()
 }
 
-// cost estimates the work so far, in units of one visited state. A visit is usually cheap, because states share
-// their parts: the state of each host, and the set of recorded facts. Each distinct part has to be computed by the
-// protocol's own code, so the parts dominate the time if few are shared.
+// cost estimates the work so far, for comparison with a budget of states. Normally it is just the number of visited
+// states, which share a few host states and fact sets. If they share little, computing those parts dominates the
+// time, and their cost is returned instead.
 func (s *search) cost() int {
-	const costOfHostState, costOfFactSet = 20, 5
-	hostStates := len(*s.pool.hosts.vals.Load())
-	factSets := len(*s.pool.facts.vals.Load())
-	return max(s.visited.len(), costOfHostState*hostStates, costOfFactSet*factSets)
+	const costOfHostState, costOfFactSet = 20, 5 // rough estimates, in visited states
+	hostStatesCost := costOfHostState * s.pool.hosts.len()
+	factSetsCost := costOfFactSet * s.pool.facts.len()
+	return max(s.visited.len(), hostStatesCost, factSetsCost)
 }
 
 // heapBytes returns the size of the heap's objects, including uncollected garbage.

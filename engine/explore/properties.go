@@ -282,44 +282,67 @@ type checkedProperties struct {
 // maxCheckedProperties is the number of bits in the masks of checkedProperties.
 const maxCheckedProperties = 64
 
-// selectProperties returns the properties that a search evaluates when the user asks about the property id. An id
-// of "" or "all" selects every invariant that the configuration promises. A search for a goal state (hasGoal)
-// ends only at that goal, so no property stops it.
+// add appends p to the checked properties. If endsSearch is set, the search ends when p is violated or, for a
+// reachability property, when it holds.
+func (c *checkedProperties) add(p *engine.Property, endsSearch bool) {
+	index := len(c.props)
+	c.props = append(c.props, p)
+	if !endsSearch {
+		return
+	}
+
+	if isReachability := p.Sometimes; isReachability {
+		c.stopOnReach |= 1 << index
+	} else {
+		c.stopOnBreak |= 1 << index
+	}
+}
+
+// selectProperties returns the properties that a search evaluates when the user asks about the property id, or
+// about all of them ("" or "all"). hasGoal is set if the search is for a goal state.
 func selectProperties(sys *engine.System, id string, hasGoal bool) (checkedProperties, error) {
 	all := sys.AllProperties()
-	promisedIDs := propertyIDs(sys.Properties())
-	wantsAll := id == "" || id == allProperties
 
 	var checked checkedProperties
-	for i, p := range all {
-		isInvariant := !p.Sometimes // the others are reachability properties
-		isNamed := p.ID == id
-		isPromised := slices.Contains(promisedIDs, p.ID)
-		isRequested := isNamed || (wantsAll && isPromised)
-		shouldBeReachable := isPromised && sys.Awaits(p.ID)
-		bit := uint64(1) << len(checked.props)
-
-		switch {
-		case isInvariant && isRequested && !hasGoal:
-			checked.stopOnBreak |= bit
-		case !isInvariant && isNamed && !hasGoal:
-			checked.stopOnReach |= bit
-		case !isInvariant && (isNamed || shouldBeReachable):
-			// The report lists whether it was reached, but the search goes on.
-		default:
-			continue
+	for i := range all {
+		if isChecked, endsSearch := classifyProperty(sys, &all[i], id, hasGoal); isChecked {
+			checked.add(&all[i], endsSearch)
 		}
-		checked.props = append(checked.props, &all[i])
 	}
 
 	if n := len(checked.props); n > maxCheckedProperties {
 		return checkedProperties{}, fmt.Errorf("there are %d properties; the model checker checks at most %d at a time", n, maxCheckedProperties)
 	}
-	if ids := propertyIDs(all); !wantsAll && !slices.Contains(ids, id) {
+	if ids := propertyIDs(all); !meansAllProperties(id) && !slices.Contains(ids, id) {
 		return checkedProperties{}, fmt.Errorf("no property '%s'; expected %s", id, engine.Nearest(id, ids))
 	}
 	return checked, nil
 }
+
+// classifyProperty reports whether a search evaluates p when the user asks about the property askedID, and whether
+// p's verdict can end the search. A search for a goal state (hasGoal) ends only at that goal.
+func classifyProperty(sys *engine.System, p *engine.Property, askedID string, hasGoal bool) (isChecked, endsSearch bool) {
+	isNamed := p.ID == askedID
+	isPromised := slices.ContainsFunc(sys.Properties(), func(promised engine.Property) bool { return promised.ID == p.ID })
+
+	// An invariant is checked only to find a counterexample. "All" covers those that the configuration promises.
+	if isInvariant := !p.Sometimes; isInvariant {
+		isRequested := isNamed || (meansAllProperties(askedID) && isPromised)
+		if isRequested && !hasGoal {
+			return true, true
+		}
+		return false, false
+	}
+
+	// A reachability property is checked even if the user has not named it, so that the report can list it.
+	shouldBeReachable := isPromised && sys.Awaits(p.ID)
+	isChecked = isNamed || shouldBeReachable
+	endsSearch = isNamed && !hasGoal
+	return isChecked, endsSearch
+}
+
+// meansAllProperties reports whether the ID that the user has given selects every property, which is the default.
+func meansAllProperties(id string) bool { return id == "" || id == allProperties }
 
 func propertyIDs(props []engine.Property) (ids []string) {
 	for i := range props {

@@ -212,15 +212,17 @@ func (s *sinkReduction) mayCompareSinks(p *engine.Property, recorded, fresh []en
 		slices.ContainsFunc(fresh, func(f engine.Fact) bool { return slices.Contains(p.Reads, f.Kind) })
 }
 
-// noteSinkComparison handles a property that may compare omitted sinks. An invariant restarts the
-// search with all sinks. A reachability property is only noted, because it may be reached without
-// them.
-func (wk *worker) noteSinkComparison(property int) {
-	if p := wk.pool; p.stopOnBreak>>property&1 != 0 {
-		wk.err = needListeners(allListeners)
-	} else {
-		p.reduced.compared.Or(1 << property)
+// noteSinkComparison handles a property that may compare several sinks: nodes that only listen, such as learners.
+// The search has omitted some of them, so it could get that property's verdict wrong.
+func (wk *worker) noteSinkComparison(propertyIndex int) {
+	propertyBit := uint64(1) << propertyIndex
+	if isInvariant := wk.pool.stopOnBreak&propertyBit != 0; isInvariant {
+		wk.err = errNeedsListeners(allListeners) // restarts the search, so that no violation is missed
+		return
 	}
+
+	// A reachability property may be reached anyway. Mark it, so that the search restarts only if it is not.
+	wk.pool.reduced.compared.Or(propertyBit)
 }
 
 // listenersForUnreached returns how many sinks the unreached properties need, or 0 if no omitted
@@ -256,6 +258,10 @@ type delayReduction struct {
 	hosts   bool // crashes are merged with restarts
 	subsume bool // states with fewer crashes subsume those with more
 }
+
+// mergesCrashWithRestart reports whether the downtime of hosts is modelled as delay, so that a crash and the restart
+// are one step.
+func (d *delayReduction) mergesCrashWithRestart() bool { return d.hosts }
 
 // newDelayReduction returns the parts of the reduction that are sound for the given properties and
 // goal.
@@ -403,17 +409,17 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 
 	// A reduction leaves out nodes that only listen, such as learners. If that may be why a property was never
 	// reached, the error makes the caller search again with more of them.
-	listeners := s.pool.listenersForUnreached(s.report.reached)
-	if s.report.Exhausted && listeners > 0 {
-		return nil, needListeners(listeners)
+	listenerCount := s.pool.listenersForUnreached(s.report.reached)
+	if s.report.Exhausted && listenerCount > 0 {
+		return nil, errNeedsListeners(listenerCount)
 	}
 
 	if err := s.finishReport(); err != nil {
 		return nil, s.diagnoseBadTrace(ctx, err)
 	}
 
-	hasFoundRun := s.report.hit != nil
-	if hasFoundRun && s.mayHaveNeedlessSteps() {
+	hasTrace := s.report.hit != nil // the search has hit a violation or the goal
+	if hasTrace && s.mayHaveNeedlessSteps() {
 		return s.report, s.shrinkTrace(ctx)
 	}
 	return s.report, nil
@@ -422,27 +428,28 @@ func (s *search) runOnce(ctx context.Context) (*Report, error) {
 // mayHaveNeedlessSteps reports whether the reductions may have made the counterexample longer than necessary.
 func (s *search) mayHaveNeedlessSteps() bool {
 	p := s.pool
-	sendsEagerly := p.omit.echoes
-	hasSentEagerly := p.reduced.echoes.Load()
-	hasMergedSteps := p.reduced.merged.Load()
-	mergesCrashWithRestart := p.delay.hosts
+	used := &p.reduced // the reductions that have had an effect
 
-	switch {
-	case hasSentEagerly:
-		// Steps that only send, such as heartbeats, were taken whether the run needed them or not.
+	// Echoes are steps that only send, such as heartbeats. They were taken whether the run needed them or not.
+	if used.echoes.Load() {
 		return true
-	case sendsEagerly && (hasMergedSteps || mergesCrashWithRestart):
-		// In this mode, merged steps count as one, so a longer run may be found before a shorter one.
+	}
+
+	// A search that does not need the shortest run counts merged steps as one, and may find a longer run first.
+	mergesSteps := used.merged.Load() || p.delay.mergesCrashWithRestart()
+	if mergesSteps && !p.needsShortestRun() {
 		return true
 	}
 
 	// The run may end with a restart, although the state after the crash already violates the property.
-	return mergesCrashWithRestart && s.workers[0].hasStateProperty
+	return p.delay.mergesCrashWithRestart() && slices.ContainsFunc(p.props, isStateProperty)
 }
 
-// needListeners returns the error that restarts the search with at least n sinks of each kind.
-func needListeners(n int) *reductionError {
-	return &reductionError{disable: func(r *Reductions) { r.minListeners = n }}
+// errNeedsListeners returns an error that restarts the search with at least n of each kind of node that only
+// listens, such as learners. A reduction would otherwise keep fewer of them.
+func errNeedsListeners(n int) *reductionError {
+	keepListeners := func(r *Reductions) { r.minListeners = n }
+	return &reductionError{disable: keepListeners}
 }
 
 // extraStatesToBlame is how many more states are searched without a reduction before it is cleared

@@ -116,18 +116,26 @@ func newSearch(w *engine.World, o Options) (*search, error) {
 	return newSearchFor(w, o, checked), nil
 }
 
-// newSearchFor prepares a search from w that evaluates the given properties.
-func newSearchFor(w *engine.World, o Options, checked checkedProperties) *search {
+// withDefaults returns a copy of o with the unset fields that a search requires filled in.
+func withDefaults(o Options) Options {
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 
-	// A search may restart with other reductions. needs carries over what the earlier attempts have learned,
-	// such as the properties that no longer have to be checked.
+	// A search restarts if it turns out to need something that a reduction has omitted. It starts with no such needs.
 	if o.Reduce.needs == nil {
 		o.Reduce.needs = &needs{}
 	}
-	checked.props = o.Reduce.needs.withoutRetired(checked.props)
+	return o
+}
+
+// newSearchFor prepares a search from w that evaluates the given properties.
+func newSearchFor(w *engine.World, o Options, checked checkedProperties) *search {
+	o = withDefaults(o) // read-only from here on
+
+	// If this search is a restart, earlier attempts may have finished with some of the properties.
+	earlierAttempts := o.Reduce.needs
+	checked.props = earlierAttempts.withoutRetired(checked.props)
 
 	// If no property can tell a lost message from a slow one, losses need not be explored.
 	faultsAsDelay := newDelayReduction(w.System(), checked.props, &o)

@@ -74,14 +74,14 @@ func searchInStages(ctx context.Context, w *engine.World, o Options) (*Report, e
 // searchOnBudget implements Search when Options.Budget limits the number of states. It first looks for any
 // counterexample, and then spends the same budget again on finding the shortest.
 func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, error) {
-	// With these options, Search runs once and stops at the budget, instead of calling this function again.
-	plain := o
-	plain.Early = nil
-	plain.Budget = 0
-	plain.stopAt = o.Budget
+	// Search dispatches on Early and Budget. Without them, it makes a single pass, which stopAt limits.
+	singlePass := o
+	singlePass.Early = nil
+	singlePass.Budget = 0
+	singlePass.stopAt = o.Budget
 
 	wantsEarlyResults := o.Early != nil
-	first, err := searchForAnyRun(ctx, w, plain, wantsEarlyResults)
+	first, err := searchForAnyRun(ctx, w, singlePass, wantsEarlyResults)
 	if err != nil {
 		return first, err
 	}
@@ -92,11 +92,11 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 	if wantsEarlyResults {
 		o.Early(Early{Report: first, Menu: w.System().Config().Menu})
 	}
-	shortest, err := Search(ctx, w, plain)
+	shortest, err := Search(ctx, w, singlePass)
 	if err != nil || shortest.hasRun() {
 		return shortest, err
 	}
-	return first, nil
+	return first, nil // the budget did not suffice to find the shortest
 }
 
 // searchForAnyRun looks for a counterexample that need not be the shortest, which allows stronger reductions. If

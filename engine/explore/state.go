@@ -220,6 +220,9 @@ func (t *internTable[K, V]) add(v V) uint32 {
 // at returns the value with the given ID.
 func (t *internTable[K, V]) at(id uint32) *V { return &(*t.vals.Load())[id] }
 
+// len returns the number of values in the table.
+func (t *internTable[K, V]) len() int { return len(*t.vals.Load()) }
+
 // hostValue is an interned value of one host.
 type hostValue struct {
 	host    int

@@ -180,37 +180,70 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 // It is the inner loop of the search, so it copies no state: the hosts that change are appended to wk.changes,
 // and the rest accumulates in a stepResult.
 func (wk *worker) applyMove(r row, mv *move) {
-	firstChange := len(wk.changes) // truncating the changes to this length discards the step
+	if isLivenessCheck := wk.onStep != nil; isLivenessCheck {
+		wk.reportEdge(r, mv) // its graph needs every move, even a redundant one
+		return
+	}
+
+	firstChange := len(wk.changes)
 	var result stepResult
 	wk.computeMove(r, mv, firstChange, &result)
-
-	if wk.onStep != nil { // a liveness check is building its graph, which needs every step
-		wk.onStep(r, mv, firstChange, &result)
+	if wk.isRedundantMove(r, mv, &result) {
+		wk.discardChangesFrom(firstChange)
 		return
 	}
+	wk.recordInvolvedHosts(r, mv, &result)
 
-	endsSearch := result.stopMask != 0
-	changesNothing := result.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, &result)
-	if !endsSearch && (changesNothing || wk.isReachedInOtherOrder(r, mv, &result)) {
-		wk.changes = wk.changes[:firstChange]
-		return
-	}
-
-	// Record the hosts involved, so that the next step can tell whether it commutes with this one.
-	if changesEnvironment := mv.env.env != r[rowEnv]; changesEnvironment {
-		result.stepInfo = neverCommutes
-	} else {
-		result.stepInfo = wk.packStepInfo(result.stepInfo, mv.host, mv.followUpHost, mv.from)
-	}
-
-	if wk.finder != nil { // a counterexample is being reconstructed, so nothing is queued
+	// After the search, the states of a counterexample are expanded again, only to find the moves between them.
+	if isRebuildingTrace := wk.finder != nil; isRebuildingTrace {
 		wk.finder.considerMove(wk, r, mv, firstChange, &result)
-		wk.changes = wk.changes[:firstChange]
+		wk.discardChangesFrom(firstChange)
+		return
+	}
+	wk.queueMove(r, mv, firstChange, &result)
+}
+
+// reportEdge computes the move mv from the state r, and passes it to the liveness check as an edge of its graph.
+// The edge refers to the new entries of wk.changes, so they stay until the check expands its next state.
+func (wk *worker) reportEdge(r row, mv *move) {
+	firstChange := len(wk.changes)
+	var result stepResult
+	wk.computeMove(r, mv, firstChange, &result)
+	wk.onStep(r, mv, firstChange, &result)
+}
+
+// discardChangesFrom forgets the host changes of the latest move, which start at the given index.
+func (wk *worker) discardChangesFrom(firstChange int) { wk.changes = wk.changes[:firstChange] }
+
+// isRedundantMove reports whether the search can skip the move mv from the state r without missing a state or a
+// verdict. result is the outcome of the move.
+func (wk *worker) isRedundantMove(r row, mv *move, result *stepResult) bool {
+	if endsSearch := result.stopMask != 0; endsSearch {
+		return false
+	}
+	changesNothing := result.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, result)
+	return changesNothing || wk.isReachedInOtherOrder(r, mv, result)
+}
+
+// recordInvolvedHosts adds the hosts that take part in mv to result.stepInfo, so that the next step can tell whether
+// it commutes with mv. r is the state before the move.
+func (wk *worker) recordInvolvedHosts(r row, mv *move, result *stepResult) {
+	// The environment holds the cut links and the fault budgets, so a change to it may affect any host.
+	oldEnvironment := r[rowEnv]
+	if mv.nextEnvironment() != oldEnvironment {
+		result.stepInfo = neverCommutes
 		return
 	}
 
-	succ := &wk.pending[wk.numPending]
-	succ.setFrom(r, firstChange, len(wk.changes), mv.env.env, &result)
+	flags := result.stepInfo // so far only flags, such as whether the move has recorded facts
+	result.stepInfo = wk.packStepInfo(flags, mv.host, mv.followUpHost, mv.from)
+}
+
+// queueMove adds the state after mv to the batch that awaits a look-up in the visited set. That state is given as
+// its differences from the state r: result and wk.changes[firstChange:].
+func (wk *worker) queueMove(r row, mv *move, firstChange int, result *stepResult) {
+	succ := &wk.pending[wk.numPending] // the next free slot is filled in place, to avoid a copy
+	succ.setFrom(r, firstChange, len(wk.changes), mv.nextEnvironment(), result)
 	succ.parent = wk.parent
 	succ.delay = mv.levelsToPostpone(wk.pool)
 	wk.queueSuccessor(r, succ, result.stopMask)
@@ -219,7 +252,11 @@ func (wk *worker) applyMove(r row, mv *move) {
 // computeMove works out how mv changes the state r, without modifying r. The new fingerprint, facts and client
 // history go into result. The new states of the hosts are appended to wk.changes, from index firstChange on.
 func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResult) {
-	*result = stepResult{fp: r.fingerprint() + mv.env.delta + mv.delta, facts: r[rowFacts], history: r[rowHistory]}
+	// A fingerprint is a sum over the parts of a state, so each part that changes adds a delta.
+	actingHostDelta := mv.delta
+	environmentDelta := mv.env.delta // cut links and fault budgets
+	*result = stepResult{fp: r.fingerprint() + environmentDelta + actingHostDelta, facts: r[rowFacts], history: r[rowHistory]}
+
 	if mv.host >= 0 { // a link fault has no host
 		wk.changes = append(wk.changes, hostChange{mv.host, mv.local})
 	}
@@ -230,30 +267,55 @@ func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResu
 
 	// A move may include a follow-up step: the restart after a crash, or the delivery of the move's reply, which
 	// then never enters the network.
-	if followUp := mv.followUp; followUp != nil {
-		wk.addEffect(result, followUp)
-		oldState := wk.currentLocal(r, firstChange, mv.followUpHost)
-		sameInbox := wk.pool.locals.at(oldState).inbox
-		wk.setLocal(firstChange, result, mv.followUpHost, wk.transitionTo(oldState, followUp.host, sameInbox))
-		wk.sendMessages(r, firstChange, result, followUp.sent)
-		wk.sendMessages(r, firstChange, result, followUp.reply)
+	if mv.followUp != nil {
+		wk.applyFollowUp(r, mv, firstChange, result)
 	} else {
 		wk.sendMessages(r, firstChange, result, mv.effect.reply)
 	}
+
+	// The move's other messages may come after the follow-up's, since order matters only among those of one sender.
 	wk.sendMessages(r, firstChange, result, mv.effect.sent)
 }
 
-// isReachedInOtherOrder reports whether mv can be skipped in the state r, because the search reaches the same
-// result by taking mv first and the step that led to r second.
+// applyFollowUp applies the second step of a merged move: a restart, or the delivery of a reply. It adds to result and
+// wk.changes[firstChange:], which hold the differences from the state r after the first step.
+func (wk *worker) applyFollowUp(r row, mv *move, firstChange int, result *stepResult) {
+	followUp := mv.followUp
+	wk.addEffect(result, followUp)
+
+	// A local state is a host's own state and its inbox. The inbox stays the same, since the reply has bypassed it.
+	oldLocal := wk.currentLocal(r, firstChange, mv.followUpHost)
+	inbox := wk.pool.locals.at(oldLocal).inbox
+	newHostState := followUp.host
+	transition := wk.transitionTo(oldLocal, newHostState, inbox)
+	wk.setLocal(firstChange, result, mv.followUpHost, transition)
+
+	wk.sendMessages(r, firstChange, result, followUp.sent)
+	wk.sendMessages(r, firstChange, result, followUp.reply)
+}
+
+// isReachedInOtherOrder reports whether mv can be skipped in the state r. If mv commutes with the previous step, two
+// paths lead to the same result, and the search needs only one of them:
+//
+//	parent --previous--> r       --mv--------> result
+//	parent --mv--------> sibling --previous--> result
 func (wk *worker) isReachedInOtherOrder(r row, mv *move, result *stepResult) bool {
-	return wk.prev.info != neverCommutes && wk.siblingTakesMove(r, mv, result)
+	if !wk.prev.commutesWith(r, mv, result) {
+		return false
+	}
+
+	// Of r and its sibling, the state with the smaller fingerprint goes on. Both steps may have recorded the same
+	// fact, so the sibling's fingerprint is derived from one without mv's facts.
+	factsDelta := wk.factsTerm(result.facts) - wk.factsTerm(r[rowFacts])
+	fpWithoutNewFacts := result.fp - factsDelta
+	return wk.hasSmallerSibling(r, result.recorded, result.facts, fpWithoutNewFacts, result.fp)
 }
 
 // levelsToPostpone returns how many levels of the breadth-first search the state after mv has to wait. A move that
 // merges n steps waits n-1 levels, so that the shortest run is still found first.
 func (mv *move) levelsToPostpone(p *pool) uint32 {
-	if givesUpShortestRun := p.omit.echoes; givesUpShortestRun {
-		return 0 // waiting would only cost memory, because postponed states include duplicates
+	if !p.needsShortestRun() {
+		return 0 // waiting would only cost memory
 	}
 	return uint32(mv.length(p) - 1)
 }
@@ -396,18 +458,29 @@ func (wk *worker) packStepInfo(flags uint32, host, requester, from int32) uint32
 	return flags | uint32(host+1)<<stepHostsShift | uint32(requester+1)<<(stepHostsShift+hostBits)
 }
 
-// siblingTakesMove reports whether mv commutes with the previous step and a smaller sibling reaches
-// the same successor.
-func (wk *worker) siblingTakesMove(r row, mv *move, s *stepResult) bool {
-	prev := &wk.prev
-	// A message from a host of the previous step may have been sent by that step.
-	if mv.host < 0 || prev.involvesHost(mv.host) || prev.involvesHost(mv.from) || mv.env.env != r[rowEnv] {
+// commutesWith reports whether the move mv, with the given result, could also have been taken before the step p.
+// r is the state between the two.
+func (p *previousStep) commutesWith(r row, mv *move, result *stepResult) bool {
+	if p.info == neverCommutes {
 		return false
 	}
-	if s.stepInfo&prev.info&stepClientEvents != 0 || s.stepInfo&stepRecordedTwice != 0 {
-		return false // the order of client events and of facts can matter
+
+	isLinkFault := mv.host < 0
+	changesEnvironment := mv.nextEnvironment() != r[rowEnv] // cut links and fault budgets concern all hosts
+	if isLinkFault || changesEnvironment {
+		return false
 	}
-	return wk.hasSmallerSibling(r, s.recorded, s.facts, s.fp+wk.factsTerm(r[rowFacts])-wk.factsTerm(s.facts), s.fp)
+
+	// The sender counts too, because p may have sent the message that mv delivers.
+	if p.involvesHost(mv.host) || p.involvesHost(mv.from) {
+		return false
+	}
+
+	// The client history records the order of events. The order of facts can matter too: the caller checks that,
+	// but can do so only for one list of facts per move.
+	bothHaveClientEvents := p.info&stepClientEvents != 0 && result.stepInfo&stepClientEvents != 0
+	recordsTwoFactLists := result.stepInfo&stepRecordedTwice != 0
+	return !bothHaveClientEvents && !recordsTwoFactLists
 }
 
 // hasSmallerSibling reports whether a sibling with a smaller fingerprint reaches the successor of

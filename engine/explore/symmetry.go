@@ -64,23 +64,33 @@ func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
 		return nil
 	}
 
-	isSymmetricServer := func(r engine.Role) bool { return r.Alike && r.Peers } // as in Raft, unlike an acceptor
-	if !slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricServer) {
-		return p.sys.Renamings()
+	// Clients never address a Paxos acceptor. They do address Raft's servers, which therefore need more care.
+	if slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricServer) {
+		return p.serverRenamings(w)
 	}
+	return p.sys.Renamings()
+}
 
-	// The names of servers also appear in the client history and in requests, where they cannot be renamed.
+// isSymmetricServer reports whether the nodes of a role differ only in their names (Alike) and send messages to each
+// other (Peers), as Raft's servers do.
+func isSymmetricServer(r engine.Role) bool { return r.Alike && r.Peers }
+
+// serverRenamings returns the permutations of servers that symmetry reduction may use in a search from w. It
+// returns nil if a server's name may appear where it cannot be renamed: in the client history, or among the
+// arguments of a call.
+func (p *pool) serverRenamings(w *engine.World) []engine.Renaming {
 	recordsHistory := !p.omit.history
-	mayHaveRequests := w.Steps() > 0
-	if recordsHistory || mayHaveRequests {
+	mayHaveEarlierCalls := w.Steps() > 0 // their arguments could be anything
+	if recordsHistory || mayHaveEarlierCalls {
 		return nil
 	}
 
-	// Renamings excludes the nodes that a client call can name. A call that may go to any server favours none of
-	// them, so it is hidden from Renamings.
+	// The menu lists the calls that are still to come, and Renamings excludes all servers that those can name. That
+	// is too strict for a call that is tried via every server alike, so such calls are hidden from Renamings.
 	menu := p.menu
 	menu.Calls = slices.DeleteFunc(slices.Clone(menu.Calls), p.isSymmetricCall)
-	return w.Offering(menu).System().Renamings()
+	withoutSymmetricCalls := w.Offering(menu).System()
+	return withoutSymmetricCalls.Renamings()
 }
 
 // isSymmetricCall reports whether a client call favours none of the interchangeable nodes. For example, "put x 1"
