@@ -86,9 +86,18 @@ func endsInSpace(s string) bool { return strings.HasSuffix(s, " ") || strings.Ha
 //	crash A #0123456789abcdef      before the fingerprint
 //	deliver A>B put #1 (item)      in the key of a message
 func isHashPartOfStep(before, rest string) bool {
-	// Formatting changes the spaces in an "assume" line, so there the lack of a space must not matter.
-	mayBeInText := !endsInSpace(before) && strings.Contains(rest, ")") && !startsWithWord(before, "assume")
-	return mayBeInText || fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest)
+	if fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest) {
+		return true
+	}
+
+	// The formatter would rewrite "assume A x;#y" as "assume A x; #y". Both must mean the same, so the test below,
+	// which depends on that space, cannot be used.
+	if startsWithWord(before, "assume") {
+		return false
+	}
+
+	// A message's text is in parentheses, so a # within one of its words has a ")" somewhere after it.
+	return !endsInSpace(before) && strings.Contains(rest, ")")
 }
 
 // startsForeignComment reports whether rest starts a comment in the style of another language: // or --.

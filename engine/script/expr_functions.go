@@ -170,12 +170,13 @@ const dynamicArg = "\x00"
 // displayed as phone, then "phone" becomes "c1", and its second operation "phone.2" becomes "c1.2".
 func resolveName(sys *engine.System, kind argKind, word string) string {
 	if kind == argNode || kind == argHost {
-		return sys.ID(word)
+		return sys.ID(word) // also accepts the protocol's default names, if the file declares none
 	}
 
-	// The word may also be a user's key or value, so only the names that the file itself declares are replaced.
+	// Any other word may be a user's key or value that resembles a default name, so only declared names count.
+	declaredNames := sys.Config().Names
 	if client, number, isOperation := strings.Cut(word, "."); isOperation {
-		return engine.ID(sys.Config().Names, client) + "." + number
+		return engine.ID(declaredNames, client) + "." + number
 	}
 	return word
 }

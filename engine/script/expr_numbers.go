@@ -90,7 +90,11 @@ func (r *operandRewriter) Visit(node *ast.Node) {
 		case "==", "!=", "in":
 			r.convertOperands(n, asNumberName)
 		case "<", ">", "<=", ">=", "+", "-", "*", "/":
-			r.convertOperands(n, asOrderedName)
+			if r.ordersRanks(n) { // such as the ballot "10.P1"
+				rewriteRankComparison(n)
+			} else {
+				r.convertOperands(n, asOrderedName)
+			}
 		}
 	}
 }
@@ -99,28 +103,38 @@ func (r *operandRewriter) Visit(node *ast.Node) {
 // of a node are strings, so without it a field could not be compared with 3, and "10" would be less than "9".
 func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) {
 	worksOnStrings := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
-	bothNeedNumbers := r.isNumericField(n.Left) && r.isNumericField(n.Right) && !worksOnStrings
+	bothNeedNumbers := r.hasTwoNumericFields(n) && !worksOnStrings // field < field
 
-	// A ballot such as "10.P1" is no number, and has its own order: a < b becomes compareRanks(a, b) < 0.
-	if !bothNeedNumbers && r.ordersRanks(n) {
-		n.Left = &ast.CallNode{Callee: &ast.IdentifierNode{Value: compareRanksName}, Arguments: []ast.Node{n.Left, n.Right}}
-		n.Right = &ast.IntegerNode{Value: 0}
-		return
-	}
-
-	if bothNeedNumbers || isNumber(n.Right) {
+	if bothNeedNumbers || isNumber(n.Right) { // field == 3, or field in [1, 2]
 		r.convert(&n.Left, conversion)
 	}
-	if n.Operator == "in" {
+
+	if n.Operator == "in" { // 3 in list: the list itself cannot become a number
 		convertListElements(n)
-	} else if bothNeedNumbers || isNumber(n.Left) {
+	} else if bothNeedNumbers || isNumber(n.Left) { // 3 == field
 		r.convert(&n.Right, conversion)
 	}
+}
+
+// hasTwoNumericFields reports whether both operands of n are fields that the protocol declares to hold numbers.
+func (r *operandRewriter) hasTwoNumericFields(n *ast.BinaryNode) bool {
+	return r.isNumericField(n.Left) && r.isNumericField(n.Right)
+}
+
+// rewriteRankComparison rewrites a < b as compareRanks(a, b) < 0, and likewise for >, <= and >=. A rank, such as
+// the ballot "10.P1", is no number, and as a string it would wrongly come before "9.P1".
+func rewriteRankComparison(n *ast.BinaryNode) {
+	n.Left = &ast.CallNode{Callee: &ast.IdentifierNode{Value: compareRanksName}, Arguments: []ast.Node{n.Left, n.Right}}
+	n.Right = &ast.IntegerNode{Value: 0}
 }
 
 // ordersRanks reports whether n compares two strings with <, >, <= or >=, and at least one of them is a rank: a
 // field that is ordered by a number within it, such as the ballot "10.P1".
 func (r *operandRewriter) ordersRanks(n *ast.BinaryNode) bool {
+	if r.hasTwoNumericFields(n) {
+		return false // they are compared as plain numbers
+	}
+
 	hasRank := isRankedForm(r.declaredForm(n.Left)) || isRankedForm(r.declaredForm(n.Right))
 	isOrdering := strings.ContainsAny(n.Operator, "<>")
 	return hasRank && isOrdering && isText(n.Left) && isText(n.Right)

@@ -50,15 +50,20 @@ func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, othe
 		operand = c.elements[element]
 	}
 
-	function := findFunction(exprFunctions(), calleeName(operand))
-	if c.isCheckedBySchema(operand) || function == nil {
+	call, isCall := operand.(*ast.CallNode)
+	if !isCall {
 		return nil
 	}
-	args := c.resolveArguments(operand.(*ast.CallNode), function.args)
+	function := findFunction(exprFunctions(), calleeName(call))
+	if c.isCheckedBySchema(call) || function == nil {
+		return nil
+	}
+	args := c.resolveArguments(call, function.args)
 
+	_, isSubstringTest := textOperators[operator] // contains, startsWith or endsWith
 	for _, literal := range c.literalsOf(other) {
 		// A substring test for plain words, such as contains "pear", may be looking for a user's value.
-		isWordSearch := operator != "==" && !hasPunctuation(literal.Value)
+		isWordSearch := isSubstringTest && !hasPunctuation(literal.Value)
 		if !isWordSearch {
 			found = append(found, comparedText{function: function.name, args: args, operator: operator, text: literal.Value})
 		}
@@ -86,10 +91,10 @@ func (c *referenceChecker) resolveArguments(call *ast.CallNode, kinds []argKind)
 	return args
 }
 
-// hasPunctuation reports whether s is more than plain words and spaces, as "a, b" and "A:1" are.
+// hasPunctuation reports whether s contains punctuation, such as the comma in "a, b" or the colon in "A:1".
 func hasPunctuation(s string) bool {
 	return slices.ContainsFunc(strings.Fields(s), func(word string) bool {
-		return !engine.IsWord(word) || strings.Contains(word, ":")
+		return !engine.IsWord(word) || strings.Contains(word, ":") // IsWord allows colons
 	})
 }
 

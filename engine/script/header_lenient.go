@@ -165,10 +165,20 @@ func withYAMLComment(value string) string {
 // list.
 var expressionKeys = []string{"goal", "compare", "never"}
 
-// hasElementSign reports whether what YAML would take for a comment in an unquoted value is the # of
-// a predicate.
-func hasElementSign(value string) bool {
-	at := text.Remark(value)
-	code, _ := cutComment(value, true, false)
-	return at >= 0 && at < len(code) && !strings.ContainsAny(value[:1], `"'`) && strings.Count(value[:at], "(") > strings.Count(value[:at], ")")
+// hasHashInPredicate reports whether YAML would mistake the # of a predicate, as in any(list, # == "x"), for the
+// start of a comment in a header value.
+func hasHashInPredicate(value string) bool {
+	yamlCommentStart := text.Remark(value)
+	isQuoted := strings.HasPrefix(value, `"`) || strings.HasPrefix(value, "'")
+	if yamlCommentStart < 0 || isQuoted {
+		return false
+	}
+
+	const isExpression, inRecording = true, false
+	expression, _ := cutComment(value, isExpression, inRecording)
+	keptByYAML := value[:yamlCommentStart]
+
+	isCutShort := len(keptByYAML) < len(expression)
+	hasOpenParenthesis := strings.Count(keptByYAML, "(") > strings.Count(keptByYAML, ")")
+	return isCutShort && hasOpenParenthesis
 }

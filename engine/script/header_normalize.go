@@ -148,25 +148,29 @@ func (h *headerNormalizer) normalizeText(i int, prefix, value string, margin int
 		return h.skipIndented(i, margin)
 	}
 
-	parts := h.collectValueLines(i, value, margin)
+	parts := h.collectValueLines(i, value, margin) // one for each line
+	next = i + len(parts)
 
-	// The value may start on a line below its key. Its prefix is then just the indentation.
-	blanks := 0
-	for blanks < len(parts)-1 && parts[blanks] == "" {
-		blanks++
-	}
-	first := i + blanks
-	if blanks > 0 {
-		unindented := strings.TrimLeftFunc(h.lines[first], text.Unseen)
-		prefix = normalizeIndent(strings.TrimSuffix(h.lines[first], unindented))
+	// The value may start on a line below its key. Its prefix is then just that line's indentation.
+	for len(parts) > 1 && parts[0] == "" {
+		parts = parts[1:]
+		i++
+		prefix = normalizeIndent(leadingSpace(h.lines[i]))
 	}
 
-	h.joinValueLines(first, prefix, parts[blanks:])
-	return i + len(parts)
+	h.joinValueLines(i, prefix, parts)
+	return next
 }
 
-// joinValueLines rewrites a header value as a single line of valid YAML. parts has the value's text in each line,
-// from index first on, and prefix is the key or indentation before it.
+// leadingSpace returns the white space and invisible characters at the start of a line.
+func leadingSpace(line string) string {
+	rest := strings.TrimLeftFunc(line, text.Unseen)
+	return line[:len(line)-len(rest)]
+}
+
+// joinValueLines rewrites a header value as a single line of valid YAML, unless it spans several lines that YAML
+// can join by itself. parts has the value's text in each line, from index first on, and prefix is the key or
+// indentation before it.
 func (h *headerNormalizer) joinValueLines(first int, prefix string, parts []string) {
 	joined := h.normalizePunctuation(strings.Join(parts, " "))
 	quoted, err := h.quoteText(joined)
@@ -176,10 +180,11 @@ func (h *headerNormalizer) joinValueLines(first int, prefix string, parts []stri
 		quoted = "x" // a placeholder, so that the rest of the header can be checked
 	}
 
-	// YAML joins plain lines by itself, but does not know comments such as "// note".
+	isMultiline := len(parts) > 1
 	needsQuotes := quoted != joined
-	if len(parts) > 1 && !needsQuotes && !foreignComment.MatchString(parts[len(parts)-1]) {
-		return
+	hasForeignComment := foreignComment.MatchString(parts[len(parts)-1]) // YAML would take "// note" for text
+	if yamlCanJoin := isMultiline && !needsQuotes && !hasForeignComment; yamlCanJoin {
+		return // the lines stay as typed, punctuation included
 	}
 
 	// The continuation lines become blank, so that later errors keep their line numbers.
@@ -219,7 +224,7 @@ func (h *headerNormalizer) normalizePunctuation(value string) string {
 // quoteText quotes the value of the header key h.key if YAML would otherwise misread it. It returns an error for
 // unbalanced quotes or an invalid escape.
 func (h *headerNormalizer) quoteText(value string) (string, error) {
-	quotedIfNeeded, err := text.Whole(value)
+	quotedIfNeeded, err := text.Whole(value) // adds quotes unless YAML reads the whole value as one string
 	if err != nil {
 		return "", err
 	}
@@ -228,19 +233,19 @@ func (h *headerNormalizer) quoteText(value string) (string, error) {
 	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
 	isUnquoted := quotedIfNeeded == value
 	switch {
-	case slices.Contains(expressionKeys, h.key) && hasElementSign(value): // goal: any(list, # == "x")
+	case slices.Contains(expressionKeys, h.key) && hasHashInPredicate(value): // goal: any(list, # == "x")
 		const isExpression, inRecording = true, false
 		code, comment := cutComment(value, isExpression, inRecording)
 		return quote(code) + formatComment(comment), nil
 
-	case slices.Contains(proseKeys, h.key) && isUnquoted && numberSign.MatchString(value): // title: Exercise # 3
+	case slices.Contains(proseKeys, h.key) && isUnquoted && hashBeforeNumber.MatchString(value): // title: Exercise # 3
 		return quote(value), nil
 	}
 	return quotedIfNeeded, nil
 }
 
-// numberSign matches text such as "Exercise # 3", whose # does not start a comment.
-var numberSign = regexp.MustCompile(`^[^'"|>#][^#]*\s#\s*\d`)
+// hashBeforeNumber matches text such as "Exercise # 3", whose # does not start a comment.
+var hashBeforeNumber = regexp.MustCompile(`^[^'"|>#][^#]*\s#\s*\d`)
 
 // skipIndented returns the index of the first non-blank line after i that is not indented beyond
 // margin.

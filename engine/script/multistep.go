@@ -209,54 +209,74 @@ const (
 // summarizeSteps helps an author see why an "until" line never ended. It lists the most frequent kinds of steps
 // taken and, for the final state w, the timers that never fired and the messages that cannot arrive.
 func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
-	times := map[string]int{}
+	counts := map[string]int{}
 	for _, c := range steps {
-		times[stepCategory(c)]++
+		counts[stepCategory(c)]++
 	}
-	lines := slices.SortedFunc(maps.Keys(times), func(a, b string) int {
-		return cmp.Or(cmp.Compare(times[b], times[a]), strings.Compare(a, b))
-	})
-	for i, line := range lines {
-		lines[i] = fmt.Sprintf("%s (%d)", line, times[line])
-	}
-	summary := strings.Join(lines[:min(len(lines), maxNamedSteps)], ", ")
+	summary := formatMostFrequent(counts, maxNamedSteps)
 
-	var waiting []string
+	var unfired []string
 	for _, c := range w.Enabled(&p.menu, nil) {
-		if line := stepCategory(c); c.Verb == engine.FireTimer && times[line] == 0 {
-			waiting = append(waiting, line)
+		if category := stepCategory(c); c.Verb == engine.FireTimer && counts[category] == 0 {
+			unfired = append(unfired, category)
 		}
 	}
-	if len(waiting) > 0 {
-		summary += "; timers that never fired: " + strings.Join(waiting[:min(len(waiting), maxNamedTimers)], ", ")
+	if len(unfired) > 0 {
+		summary += "; timers that never fired: " + strings.Join(unfired[:min(len(unfired), maxNamedTimers)], ", ")
 	}
 
 	if stuck := w.Waiting(); len(stuck) > 0 {
 		summary += fmt.Sprintf("; %s in flight cannot arrive, the first because %s", prose.Count(len(stuck), "message", "messages"), stuck[0].Reason)
 	}
-	return w.System().Protocol().Named(summary)
+	return w.System().Protocol().Named(summary) // with display names in place of IDs
 }
 
-// blameUntil returns a hint for the error of a failed heal or restart, or "". For example, "restart A1" fails if an
-// earlier "until" line, which picks its own steps, has already restarted A1. The hint points to that line.
-func (p *Player) blameUntil(failed *Entry) string {
+// formatMostFrequent lists up to limit names with their counts, the highest count first: "b (7), a (2)".
+func formatMostFrequent(counts map[string]int, limit int) string {
+	names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), strings.Compare(a, b))
+	})
+
+	var items []string
+	for _, name := range names[:min(len(names), limit)] {
+		items = append(items, fmt.Sprintf("%s (%d)", name, counts[name]))
+	}
+	return strings.Join(items, ", ")
+}
+
+// repeatedRepairAdvice returns a hint for the error of a failed heal or restart, or "". For example, "restart A1"
+// fails if an earlier "until" line, which picks its own steps, has already restarted A1. The hint names that line.
+func (p *Player) repeatedRepairAdvice(failed *Entry) string {
 	verb := failed.Choice.Verb
 	if verb != engine.HealLink && verb != engine.RestartHost {
 		return ""
 	}
 
-	host := p.at.World.System().ID(string(failed.Choice.From))
-	beforeFailed := p.script.Entries[:p.next-1]
-	for _, e := range slices.Backward(beforeFailed) {
-		isSameRepair := e.Kind == Choose && e.Choice.Verb == verb && (verb == engine.HealLink || string(e.Choice.From) == host)
-		switch {
-		case isSameRepair && e.isOfUntil:
-			return fmt.Sprintf("; 'until' in line %d has already taken the step '%s'", e.Line, e.Choice.Line())
-		case isSameRepair, e.Kind == Back: // the author wrote that repair, or earlier steps may be on another branch
-			return ""
+	earlier, found := p.findEarlierRepair(failed.Choice)
+	if !found || !earlier.isOfUntil {
+		return ""
+	}
+	return fmt.Sprintf("; 'until' in line %d has already taken the step '%s'", earlier.Line, earlier.Choice.Line())
+}
+
+// findEarlierRepair returns the latest entry before the current one that is like repair: any heal if repair is a
+// heal, or else a restart of the same host.
+func (p *Player) findEarlierRepair(repair engine.Choice) (earlier Entry, found bool) {
+	host := p.at.World.System().ID(string(repair.From)) // the script may use a display name
+	current := p.next - 1
+
+	for _, e := range slices.Backward(p.script.Entries[:current]) {
+		if e.Kind == Back {
+			break // the steps before a jump may be on another branch
+		}
+
+		hasSameVerb := e.Kind == Choose && e.Choice.Verb == repair.Verb
+		hasSameHost := string(e.Choice.From) == host
+		if hasSameVerb && (repair.Verb == engine.HealLink || hasSameHost) {
+			return e, true
 		}
 	}
-	return ""
+	return Entry{}, false
 }
 
 // stepCategory groups steps for summarizeSteps: a delivery by its message kind, anything else by

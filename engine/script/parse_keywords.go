@@ -143,8 +143,8 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 
 	digits, _, _ := strings.Cut(suffix, " +")
 	digits = strings.TrimRight(digits, " ")
-	fingerprint, err := strconv.ParseUint(digits, 16, 64)
-	if err != nil || len(digits) != 16 || strings.ToLower(digits) != digits {
+	fingerprint, ok := parseFingerprint(digits)
+	if !ok {
 		column := indent + len(step) + 1
 		return "", l.errorf(column, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment", abbreviate("#"+suffix))
 	}
@@ -157,6 +157,12 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 		return "", l.errorf(column, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(timing))
 	}
 	return strings.TrimRight(step, " \t"), nil
+}
+
+// parseFingerprint parses a state's fingerprint, which must be exactly 16 lower-case hex digits.
+func parseFingerprint(digits string) (fingerprint uint64, ok bool) {
+	fingerprint, err := strconv.ParseUint(digits, 16, 64)
+	return fingerprint, err == nil && len(digits) == 16 && strings.ToLower(digits) == digits
 }
 
 func (l *lineParser) parseExpression(kind EntryKind) error {

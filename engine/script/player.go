@@ -206,12 +206,14 @@ func (p *Player) playChoice(e *Entry, ev *Event) error {
 		ev.Notice = fmt.Sprintf("line %d: step %d is left out: %s", e.Line, p.at.Step+1, err)
 		return nil
 	case err != nil:
-		advice := p.blameUntil(e) + p.divergenceAdvice(e)
+		advice := p.repeatedRepairAdvice(e) + p.divergenceAdvice(e)
 		return p.stepError(e, fmt.Sprintf("step %d: %s%s", p.at.Step+1, err, advice))
 	}
 
 	p.points.add(reached)
-	delete(p.shown, reached) // in an exercise, the step now counts as the student's own
+
+	// In an exercise, p.shown has the points that the script has only demonstrated. This one is now the student's own.
+	delete(p.shown, reached)
 	return p.checkFingerprint(e, reached, ev)
 }
 

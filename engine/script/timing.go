@@ -109,13 +109,24 @@ func timingOf(p *timeline.Point) stepTiming {
 	current := p.Timing
 	previous := p.Parent.Timing
 
+	// The delay since the previous step is written for every step in simulated time.
 	recorded := stepTiming{Timing: current, hasDelay: current.Timed()}
-	recorded.hasSchedulerComment = current.Keyed != previous.Keyed || current.Delayed != previous.Delayed
+
+	// The seed and the latency are written as a pair. Zero means that the pair is left out.
 	if current.Seed == previous.Seed && current.Latency == previous.Latency {
 		recorded.Seed = 0
 		recorded.Latency = 0
 	}
+
+	// The scheduler's settings need a flag instead, because a change to "" must be written too.
+	recorded.hasSchedulerComment = !haveSameSchedulerSettings(current, previous)
 	return recorded
+}
+
+// haveSameSchedulerSettings reports whether two steps agree in how the scheduler draws random durations (Keyed) and
+// in which messages it holds back (Delayed).
+func haveSameSchedulerSettings(a, b timeline.Timing) bool {
+	return a.Keyed == b.Keyed && a.Delayed == b.Delayed
 }
 
 // Timing returns the complete timing of the entry's step if it is taken at the point from. A file states a setting
@@ -124,17 +135,23 @@ func timingOf(p *timeline.Point) stepTiming {
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 	t := e.timing.Timing
 	previous := from.Timing
+
+	// Keyed and Delayed are the scheduler's settings, which apply with or without simulated time.
 	if !e.timing.hasSchedulerComment {
 		t.Keyed = previous.Keyed
 		t.Delayed = previous.Delayed
 	}
 
-	statesOnlyDelay := e.timing.hasDelay && t.Latency <= 0 // "+0.35s", without "seed=7 latency=1s"
-	if statesOnlyDelay {
+	// A step without a time such as "+0.35s" is outside simulated time, and so has no seed or latency.
+	if !e.timing.hasDelay {
+		return t
+	}
+
+	if omitsSeedAndLatency := t.Latency <= 0; omitsSeedAndLatency {
 		t.Seed = previous.Seed
-		t.Latency = defaultLatency
-		if previous.Latency > 0 {
-			t.Latency = previous.Latency
+		t.Latency = previous.Latency
+		if !previous.Timed() {
+			t.Latency = defaultLatency
 		}
 	}
 	return t
