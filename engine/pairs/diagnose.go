@@ -69,56 +69,81 @@ func (f *Form) findTwoKeysOnALine(lines []string, from int) (position, string) {
 	return position{}, ""
 }
 
+// delimiter is a bracket or a quote in YAML text.
+type delimiter struct {
+	char byte
+	at   position
+}
+
+// matchingDelimiter maps each bracket and quote to its counterpart.
+var matchingDelimiter = map[byte]byte{'[': ']', '{': '}', ']': '[', '}': '{', '"': '"', '\'': '\''}
+
+// describeUnmatched returns the error message for a delimiter that lacks its counterpart.
+func (d delimiter) describeUnmatched() string {
+	return fmt.Sprintf("'%c' has no matching '%c'", d.char, matchingDelimiter[d.char])
+}
+
 // findUnmatchedDelimiter returns the position and description of an unmatched bracket or quote, or
 // an empty description.
 func findUnmatchedDelimiter(lines []string) (position, string) {
-	type opened struct {
-		sign byte
-		at   position
-	}
-	var open []opened // a stack
-	partner := map[byte]byte{'[': ']', '{': '}', ']': '[', '}': '{', '"': '"', '\'': '\''}
-	isQuote := func(c byte) bool { return c == '"' || c == '\'' }
-
-	for i, line := range lines {
-		for j := 0; j < len(line); j++ {
-			at := position{i + 1, utf8.RuneCountInString(line[:j]) + 1}
-			previous := byte(' ')
-			if j > 0 {
-				previous = line[j-1]
-			}
-			var innermost byte
-			if len(open) > 0 {
-				innermost = open[len(open)-1].sign
-			}
-
-			switch c := line[j]; {
-			case innermost == '"' && c == '\\': // YAML has escapes only in double quotes
-				j++
-			case isQuote(innermost):
-				if c == innermost {
-					open = open[:len(open)-1]
-				}
-			case c == '#' && previous == ' ': // the rest is a comment
-				j = len(line)
-			case isQuote(c) && !strings.ContainsRune(" [{,", rune(previous)):
-				// A quote within a word, as in "don't", opens nothing.
-			case c == '[' || c == '{' || isQuote(c):
-				open = append(open, opened{c, at})
-			case c == ']' || c == '}':
-				if innermost != partner[c] {
-					return at, fmt.Sprintf("'%c' has no matching '%c'", c, partner[c])
-				}
-				open = open[:len(open)-1]
-			}
+	var open []delimiter // a stack
+	for _, d := range scanDelimiters(lines) {
+		mayClose := d.char != '[' && d.char != '{'
+		matchesInnermost := len(open) > 0 && open[len(open)-1].char == matchingDelimiter[d.char]
+		switch {
+		case mayClose && matchesInnermost:
+			open = open[:len(open)-1]
+		case d.char == ']' || d.char == '}':
+			return d.at, d.describeUnmatched()
+		default:
+			open = append(open, d)
 		}
 	}
 
 	if len(open) == 0 {
 		return position{}, ""
 	}
-	last := open[len(open)-1]
-	return last.at, fmt.Sprintf("'%c' has no matching '%c'", last.sign, partner[last.sign])
+	innermost := open[len(open)-1]
+	return innermost.at, innermost.describeUnmatched()
+}
+
+// scanDelimiters returns the brackets and quotes of YAML text, except those inside strings and comments.
+func scanDelimiters(lines []string) (found []delimiter) {
+	var openQuote byte // 0 outside a string
+	for i, line := range lines {
+		add := func(j int) {
+			at := position{line: i + 1, col: utf8.RuneCountInString(line[:j]) + 1}
+			found = append(found, delimiter{line[j], at})
+		}
+
+		for j := 0; j < len(line); j++ {
+			switch c := line[j]; {
+			case openQuote == '"' && c == '\\': // YAML has escapes only in double quotes
+				j++
+			case openQuote != 0:
+				if c == openQuote {
+					openQuote = 0
+					add(j)
+				}
+			case c == '#' && (j == 0 || line[j-1] == ' '): // the rest is a comment
+				j = len(line)
+			case opensString(line, j):
+				openQuote = c
+				add(j)
+			case strings.ContainsRune("[]{}", rune(c)):
+				add(j)
+			}
+		}
+	}
+	return found
+}
+
+// opensString reports whether line[i] is a quote that starts a YAML string. A quote within a word, as in "don't",
+// does not.
+func opensString(line string, i int) bool {
+	isQuote := line[i] == '"' || line[i] == '\''
+	startsWord := i == 0 || strings.ContainsRune(" [{,", rune(line[i-1]))
+	return isQuote && startsWord
 }
 
 // findBadIndentation returns the position and description of a nested line with inconsistent
