@@ -212,18 +212,25 @@ func (t *Timeline) Jump(p *Point) {
 		return
 	}
 
-	// Overwrite the current run backwards, one branch at a time, until it meets a fork that both runs share.
-	// Copying a branch's slice is much faster than following the Parent of each point.
-	tip := p.Branch.Tip()
-	length := tip.Step + 1
-	line := slices.Grow(t.line, max(0, length-len(t.line)))[:length]
-	for last := tip; last != nil && !last.On(t.line); last = last.Branch.Fork {
-		points := last.Branch.Points
-		copy(line[points[0].Step:last.Step+1], points)
-	}
-
-	t.line = line
+	t.switchRun(p.Branch.Tip())
 	t.moveCursor(p)
+}
+
+// switchRun makes t.line, the current run, list the points from the root to tip, indexed by step number. It reuses
+// the prefix that the old and the new run share.
+func (t *Timeline) switchRun(tip *Point) {
+	oldRun := t.line
+	length := tip.Step + 1
+	newRun := slices.Grow(oldRun, max(0, length-len(oldRun)))[:length]
+
+	// Go up the tree one branch at a time, until a branch forks from the old run. Copying a branch's slice is much
+	// faster than following the Parent of each point.
+	for last := tip; last != nil && !last.On(oldRun); last = last.Branch.Fork {
+		points := last.Branch.Points
+		first := points[0]
+		copy(newRun[first.Step:last.Step+1], points) // the branch may go on beyond last
+	}
+	t.line = newRun
 }
 
 func (b *Branch) pointsAfter(p *Point) []*Point {
