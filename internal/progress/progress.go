@@ -139,22 +139,32 @@ func (s Shortfall) isDueToPartition() bool { return s.Asker != "" }
 func (s Shortfall) String() string {
 	available := prose.List(s.Available)
 	if available != "" && s.Among != "" {
-		available += " of " + s.Among
+		available += " of " + s.Among // "S1 of the voters"
 	}
 
 	switch {
-	case s.isDueToPartition() && available == "" && s.Among != "":
-		return fmt.Sprintf("%s reaches none of %s, and %s.", s.Asker, s.Among, s.Rule)
-	case s.isDueToPartition() && available == "":
-		return fmt.Sprintf("%s is cut off, and %s.", s.Asker, s.Rule)
-	case s.isDueToPartition() && available == s.Asker:
-		return fmt.Sprintf("%s reaches only itself, and %s.", s.Asker, s.Rule)
 	case s.isDueToPartition():
-		return fmt.Sprintf("%s reaches only %s, and %s.", s.Asker, available, s.Rule)
+		return fmt.Sprintf("%s, and %s.", s.describePartition(available), s.Rule)
 	case available == "":
-		return fmt.Sprintf("%s %s down, and %s.%s", prose.List(s.Down), prose.Plural(len(s.Down), "is", "are"), s.Rule, s.suggestRestart())
+		verb := prose.Plural(len(s.Down), "is", "are")
+		return fmt.Sprintf("%s %s down, and %s.%s", prose.List(s.Down), verb, s.Rule, s.suggestRestart())
 	}
-	return fmt.Sprintf("Only %s %s up, and %s.%s", available, prose.Plural(len(s.Available), "is", "are"), s.Rule, s.suggestRestart())
+	verb := prose.Plural(len(s.Available), "is", "are")
+	return fmt.Sprintf("Only %s %s up, and %s.%s", available, verb, s.Rule, s.suggestRestart())
+}
+
+// describePartition returns a clause such as "P1 reaches only A3" about s.Asker, the node that needs a quorum.
+// reachable names the nodes on its side of the partition.
+func (s Shortfall) describePartition(reachable string) string {
+	switch {
+	case reachable == "" && s.Among != "": // only some nodes count, such as "the voters"
+		return s.Asker + " reaches none of " + s.Among
+	case reachable == "":
+		return s.Asker + " is cut off"
+	case reachable == s.Asker:
+		return s.Asker + " reaches only itself"
+	}
+	return s.Asker + " reaches only " + reachable
 }
 
 // suggestRestart returns a sentence after a space, or "" if no restart would help.
