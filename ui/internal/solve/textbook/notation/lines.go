@@ -366,8 +366,8 @@ func isProse(l line, rows []line) bool {
 	return isNamedProse(l, rows)
 }
 
-// isAmong reports whether l lies between the first and the last of the rows.
-func (l line) isAmong(rows []line) bool {
+// liesBetween reports whether l lies between the first and the last of the rows.
+func (l line) liesBetween(rows []line) bool {
 	return len(rows) > 0 && rows[0].number <= l.number && l.number <= rows[len(rows)-1].number
 }
 
@@ -385,12 +385,12 @@ func isUnnamedProse(l line, rows []line) bool {
 
 	firstWord := word().FindString(l.text)
 	rest := strings.TrimPrefix(strings.TrimSpace(l.text), firstWord)
-	startsWithNodeName := line{name: firstWord}.hasSiblingIn(rows)
+	startsWithNodeName := line{name: firstWord}.hasSiblingIn(rows) // as S3 is a sibling of S1 and S2
 	if startsWithNodeName && startsWithDigit().MatchString(rest) { // a row without its colon: "S3 1 1 2"
 		return false
 	}
 
-	isTitle := !l.isAmong(rows) && !startsWithNodeName && plainWord().MatchString(l.text)
+	isTitle := !l.liesBetween(rows) && !startsWithNodeName && plainWord().MatchString(l.text)
 	return isTitle || isSentence(l.text)
 }
 
@@ -422,7 +422,7 @@ func isNamedProse(l line, rows []line) bool {
 // rows are the lines that could be parsed.
 func mayBeMistypedRow(l line, rows []line) bool {
 	switch {
-	case l.isAmong(rows):
+	case l.liesBetween(rows):
 		return true
 	case l.hasSiblingIn(rows): // "S3:" beside "S1:" and "S2:"
 		return true

@@ -155,14 +155,18 @@ func (row *paxosRow) readLabelledVote(words fieldWords) error {
 		return err
 	}
 
-	// readVote ignores labels and accepts either order, so it reads "ballot x value 3" as the value x.
-	contradictsLabel := len(words.value) == 1 && row.value != "" && row.value != words.value[0]
-	if contradictsLabel {
-		return errUnreadable("a ballot", row.value)
+	// readVote ignores labels, and swaps the two words if only the second is a valid ballot. For "ballot x value 3",
+	// it takes x as the value. The user has called x the ballot, so the error is that x is not a valid one.
+	hasValueLabel := len(words.value) == 1
+	wasSwapped := hasValueLabel && row.value != "" && row.value != words.value[0]
+	if wasSwapped {
+		intendedBallot := row.value
+		return errUnreadable("a ballot", intendedBallot)
 	}
 
 	// In "accepted 3 7", only the position tells the ballot from the value. One label removes that doubt.
-	if hasLabel := len(words.unlabelled) != 2; hasLabel {
+	hasBallotLabel := len(words.ballot) == 1
+	if hasBallotLabel || hasValueLabel {
 		row.isByPosition = false
 	}
 	return nil

@@ -213,9 +213,12 @@ func (p *Problem) findUnknownNode(s skipped) string {
 	}
 
 	names := p.nodeNames()
-	for _, w := range word().FindAllString(strings.ReplaceAll(s.words, "'s", ""), -1) {
+	withoutPossessives := strings.ReplaceAll(s.words, "'s", "")
+	for _, w := range word().FindAllString(withoutPossessives, -1) {
 		stem := strings.TrimRight(w, "0123456789")
-		isSameSeries := func(name string) bool { return areSiblings(name, w) && strings.HasPrefix(name, stem) }
+		isSameSeries := func(name string) bool {
+			return areSiblings(name, w) && strings.HasPrefix(name, stem) // areSiblings alone would ignore case
+		}
 		endsInNumber := stem != w
 		if endsInNumber && !slices.Contains(names, w) && slices.ContainsFunc(names, isSameSeries) {
 			return w

@@ -168,18 +168,13 @@ func (t table) withoutEmptyColumn() table {
 }
 
 // looksLikeHeader reports whether the first line of a table, t.header, names the columns and is not a row of data.
-// A line such as "index | 1 | 2" does not count, because the parser of Raft logs reads it itself.
 func (t table) looksLikeHeader() bool {
 	if t.hasDataInHeader() {
 		return false
 	}
 
-	if t.hasCornerTitle() {
-		hasOnlyWords := len(t.header) > 2 && !slices.ContainsFunc(t.header, isNumber)
-		return slices.ContainsFunc(t.header, isField) || // node | promised
-			t.namesNodes() || // index | S1 | S2
-			t.findKind() != "" || // acceptor | 1 | 2
-			hasOnlyWords // node | foo | bar, which then gets an error about its unknown columns
+	if t.hasCornerTitle() { // the top left cell is a word such as "node" or "index"
+		return t.hasColumnTitles()
 	}
 	if t.namesSizes() { // N | R | W
 		return true
@@ -189,6 +184,27 @@ func (t table) looksLikeHeader() bool {
 	isUnknown := func(cell string) bool { return !isField(cell) && !isNameHeader(cell) }
 	mayStartWithNode := len(t.header[0]) <= 1 // "B" is more likely a node than short for "ballot"
 	return !mayStartWithNode && !slices.ContainsFunc(t.header, isUnknown)
+}
+
+// hasColumnTitles reports whether the first line of a table, which starts with a title such as "node" or "index",
+// goes on with titles for the other columns.
+func (t table) hasColumnTitles() bool {
+	namesProblemKind := t.findKind() != ""
+	switch {
+	case slices.ContainsFunc(t.header, isField): // node | promised
+		return true
+	case t.namesNodes(): // index | S1 | S2
+		return true
+	case namesProblemKind: // "acceptor | 1 | 2" can only be about Paxos
+		return true
+	case slices.ContainsFunc(t.header, isNumber): // "index | 1 | 2" is left to the parser of Raft logs
+		return false
+	}
+
+	// "node | foo | bar" counts, so that the user gets an error about the unknown columns. One unknown word is too
+	// little evidence of a table.
+	unknownTitles := t.header[1:]
+	return len(unknownTitles) > 1
 }
 
 // hasDataInHeader reports whether the first line of a table, t.header, contains data, and so cannot be the titles

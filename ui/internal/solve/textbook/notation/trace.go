@@ -289,8 +289,9 @@ func joinPairedBallot(s string) string { return pairedBallot().ReplaceAllString(
 func splitMessageArguments(s string) (args []string, hasNamedValue bool) {
 	// In "(3, 1), x" the pair is a ballot. With nothing after it, it may be a ballot and a value.
 	pair := pairedBallot().FindString(s)
-	if pair != "" && !strings.HasSuffix(strings.TrimSpace(s), pair) {
-		s = joinPairedBallot(s)
+	endsWithPair := strings.HasSuffix(strings.TrimSpace(s), pair)
+	if pair != "" && !endsWithPair {
+		s = joinPairedBallot(s) // "(3, 1), x" becomes "3.1, x"
 	}
 
 	valueMatch := cut(&s, namedValue())        // removes "v=x"

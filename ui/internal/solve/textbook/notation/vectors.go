@@ -96,7 +96,7 @@ func (r *vectorReader) readLine(l line) (rest string, err error) {
 		return rest, err
 	}
 
-	// The line has a label, such as "a:", which must name exactly one vector.
+	// The line has a label, such as "a:". readBracketed has used it as a name only if a vector follows directly.
 	switch added := r.rows[oldCount:]; {
 	case len(added) == 1 && added[0].name == "": // "a: now at [1, 0]"
 		added[0].name = l.name
@@ -110,6 +110,8 @@ func (r *vectorReader) readLine(l line) (rest string, err error) {
 			return "", err
 		}
 	}
+
+	// The label is already in use, as in "a: [1, 0]", or names no vector, as in "Task: compare a = [1, 0] with b".
 	return rest, nil
 }
 
