@@ -83,23 +83,27 @@ func (s Set) RemoveFrom(w *engine.World) *engine.World {
 		return w
 	}
 
+	type link struct{ from, to engine.NodeID }
+	isLinkBlocked := map[link]bool{}
 	isFifo := w.System().Config().Network == engine.Fifo
-	isLinkBlocked := map[[2]engine.NodeID]bool{}
+
+	// The result has an unordered network (a Bag), because only that kind can drop any message.
+	result := w.On(engine.Bag)
 	toRemove := s
-	result := w.On(engine.Bag) // only the unordered network can drop any message
-	for _, e := range w.Flight() {
-		drop := e.Choice(engine.DropMsg)
-		link := [2]engine.NodeID{e.From, e.To}
-		if !toRemove.Has(drop) && !isLinkBlocked[link] {
+	for _, message := range w.Flight() {
+		drop := message.Choice(engine.DropMsg)
+		ownLink := link{from: message.From, to: message.To}
+		isHeldBack := toRemove.Has(drop) || isLinkBlocked[ownLink]
+		if !isHeldBack {
 			continue
 		}
 
 		toRemove = toRemove.Without(drop) // of identical messages, only the first is delayed
 		if isFifo {
-			isLinkBlocked[link] = true
+			isLinkBlocked[ownLink] = true
 		}
-		if next, _, err := result.Take(drop); err == nil {
-			result = next
+		if afterDrop, _, err := result.Take(drop); err == nil {
+			result = afterDrop
 		}
 	}
 	return result
