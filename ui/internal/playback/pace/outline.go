@@ -24,20 +24,20 @@ type lookahead struct {
 // include the steps that the script has yet to play.
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
-	o := s.Moments.Outline(s.Time)
-	if s.Question() != nil {
-		o.Moments = withoutSpoilers(o.Moments, s.Time.Cursor().Step)
+	outline := s.Moments.Outline(s.Time)
+	if isQuestionOpen := s.Question() != nil; isQuestionOpen {
+		outline.Moments = withoutSpoilers(outline.Moments, s.Time.Cursor().Step)
 	}
 
-	last := s.Time.Line()[o.End]
-	p.addPendingDelay(&o, last)
-	o.Growing = p.isGrowing(last)
+	lastPlayed := s.Time.Line()[outline.End]
+	p.addPendingDelay(&outline, lastPlayed)
+	outline.Growing = p.isGrowing(lastPlayed)
 
 	hasUnplayedEntries := s.Coming() != nil
-	if hasUnplayedEntries && !p.hasLeftScript(last) {
-		p.addUnplayedSteps(&o)
+	if hasUnplayedEntries && !p.hasLeftScript(lastPlayed) {
+		p.addUnplayedSteps(&outline)
 	}
-	return o
+	return outline
 }
 
 // addPendingDelay adds a key moment to the outline if the user has delayed a message after the run's last step.
@@ -62,14 +62,17 @@ func (p *Pacer) hasLeftScript(last *timeline.Point) bool {
 // isGrowing reports whether playing on from the run's last point will add steps that are not known yet.
 func (p *Pacer) isGrowing(last *timeline.Point) bool {
 	s := p.session
-	if p.hasLeftScript(last) {
-		isSandbox := s.Free
-		return last.Timing.Timed() || isSandbox || s.Inputs.IsWhatIf(last)
+	if !p.hasLeftScript(last) {
+		// A script's steps are known in advance, but an empty script leaves every step to the user.
+		isScriptEmpty := last.Step == 0 && s.Coming() == nil
+		return isScriptEmpty
 	}
 
-	// A script's steps are known in advance, but an empty script leaves every step to the user.
-	isScriptEmpty := last.Step == 0 && s.Coming() == nil
-	return isScriptEmpty
+	// Off the script, new steps can come from the scheduler, from the user in the sandbox, or from a what-if,
+	// which adapts the rest of the script to the user's fault.
+	isDrivenByScheduler := last.Timing.Timed()
+	isSandbox := s.Free
+	return isDrivenByScheduler || isSandbox || s.Inputs.IsWhatIf(last)
 }
 
 // withoutSpoilers removes the script's notes from the step of an open question on, because they may give

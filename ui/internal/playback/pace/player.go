@@ -113,25 +113,30 @@ func (p *Player) settleQuestions(phase int) {
 }
 
 // takeStep moves the player and the session to the schedule's next step, and reports whether playback goes on.
+// It uses the session's autoplay where it can, because autoplay notices reasons to pause, such as a breakpoint.
 func (p *Player) takeStep() (result action.Result, goesOn bool) {
-	s := p.session
 	p.at = Position{Step: p.at.Step + 1}
 	target := p.Step().Point
-
-	// In a replay, autoplay is preferred to a jump, because it notices reasons to pause, such as a breakpoint.
-	// It can either repeat a step that is on the session's timeline, or play a new step from the script.
-	isNextStepInScript := s.AtScript()
-	canAutoplay := p.canRepeatStepTo(target) || isNextStepInScript
-	if !s.Replay || !canAutoplay {
+	if !p.canAutoplayTo(target) {
 		p.jumpTo(target)
 		return action.Result{}, true
 	}
+
+	s := p.session
 	result, goesOn = s.Autoplay()
 	p.jumpTo(target) // does nothing if autoplay has got there
 
 	// Autoplay pauses at a violated invariant, but playback shows a caption for it and goes on.
 	isViolation := s.Broke(s.Time.Cursor()) != ""
 	return result, goesOn || isViolation
+}
+
+// canAutoplayTo reports whether the session is a replay whose autoplay can take the step to target. Autoplay can
+// either repeat a step that is already on the session's timeline, or play a new step from the script.
+func (p *Player) canAutoplayTo(target *timeline.Point) bool {
+	canPlayFromScript := p.session.AtScript()
+	canRepeatStep := p.canRepeatStepTo(target)
+	return p.session.Replay && (canRepeatStep || canPlayFromScript)
 }
 
 // canRepeatStepTo reports whether autoplay can reach target by repeating the next step on the session's timeline.

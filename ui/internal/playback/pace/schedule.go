@@ -66,7 +66,8 @@ func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error
 	expanded := player.Script() // has one entry for each step
 	hasBranches := slices.ContainsFunc(expanded.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
 	if !hasBranches {
-		begin, end, err := recfile.TrimmedSteps(&expanded.Head, expanded.Choices())
+		stepCount := expanded.Choices()
+		begin, end, err := recfile.TrimmedSteps(&expanded.Head, stepCount)
 		return NewSchedule(expanded, start, begin, end), err
 	}
 
@@ -77,8 +78,10 @@ func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error
 	if err != nil {
 		return nil, err
 	}
-	cutAtEnd := recfile.CutForReplay(expanded, events, final.Line(), begin, end)
-	return NewSchedule(cutAtEnd, start, begin, ToEnd), nil
+
+	// The cut script stops at end, but still has the steps that lead up to begin. The schedule skips those.
+	cut := recfile.CutForReplay(expanded, events, final.Line(), begin, end)
+	return NewSchedule(cut, start, begin, ToEnd), nil
 }
 
 // playAll plays a script to its end and returns the events. Old states are evicted to save memory.

@@ -116,17 +116,20 @@ func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry)
 	return ""
 }
 
-// showNewDelay makes the user's last delay at a step, if there is one, the step's latest key moment and its
-// displayed action. delayed has all delayed messages, including older ones.
-func (r *stepReader) showNewDelay(st *Step, delayed delay.Set) {
-	added := delayed.AddedAt(st.Point)
-	if len(added) == 0 {
+// showNewDelay announces a message that the user has delayed at the step st. The step gets a key moment and
+// a label such as "#  delay P1's Accept to A2". allDelayed also has older delays, which are not announced again.
+func (r *stepReader) showNewDelay(st *Step, allDelayed delay.Set) {
+	newDelays := allDelayed.AddedAt(st.Point)
+	if len(newDelays) == 0 {
 		return
 	}
 
-	message := whatif.NameMessage(st.Point.State(), added[len(added)-1])
-	st.latest = r.index.AfterDelays(st.Point, delayed)
-	st.Action = delayKey + "  delay " + show.Clean(message)
+	newest := newDelays[len(newDelays)-1]
+	messageName := whatif.NameMessage(st.Point.State(), newest)
+	st.Action = delayKey + "  delay " + show.Clean(messageName)
+
+	keyMoment := r.index.AfterDelays(st.Point, allDelayed)
+	st.latest = keyMoment
 }
 
 // readAnnotations consumes and returns the script's entries up to its next move, such as narration and comments.
@@ -169,15 +172,17 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 		return delayKey + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
 	}
 
-	c, key := p.Choice, faultKeys[p.Choice.Verb]
+	// The faults of a hand-written script involve no key press. Only a recording has an encoding version.
+	key, isFault := faultKeys[p.Choice.Verb]
 	isRecording := r.player.Script().Head.Encoding != 0
-	if key == "" || !isRecording {
+	if !isFault || !isRecording {
 		return ""
 	}
 
-	// IsInjected judges an event at the cursor, so the cursor has to be just before the step.
+	// Drops and timeouts also happen by themselves. The scheduler can tell which were injected, but only with
+	// the cursor just before the step. The reader has a private timeline, so the user's cursor does not move.
 	r.player.Timeline().Jump(p.Parent)
-	if !r.sim.IsInjected(sim.Event{Choice: c, Timing: p.Timing}) {
+	if !r.sim.IsInjected(sim.Event{Choice: p.Choice, Timing: p.Timing}) {
 		return ""
 	}
 
