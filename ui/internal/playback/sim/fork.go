@@ -56,22 +56,28 @@ func (f *Fork) IsNetworkIdle() bool {
 
 // MoveTo moves the fork to p, a successor of its point, and updates the due times of messages and timers.
 func (f *Fork) MoveTo(p *timeline.Point) {
-	assumed := f.schedule.timing
-	hasOtherSettings := assumed.Seed != p.Timing.Seed || assumed.Latency != p.Timing.Latency
-
-	switch {
-	case !p.Timing.Timed(): // an untimed step resets simulated time
-		f.schedule = startSchedule(p, f.timingAfter(0))
-	case !f.Point.Timing.Timed() && hasOtherSettings:
-		// p is the first timed step. Its seed and latency also apply to the messages and timers that are already pending.
-		rescheduled := startSchedule(f.Point, p.Timing)
-		f.schedule = rescheduled.after(p, &engine.Step{})
-	default:
-		f.schedule = f.schedule.after(p, &engine.Step{})
+	if p.Timing.Timed() {
+		var scratch engine.Step
+		f.schedule = f.scheduleBefore(p.Timing).after(p, &scratch)
+	} else {
+		f.schedule = startSchedule(p, f.timingAfter(0)) // an untimed step resets simulated time
 	}
 
 	f.Point = p
 	f.Instructions = InstructionsAfter(p)
+}
+
+// scheduleBefore returns the schedule from which the fork takes a timed step. The first timed step of a run
+// decides the seed and the latency of the messages and timers that are already pending. If the fork has assumed
+// other values, their due times are drawn again.
+func (f *Fork) scheduleBefore(step timeline.Timing) *schedule {
+	isFirstTimedStep := !f.Point.Timing.Timed()
+	assumed := f.schedule.timing
+	isAssumptionWrong := assumed.Seed != step.Seed || assumed.Latency != step.Latency
+	if isFirstTimedStep && isAssumptionWrong {
+		return startSchedule(f.Point, step)
+	}
+	return f.schedule
 }
 
 // Step takes the step that Sim.Next would propose, and reports whether there was one.
@@ -101,11 +107,15 @@ func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, 
 }
 
 // DeliverOldestExcept delivers the oldest message that can arrive and is not excluded, as an untimed step. It reports
-// whether there was one. Unlike random latencies, the send order is not reshuffled by a fault.
+// whether there was one. Using the send order keeps runs with and without a fault comparable.
 func (f *Fork) DeliverOldestExcept(isExcluded func(engine.Choice) bool) bool {
-	for _, m := range f.effectiveSchedule().messages {
-		c := m.Choice(engine.DeliverMsg)
-		if !m.isBlockedByDelay && !isExcluded(c) && f.take(c, timeline.Timing{}) {
+	var untimed timeline.Timing
+	for _, m := range f.effectiveSchedule().messages { // oldest first
+		delivery := m.Choice(engine.DeliverMsg)
+		if m.isBlockedByDelay || isExcluded(delivery) {
+			continue
+		}
+		if isDelivered := f.take(delivery, untimed); isDelivered {
 			return true
 		}
 	}

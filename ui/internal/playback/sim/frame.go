@@ -40,23 +40,28 @@ type Loss struct {
 // lossDisplay is how long a loss stays in the frame.
 const lossDisplay = 8 * Tick
 
-// Frame returns the positions of the messages and timers at the present moment.
+// Frame returns the data for one frame of the animation: how far each message has travelled, how much of each
+// timer is left, and which messages have just been lost.
 func (s *Sim) Frame() Frame {
 	sc := s.effectiveSchedule()
-	f := Frame{Now: sc.now + s.elapsed, Elapsed: s.elapsed, Messages: make([]Message, len(sc.messages)), Timers: make([]Timer, len(sc.timers))}
+	lastStepAt := sc.now
+	f := Frame{Now: lastStepAt + s.elapsed, Elapsed: s.elapsed}
+
+	f.Messages = make([]Message, len(sc.messages))
 	for i, m := range sc.messages {
 		f.Messages[i] = s.locateMessage(sc, m, f.Now)
 	}
 
+	f.Timers = make([]Timer, len(sc.timers))
 	for i, t := range sc.timers {
-		left := max(0, t.due-f.Now)
-		remaining := float64(left) / float64(t.due-t.start)
-		f.Timers[i] = Timer{Node: t.node, Name: t.Name, Bar: t.bar, Remaining: remaining, Left: left}
+		timeLeft := max(0, t.due-f.Now)
+		fractionLeft := float64(timeLeft) / float64(t.due-t.start)
+		f.Timers[i] = Timer{Node: t.node, Name: t.Name, Bar: t.bar, Remaining: fractionLeft, Left: timeLeft}
 	}
 
-	for _, l := range sc.losses {
-		if f.Now-l.at < lossDisplay {
-			f.Losses = append(f.Losses, Loss{l.Envelope, l.progress})
+	for _, lost := range sc.losses {
+		if isRecent := f.Now-lost.at < lossDisplay; isRecent {
+			f.Losses = append(f.Losses, Loss{Envelope: lost.Envelope, Progress: lost.progress})
 		}
 	}
 	return f

@@ -47,25 +47,26 @@ func (s *Sim) effectiveSchedule() *schedule { return s.sync().withDelays(s.Instr
 
 // withDelays returns a schedule like sc in which exactly the given messages are marked as delayed. On a FIFO
 // link, a delayed message also blocks the messages behind it. sc is not changed.
-func (sc *schedule) withDelays(messages delay.Set) *schedule {
-	isDelayed := func(m transit) bool { return m.isDelayed }
-	if messages == "" && !slices.ContainsFunc(sc.messages, isDelayed) {
+func (sc *schedule) withDelays(delayed delay.Set) *schedule {
+	isMarked := func(m transit) bool { return m.isDelayed }
+	if delayed == "" && !slices.ContainsFunc(sc.messages, isMarked) { // there is no mark to set or to clear
 		return sc
 	}
 
-	changed := *sc
-	changed.messages = slices.Clone(sc.messages)
+	result := *sc
+	result.messages = slices.Clone(sc.messages)
+	toMark := delayed
 	var blockedLinks []uint32
-	for i := range changed.messages {
-		m := &changed.messages[i]
+	for i := range result.messages { // in send order
+		m := &result.messages[i]
 		delivery := m.Choice(engine.DeliverMsg)
-		m.isDelayed = messages.Has(delivery)
-		m.isBlockedByDelay = m.isDelayed || slices.Contains(blockedLinks, m.Link())
+		m.isDelayed = toMark.Has(delivery)
+		toMark = toMark.Without(delivery) // of identical messages, only the first is delayed
 
-		messages = messages.Without(delivery) // an identical message that was sent later travels on
+		m.isBlockedByDelay = m.isDelayed || slices.Contains(blockedLinks, m.Link())
 		if m.isDelayed && sc.network() == engine.Fifo {
 			blockedLinks = append(blockedLinks, m.Link())
 		}
 	}
-	return &changed
+	return &result
 }

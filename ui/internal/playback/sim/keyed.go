@@ -78,6 +78,7 @@ func (sc *schedule) randomPositionFor(p *timeline.Point) randomPosition {
 // sharedDrawTable returns the table of random draws for a run whose first fault is the step from sc to p. Filling
 // a table is costly, so it is cached for other runs that branch off at sc with the same settings.
 func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
+	// The draws depend only on the seed, the latency and the conditions (such as the loss rate) that Keyed encodes.
 	settings := timeline.Timing{Seed: p.Timing.Seed, Latency: p.Timing.Latency, Keyed: p.Timing.Keyed}
 	if sc.cachedTable == nil || sc.cachedTable.timing != settings {
 		sc.cachedTable = newDrawTable(*sc, p.Parent, settings)
@@ -85,17 +86,24 @@ func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
 	return sc.cachedTable
 }
 
-// newDrawTable returns an empty table for the random draws that the run from p makes without the user's faults.
-// start is the schedule at p. The table owns that undisturbed run, and lookUp plays it on demand.
+// newDrawTable returns an empty table for the random draws of the undisturbed run, which goes on from p without
+// the user's faults. Runs with faults reuse these draws, and so get the same latencies. start is the schedule at p.
 func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *drawTable {
-	t := &drawTable{timing: timing, draws: map[eventID]rand.PCG{}, indexes: map[eventSeries]int{}, stepsLeft: tableSteps}
-	start.randomPosition = randomPosition{table: t, fillsTable: true}
-	t.undisturbed = Fork{Point: p, schedule: &start}
+	table := &drawTable{
+		timing:    timing,
+		draws:     map[eventID]rand.PCG{},
+		indexes:   map[eventSeries]int{},
+		stepsLeft: tableSteps,
+	}
 
-	// The run gets the seed, the latency and the conditions (such as the loss rate) that timing has recorded.
-	t.undisturbed.Adopt(timing)
-	t.undisturbed.SetConditions(ParseConditions(timing.Keyed, start.world.System()))
-	return t
+	// The undisturbed run is played later, on demand, and writes each of its draws into the table.
+	start.randomPosition = randomPosition{table: table, fillsTable: true}
+	table.undisturbed = Fork{Point: p, schedule: &start}
+	table.undisturbed.Adopt(timing) // the seed and the latency
+
+	encodedConditions := timing.Keyed // such as "clients=true&loss=0.1"
+	table.undisturbed.SetConditions(ParseConditions(encodedConditions, start.world.System()))
+	return table
 }
 
 // seedNext prepares sc.random for the next event of a series, such as the third Accept from P1 to A2, so that

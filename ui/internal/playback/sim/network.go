@@ -51,16 +51,24 @@ func undelivered(p *timeline.Point) []engine.Envelope {
 	return slices.DeleteFunc(slices.Clone(flight), func(e engine.Envelope) bool { return delivered[e.Choice(engine.DeliverMsg)] })
 }
 
-// scheduleMessage draws the latency of a message that is sent now.
+// scheduleMessage adds a message that is sent now to the schedule. It takes 80% to 130% of the nominal latency.
 func (sc *schedule) scheduleMessage(e engine.Envelope) {
-	sc.seedNext(eventSeries{engine.DeliverMsg, e.From, e.To, e.Kind})
+	sc.seedNext(eventSeries{verb: engine.DeliverMsg, from: e.From, to: e.To, kind: e.Kind})
 	nominal := latencyOf(sc.timing)
 	latency := max(time.Millisecond, sc.drawBetween(nominal*8/10, nominal*13/10))
 
-	// Whether and where it would be lost is always drawn, so that the loss rate shifts no other draw.
+	// If lossDraw is below the loss rate, the message is lost after 30% to 70% of its way. Both values are drawn
+	// for every message, so that changing the loss rate does not shift the later random numbers.
 	lostAt := sc.now + sc.drawBetween(latency*3/10, latency*7/10)
-	lossDraw := float64(sc.random.Uint64()>>11) / (1 << 53) // uniform in [0, 1)
+	lossDraw := sc.drawFraction()
+
 	sc.enqueue(transit{Envelope: e, sentAt: sc.now, due: sc.now + latency, lostAt: lostAt, lossDraw: lossDraw})
+}
+
+// drawFraction returns a uniform random number in [0, 1).
+func (sc *schedule) drawFraction() float64 {
+	const precision = 53 // of a float64, in bits
+	return float64(sc.random.Uint64()>>(64-precision)) / (1 << precision)
 }
 
 // enqueue adds a message to the schedule. On a FIFO link, it arrives after its predecessors.

@@ -35,9 +35,12 @@ func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) boo
 		return r.DeliverOldestExcept(isExcluded)
 	}
 
-	c, at, ok := r.nextEvent(isExcluded)
-	deadline := after.Now() + r.Lag
-	return ok && at < deadline && r.stepTowards(c, at)
+	extra, due, found := r.nextEvent(isExcluded)
+	originalStepDue := after.Now() + r.Lag // the replay runs this much behind the original
+	if !found || due >= originalStepDue {
+		return false
+	}
+	return r.stepTowards(extra, due)
 }
 
 // Repeat replays one step of the original run, and reports whether that was possible. before and after are the
@@ -89,24 +92,36 @@ func (r *Replay) copyDelays(original *engine.World, deliveries []engine.Choice) 
 
 // findCounterpart translates the original run's step from before to after into a legal choice of the replay.
 // It returns false if the replay has to skip that step.
-func (r *Replay) findCounterpart(before, after *Fork) (c engine.Choice, found bool) {
-	c = after.Point.Choice
-	isScheduled := after.Point.Timing.Timed() && !before.IsInjected(after.Point)
-	switch {
-	case c.Verb == engine.CallOp:
-		c = r.RedirectCall(after)
-	case c.Verb == engine.Wait && isScheduled: // this run advances its clocks when it needs to
-		return c, false
-	case c.Verb == engine.DropMsg && !before.CanArrive(c) && r.CanArrive(c):
-		// The message was lost to a crash or a cut that this run does not have.
-		return c, false
-	case c.Verb == engine.FireTimer && isScheduled && !r.sharesTimer(c, before):
-		// A timer that started at another time fires when it is due here.
-		return c, false
+func (r *Replay) findCounterpart(before, after *Fork) (counterpart engine.Choice, found bool) {
+	if !r.shouldRepeat(before, after) {
+		return engine.Choice{}, false
 	}
 
-	c, err := r.World().Match(before.World(), c)
-	return c, err == nil && r.World().Legal(c) == nil
+	wanted := after.Point.Choice
+	if wanted.Verb == engine.CallOp {
+		wanted = r.RedirectCall(after) // the replay may have another leader
+	}
+
+	counterpart, err := r.World().Match(before.World(), wanted)
+	return counterpart, err == nil && r.World().Legal(counterpart) == nil
+}
+
+// shouldRepeat reports whether the replay should copy the original run's step from before to after. It should
+// not if the step's cause exists only in the original.
+func (r *Replay) shouldRepeat(before, after *Fork) bool {
+	c := after.Point.Choice
+	isByScheduler := after.Point.Timing.Timed() && !before.IsInjected(after.Point)
+
+	switch {
+	case c.Verb == engine.DropMsg:
+		isBlockedOnlyInOriginal := !before.CanArrive(c) && r.CanArrive(c) // by a crash or a cut
+		return !isBlockedOnlyInOriginal
+	case c.Verb == engine.Wait && isByScheduler:
+		return false // the replay advances its own clocks when it needs to
+	case c.Verb == engine.FireTimer && isByScheduler:
+		return r.sharesTimer(c, before) // a timer that has started at another time keeps its own due time
+	}
+	return true
 }
 
 // isHeldBack reports whether the user has delayed the message of c, and no identical copy is free to take its place.
@@ -132,23 +147,26 @@ func (f *Fork) IsOverdue(c engine.Choice) bool {
 func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	call, w := original.Point.Choice, r.World()
 	args, server := engine.SplitVia(call.Args())
-	if server == "" || isLeader(w, server) {
+	needsRedirect := server != "" && !isLeader(w, server) && r.isMeantForLeader(call.From, server, original)
+	if !needsRedirect {
 		return call
 	}
 
-	// After a failed request, a client tries other servers to find the leader. Without that failure, it would not.
-	wasSearchingForLeader := original.hasFailed(call.From) && !r.hasFailed(call.From)
-	isMeantForLeader := isLeader(original.World(), server) || wasSearchingForLeader
-	if !isMeantForLeader {
-		return call
-	}
-
+	// Key holds the arguments of a call. If several nodes claim to lead, the last one gets the call.
 	for _, n := range w.System().Nodes() {
 		if isLeader(w, n.ID) {
 			call.Key = strings.Join(append(args, "via", string(n.ID)), " ")
 		}
 	}
 	return call
+}
+
+// isMeantForLeader reports whether a client in the original run has called server in order to reach the leader.
+func (r *Replay) isMeantForLeader(client, server engine.NodeID, original *Fork) bool {
+	// After a failed request, a client tries other servers to find the leader. If the request has failed
+	// in the replay too, the client has to repeat that search, so this case does not count.
+	searchesOnlyInOriginal := original.hasFailed(client) && !r.hasFailed(client)
+	return isLeader(original.World(), server) || searchesOnlyInOriginal
 }
 
 // hasFailed reports whether a client's last finished request did not succeed.
@@ -163,8 +181,13 @@ func (f *Fork) hasFailed(client engine.NodeID) bool {
 
 // CanArrive reports whether the receiver of a message is up and its link is not cut.
 func (f *Fork) CanArrive(c engine.Choice) bool {
-	w, sys := f.World(), f.World().System()
-	return w.Node(c.From) != nil && w.Node(c.To) != nil && w.Up(c.To) && !w.Cut(sys.HostOf(c.From), sys.HostOf(c.To))
+	w := f.World()
+	if w.Node(c.From) == nil || w.Node(c.To) == nil { // c may come from a run on another cluster
+		return false
+	}
+
+	sys := w.System()
+	return w.Up(c.To) && !w.Cut(sys.HostOf(c.From), sys.HostOf(c.To))
 }
 
 // isPendingInOriginal reports whether the message or timer of c is pending in the original run too. The replay
@@ -200,15 +223,26 @@ func (r *Replay) isCounterpart(inReplay, inOriginal engine.Choice) bool {
 // maxTimerShift is how far apart a timer may have started in two runs to count as the same.
 const maxTimerShift = DefaultLatency
 
-// sharesTimer reports whether the timer that c fires has started at about the same time in both runs.
+// sharesTimer reports whether the timer that c fires has started at about the same time in the replay and in the
+// original run, after allowing for the replay's lag.
 func (r *Replay) sharesTimer(c engine.Choice, original *Fork) bool {
-	isFired := func(t countdown) bool { return t.node == c.From && t.fires == c.Kind }
-	here, there := r.schedule.timers, original.schedule.timers
-	i, k := slices.IndexFunc(here, isFired), slices.IndexFunc(there, isFired)
-	if i < 0 || k < 0 {
+	replayStart, runsInReplay := r.schedule.timerStart(c)
+	originalStart, runsInOriginal := original.schedule.timerStart(c)
+	if !runsInReplay || !runsInOriginal {
 		return false
 	}
 
-	shift := here[i].start - r.Lag - there[k].start
-	return shift.Abs() <= maxTimerShift
+	expectedStart := originalStart + r.Lag
+	return (replayStart - expectedStart).Abs() <= maxTimerShift
+}
+
+// timerStart returns the start time of the timer that c fires, or false if that timer is not running.
+func (sc *schedule) timerStart(c engine.Choice) (start time.Duration, isRunning bool) {
+	node, timerName := c.From, c.Kind
+	for _, t := range sc.timers {
+		if t.node == node && t.fires == timerName {
+			return t.start, true
+		}
+	}
+	return 0, false
 }

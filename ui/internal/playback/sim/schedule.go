@@ -48,21 +48,33 @@ func startSchedule(p *timeline.Point, timing timeline.Timing) (sc *schedule) {
 // after returns the schedule that follows from sc by the step to p. It keeps the due times of the messages, timers
 // and requests that are still pending, and draws times for the new ones. step is a scratch buffer.
 func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule) {
-	next = &schedule{world: p.State(), timing: p.Timing, now: sc.now + delayOf(p.Timing), clockAt: sc.clockAt, lastOps: sc.lastOps}
-	defer next.recoverPanic()
+	next = &schedule{
+		world:   p.State(),
+		timing:  p.Timing,
+		now:     sc.now + delayOf(p.Timing),
+		clockAt: sc.clockAt,
+		lastOps: sc.lastOps,
+	}
+	defer next.recoverPanic() // a panic in the protocol's code becomes next.err
+
+	// Every step seeds its own random source, so that a replay draws the same durations.
 	next.random.Seed(p.Timing.Seed, uint64(p.Step))
 
-	// A point has only the resulting state. Repeating its step shows what it has sent and armed.
+	// A point has only the resulting state. Repeating its choice fills step with the messages sent and timers armed.
 	next.err = sc.world.Try(p.Choice, step)
 	if next.err != nil {
 		return next
 	}
-
 	next.updateHostClocks(p.Choice)
 	next.randomPosition = sc.randomPositionFor(p)
-	next.updateMessages(sc.withDelays(delay.Set(p.Timing.Delayed)), step)
+
+	delayedByUser := delay.Set(p.Timing.Delayed)
+	next.updateMessages(sc.withDelays(delayedByUser), step)
 	next.scheduleTimers(sc.timers, step)
-	next.noteReturns(sc.world.History().Last())
+
+	// A client whose operation has returned in this step gets its next request.
+	lastReturnedBefore := sc.world.History().Last()
+	next.noteReturns(lastReturnedBefore)
 	next.scheduleRequests(sc.requests)
 	return next
 }
@@ -96,23 +108,28 @@ func (sc *schedule) drawTicks(ticks [2]int) time.Duration {
 
 // nextEvent returns the earliest event and its time, which is not before now. Ties go to messages,
 // then timers, then requests, each in the order of their list.
-func (sc *schedule) nextEvent(s Settings, now time.Duration, isSkipped func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
-	now = now.Truncate(time.Millisecond)
-	offer := func(choice engine.Choice, due time.Duration) {
-		if (!ok || due < at) && !isSkipped(choice) {
-			c, at, ok = choice, due, true
+func (sc *schedule) nextEvent(s Settings, now time.Duration, isSkipped func(engine.Choice) bool) (earliest engine.Choice, at time.Duration, found bool) {
+	now = now.Truncate(time.Millisecond) // due times are whole milliseconds
+	keepIfEarliest := func(c engine.Choice, due time.Duration) {
+		if (!found || due < at) && !isSkipped(c) {
+			earliest = c
+			at = due
+			found = true
 		}
 	}
-	sc.offerMessages(s.Loss, now, offer)
+
+	sc.offerMessages(s.Loss, now, keepIfEarliest)
 	for _, t := range sc.timers {
-		offer(engine.Choice{Verb: engine.FireTimer, From: t.node, Kind: t.fires}, t.due)
+		keepIfEarliest(engine.Choice{Verb: engine.FireTimer, From: t.node, Kind: t.fires}, t.due)
 	}
+
+	hasAutomaticClients := s.Clients
 	for _, r := range sc.requests {
-		if s.Clients && r.ready {
-			offer(r.choice, r.due)
+		if hasAutomaticClients && r.ready {
+			keepIfEarliest(r.choice, r.due)
 		}
 	}
-	return c, max(at, now), ok
+	return earliest, max(at, now), found
 }
 
 func (sc *schedule) clockTick() time.Duration {

@@ -112,18 +112,20 @@ func (s *Sim) isPutOff(c engine.Choice) bool {
 	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
 }
 
-// Inject returns the events that take the user's choice c now: c itself, preceded by a wait if it
-// needs the clocks to catch up. If c takes a delayed message, that ends the delay.
+// Inject returns the events that take the user's choice c now: c itself, preceded by a Wait step if the hosts'
+// clocks have to catch up first. If c takes a delayed message, that ends the delay.
 func (s *Sim) Inject(c engine.Choice) (events []Event) {
 	sc := s.sync()
-	instructions, elapsed := s.Instructions(), s.elapsed
-	if wait, needed := sc.clockWait(c, sc.now+elapsed); needed {
-		events = append(events, Event{wait, instructions.Apply(s.timingAfter(elapsed))})
-		elapsed = 0
+	instructions := s.Instructions()
+	sinceLastStep := s.elapsed
+
+	if wait, needed := sc.clockWait(c, sc.now+sinceLastStep); needed {
+		events = append(events, Event{Choice: wait, Timing: instructions.Apply(s.timingAfter(sinceLastStep))})
+		sinceLastStep = 0 // c follows the wait at once
 	}
 
 	instructions.Delayed = instructions.Delayed.Without(c)
-	return append(events, Event{c, instructions.Apply(s.timingAfter(elapsed))})
+	return append(events, Event{Choice: c, Timing: instructions.Apply(s.timingAfter(sinceLastStep))})
 }
 
 // Request returns the request that a node's workload would issue now, or false if it has none.

@@ -54,8 +54,8 @@ func (sc *schedule) scheduleRequests(previous []request) {
 			continue
 		}
 
-		const callsAhead = 0 // the call is chosen as if no other client came first
 		r := sc.keepOrDrawThinkTime(n.ID, workload, previous)
+		const callsAhead = 0 // the value to write is chosen as if this client were the next to call
 		r.choice = sc.nextCall(n.ID, r.random, callsAhead)
 		if hasCall := r.choice.Kind != ""; hasCall && w.Legal(r.choice) == nil {
 			sc.requests = append(sc.requests, r)
@@ -63,8 +63,9 @@ func (sc *schedule) scheduleRequests(previous []request) {
 	}
 }
 
-// keepOrDrawThinkTime returns a client's next request with its due time; the caller fills in the call. The client
-// keeps its request from previous, unless it has finished another operation since or its readiness has changed.
+// keepOrDrawThinkTime returns a client's next request with its due time; the caller fills in the call. The request
+// is due after a random pause, the think time. A pause in previous keeps running, unless the client has finished
+// another operation or its readiness has changed, as when a leader is elected.
 func (sc *schedule) keepOrDrawThinkTime(client engine.NodeID, workload engine.Workload, previous []request) request {
 	lastOp := sc.lastOps[client]
 	isReady := sc.isReady(client, workload)
@@ -76,8 +77,10 @@ func (sc *schedule) keepOrDrawThinkTime(client engine.NodeID, workload engine.Wo
 
 	sc.seedNext(eventSeries{verb: engine.CallOp, from: client})
 	thinkTime := sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks))
-	random := int(sc.random.Uint64() >> 33) // 31 bits fit an int on every platform
-	return request{last: lastOp, ready: isReady, due: sc.now + thinkTime, random: random}
+
+	// The workload chooses the call with this number. Its 31 bits fit an int on every platform.
+	callSeed := int(sc.random.Uint64() >> (64 - 31))
+	return request{last: lastOp, ready: isReady, due: sc.now + thinkTime, random: callSeed}
 }
 
 // isReady reports whether an idle node may issue its request without the user.
