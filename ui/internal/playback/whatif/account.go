@@ -38,7 +38,7 @@ type Account struct {
 type stepRecord struct {
 	author        Author
 	isScripted    bool            // the open file has the step; in a recording, its author may still be the user
-	delays        []engine.Choice // the deliveries that the user has delayed just before the step
+	userDelays    []engine.Choice // the deliveries that the user has delayed just before the step
 	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
 	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
 }
@@ -96,16 +96,17 @@ func (a *Account) NoteScripted(p *timeline.Point) {
 	a.store(p, stepRecord{author: Script, isScripted: true})
 }
 
-// NoteRecorded stores the author and the delays of the step to p, which is replayed from a recording, and advances
-// the what-if that the step belongs to, if any. Recordings do not name every author, so the caller supplies a guess.
+// NoteRecorded is like Note for a step that is replayed from a recording. Recordings do not name the author of
+// every step, so the caller supplies a guess.
 func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
-	// Note would consume the delays that are pending at the parent, so hide those of another branch from it.
+	// Note clears the actions that are pending before the step, such as a message's delay. If they belong to
+	// another branch of the recording, they are still needed, so set them aside until Note is done.
 	if a.isPendingForOtherBranch(p) {
-		hidden := a.takePending(p.Parent)
-		defer a.SetPending(p.Parent, hidden)
+		setAside := a.takePending(p.Parent)
+		defer a.SetPending(p.Parent, setAside)
 	}
 
-	const staysInWhatIf = true // only the sandbox leaves a what-if
+	const staysInWhatIf = true // only a step in the sandbox leaves a what-if
 	a.Note(p, guess, staysInWhatIf)
 
 	// The recording is the open script, so its steps count as scripted, regardless of their author.
@@ -125,9 +126,13 @@ func (a *Account) isPendingForOtherBranch(p *timeline.Point) bool {
 
 // RecordsDelays reports whether a step's timing lists all the given deliveries as delayed.
 func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
-	return !slices.ContainsFunc(deliveries, func(delivery engine.Choice) bool {
-		return !delay.Set(timing.Delayed).Has(delivery)
-	})
+	delayed := delay.Set(timing.Delayed)
+	for _, delivery := range deliveries {
+		if !delayed.Has(delivery) {
+			return false
+		}
+	}
+	return true
 }
 
 // Note records who has taken the step to p, for undo and for comparisons. If staysInWhatIf is set, it also
@@ -139,7 +144,7 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
 		return
 	}
 
-	record := stepRecord{author: author, delays: delay.Before(p)}
+	record := stepRecord{author: author, userDelays: delay.Before(p)}
 	if a.AuthorOf(p) == User { // the user's step stays theirs when it is taken again
 		record.author = User
 	}
@@ -160,34 +165,32 @@ func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
 	a.store(p, record)
 }
 
-// advanceWhatIf sets s.whatIfAfter to a copy of whatIfBefore that has taken the step to p. If the what-if's script
-// would have taken the same step, the script becomes the step's author.
-func (s *stepRecord) advanceWhatIf(whatIfBefore *Run, p *timeline.Point) {
-	if !whatIfBefore.isScriptActive() {
-		s.whatIfAfter = whatIfBefore
+// advanceWhatIf records the state of a what-if (a script that goes on after the user's fault) after the step to p.
+// If the what-if's script has caused the step or its delays, the record no longer attributes them to the user.
+func (record *stepRecord) advanceWhatIf(before *Run, p *timeline.Point) {
+	if !before.isScriptActive() { // there is no what-if, or it has ended
+		record.whatIfAfter = before
 		return
 	}
 
-	// s.delays is only for the user's delays. Delays are part of a step, so if the script reaches p without
-	// being given any, they are the script's own.
-	areDelaysScripted := s.delays != nil && whatIfBefore.wouldStepTo(p)
-	if areDelaysScripted {
-		s.delays = nil
+	// p includes its delays. So if the script reaches p unaided, the script has delayed those messages.
+	if record.userDelays != nil && before.wouldStepTo(p) {
+		record.userDelays = nil
 	}
 
-	after := *whatIfBefore
-	after.delayAll(s.delays)
+	after := *before
+	after.delayAll(record.userDelays)
 	if after.moveIfScripted(p) {
-		s.author = Script
+		record.author = Script
 	} else {
 		after.moveByInput(p)
 	}
-	s.whatIfAfter = &after
+	record.whatIfAfter = &after
 }
 
 // store saves the record of the step to p, and lists the step in a.userSteps if the user has had a part in it.
 func (a *Account) store(p *timeline.Point, record stepRecord) {
-	involvesUser := record.author == User || record.delays != nil
+	involvesUser := record.author == User || record.userDelays != nil
 	if involvesUser && !slices.Contains(a.userSteps, p) {
 		a.userSteps = append(a.userSteps, p)
 	}
@@ -207,7 +210,7 @@ func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 // a message. It rebuilds them from the step's record.
 func (a *Account) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
-	return Pending{Keyed: p.Timing.Keyed, Delays: s.delays, Start: s.startedWhatIf}
+	return Pending{Keyed: p.Timing.Keyed, Delays: s.userDelays, Start: s.startedWhatIf}
 }
 
 // actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
@@ -236,12 +239,15 @@ func (a *Account) takePending(p *timeline.Point) Pending {
 // InstructionsAt returns the scheduler's instructions for a new step after p: those that are already in force,
 // plus those that the user has given at p, such as to delay a message.
 func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
-	in, pending := sim.InstructionsAfter(p), a.pending[p]
-	in.Keyed = cmp.Or(in.Keyed, pending.Keyed)
-	for _, c := range pending.Delays {
-		in.Delayed = in.Delayed.With(c)
+	instructions := sim.InstructionsAfter(p)
+	pending := a.pending[p]
+
+	// Keyed selects the run's table of random latencies. The first fault sets it, and later faults keep it.
+	instructions.Keyed = cmp.Or(instructions.Keyed, pending.Keyed)
+	for _, delivery := range pending.Delays {
+		instructions.Delayed = instructions.Delayed.With(delivery)
 	}
-	return in
+	return instructions
 }
 
 // whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.

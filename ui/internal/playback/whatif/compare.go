@@ -54,14 +54,14 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 		return nil
 	}
 	x := newExperiment(a, s, t)
-	if x.faults == nil {
+	if x.faults == nil { // an experiment covers only a part of the run
 		return nil
 	}
 
 	noFaults := func(int) bool { return false }
 	runs := &runPair{baseline: x.newSideWith(noFaults), changed: x.userSide}
 	runs.playTo(x.initialHorizon())
-	runs.playWhileDamaged()
+	runs.playToExposeDamage()
 
 	words := wordingFor(x.faults)
 	if len(x.faults) > 1 {
@@ -70,7 +70,12 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 
 	c := runs.newComparison(words)
 	c.Faults = x.faults
-	c.Scope = joinSentences(describeSkipped(x.userSide.skipped), x.describeScriptedOutage(), runs.describeOverrun(), x.describeScope())
+	c.Scope = joinSentences(
+		describeSkipped(x.userSide.skipped),
+		x.describeScriptedOutage(),
+		runs.describeOverrun(),
+		x.describeScope(),
+	)
 	return c
 }
 
@@ -153,26 +158,27 @@ func (p *runPair) playTo(h horizon) {
 	p.baseline.playTo(p.horizon)
 }
 
-// playWhileDamaged extends both runs by one automatic request at a time, to expose damage that has not changed
+// playToExposeDamage extends both runs by one automatic request at a time, to expose damage that has not changed
 // any outcome yet. For example, a stale replica shows only when a client reads from it.
-func (p *runPair) playWhileDamaged() {
-	maxSteps := len(p.changed.experiment.window.points) + maxFurtherSteps
+func (p *runPair) playToExposeDamage() {
+	userSteps := len(p.changed.experiment.window.points)
 	for range maxFurtherRequests {
 		hasAutomaticClients := p.changed.Clients
-		if !hasAutomaticClients || len(p.changed.path) >= maxSteps {
+		hasStepsLeft := len(p.changed.path) < userSteps+maxFurtherSteps
+		if !hasAutomaticClients || !hasStepsLeft || !p.hasHiddenDamage() {
 			return
 		}
 
-		const anyPronoun = "it" // the description of the damage is not used
-		hasHiddenDamage := p.findDifference().kind == noDifference && p.findDamage(anyPronoun).canAffectRequests
-		if !hasHiddenDamage {
-			return
-		}
-
-		h := p.horizon
-		h.requests++
-		p.playTo(h)
+		extended := p.horizon
+		extended.requests++
+		p.playTo(extended)
 	}
+}
+
+// hasHiddenDamage reports whether both runs have the same outcome so far, but a later request may reveal a difference.
+func (p *runPair) hasHiddenDamage() bool {
+	var anyWording wording // the description of the damage is not used
+	return p.findDifference().kind == noDifference && p.findDamage(anyWording).canAffectRequests
 }
 
 // describeScriptedOutage returns a sentence about the first crash or cut in the part of the script that the user

@@ -18,42 +18,53 @@ type damage struct {
 // settledState plays a copy of the run a little further, without new requests, and returns its state. A replica
 // whose update is still in flight then does not look stale.
 func (s *side) settledState() *engine.World {
-	r := s.Run
-	r.Clients = false
-	r.lastBusyAt = r.Now()
+	trial := s.Run
+	trial.Clients = false          // switches the automatic clients off
+	trial.lastBusyAt = trial.Now() // isSettling allows a few latencies from this time
+
 	for range maxWaitSteps {
-		if !r.isSettling() || !r.Step() {
+		if !trial.isSettling() || !trial.Step() {
 			break
 		}
 	}
-	return r.World()
+	return trial.World()
 }
 
-// findDamage returns the most serious problem that is left at the end of the changed run but not of the baseline.
-// pronoun refers to the user's faults in the description: "it" or "the faults".
-func (p *runPair) findDamage(pronoun string) damage {
+// findDamage returns the most serious problem that is left at the end of the changed run but not of the baseline:
+// a blocked cluster, then a warning, then a stuck node, then a delayed message. It is zero if there is none.
+func (p *runPair) findDamage(words wording) damage {
 	changed, baseline := p.changed.settledState(), p.baseline.settledState()
 	changedOutlook, baselineOutlook := outlook.Of(changed), outlook.Of(baseline)
-	with := "With " + pronoun + ", "
 
 	if changedOutlook.IsBlocked && !baselineOutlook.IsBlocked {
-		return damage{description: with + "the cluster is blocked. " + changedOutlook.Capacity, canAffectRequests: true}
+		description := words.withCause("the cluster is blocked. " + changedOutlook.Capacity)
+		return damage{description: description, canAffectRequests: true}
 	}
 	if warning, found := findNewWarning(changed, baseline); found {
-		return damage{description: "Only with " + pronoun + ": " + show.OnScreenIn(changed, warning), canAffectRequests: true}
+		description := "Only with " + words.pronoun + ": " + show.OnScreenIn(changed, warning)
+		return damage{description: description, canAffectRequests: true}
 	}
 	if wait, found := findNewStuckWait(changedOutlook.Waits, baselineOutlook.Waits); found {
-		node := nameNode(changed, engine.NodeID(wait.Node))
-		isRetryHopeless := wait.Obstacle != ""
-		return damage{
-			description:       joinSentences(with+node+" still waits to "+wait.Goal+wait.Hindrance, wait.Obstacle),
-			canAffectRequests: isRetryHopeless && !wait.IsPassive, // no request depends on a passive node, such as a learner
-		}
+		return damageOfStuckWait(changed, wait, words)
 	}
 	if len(p.changed.Delayed.In(changed)) > len(p.baseline.Delayed.In(baseline)) {
 		return damage{description: "A delayed message has yet to arrive"}
 	}
 	return damage{}
+}
+
+// damageOfStuckWait describes a node that waits in vain for replies. That can affect later requests only if a retry
+// would fail too, and the node is not a passive listener such as a learner.
+func damageOfStuckWait(w *engine.World, wait progress.Wait, words wording) damage {
+	node := nameNode(w, engine.NodeID(wait.Node))
+	reason := wait.Hindrance // such as ": A is down"
+	stillWaits := words.withCause(node + " still waits to " + wait.Goal + reason)
+
+	whyRetriesFail := wait.Obstacle
+	return damage{
+		description:       joinSentences(stillWaits, whyRetriesFail),
+		canAffectRequests: whyRetriesFail != "" && !wait.IsPassive,
+	}
 }
 
 // findNewWarning returns a warning from the status of changed, such as "replicas differ", unless baseline has

@@ -14,7 +14,7 @@ type requestResults struct {
 	baseline, changed result
 
 	hasDifferentCalls bool // its client has sent another operation or other arguments on each side
-	wasAwaited        bool // both sides were played for long enough to finish it
+	hadTimeToFinish   bool // both sides were played for long enough to finish it
 }
 
 // isFinished reports whether the request has a final result in both runs.
@@ -37,26 +37,34 @@ func (c requestResults) withoutValues() requestResults {
 func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
 	inBaseline := p.baseline.requests[i]
 	inChanged, isInBoth := p.changed.findRequest(inBaseline.key)
-	if !isInBoth && !p.wereClientsStuckBefore(i) {
+
+	switch {
+	case isInBoth:
+		results.trackedRequest = inChanged
+		results.hasDifferentCalls = !isSameRequest(inBaseline.choice, inChanged.choice)
+		results.hadTimeToFinish = p.haveBothWaitedFor(i, inChanged)
+	case p.wereClientsStuckBefore(i):
+		results.trackedRequest = inBaseline
+		results.hadTimeToFinish = true // the changed run has waited for it in vain
+	default:
 		return requestResults{}, false
 	}
 
 	results.baseline = p.baseline.resultOf(inBaseline.key)
 	results.changed = p.changed.resultOf(inBaseline.key)
-	if !isInBoth {
-		results.trackedRequest = inBaseline
-		results.wasAwaited = true // the changed run has waited for it in vain
-		return results, true
+	return results, true
+}
+
+// haveBothWaitedFor reports whether both runs have given a request time to finish. They wait for every request of
+// the user or the script. Automatic clients never stop, so their requests are awaited only up to a limit.
+func (p *runPair) haveBothWaitedFor(indexInBaseline int, inChanged trackedRequest) bool {
+	if !inChanged.isAutomatic() {
+		return true
 	}
 
-	results.trackedRequest = inChanged
-	results.hasDifferentCalls = !isSameRequest(inBaseline.choice, inChanged.choice)
-
-	// Automatic clients never stop, so each run has waited only for their requests up to this limit.
+	indexInChanged := slices.Index(p.changed.requests, inChanged)
 	limit := p.horizon.requests
-	isBelowLimitInBoth := i < limit && slices.Index(p.changed.requests, inChanged) < limit
-	results.wasAwaited = isBelowLimitInBoth || !inBaseline.isAutomatic()
-	return results, true
+	return indexInBaseline < limit && indexInChanged < limit
 }
 
 // wereClientsStuckBefore reports whether the changed run lacks the baseline's i-th request because its automatic
@@ -91,18 +99,20 @@ func (p *runPair) comparableRequests() (requests []requestResults) {
 }
 
 // isComparable reports whether the request's results in the two runs can fairly be compared. haveDiverged is set
-// once automatic clients have sent different calls in the two runs, after which different values prove nothing.
+// once automatic clients have sent different calls in the two runs, such as put(tea) and put(fig).
 func (c requestResults) isComparable(haveDiverged bool) bool {
-	hasSameState := c.baseline.state == c.changed.state // such as success or failure
-	if c.hasDifferentCalls {
-		return c.isFinished() && !hasSameState
-	}
-	if haveDiverged && c.isAutomatic() && hasSameState {
-		return false // at most the values differ
-	}
+	statesDiffer := c.baseline.state != c.changed.state // such as a success and a failure
 
-	// An unfinished request is meaningful only if both runs have given it time to finish.
-	return c.isFinished() || c.wasAwaited
+	switch {
+	case c.hasDifferentCalls:
+		// Different calls return different values anyway, so only different final states prove something.
+		return c.isFinished() && statesDiffer
+	case haveDiverged && c.isAutomatic() && !statesDiffer:
+		// At most the values differ, and the earlier calls would explain that.
+		return false
+	default:
+		return c.isFinished() || c.hadTimeToFinish
+	}
 }
 
 // haveWorkloadsDiverged reports whether the automatic clients go on to send different requests on the two sides.
@@ -134,10 +144,10 @@ func (p *runPair) findUnfinished() *requestResults {
 
 // difference is the most important way in which the outcomes of two sides differ.
 type difference struct {
-	kind     differenceKind
-	property *engine.Property // the guarantee whose violation is caused or avoided
-	chosen   []string         // the chosen values on the changed side
-	request  *requestResults  // a request that ends differently, or nil
+	kind            differenceKind
+	property        *engine.Property // the guarantee whose violation is caused or avoided
+	chosenInChanged []string         // the chosen values on the changed side
+	request         *requestResults  // a request that ends differently, or nil
 }
 
 type differenceKind uint8
@@ -155,28 +165,29 @@ const (
 func (p *runPair) findDifference() difference {
 	chosen := chosenValues(p.changed.World())
 	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
-		return difference{kind: causedViolation, property: caused, chosen: chosen, request: p.findViolatingRequest(caused)}
+		return difference{kind: causedViolation, property: caused, chosenInChanged: chosen, request: p.findViolatingRequest(caused)}
 	}
 
-	d := difference{chosen: chosen, request: p.firstRequest(requestResults.endsDifferently)}
 	avoided := p.baseline.violationNotIn(p.changed)
-	chosenInBaseline := chosenValues(p.baseline.World())
-	decisionsDiffer := !slices.Equal(chosenInBaseline, chosen)
-	bothHaveChosen := chosenInBaseline != nil && chosen != nil
+	differingRequest := p.firstRequest(requestResults.endsDifferently)
 
-	// While a request is unfinished, a violation or a decision that one run lacks may merely be late.
-	// But once any request has ended differently, no amount of waiting can make the outcomes equal.
-	resultsDiffer := d.request != nil
-	isConclusive := resultsDiffer || p.findUnfinished() == nil
+	chosenInBaseline := chosenValues(p.baseline.World())
+	choseDifferentValues := chosen != nil && chosenInBaseline != nil && !slices.Equal(chosen, chosenInBaseline)
+	hasOnlyOneChosen := (chosen == nil) != (chosenInBaseline == nil)
+
+	// If the requests agree so far but one is unfinished, a violation or a value that one run lacks may merely be late.
+	isTooEarlyToTell := differingRequest == nil && p.findUnfinished() != nil
+
+	d := difference{kind: noDifference, chosenInChanged: chosen, request: differingRequest}
 	switch {
-	case avoided != nil && isConclusive:
+	case avoided != nil && !isTooEarlyToTell:
 		d.kind = avoidedViolation
 		d.property = avoided
-	case decisionsDiffer && bothHaveChosen:
+	case choseDifferentValues:
 		d.kind = otherDecision
-	case resultsDiffer:
+	case differingRequest != nil:
 		d.kind = otherResult
-	case decisionsDiffer && isConclusive: // only one run has chosen a value
+	case hasOnlyOneChosen && !isTooEarlyToTell:
 		d.kind = otherDecision
 	}
 	return d
@@ -217,7 +228,7 @@ func (d difference) appearsIn(s *side) bool {
 	case d.kind == causedViolation:
 		return slices.Contains(violatedAt(s.Point), d.property.ID)
 	case d.kind == otherDecision:
-		return slices.Equal(chosenValues(s.World()), d.chosen)
+		return slices.Equal(chosenValues(s.World()), d.chosenInChanged)
 	case d.request != nil: // the headline names the request, even if a violation is avoided too
 		return s.resultOf(d.request.key) == d.request.changed
 	case d.kind == avoidedViolation:
@@ -234,19 +245,35 @@ type RequestRow struct {
 
 // Requests returns a table of the compared requests, with their results in both runs as of c.Steps[step].
 func (c *Comparison) Requests(step int) (rows []RequestRow) {
-	for _, request := range c.runs.comparableRequests() {
-		row := RequestRow{Name: show.Clean(nameRequest(c.runs.baseline.World(), request.choice))}
-		endings := [2]result{request.baseline, request.changed}
+	baseline, changed := c.runs.baseline, c.runs.changed
+	isLastStep := step == len(c.Steps)-1
 
-		for i, s := range [2]*side{c.runs.baseline, c.runs.changed} {
-			w := c.Steps[step][i].State()
-			if isEnd := step == len(c.Steps)-1; isEnd { // only then is it known whether an open request is blocked
-				row.Results[i] = show.Clean(endings[i].String())
-			} else if op := s.findOp(request.key, w); op != nil {
-				row.Results[i] = show.Clean(responseTo(w, op).String())
-			}
+	for _, request := range c.runs.comparableRequests() {
+		var inBaseline, inChanged string
+		if isLastStep { // the final results also tell whether an open request is blocked
+			inBaseline = request.baseline.String()
+			inChanged = request.changed.String()
+		} else {
+			baselinePoint, changedPoint := c.Steps[step][0], c.Steps[step][1]
+			inBaseline = baseline.describeResultAt(baselinePoint, request.key)
+			inChanged = changed.describeResultAt(changedPoint, request.key)
 		}
-		rows = append(rows, row)
+
+		rows = append(rows, RequestRow{
+			Name:    show.Clean(nameRequest(baseline.World(), request.choice)),
+			Results: [2]string{show.Clean(inBaseline), show.Clean(inChanged)},
+		})
 	}
 	return rows
+}
+
+// describeResultAt returns the status of a request at the point p, such as "is pending" or "returns fig".
+// It returns "" if the request has not been made by then.
+func (s *side) describeResultAt(p *timeline.Point, key requestKey) string {
+	w := p.State()
+	op := s.findOp(key, w)
+	if op == nil {
+		return ""
+	}
+	return responseTo(w, op).String()
 }

@@ -89,21 +89,24 @@ func (x *experiment) conditionsAtFirstFault() sim.Conditions {
 	return sim.ParseConditions(encoded, x.origin.World().System())
 }
 
-// collectInputs walks through the compared part of the user's run, and rebuilds x.userSide, x.inputs and x.faults from it.
+// collectInputs walks through the compared part of the user's run, and lists the actions that a replay has to
+// repeat (x.inputs) and the faults among them (x.faults). It discards the results of an earlier call.
 func (x *experiment) collectInputs() {
 	x.userSide = x.newSide(x.origin)
 	x.faults = nil
 	x.inputs = nil
 
-	for _, p := range x.window.points[1:] {
-		x.addDelays(x.account.steps[p].delays)
+	for _, p := range x.window.points[1:] { // the first point is the origin
+		x.addDelays(x.account.steps[p].userDelays)
 		x.retraceStep(p)
 	}
+
+	// x.userSide has now retraced the user's steps, so any further step is new.
 	x.userEndTime = x.userSide.logicalTime
 	x.userSide.isBeyondUserRun = true
 
-	if !x.window.isTruncated { // pending inputs are at the very end of the run
-		x.addPendingInputs()
+	if coversEndOfRun := !x.window.isTruncated; coversEndOfRun {
+		x.addPendingInputs() // the user's actions since the last step
 	}
 }
 
@@ -133,13 +136,17 @@ func (x *experiment) retraceStep(p *timeline.Point) {
 // that are queued for a busy client.
 func (x *experiment) addPendingInputs() {
 	end := x.window.last()
-	x.userSide.Keyed = x.account.InstructionsAt(end).Keyed // a first delay changes how random durations are drawn
+
+	// The user's first fault selects a table of random latencies. That fault may be one of these delays.
+	latencyTableKey := x.account.InstructionsAt(end).Keyed
+	x.userSide.Keyed = latencyTableKey
 	x.addDelays(x.account.PendingAt(end).Delays)
 
+	// No run has made a queued request yet, so the replays and the user's own run all get it as an input.
 	for i, request := range x.account.Queued {
-		in := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
-		x.inputs = append(x.inputs, in)
-		x.userSide.inputs = append(x.userSide.inputs, in) // the user's own run has not made the request either
+		queued := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
+		x.inputs = append(x.inputs, queued)
+		x.userSide.inputs = append(x.userSide.inputs, queued)
 	}
 }
 
@@ -182,28 +189,30 @@ func (x *experiment) addFault(in input, name string) {
 	x.inputs = append(x.inputs, in)
 }
 
-// addStepInput adds a step of the user's run to the inputs, as a repair, a fault or a plain step. If the user
-// repairs something that the script has broken, that counts as a fault, since it departs from the script.
+// addStepInput classifies a step of the user's run as a repair, a fault or a plain step, and adds it to the inputs
+// that replays repeat.
 func (x *experiment) addStepInput(in input) {
 	p := in.after.Point
-	isByUser := x.account.AuthorOf(p) == User
-	isFaultOrRepair := IsFault(p.Choice, p.Timing.Timed())
 
 	// The user's faults from before the compared part of the run are not listed, so any repair may be for one of them.
-	repaired := x.findRepairedFaults(p)
+	repairedFaults := x.findRepairedFaults(p)
 	mayRepairUnlistedFault := isRepair(p.Choice) && x.window.hasOlderFaults
+	if repairedFaults != nil || mayRepairUnlistedFault {
+		x.addRepair(in, repairedFaults)
+		return
+	}
 
-	switch {
-	case repaired != nil || mayRepairUnlistedFault:
-		x.addRepair(in, repaired)
-	case isByUser && isFaultOrRepair: // a repair that gets here undoes a fault of the script
+	// IsFault also accepts the remaining repairs: restarting a host that the script has crashed disturbs the script too.
+	isByUser := x.account.AuthorOf(p) == User
+	if isByUser && IsFault(p.Choice, p.Timing.Timed()) {
 		in.kind = faultInput
 		x.addFault(in, Describe(in.before.World(), p.Choice))
-	default:
-		x.inputs = append(x.inputs, in)
-		if isByUser && p.Choice.Verb == engine.DeliverMsg {
-			x.hasHandPickedDeliveries = true
-		}
+		return
+	}
+
+	x.inputs = append(x.inputs, in)
+	if isByUser && p.Choice.Verb == engine.DeliverMsg {
+		x.hasHandPickedDeliveries = true // the comparison mentions this as a caveat
 	}
 }
 
@@ -221,26 +230,30 @@ func (x *experiment) addRepair(in input, repairedFaults []int) {
 // findRepairedFaults returns the indexes of the faults that the step to p ends. A restart ends the host's latest
 // crash, a release ends the message's delay, and a heal ends all cuts and partitions.
 func (x *experiment) findRepairedFaults(p *timeline.Point) (ended []int) {
-	c := p.Choice
-	for i, fault := range slices.Backward(x.faults) {
-		f := fault.Choice
-		switch {
-		case c.Verb == engine.RestartHost && f.Verb == engine.CrashHost && f.From == c.From:
+	step := p.Choice
+	for i := range slices.Backward(x.faults) {
+		fault := x.faults[i].Choice // for a delay, this is the delivery that was held back
+		endsCrash := step.Verb == engine.RestartHost && fault.Verb == engine.CrashHost && step.From == fault.From
+		endsDelay := step == fault && delay.IsRelease(p)
+		if endsCrash || endsDelay {
 			return []int{i}
-		case f == c && delay.IsRelease(p):
-			return []int{i}
-		case c.Verb == engine.HealLink && (f.Verb == engine.CutLink || f.Verb == engine.PartitionHosts):
+		}
+
+		cutsLinks := fault.Verb == engine.CutLink || fault.Verb == engine.PartitionHosts
+		if step.Verb == engine.HealLink && cutsLinks {
 			ended = append(ended, i)
 		}
 	}
 	return ended
 }
 
-// newSideWith returns an unplayed side that will repeat the user's inputs, but only with the faults that includesFault accepts.
+// newSideWith returns a run at the start of the comparison that will repeat the user's inputs. It leaves out the
+// faults that includesFault rejects, and their repairs.
 func (x *experiment) newSideWith(includesFault func(index int) bool) *side {
 	s := x.newSide(x.origin)
 	for _, in := range x.inputs {
-		if in.tiedFaults == nil || slices.ContainsFunc(in.tiedFaults, includesFault) {
+		isAlwaysRepeated := in.tiedFaults == nil // such as a request
+		if isAlwaysRepeated || slices.ContainsFunc(in.tiedFaults, includesFault) {
 			s.inputs = append(s.inputs, in)
 		}
 	}

@@ -1,6 +1,8 @@
 package whatif
 
 import (
+	"time"
+
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/sim"
@@ -27,24 +29,27 @@ const (
 	queuedInput
 )
 
-// playInputDueBefore works on the user's next input if that is due before the step next, and reports whether it did.
-// A request that has to wait for an earlier request is postponed, and the result is false. If a message has to
-// arrive first, only the message is delivered, and the input is left for the next call.
-func (s *side) playInputDueBefore(next *stepPreview) bool {
-	if len(s.inputs) == 0 || !next.comesAfter(s.inputs[0].at) {
+// playInputDueBefore repeats the user's next input on this side of a comparison, if the input is due before the
+// side's next step. It reports whether it has made progress. If not, the caller should take that step.
+func (s *side) playInputDueBefore(nextStep *stepPreview) bool {
+	isInputDue := len(s.inputs) > 0 && nextStep.comesAfter(s.inputs[0].at)
+	if !isInputDue {
 		return false
 	}
 
+	// A request may have to wait for an earlier request, but waiting helps only while there are steps to take.
 	in := &s.inputs[0]
-	canWait := next.exists // without a further step, the earlier request would never finish
-	if canWait && s.mustPostpone(in) {
+	if nextStep.exists && s.mustPostpone(in) {
 		s.stepsPostponed++
 		return false
 	}
 
-	if !s.deliverExtraMessageBefore(in) {
-		s.repeatInput(s.popInput())
+	// A message that only this side has in flight arrives first. The input is then left for the next call.
+	if s.deliverExtraMessageBefore(in) {
+		return true
 	}
+
+	s.repeatInput(s.popInput())
 	return true
 }
 
@@ -84,14 +89,20 @@ func (s *side) popInput() *input {
 	in := &s.inputs[0]
 	s.inputs = s.inputs[1:]
 
-	// Inputs are due relative to timeOrigin. An active script moves that origin by itself.
-	if s.stepsPostponed > 0 && !s.isScriptActive() {
-		due := s.timeOrigin + in.at.elapsed
-		s.timeOrigin += max(0, s.Now()-due)
-	}
+	wasPostponed := s.stepsPostponed > 0
 	s.stepsPostponed = 0
+
+	// All due times count from timeOrigin, so moving it postpones every input. That is not needed while
+	// a script is active, because each scripted step resets timeOrigin.
+	if wasPostponed && !s.isScriptActive() {
+		lateness := max(0, s.Now()-s.dueTimeOf(in))
+		s.timeOrigin += lateness
+	}
 	return in
 }
+
+// dueTimeOf returns the simulated time at which this side of a comparison should repeat an input of the user.
+func (s *side) dueTimeOf(in *input) time.Duration { return s.timeOrigin + in.at.elapsed }
 
 // repeatInput repeats an input of the user on this side of a comparison, or skips it if it is impossible here.
 func (s *side) repeatInput(in *input) {
@@ -169,5 +180,5 @@ func (s *side) injectCounterpart(c engine.Choice, in *input) bool {
 	if !in.after.Point.Timing.Timed() {
 		return s.InjectUntimed(counterpart)
 	}
-	return s.InjectAt(counterpart, s.timeOrigin+in.at.elapsed)
+	return s.InjectAt(counterpart, s.dueTimeOf(in))
 }

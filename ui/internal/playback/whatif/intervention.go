@@ -26,18 +26,19 @@ type Intervention struct {
 // IsDelay reports whether the intervention has delayed a message. i.Delay is then that message's delivery, and otherwise zero.
 func (i Intervention) IsDelay() bool { return i.Delay.Verb == engine.DeliverMsg }
 
-// IsFault reports whether the user's choice c is a fault or a repair. Outside simulated time, firing a
-// timer is only a choice among the steps that would happen anyway.
+// IsFault reports whether the user's choice c disturbs the run. Repairs, such as a restart, count too.
 func IsFault(c engine.Choice, isTimed bool) bool {
 	switch c.Verb {
 	case engine.CallOp:
 		return false
 	case engine.FireTimer:
-		if !isTimed {
-			return false
-		}
+		// In simulated time, the user makes the timer fire early. Otherwise timers have no due time, and firing
+		// one is an ordinary step.
+		return isTimed
+	default:
+		isIntervention := Noun(c) != "" // such as "drop" or "restart"; an ordinary step has no noun
+		return isIntervention
 	}
-	return Noun(c) != "" // only interventions have a noun
 }
 
 func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }
@@ -89,19 +90,22 @@ func (i Intervention) followedBy(c engine.Choice) Intervention {
 	return Intervention{Noun: Noun(c), Fault: i.Fault, FaultCount: i.FaultCount}
 }
 
-// lastApplied returns the user's last intervention up to the cursor, apart from queued requests.
+// lastApplied returns the user's last intervention (a fault, a repair or a request) up to the cursor, apart from
+// requests that are still queued.
 func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
+	// Delaying a message takes no step, so the most recent interventions may lie between the cursor and the next step.
 	cursor, next := t.Cursor(), t.Next()
-	atCursor := a.actionsBetween(cursor, next)
+	sinceCursor := a.actionsBetween(cursor, next)
 
-	var last Intervention
-	delayStartsWhatIf := atCursor.Start != nil && len(atCursor.Delays) > 0
-	if !delayStartsWhatIf { // a new what-if takes all earlier steps as given
-		last = a.lastOnLine(t.Line()[:cursor.Step+1])
+	// If such a delay starts a new experiment (a what-if), the earlier steps are its setup and do not count.
+	var earlier Intervention
+	delayStartsWhatIf := len(sinceCursor.Delays) > 0 && sinceCursor.Start != nil
+	if !delayStartsWhatIf {
+		upToCursor := t.Line()[:cursor.Step+1]
+		earlier = a.lastOnLine(upToCursor)
 	}
 
-	// Messages that the user has delayed between the cursor and the next step are more recent than any step so far.
-	return last.afterDelaysBetween(cursor, next, atCursor.Delays)
+	return earlier.afterDelaysBetween(cursor, next, sinceCursor.Delays)
 }
 
 // lastOnLine returns the user's last intervention on a line of steps. It goes through all interventions in order,
@@ -110,7 +114,7 @@ func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
 	for _, p := range a.stepsInvolvingUser(line) {
 		// The user has delayed messages just before the step, or has taken the step, or both.
 		record := a.steps[p]
-		last = last.afterDelaysBetween(p.Parent, p, record.delays)
+		last = last.afterDelaysBetween(p.Parent, p, record.userDelays)
 		if record.author == User {
 			last = last.afterStep(p)
 		}
@@ -176,18 +180,18 @@ func Describe(w *engine.World, c engine.Choice) string {
 	switch {
 	case c.Verb == engine.CallOp:
 		return nameRequest(w, c)
-	case c.Verb == engine.DeliverMsg:
+	case c.Verb == engine.DeliverMsg: // of a message that the user had delayed
 		return "the release of " + NameMessage(w, c)
 	case c.Verb.OfMessage():
 		return phrase + " of " + NameMessage(w, c)
 	case c.Verb == engine.PartitionHosts:
 		names := prose.FormatEach(smallestGroup(c), func(host engine.NodeID) string { return nameNode(w, host) })
 		return phrase + " that cuts off " + prose.List(names)
-	case c.Verb == engine.CrashHost && c.Kind != "":
+	case c.Verb == engine.CrashHost && c.Kind != "": // Kind is the storage that the crash destroys
 		return "the loss of " + nameNode(w, c.From) + "'s " + c.Kind
-	case c.To != "":
+	case c.To != "": // "the cut between A and B"
 		return phrase + " between " + nameNode(w, c.From) + " and " + nameNode(w, c.To)
-	case c.From != "":
+	case c.From != "": // "the restart of A"
 		return phrase + " of " + nameNode(w, c.From)
 	}
 	return phrase

@@ -62,22 +62,25 @@ func finalResult(end *sim.Fork, op *engine.Op) result {
 
 // responseTo returns the result of op as its client sees it in w. The result of a write has no value.
 func responseTo(w *engine.World, op *engine.Op) result {
-	var request engine.Request
-	if client, ok := w.Node(op.Client).(engine.CardNode); ok {
-		request = client.Card().Request()
+	switch op.Outcome {
+	case engine.Pending:
+		return result{state: inProgress}
+	case engine.Failed:
+		return result{state: failed}
+	case engine.Unknown:
+		return result{state: unanswered}
 	}
 
-	switch {
-	case op.Outcome == engine.Pending:
-		return result{state: inProgress}
-	case op.Outcome == engine.Failed:
-		return result{state: failed}
-	case op.Outcome == engine.Unknown:
-		return result{state: unanswered}
-	case op.Value == "" || slices.Contains(request.Writes, op.Name):
+	// The client's card on the screen declares which operations are writes, and how to format a response.
+	var display engine.Request
+	if client, ok := w.Node(op.Client).(engine.CardNode); ok {
+		display = client.Card().Request()
+	}
+
+	if op.Value == "" || slices.Contains(display.Writes, op.Name) {
 		return result{state: succeeded}
 	}
-	return result{succeeded, request.Response(op)}
+	return result{state: succeeded, value: display.Response(op)}
 }
 
 // isClusterBlocked reports whether the cluster cannot make progress without a repair.
@@ -94,12 +97,12 @@ func isRequestBlocked(w *engine.World, op *engine.Op) bool {
 
 // opsSince returns the operations of w, apart from those that had already ended in an earlier state of the same run.
 func opsSince(earlier, w *engine.World) (ops []*engine.Op) {
-	endedEarlier := earlier.History().Len() - len(earlier.History().AllPending())
-	count := w.History().Len() - endedEarlier
+	endedEarlierCount := earlier.History().Len() - len(earlier.History().AllPending())
+	wantedCount := w.History().Len() - endedEarlierCount
 
-	// Recent yields the operations that ended earliest at the very end.
+	// Recent yields the pending operations and then the ended ones, newest first, so the wanted ones are a prefix.
 	for op := range w.History().Recent() {
-		if len(ops) == count {
+		if len(ops) == wantedCount {
 			break
 		}
 		ops = append(ops, op)

@@ -141,24 +141,25 @@ func (r *Run) wouldStepTo(p *timeline.Point) bool {
 }
 
 // moveIfScripted moves the run to p, the next point on the user's timeline, if the run's script would take the
-// same step. It reports whether the run has moved. Even if it has not, the run adopts p's table of random
-// latencies, and a script without further steps is marked as over.
+// same step. It reports whether the run has moved.
 func (r *Run) moveIfScripted(p *timeline.Point) bool {
-	// Keyed identifies the table. Two steps can be equal only if they use the same one.
-	r.Keyed = p.Timing.Keyed
+	// The run always follows p's table of random latencies. With another table, the steps could never be equal.
+	latencyTableKey := p.Timing.Keyed
+	r.Keyed = latencyTableKey
 
 	trial := *r
-	if !trial.stepWhatIf() {
-		*r = trial // no step was taken, but the trial has recorded that the script is over
+	hasStep := trial.stepWhatIf()
+	switch {
+	case !hasStep:
+		*r = trial // it is at the same point, but has marked the script as over
+		return false
+	case isSameStep(trial.Point, p):
+		*r = trial
+		r.Point = p // the trial's point is equal, but not part of the timeline
+		return true
+	default:
 		return false
 	}
-	if !isSameStep(trial.Point, p) {
-		return false
-	}
-
-	*r = trial
-	r.Point = p // the trial's point is equal, but not part of the timeline
-	return true
 }
 
 func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }
@@ -187,17 +188,19 @@ func (r *Run) delayAll(deliveries []engine.Choice) {
 	}
 }
 
-// syncLogicalTime brings r.logicalTime, which lines up the steps of compared runs, up to date with the simulated
-// clock. It measures from r.timeOrigin: the clock's reading at the latest scripted step, or else at the run's start.
+// syncLogicalTime updates the run's logical time from the simulated clock. Logical time lines up compared runs.
+// It reads like "1.5 s after the script's step 7, and the second step at that instant".
 func (r *Run) syncLogicalTime() {
+	// timeOrigin is the clock's reading at the latest scripted step, or at the start if there is none.
+	// An untimed step resets the clock to zero, so the origin has to follow.
 	if !r.Point.Timing.Timed() {
-		r.timeOrigin = 0 // an untimed step resets the clock to zero, so the earlier reading no longer applies
+		r.timeOrigin = 0
 	}
 
 	elapsed := r.Now() - r.timeOrigin
-	if elapsed != r.logicalTime.elapsed {
+	if isNewInstant := elapsed != r.logicalTime.elapsed; isNewInstant {
 		r.logicalTime.elapsed = elapsed
-		r.logicalTime.stepsAtInstant = 0 // this count only orders the steps that happen at the same time
+		r.logicalTime.stepsAtInstant = 0
 	}
 }
 

@@ -57,21 +57,27 @@ func (s *scriptRun) step(i int) (scriptStep, bool) {
 	return scriptStep{before: before, after: after, isInput: isRequest || isFaultOrRepair}, true
 }
 
-// savesForLater reports whether the script, after n steps, deliberately leaves the message of c in flight,
+// savesForLater reports whether the script, after stepsDone steps, deliberately leaves the message of c in flight,
 // for example to deliver a stale Accept after a new leader has taken over.
-func (s *scriptRun) savesForLater(n int, c engine.Choice) bool {
-	if !c.Verb.OfMessage() || n == len(s.steps) {
+func (s *scriptRun) savesForLater(stepsDone int, c engine.Choice) bool {
+	isScriptOver := stepsDone == len(s.steps)
+	if !c.Verb.OfMessage() || isScriptOver {
 		return false
 	}
 
 	// In simulated time, a message arrives when it is due, unless it is held back.
-	if s.steps[n].Timing.Timed() {
-		return s.stateAfter(n).IsOverdue(c)
+	if nextStep := s.steps[stepsDone]; nextStep.Timing.Timed() {
+		return s.stateAfter(stepsDone).IsOverdue(c)
 	}
 
 	// An untimed script has no due times, so look for a later step that uses the message.
-	for i := n + 1; i <= n+MaxRequestSteps && s.stateAfter(i) != nil; i++ {
-		if usesSameMessage(s.stateAfter(i).Point.Choice, c) {
+	const maxLookahead = MaxRequestSteps // as far as a comparison follows the script
+	for ahead := 1; ahead <= maxLookahead; ahead++ {
+		later := s.stateAfter(stepsDone + ahead)
+		if later == nil {
+			break
+		}
+		if usesSameMessage(later.Point.Choice, c) {
 			return true
 		}
 	}
@@ -117,18 +123,21 @@ func (r *Run) followScript() bool {
 			return r.stepLaggingRequests(r.scriptState())
 		}
 
+		// The user's faults may have caused messages or timeouts that are due first.
 		if r.takeExtraStepBefore(next) {
 			return true
 		}
 
-		// A scripted request or fault waits for the earlier requests. That postpones the rest of the script.
+		// A scripted request or fault waits for the earlier requests. The rest of the script is then equally late.
 		if next.isInput {
 			if r.stepLaggingRequests(next.before) {
 				return true
 			}
-			r.Lag = max(r.Lag, r.Now()-next.after.Now())
+			lateness := r.Now() - next.after.Now()
+			r.Lag = max(r.Lag, lateness)
 		}
 
+		// A skip also advances the position in the script, so the loop then tries the following step.
 		if hasMoved := r.takeOrSkip(next); hasMoved {
 			return true
 		}
@@ -182,19 +191,26 @@ func (r *Run) stepLaggingRequests(scriptState *sim.Fork) bool {
 	}
 	r.stepsWaited++
 
-	// Messages that an untimed script never delivers are slow, not lost, so they arrive before any timer fires.
+	// An untimed script may leave spare messages in flight. They are slow, not lost, so they arrive before any timeout.
 	if !r.Point.Timing.Timed() && r.DeliverOldestExcept(r.isReservedForScript) {
 		return true
 	}
-	if !r.StepExcept(r.isReservedForScript) {
-		return false
-	}
 
-	// If a node has timed out while the script withheld its message, the comparison will tell the user so.
-	if taken := r.Point.Choice; taken.Verb == engine.FireTimer && r.withheldMessage == "" {
-		r.withheldMessage = r.nameWithheld(taken.From)
+	// Otherwise the scheduler takes the event that is due next.
+	hasMoved := r.StepExcept(r.isReservedForScript)
+	if hasMoved {
+		r.recordTimeoutCause()
 	}
-	return true
+	return hasMoved
+}
+
+// recordTimeoutCause checks whether the last step was the timeout of a node whose message the script withholds.
+// It records the first such message, so that the comparison can explain the timeout to the user.
+func (r *Run) recordTimeoutCause() {
+	lastStep := r.Point.Choice
+	if lastStep.Verb == engine.FireTimer && r.withheldMessage == "" {
+		r.withheldMessage = r.nameWithheld(lastStep.From)
+	}
 }
 
 // nameWithheld returns the name of a deliverable message from or to node that the script reserves for a later
@@ -209,17 +225,18 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 	return ""
 }
 
-// takeOrSkip takes the script's next step, or skips it if it is impossible in this run. It reports whether the
-// run has moved. The run never moves by more than one step.
+// takeOrSkip takes the script's next step, or skips it if it is impossible or would undo a crash by the user.
+// It reports whether the run has moved. The run never moves by more than one step.
 func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
-	c := next.after.Point.Choice
-	undoesUsersCrash := c.Verb == engine.RestartHost && slices.Contains(r.crashedByUser, c.From)
-
-	trial := r.Replay // an independent copy
-	isTaken := !undoesUsersCrash && trial.Repeat(next.before, next.after)
+	trial := r.Replay // an independent copy of the run's position
+	isTaken := false
+	if !r.undoesUsersCrash(next.after.Point.Choice) {
+		isTaken = trial.Repeat(next.before, next.after)
+	}
 
 	// Repeat may insert a step that advances the clocks. Then take only that step, and leave next for the next call.
-	if isTaken && trial.Point.Parent != r.Point {
+	tookTwoSteps := isTaken && trial.Point.Parent != r.Point
+	if tookTwoSteps {
 		clockStep := trial.Point.Parent
 		r.MoveTo(clockStep)
 		return true
@@ -232,6 +249,11 @@ func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
 	}
 	r.advanceScriptPosition()
 	return isTaken
+}
+
+// undoesUsersCrash reports whether c restarts a host that the user has crashed.
+func (r *Run) undoesUsersCrash(c engine.Choice) bool {
+	return c.Verb == engine.RestartHost && slices.Contains(r.crashedByUser, c.From)
 }
 
 // recordScriptedInput records that the run has taken or skipped a request, a fault or a repair of the script.
@@ -262,14 +284,14 @@ func (r *Run) isRedundant(c engine.Choice) bool {
 	w := r.World()
 	switch c.Verb {
 	case engine.CrashHost:
-		losesStorage := c.Kind != ""
+		losesStorage := c.Kind != "" // such a crash does more than take the host down
 		return !losesStorage && !w.HostUp(engine.HostID(c.From))
 	case engine.RestartHost:
 		return w.HostUp(engine.HostID(c.From))
 	case engine.DropMsg:
-		// There was no message to drop. A sender that is down is taken never to have sent it.
-		wasNeverSent := !w.Up(c.From)
-		return wasNeverSent || !r.CanArrive(c)
+		// The script wants the message not to arrive. A crash at either end or a cut link has the same effect.
+		isSenderDown := !w.Up(c.From)
+		return isSenderDown || !r.CanArrive(c)
 	}
 	return false
 }
@@ -278,19 +300,23 @@ func (r *Run) isRedundant(c engine.Choice) bool {
 // results of requests, chosen values and violations, and with no more stuck attempts.
 func (r *Run) hasOutcomeOfScript() bool {
 	start, scriptEnd := r.script.stateAfter(0), r.scriptState()
-	hasSameResult := func(own, scripted *engine.Op) bool {
-		return own.ID == scripted.ID && finalResult(&r.Fork, own) == finalResult(scriptEnd, scripted)
-	}
-	sortedOps := func(end *engine.World) []*engine.Op {
-		ops := opsSince(start.World(), end)
-		slices.SortFunc(ops, func(a, b *engine.Op) int { return cmp.Compare(a.ID, b.ID) })
-		return ops
-	}
-
-	return slices.EqualFunc(sortedOps(r.World()), sortedOps(scriptEnd.World()), hasSameResult) &&
+	return haveSameResults(start.World(), &r.Fork, scriptEnd) &&
 		slices.Equal(chosenValues(r.World()), chosenValues(scriptEnd.World())) &&
 		slices.Equal(violatedAt(r.Point), violatedAt(scriptEnd.Point)) &&
 		countStuckAttempts(r.World()) <= countStuckAttempts(scriptEnd.World())
+}
+
+// haveSameResults reports whether two runs from the state start have made the same requests with the same results,
+// in any order.
+func haveSameResults(start *engine.World, a, b *sim.Fork) bool {
+	opsA, opsB := opsSince(start, a.World()), opsSince(start, b.World())
+	byID := func(x, y *engine.Op) int { return cmp.Compare(x.ID, y.ID) }
+	slices.SortFunc(opsA, byID)
+	slices.SortFunc(opsB, byID)
+
+	return slices.EqualFunc(opsA, opsB, func(inA, inB *engine.Op) bool {
+		return inA.ID == inB.ID && finalResult(a, inA) == finalResult(b, inB)
+	})
 }
 
 // countStuckAttempts returns the number of attempts that can only end in a timeout.

@@ -71,18 +71,22 @@ func (s *side) playTo(h horizon) {
 	}
 }
 
-// reachedHorizon returns how far this side of a comparison has got after being played to the planned horizon.
-// The two differ only if the side has a script, whose course is not known when the horizon is planned.
+// reachedHorizon returns the limits up to which this side of a comparison was really played, so that the other
+// side can be played equally far. Only a script can make them differ from the planned limits.
 func (s *side) reachedHorizon(planned horizon) horizon {
 	if s.script == nil {
 		return planned
 	}
 
+	// The script may have made further requests.
 	reached := planned
-	reached.requests = max(planned.requests, len(s.requests)) // the script may have made further requests
-	if s.endsUnlikeScript {                                   // the scheduler has taken over to finish the open requests
+	reached.requests = max(planned.requests, len(s.requests))
+
+	// If the faults have changed the script's outcome, the scheduler has played on to finish the open requests.
+	if s.endsUnlikeScript {
 		reached.runsScheduler = true
 	}
+
 	if stoppedMidScript := s.phase == followingScript; stoppedMidScript {
 		reached.scriptSteps = s.logicalTime.scriptSteps
 	}
@@ -127,22 +131,23 @@ func (s *side) advance(h horizon) bool {
 	return true
 }
 
-// previewStep returns the next step of the script or, if the script is over, of the scheduler. It does not take
-// the step, but in the second case it does hand s over to the scheduler.
+// previewStep tries the next step of this side of a comparison on a copy of its run. The step comes from the script.
+// If the script is over, previewStep switches the side to the scheduler, and tries the scheduler's step instead.
 func (s *side) previewStep(h horizon) stepPreview {
 	trial := s.Run
-	if trial.stepWhatIf() {
-		return stepPreview{exists: true, after: trial, isWithinHorizon: trial.logicalTime.scriptSteps <= h.scriptSteps}
+	if hasScriptedStep := trial.stepWhatIf(); hasScriptedStep {
+		isWithinHorizon := trial.logicalTime.scriptSteps <= h.scriptSteps
+		return stepPreview{exists: true, after: trial, isWithinHorizon: isWithinHorizon}
 	}
 
-	s.handOverToScheduler(trial)
+	s.Run = trial // it is at the same point, but has marked the script as over
+	s.configureScheduler()
 	return s.previewSchedulerStep(h)
 }
 
-// handOverToScheduler prepares this side for a step of the scheduler. afterScript is the side's run, with its script
-// marked as over. The scheduler gets the settings that the user's own run had, or would have, at the same time.
-func (s *side) handOverToScheduler(afterScript Run) {
-	s.Run = afterScript
+// configureScheduler gives this side's scheduler the settings that the user's own run had at the same time.
+// After the end of that run, the user's current settings apply.
+func (s *side) configureScheduler() {
 	if s.isBeyondUserRun {
 		s.useCurrentSettings()
 	} else {
@@ -202,17 +207,17 @@ func (s *side) usePastSettings() {
 	}
 }
 
-// hasUnfinishedRequests reports whether a comparison of n requests has to keep playing this side, because one of
-// the requests has yet to be made or can still make progress.
-func (s *side) hasUnfinishedRequests(n int) bool {
+// hasUnfinishedRequests reports whether this side of a comparison has to play on to finish wantedCount requests,
+// because one of them has yet to be made or can still make progress.
+func (s *side) hasUnfinishedRequests(wantedCount int) bool {
 	hasAutomaticClients := s.Clients
-	if hasAutomaticClients && len(s.requests) < n {
-		return !s.areClientsStuck()
+	expectsMoreRequests := hasAutomaticClients && len(s.requests) < wantedCount
+	if expectsMoreRequests {
+		return !s.areClientsStuck() // stuck clients will never make them
 	}
 
-	return slices.ContainsFunc(s.World().History().AllPending(), func(op *engine.Op) bool {
-		return !s.isSurplusRequest(op, n) && s.canProgress(op)
-	})
+	isWorthWaitingFor := func(op *engine.Op) bool { return !s.isSurplusRequest(op, wantedCount) && s.canProgress(op) }
+	return slices.ContainsFunc(s.World().History().AllPending(), isWorthWaitingFor)
 }
 
 // areClientsStuck reports whether clients are waiting on a blocked cluster, and none of them can make progress.

@@ -25,17 +25,30 @@ func (s faultSet) size() int { return bits.OnesCount(uint(s)) }
 
 // markSufficientFaults finds a smallest set of the user's faults that is enough to change the outcome, and marks
 // them in x.faults. It returns a clause such as "the crash of B is enough", or "" if it finds no such set.
-func (x *experiment) markSufficientFaults(p *runPair) string {
-	d := p.findDifference()
-	if d.kind == noDifference || !x.isReproducible || len(x.faults) > maxSearchedFaults {
+func (x *experiment) markSufficientFaults(runs *runPair) string {
+	// The search replays the run for each subset, so it needs faithful replays and few faults.
+	canSearch := x.isReproducible && len(x.faults) <= maxSearchedFaults
+	d := runs.findDifference()
+	if d.kind == noDifference || !canSearch {
 		return ""
 	}
-	subset, found := x.findSmallestSubset(d, p.horizon)
+	subset, found := x.findSmallestSubset(d, runs.horizon)
 	if !found {
 		return ""
 	}
 
-	var indexes []int
+	indexes := x.markAsEnough(subset)
+	if len(indexes) == 1 {
+		x.markAlternativesTo(indexes[0], d, runs.horizon) // other faults may be enough by themselves too
+		return x.faults[indexes[0]].Name + " is enough"
+	}
+
+	numbers := prose.FormatEach(indexes, func(i int) string { return strconv.Itoa(i + 1) })
+	return "faults " + prose.List(numbers) + " together are enough"
+}
+
+// markAsEnough labels the faults in subset as enough to change the outcome, and returns their indexes in x.faults.
+func (x *experiment) markAsEnough(subset faultSet) (indexes []int) {
 	for i := range x.faults {
 		if subset.has(i) {
 			x.faults[i].IsEnough = true
@@ -43,13 +56,7 @@ func (x *experiment) markSufficientFaults(p *runPair) string {
 			indexes = append(indexes, i)
 		}
 	}
-
-	if len(indexes) == 1 {
-		x.markAlternativesTo(indexes[0], d, p.horizon)
-		return x.faults[indexes[0]].Name + " is enough"
-	}
-	numbers := prose.FormatEach(indexes, func(i int) string { return strconv.Itoa(i + 1) })
-	return "faults " + prose.List(numbers) + " together are enough"
+	return indexes
 }
 
 // markAlternativesTo marks each further fault that causes the difference d by itself. first is the index of the

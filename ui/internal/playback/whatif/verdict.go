@@ -39,6 +39,12 @@ func (w wording) causeHas() string {
 	return w.cause + " has"
 }
 
+// withCause returns a sentence about the changed run, such as "With the faults, fig is chosen".
+func (w wording) withCause(clause string) string { return "With " + w.pronoun + ", " + clause }
+
+// withoutCause returns a sentence about the baseline run, such as "Without the faults, pear is chosen".
+func (w wording) withoutCause(clause string) string { return "Without " + w.pronoun + ", " + clause }
+
 // newComparison judges two runs that have been played, and returns the verdict with its text for the screen.
 func (p *runPair) newComparison(words wording) *Comparison {
 	c := &Comparison{
@@ -47,7 +53,7 @@ func (p *runPair) newComparison(words wording) *Comparison {
 		runs:   p,
 	}
 	d, unfinished := p.findDifference(), p.findUnfinished()
-	damage := p.findDamage(words.pronoun)
+	damage := p.findDamage(words)
 
 	var headline, detail string
 	switch {
@@ -73,28 +79,30 @@ func (p *runPair) newComparison(words wording) *Comparison {
 func (p *runPair) describeUnfinished(request *requestResults, words wording, damage damage) (headline, detail string) {
 	name := nameRequest(p.baseline.World(), request.choice)
 	headline = "with " + words.cause + ", " + name + " " + p.changed.describeResult(request.changed)
-	without := "Without " + words.pronoun + ", that request " + p.baseline.describeResult(request.baseline)
+	without := words.withoutCause("that request " + p.baseline.describeResult(request.baseline))
 	return headline, joinSentences(without, damage.description)
 }
 
-// judgeWithoutRequests returns the verdict and its text if no client has made a request in the changed run.
+// judgeWithoutRequests returns the verdict and its text if no client has made a request in the run with the faults.
+// The verdict is NotYet if a future request could still show an effect, and Unchanged otherwise.
 func (p *runPair) judgeWithoutRequests(words wording, damage damage) (verdict Verdict, headline, detail string) {
-	slowdown := p.describeSlowdown(words.pronoun)
+	slowdown := p.describeSlowdown(words)
 	outcome := p.describeSharedOutcome()
 
-	// A script without requests leaves nothing to wait for, unless there is damage that a later request could expose.
-	isFinal := p.changed.script != nil && !damage.canAffectRequests
-	if isFinal {
-		detail = joinSentences(slowdown, outcome, damage.description) // any damage is harmless, so it comes last
-		return Unchanged, words.causeHas() + " affected no request and no guarantee", detail
+	isOpenEnded := p.changed.script == nil
+	mayShowLater := isOpenEnded || damage.canAffectRequests
+	if !mayShowLater {
+		headline = words.causeHas() + " affected no request and no guarantee"
+		return Unchanged, headline, joinSentences(slowdown, outcome, damage.description)
 	}
 
-	// Here any damage shows what may still go wrong, so it comes first, in place of a mere slowdown.
-	detail = joinSentences(cmp.Or(damage.description, slowdown), outcome)
+	headline = words.causeHas() + " affected no request yet"
 	if isClusterBlocked(p.changed.World()) && !isClusterBlocked(p.baseline.World()) {
-		return NotYet, words.causeHas() + " blocked the cluster, but affected no request yet", detail
+		headline = words.causeHas() + " blocked the cluster, but affected no request yet"
 	}
-	return NotYet, words.causeHas() + " affected no request yet", detail
+
+	mainWarning := cmp.Or(damage.description, slowdown) // lasting damage matters more than a slowdown
+	return NotYet, headline, joinSentences(mainWarning, outcome)
 }
 
 // judgeSameOutcome returns the verdict and its text if all requests end the same way in both runs.
@@ -103,7 +111,7 @@ func (p *runPair) judgeSameOutcome(words wording, damage damage) (verdict Verdic
 	if damage.canAffectRequests {
 		return NotYet, words.causeHas() + " not changed the outcome yet", joinSentences(outcome, damage.description)
 	}
-	if slowdown := p.describeSlowdown(words.pronoun); slowdown != "" {
+	if slowdown := p.describeSlowdown(words); slowdown != "" {
 		return Slower, words.cause + " cost a timeout, but the result is the same", joinSentences(slowdown, outcome)
 	}
 	return Unchanged, words.cause + " did not change the outcome", joinSentences(outcome, damage.description)
@@ -126,13 +134,13 @@ func (p *runPair) describeChangedOutcome(d difference, words wording, damage dam
 	var effect string
 	switch d.kind {
 	case causedViolation:
-		effect, detail = p.describeCausedViolation(d, words.pronoun)
+		effect, detail = p.describeCausedViolation(d, words)
 	case avoidedViolation:
-		effect, detail = p.describeAvoidedViolation(d, words.pronoun)
+		effect, detail = p.describeAvoidedViolation(d, words)
 	case otherDecision:
-		effect, detail = p.describeOtherDecision(d, words.pronoun)
+		effect, detail = p.describeOtherDecision(d, words)
 	case otherResult:
-		effect, detail = p.describeOtherResult(d, words.pronoun)
+		effect, detail = p.describeOtherResult(d, words)
 		detail = joinSentences(detail, damage.description) // the damage may explain the result
 	}
 
@@ -144,57 +152,59 @@ func (p *runPair) describeChangedOutcome(d difference, words wording, damage dam
 
 // describeCausedViolation names a violation that only the changed run has, such as "a stale read". The detail
 // has the results of the violating request or, if there is none, the property's own explanation.
-func (p *runPair) describeCausedViolation(d difference, pronoun string) (effect, detail string) {
+func (p *runPair) describeCausedViolation(d difference, words wording) (effect, detail string) {
 	effect = d.property.Broke()
 	if d.request == nil {
 		explanation := p.changed.tallyOf(d.property).Broken
-		return effect, "With " + pronoun + ", " + explanation
+		return effect, words.withCause(explanation)
 	}
 
-	with, without := p.describeBothResults(d.request, pronoun)
-	return effect, joinSentences("With "+pronoun+", "+with, without)
+	changedResult, baselineResult := p.describeBothResults(d.request, words)
+	return effect, joinSentences(words.withCause(changedResult), baselineResult)
 }
 
 // describeAvoidedViolation describes a violation that only the baseline has. If a request ends differently too,
 // its result is the effect for the headline, and the violation appears only in the detail.
-func (p *runPair) describeAvoidedViolation(d difference, pronoun string) (effect, detail string) {
-	violation := "Only without " + pronoun + ": " + d.property.Broke()
+func (p *runPair) describeAvoidedViolation(d difference, words wording) (effect, detail string) {
+	violation := "Only without " + words.pronoun + ": " + d.property.Broke()
 	if d.request == nil {
 		return "a violation is avoided", joinSentences(violation)
 	}
 
-	with, without := p.describeBothResults(d.request, pronoun)
-	return with, joinSentences(without, violation)
+	changedResult, baselineResult := p.describeBothResults(d.request, words)
+	return changedResult, joinSentences(baselineResult, violation)
 }
 
 // describeOtherDecision returns an effect such as "fig is chosen instead of pear". If one of the runs has chosen
 // nothing, the baseline gets a sentence of its own in the detail.
-func (p *runPair) describeOtherDecision(d difference, pronoun string) (effect, detail string) {
+func (p *runPair) describeOtherDecision(d difference, words wording) (effect, detail string) {
 	chosenInBaseline := chosenValues(p.baseline.World())
-	if chosenInBaseline != nil && d.chosen != nil {
-		return describeChoice(d.chosen) + " instead of " + prose.List(chosenInBaseline), ""
+	if chosenInBaseline != nil && d.chosenInChanged != nil {
+		return describeChoice(d.chosenInChanged) + " instead of " + prose.List(chosenInBaseline), ""
 	}
-	return describeChoice(d.chosen), "Without " + pronoun + ", " + describeChoice(chosenInBaseline)
+	return describeChoice(d.chosenInChanged), words.withoutCause(describeChoice(chosenInBaseline))
 }
 
 // describeOtherResult describes a request that ends differently in the two runs. The detail adds one piece of
 // context: the value that both runs choose anyway, or else a new leader, or else further changed requests.
-func (p *runPair) describeOtherResult(d difference, pronoun string) (effect, detail string) {
-	with, without := p.describeBothResults(d.request, pronoun)
+func (p *runPair) describeOtherResult(d difference, words wording) (effect, detail string) {
+	changedResult, baselineResult := p.describeBothResults(d.request, words)
+
+	// If both runs have chosen a value, it is the same one. Otherwise d would be about the values, which rank higher.
 	chosenInBaseline := chosenValues(p.baseline.World())
-	if chosenInBaseline != nil && d.chosen != nil { // different values would have been reported instead of the request
-		return with, joinSentences(without, "Either way, "+describeChoice(chosenInBaseline))
+	if haveBothChosen := chosenInBaseline != nil && d.chosenInChanged != nil; haveBothChosen {
+		return changedResult, joinSentences(baselineResult, "Either way, "+describeChoice(chosenInBaseline))
 	}
 
-	context := cmp.Or(p.describeLeader(pronoun), p.describeFurtherChanges(d.request.key))
-	return with, joinSentences(without, context)
+	context := cmp.Or(p.describeNewLeader(words), p.describeFurtherChanges(d.request.key))
+	return changedResult, joinSentences(baselineResult, context)
 }
 
 // describeBothResults returns texts such as "c1's get(k) fails" and "Without it, that request returns fig".
-func (p *runPair) describeBothResults(request *requestResults, pronoun string) (with, without string) {
-	with = nameRequest(p.changed.World(), request.choice) + " " + request.changed.String()
-	without = "Without " + pronoun + ", that request " + request.baseline.String()
-	return with, without
+func (p *runPair) describeBothResults(request *requestResults, words wording) (changedResult, baselineResult string) {
+	changedResult = nameRequest(p.changed.World(), request.choice) + " " + request.changed.String()
+	baselineResult = words.withoutCause("that request " + request.baseline.String())
+	return changedResult, baselineResult
 }
 
 // describeFurtherChanges names the next request, apart from the given one, that ends differently, and counts
@@ -251,71 +261,94 @@ func nameRequest(w *engine.World, c engine.Choice) string {
 }
 
 // describeSharedOutcome describes an outcome that both runs have, such as "Either way, pear is chosen".
+// It adds the most important violated guarantee, if there is one.
 func (p *runPair) describeSharedOutcome() string {
-	w, requests := p.changed.World(), p.comparableRequests()
-	summary := ""
-	switch values := chosenValues(w); {
-	case values != nil:
+	w := p.changed.World()
+	var summary string
+	if values := chosenValues(w); values != nil {
 		summary = "Either way, " + describeChoice(values)
-	case len(requests) == 1 && requests[0].baseline == requests[0].changed:
-		summary = "Either way, " + nameRequest(w, requests[0].choice) + " " + requests[0].changed.String()
-	case slices.ContainsFunc(requests, func(c requestResults) bool { return !c.isFinished() }):
-		summary = "Where the script stops, no request has ended differently"
-	case p.haveWorkloadsDiverged():
-		summary = "The requests that both runs share end the same way; later, the automatic clients send different ones"
-	case len(requests) == 2:
-		summary = "Both requests end the same way"
-	case len(requests) > 2:
-		summary = fmt.Sprintf("All %d requests end the same way", len(requests))
+	} else {
+		summary = p.describeSharedResults()
 	}
 
-	if violations := show.Violations(p.changed.Point); len(violations) > 0 {
-		return joinSentences(summary, "In both runs: "+w.System().Properties()[violations[0]].Broke())
+	violatedIndexes := show.Violations(p.changed.Point)
+	if len(violatedIndexes) == 0 {
+		return summary
 	}
-	return summary
+	mostImportant := &w.System().Properties()[violatedIndexes[0]]
+	return joinSentences(summary, "In both runs: "+mostImportant.Broke())
 }
 
-// describeLeader names the leaders of the changed run, or returns "" if they lead in the other one too.
-func (p *runPair) describeLeader(pronoun string) string {
-	leads := func(w *engine.World, id engine.NodeID) bool {
-		if w.Node(id) == nil || !w.Up(id) {
-			return false
-		}
-		role := w.System().Role(id)
-		return role.Leads != nil && role.Leads(w.Node(id))
-	}
+// describeSharedResults sums up the requests of two runs in which none has ended differently. It returns "" if
+// there are no requests to compare.
+func (p *runPair) describeSharedResults() string {
+	requests := p.comparableRequests()
+	isUnfinished := func(r requestResults) bool { return !r.isFinished() }
 
+	switch {
+	case len(requests) == 1 && requests[0].baseline == requests[0].changed:
+		only := requests[0]
+		return "Either way, " + nameRequest(p.changed.World(), only.choice) + " " + only.changed.String()
+	case slices.ContainsFunc(requests, isUnfinished): // the script has left a request open in both runs
+		return "Where the script stops, no request has ended differently"
+	case p.haveWorkloadsDiverged():
+		return "The requests that both runs share end the same way; later, the automatic clients send different ones"
+	case len(requests) == 2:
+		return "Both requests end the same way"
+	case len(requests) > 2:
+		return fmt.Sprintf("All %d requests end the same way", len(requests))
+	}
+	return ""
+}
+
+// describeNewLeader returns a sentence such as "With it, S2 leads at the end". It returns "" if every leader of the
+// changed run also leads in the baseline.
+func (p *runPair) describeNewLeader(words wording) string {
 	w := p.changed.World()
 	var leaders []string
 	hasNewLeader := false
 	for _, n := range w.System().Nodes() {
-		if leads(w, n.ID) {
+		if isLiveLeader(w, n.ID) {
 			leaders = append(leaders, nameNode(w, n.ID))
-			hasNewLeader = hasNewLeader || !leads(p.baseline.World(), n.ID)
+			hasNewLeader = hasNewLeader || !isLiveLeader(p.baseline.World(), n.ID)
 		}
 	}
-
 	if !hasNewLeader {
 		return ""
 	}
-	return "With " + pronoun + ", " + prose.List(leaders) + prose.Plural(len(leaders), " leads", " each claim to lead") + " at the end"
+
+	verb := prose.Plural(len(leaders), " leads", " each claim to lead")
+	return words.withCause(prose.List(leaders) + verb + " at the end")
 }
 
-// describeSlowdown names a new leader, or a node that times out more often, if the changed run has more
-// timeouts in all. Otherwise it returns "".
-func (p *runPair) describeSlowdown(pronoun string) string {
-	nodes, others := p.changed.listTimeouts(), p.baseline.listTimeouts()
-	if len(nodes) <= len(others) {
+// isLiveLeader reports whether a node exists in w, is up, and considers itself the leader.
+func isLiveLeader(w *engine.World, id engine.NodeID) bool {
+	if w.Node(id) == nil || !w.Up(id) {
+		return false
+	}
+	role := w.System().Role(id)
+	return role.Leads != nil && role.Leads(w.Node(id))
+}
+
+// describeSlowdown returns a sentence about the extra timeouts of the changed run, or "" if it has no more than
+// the baseline. The sentence names a new leader if there is one, and otherwise a node that times out more often.
+func (p *runPair) describeSlowdown(words wording) string {
+	changedTimeouts, baselineTimeouts := p.changed.listTimeouts(), p.baseline.listTimeouts()
+	if len(changedTimeouts) <= len(baselineTimeouts) {
 		return ""
+	}
+	if newLeader := p.describeNewLeader(words); newLeader != "" {
+		return newLeader
 	}
 
 	// Each timeout of the baseline cancels one of the same node. At least one remains.
-	for _, node := range others {
-		if i := slices.Index(nodes, node); i >= 0 {
-			nodes = slices.Delete(nodes, i, i+1)
+	extraTimeouts := changedTimeouts
+	for _, node := range baselineTimeouts {
+		if i := slices.Index(extraTimeouts, node); i >= 0 {
+			extraTimeouts = slices.Delete(extraTimeouts, i, i+1)
 		}
 	}
-	return cmp.Or(p.describeLeader(pronoun), "With "+pronoun+", "+nameNode(p.changed.World(), nodes[0])+" times out more often")
+	return words.withCause(nameNode(p.changed.World(), extraTimeouts[0]) + " times out more often")
 }
 
 // listTimeouts returns the nodes that have given up an attempt after a timeout on this side, once for each timeout.

@@ -37,20 +37,22 @@ func windowFromStart(end *timeline.Point) window {
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
 func (a *Account) selectWindow(t *timeline.Timeline) window {
 	line := t.Line() // includes the steps after the cursor, since playing on would take them
-	lastFault := a.Last(t).Fault.Step
-	end := min(len(line)-1, lastFault+MaxRequestSteps)
+	lastStep := len(line) - 1
+	lastFaultStep := a.Last(t).Fault.Step
+	earliestAllowed := lastFaultStep - MaxRequestSteps
+	end := min(lastStep, lastFaultStep+MaxRequestSteps)
 
-	w := window{isTruncated: end < len(line)-1}
-	start := end
-	for _, p := range a.listDisturbances(line[:end+1]) {
-		if p.Step < lastFault-MaxRequestSteps {
-			w.hasOlderFaults = true
-		} else {
-			start = min(start, p.Step-1)
+	start := end // stays there if the only fault is a message that was delayed after the last step
+	hasOlderFaults := false
+	for _, disturbance := range a.listDisturbances(line[:end+1]) { // oldest first
+		if disturbance.Step >= earliestAllowed {
+			start = disturbance.Step - 1
+			break
 		}
+		hasOlderFaults = true
 	}
-	w.points = slices.Clone(line[start : end+1])
-	return w
+
+	return window{points: slices.Clone(line[start : end+1]), hasOlderFaults: hasOlderFaults, isTruncated: end < lastStep}
 }
 
 // listDisturbances returns the steps on a line with which the user has disturbed the run. Only steps since the
@@ -69,7 +71,7 @@ func (a *Account) isDisturbance(p *timeline.Point) bool {
 	record := a.steps[p]
 	isFault := record.author == User && IsFault(p.Choice, p.Timing.Timed())
 	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed
-	return isFault || record.delays != nil || record.startedWhatIf != nil || changesDraws
+	return isFault || record.userDelays != nil || record.startedWhatIf != nil || changesDraws
 }
 
 // originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
