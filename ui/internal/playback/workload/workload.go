@@ -44,17 +44,18 @@ func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
 		needs = []access{write, write}
 	}
 
+	// Each given call, and each write that is already under way, meets one need.
 	planned := append(slices.Clone(calls), pendingCompetingWrites(w)...)
-	available := map[access]int{}
 	for _, c := range planned {
-		available[accessOfCall(w, c)]++
+		if i := slices.Index(needs, accessOfCall(w, c)); i >= 0 {
+			needs = slices.Delete(needs, i, i+1)
+		}
 	}
 
+	// A new call joins the plan at once, so that the next call gets another value and a less busy client.
 	firstAdded := len(planned)
 	for _, need := range needs {
-		if available[need] > 0 {
-			available[need]--
-		} else if c, ok := newCall(w, need, planned); ok {
+		if c, ok := newCall(w, need, planned); ok {
 			planned = append(planned, c)
 		}
 	}
@@ -161,19 +162,23 @@ func load(w *engine.World, client engine.NodeID, planned []engine.Choice) (n int
 	return n
 }
 
-// fillArgs returns a call with the key in use and a new value.
+// fillArgs returns a client's call of an operation, with its required arguments filled in. The call uses the same
+// key as other calls but a new value, so that they conflict.
 func fillArgs(w *engine.World, client engine.NodeID, spec engine.CallSpec, planned []engine.Choice) engine.Choice {
 	var args []string
 	for _, arg := range spec.Args {
-		switch {
-		case arg.Optional:
-		case arg.Name == keyArg:
+		if arg.Optional {
+			continue
+		}
+		if arg.Name == keyArg {
 			args = append(args, currentKey(w, planned))
-		default:
+		} else {
 			args = append(args, unusedValue(w, planned))
 		}
 	}
-	return engine.Choice{Verb: engine.CallOp, From: client, Kind: spec.Name, Key: strings.Join(args, " ")}
+
+	allArgs := strings.Join(args, " ") // a Choice keeps these in its field Key
+	return engine.Choice{Verb: engine.CallOp, From: client, Kind: spec.Name, Key: allArgs}
 }
 
 // currentKey returns the key in the key-value store that a new call should use, so that it conflicts with
