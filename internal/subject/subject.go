@@ -105,6 +105,13 @@ type Numbered interface {
 	EntryNumber(index int) string
 }
 
+// Leaseholder is implemented by a node that leads only while its lease lasts. A lease expires without any change
+// to the node's state, so engine.Role.Leads still holds afterwards.
+type Leaseholder interface {
+	// HasLostLease reports whether the node has stopped acting as leader by the time its own clock reads now.
+	HasLostLease(now int64) bool
+}
+
 // Speaker is implemented by a node of a protocol whose pictures have words of their own.
 type Speaker interface {
 	// Vocabulary returns the words that go with a label set.

@@ -22,8 +22,14 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	}
 
 	c := m.cardComparedTo(w.Node(s.authority).(authority).conf)
+
+	now := w.Clock(engine.HostID(id))
 	if m.isLeader() && m.lease > 0 {
-		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(w.Clock(engine.HostID(id))))
+		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(now)) // after the epoch
+	}
+	if m.HasLostLease(now) {
+		c.State = "no lease"
+		c.Tint = engine.Tint{} // only an acting leader has a coloured frame
 	}
 	return c
 }

@@ -35,6 +35,10 @@ func (member) Vocabulary(labels string) subject.Vocabulary { return vocabularies
 // EntryNumber implements [subject.Numbered]: offsets start at 0.
 func (member) EntryNumber(index int) string { return strconv.Itoa(index - 1) }
 
+// HasLostLease implements [subject.Leaseholder]. It reports whether the member was made leader, but now refuses
+// requests because its lease has expired.
+func (m member) HasLostLease(now int64) bool { return m.isLeader() && m.leaseExpired(now) }
+
 // Subject implements [subject.Source]. It returns what the picture adds to the logs in each mode: the pipeline
 // (HDFS), the primary's links (GFS), nothing (RabbitMQ), or the high watermark (Kafka).
 func (m member) Subject(w *engine.World) subject.Subject {
@@ -79,12 +83,13 @@ func (s *settings) chainLinks(w *engine.World) *subject.Links {
 	return links
 }
 
-// primaryLinks returns the links from each leader to the members that it writes to.
+// primaryLinks returns the links from each acting leader to the members that it writes to.
 func (s *settings) primaryLinks(w *engine.World) *subject.Links {
 	links := &subject.Links{}
 	for _, id := range s.members {
 		m := w.Node(id).(member)
-		if !w.Up(id) || !m.isLeader() {
+		now := w.Clock(engine.HostID(id))
+		if !w.Up(id) || !m.isLeader() || m.HasLostLease(now) {
 			continue
 		}
 		for _, other := range s.idsOf(m.conf.inSync &^ s.setOf(id)) {

@@ -65,11 +65,20 @@ func (n *Network) declaredCard(w *engine.World, id engine.NodeID) (card engine.C
 	return card, log
 }
 
-// isLeader reports whether a node is up and considers itself the leader.
+// isLeader reports whether a node is up and considers itself the leader. A node whose leadership rests on a lease
+// stops doing so when the lease expires by its own clock.
 func (n *Network) isLeader(w *engine.World, id engine.NodeID) bool {
-	defer func() { _ = recover() }() // then it does not lead
+	defer func() { _ = recover() }() // if the protocol's code panics, the result is false
+
 	leads := n.sys.Role(id).Leads
-	return leads != nil && w.Up(id) && leads(w.Node(id))
+	if leads == nil || !w.Up(id) || !leads(w.Node(id)) {
+		return false
+	}
+
+	if holder, ok := w.Node(id).(subject.Leaseholder); ok {
+		return !holder.HasLostLease(w.Clock(n.byID[id].id))
+	}
+	return true
 }
 
 // defaultCard returns the card of a node that declares none: its request, and the fields of its
