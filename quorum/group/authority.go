@@ -60,47 +60,65 @@ func (a authority) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return a
 }
 
-// onAlter applies a leader's request to change the in-sync replica set (ISR). It refuses a request that is based
-// on an old configuration, includes a member that is presumed dead, or relies on a log from before a member's
-// restart.
-func (a authority) onAlter(from engine.NodeID, m alter, fx *engine.Effects) authority {
-	switch {
-	case from != a.conf.leader || !m.config.sameNumber(a.conf):
-		fx.Why("alter-late", m.number(), string(from), a.conf.number(), a.conf.describe(a.settings))
-		a.replyWithConfig(from, fx)
-		return a
-	case m.inSync&a.lost != 0:
-		fx.Why("alter-lost", a.formatSet(m.inSync), a.formatSet(m.inSync&a.lost))
+// onAlter handles a leader's request to change the in-sync replica set (ISR). A refused request is answered with
+// the current configuration.
+func (a authority) onAlter(from engine.NodeID, req alter, fx *engine.Effects) authority {
+	if !a.acceptsAlter(from, req, fx) {
 		a.replyWithConfig(from, fx)
 		return a
 	}
-	if old := a.staleIncarnations(m); old != 0 && a.refuseOldLife {
-		fx.Why("alter-old-life", a.formatSet(m.inSync), a.formatSet(old))
-		a.replyWithConfig(from, fx)
-		return a
-	}
+
 	if fx.Explaining() {
-		fx.Why("alter", a.formatSet(m.inSync), a.formatSet(a.conf.inSync), a.conf.number(), string(from),
-			a.describeChange(a.conf.inSync, m.inSync), a.describeCommitRule(from, m.inSync))
+		change := a.describeChange(a.conf.inSync, req.inSync)
+		consequence := a.describeCommitRule(from, req.inSync)
+		fx.Why("alter", a.formatSet(req.inSync), a.formatSet(a.conf.inSync), a.conf.number(), string(from), change, consequence)
 	}
-	for _, id := range a.idsOf(m.inSync &^ a.conf.inSync) {
+
+	added := req.inSync &^ a.conf.inSync
+	for _, id := range a.idsOf(added) {
 		a.recordJoin(id, a.conf.epoch, fx)
 	}
+
+	// A system that deletes stale copies (HDFS) recruits a replacement for a dropped member. Presuming that member
+	// dead until its next heartbeat keeps it from being chosen as its own replacement.
 	if a.deleteStale {
-		a.lost |= a.conf.inSync &^ m.inSync // not recruited again until its next heartbeat
+		dropped := a.conf.inSync &^ req.inSync
+		a.lost |= dropped
 	}
-	return a.setInSync(m.inSync, fx)
+	return a.setInSync(req.inSync, fx)
 }
 
-// staleIncarnations returns the members that m would add to the ISR based on an incarnation that
-// has since ended.
-func (a authority) staleIncarnations(m alter) (old set) {
-	for _, i := range (m.inSync &^ a.conf.inSync).Members() {
-		if m.incarnations[i] < a.incarnations[i] {
-			old |= sets.Of(i)
+// acceptsAlter reports whether a request to change the in-sync replica set may be applied. If not, it narrates why.
+func (a authority) acceptsAlter(from engine.NodeID, req alter, fx *engine.Effects) bool {
+	isOutdated := from != a.conf.leader || !req.config.sameNumber(a.conf)
+	if isOutdated {
+		fx.Why("alter-late", req.number(), string(from), a.conf.number(), a.conf.describe(a.settings))
+		return false
+	}
+
+	if presumedDead := req.inSync & a.lost; presumedDead != 0 {
+		fx.Why("alter-lost", a.formatSet(req.inSync), a.formatSet(presumedDead))
+		return false
+	}
+
+	// A member that caught up before a restart, in an "old life", may have lost those records since.
+	if restarted := a.findRestartedJoiners(req); restarted != 0 && a.refuseOldLife {
+		fx.Why("alter-old-life", a.formatSet(req.inSync), a.formatSet(restarted))
+		return false
+	}
+	return true
+}
+
+// findRestartedJoiners returns the members that req would add to the in-sync set, but that have restarted since the
+// leader last heard from them. Each restart or deletion of its copy increments a member's incarnation.
+func (a authority) findRestartedJoiners(req alter) (restarted set) {
+	joiners := req.inSync &^ a.conf.inSync
+	for _, i := range joiners.Members() {
+		if req.incarnations[i] < a.incarnations[i] {
+			restarted |= sets.Of(i)
 		}
 	}
-	return old
+	return restarted
 }
 
 // onLocate tells a client the current configuration. If the lease has expired, it first grants a

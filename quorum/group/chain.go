@@ -72,12 +72,15 @@ func (m member) forwardRecords(b records, fx *engine.Effects) member {
 	return m
 }
 
-// forwardAck commits up to an ack from the successor and passes it to the predecessor.
-func (m member) forwardAck(b position, fx *engine.Effects) member {
+// forwardAck passes an ack one step toward the head of the chain. The ack started at the tail, so every member has
+// the records before ack.end, and they are committed.
+func (m member) forwardAck(ack position, fx *engine.Effects) member {
+	end := min(ack.end, len(m.log)) // a member acknowledges only records that it has
 	if fx.Explaining() {
-		fx.Why("pass-back", strconv.Itoa(b.end), string(m.predecessor()), m.log[:min(b.end, len(m.log))].describeExtent())
+		fx.Why("pass-back", strconv.Itoa(ack.end), string(m.predecessor()), m.log[:end].describeExtent())
 	}
-	m = m.commitTo(b.end, fx)
-	fx.Send(m.predecessor(), position{ack: true, epoch: m.conf.epoch, end: min(b.end, len(m.log)), incarnation: m.incarnation})
+
+	m = m.commitTo(end, fx)
+	fx.Send(m.predecessor(), position{ack: true, epoch: m.conf.epoch, end: end, incarnation: m.incarnation})
 	return m
 }

@@ -67,5 +67,9 @@ func (m member) logText(n int) string {
 	return m.index.text.String()[1:m.index.prefix(n).textLength]
 }
 
+// firstDuplicate returns the first value that occurs twice in the log, or "". The index keeps that value for every
+// prefix of the log, so no scan is needed.
+func (m member) firstDuplicate() string { return m.index.prefix(len(m.log)).repeated }
+
 // Entries implements [engine.Growing].
 func (m member) Entries() int { return len(m.log) }

@@ -25,6 +25,7 @@ const (
 	factRefused   = "refused"   // the node refused a request; with the reason
 )
 
+// factKinds declares the events that nodes record for the properties to check, with the text that shows each.
 func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factElected, Glyph: "♛", Milestone: true, Says: "epoch {key} is led by {value}"},
@@ -52,6 +53,7 @@ func (s *settings) properties() []engine.Property {
 	return append(s.invariants(), s.reachability()...)
 }
 
+// invariants declares the safety properties.
 func (s *settings) invariants() []engine.Property {
 	return []engine.Property{
 		{ID: "ACK-DURABLE", Name: "acknowledged records survive", Breach: "a lost write", Source: ackSources,
@@ -133,22 +135,26 @@ func checkAckDurable(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	return engine.Holds()
 }
 
-// checkLeaderHasAll checks that a new leader has the records that were acknowledged in earlier epochs. The key of
-// leads is the epoch, and its value is the leader's log. Each fact in all maps an offset to an acknowledged
-// record.
-func checkLeaderHasAll(leads engine.Fact, all iter.Seq[engine.Fact]) (verdict engine.Verdict) {
-	epoch, _ := strconv.Atoi(leads.Key)
-	var log []string
-	for acked := range all {
-		if epoch <= parseRecord(acked.Value).epoch {
+// checkLeaderHasAll checks that a new leader has the records that were acknowledged in earlier epochs. If there
+// are no such records, the property is untested.
+func checkLeaderHasAll(election engine.Fact, acks iter.Seq[engine.Fact]) engine.Verdict {
+	leaderEpoch, _ := strconv.Atoi(election.Key)
+	var leaderLog []string // parsed on first use
+
+	verdict := engine.Verdict{State: engine.Untested}
+	for ack := range acks {
+		acked := parseRecord(ack.Value)
+		if acked.epoch >= leaderEpoch {
 			continue
 		}
-		if log == nil {
-			log = strings.Fields(leads.Value)
+		if leaderLog == nil {
+			leaderLog = strings.Fields(election.Value)
 		}
-		if offset, _ := strconv.Atoi(acked.Key); offset >= len(log) || log[offset] != acked.Value {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it",
-				parseRecord(acked.Value).value, leads.Node, leads.Key))
+
+		offset, _ := strconv.Atoi(ack.Key)
+		hasRecord := offset < len(leaderLog) && leaderLog[offset] == ack.Value
+		if !hasRecord {
+			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it", acked.value, election.Node, election.Key))
 		}
 		verdict = engine.Holds()
 	}
@@ -177,12 +183,15 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 func checkCommittedPrefix(id engine.NodeID, before, after engine.Node) engine.Verdict {
 	was, ok := before.(member)
 	if !ok || was.committed == 0 {
-		return engine.Verdict{}
+		return engine.Verdict{State: engine.Untested}
 	}
+
 	now := after.(member)
-	if now.epoch == 0 {
-		return engine.Verdict{}
+	hasLostCopy := now.epoch == 0 // the epoch is stored with the copy, and starts at 1
+	if hasLostCopy {
+		return engine.Verdict{State: engine.Untested}
 	}
+
 	if kept := persistent.CommonPrefix(was.log, now.log); kept < was.committed {
 		return engine.Breaks(fmt.Sprintf("%s has lost %s, which it knew to be committed", id, was.log[kept:was.committed].describe()))
 	}
@@ -237,14 +246,16 @@ func checkEpochCurrent(_ engine.Facts, fresh engine.Fact) engine.Verdict {
 	}
 }
 
-// checkInSyncHasAll checks the invariant that lets any in-sync member lead. It includes unflushed
-// records and members that are down.
+// checkInSyncHasAll checks that every in-sync member has every acknowledged record, so that any of them may lead
+// next. Members that are down are checked too, and an unflushed record counts as present.
 func (s *settings) checkInSyncHasAll(w *engine.World) engine.Verdict {
 	acked := ackedRecords.Over(w.Facts())
 	if acked == nil {
-		return engine.Verdict{}
+		return engine.Verdict{State: engine.Untested}
 	}
-	for _, id := range s.idsOf(w.Node(s.authority).(authority).conf.inSync) {
+
+	inSync := w.Node(s.authority).(authority).conf.inSync
+	for _, id := range s.idsOf(inSync) {
 		m := w.Node(id).(member)
 		if missing := acked.findMissing(m); missing != nil {
 			return engine.Breaks(fmt.Sprintf("%s counts as in sync, but lacks the acknowledged %s at offset %d", id, missing.record.value, missing.offset))
@@ -316,12 +327,14 @@ func (s *settings) checkSameCopies(w *engine.World) engine.Verdict {
 	return verdict
 }
 
+// checkNoDuplicates checks that no value appears twice in a member's log, as it can after a client's retry.
 func checkNoDuplicates(id engine.NodeID, _, after engine.Node) engine.Verdict {
 	m, ok := after.(member)
 	if !ok || len(m.log) == 0 {
-		return engine.Verdict{}
+		return engine.Verdict{State: engine.Untested}
 	}
-	if value := m.index.prefix(len(m.log)).repeated; value != "" {
+
+	if value := m.firstDuplicate(); value != "" {
 		return engine.Breaks(fmt.Sprintf("%s has %s twice in its log", id, value))
 	}
 	return engine.Holds()

@@ -34,6 +34,7 @@ const (
 	opLocate = "locate"
 )
 
+// Step implements [engine.Node]. A client has one call pending at a time, and forgets everything in a crash.
 func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Call:
@@ -43,29 +44,35 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Crash:
 		return client{settings: c.settings, id: c.id, conf: c.initialConfig()}
 	}
+
 	if !isResponse(in.Body) {
 		return c
 	}
-	if in.Body.Key() != c.pending.id {
+	if in.Body.Key() != c.pending.id { // it answers an earlier call
 		fx.Why("client-late", in.Body.Key())
 		return c
 	}
-	switch b := in.Body.(type) {
+	return c.onResponse(in.From, in.Body, fx)
+}
+
+// onResponse finishes the pending call with an outcome, a return value, and a detail for the client history.
+func (c client) onResponse(from engine.NodeID, response engine.Body, fx *engine.Effects) client {
+	switch b := response.(type) {
 	case appended:
 		fx.Why("append-done", c.pending.value, strconv.Itoa(b.offset))
 		return c.finishCall(engine.OK, "at "+strconv.Itoa(b.offset), strconv.Itoa(b.offset), fx)
-	case incomplete:
+	case incomplete: // some members keep the record, so a later read may or may not see it
 		fx.Why("append-incomplete", c.pending.value, strconv.Itoa(b.offset), string(b.failed))
 		return c.finishCall(engine.Unknown, "", "error: "+string(b.failed)+" did not take it", fx)
 	case readOK:
-		fx.Why("read-done", b.text, string(in.From))
+		fx.Why("read-done", b.text, string(from))
 		return c.finishCall(engine.OK, lastValue(b.log), b.text, fx)
 	case located:
 		fx.Why("locate-done", b.config.number(), b.config.describe(c.settings), leaderName(b.config.leader), c.formatSet(b.config.inSync))
 		c.conf = b.config
 		return c.finishCall(engine.OK, leaderName(b.config.leader), b.config.describe(c.settings), fx)
 	case refused:
-		return c.onRefused(in.From, b, fx)
+		return c.onRefused(from, b, fx)
 	}
 	return c
 }

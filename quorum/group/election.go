@@ -50,8 +50,8 @@ func (a authority) onLeaseExpired(now int64, fx *engine.Effects) authority {
 	return a.electLeader(now, fx)
 }
 
-// electLeader starts an epoch. Its leader comes from the ISR, or else from the eligible members;
-// there may be none.
+// electLeader picks a leader, starts a new epoch and announces it. If no member may lead, the epoch has no leader
+// and keeps the in-sync set, so that one of its members can be elected when it returns.
 func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 	before := a.conf
 	leader, inSync, rule := a.pickLeader()
@@ -59,6 +59,7 @@ func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 		a.explainElection(rule, leader, before, fx)
 		return a
 	}
+
 	a = a.startEpoch(now, fx)
 	a.conf.leader = leader
 	if leader != "" {
@@ -66,6 +67,7 @@ func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 		a.conf.inSync = inSync
 		a.lastLeader = leader
 	}
+
 	a.explainElection(rule, leader, before, fx)
 	fx.Fact(factElected, strconv.Itoa(a.conf.epoch), leaderName(leader))
 	return a.announceConfig(fx)

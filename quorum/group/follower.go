@@ -6,35 +6,51 @@ import (
 	"synod/engine"
 )
 
-// becomeFollower starts following the configured leader. The log may end in records that the leader lacks, so it
-// is first truncated to a prefix of the leader's log. m.aligned stays false until that is done. A pipeline (HDFS)
-// and in-place writes (GFS) truncate nothing: they recognize a stale copy by its epoch.
+// becomeFollower ends the member's previous role and starts following the configured leader. A follower accepts
+// records only once its log is aligned, which means that it counts as a prefix of the leader's log.
 func (m member) becomeFollower(fx *engine.Effects) member {
 	m = m.stepDown(fx)
-	if m.wipeStale && m.conf.inSync&m.setOf(m.id) == 0 && len(m.log) > 0 {
+
+	// A RabbitMQ mirror that has fallen out of sync rejoins with an empty log.
+	if m.wipeStale && !m.isInSync(m.id) && len(m.log) > 0 {
 		fx.Why("begin-empty", string(m.conf.leader), m.log.String())
 		m = m.wipeLog(fx)
 	}
+
+	// A chain (HDFS) and in-place writes (GFS) compare no logs: they recognize a stale copy by its epoch.
 	if m.chain || m.inPlace {
 		fx.Why("follow-as-is", string(m.conf.leader), m.conf.number(), m.log.String(), strconv.Itoa(m.conf.epoch))
 		m.aligned = true
 		return m
 	}
+
 	fx.Arm(fetchTimer)
+	return m.alignLog(fx)
+}
+
+// alignLog starts to truncate a new follower's log to a prefix of the leader's, since it may end in records that the
+// leader lacks. m.aligned records whether that is done.
+func (m member) alignLog(fx *engine.Effects) member {
+	lastEpoch := m.log.lastEpoch()
+	isEmpty := lastEpoch == 0
+
 	switch {
 	case !m.truncateByEpoch:
-		// Before KIP-101: the local high watermark may lag, so this can drop committed records.
+		// Kafka before KIP-101 truncated to the local high watermark. That may lag, so committed records can be lost.
 		fx.Why("truncate-to-committed", string(m.conf.leader), strconv.Itoa(m.committed), entries(m.log[m.committed:]).String())
 		m = m.truncate(m.committed, fx)
 		m.aligned = true
 		return m.sendPosition(fx)
-	case m.log.lastEpoch() == 0 || m.log.lastEpoch() == m.conf.epoch:
-		// Records of the current epoch came from this leader.
+
+	case isEmpty || lastEpoch == m.conf.epoch:
+		// There is nothing to truncate: records of the current epoch came from this leader.
 		fx.Why("follow", string(m.conf.leader), m.conf.number(), m.log.String())
 		m.aligned = true
 		return m.sendPosition(fx)
 	}
-	fx.Why("truncate-by-epoch", string(m.conf.leader), strconv.Itoa(m.log.lastEpoch()), m.conf.number())
+
+	// Ask where lastEpoch ends in the leader's log. onEpochEnd truncates there.
+	fx.Why("truncate-by-epoch", string(m.conf.leader), strconv.Itoa(lastEpoch), m.conf.number())
 	m.aligned = false
 	return m.sendWhereEnds(fx)
 }
@@ -96,8 +112,14 @@ func (m member) isFollowerOf(leader engine.NodeID) bool {
 // sendPosition reports the log end offset to the leader. With pull replication, that also fetches
 // more.
 func (m member) sendPosition(fx *engine.Effects) member {
-	fx.Send(m.conf.leader, position{ack: m.push, epoch: m.conf.epoch, end: len(m.log), incarnation: m.incarnation})
+	fx.Send(m.conf.leader, m.positionReport())
 	return m
+}
+
+// positionReport returns the message that reports this member's log end offset. It is an ack if the leader pushes
+// records, and otherwise a fetch.
+func (m member) positionReport() position {
+	return position{ack: m.push, epoch: m.conf.epoch, end: len(m.log), incarnation: m.incarnation}
 }
 
 // onFetchTimer polls the leader for new records. A follower that has not yet aligned its log with the leader's
@@ -114,40 +136,62 @@ func (m member) onFetchTimer(fx *engine.Effects) member {
 	return m.sendPosition(fx)
 }
 
-// onRecords appends records that leave no gap in the log, and reports the new log end offset.
-func (m member) onRecords(from engine.NodeID, b records, fx *engine.Effects) member {
-	switch {
-	case !m.acceptsMessage(from, b.Kind(), b.epoch, m.isFollowerOf(from) && m.aligned, fx):
-		return m
-	case m.inPlace:
-		return m.applyInPlace(from, b, fx)
-	case b.from > len(m.log):
-		fx.Why("gap", strconv.Itoa(b.from), strconv.Itoa(len(m.log)))
+// onRecords handles a batch of replicated records at a follower. A follower that has not yet aligned its log with
+// the leader's ignores the batch, because its log may end in records that must be truncated first.
+func (m member) onRecords(sender engine.NodeID, batch records, fx *engine.Effects) member {
+	expectsRecords := m.isFollowerOf(sender) && m.aligned
+	if !m.acceptsMessage(sender, batch.Kind(), batch.epoch, expectsRecords, fx) {
 		return m
 	}
-	log := m.log.mergeAt(b.from, b.log)
-	hasChanged := len(log) != len(m.log) || log.lastEpoch() != m.log.lastEpoch()
-	if hasChanged {
+
+	if m.inPlace { // GFS writes each record at a given offset, even if that leaves a gap
+		return m.applyInPlace(sender, batch, fx)
+	}
+	return m.appendBatch(sender, batch, fx)
+}
+
+// appendBatch adds a batch of records to a follower's log, unless that would leave a gap. The follower then passes
+// the batch down the chain, or reports its new log end offset to the sender.
+func (m member) appendBatch(sender engine.NodeID, batch records, fx *engine.Effects) member {
+	if firstOffset := batch.from; firstOffset > len(m.log) {
+		fx.Why("gap", strconv.Itoa(firstOffset), strconv.Itoa(len(m.log)))
+		return m
+	}
+
+	m, hasChanged := m.mergeBatch(sender, batch, fx)
+	m = m.commitTo(batch.committed, fx)
+	if m.isInChain() {
+		return m.forwardRecords(batch, fx)
+	}
+
+	// A push is always answered. After a fetch that brought nothing, the next fetch waits for the timer.
+	if batch.push || hasChanged {
+		fx.Send(sender, m.positionReport())
+	}
+	return m
+}
+
+// mergeBatch stores a batch of records at their offsets, and reports whether the log has changed. A record that
+// conflicts with the log replaces the rest of the log.
+func (m member) mergeBatch(sender engine.NodeID, batch records, fx *engine.Effects) (_ member, hasChanged bool) {
+	firstOffset := batch.from
+	merged := m.log.mergeAt(firstOffset, batch.log)
+
+	// An epoch has one leader, so the offset and the epoch of the last record identify a log.
+	if len(merged) == len(m.log) && merged.lastEpoch() == m.log.lastEpoch() {
+		fx.Why("nothing-new", string(sender), strconv.Itoa(batch.committed))
+		return m, false
+	}
+
+	if fx.Explaining() {
 		rule := "take-records"
 		if m.isInChain() {
 			rule = "take-in-chain"
 		}
-		if fx.Explaining() {
-			fx.Why(rule, b.log.String(), strconv.Itoa(b.from), string(from), strconv.Itoa(len(log)), b.log.describe())
-		}
-		m = m.storeLog(log, fx)
-		m.committed = min(m.committed, len(log)) // a conflict may have shortened the log
-	} else {
-		fx.Why("nothing-new", string(from), strconv.Itoa(b.committed))
-	}
-	m = m.commitTo(b.committed, fx)
-	if m.isInChain() {
-		return m.forwardRecords(b, fx)
+		fx.Why(rule, batch.log.String(), strconv.Itoa(firstOffset), string(sender), strconv.Itoa(len(merged)), batch.log.describe())
 	}
 
-	// A push is always answered. After a fetch that brought nothing, the next one waits for the timer.
-	if hasChanged || b.push {
-		fx.Send(from, position{ack: m.push, epoch: m.conf.epoch, end: len(m.log), incarnation: m.incarnation})
-	}
-	return m
+	m = m.storeLog(merged, fx)
+	m.committed = min(m.committed, len(merged)) // a conflict may have shortened the log
+	return m, true
 }

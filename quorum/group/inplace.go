@@ -25,39 +25,47 @@ func (m member) writeInPlace(w pendingAppend, fx *engine.Effects) member {
 	return m.ackCompletedWrites(fx)
 }
 
-// applyInPlace writes a record at the offset that the leader chose.
-func (m member) applyInPlace(from engine.NodeID, b records, fx *engine.Effects) member {
-	offset := b.from
-	written := b.log[0]
-
-	log := m.log
-	for len(log) < offset { // the records that it has missed leave a gap
-		log = persistent.Append(log, padding)
-	}
+// applyInPlace writes a record at the offset that the leader chose, as a GFS secondary does, and acknowledges that
+// single record. The batch always has exactly one record.
+func (m member) applyInPlace(leader engine.NodeID, batch records, fx *engine.Effects) member {
+	offset := batch.from
+	written := batch.log[0]
 
 	rule := "apply"
-	if overwrites := offset < len(log) && log[offset] != padding && log[offset] != written; overwrites {
+	overwritesAnother := offset < len(m.log) && m.log[offset] != padding && m.log[offset] != written
+	if overwritesAnother {
 		rule = "apply-over"
 	}
 
-	head := persistent.Append(log[:offset], written)
-	tail := log[min(offset+1, len(log)):]
-	m = m.storeLog(persistent.Append(head, tail...), fx)
-
-	fx.Why(rule, b.log.String(), strconv.Itoa(offset), string(from), m.logText(len(m.log)), written.value)
-	fx.Send(from, position{ack: true, epoch: b.epoch, end: offset + 1, incarnation: m.incarnation, single: true})
+	m = m.storeLog(m.log.withRecordAt(offset, written), fx)
+	fx.Why(rule, batch.log.String(), strconv.Itoa(offset), string(leader), m.logText(len(m.log)), written.value)
+	fx.Send(leader, position{ack: true, epoch: batch.epoch, end: offset + 1, incarnation: m.incarnation, single: true})
 	return m
 }
 
-// onInPlaceAck counts a member that has written a record.
-func (m member) onInPlaceAck(from engine.NodeID, b position, fx *engine.Effects) member {
-	m.pending = slices.Clone(m.pending)
+// withRecordAt returns the log with r at the given offset. A log that is too short is padded first.
+func (es entries) withRecordAt(offset int, r record) entries {
+	for len(es) < offset {
+		es = persistent.Append(es, padding)
+	}
+
+	head := persistent.Append(es[:offset], r)
+	tail := es[min(offset+1, len(es)):]
+	return persistent.Append(head, tail...)
+}
+
+// onInPlaceAck notes that a follower has written one record, and answers the clients whose appends are now complete.
+func (m member) onInPlaceAck(from engine.NodeID, ack position, fx *engine.Effects) member {
+	offset := ack.end - 1 // the end is exclusive
+
+	m.pending = slices.Clone(m.pending) // earlier states share the slice
 	for i := range m.pending {
-		if m.pending[i].offset == b.end-1 {
+		if m.pending[i].offset == offset {
 			m.pending[i].writtenBy |= m.setOf(from)
 		}
 	}
-	m.explainInPlaceAck(from, b.end-1, fx)
+
+	m.explainInPlaceAck(from, offset, fx)
 	return m.ackCompletedWrites(fx)
 }
 

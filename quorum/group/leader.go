@@ -9,23 +9,27 @@ import (
 	"synod/engine"
 )
 
-// becomeLeader starts leading an epoch with the local log. The followers' log end offsets are not
-// known yet.
+// becomeLeader starts leading an epoch with the local log. The followers' log end offsets are not known yet. before
+// is the member's previous configuration.
 func (m member) becomeLeader(before config, fx *engine.Effects) member {
-	waiting := m.pending
-	m = m.stepDown(fx)
-	m.aligned = true
+	// The head of a chain resends its unacknowledged records in the new epoch, so it can still answer their clients.
+	var carriedOver []pendingAppend
+	if remainsChainHead := m.chain && before.leader == m.id; remainsChainHead {
+		carriedOver = m.pending
+	}
+	m = m.stepDown(fx) // clears the timers and the state of the previous role
+
 	m.leaderState = m.settings.newLeaderState(len(m.log))
+	m.pending = carriedOver
 	m.logEnds[m.indexOf(m.id)] = len(m.log)
+	m.aligned = true // its log matches the leader's by definition
 	fx.Why("lead", m.conf.number(), m.log.String(), m.formatSet(m.conf.inSync), strconv.Itoa(m.conf.epoch))
 	fx.Fact(factLeads, strconv.Itoa(m.conf.epoch), m.log.String())
+
 	if m.lease > 0 {
-		fx.Arm(heartbeatTimer)
+		fx.Arm(heartbeatTimer) // heartbeats renew the lease
 	}
 	m.armLagTimers(fx)
-	if m.chain && before.leader == m.id {
-		m.pending = waiting // unacknowledged records are resent
-	}
 	m.resumeReplication(fx)
 	return m.advanceHighWatermark(fx)
 }
@@ -43,52 +47,65 @@ func (m member) armLagTimers(fx *engine.Effects) {
 
 // updateLeaderConfig handles a changed ISR or an extended lease within the same epoch.
 func (m member) updateLeaderConfig(before config, fx *engine.Effects) member {
-	if m.conf.sameNumber(before) {
+	if m.conf.sameNumber(before) { // only the lease has changed
 		fx.Why("lease-longer", strconv.FormatInt(m.conf.leaseExpiry, 10))
 		return m
 	}
 	m.explainNewInSync(before.inSync, fx)
+
+	// The authority has either granted the leader's own proposal or made it obsolete, so stop resending it.
 	m.proposedISR = 0
 	fx.Disarm(alterTimer)
+
 	m.armLagTimers(fx)
 	m.resumeReplication(fx)
 	return m.advanceHighWatermark(fx)
 }
 
-// onPosition handles a fetch or an ack. Both acknowledge all records below the reported offset.
-func (m member) onPosition(from engine.NodeID, b position, fx *engine.Effects) member {
-	if !m.acceptsMessage(from, b.Kind(), b.epoch, m.isLeader() || m.relaysAckFrom(from), fx) {
+// onPosition handles a fetch or an ack, in which a follower reports how far its log reaches. The leader processes
+// the report, and a member in the middle of a chain passes it on.
+func (m member) onPosition(from engine.NodeID, report position, fx *engine.Effects) member {
+	expectsReport := m.isLeader() || m.relaysAckFrom(from)
+	if !m.acceptsMessage(from, report.Kind(), report.epoch, expectsReport, fx) {
 		return m
 	}
-	if !m.isLeader() { // it is in the middle of a chain
-		return m.forwardAck(b, fx)
+	if !m.isLeader() {
+		return m.forwardAck(report, fx)
 	}
 
-	i := m.indexOf(from)
-	if b.incarnation < m.incarnations[i] && m.refuseOldLife { // the sender may since have lost these records
-		fx.Why("position-of-old-life", string(from), strconv.Itoa(b.incarnation), strconv.Itoa(m.incarnations[i]))
-		return m
-	}
-	if m.inPlace {
-		return m.onInPlaceAck(from, b, fx)
-	}
-	if b.end > len(m.log) {
-		fx.Why("out-of-range", string(from), strconv.Itoa(b.end), strconv.Itoa(len(m.log)))
-		fx.Send(from, tooFar{m.conf.epoch, len(m.log)})
+	// A report from before the follower's restart, its "old life", may cover records that it has since lost.
+	latestIncarnation := m.incarnations[m.indexOf(from)]
+	if report.incarnation < latestIncarnation && m.refuseOldLife {
+		fx.Why("position-of-old-life", string(from), strconv.Itoa(report.incarnation), strconv.Itoa(latestIncarnation))
 		return m
 	}
 
-	m = m.trackPosition(i, b)
-	m.explainPosition(from, b, fx)
-	m = m.maybeExpandISR(from, fx)
+	if m.inPlace { // GFS acknowledges single records, not a prefix of the log
+		return m.onInPlaceAck(from, report, fx)
+	}
+	return m.onFollowerProgress(from, report, fx)
+}
+
+// onFollowerProgress handles a follower's report that it has all records before report.end. That may let the follower
+// join the in-sync replica set (ISR), and the leader commit more records.
+func (m member) onFollowerProgress(follower engine.NodeID, report position, fx *engine.Effects) member {
+	if report.end > len(m.log) { // the follower must truncate its log
+		fx.Why("out-of-range", string(follower), strconv.Itoa(report.end), strconv.Itoa(len(m.log)))
+		fx.Send(follower, tooFar{epoch: m.conf.epoch, end: len(m.log)})
+		return m
+	}
+
+	i := m.indexOf(follower)
+	m = m.trackPosition(i, report)
+	m.explainPosition(follower, report, fx)
+	m = m.maybeExpandISR(follower, fx)
 	m = m.advanceHighWatermark(fx)
 
 	// Every fetch gets a reply. An ack gets one only to push the missing records to a member outside the ISR.
-	isFetch := !b.ack
-	isInSync := m.conf.inSync&m.setOf(from) != 0
-	needsCatchUp := m.push && !isInSync && m.logEnds[i] < len(m.log)
+	isFetch := !report.ack
+	needsCatchUp := m.push && !m.isInSync(follower) && m.logEnds[i] < len(m.log)
 	if isFetch || needsCatchUp {
-		m.sendRecords(from, b.end, fx)
+		m.sendRecords(follower, report.end, fx)
 	}
 	return m
 }
@@ -174,25 +191,39 @@ func (m member) isCaughtUp(id engine.NodeID, fx *engine.Effects) bool {
 	return false
 }
 
-// onLagTimer asks the authority to remove a lagging member from the ISR.
-func (m member) onLagTimer(id engine.NodeID, fx *engine.Effects) member {
+// onLagTimer handles a follower that has kept the leader waiting for too long. Usually the leader has it removed
+// from the in-sync replica set (ISR).
+func (m member) onLagTimer(follower engine.NodeID, fx *engine.Effects) member {
+	// With in-place writes (GFS), the follower stays in the ISR, and the waiting clients get an error.
 	if m.inPlace {
-		return m.reportFailure(id, fx)
+		return m.reportFailure(follower, fx)
 	}
-	m, done := m.handlePartition(id, fx)
-	if done {
+
+	// In RabbitMQ's partition modes, the leader may instead pause, or drop the follower on its own.
+	m, isHandledAsPartition := m.handlePartition(follower, fx)
+	if isHandledAsPartition {
 		return m
 	}
-	inSync := cmp.Or(m.proposedISR, m.conf.inSync)
-	inSync &^= m.setOf(id)
-	if !m.askAuthority {
-		fx.Why("put-out", string(id), m.formatSet(inSync))
-		m = m.sendAlter(inSync, fx)
-		m.conf.inSync &^= m.setOf(id) // without waiting for the authority's decision
-		return m.advanceHighWatermark(fx)
+	return m.shrinkISR(follower, fx)
+}
+
+// shrinkISR asks the authority to remove a follower from the in-sync replica set (ISR).
+func (m member) shrinkISR(follower engine.NodeID, fx *engine.Effects) member {
+	// This proposal replaces any that is still unanswered, so it has to include the earlier change.
+	proposal := cmp.Or(m.proposedISR, m.conf.inSync)
+	proposal &^= m.setOf(follower)
+
+	if waitsForApproval := m.askAuthority; waitsForApproval {
+		m.explainLag(follower, proposal, fx)
+		return m.sendAlter(proposal, fx)
 	}
-	m.explainLag(id, inSync, fx)
-	return m.sendAlter(inSync, fx)
+
+	// With that rule switched off, the leader sends the proposal but acts on it at once. This is unsafe: it commits
+	// without a follower that the authority may still elect.
+	fx.Why("put-out", string(follower), m.formatSet(proposal))
+	m = m.sendAlter(proposal, fx)
+	m.conf.inSync &^= m.setOf(follower)
+	return m.advanceHighWatermark(fx)
 }
 
 // sendAlter asks the authority to make inSync the ISR.

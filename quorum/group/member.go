@@ -84,6 +84,10 @@ func (s *settings) newLeaderState(end int) leaderState {
 // isLeader reports whether the member believes that it leads and is not paused.
 func (m member) isLeader() bool { return m.conf.leader == m.id && !m.isPaused() }
 
+// isInSync reports whether id is in the in-sync replica set, as far as this member knows.
+func (m member) isInSync(id engine.NodeID) bool { return m.conf.inSync&m.setOf(id) != 0 }
+
+// Step implements [engine.Node]. It dispatches a timer, a crash, a restart or a message to its handler.
 func (m member) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	switch in.Kind {
 	case engine.Fire:
@@ -97,6 +101,7 @@ func (m member) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
 		return m
 	}
+
 	switch b := in.Body.(type) {
 	case assign:
 		return m.onConfig(b, fx)
@@ -141,45 +146,63 @@ func (m member) onTimer(timer string, fx *engine.Effects) member {
 	return m.onLagTimer(engine.NodeID(strings.TrimPrefix(timer, lagPrefix)), fx)
 }
 
-// onConfig applies a configuration from the authority, unless the member has a newer one.
-func (m member) onConfig(b assign, fx *engine.Effects) member {
-	// The authority sent this before it knew that the member had restarted or deleted its copy.
-	if b.incarnation < m.incarnation && m.refuseOldLife {
-		fx.Why("refuse-old-life", b.number(), strconv.Itoa(b.incarnation), strconv.Itoa(m.incarnation))
+// onConfig handles a configuration from the authority, and adopts it unless it is outdated.
+func (m member) onConfig(msg assign, fx *engine.Effects) member {
+	// The authority addressed an "old life": it did not yet know that the member had restarted or deleted its copy.
+	isForOldLife := msg.incarnation < m.incarnation
+	if isForOldLife && m.refuseOldLife {
+		fx.Why("refuse-old-life", msg.number(), strconv.Itoa(msg.incarnation), strconv.Itoa(m.incarnation))
 		return m
 	}
 
-	if wasPartitioned := m.unreachable != 0; wasPartitioned && b.epoch >= m.epoch {
-		healed, apply := m.healPartition(b.config, fx)
-		if !apply {
-			return healed
+	// For a member that was cut off, a message of the current or a later epoch means that the partition is over.
+	isFromPastEpoch := msg.epoch < m.epoch
+	if wasCutOff := m.unreachable != 0; wasCutOff && !isFromPastEpoch {
+		var shouldAdopt bool
+		m, shouldAdopt = m.healPartition(msg.config, fx)
+		if !shouldAdopt {
+			return m
 		}
-		m = healed
 	}
 
-	// A crash erases m.conf but not m.epoch, so the configuration has to be compared with both.
-	if !b.config.isNewerThan(m.conf) || b.epoch < m.epoch {
-		fx.Why("config-old", b.number(), m.conf.number())
+	// Comparing with m.conf is not enough, because a crash erases it. m.epoch survives on disk.
+	if isFromPastEpoch || !msg.config.isNewerThan(m.conf) {
+		fx.Why("config-old", msg.number(), m.conf.number())
 		return m
 	}
+	return m.adoptConfig(msg.config, fx)
+}
 
+// adoptConfig replaces the member's configuration with a newer one, and takes the role that it assigns.
+func (m member) adoptConfig(conf config, fx *engine.Effects) member {
 	before := m.conf
-	m.conf = b.config
-	isInSync := m.conf.inSync&m.setOf(m.id) != 0
-	if !isInSync && m.deleteStale {
-		return m.joinAsNewReplica(fx) // it keeps its old epoch, which marks its copy as stale
-	}
-	m.epoch = b.epoch
+	m.conf = conf
 
-	// A member that was left out tells the authority that it is alive. Otherwise heartbeats are needed only
-	// to renew a lease, or to let the authority find stale copies.
-	if !isInSync && !m.conf.sameNumber(before) {
+	// GFS and HDFS recognize a stale copy by its old epoch, so a member that is out of sync must not update m.epoch.
+	if m.deleteStale && !m.isInSync(m.id) {
+		return m.joinAsNewReplica(fx)
+	}
+
+	m.epoch = conf.epoch
+	m.updateHeartbeats(before, fx)
+	return m.takeAssignedRole(before, fx)
+}
+
+// updateHeartbeats starts or stops the heartbeats to the authority, after m.conf has replaced the configuration before.
+func (m member) updateHeartbeats(before config, fx *engine.Effects) {
+	// A member that a new configuration leaves out may be presumed dead, so it reports that it is alive.
+	isOnlyLeaseRenewal := m.conf.sameNumber(before)
+	if !m.isInSync(m.id) && !isOnlyLeaseRenewal {
 		fx.Arm(heartbeatTimer)
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
-	} else if m.lease == 0 && !m.deleteStale {
+		return
+	}
+
+	// Otherwise heartbeats serve only to renew a lease, or to let the authority find stale copies to delete.
+	needsHeartbeats := m.lease > 0 || m.deleteStale
+	if !needsHeartbeats {
 		fx.Disarm(heartbeatTimer)
 	}
-	return m.takeAssignedRole(before, fx)
 }
 
 // takeAssignedRole makes the member a leader or a follower, after its configuration has replaced before.

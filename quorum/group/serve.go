@@ -1,6 +1,7 @@
 package group
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -8,44 +9,52 @@ import (
 	"synod/internal/persistent"
 )
 
-// onClientAppend appends a record and starts to replicate it, if this member leads and the ISR is
-// large enough.
-func (m member) onClientAppend(from engine.NodeID, b clientAppend, now int64, fx *engine.Effects) member {
-	if m.isDuplicate(b.id) {
-		fx.Why("once", b.id, clientOf(b.id))
+// onClientAppend appends a client's record to the leader's log and starts to replicate it. A duplicate of an earlier
+// request is ignored.
+func (m member) onClientAppend(from engine.NodeID, req clientAppend, now int64, fx *engine.Effects) member {
+	if m.isDuplicate(req.id) {
+		fx.Why("once", req.id, clientOf(req.id))
 		return m
 	}
-	m = m.markAccepted(b.id)
+	m = m.markAccepted(req.id)
 	if why := m.appendRefusal(now); why != "" {
-		return m.refuseRequest(from, b.id, why, fx)
+		return m.refuseRequest(from, req.id, why, fx)
 	}
-	offset := len(m.log)
-	log := persistent.Append(m.log, record{b.value, m.conf.epoch})
-	m.explainAppend(from, log[offset], fx)
-	m = m.storeLog(log, fx)
-	m.logEnds = append([]int(nil), m.logEnds...) // earlier states share the slice
+
+	write := pendingAppend{id: req.id, offset: len(m.log)}
+	newRecord := record{value: req.value, epoch: m.conf.epoch}
+	m.explainAppend(from, newRecord, fx)
+	m = m.storeLog(persistent.Append(m.log, newRecord), fx)
+	m.logEnds = slices.Clone(m.logEnds) // earlier states share the slice
 	m.logEnds[m.indexOf(m.id)] = len(m.log)
 
-	// If none of these modes is set, the followers get the record with their next fetch.
+	if m.inPlace { // GFS replicates and acknowledges each record independently of the earlier ones
+		return m.writeInPlace(write, fx)
+	}
+	return m.replicateInOrder(write, fx)
+}
+
+// replicateInOrder starts to replicate a record that the leader has just appended. The client gets its ack when the
+// high watermark passes the record.
+func (m member) replicateInOrder(write pendingAppend, fx *engine.Effects) member {
 	switch {
-	case m.inPlace:
-		return m.writeInPlace(pendingAppend{id: b.id, offset: offset}, fx)
 	case m.chain:
-		m.sendToSuccessor(offset, fx)
+		m.sendToSuccessor(write.offset, fx)
 	case m.push:
-		fx.Arm(pushTimer)
+		fx.Arm(pushTimer) // for retransmission
 		for _, id := range m.allExcept(m.id) {
 			m.sendRecords(id, m.logEnds[m.indexOf(id)], fx)
 		}
+	default: // the followers get the record with their next fetch
 	}
 
-	// With the rule wait-for-all switched off, the client gets its ack before any follower has the record.
-	if !m.waitForAll {
-		fx.Why("wait-for-all", b.id, clientOf(b.id))
-		m.sendAppended(pendingAppend{id: b.id, offset: offset}, fx)
-		return m.advanceHighWatermark(fx)
+	if m.waitForAll {
+		m.pending = append(slices.Clip(m.pending), write) // copies the slice, which earlier states share
+	} else {
+		// With this rule switched off, the client gets its ack before any follower has the record.
+		fx.Why("wait-for-all", write.id, clientOf(write.id))
+		m.sendAppended(write, fx)
 	}
-	m.pending = append(m.pending[:len(m.pending):len(m.pending)], pendingAppend{id: b.id, offset: offset})
 	return m.advanceHighWatermark(fx)
 }
 
@@ -88,31 +97,43 @@ func (m member) refuseRequest(to engine.NodeID, id, why string, fx *engine.Effec
 	return m
 }
 
-// onClientRead returns the committed records. The leader serves reads and, if configured, so does
-// any member whose epoch is at least the client's.
-func (m member) onClientRead(from engine.NodeID, b clientRead, now int64, fx *engine.Effects) member {
-	if m.isDuplicate(b.id) {
-		fx.Why("once", b.id, clientOf(b.id))
+// onClientRead answers a read with the committed records. A duplicate of an earlier request is ignored.
+func (m member) onClientRead(from engine.NodeID, req clientRead, now int64, fx *engine.Effects) member {
+	if m.isDuplicate(req.id) {
+		fx.Why("once", req.id, clientOf(req.id))
 		return m
 	}
-	m = m.markAccepted(b.id)
+	m = m.markAccepted(req.id)
+	if why := m.readRefusal(req.epoch, now); why != "" {
+		return m.refuseRequest(from, req.id, why, fx)
+	}
+	fx.Fact(factServed, strconv.Itoa(req.epoch), strconv.Itoa(m.epoch))
+
+	// With in-place writes (GFS), a replica does not know which records are committed, and returns all that it has.
+	if m.inPlace {
+		text := m.logText(len(m.log))
+		fx.Why("read-as-is", text, string(from))
+		fx.Send(from, readOK{id: req.id, log: m.log, text: text})
+		return m
+	}
+
+	text := m.logText(m.committed)
+	fx.Why("read", text, strconv.Itoa(m.committed), strconv.Itoa(len(m.log)), string(from))
+	fx.Send(from, readOK{id: req.id, log: m.log[:m.committed], text: text})
+	return m
+}
+
+// readRefusal returns the reason for refusing a read, or "". clientEpoch is the latest epoch that the client knows.
+func (m member) readRefusal(clientEpoch int, now int64) string {
 	switch {
 	case m.isPaused():
-		return m.refuseRequest(from, b.id, reasonPaused, fx)
+		return reasonPaused
 	case !m.isLeader() && !m.followerReads:
-		return m.refuseRequest(from, b.id, reasonNotLeader, fx)
-	case m.isLeader() && m.leaseExpired(now):
-		return m.refuseRequest(from, b.id, reasonLeaseOver, fx)
-	case b.epoch > m.epoch && m.refuseOldEpoch:
-		return m.refuseRequest(from, b.id, reasonOldEpoch, fx)
+		return reasonNotLeader
+	case m.HasLostLease(now):
+		return reasonLeaseOver
+	case clientEpoch > m.epoch && m.refuseOldEpoch: // this copy may have missed writes
+		return reasonOldEpoch
 	}
-	fx.Fact(factServed, strconv.Itoa(b.epoch), strconv.Itoa(m.epoch))
-	if m.inPlace {
-		fx.Why("read-as-is", m.logText(len(m.log)), string(from))
-		fx.Send(from, readOK{b.id, m.log, m.logText(len(m.log))})
-		return m
-	}
-	fx.Why("read", m.logText(m.committed), strconv.Itoa(m.committed), strconv.Itoa(len(m.log)), string(from))
-	fx.Send(from, readOK{b.id, m.log[:m.committed], m.logText(m.committed)})
-	return m
+	return ""
 }

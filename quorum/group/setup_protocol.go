@@ -2,6 +2,7 @@ package group
 
 import (
 	_ "embed"
+	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -52,20 +53,21 @@ func Protocol() *engine.Protocol {
 	}
 }
 
+// build returns the nodes, the properties and the views of a group with the given configuration.
 func build(cfg engine.Config) (engine.Setup, error) {
 	s, err := newSettings(cfg)
 	if err != nil {
 		return engine.Setup{}, err
 	}
-	notation, format := recordNotation(labelSet(cfg.Labels))
+
 	return engine.Setup{
 		Nodes:      s.nodeSpecs(),
-		Facts:      []engine.Fact{{Kind: factLeads, Node: s.members[0], Key: "1", Value: "nothing"}},
+		Facts:      []engine.Fact{s.initialLeaderFact()},
 		Properties: s.properties(),
 		Status:     s.summarize,
 		Card:       s.observedCard,
-		Notation:   notation,
-		Format:     format,
+		Notation:   recordNotation(labelSet(cfg.Labels)),
+		Format:     formatCaptionArg,
 		Schema:     schema(),
 		Moot:       s.mootProperties(),
 		Needs:      s.needs(),
@@ -74,9 +76,26 @@ func build(cfg engine.Config) (engine.Setup, error) {
 			{ID: "views", Title: "each node's view", Draw: s.drawViews},
 		},
 		Notes:     s.configNotes(),
-		ClockTick: 1 + 99/int(max(1, s.lease)), // a lease outlasts three heartbeats
+		ClockTick: s.clockTick(),
 		Clockless: s.lease == 0,
 	}, nil
+}
+
+// initialLeaderFact returns the fact that the first leader starts its epoch with an empty log. That leader is never
+// elected, so no step records this fact for the properties to check.
+func (s *settings) initialLeaderFact() engine.Fact {
+	conf := s.initialConfig()
+	var emptyLog entries
+	return engine.Fact{Kind: factLeads, Node: conf.leader, Key: strconv.Itoa(conf.epoch), Value: emptyLog.String()}
+}
+
+// clockTick returns how much simulated time passes in one tick of the hosts' clocks. A lease lasts only a few clock
+// ticks, which keeps the state space small. The ticks are stretched so that heartbeats can renew it in time.
+func (s *settings) clockTick() int {
+	const minLeaseTime = 100 // in simulated time, where a heartbeat is sent every 30
+
+	leaseTicks := int(max(1, s.lease))                  // s.lease is 0 without leases
+	return (minLeaseTime + leaseTicks - 1) / leaseTicks // rounded up
 }
 
 func (s *settings) nodeSpecs() []engine.NodeSpec {

@@ -125,6 +125,10 @@ func validateNames(cfg engine.Config) error {
 	return nil
 }
 
+// isMirroredQueue reports whether the group replicates like RabbitMQ. HDFS and GFS push records too, but along a
+// chain and as in-place writes, respectively.
+func (s *settings) isMirroredQueue() bool { return s.push && !s.chain && !s.inPlace }
+
 func numberedIDs(prefix string, n int) []engine.NodeID {
 	out := make([]engine.NodeID, n)
 	for i := range out {

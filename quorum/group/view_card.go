@@ -9,6 +9,20 @@ import (
 	"synod/internal/subject"
 )
 
+// The room that the rows of a card usually need, in characters and lines.
+const (
+	memberCardWidth    = 22
+	memberCardLines    = 2
+	authorityCardWidth = 20
+	authorityCardLines = 1
+)
+
+// detailRank is the rank of a row that is left out before the unranked rows if a card is short of room.
+const detailRank = 1
+
+// noEpoch is the epoch of a message whose label is not coloured by any epoch.
+const noEpoch = 0
+
 func epochRow(epoch int) engine.Row {
 	return engine.Row{Label: "epoch", Field: "epoch", Text: strconv.Itoa(epoch), Tint: engine.Tint{Round: epoch}}
 }
@@ -46,34 +60,51 @@ func (m member) leaseRow(now int64) engine.Row {
 // Card shows the member's role and epoch, the ISR if it leads, and its log.
 func (m member) Card() engine.Card { return m.cardComparedTo(config{}) }
 
-// cardComparedTo returns the member's card. decided is the authority's configuration, which has a card of its own.
-// To avoid repetition, the leader and the in-sync set appear here only if the member's view differs from decided.
+// cardComparedTo returns the member's card: its role, its epoch, its log, and where its configuration disagrees
+// with decided, which is the authority's.
 func (m member) cardComparedTo(decided config) engine.Card {
-	c := engine.Card{State: m.stateWord(), Width: 22, Lines: 2}
-	if m.epoch > 0 {
+	c := engine.Card{State: m.stateWord(), Width: memberCardWidth, Lines: memberCardLines}
+	if m.isLeader() {
+		c.Tint = engine.Tint{Round: m.epoch}
+	}
+
+	if hasCopy := m.epoch > 0; hasCopy {
 		c.Rows = append(c.Rows, epochRow(m.epoch))
 	}
-	if unflushed := m.log[min(m.flushed, len(m.log)):]; len(unflushed) > 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "unflushed", Text: unflushed.describe(), Inline: true, Rank: 1})
+	if m.flushed < len(m.log) {
+		c.Rows = append(c.Rows, engine.Row{Label: "unflushed", Text: m.log[m.flushed:].describe(), Inline: true, Rank: detailRank})
 	}
+	if row, ok := m.disagreementRow(decided); ok {
+		c.Rows = append(c.Rows, row)
+	}
+	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: m.cardLog()})
+	return c
+}
 
-	followsFormerLeader := m.conf.leader != "" && m.conf.leader != m.id && m.conf.leader != decided.leader
+// disagreementRow returns a card row that shows how the member's configuration differs from decided, which is the
+// authority's: a leader's in-sync set, or a follower's leader. ok is false if there is nothing to show.
+func (m member) disagreementRow(decided config) (row engine.Row, ok bool) {
+	// For a chain (HDFS) and for in-place writes (GFS), the picture's links between the cards already show some of this.
+	linksShowInSync := m.chain || m.inPlace
+	linksShowLeader := m.chain
+
+	isFollower := m.conf.leader != "" && m.conf.leader != m.id
 	switch {
-	case m.isLeader():
-		c.Tint = engine.Tint{Round: m.epoch}
-		linksShowSet := m.chain || m.inPlace
-		if m.conf.inSync != decided.inSync && !linksShowSet {
-			c.Rows = append(c.Rows, engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: 1})
-		}
-	case followsFormerLeader && !m.chain:
-		c.Rows = append(c.Rows, engine.Row{Label: "follows", Text: string(m.conf.leader), Inline: true, Rank: 1})
+	case m.isLeader() && m.conf.inSync != decided.inSync && !linksShowInSync:
+		return engine.Row{Label: "in sync", Field: "in-sync", Text: m.formatSet(m.conf.inSync), Rank: detailRank}, true
+	case isFollower && m.conf.leader != decided.leader && !linksShowLeader:
+		return engine.Row{Label: "follows", Text: string(m.conf.leader), Inline: true, Rank: detailRank}, true
 	}
+	return engine.Row{}, false
+}
 
-	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: engine.Log{First: 1, Last: len(m.log), At: func(index int) engine.Entry {
+// cardLog returns the member's log for its card, with indexes from 1 and each record in the colour of its epoch.
+func (m member) cardLog() engine.Log {
+	entryAt := func(index int) engine.Entry {
 		r := m.log[index-1]
 		return engine.Entry{Text: r.value, Tint: engine.Tint{Round: r.epoch}, Committed: index <= m.committed}
-	}}})
-	return c
+	}
+	return engine.Log{First: 1, Last: len(m.log), At: entryAt}
 }
 
 // stateWord returns the member's role for the top edge of its card. A crash erases m.conf, while m.epoch is stored
@@ -96,29 +127,31 @@ func (m member) stateWord() string {
 		return "after " + string(m.predecessor())
 	case m.chain:
 		return "catching up"
-	case m.conf.inSync&m.setOf(m.id) == 0:
+	case !m.isInSync(m.id):
 		return "not in sync"
 	}
 	return "follower"
 }
 
-// Card shows the configuration that the authority has decided.
+// Card shows the configuration that the authority has decided. If room is short, optional rows are left out first,
+// and then details.
 func (a authority) Card() engine.Card {
 	epoch := epochRow(a.conf.epoch)
-	epoch.Rank = 1 // left out first, since the members show theirs
-	c := engine.Card{Width: 20, Lines: 1, Rows: []engine.Row{epoch}}
+	epoch.Rank = detailRank // the members' cards show an epoch too
+	c := engine.Card{Width: authorityCardWidth, Lines: authorityCardLines, Rows: []engine.Row{epoch}}
 	if !a.chain { // the links show the head of a chain
 		c.Rows = append(c.Rows, engine.Row{Label: "leader", Field: "leader", Text: leaderName(a.conf.leader), Inline: true})
 	}
 
 	inSync := engine.Row{Label: "in sync", Field: "in-sync", Text: a.formatSet(a.conf.inSync), Inline: true}
-	if isMirrored := a.push && !a.chain && !a.inPlace; isMirrored { // the status lists the set too, and mirrors have long names
+	if a.isMirroredQueue() {
+		// RabbitMQ's long node names make this row wide. It can be omitted, since the status line lists the set too.
 		inSync.Rank = subject.OptionalRank
 	}
 	c.Rows = append(c.Rows, inSync)
 
 	if a.eligible != 0 {
-		c.Rows = append(c.Rows, engine.Row{Label: "eligible as leader", Text: a.formatSet(a.eligible), Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "eligible as leader", Text: a.formatSet(a.eligible), Rank: detailRank})
 	}
 	return c
 }
@@ -190,8 +223,8 @@ func (m whereEnds) Chip() engine.Chip {
 	return engine.Chip{Name: "end of epoch " + strconv.Itoa(m.asked) + "?", Short: "end?", Reply: true, Tint: engine.Tint{Round: m.epoch}}
 }
 
-// Chip returns the label of a new configuration. It shows the part that matters in each mode: the pipeline (HDFS),
-// the chunk version (GFS), the leader (RabbitMQ), or the leader and the ISR (Kafka).
+// Chip returns the label of a new configuration. It shows the part that matters in the modelled system.
+// Where there are two wordings, the second is for a narrow label.
 func (m assign) Chip() engine.Chip {
 	inSync := m.formatSet(m.inSync)
 	leader := "leader " + string(m.leader)
@@ -200,15 +233,16 @@ func (m assign) Chip() engine.Chip {
 	}
 
 	switch {
-	case m.chain:
+	case m.chain: // HDFS: the members of the pipeline
 		return epochChip("config", m.epoch, inSync)
-	case m.inPlace:
+	case m.inPlace: // GFS: the epoch is the chunk version
 		version := "v" + strconv.Itoa(m.epoch)
 		return epochChip("config", m.epoch, version+", "+leader, version)
-	case m.push:
+	case m.push: // RabbitMQ
 		return epochChip("config", m.epoch, leader)
+	default: // Kafka
+		return epochChip("config", m.epoch, leader+", ISR "+inSync, leader)
 	}
-	return epochChip("config", m.epoch, leader+", ISR "+inSync, leader)
 }
 
 func (m epochEnd) Chip() engine.Chip {
@@ -218,14 +252,16 @@ func (m tooFar) Chip() engine.Chip { return epochChip("log ends", m.epoch, "at "
 func (m alter) Chip() engine.Chip {
 	return epochChip("alter ISR", m.epoch, m.describeChange(m.config.inSync, m.inSync))
 }
-func (recruit) Chip() engine.Chip        { return epochChip("add replica", 0) }
+func (recruit) Chip() engine.Chip        { return epochChip("add replica", noEpoch) }
 func (m discard) Chip() engine.Chip      { return epochChip("delete copy", m.epoch) }
 func (heartbeat) Chip() engine.Chip      { return engine.Chip{Name: "heartbeat", Quiet: true} }
-func (m clientAppend) Chip() engine.Chip { return payloadChip("append", 0, m.value) }
-func (clientRead) Chip() engine.Chip     { return epochChip("read", 0) }
-func (locate) Chip() engine.Chip         { return epochChip("locate", 0) }
-func (m appended) Chip() engine.Chip     { return epochChip("ok", 0, offsetDetails("at", m.offset)...) }
-func (m incomplete) Chip() engine.Chip   { return errorChip("failed", "at "+string(m.failed)) }
-func (m readOK) Chip() engine.Chip       { return payloadChip("reply", 0, m.log.describe()) }
-func (m refused) Chip() engine.Chip      { return errorChip("refused", "("+m.why+")") }
-func (m located) Chip() engine.Chip      { return epochChip("leader", 0, leaderName(m.config.leader)) }
+func (m clientAppend) Chip() engine.Chip { return payloadChip("append", noEpoch, m.value) }
+func (clientRead) Chip() engine.Chip     { return epochChip("read", noEpoch) }
+func (locate) Chip() engine.Chip         { return epochChip("locate", noEpoch) }
+func (m appended) Chip() engine.Chip {
+	return epochChip("ok", noEpoch, offsetDetails("at", m.offset)...)
+}
+func (m incomplete) Chip() engine.Chip { return errorChip("failed", "at "+string(m.failed)) }
+func (m readOK) Chip() engine.Chip     { return payloadChip("reply", noEpoch, m.log.describe()) }
+func (m refused) Chip() engine.Chip    { return errorChip("refused", "("+m.why+")") }
+func (m located) Chip() engine.Chip    { return epochChip("leader", noEpoch, leaderName(m.config.leader)) }

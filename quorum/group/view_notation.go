@@ -13,31 +13,32 @@ import (
 // recordsPattern matches consecutive records as fields and messages write them: "pear@1 fig@2".
 var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
-// recordNotation returns two functions that make a record such as "pear@1" readable. notation rewrites it as "pear
-// (epoch 1)" in any text, with the label set's word for an epoch. formatArg formats an argument of a caption.
-func recordNotation(labels engine.LabelSet) (notation func(string) string, formatArg func(w *engine.World, form, key, text string) string) {
-	word := engine.Reword("epoch", labels.Words)
-	spellOut := func(match string) string { return spellOutRecords(match, word) }
+// recordNotation returns a function that rewrites each record in a text for display: "pear@1" becomes
+// "pear (epoch 1)". The label set supplies the modelled system's word for an epoch.
+func recordNotation(labels engine.LabelSet) func(text string) string {
+	epochWord := engine.Reword("epoch", labels.Words)
+	spellOut := func(match string) string { return spellOutRecords(match, epochWord) }
 
-	notation = func(text string) string {
-		// A record that is the whole text is a cell of the state grid, and stays short.
-		if !strings.Contains(text, "@") || !strings.Contains(text, " ") {
+	return func(text string) string {
+		mayHaveRecords := strings.Contains(text, "@")
+		isSingleWord := !strings.Contains(text, " ") // such as a cell of the state grid, which must stay short
+		if !mayHaveRecords || isSingleWord {
 			return text
 		}
 		return recordsPattern.ReplaceAllStringFunc(text, spellOut)
 	}
+}
 
-	// A rule of the narration names the form in which it wants an argument.
-	formatArg = func(w *engine.World, form, _, text string) string {
-		switch form {
-		case "phrase":
-			return w.Reword(text, labelSet(w.System().Labels()).Words)
-		case "records":
-			return listValues(text)
-		}
-		return text
+// formatCaptionArg implements [engine.Setup.Format]. It formats an argument of a caption in the form that the
+// caption's rule declares in rules.txt.
+func formatCaptionArg(w *engine.World, form, _, text string) string {
+	switch form {
+	case "phrase": // prose gets the modelled system's terms: in GFS, "leader" becomes "primary"
+		return w.Reword(text, labelSet(w.System().Labels()).Words)
+	case "records": // "pear@1 tea@2" becomes "pear, tea"
+		return listValues(text)
 	}
-	return notation, formatArg
+	return text
 }
 
 // listValues rewrites "pear@1 tea@2" as "pear, tea". Captions leave the epochs of records to the picture, because

@@ -8,28 +8,34 @@ import (
 	"synod/engine"
 )
 
-// summarize reports why no append can complete, whether an acknowledged one may be lost, and how many
-// records have been acknowledged to clients.
+// summarize returns the items of the status line: why no append can complete, how safe the acknowledged records
+// are, and which members are in sync.
 func (s *settings) summarize(w *engine.World) (items []engine.Status) {
 	if long, short := s.findObstacle(w); long != "" {
 		items = append(items, engine.Status{Text: long, Short: short, Blocks: true})
 	}
+	items = s.appendDurabilityStatus(items, w)
+	return append(items, s.inSyncItem(w)...)
+}
 
-	// A loss replaces the warning that one may happen, and the count that would read as good news.
+// appendDurabilityStatus appends the status items about acknowledged records. If a record has been lost, only that
+// is reported: a warning would come too late, and a count would read as good news.
+func (s *settings) appendDurabilityStatus(items []engine.Status, w *engine.World) []engine.Status {
 	decided := w.Node(s.authority).(authority).conf
 	if value := findLostRecord(w, decided.leader); value != "" {
 		lacks := string(decided.leader) + " lacks "
-		items = append(items, engine.Status{Text: lacks + "acknowledged " + value, Short: lacks + value, Warn: true})
-		return append(items, s.inSyncItem(w)...)
+		return append(items, engine.Status{Text: lacks + "acknowledged " + value, Short: lacks + value, Warn: true})
 	}
 
-	if len(s.members) > 1 && decided.inSync.Size() == 1 && s.minInSync == 1 {
+	hasLostRedundancy := len(s.members) > 1 && decided.inSync.Size() == 1
+	acceptsSingleCopy := s.minInSync == 1
+	if hasLostRedundancy && acceptsSingleCopy {
 		items = append(items, engine.Status{Text: "only " + s.formatSet(decided.inSync) + " is in sync", Risk: true})
 	}
 	if n := w.Facts().Count(factAcked); n > 0 {
 		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
 	}
-	return append(items, s.inSyncItem(w)...)
+	return items
 }
 
 // maxScannedAcks bounds the search for a lost record, which runs for every frame.

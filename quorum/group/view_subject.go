@@ -39,18 +39,18 @@ func (member) EntryNumber(index int) string { return strconv.Itoa(index - 1) }
 // requests because its lease has expired.
 func (m member) HasLostLease(now int64) bool { return m.isLeader() && m.leaseExpired(now) }
 
-// Subject implements [subject.Source]. It returns what the picture adds to the logs in each mode: the pipeline
-// (HDFS), the primary's links (GFS), nothing (RabbitMQ), or the high watermark (Kafka).
+// Subject implements [subject.Source]. It returns what the picture adds to the logs in the modelled system.
 func (m member) Subject(w *engine.World) subject.Subject {
 	switch {
-	case m.chain:
+	case m.chain: // HDFS
 		return subject.Subject{Links: m.chainLinks(w)}
-	case m.inPlace:
+	case m.inPlace: // GFS
 		return subject.Subject{Links: m.primaryLinks(w)}
-	case m.push:
+	case m.push: // RabbitMQ
 		return subject.Subject{}
+	default: // Kafka
+		return subject.Subject{Position: m.highWatermark(w)}
 	}
-	return subject.Subject{Position: m.highWatermark(w)}
 }
 
 // newestLeader returns the running leader with the latest configuration, and whether there is one.
@@ -65,7 +65,8 @@ func (s *settings) newestLeader(w *engine.World) (newest member, found bool) {
 	return newest, found
 }
 
-// chainLinks returns the chain that its head is using, or else the one that the authority has decided.
+// chainLinks returns the links of the replication chain, from head to tail, as the newest leader sees it. If no
+// leader is running, it uses the authority's configuration.
 func (s *settings) chainLinks(w *engine.World) *subject.Links {
 	head, found := s.newestLeader(w)
 	if !found {
@@ -77,8 +78,8 @@ func (s *settings) chainLinks(w *engine.World) *subject.Links {
 		return links
 	}
 	order := head.chainOrder()
-	for i, next := range order[1:] {
-		links.Pairs = append(links.Pairs, [2]string{string(order[i]), string(next)})
+	for i := range len(order) - 1 {
+		links.Pairs = append(links.Pairs, [2]string{string(order[i]), string(order[i+1])})
 	}
 	return links
 }
@@ -99,7 +100,8 @@ func (s *settings) primaryLinks(w *engine.World) *subject.Links {
 	return links
 }
 
-// highWatermark returns the end of what the newest leader lets clients read.
+// highWatermark returns the marker that the picture draws after the last committed record of the newest leader.
+// The marker is empty if no leader is running.
 func (s *settings) highWatermark(w *engine.World) *subject.Position {
 	leader, found := s.newestLeader(w)
 	if !found {
