@@ -34,11 +34,22 @@ func newStrip() *engine.Strip {
 
 // drawFormula draws the consequences of the popular rule that a quorum is Q = n/k nodes.
 func (c *cluster) drawFormula(*engine.World, engine.NodeID) engine.Doc {
+	// Example values for the analysis of availability and load.
+	const (
+		nodeFailureProbability = 0.01
+		readFraction           = 0.5
+	)
+
 	n := len(c.nodes)
 	q := max(1, n/c.divisor)
-	doc := engine.Doc{engine.Text{{Text: fmt.Sprintf("Q = n/k = %d/%d is %d in whole nodes; k is a free parameter. With R = W = %d:", n, c.divisor, q, q)}}}
-	return append(doc, arithmetic.Question{
-		Reads: sets.Threshold(n, q), Writes: sets.Threshold(n, q), P: 0.01, Workload: arithmetic.Workload{Reads: 0.5},
-		Names: func(i int) string { return string(c.nodes[i]) },
-	}.Panel()...)
+	intro := fmt.Sprintf("Q = n/k = %d/%d is %d in whole nodes; k is a free parameter. With R = W = %d:", n, c.divisor, q, q)
+
+	question := arithmetic.Question{
+		Reads:    sets.Threshold(n, q),
+		Writes:   sets.Threshold(n, q),
+		P:        nodeFailureProbability,
+		Workload: arithmetic.Workload{Reads: readFraction},
+		Names:    func(i int) string { return string(c.nodes[i]) },
+	}
+	return append(engine.Doc{engine.Text{{Text: intro}}}, question.Panel()...)
 }
