@@ -245,24 +245,15 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 	rows = dropSummaryRows(rows, notes)
 	numeric := findNumericColumns(rows)
 
-	if which == allLegs {
+	if coversAllMessages := which == allLegs; coversAllMessages {
 		if all := seriesPerMessage(rows, headings, numeric); all != nil {
 			return all, nil
 		}
 	}
 
-	// One of several columns may only number the rows.
 	if len(numeric) > 1 {
-		for i, j := range numeric {
-			countsRows := i == 0 && isConsecutive(columnCells(rows, j))
-			if countsRows || indexHeading.MatchString(headings[j].text) {
-				notes.indexColumn = j + 1 // the user counts columns from 1
-				numeric = slices.Delete(numeric, i, i+1)
-				break
-			}
-		}
+		numeric = dropIndexColumn(rows, headings, numeric, notes)
 	}
-
 	switch {
 	case len(numeric) == 0:
 		return nil, rows[0][0].notANumberError()
@@ -276,10 +267,23 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 	if err := rejectIndexColumn(headings[column], times); err != nil {
 		return nil, err
 	}
-	if len(rows[0]) > 1 {
+	if len(rows[0]) > 1 { // tell the user which column was chosen
 		notes.column = headings.columnName(column)
 	}
-	return []series{{which, times, headings.headingUnit(column)}}, nil
+	return []series{{which: which, cells: times, unit: headings.headingUnit(column)}}, nil
+}
+
+// dropIndexColumn removes from columns the first one that only numbers the rows, if any, and records it in notes.
+// Such a column is recognized by its heading or, if it is the leftmost, by its consecutive numbers.
+func dropIndexColumn(rows []row, headings row, columns []int, notes *parseNotes) []int {
+	for i, column := range columns {
+		countsRows := i == 0 && isConsecutive(columnCells(rows, column))
+		if countsRows || indexHeading.MatchString(headings[column].text) {
+			notes.indexColumn = column + 1 // the user counts columns from 1
+			return slices.Delete(columns, i, i+1)
+		}
+	}
+	return columns
 }
 
 // findNumericColumns returns the indices of the columns that have more numbers than words.
@@ -301,16 +305,24 @@ func findNumericColumns(rows []row) (columns []int) {
 	return columns
 }
 
-// seriesPerMessage returns a series for each of the columns, or nil unless all their headings name messages.
+// seriesPerMessage returns one series of latencies for each of the given columns, in a table whose headings name
+// the measured messages, such as "W" for writes and "A" for acks. It returns nil if any heading is something else.
 func seriesPerMessage(rows []row, headings row, columns []int) (all []series) {
 	for _, j := range columns {
-		legs := strings.ToUpper(headings[j].text)
-		if legs == "" || strings.Trim(legs, allLegs) != "" {
+		heading := strings.ToUpper(headings[j].text)
+		if !namesMessages(heading) {
 			return nil
 		}
-		all = append(all, series{legs, columnCells(rows, j), 0})
+		all = append(all, series{which: heading, cells: columnCells(rows, j)})
 	}
 	return all
+}
+
+// namesMessages reports whether a heading, such as "W" or "ARS", consists only of the letters for the four messages
+// (legs) of the WARS model: write, ack, read and response.
+func namesMessages(heading string) bool {
+	isOtherCharacter := func(r rune) bool { return !strings.ContainsRune(allLegs, r) }
+	return heading != "" && !strings.ContainsFunc(heading, isOtherCharacter)
 }
 
 // columnName names column j for a message, with its heading if it has one.
