@@ -103,7 +103,8 @@ type loadProgram struct {
 // epsilon is the tolerance for comparisons with zero.
 const epsilon = 1e-10
 
-// solve returns the strategy with the least load.
+// solve returns the strategy with the least load, by the simplex method. The variables of the linear program are the
+// share of each read quorum, then the share of each write quorum, and then the load.
 func (p *loadProgram) solve() (Strategy, error) {
 	loadColumn := len(p.reads) + len(p.writes)
 	solution, err := p.buildTableau(loadColumn).minimize(loadColumn, p.initialBasis())
@@ -135,7 +136,8 @@ func (p *loadProgram) buildTableau(loadColumn int) tableau {
 	quorums := slices.Concat(p.reads, p.writes)
 	for node, row := range t[:p.n] {
 		for j, q := range quorums {
-			row[j] = p.w.nodeLoad(q, node, j < len(p.reads))
+			isRead := j < len(p.reads)
+			row[j] = p.w.nodeLoad(q, node, isRead)
 		}
 		row[loadColumn] = -1
 		row[firstSlack+node] = 1
