@@ -9,8 +9,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// DescribeFate implements [progress.FateSource]: it says what follows if an acceptor has lost a vote or a
-// promise.
+// DescribeFate implements [progress.FateSource] for the whole cluster. It warns if any acceptor has forgotten
+// a vote or a promise. before and after are the states around one fault or repair, such as a crash. No
+// acceptor votes in such a step, so a vote that has changed was lost.
 func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 	for _, id := range a.c.acceptors {
 		was := before.Node(id).(acceptor)
@@ -42,13 +43,15 @@ func (c *cluster) describeLostVote(w *engine.World, value string) string {
 		survival = "No acceptor has a vote for " + value + " now"
 	}
 
-	isChosen := card.LatestChosen(w, "").Value == value
+	isChosen := card.LatestChosen(w).Value == value
+	others := c.acceptors.All() &^ holders
+	othersFormQuorum := c.quorum1.Has(others)
 	switch {
 	case !isChosen:
 		return survival + ". The lost vote may still be counted, which puts agreement at risk."
 	case holders == 0:
 		return survival + ", so a second value can be chosen."
-	case c.quorum1.Has(c.acceptors.All() &^ holders):
+	case othersFormQuorum:
 		return fmt.Sprintf("%s survives only on %s, so a quorum can miss it and choose a second value.", value, names)
 	}
 	return survival + ", so every quorum still reports it."

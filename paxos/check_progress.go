@@ -50,28 +50,33 @@ func (c *cluster) diagnoseQuorum(w *engine.World) []string {
 func (c *cluster) diagnosePreemption(w *engine.World) []string {
 	var out []string
 	for _, id := range c.activeProposers(w) {
-		if lost := c.findPreempting(w, id); lost != 0 {
+		if preempting := c.findPreempting(w, id); preempting.Size() > 0 {
 			tried := w.Node(id).(proposer).tried
-			out = append(out, fmt.Sprintf("ballot %s of %s is preempted: %s promised %s", tried, id, c.acceptors.Names(lost), c.highestPromise(w, lost)))
+			higher := c.highestPromise(w, preempting)
+			out = append(out, fmt.Sprintf("ballot %s of %s is preempted: %s promised %s", tried, id, c.acceptors.Names(preempting), higher))
 		}
 	}
 	return out
 }
 
-// findPreempting returns the acceptors that a proposer's ballot has lost: they have not voted in it, and have
-// promised a higher one. It returns none if the others are still a quorum.
-func (c *cluster) findPreempting(w *engine.World, id engine.NodeID) (lost set) {
+// findPreempting returns the acceptors that keep the ballot of proposer id from winning: they have promised a
+// higher ballot without voting in this one. The set is empty if the other acceptors still form a quorum.
+func (c *cluster) findPreempting(w *engine.World, id engine.NodeID) (refusing set) {
 	tried := w.Node(id).(proposer).tried
 	for _, a := range c.acceptors {
-		if tried.Less(w.Node(a).(acceptor).promised) && votes.Of(w.Facts(), a, tried.String()) == nil {
-			lost |= c.acceptors.Bit(a)
+		if promised := w.Node(a).(acceptor).promised; !tried.Less(promised) {
+			continue
+		}
+		if hasVoted := votes.Of(w.Facts(), a, tried.String()) != nil; !hasVoted {
+			refusing |= c.acceptors.Bit(a)
 		}
 	}
 
-	if c.quorum2.Has(c.acceptors.All() &^ lost) {
+	others := c.acceptors.All() &^ refusing
+	if othersFormQuorum := c.quorum2.Has(others); othersFormQuorum {
 		return 0
 	}
-	return lost
+	return refusing
 }
 
 // describeWaits returns, with retry switched off, a status item for each proposer that waits for

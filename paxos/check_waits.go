@@ -21,7 +21,8 @@ var (
 	voteNoun    = progress.Noun{One: "vote", Many: "votes"}
 )
 
-// Progress implements [progress.Source].
+// Progress implements [progress.Source] for the whole cluster. The report covers what is chosen, who can reach
+// a quorum, and which replies each proposer and learner still waits for.
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
 	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w), MayDecideAgain: mayChooseAgain(w)}
@@ -39,7 +40,7 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 	// Look ahead: the Accepts in flight may choose the first value, even if their proposer is gone.
 	end, _ := drainVotes(w)
 	if end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
-		r.Decidable = card.LatestChosen(end, "").Value + " can still be chosen, by the Accepts in flight."
+		r.Decidable = card.LatestChosen(end).Value + " can still be chosen, by the Accepts in flight."
 	}
 	return r
 }
@@ -51,32 +52,35 @@ func mayChooseAgain(w *engine.World) bool {
 		w.System().Lacks(oneValue) // a safety rule is off, or quorums need not overlap
 }
 
-// describeDecision names the one chosen value and the learners that do not know it, or returns "".
+// describeDecision returns a sentence such as "fig stays chosen, but L1 has not learned it." It returns ""
+// unless exactly one value is chosen.
 func (c *cluster) describeDecision(w *engine.World) string {
-	if chosen := card.ChosenStatus(w); len(chosen) != 1 || !chosen[0].Good {
+	chosen := card.ChosenValues(w)
+	if len(chosen) != 1 {
 		return ""
 	}
-	state := " stays chosen"
+
+	sentence := chosen[0] + " stays chosen"
 	if mayChooseAgain(w) {
-		state = " has been chosen"
+		sentence = chosen[0] + " has been chosen"
 	}
-	ignorant := slices.DeleteFunc(slices.Clone(c.learners), func(id engine.NodeID) bool { return w.Node(id).(learner).learnt != "" })
-	if len(ignorant) > 0 {
-		state += fmt.Sprintf(", but %s %s not learned it", prose.List(card.Names(w, ignorant)), prose.Plural(len(ignorant), "has", "have"))
+
+	var unaware []string
+	for _, id := range c.learners {
+		if w.Node(id).(learner).learnt == "" {
+			unaware = append(unaware, card.Name(w, id))
+		}
 	}
-	return card.LatestChosen(w, "").Value + state + "."
+	if len(unaware) > 0 {
+		sentence += fmt.Sprintf(", but %s %s not learned it", prose.List(unaware), prose.Plural(len(unaware), "has", "have"))
+	}
+	return sentence + "."
 }
 
 // proposerWait describes which replies a proposer still needs in its current phase, and whether they can arrive.
 func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait {
 	p := w.Node(id).(proposer)
-
-	// Look ahead, to the state in which all messages of its ballot have arrived.
-	end, delivered := w.Drain(func(m *engine.Message) bool {
-		// An acceptor that always answers also replies to the Prepare of an earlier ballot.
-		isAnsweredAnyway := m.Kind == kindPrepare && c.acceptance.Answer == ballot.Always
-		return (m.From == id || m.To == id) && (m.Key == p.tried.String() || isAnsweredAnyway)
-	})
+	end, delivered := c.previewBallot(w, id, p.tried)
 	finalPhase := end.Node(id).(proposer).phase
 
 	wait := c.countPhaseReplies(id, p, delivered)
@@ -97,10 +101,27 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 	if lack := c.findShortfall(w, id); lack != nil {
 		wait.Obstacle = lack.String()
 	}
-	if lost := c.findPreempting(w, id); lost != 0 && c.acceptance.CheckPromise {
-		wait.Preempted = card.DescribePreemption(w, id, c.acceptors.List(lost))
+	honoursPromises := c.acceptance.CheckPromise
+	if preempting := c.findPreempting(w, id); honoursPromises && preempting.Size() > 0 {
+		wait.Preempted = card.DescribePreemption(w, id, c.acceptors.List(preempting))
 	}
 	return wait
+}
+
+// previewBallot returns the state in which proposer id's requests in ballot n and the replies to them have all
+// arrived, and the messages delivered on the way there.
+func (c *cluster) previewBallot(w *engine.World, id engine.NodeID, n Ballot) (end *engine.World, delivered []*engine.Message) {
+	// In this variant an acceptor answers every Prepare with its current promise, so even the Prepare of an
+	// earlier ballot can bring a promise for n.
+	answersEveryPrepare := c.acceptance.Answer == ballot.Always
+
+	return w.Drain(func(m *engine.Message) bool {
+		if m.From != id && m.To != id {
+			return false
+		}
+		isInBallot := m.Key == n.String()
+		return isInBallot || (answersEveryPrepare && m.Kind == kindPrepare)
+	})
 }
 
 // countPhaseReplies counts the promises or votes that proposer p still needs in its current phase, and lists
@@ -140,27 +161,26 @@ func countMissing(s set, quorum sets.System) int {
 }
 
 // learnerWaits describes, for each running learner that has no value yet, whether the messages in flight are
-// enough for it to learn one. Where possible, it also counts the votes that the learner still needs.
+// enough for it to learn one.
 func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
-	end, delivered := drainVotes(w)
-
-	// A vote from the learner's own host is never in flight, so a count of the coming votes would miss it.
-	hasHostPerNode := len(w.System().Hosts()) == len(w.System().Nodes())
-	isCountable := c.needsQuorums() && hasHostPerNode
+	end, delivered := drainVotes(w) // look ahead, to the state in which those messages have arrived
 
 	for _, id := range c.learners {
 		l := w.Node(id).(learner)
 		if !w.Up(id) || l.learnt != "" {
 			continue
 		}
-		wait := progress.Wait{Node: string(id), Goal: "learn the value", Otherwise: "Only the votes of another ballot can tell it."}
-		wait.IsPassive = true
-		wait.CanFinish = end.Node(id).(learner).learnt != ""
 
-		// One count can describe the wait only if all votes are for the same proposal.
-		vote, isSole := l.findSoleVote(delivered)
-		hearsFromAcceptors := c.directLearners.Bit(id) != 0
-		if isSole && isCountable && hearsFromAcceptors {
+		wait := progress.Wait{
+			Node:      string(id),
+			Goal:      "learn the value",
+			Otherwise: "Only the votes of another ballot can tell it.",
+			IsPassive: true, // no request depends on a learner
+			CanFinish: end.Node(id).(learner).learnt != "",
+		}
+
+		// If all votes are for the same proposal, name its value and count the missing votes.
+		if vote, isSole := l.findSoleVote(delivered); isSole && c.canCountVotesFor(w, id) {
 			heard := l.tallyOf(vote).voters
 			wait.Goal = "learn " + vote.Value
 			wait.Reply = voteNoun
@@ -174,6 +194,17 @@ func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
 		waits = append(waits, wait)
 	}
 	return waits
+}
+
+// canCountVotesFor reports whether counting the votes in flight shows how close learner id is to learning a value.
+func (c *cluster) canCountVotesFor(w *engine.World, id engine.NodeID) bool {
+	// A vote from the learner's own host is never in flight, so the count would miss it.
+	hasHostPerNode := len(w.System().Hosts()) == len(w.System().Nodes())
+
+	// Other learners get no votes. A distinguished learner tells them the value.
+	receivesVotes := slices.Contains(c.directLearners, id)
+
+	return c.needsQuorums() && hasHostPerNode && receivesVotes
 }
 
 // isCutOff reports whether cut links keep the votes of every quorum from a learner that counts votes.
@@ -287,7 +318,7 @@ func (c *cluster) findShortfall(w *engine.World, id engine.NodeID) *progress.Sho
 
 	tooFewReached := c.shortfallAmong(w, c.acceptors.Linked(w, id))
 	if tooFewReached != nil {
-		tooFewReached.Asker = card.Name(w, id)
+		tooFewReached.Asker = card.Name(w, id) // the text becomes "P1 reaches only A1" instead of "Only A1 is up"
 	}
 	return tooFewReached
 }
@@ -318,7 +349,8 @@ func (c *cluster) shortfallAmong(w *engine.World, available set) *progress.Short
 	}
 }
 
-// harderQuorum returns the quorum of the phase that needs more acceptors besides the available ones.
+// harderQuorum returns the quorum system of the phase that the available acceptors are further from
+// completing, and its name. Phase 1 counts only if proposers run it, and then wins a tie.
 func (c *cluster) harderQuorum(available set) (quorum sets.System, name string) {
 	failsPhase1 := c.prepareFirst && !c.quorum1.Has(available)
 	if failsPhase1 && countMissing(available, c.quorum1) >= countMissing(available, c.quorum2) {
@@ -357,14 +389,15 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	case unable != nil:
 		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
 		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
-	case len(w.Cuts()) > 0 || up == c.acceptors.All():
+	case len(w.Cuts()) > 0 || up == c.acceptors.All(): // every proposer is able, despite any cut links
 		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
-	default:
+	default: // the only faults are crashes, so name the surviving acceptors
 		r.Capacity = fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
 	}
 }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. It explains why the proposer can do without the lost reply m,
+// or returns "" if the reply might have counted. A message's Key is its ballot.
 func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
 	switch {
 	case m.Kind == kindNack:
@@ -377,11 +410,15 @@ func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
 	return ""
 }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. It explains why the lost request m would have been useless, or
+// returns "" if the request might have helped its ballot.
 func (a acceptor) DescribeLoss(w *engine.World, m *engine.Message) string {
-	if c := a.c.acceptance; c.CheckPromise && ballot.Parse(m.Key).Less(a.promised) {
-		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", card.Name(w, m.To), w.System().Protocol().Named(a.promised.String()))
+	wouldRefuse := a.c.acceptance.CheckPromise && ballot.Parse(m.Key).Less(a.promised)
+	if wouldRefuse {
+		promised := w.System().Protocol().Named(a.promised.String())
+		return fmt.Sprintf("%s has promised %s, so it would have refused anyway.", card.Name(w, m.To), promised)
 	}
+
 	if m.Kind == kindPrepare && !w.Up(m.From) {
 		return card.Name(w, m.From) + " is down, so it has abandoned that ballot."
 	}

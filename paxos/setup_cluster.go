@@ -161,37 +161,75 @@ func (c *cluster) missingAssumptions(cfg engine.Config, start startState) (out [
 	return out
 }
 
-// missingGuarantees returns the guarantees that this configuration does not provide.
-func (c *cluster) missingGuarantees() (out []string) {
-	_, _, disjoint := sets.Apart(c.quorum1, c.quorum2)
-	if disjoint {
-		out = append(out, meetingQuorums)
+// missingGuarantees returns the guarantees of Paxos that the user has given up, by switching rules off or by
+// choosing quorums that need not overlap. The narration must not claim these guarantees.
+func (c *cluster) missingGuarantees() (missing []string) {
+	_, _, canBeDisjoint := sets.Apart(c.quorum1, c.quorum2)
+	if canBeDisjoint {
+		missing = append(missing, meetingQuorums)
 	}
 
+	// The votes that are reported in Phase 1 must reveal every value that may have been chosen.
+	hasSoundReports := !canBeDisjoint && c.usesEachBallotOnce() && c.keepsPromisesAndVotes() && c.countsPromisesCorrectly()
+	if !hasSoundReports {
+		missing = append(missing, soundReports)
+	}
+
+	// A node that counts enough votes to consider a value chosen must be right.
+	hasSoundCounts := c.usesEachBallotOnce() && c.countsVotesCorrectly()
+	if !hasSoundCounts {
+		missing = append(missing, soundCounts)
+	}
+
+	// Only one value is chosen if every later proposer finds that value and proposes it again.
+	choosesOneValue := hasSoundReports && c.proposesHighestVote()
+	if !choosesOneValue {
+		missing = append(missing, oneValue)
+	}
+	return missing
+}
+
+// usesEachBallotOnce reports whether the configuration rules out two proposals in the same ballot.
+func (c *cluster) usesEachBallotOnce() bool {
 	// Proposers may share ballots if only one can finish Phase 1: an acceptor promises a ballot
 	// once, and any two majorities have an acceptor in common.
-	a := c.acceptance
-	hasOneOwner := c.uniqueBallots || (a.Answer == ballot.Strict && c.quorum1.String() == "majority")
-	usesBallotOnce := hasOneOwner && c.persistTried
+	promisesOnce := c.acceptance.Answer == ballot.Strict
+	hasOneOwner := c.uniqueBallots || (promisesOnce && c.quorum1.String() == "majority")
 
-	keepsPromises := a.CheckPromise && c.persistPromise
-	keepsVotes := (a.RaiseOnAccept || a.KeepHighestVote) && c.persistVote && c.twoBallots
-	hearsQuorum := !disjoint && c.freshPromises && c.countOnce
-	hasSoundReports := usesBallotOnce && keepsPromises && keepsVotes && hearsQuorum
-	if !hasSoundReports {
-		out = append(out, soundReports)
-	}
+	// A proposer that forgets its last ballot in a crash may use that ballot again.
+	return hasOneOwner && c.persistTried
+}
 
-	countsVotes := c.quorumOfVotes && c.countPerBallot && c.countOnce
-	if !usesBallotOnce || !countsVotes {
-		out = append(out, soundCounts)
-	}
+// keepsPromisesAndVotes reports whether the enabled rules make an acceptor honour its promise and report its
+// highest vote, even after a crash.
+func (c *cluster) keepsPromisesAndVotes() bool {
+	rules := c.acceptance
+	return rules.CheckPromise && // it refuses to vote below its promise
+		(rules.RaiseOnAccept || rules.KeepHighestVote) && // either keeps a lower vote from replacing a higher one
+		c.twoBallots && // it stores the ballot of its vote separately from the promised ballot
+		c.persistPromise && c.persistVote
+}
 
-	followsReports := c.prepareFirst && c.adoptHighestVote && c.compareBallots && c.ballotsBeforeCounts
-	if !hasSoundReports || !followsReports {
-		out = append(out, oneValue)
-	}
-	return out
+// countsPromisesCorrectly reports whether the enabled rules make a proposer wait for a real quorum of promises.
+func (c *cluster) countsPromisesCorrectly() bool {
+	return c.freshPromises && // promises for its earlier ballots do not count
+		c.countOnce // nor do duplicates
+}
+
+// countsVotesCorrectly reports whether the enabled rules make a node wait for a real quorum of votes.
+func (c *cluster) countsVotesCorrectly() bool {
+	return c.quorumOfVotes && // the first vote is not enough
+		c.countPerBallot && // votes in different ballots do not add up
+		c.countOnce // duplicates do not count
+}
+
+// proposesHighestVote reports whether the enabled rules make a proposer adopt the value of the highest vote
+// that the acceptors report in Phase 1.
+func (c *cluster) proposesHighestVote() bool {
+	return c.prepareFirst && // it runs Phase 1
+		c.adoptHighestVote && // it prefers a reported value to its client's
+		c.compareBallots && // it does not simply take the first reported vote
+		c.ballotsBeforeCounts // nor the most frequent value
 }
 
 // newAcceptorRules returns the acceptor guards for the configured variant and switches.

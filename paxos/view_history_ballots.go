@@ -24,6 +24,13 @@ type ballotTable struct {
 // maxOldColumns is the number of attempts that a table has apart from those that it refers to.
 const maxOldColumns = 10
 
+// The forms of a column, one for each of the chart's levels of detail.
+const (
+	widestForm    = 0
+	narrowForm    = 2
+	narrowestForm = chart.Details - 1
+)
+
 // Chart implements [chart.Observer].
 func (h *history) Chart(w *engine.World, q chart.Query) *chart.Chart {
 	t := &ballotTable{history: h, Query: q, w: w}
@@ -139,29 +146,38 @@ func (t *ballotTable) rank(a *attempt) chart.Rank {
 	return chart.Old
 }
 
-// legend returns the footnotes for one ballot's column of the history table. The column gets narrower as detail
-// rises from 0, and the footnotes supply what its cells then leave out.
-func (t *ballotTable) legend(a *attempt, detail int) (sentences []string) {
-	omitsAwaitedVotes := detail > 0
-	omitsVerb := detail >= 2
+// legend returns the footnotes for one ballot's column of the history table. They supply what the cells leave
+// out in the given form of the column.
+func (t *ballotTable) legend(a *attempt, form int) (sentences []string) {
+	omitsAwaitedVotes := form != widestForm
 	if omitsAwaitedVotes && a.id == t.current && t.Violations == nil {
 		sentences = t.describeAwaitedVotes(a)
 	}
 
-	isInPhase1 := a.value == ""
-	for k, r := range a.responses {
-		hasVoted := r.vote.outcome == granted
-		if hasVoted && omitsVerb {
-			sentences = append(sentences, `A value alone means "accepted".`)
-		}
+	omitsVerb := form == narrowForm || form == narrowestForm
+	hasVotes := slices.ContainsFunc(a.responses, func(r response) bool { return r.vote.outcome == granted })
+	if omitsVerb && hasVotes {
+		sentences = append(sentences, `A value alone means "accepted".`)
+	}
 
-		isVoteNumbered := hasVoted && t.ordinal(k, r.vote, detail) != ""
-		isPromiseNumbered := isInPhase1 && t.ordinal(k, r.promise, detail) != ""
-		if isVoteNumbered || isPromiseNumbered {
-			sentences = append(sentences, "1st, 2nd: the order in time.")
-		}
+	if t.hasNumberedCell(a, form) {
+		sentences = append(sentences, "1st, 2nd: the order in time.")
 	}
 	return sentences
+}
+
+// hasNumberedCell reports whether a ballot's column marks a vote with an ordinal, such as "2nd". While the
+// ballot is in Phase 1, the column shows promises, so those are checked too.
+func (t *ballotTable) hasNumberedCell(a *attempt, form int) bool {
+	isInPhase1 := a.value == ""
+	for row, r := range a.responses {
+		isVoteNumbered := r.vote.outcome == granted && t.ordinal(row, r.vote, form) != ""
+		isPromiseNumbered := isInPhase1 && t.ordinal(row, r.promise, form) != ""
+		if isVoteNumbered || isPromiseNumbered {
+			return true
+		}
+	}
+	return false
 }
 
 // numberedSteps returns the sorted steps of acceptor k's promises and votes, or nil if reading its row
@@ -205,42 +221,50 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 }
 
 // describeProposal returns the lines of a column's heading, such as "ballot 2.P2", "adopts fig" and
-// "wanted pear". detail runs from 0, the widest form, to the narrowest.
-func (t *ballotTable) describeProposal(a *attempt, detail int) []chart.Text {
-	name := chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)}
-	title := chart.Say(chart.Plain, chart.Pick(detail, "ballot", "ballot", "ballot", "")).With(name)
-	if a.ballot.By == "" && a.proposer != "" { // the ballot is a bare number, which does not name its proposer
-		title = title.And(chart.Plain, "of "+t.name(a.proposer))
+// "wanted pear". form selects how wide the column is.
+func (t *ballotTable) describeProposal(a *attempt, form int) []chart.Text {
+	lines := []chart.Text{t.columnTitle(a, form)}
+	if hasProposed := a.value != ""; hasProposed {
+		return append(lines, t.describeProposedValue(a, form)...)
 	}
-
-	if a.value == "" { // nothing is proposed yet
-		if a.wanted == "" {
-			return []chart.Text{title}
-		}
-		return []chart.Text{title, chart.Say(chart.Faint, "wants "+a.wanted)}
+	if isClientValueKnown := a.wanted != ""; isClientValueKnown {
+		return append(lines, chart.Say(chart.Faint, "wants "+a.wanted))
 	}
+	return lines
+}
 
-	return append([]chart.Text{title}, t.describeProposedValue(a, detail)...)
+// columnTitle names a ballot in its proposer's colour: "ballot 2.P2", or "ballot 2 of P2" if ballots are bare numbers.
+func (t *ballotTable) columnTitle(a *attempt, form int) (title chart.Text) {
+	if form != narrowestForm {
+		title = chart.Say(chart.Plain, "ballot")
+	}
+	title = title.With(chart.Span{Text: t.ballotName(a.ballot), Owner: string(a.proposer)})
+
+	if isBareNumber := a.ballot.By == ""; isBareNumber && a.proposer != "" {
+		title = title.With(chart.Span{Text: "of " + t.name(a.proposer), Style: chart.Plain})
+	}
+	return title
 }
 
 // describeProposedValue returns at most two lines on a ballot's value and its origin, such as "adopts fig" and
-// "wanted pear". detail runs from 0, the widest form, to the narrowest.
-func (t *ballotTable) describeProposedValue(a *attempt, detail int) []chart.Text {
-	verb, remark := a.explainValue(detail)
+// "wanted pear". form selects how wide the column is.
+func (t *ballotTable) describeProposedValue(a *attempt, form int) []chart.Text {
+	verb, remark := a.explainValue(form)
 	if breaksRules := t.isDeviation(a.proposedAt, a.proposer); breaksRules {
 		proposal := chart.Say(chart.Bad, "proposes "+a.value)
-		return []chart.Text{t.markDeviation(proposal, a.proposedAt, a.proposer, detail), remark}
+		return []chart.Text{t.markDeviation(proposal, a.proposedAt, a.proposer, form), remark}
 	}
 
-	// Highlight the ballots that have handed on the current value.
+	// Highlight the path of ballots that have handed on the current value.
+	isOnPath := slices.Contains(t.path, a)
 	tone := chart.Plain
-	if slices.Contains(t.path, a) {
+	if isOnPath {
 		tone = chart.Lit
 	}
 
-	// The narrowest form has room for the remark only if that points out a mistake.
+	// The narrowest form drops the remark, unless the remark points out a mistake.
 	isMistake := remark != nil && remark[0].Tone() == chart.Bad
-	if detail == chart.Details-1 && !isMistake {
+	if form == narrowestForm && !isMistake {
 		if a.hasCrashed { // the second line is needed for "P1 crashed"
 			return []chart.Text{chart.Say(tone, verb+" "+a.value)}
 		}
@@ -248,28 +272,33 @@ func (t *ballotTable) describeProposedValue(a *attempt, detail int) []chart.Text
 	}
 
 	proposal := chart.Span{Text: verb + " " + a.value, Style: tone}
-	if tone == chart.Lit && a.isAdoption() {
+	if isOnPath && a.isAdoption() {
 		proposal.Style |= chart.Filled
 	}
 	return []chart.Text{{proposal}, remark}
 }
 
 // explainValue returns the verb for a proposal, and a remark on where its value comes from, which may be nil.
-func (a *attempt) explainValue(detail int) (verb string, remark chart.Text) {
+// form picks one of the remark's wordings, which are listed from the widest to the narrowest.
+func (a *attempt) explainValue(form int) (verb string, remark chart.Text) {
+	hasReportedVote := a.picked.Cast()
+	isClientValueKnown := a.wanted != "" // unknown for a ballot that began before the run
+	skippedPhase1 := a.quorum.Size() == 0
+
 	switch {
 	case a.isAdoption() && a.wanted != a.value:
-		although := chart.Pick(detail, "although its client wanted ", "although it wanted ", "wanted ")
+		although := chart.Pick(form, "although its client wanted ", "although it wanted ", "wanted ")
 		return "adopts", chart.Say(chart.Faint, although+a.wanted)
 	case a.isAdoption():
 		return "adopts", nil
-	case a.picked.Cast(): // a vote was reported, and the proposer has not adopted it
-		return "proposes", chart.Say(chart.Bad, chart.Pick(detail, "ignores the reported ", "ignores ")+a.picked.Value)
-	case a.wanted == "":
+	case hasReportedVote:
+		return "proposes", chart.Say(chart.Bad, chart.Pick(form, "ignores the reported ", "ignores ")+a.picked.Value)
+	case !isClientValueKnown:
 		return "proposes", nil
-	case a.quorum == 0:
-		return "proposes", chart.Say(chart.Bad, chart.Pick(detail, "without Phase 1", "no Phase 1"))
+	case skippedPhase1:
+		return "proposes", chart.Say(chart.Bad, chart.Pick(form, "without Phase 1", "no Phase 1"))
 	}
-	return "proposes", chart.Say(chart.Faint, chart.Pick(detail, "its client's value", "own value"))
+	return "proposes", chart.Say(chart.Faint, chart.Pick(form, "its client's value", "own value"))
 }
 
 // lanes returns the promises and the votes of an attempt. With less detail, each acceptor has only its

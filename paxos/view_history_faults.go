@@ -87,20 +87,26 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 	}
 	receiver = t.name(to)
 
-	key := a.ballot.String()
-	carriesValue := kind == kindAccept || kind == kindAccepted
-	flight := t.w.Flight()
-	i := slices.IndexFunc(flight, func(e engine.Envelope) bool {
-		return e.From == from && e.To == to && e.Kind == kind && e.Key == key && (!carriesValue || e.Text == a.value)
-	})
-
-	switch {
-	case i >= 0:
-		return t.transitOf(flight[i]), receiver, true
-	case isDropped:
+	// Search the network first: a copy of a dropped message may still be on its way.
+	for _, e := range t.w.Flight() {
+		if e.From == from && e.To == to && e.Kind == kind && a.ownsMessage(e) {
+			return t.transitOf(e), receiver, true
+		}
+	}
+	if isDropped {
 		return chart.Lost, receiver, true
 	}
 	return 0, "", false
+}
+
+// ownsMessage reports whether e carries the attempt's ballot and, in Phase 2, its value. The value matters
+// because a ballot can be used twice if a safety rule is off.
+func (a *attempt) ownsMessage(e engine.Envelope) bool {
+	if e.Key != a.ballot.String() {
+		return false
+	}
+	carriesValue := e.Kind == kindAccept || e.Kind == kindAccepted
+	return !carriesValue || e.Text == a.value
 }
 
 // transitOf returns what holds up a message that is in the network, or InFlight if nothing does.

@@ -183,17 +183,19 @@ func describeSilence(chosen, later *attempt, k int) string {
 // noteLaterQuorums returns the notes below the history table that answer the question "Can the Phase 1 quorum
 // of a later ballot miss the chosen value?".
 func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
-	rival := t.find(func(a *attempt) bool {
-		return !a.ballot.Less(chosen.ballot) && a.value != "" && a.value != chosen.value
-	})
-	if rival >= 0 { // a quorum has missed it already
-		a := t.attempts[rival]
-		danger := chart.Say(chart.Bad, chosen.value+" is chosen, but ballot "+t.ballotName(a.ballot)+" proposes "+a.value+".")
-		return append([]chart.Forms{{danger}}, t.noteMiss(chosen, a)...)
+	contradictsChosen := func(a *attempt) bool {
+		proposesOtherValue := a.value != "" && a.value != chosen.value
+		return proposesOtherValue && !a.ballot.Less(chosen.ballot)
+	}
+	if i := t.find(contradictsChosen); i >= 0 { // a quorum has missed the value already
+		rival := t.attempts[i]
+		danger := chart.Say(chart.Bad, chosen.value+" is chosen, but ballot "+t.ballotName(rival.ballot)+" proposes "+rival.value+".")
+		return append([]chart.Forms{{danger}}, t.noteMiss(chosen, rival)...)
 	}
 
+	// Look for a quorum that can avoid the acceptors that still hold a vote for the value.
 	holders := t.holders(chosen)
-	if blind := t.blindQuorum(chosen, holders); blind != 0 {
+	if blind := t.blindQuorum(chosen, holders); blind.Size() > 0 {
 		return []chart.Forms{answerCanMiss(chosen, chart.Bad, "Yes:", "the quorum "+t.formatSet(blind)+" need not report it.")}
 	}
 
@@ -223,9 +225,10 @@ func (t *ballotTable) noteOverlap(chosen *attempt, holders set) []chart.Forms {
 		chose += " in " + t.ballotName(chosen.ballot)
 	}
 
-	// The overlap is luck if a chooser has lost its vote, or if quorums need not intersect.
+	hasLostVote := !holders.Holds(choosers)
+	overlapsByLuck := hasLostVote || t.w.System().Lacks(meetingQuorums)
 	reason := "each contains " + prose.ListWith(t.names(choosers), "or") + ", which " + chose + "."
-	if !holders.Holds(choosers) || t.w.System().Lacks(meetingQuorums) {
+	if overlapsByLuck {
 		reason = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
 	}
 

@@ -34,11 +34,12 @@ func (p proposer) Card() engine.Card {
 // Card shows the acceptor's promise and its vote.
 func (a acceptor) Card() engine.Card { return card.Acceptor(a.promised, a.voted) }
 
-// summarize reports a missing quorum, and the register's latest chosen state.
+// summarize returns the items of the status line: a warning if no quorum is reachable or if two quorums need
+// not overlap, and the register's latest chosen state.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
 	items := card.NoQuorum(w, c.acceptors, c.quorum, "acceptors", c.proposers...)
 	items = append(items, card.DisjointQuorums(c.quorum, c.quorum)...)
-	if latest := card.LatestChosen(w, ""); latest.Cast() {
+	if latest := card.LatestChosen(w); latest.Cast() {
 		items = append(items, engine.Status{Text: "register is " + latest.Value, Good: true})
 	}
 	return items

@@ -169,7 +169,8 @@ func (n namenode) countSuccess(from engine.NodeID, fx *engine.Effects) namenode 
 		fx.Why("count-answer", string(from), phaseNames[n.phase], n.quorumProgressText(n.succeeded), phasePurposes[n.phase])
 		return n.stopIfQuorumLost(fx)
 	}
-	n.journalnodes.Formed(n.succeeded, fx)
+
+	n.journalnodes.Formed(n.succeeded, fx) // records the quorum for the display
 	switch n.phase {
 	case phaseGetState:
 		return n.claimEpoch(fx)

@@ -3,7 +3,6 @@ package journal
 import (
 	"synod/engine"
 	"synod/internal/subject"
-	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 )
 
@@ -22,24 +21,23 @@ func epochRow(label, field string, epoch int) engine.Row {
 
 // Card shows the NameNode's state and epoch, and its progress towards a quorum for the current call.
 func (n namenode) Card() engine.Card {
-	c := card.Client()
-	c.Width, c.Lines, c.State = 26, 3, n.stateWord()
-	requestRow := engine.Row{Value: engine.Request{Format: formatResponse}, Rank: 1}
-	c.Rows = []engine.Row{requestRow}
+	requestRow := engine.Row{Value: engine.Request{Format: formatResponse}, Rank: card.SecondaryRank}
+	c := engine.Card{State: n.stateWord(), Width: 26, Lines: 3, Rows: []engine.Row{requestRow}}
 
 	if hasChosenEpoch := n.epoch > 0 && n.phase != phaseGetState; hasChosenEpoch {
-		c.Rows = append(c.Rows, epochRow("epoch", "epoch", n.epoch))
-		if n.phase != phaseStopped && n.phase != phaseStandby {
-			c.Tint = engine.Tint{Round: n.epoch}
+		c.Rows = append(c.Rows, engine.Row{Label: "epoch", Field: "epoch", Text: itoa(n.epoch), Tint: epochTint(n.epoch)})
+		if isUsingEpoch := n.phase != phaseStopped && n.phase != phaseStandby; isUsingEpoch {
+			c.Tint = epochTint(n.epoch)
 		}
 	}
 
 	awaitsQuorum := n.isWaiting() && n.phase != phaseFencing
 	hasWrittenInSegment := n.segment > 0 && n.last >= n.segment // a segment is named by its first txid
 	if awaitsQuorum {
-		c.Rows = append(c.Rows, card.Inline(card.Count(n.replyWord(), "answers", n.succeeded, n.quorum, ballot.Ballot(c.Tint))))
+		replies := card.QuorumProgress(n.succeeded, n.quorum)
+		c.Rows = append(c.Rows, engine.Row{Label: n.replyWord(), Field: "answers", Value: replies, Tint: c.Tint, Inline: true})
 	} else if hasWrittenInSegment {
-		c.Rows = append(c.Rows, card.Inline(card.Text("last txid", "", itoa(n.last))))
+		c.Rows = append(c.Rows, engine.Row{Label: "last txid", Text: itoa(n.last), Inline: true})
 	}
 	return c
 }
@@ -99,7 +97,7 @@ func (j journalnode) Card() engine.Card {
 	hasAcceptedRecovery := len(j.recoveries) > 0
 
 	promised := epochRow("promised", "lastPromisedEpoch", j.lastPromisedEpoch)
-	if !hasAcceptedRecovery { // otherwise the recovery needs the room
+	if !hasAcceptedRecovery { // there is room for "promised epoch 2" instead of "promised 2"
 		promised.Text = "epoch " + promised.Text
 	}
 	writer := epochRow("writer's epoch", "lastWriterEpoch", j.lastWriterEpoch)
@@ -109,7 +107,7 @@ func (j journalnode) Card() engine.Card {
 	if j.segments.Len() > 0 {
 		newest := j.segments.newest()
 		log.Last = newest.lastTxID()
-		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("segment", "", newest.String())))
+		c.Rows = append(c.Rows, engine.Row{Label: "segment", Text: newest.String(), Rank: subject.OptionalRank})
 	}
 
 	// Like a Paxos vote, an accepted recovery constrains later recoveries. It therefore also goes into the
@@ -117,7 +115,7 @@ func (j journalnode) Card() engine.Card {
 	if hasAcceptedRecovery {
 		latest := j.recoveries[len(j.recoveries)-1].String()
 		c.State = "accepted " + latest
-		c.Rows = append(c.Rows, card.Ranked(subject.OptionalRank, card.Text("accepted", "accepted", latest)))
+		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: latest, Rank: subject.OptionalRank})
 	}
 
 	c.Rows = append(c.Rows, engine.Row{Label: "txids", Value: log})
@@ -127,9 +125,11 @@ func (j journalnode) Card() engine.Card {
 // entryAt returns a transaction in the colour of its writer's epoch. It counts as committed once its
 // segment is finalized.
 func (ss segments) entryAt(tx int) engine.Entry {
-	for _, s := range ss.Below(tx + 1) {
+	startedByTx := ss.Below(tx + 1) // segments are keyed by their first txid; this yields the newest first
+	for _, s := range startedByTx {
 		if s.first <= tx && tx <= s.lastTxID() {
-			return engine.Entry{Text: "tx" + itoa(tx), Tint: engine.Tint{Round: s.epochs[tx-s.first]}, Committed: s.finalized}
+			writerEpoch := s.epochs[tx-s.first]
+			return engine.Entry{Text: "tx" + itoa(tx), Tint: epochTint(writerEpoch), Committed: s.finalized}
 		}
 	}
 	return engine.Entry{}

@@ -12,8 +12,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// DescribeFate implements [progress.FateSource]: it says what becomes of the slots of a leader that is lost,
-// and what a restarted server has missed.
+// DescribeFate implements [progress.FateSource] for the whole cluster. before and after are the states around
+// one fault or repair. If a server has restarted, the result describes what it has missed. If the leader is
+// lost, it describes how much of the log survives. Both claims rely on the protocol's safety proof.
 func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 	if !card.IsGuaranteed(after, oneValue) {
 		return progress.Fate{}
@@ -80,7 +81,8 @@ func listChosenSlots(w *engine.World) (chosen []int) {
 
 func listSlots(slots []int) string { return card.ListPositions("slot", "slots", slots) }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. It explains why the server can do without the lost message m,
+// or how it will catch up. It returns "" if there is no such reassurance.
 func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 	name := card.Name(w, s.id)
 	switch body := m.Body.(type) {
@@ -98,8 +100,9 @@ func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 		}
 	case Heartbeat:
 		sender := w.Node(m.From).(server)
-		isCurrent := sender.asContender(w).CanCommit() && !body.N.Less(s.seen) && !body.N.Less(s.tried)
-		if s.phase == following && isCurrent {
+		knowsHigherBallot := body.N.Less(s.seen) || body.N.Less(s.tried)
+		isFromCurrentLeader := sender.asContender(w).CanCommit() && !knowsHigherBallot
+		if s.phase == following && isFromCurrentLeader {
 			return "A later heartbeat makes up for it, unless " + name + " times out first."
 		}
 	}

@@ -63,38 +63,48 @@ func (s server) listWaits(w *engine.World) (waits []progress.Wait) {
 
 // electionWait describes whether a candidate can get a majority with the promises that can still arrive.
 func (s server) electionWait(w *engine.World, comingPromises set) progress.Wait {
-	voters := s.votersFor(s.firstUnknown())
+	nextSlot := s.firstUnknown()
+	voters := s.votersFor(nextSlot)
 	wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), voters, s.promised, comingPromises)
 	wait.Goal = "lead in this ballot"
 	wait.Reply = progress.Noun{One: "promise", Many: "promises"}
 	wait.Otherwise = "Unless another server leads, it will time out and try again."
 	wait.IsRival = true // candidates compete, and one winner is enough
 
-	if refusing := voters & s.findOutbidding(w); !isMajority(voters&^refusing, voters) {
+	refusing := voters & s.findRefusingAcceptors(w)
+	if willing := voters &^ refusing; !isMajority(willing, voters) {
 		wait.Preempted = card.DescribePreemption(w, s.id, s.c.shownAcceptors().List(refusing))
 	}
 	return wait
 }
 
-// findOutbidding returns the acceptors that would refuse the server's ballot for a higher one.
-func (s server) findOutbidding(w *engine.World) (lost set) {
+// findRefusingAcceptors returns the acceptors that would refuse the server's ballot, because they have
+// promised a higher one.
+func (s server) findRefusingAcceptors(w *engine.World) (refusing set) {
+	honoursPromises := s.c.acceptance.CheckPromise
 	for _, id := range s.c.acceptors {
-		if s.c.acceptance.CheckPromise && s.tried.Less(w.Node(id).(acceptor).promised) {
-			lost |= s.c.acceptors.Bit(id)
+		if honoursPromises && s.tried.Less(w.Node(id).(acceptor).promised) {
+			refusing |= s.c.acceptors.Bit(id)
 		}
 	}
-	return lost
+	return refusing
 }
 
-// asContender returns what the server can do as a leader or as a candidate.
+// asContender summarizes whether the server can commit as a leader, and whether it could be elected.
 func (s server) asContender(w *engine.World) card.Contender {
-	voters := s.votersFor(s.firstUnknown())
+	nextSlot := s.firstUnknown()
+	voters := s.votersFor(nextSlot)
 	reached := s.c.acceptors.Linked(w, s.id) & voters
+	supporters := reached &^ s.findRefusingAcceptors(w)
+	mayCampaign := s.c.servers.Index(s.id) < s.c.candidates // only that many servers, from the first, try to lead
 
 	return card.Contender{
-		ID: s.id, Voters: voters, Reached: reached, Leads: s.phase == leading,
-		IsOutdated:  !isMajority(reached&^s.findOutbidding(w), voters),
-		IsElectable: s.c.servers.Index(s.id) < s.c.candidates && isMajority(reached, voters),
+		ID:          s.id,
+		Voters:      voters,
+		Reached:     reached,
+		Leads:       s.phase == leading,
+		IsOutdated:  !isMajority(supporters, voters),
+		IsElectable: mayCampaign && isMajority(reached, voters), // a new ballot can outbid any promise
 	}
 }
 

@@ -12,36 +12,44 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 	if !co.shouldCountReply(from, m.N, fx, preparing) {
 		return co
 	}
-	bit := co.c.replicas.Bit(from)
-	co.replies |= bit
+
+	co = co.recordPromise(from, m, fx)
+	if !co.c.quorum.Has(co.replies) {
+		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
+		return co
+	}
+
+	// Show the quorum on the screen, with the most recent update that its members know of.
+	highestReport := ballot.Highest(co.accepted, co.latestCommit)
+	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, highestReport.Value, fx)
+	return co.afterPromises(fx)
+}
+
+// recordPromise counts a replica's promise, and merges what it reports with the earlier promises' reports.
+func (co coordinator) recordPromise(from engine.NodeID, m Promise, fx *engine.Effects) coordinator {
+	sender := co.c.replicas.Bit(from)
+	co.replies |= sender
 
 	// Track the most recent commit, and which replicas have it.
 	switch {
 	case co.latestCommit.Ballot.Less(m.Committed.Ballot):
-		co.latestCommit, co.haveLatest = m.Committed, bit
+		co.latestCommit = m.Committed
+		co.haveLatest = sender
 	case co.latestCommit == m.Committed:
-		co.haveLatest |= bit
+		co.haveLatest |= sender
 	}
 
 	// Keep the newest write that bypassed Paxos, and the highest unfinished proposal.
-	co = co.noteOrdinaryWrite(bit, m.Plain)
+	co = co.noteOrdinaryWrite(sender, m.Plain)
 	co.accepted = co.mergeInProgress(m.Accepted, fx)
 
 	// Cassandra's Paxos v2 also reports whether another update may be under way, and whether this promise
 	// permits only a read.
 	co.writePromise = ballot.Higher(co.writePromise, co.incompletePromise(m))
 	if m.ReadOnly {
-		co.readOnly |= bit
+		co.readOnly |= sender
 	}
-
-	if !co.c.quorum.Has(co.replies) {
-		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
-		return co
-	}
-
-	highestReport := ballot.Highest(co.accepted, co.latestCommit)
-	card.FormPromiseQuorum(co.c.replicas, co.replies, co.ballot, highestReport.Value, fx)
-	return co.afterPromises(fx)
+	return co
 }
 
 // mergeInProgress returns the in-progress proposal with the highest ballot, given one more report.
@@ -101,27 +109,37 @@ func (co coordinator) runOperation(fx *engine.Effects) coordinator {
 	return co.readRow(fx)
 }
 
-// readRow starts version 1's separate read phase.
+// readRow asks the replicas for the current row. In Cassandra's Paxos v1 this is a separate round trip, after
+// the promises.
 func (co coordinator) readRow(fx *engine.Effects) coordinator {
 	fx.Why("read-row", co.ballot.String(), co.change)
-	co.phase, co.replies = reading, 0
-	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), Read{co.ballot})
+	co.phase = reading
+	co.replies = 0
+
+	recipients := co.c.replicas.List(co.c.recipients(co.ballot))
+	fx.Broadcast(recipients, Read{co.ballot})
 	return co
 }
 
-// onRow collects rows until it has a quorum, keeping the newest.
+// onRow collects the replies to a read until it has a quorum. Each replica reports its latest Paxos commit, and
+// any newer ordinary write, which has bypassed Paxos. The coordinator keeps the newest of each kind.
 func (co coordinator) onRow(from engine.NodeID, m Row, fx *engine.Effects) coordinator {
-	if !co.shouldCountReply(from, m.N, fx, reading) {
+	if replyBallot := m.N; !co.shouldCountReply(from, replyBallot, fx, reading) {
 		return co
 	}
-	co.replies |= co.c.replicas.Bit(from)
-	co.latestCommit = ballot.Highest(co.latestCommit, m.Row)
-	co = co.noteOrdinaryWrite(co.c.replicas.Bit(from), m.Plain)
-	if !co.c.quorum.Has(co.replies) {
+	sender := co.c.replicas.Bit(from)
+	co.replies |= sender
+
+	commit := m.Row
+	ordinaryWrite := m.Plain
+	co.latestCommit = ballot.Highest(co.latestCommit, commit)
+	co = co.noteOrdinaryWrite(sender, ordinaryWrite)
+
+	if hasQuorum := co.c.quorum.Has(co.replies); !hasQuorum {
 		fx.Why("count-row", co.c.formatCount(co.replies), co.currentRow(), string(from), co.change)
 		return co
 	}
-	co.c.replicas.Formed(co.replies, fx)
+	co.c.replicas.Formed(co.replies, fx) // records the quorum for the display
 	return co.repairOrUseRow(fx)
 }
 

@@ -103,18 +103,23 @@ func (r replica) whyPromise(from engine.NodeID, m Prepare, fx *engine.Effects) {
 // onPropose accepts a proposal unless a higher ballot was promised (P1a). It need not have promised
 // this ballot.
 func (r replica) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) replica {
-	switch {
-	case m.N.Less(r.promised) && r.c.checkPromise:
+	breaksPromise := m.N.Less(r.promised)
+	if breaksPromise && r.c.checkPromise {
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, r.promised.String())
 		fx.Send(from, Refused{m.N, r.promised})
 		return r
-	case m.N.Less(r.promised):
+	}
+
+	// The remaining cases differ only in their narration.
+	switch {
+	case breaksPromise: // the user has switched the check off
 		fx.Why("accept-unchecked", m.Value, m.N.String(), r.promised.String())
 	case m.Value == Empty:
 		fx.Why("accept-empty", m.N.String(), members.Said(r.accepted), string(from))
 	default:
 		fx.Why("accept", m.Value, m.N.String(), string(from))
 	}
+
 	r.accepted = Vote{Ballot: m.N, Value: m.Value}
 	r.promised = ballot.Higher(r.promised, m.N)
 	fx.Fact(factVote, m.N.String(), m.Value)

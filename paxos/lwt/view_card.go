@@ -29,10 +29,13 @@ func (co coordinator) Card() engine.Card {
 		c.Rows = append(c.Rows, card.Ballot("ballot", "tried", co.tried))
 	}
 	if co.phase == proposing || co.phase == committing {
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("update", "proposal", co.value)))
+		c.Rows = append(c.Rows, card.Ranked(card.SecondaryRank, card.Text("update", "proposal", co.value)))
 	}
-	c.State = phaseWords[co.phase].state
-	c.Rows = append(c.Rows, card.Count(phaseWords[co.phase].replies, "", co.countedReplies(), co.c.quorum, co.ballot))
+
+	words := phaseWords[co.phase]
+	replies := card.QuorumProgress(co.countedReplies(), co.c.quorum)
+	c.State = words.state
+	c.Rows = append(c.Rows, engine.Row{Label: words.replies, Value: replies, Tint: engine.Tint(co.ballot)})
 	return c
 }
 
@@ -51,10 +54,11 @@ func (r replica) Card() engine.Card {
 	return c
 }
 
-// summarize reports a missing quorum, and the latest decided update.
+// summarize returns the items of the status line: a warning if no quorum is reachable, and the latest decided
+// update. An empty update is left out, since it does not change the row.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
 	items := card.NoQuorum(w, c.replicas, c.quorum, "replicas", c.coordinators...)
-	if latest := card.LatestChosen(w, Empty); latest.Cast() {
+	if latest := card.LatestChosenExcept(w, Empty); latest.Cast() {
 		items = append(items, engine.Status{Text: latest.Value + " decided", Good: true})
 	}
 	return items
@@ -105,13 +109,15 @@ func (m Write) Chip() engine.Chip { return namedChip("Write", m.N, m.Value) }
 // Chip shows the timestamp.
 func (m Written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
 
-// Vocabulary implements [subject.Speaker]. Every label set is a version of Cassandra.
+// Vocabulary implements [subject.Speaker]. It gives the messages short names, because Cassandra's own, such as
+// PAXOS_PREPARE_REQ and PAXOS_PREPARE_RSP, are hard to tell apart in a picture.
 func (replica) Vocabulary(labels string) subject.Vocabulary {
 	if labels == engine.Plain {
 		return subject.Vocabulary{}
 	}
+
+	// All other label sets are versions of Cassandra.
 	return subject.Vocabulary{System: "Cassandra", Messages: map[string]string{
-		// The verbs of a request and its response differ in only two letters.
 		"prepare": "Prepare", "promise": "Promise", "propose": "Propose", "accepted": "Accepted", "refused": "Refused",
 		"commit": "Commit", "committed": "Committed", "read": "Read", "row": "Row", "write": "Mutation", "written": "Ack",
 	}}

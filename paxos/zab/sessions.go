@@ -21,31 +21,40 @@ type watch struct {
 // expiryTimerPrefix plus a client's name is the timer that expires that client's session.
 const expiryTimerPrefix = "miss-"
 
-// onTreeRequest serves a lock client. Updates go to the leader; reads are answered locally.
+// onTreeRequest serves a lock client's request on the tree of znodes. Updates go to the leader; reads are
+// answered locally.
 func (p peer) onTreeRequest(from engine.NodeID, m clientRequest, fx *engine.Effects) peer {
-	state := p.currentTree()
-	words := command.Split(m.value) // except in a connect: the session, and then the lock or znode to act on
-
-	switch {
-	case m.op == opConnect:
+	if m.op == opConnect {
 		return p.submitWrite(writeRequest{m.id, command.Join(cmdOpen, string(from))}, fx)
-	case !state.isLive(words[0]):
-		fx.Why("session-gone", words[0], m.id)
-		fx.Send(from, clientReply{id: m.id, value: resultSessionExpired, refused: true})
-	case m.op == opChildren:
-		fx.Why("children", words[1], joinNames(state.children(words[1])), string(from))
-		fx.Send(from, clientReply{id: m.id, value: joinNames(state.children(words[1]))})
-	case m.op == opExists:
-		return p.answerExists(from, m.id, words[1], state, fx)
-	default:
-		return p.submitWrite(writeRequest{m.id, command.Join(append([]string{m.op}, words...)...)}, fx)
 	}
-	return p
+
+	tree := p.currentTree()
+	args := command.Split(m.value)
+	if session := args[0]; !tree.isLive(session) {
+		fx.Why("session-gone", session, m.id)
+		fx.Send(from, clientReply{id: m.id, value: resultSessionExpired, refused: true})
+		return p
+	}
+
+	switch m.op {
+	case opChildren:
+		lock := args[1]
+		children := joinNames(tree.children(lock))
+		fx.Why("children", lock, children, string(from))
+		fx.Send(from, clientReply{id: m.id, value: children})
+		return p
+	case opExists:
+		path := args[1]
+		return p.answerExists(from, m.id, path, tree, fx)
+	}
+
+	update := append([]string{m.op}, args...)
+	return p.submitWrite(writeRequest{m.id, command.Join(update...)}, fx)
 }
 
 // submitWrite proposes a write, or forwards it to the leader.
 func (p peer) submitWrite(m writeRequest, fx *engine.Effects) peer {
-	p.pending = append(p.pending[:len(p.pending):len(p.pending)], pendingRequest{id: m.id})
+	p.pending = append(slices.Clip(p.pending), pendingRequest{id: m.id}) // earlier states share the slice
 	if p.isLeader() {
 		return p.proposeTxn(m, fx)
 	}

@@ -132,24 +132,30 @@ func (p peer) onNewLeader(from engine.NodeID, m newLeader, fx *engine.Effects) p
 	return p
 }
 
-// onAckNewLeader counts a follower that has the leader's history on disk.
+// onAckNewLeader handles a follower's confirmation that it has stored the history sent during synchronization.
+// A quorum of these acks establishes a new leader.
 func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effects) peer {
-	i := p.peers.Index(from)
-	if !p.isLeader() || m.epoch != p.epoch || p.phases[i] != phaseSync {
+	follower := p.peers.Index(from)
+	isExpected := p.isLeader() && m.epoch == p.epoch && p.phases[follower] == phaseSync
+	if !isExpected {
 		fx.Why("not-mine", "ackleader", string(from), p.describeRole())
 		return p
 	}
-	p = p.setPeerPhase(i, phaseBroadcast)
-	p.logged = slices.Clone(p.logged)
-	p.logged[i] = p.sent[i]
 
-	// Count only synchronized peers: by length alone, even a crashed one would have an empty history.
-	holders := p.peersWithLog(p.sent[i]) & p.peersInPhase(phaseBroadcast)
-	fx.Why("count-newleader", string(from), itoa(p.sent[i]), itoa(holders.Size()), itoa(len(p.peers)))
+	p = p.setPeerPhase(follower, phaseBroadcast)
+	syncedLength := p.sent[follower]
+	p.logged = slices.Clone(p.logged)
+	p.logged[follower] = syncedLength
+
+	// Count only synchronized peers. If the history is empty, every peer's log is long enough.
+	holders := p.peersWithLog(syncedLength) & p.peersInPhase(phaseBroadcast)
+	fx.Why("count-newleader", string(from), itoa(syncedLength), itoa(holders.Size()), itoa(len(p.peers)))
 
 	if p.phase != phaseBroadcast {
 		return p.maybeEstablish(fx)
 	}
+
+	// The follower is joining an established leader, and its copy may complete a transaction's quorum.
 	fx.Send(from, upToDate{p.epoch, p.committed})
 	return p.maybeCommit(fx)
 }

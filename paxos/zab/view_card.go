@@ -6,36 +6,48 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 	"synod/paxos/internal/command"
 )
 
-// Card shows the peer's state, its epoch, its vote or leader, and its history.
+// Card shows the peer's state, its epoch, what it is waiting for, and its history.
 func (p peer) Card() engine.Card {
-	epoch := engine.Tint{Round: p.currentEpoch}
-	c := engine.Card{State: p.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{{Label: "epoch", Text: itoa(p.currentEpoch), Tint: epoch}}}
-	if p.acceptedEpoch != p.currentEpoch {
-		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: itoa(p.acceptedEpoch), Tint: engine.Tint{Round: p.acceptedEpoch}, Inline: true})
+	current := engine.Row{Label: "epoch", Text: itoa(p.currentEpoch), Tint: engine.Tint{Round: p.currentEpoch}}
+	c := engine.Card{State: p.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{current}}
+	if p.hasPendingEpoch() {
+		tint := engine.Tint{Round: p.acceptedEpoch}
+		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: itoa(p.acceptedEpoch), Tint: tint, Inline: true})
 	}
 
-	// Once a follower has accepted the new epoch, that epoch identifies its leader.
-	isJoining := p.leader != "" && p.phase != phaseBroadcast && p.acceptedEpoch == p.currentEpoch
+	isJoining := p.leader != "" && p.phase != phaseBroadcast
 	switch {
 	case p.phase == phaseLooking && p.vote.candidate != "":
-		c.Rows = append(c.Rows, engine.Row{Label: "votes for", Text: p.vote.candidate, Inline: true, Rank: 1})
+		c.Rows = append(c.Rows, engine.Row{Label: "votes for", Text: p.vote.candidate, Inline: true, Rank: card.SecondaryRank})
 	case p.isLeader():
-		c.Tint = engine.Tint{Round: p.epoch}
-		if p.phase == phaseBroadcast && p.committed < len(p.history) {
-			ackedNext := p.peersWithLog(p.committed + 1)
-			c.Rows = append(c.Rows, card.Inline(card.Count("acks", "", ackedNext, p.quorum, ballot.Ballot(c.Tint))))
-		}
-	case isJoining:
-		c.Rows = append(c.Rows, engine.Row{Label: "joins", Text: string(p.leader), Inline: true, Rank: 1})
+		c.Tint = engine.Tint{Round: p.epoch} // the epoch that it leads
+		c.Rows = append(c.Rows, p.acksRow(c.Tint)...)
+	case isJoining && !p.hasPendingEpoch(): // the row "accepted" would already identify the leader
+		c.Rows = append(c.Rows, engine.Row{Label: "joins", Text: string(p.leader), Inline: true, Rank: card.SecondaryRank})
 	}
 
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: p.cardLog()})
 	return c
+}
+
+// hasPendingEpoch reports whether the peer has accepted a new leader's epoch, but has not adopted that leader's
+// history yet. Adopting the history makes the epoch current.
+func (p peer) hasPendingEpoch() bool { return p.acceptedEpoch != p.currentEpoch }
+
+// acksRow returns a row that counts a leader's acks for its first uncommitted transaction. It returns nil if
+// the leader is not broadcasting yet, or has committed everything.
+func (p peer) acksRow(tint engine.Tint) []engine.Row {
+	if p.phase != phaseBroadcast || p.committed >= len(p.history) {
+		return nil
+	}
+
+	firstUncommitted := p.committed + 1
+	acks := card.QuorumProgress(p.peersWithLog(firstUncommitted), p.quorum)
+	return []engine.Row{{Label: "acks", Value: acks, Tint: tint, Inline: true}}
 }
 
 // cardLog returns the history for the peer's card. A create is labelled with the name of its znode.
@@ -49,6 +61,8 @@ func (p peer) cardLog() engine.Log {
 	return log
 }
 
+// stateWord names the peer's state for its card. A peer is called leader or follower only once it has passed
+// discovery and synchronization, and has reached the broadcast phase.
 func (p peer) stateWord() string {
 	switch {
 	case p.phase == phaseLooking:
@@ -140,14 +154,18 @@ func (syncRequest) Chip() engine.Chip { return engine.Chip{Reply: true} }
 func (syncReply) Chip() engine.Chip   { return engine.Chip{Name: "SYNC reply"} }
 func (watchEvent) Chip() engine.Chip  { return engine.Chip{Name: "NodeDeleted"} }
 
+// Chip shows the operation, with the value that it writes or the znode that it acts on.
 func (m clientRequest) Chip() engine.Chip {
-	if m.op == opWrite {
-		return engine.Chip{Name: m.op, Details: []string{m.value}}
+	chip := engine.Chip{Name: m.op}
+	switch m.op {
+	case opWrite:
+		chip.Details = []string{m.value}
+	case opExists, cmdDelete:
+		args := command.Split(m.value)
+		path := args[len(args)-1]
+		chip.Details = []string{shortZnodeName(path)}
 	}
-	if words := command.Split(m.value); m.op == opExists || m.op == cmdDelete {
-		return engine.Chip{Name: m.op, Details: []string{shortZnodeName(words[len(words)-1])}}
-	}
-	return engine.Chip{Name: m.op}
+	return chip
 }
 
 func (m clientReply) Chip() engine.Chip {

@@ -12,19 +12,23 @@ import (
 // describe returns "tea (zxid 1.2)".
 func (t txn) describe() string { return describeCommand(t.value) + " (zxid " + t.zxid.String() + ")" }
 
-// describeCommand returns a written value, or what a command does to the data tree, and for whom.
+// describeCommand formats a transaction for a sentence. A command on the data tree becomes a phrase such as
+// "c1's new znode". A plain written value is returned unchanged.
 func describeCommand(value string) string {
 	words := command.Split(value)
 	if len(words) < 2 {
 		return value
 	}
 
-	owner := sessionOwner(words[1]) + "'s"
-	switch words[0] {
+	verb := words[0]
+	session := words[1]
+	owner := sessionOwner(session) + "'s"
+	switch verb {
 	case cmdCreate:
 		return owner + " new znode"
 	case cmdDelete:
-		return "the deletion of " + shortZnodeName(words[len(words)-1])
+		path := words[len(words)-1]
+		return "the deletion of " + shortZnodeName(path)
 	case cmdClose:
 		return "the end of " + owner + " session"
 	case cmdOpen:

@@ -93,6 +93,7 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 		}
 	}
 
+	// A client may not have noticed yet that its session has expired.
 	for _, id := range c.clients {
 		holder := w.Node(id).(lockClient)
 		if holder.locked && t.hasExpired(holder.ownZnode, id) {
@@ -109,17 +110,24 @@ func (t dataTree) hasExpired(n znode, owner engine.NodeID) bool {
 	return wasCreated && !t.hasSessionFor(owner)
 }
 
-// describeWatch returns " watches lock-1" if the owner of a znode has set that watch on the server that
-// it is connected to, or else "".
+// describeWatch returns a phrase such as " watches lock-1" for the client that waits with znode n. It returns ""
+// unless the client's server has registered the watch.
 func (c *cluster) describeWatch(w *engine.World, n znode) string {
-	owner, isClient := w.Node(engine.NodeID(sessionOwner(n.session))).(lockClient)
-	if !isClient || owner.ownZnode.path() != n.path() || !slices.Contains(c.peers, owner.via) {
+	ownerID := engine.NodeID(sessionOwner(n.session))
+	owner, isClient := w.Node(ownerID).(lockClient)
+	if !isClient {
 		return ""
 	}
 
-	for _, set := range w.Node(owner.via).(peer).watches {
-		if set.client == owner.id && set.path == owner.watchedPath {
-			return " watches " + shortZnodeName(set.path)
+	isOwnersCurrentZnode := owner.ownZnode.path() == n.path()
+	server := owner.via
+	if !isOwnersCurrentZnode || !slices.Contains(c.peers, server) {
+		return ""
+	}
+
+	for _, registered := range w.Node(server).(peer).watches {
+		if registered.client == owner.id && registered.path == owner.watchedPath {
+			return " watches " + shortZnodeName(registered.path)
 		}
 	}
 	return ""
@@ -152,7 +160,7 @@ func (p peer) createdNames() map[int]string {
 	// An undelivered create has no name yet, so apply it to a copy of the tree to see which it will get.
 	for i := p.committed; i < min(len(p.history), p.committed+maxNamed); i++ {
 		after, result := tree.apply(p.history[i])
-		if len(after.nodes) > len(tree.nodes) {
+		if createsZnode := len(after.nodes) > len(tree.nodes); createsZnode {
 			names[i+1] = shortZnodeName(result)
 		}
 		tree = after

@@ -50,13 +50,19 @@ func Acceptor(promised ballot.Ballot, voted ballot.Vote) engine.Card {
 
 // Count returns a row that shows the progress of the replies towards a quorum of q in ballot b.
 func Count(label, field string, replies sets.Set, q sets.System, b ballot.Ballot) engine.Row {
+	return engine.Row{Label: label, Field: field, Value: QuorumProgress(replies, q), Tint: engine.Tint(b)}
+}
+
+// QuorumProgress returns how many replies have arrived, and how many a quorum of q needs. If size alone does
+// not make a quorum, as in a grid, the number needed is unknown and stays 0 until the replies form one.
+func QuorumProgress(replies sets.Set, q sets.System) engine.Count {
 	count := engine.Count{Have: replies.Size()}
 	if least, bySize := q.Least(); bySize {
 		count.Need = least
-	} else if q.Has(replies) {
+	} else if isQuorum := q.Has(replies); isQuorum {
 		count.Need = count.Have
 	}
-	return engine.Row{Label: label, Field: field, Value: count, Tint: engine.Tint(b)}
+	return count
 }
 
 // Tally returns the members of the voters that have replied, on the way to a majority of them.
@@ -78,15 +84,15 @@ func Client(more ...engine.Row) engine.Card {
 	return engine.Card{Width: 20, Rows: append([]engine.Row{{Value: request}}, more...)}
 }
 
+// Ranks of the rows that a card leaves out if room is short. Tertiary rows go first.
+const (
+	SecondaryRank = 1
+	TertiaryRank  = 2
+)
+
 // Ranked returns the row with the given rank.
 func Ranked(rank int, row engine.Row) engine.Row {
 	row.Rank = rank
-	return row
-}
-
-// Inline returns the row set to continue the line of the previous one.
-func Inline(row engine.Row) engine.Row {
-	row.Inline = true
 	return row
 }
 
@@ -147,7 +153,18 @@ const maxScannedFacts = 64
 
 // ChosenStatus is an [engine.Setup.Status] for a protocol that chooses a single value.
 func ChosenStatus(w *engine.World) []engine.Status {
-	var values []string
+	values := ChosenValues(w)
+	if len(values) == 0 {
+		return nil
+	}
+
+	hasAgreement := len(values) == 1
+	return []engine.Status{{Text: strings.Join(values, " and ") + " chosen", Good: hasAgreement, Warn: !hasAgreement}}
+}
+
+// ChosenValues returns the distinct values that have been chosen. It runs for every frame, so it reads only
+// the most recent facts of a long run.
+func ChosenValues(w *engine.World) (values []string) {
 	scanned := 0
 	for f := range w.Facts().Of(votes.Chosen) {
 		if !slices.Contains(values, f.Value) {
@@ -158,11 +175,9 @@ func ChosenStatus(w *engine.World) []engine.Status {
 			break
 		}
 	}
-	if len(values) == 0 {
-		return nil
-	}
-	slices.Reverse(values)
-	return []engine.Status{{Text: strings.Join(values, " and ") + " chosen", Good: len(values) == 1, Warn: len(values) > 1}}
+
+	slices.Reverse(values) // the facts come newest first
+	return values
 }
 
 // CountStatus returns the status item "n committed" for the given word, or nothing if n is 0.
@@ -181,9 +196,16 @@ func SlotsStatus(w *engine.World) []engine.Status {
 	return CountStatus(1, "value chosen")
 }
 
-// LatestChosen returns the vote in the highest of the recently chosen ballots, apart from votes for
-// the value skip.
-func LatestChosen(w *engine.World, skip string) (latest ballot.Vote) {
+// LatestChosen returns the highest ballot in which a value was recently chosen, with that value. It returns
+// the zero Vote if nothing is chosen.
+func LatestChosen(w *engine.World) ballot.Vote {
+	const skipNothing = ""
+	return LatestChosenExcept(w, skipNothing)
+}
+
+// LatestChosenExcept returns the highest ballot in which a value other than skip was chosen, with that value.
+// It runs for every frame, so it reads only the most recent facts of a long run.
+func LatestChosenExcept(w *engine.World, skip string) (latest ballot.Vote) {
 	scanned := 0
 	for f := range w.Facts().Of(votes.Chosen) {
 		if b := ballot.Parse(f.Key); f.Value != skip && latest.Ballot.Less(b) {

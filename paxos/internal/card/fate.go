@@ -24,8 +24,8 @@ func IsGuaranteed(w *engine.World, guarantee string) bool {
 	return !sys.Lacks(guarantee) && len(sys.Config().Start) == 0 && !HasLeftModel(w)
 }
 
-// HasLostLead reports whether a leader that could commit has crashed, or has lost its majority. now is the
-// same server after the fault.
+// HasLostLead reports whether a fault has stopped a working leader, by crashing it or by taking away its
+// majority. c is the server before the fault, and now is the same server after it.
 func (c Contender) HasLostLead(now Contender) bool {
 	return c.CanCommit() && !(now.Leads && now.hasMajority())
 }

@@ -42,9 +42,6 @@ func (l Leadership) Describe(r *progress.Report) {
 	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
 		r.Capacity = l.describeNoMajority()
 		r.LacksQuorum = true
-
-		// Replies in flight may still commit an entry. Winning an election (a rival wait) finishes no request.
-		canStillCommit := func(wait progress.Wait) bool { return wait.CanFinish && !wait.IsRival }
 		r.IsBlocked = !slices.ContainsFunc(r.Waits, canStillCommit)
 		return
 	}
@@ -54,20 +51,27 @@ func (l Leadership) Describe(r *progress.Report) {
 		return // a majority is connected but can elect no one, which only the protocol can explain
 	}
 
+	// A stale leader is either cut off from the majority, or connected and about to hear of a higher term.
 	staleLeaders := l.describeStaleLeaders()
-	hasWorkingLeader := viable[0].CanCommit()
+	hasCutOffLeader := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads && !c.hasMajority() })
+	hasWorkingLeader := slices.ContainsFunc(l.Contenders, Contender.CanCommit)
 	r.IsLeaderStuck = staleLeaders != nil && !hasWorkingLeader
 
 	// What still works comes first, unless a leader has lost its majority and has no successor yet.
 	sentences := append([]string{whoCanLead}, staleLeaders...)
-	leadsMinority := func(c Contender) bool { return c.Leads && !c.hasMajority() }
-	if r.IsLeaderStuck && slices.ContainsFunc(l.Contenders, leadsMinority) {
+	if hasCutOffLeader && !hasWorkingLeader {
 		sentences = append(staleLeaders, whoCanLead)
 	}
 
 	r.Stranded = l.describeStranded(viable)
 	r.Capacity = strings.Join(sentences, " ")
 	r.CapacityFirst = true
+}
+
+// canStillCommit reports whether wait is for the acks of a log entry, and enough of them can still arrive.
+func canStillCommit(wait progress.Wait) bool {
+	isElection := wait.IsRival // only candidates compete with each other
+	return wait.CanFinish && !isElection
 }
 
 // describeNoMajority returns the shortfall of the server that is closest to a majority.
@@ -138,7 +142,7 @@ func (l Leadership) describeStranded(viable []Contender) string {
 	}
 
 	from := "any possible leader"
-	if viable[0].CanCommit() {
+	if slices.ContainsFunc(viable, Contender.CanCommit) {
 		from = "the leader"
 	}
 	return fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)

@@ -10,44 +10,55 @@ import (
 	"synod/quorum/sets"
 )
 
-// MajorityWait works out whether node id can still get replies from a majority of the voters. It has the
-// replies of counted, and those of coming can still arrive. The caller fills in the Wait's goal and wording.
+// MajorityWait works out whether node id can still get replies from a majority of the voters. counted holds
+// the members whose replies have arrived, and coming those whose replies can still arrive. The caller fills
+// in the Wait's goal and wording.
 func MajorityWait(w *engine.World, id engine.NodeID, group members.Group, voters, counted, coming sets.Set) progress.Wait {
 	majority := voters.Size()/2 + 1
-	counted &= voters
-	wait := progress.Wait{Node: string(id), Missing: max(0, majority-counted.Size()), Coming: group.Words(coming & voters &^ counted)}
-	wait.CanFinish = len(wait.Coming) >= wait.Missing
+	replied := counted & voters
+	outstanding := (coming & voters) &^ replied
+	missing := max(0, majority-replied.Size())
 
-	// If a retry could reach a majority, nothing is in the way for good.
-	obtainable := (group.Linked(w, id) | counted | coming) & voters
-	if wait.CanFinish || obtainable.Size() >= majority {
-		return wait
+	wait := progress.Wait{
+		Node:      string(id),
+		Missing:   missing,
+		Coming:    group.Words(outstanding),
+		CanFinish: outstanding.Size() >= missing,
 	}
 
-	wait.Obstacle = findShortfall(w, id, group, voters).String()
+	// There is a permanent obstacle only if a retry to all reachable voters would fall short too.
+	reachable := group.Linked(w, id) & voters
+	if afterRetry := replied | outstanding | reachable; afterRetry.Size() < majority {
+		wait.Obstacle = findShortfall(w, id, group, voters).String()
+	}
 	return wait
 }
 
-// findShortfall returns why node id reaches no majority of the voters. Crashes are blamed before cut links.
+// findShortfall returns why node id reaches no majority of the voters: too few of them are up, or else the
+// node is cut off from them.
 func findShortfall(w *engine.World, id engine.NodeID, group members.Group, voters sets.Set) progress.Shortfall {
-	majority := voters.Size()/2 + 1
-	lack := progress.Shortfall{Rule: fmt.Sprintf("a majority is %d", majority), HasCuts: len(w.Cuts()) > 0}
+	var up, down []string
 	for _, voter := range group.List(voters) {
 		if w.Up(voter) {
-			lack.Available = append(lack.Available, Name(w, voter))
+			up = append(up, Name(w, voter))
 		} else {
-			lack.Down = append(lack.Down, Name(w, voter))
+			down = append(down, Name(w, voter))
 		}
 	}
 
-	if voters != group.All() {
+	majority := voters.Size()/2 + 1
+	lack := progress.Shortfall{Down: down, Rule: fmt.Sprintf("a majority is %d", majority), HasCuts: len(w.Cuts()) > 0}
+	if hasNonVoters := voters != group.All(); hasNonVoters {
 		lack.Among = "the voters"
 	}
 
-	lack.Missing = majority - len(lack.Available)
-	if lack.Missing <= 0 { // enough voters are up, so the node must be cut off from them
+	if len(up) < majority { // "Only S1 is up, and a majority is 2. Restart S2 or S3."
+		lack.Available = up
+		lack.Missing = majority - len(up)
+	} else { // "S1 reaches only itself, and a majority is 2."
+		reachable := group.Linked(w, id) & voters
 		lack.Asker = Name(w, id)
-		lack.Available = Names(w, group.List(group.Linked(w, id)&voters))
+		lack.Available = Names(w, group.List(reachable))
 	}
 	return lack
 }
