@@ -12,8 +12,9 @@ import (
 	"synod/quorum/sets"
 )
 
-// DescribeFate implements [progress.FateSource]: it says what becomes of the log of a leader that is lost,
-// and what a restarted server has missed.
+// DescribeFate implements [progress.FateSource] for the whole cluster. before and after are the states around
+// one fault or repair. If a server has restarted, the result describes what it has missed. If the leader is
+// lost, it describes how much of the log survives. Both claims rely on the protocol's safety proof.
 func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 	if !card.IsGuaranteed(after, guaranteeOneLog) {
 		return progress.Fate{}
@@ -84,8 +85,9 @@ func (s server) isSafelyReplicated(w *engine.World, index int) bool {
 
 // describeLag says which committed entries the server lacks, or else how it compares with its leader.
 func (s server) describeLag(w *engine.World) string {
+	// Scan backwards: a server that has one committed entry has all earlier ones too (Log Matching).
 	var missing []int
-	for index := s.clusterCommitIndex(w); index > 0 && !s.hasCommitted(w, index); index-- {
+	for index := s.clusterCommitIndex(w); index > 0 && !s.storesCommittedEntry(w, index); index-- {
 		missing = append(missing, index)
 	}
 	if missing == nil {
@@ -113,10 +115,15 @@ func (s server) compareWithLeader(w *engine.World) string {
 	return ""
 }
 
-// hasCommitted reports whether the server's entry at index is the one that has been committed there.
-func (s server) hasCommitted(w *engine.World, index int) bool {
-	for fact := range w.Facts().With(factCommitted, itoa(index)) {
-		return index <= len(s.log) && s.log[index-1].String() == fact.Value
+// storesCommittedEntry reports whether the server's log has the entry that the cluster has committed at index.
+func (s server) storesCommittedEntry(w *engine.World, index int) bool {
+	if index > len(s.log) {
+		return false
+	}
+
+	// In a safe run all commits at one index agree, so checking one is enough.
+	for commit := range w.Facts().With(factCommitted, itoa(index)) {
+		return s.log[index-1].String() == commit.Value
 	}
 	return false
 }

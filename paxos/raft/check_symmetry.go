@@ -10,17 +10,21 @@ import (
 // asymmetricRoles returns the roles whose nodes the model checker must not treat as interchangeable. That is
 // the server role if any setting can single out a server.
 func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
+	// Membership changes, injected bugs and the start state can all refer to a server by name.
 	namesServers := c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0
 	hasWitness := c.witnesses != 0
-	hasOtherMachine := c.machine != machineLast // the clients of leases, for example, fall back on the first server
 
-	if namesServers || hasWitness || hasOtherMachine {
+	// The clients of these services may favour a server. A lease's client, for example, falls back on the first.
+	hasStoreOrQueue := c.machine == machineKeys || c.machine == machineQueue
+
+	if namesServers || hasWitness || hasStoreOrQueue {
 		return []string{"server"}
 	}
 	return nil
 }
 
-// Rename implements engine.Renamer. The configuration stays, since it consists of all servers.
+// Rename implements engine.Renamer for the model checker's symmetry reduction. It returns a copy of s with
+// every server ID mapped through to. The configuration needs no mapping, since it consists of all servers.
 func (s server) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	for _, id := range []*engine.NodeID{&s.id, &s.votedFor, &s.leaderID, &s.transferee} {
 		*id = to(*id)

@@ -26,10 +26,9 @@ func (s server) Progress(w *engine.World) progress.Report {
 		// A leader counts acks only for entries of its own term.
 		hasEntryToCommit := node.commitIndex < len(node.log) && node.log.termAt(len(node.log)) == node.term
 		switch {
-		case node.role == follower: // it waits for no replies
-		case node.role != leader:
+		case node.role == preCandidate, node.role == candidate:
 			r.Waits = append(r.Waits, node.electionWait(w))
-		case hasEntryToCommit:
+		case node.role == leader && hasEntryToCommit:
 			r.Waits = append(r.Waits, node.commitWait(w))
 		}
 	}
@@ -42,7 +41,7 @@ func (s server) Progress(w *engine.World) progress.Report {
 	return r
 }
 
-// asContender returns what the server can do as a leader or as a candidate.
+// asContender summarizes whether the server can commit as a leader, and whether it could be elected.
 func (s server) asContender(w *engine.World) card.Contender {
 	reached, supporters := s.reachableVoters(w, s)
 	campaigns, _ := s.mayCampaign()
@@ -75,7 +74,7 @@ func (s server) electionWait(w *engine.World) progress.Wait {
 	if s.role == preCandidate {
 		wait.Goal = "win this pre-vote"
 	}
-	wait.IsRival = true
+	wait.IsRival = true // candidates compete, and one winner is enough
 	wait.Otherwise = "Unless another server wins, it will time out and try again."
 	return wait
 }
@@ -115,7 +114,8 @@ func (s server) countReplies(w *engine.World, counted, coming sets.Set, canFinis
 	return wait
 }
 
-// DescribeLoss implements [progress.LossSource].
+// DescribeLoss implements [progress.LossSource]. It explains why the server can do without the lost message m,
+// or how it will catch up. It returns "" if there is no such reassurance.
 func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 	name := card.Name(w, s.id)
 	switch body := m.Body.(type) {

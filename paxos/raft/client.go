@@ -136,9 +136,10 @@ func (c client) firstRequest(words []string) (op, args string) {
 	return op, strings.Join(words, " ")
 }
 
+// sendRequest narrates a request and sends it to the server that the pending operation goes through.
 func (c client) sendRequest(id, op, args string, fx *engine.Effects) client {
 	switch {
-	case !fx.Explaining():
+	case !fx.Explaining(): // narration is off, so format nothing
 	case op == opAppend:
 		fx.Why("client-append", args, string(c.pending.via))
 	case op == opRead:
@@ -150,6 +151,8 @@ func (c client) sendRequest(id, op, args string, fx *engine.Effects) client {
 	return c
 }
 
+// onReply handles a server's reply to the current request, and ignores a late reply to an earlier one. The
+// reply completes the operation, except for a lock, which may take further requests.
 func (c client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) client {
 	switch {
 	case m.id != c.currentRequestID():
@@ -158,10 +161,11 @@ func (c client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) c
 	case m.refused:
 		fx.Why("client-refused", string(from), m.value)
 		return c.complete(engine.Failed, "", fx)
-	}
-	switch c.pending.name {
-	case opLock:
+	case c.pending.name == opLock:
 		return c.onLockReply(m.value, fx)
+	}
+
+	switch c.pending.name {
 	case opAppend:
 		fx.Why("append-done", m.value)
 	case opRead, opGet:

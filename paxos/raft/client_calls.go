@@ -123,7 +123,7 @@ func (c client) unmetPrecondition(name string, words []string) string {
 		return "there is no server " + words[0] + "; expected " + engine.Nearest(words[0], c.servers.Words(c.servers.All()))
 	}
 
-	isGuardedPut := name == opPut && len(words) > 2
+	isGuardedPut := name == opPut && len(words) > 2 // a word after the key and value makes it depend on the lock
 	settlesMessage := name == opAck || name == opNack
 	switch {
 	case name == opGrant && c.lease != "":

@@ -73,7 +73,7 @@ func (s server) commitWithoutReply(fx *engine.Effects) server {
 func (s server) propose(value, id string, fx *engine.Effects) server {
 	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
-	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log))
+	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log)) // the leader counts its own copy
 	if fx.Explaining() {
 		fx.Why("take", describeCommand(value), itoa(len(s.log)), itoa(s.term), effectRemark(value))
 	}

@@ -88,8 +88,58 @@ func paramSpecs() []engine.Param {
 	}
 }
 
+// roleSpecs declares the kinds of node, from left to right on the screen: clients, servers, and the external
+// resource that a lock protects.
 func roleSpecs() []engine.Role {
-	serverTimers := []engine.TimerSpec{
+	resourceRole := engine.Role{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()}
+	return []engine.Role{clientRole(), serverRole(), resourceRole}
+}
+
+// clientRole declares a client's operations, its timers and how it is drawn.
+func clientRole() engine.Role {
+	caption := engine.Phrases("pending: {waits}", "result: {told}", "{key}", "{message}")
+	return engine.Role{
+		ID:       "client",
+		Plural:   "clients",
+		Client:   true,
+		Calls:    callSpecs(),
+		Workload: clientWorkload(),
+		Timers: []engine.TimerSpec{
+			{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "give up waiting for a reply"},
+			{Name: timerKeepAlive, Ticks: [2]int{30, 30}, Help: "renew the lease"},
+		},
+
+		Column: 0,
+		Hue:    true, // each client has its own colour
+		Says:   caption,
+	}
+}
+
+// serverRole declares a server's timers, how the model checker may treat it and how it is drawn.
+func serverRole() engine.Role {
+	return engine.Role{
+		ID:     "server",
+		Plural: "servers",
+		Alike:  true, // servers differ only in their IDs
+		Leads:  func(n engine.Node) bool { return n.(server).role == leader },
+
+		Clock:    true, // servers read their clocks
+		Timers:   serverTimers(),
+		Suspends: suspendsExpiry, // which timers are paused
+		Early:    isEarly,        // which timeouts would wrongly suspect a live node
+
+		Column:  1,
+		Peers:   true, // servers send messages to each other
+		Hub:     true, // messages in flight are drawn next to the servers
+		Summary: []string{"term", "log", "committed", "role"},
+		Strip:   logStrip(),
+		Says:    serverCaption,
+	}
+}
+
+// serverTimers declares a server's timers. Ticks holds the shortest and the longest duration in simulated time.
+func serverTimers() []engine.TimerSpec {
+	timers := []engine.TimerSpec{
 		{Name: timerElection, Ticks: [2]int{50, 100}, Bar: true, Help: "election timeout: no leader has been heard from, so start an election"},
 		{Name: timerHeartbeat, Periodic: true, Ticks: [2]int{30, 30}, Help: "heartbeat: send each follower the entries that it may lack, or an empty AppendEntries"},
 		{Name: timerCheckQuorum, Ticks: [2]int{100, 100}, Help: "step down unless a majority has been heard from since the last check"},
@@ -97,21 +147,13 @@ func roleSpecs() []engine.Role {
 		{Name: timerCompact, Ticks: [2]int{2, 10}, Help: "replace the applied entries with a snapshot; needs compact-every"},
 		{Name: timerBackground, Periodic: true, Ticks: [2]int{5, 20}, Help: "do what the file's mutations of onBackground say, such as completing a disk write"},
 	}
+
+	// The number of clients is not known yet, so declare an expiry timer for every possible client.
 	for _, id := range members.Named("c", members.Most) {
-		serverTimers = append(serverTimers, engine.TimerSpec{Name: expiryTimerPrefix + string(id), Help: string(id) + " was not heard from for too long: its lease expires, or its message is requeued"})
+		help := string(id) + " was not heard from for too long: its lease expires, or its message is requeued"
+		timers = append(timers, engine.TimerSpec{Name: expiryTimerPrefix + string(id), Help: help})
 	}
-	return []engine.Role{
-		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 0, Hue: true, Client: true, Calls: callSpecs(),
-			Says: engine.Phrases("pending: {waits}", "result: {told}", "{key}", "{message}"),
-			Timers: []engine.TimerSpec{
-				{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "give up waiting for a reply"},
-				{Name: timerKeepAlive, Ticks: [2]int{30, 30}, Help: "renew the lease"},
-			}},
-		{ID: "server", Plural: "servers", Suspends: suspendsExpiry, Column: 1, Peers: true, Alike: true, Hub: true, Clock: true, Summary: []string{"term", "log", "committed", "role"}, Timers: serverTimers, Strip: logStrip(), Says: serverCaption,
-			Early: isEarly,
-			Leads: func(n engine.Node) bool { return n.(server).role == leader }},
-		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},
-	}
+	return timers
 }
 
 func messageKinds() []engine.Kind {
@@ -154,6 +196,8 @@ func messageKinds() []engine.Kind {
 	}, guarded.Kinds()...)
 }
 
+// buildSetup turns a scenario's configuration into a Raft cluster for the engine to run: the nodes in their
+// start state, the properties to check, and the panels to draw.
 func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	c, err := newCluster(cfg)
 	if err != nil {
@@ -183,22 +227,32 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	}
 
 	setup.Nodes = c.nodeSpecs()
-	err = c.applyStartLines(cfg.Start, setup.Nodes)
-
-	// This comes after the start lines, which replace the timers of an initial leader.
-	for i, n := range setup.Nodes {
-		if n.Role == "server" && c.mutations.usesBackground() {
-			setup.Nodes[i].Arm = append(n.Arm, timerBackground)
-		}
+	if err := c.applyStartLines(cfg.Start, setup.Nodes); err != nil {
+		return engine.Setup{}, err
 	}
+	c.armBackgroundTimers(setup.Nodes) // after the start lines, which replace the timers of an initial leader
 
 	setup.Facts = startFacts(setup.Nodes)
 	setup.Timed = timedProperties(setup.Nodes)
 	declareInitialValues(&setup)
-	return setup, err
+	return setup, nil
 }
 
-// nodeSpecs returns the nodes as they are before any start line.
+// armBackgroundTimers gives each server a background timer if the scenario file defines work for it, such as
+// completing a delayed disk write.
+func (c *cluster) armBackgroundTimers(nodes []engine.NodeSpec) {
+	if !c.mutations.usesBackground() {
+		return
+	}
+
+	for i, n := range nodes {
+		if n.Role == "server" {
+			nodes[i].Arm = append(n.Arm, timerBackground)
+		}
+	}
+}
+
+// nodeSpecs returns the nodes in their default initial state, before the scenario's start lines change it.
 func (c *cluster) nodeSpecs() (specs []engine.NodeSpec) {
 	for _, id := range c.clients {
 		specs = append(specs, engine.NodeSpec{ID: id, Role: "client", Node: newClient(c, id), Arm: c.initialClientTimers()})

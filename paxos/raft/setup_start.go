@@ -13,6 +13,9 @@ import (
 
 const startLineHint = "a line such as 'S1 term 2', 'S1 log x@1 y@2', 'S1 committed 1', 'S1 snapshot 1' or 'S1 leads'"
 
+// maxStartTerm is the highest term that a "term" line accepts.
+const maxStartTerm = 999
+
 // applyStartLines applies the start lines of a scenario, which set terms, logs, commit indexes,
 // snapshots and leaders. A log implies a term, and a "leads" line must follow the line that sets the term. The
 // resulting state is not checked for reachability.
@@ -60,16 +63,18 @@ func (c *cluster) applyStartLine(words []string, specs []engine.NodeSpec) error 
 	if len(words) < 2 || !slices.Contains(c.servers, engine.NodeID(words[0])) {
 		return errMalformed
 	}
-
-	i := slices.IndexFunc(specs, func(s engine.NodeSpec) bool { return s.ID == engine.NodeID(words[0]) })
-	s := specs[i].Node.(server)
+	id := engine.NodeID(words[0])
+	keyword := words[1]
 	args := words[2:]
+
+	i := slices.IndexFunc(specs, func(s engine.NodeSpec) bool { return s.ID == id })
+	s := specs[i].Node.(server)
 	n, err := strconv.Atoi(words[len(words)-1])
 	hasNumber := len(args) == 1 && err == nil && n > 0
 
-	switch keyword := words[1]; {
-	case keyword == "term" && hasNumber && n < 1000:
-		s.term = max(s.term, n)
+	switch {
+	case keyword == "term" && hasNumber && n <= maxStartTerm:
+		s.term = max(s.term, n) // an earlier "log" line may imply a higher term
 
 	case keyword == "snapshot" && hasNumber:
 		if n > len(s.log) {
@@ -84,10 +89,11 @@ func (c *cluster) applyStartLine(words []string, specs []engine.NodeSpec) error 
 		s = s.withCommitIndex(n)
 
 	case keyword == "leads":
+		hasTimedLeases := s.state != nil && s.ttl > 0
 		switch {
 		case s.isWitness(s.id):
 			return fmt.Errorf("%s is a witness, which cannot lead; choose another server", s.id)
-		case s.state != nil && s.ttl > 0:
+		case hasTimedLeases:
 			return errors.New("with a ttl there is no initial leader, because leases are timed from an election; let the server win one in the run")
 		case len(args) > 0:
 			return errMalformed

@@ -27,28 +27,43 @@ func (s server) roleWord() string {
 	return roleWords[s.role]
 }
 
-// Card shows the server's role, term and vote, and its log.
+// Card shows the server's role and term, the state of its election or commit, and its log.
 func (s server) Card() engine.Card {
-	term := engine.Tint{Round: s.term}
-	c := engine.Card{State: s.roleWord(), Width: 22, Lines: s.cardLines(), Rows: []engine.Row{{Label: "term", Field: "term", Text: itoa(s.term), Tint: term}}}
-	switch {
-	case s.role == leader:
-		c.Tint = term
-		c.Rows = append(c.Rows, s.copiesRow()...)
-	case s.role != follower:
-		c.Tint = engine.Tint{Round: s.term, By: s.id}
-		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: card.Tally(s.servers, s.votes, s.config), Tint: c.Tint, Inline: true})
-	case s.votedFor != "" && s.log.termAt(len(s.log)) != s.term: // with an entry of this term, the election is over
-		vote := engine.Row{Label: "voted for", Text: string(s.votedFor), Inline: true, Rank: 1}
-		if !s.heardLeader { // a candidate has its own colour only during the election
-			vote.Tint = engine.Tint{Round: s.term, By: s.votedFor}
-		}
-		c.Rows = append(c.Rows, vote)
+	const usualWidth = 22 // in characters
+	termTint := engine.Tint{Round: s.term}
+	termRow := engine.Row{Label: "term", Field: "term", Text: itoa(s.term), Tint: termTint}
+	c := engine.Card{State: s.roleWord(), Width: usualWidth, Lines: s.cardLines(), Rows: []engine.Row{termRow}}
+
+	switch s.role {
+	case leader:
+		c.Tint = termTint
+		c.Rows = append(c.Rows, s.acksRow()...)
+	case preCandidate, candidate:
+		c.Tint = engine.Tint{Round: s.term, By: s.id} // rivals in one term need different colours
+		votes := card.Tally(s.servers, s.votes, s.config)
+		c.Rows = append(c.Rows, engine.Row{Label: "votes", Value: votes, Tint: c.Tint, Inline: true})
+	case follower:
+		c.Rows = append(c.Rows, s.votedForRow()...)
 	}
 
 	c.Rows = append(c.Rows, s.featureRows()...)
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: s.cardLog()})
 	return c
+}
+
+// votedForRow returns the row "voted for S1" of a follower's card, or nil. The row fades in two stages: it loses
+// the candidate's colour when a leader makes contact, and disappears when an entry of this term arrives.
+func (s server) votedForRow() []engine.Row {
+	hasEntryOfTerm := s.log.termAt(len(s.log)) == s.term
+	if s.votedFor == "" || hasEntryOfTerm {
+		return nil
+	}
+
+	row := engine.Row{Label: "voted for", Text: string(s.votedFor), Inline: true, Rank: card.SecondaryRank}
+	if !s.heardLeader {
+		row.Tint = engine.Tint{Round: s.term, By: s.votedFor}
+	}
+	return []engine.Row{row}
 }
 
 // cardLines returns the height of a server's card. A card cannot grow during a run, so the height depends on
@@ -65,26 +80,36 @@ func (c *cluster) cardLines() int {
 }
 
 // featureRows returns the card's rows for the optional features in use: membership changes, learners,
-// snapshots and read leases. If room is short, rows of a higher rank are left out first.
+// snapshots and read leases. If room is short, the tertiary rows are left out first.
 func (s server) featureRows() (rows []engine.Row) {
-	if s.reconfigurable {
-		rows = append(rows, card.Ranked(1, card.Text("members", "members", strings.Join(s.servers.Words(s.config), " "))))
+	hasMembersRow := s.reconfigurable
+	if hasMembersRow {
+		rows = append(rows, s.serverListRow("members", s.config))
 	}
 	if s.learners != 0 {
-		rows = append(rows, card.Ranked(1, card.Text("learners", "learners", strings.Join(s.servers.Words(s.learners), " "))))
+		rows = append(rows, s.serverListRow("learners", s.learners))
 	}
+
 	if s.snapshot.index > 0 {
-		rows = append(rows, card.Ranked(2, card.Text("snapshot", "snapshot", "up to "+itoa(s.snapshot.index))))
+		extent := "up to " + itoa(s.snapshot.index)
+		rows = append(rows, engine.Row{Label: "snapshot", Field: "snapshot", Text: extent, Rank: card.TertiaryRank})
 	}
 	if s.role == leader && s.leaseExpiry > 0 {
-		rows = append(rows, engine.Row{Label: "lease", Text: s.readLeaseText(), Inline: !s.reconfigurable, Rank: 2})
+		mayShareLine := !hasMembersRow // the list of members keeps its line to itself
+		rows = append(rows, engine.Row{Label: "lease", Text: s.readLeaseText(), Inline: mayShareLine, Rank: card.TertiaryRank})
 	}
 	return rows
 }
 
-// copiesRow returns a row that counts a leader's acks for its first uncommitted entry of this term, or nil if
+// serverListRow returns a row such as "members S1 S2 S3". The name of the field is also the row's label.
+func (c *cluster) serverListRow(field string, listed sets.Set) engine.Row {
+	names := strings.Join(c.servers.Words(listed), " ")
+	return card.Ranked(card.SecondaryRank, card.Text(field, field, names))
+}
+
+// acksRow returns a row that counts a leader's acks for its first uncommitted entry of this term, or nil if
 // there is no such entry. Entries of earlier terms are not committed by counting.
-func (s server) copiesRow() []engine.Row {
+func (s server) acksRow() []engine.Row {
 	index := len(s.log)
 	if index <= s.commitIndex || s.log.termAt(index) != s.term {
 		return nil
@@ -94,8 +119,10 @@ func (s server) copiesRow() []engine.Row {
 	for index-1 > s.commitIndex && s.log.termAt(index-1) == s.term && len(s.log)-index < maxCountedBack {
 		index--
 	}
-	copies := card.Tally(s.servers, s.replicasOf(index), s.config)
-	return []engine.Row{{Label: commandLabel(s.log[index-1].value) + " acks", Value: copies, Tint: engine.Tint{Round: s.term}, Inline: true}}
+
+	label := commandLabel(s.log[index-1].value) + " acks"
+	acks := card.Tally(s.servers, s.replicasOf(index), s.config)
+	return []engine.Row{{Label: label, Value: acks, Tint: engine.Tint{Round: s.term}, Inline: true}}
 }
 
 // maxCountedBack bounds the search for that entry, which runs for every frame.
@@ -122,42 +149,62 @@ func (s server) cardLog() engine.Log {
 // Card shows the client's request, and the lock or message that it holds.
 func (c client) Card() engine.Card {
 	shown := card.Client()
-	request := shown.Request()
-	shown.Rows[0].Value = engine.Request{Format: func(op *engine.Op) string { return describeResult(request.Response(op)) }}
+
+	// Some of Raft's results are encoded, such as "members:S1+S2", so reword the default response.
+	defaultResponse := shown.Request().Response
+	readableResponse := func(op *engine.Op) string { return describeResult(defaultResponse(op)) }
+	requestRow := &shown.Rows[0]
+	requestRow.Value = engine.Request{Format: readableResponse}
 
 	switch {
 	case c.locked:
-		shown.Rows = append(shown.Rows, card.Text("has lock, token", "", itoa(c.createRevision)))
+		fencingToken := itoa(c.createRevision)
+		shown.Rows = append(shown.Rows, engine.Row{Label: "has lock, token", Text: fencingToken})
 	case c.message != "":
-		shown.Rows = append(shown.Rows, card.Text("received", "message", c.message))
+		shown.Rows = append(shown.Rows, engine.Row{Label: "received", Field: "message", Text: c.message})
 	}
 	return shown
 }
 
-// commandLabel returns a command in a word or two, such as no-op, x=1 or lock c1.
+// commandLabel returns a log entry's command in a word or two, such as no-op, x=1 or lock c1.
 func commandLabel(value string) string {
-	switch cmd := parseCommand(value); {
+	op := parseCommand(value)
+	switch {
 	case value == noopValue:
 		return "no-op"
 	case strings.HasPrefix(value, entryMembers):
 		return "config"
-	case !cmd.isMachineOp():
-		return value
-	case cmd[0] == opPut && len(cmd) > 2:
-		return card.PutLabel(cmd[1], cmd[2])
-	case cmd[0] == opPublish:
-		return cmd[1]
-	case cmd[0] == opLock:
-		return "lock " + leaseClient(cmd.arg(1))
-	case cmd[0] == entryRevoke:
-		return "revoke " + leaseClient(cmd[1])
-	case cmd[0] == entryConsumerGone:
-		return cmd[1] + " gone"
-	case cmd[0] == opConsume, cmd[0] == opAck, cmd[0] == opNack:
-		return cmd[0] + " " + cmd[1]
-	default:
-		return cmd[0]
+	case op.isMachineOp():
+		return op.shortLabel()
 	}
+	return value
+}
+
+// shortLabel returns an operation of the key-value store or the queue in a word or two, for a cell of the log.
+func (c operation) shortLabel() string {
+	name := c[0]
+	switch name {
+	case opPut:
+		if hasKeyAndValue := len(c) > 2; hasKeyAndValue {
+			return card.PutLabel(c.arg(0), c.arg(1))
+		}
+	case opLock:
+		lease := c.arg(1)
+		return "lock " + leaseClient(lease)
+	case entryRevoke:
+		lease := c.arg(0)
+		return "revoke " + leaseClient(lease)
+	case opPublish:
+		message := c.arg(0)
+		return message
+	case entryConsumerGone:
+		consumer := c.arg(0)
+		return consumer + " gone"
+	case opConsume, opAck, opNack:
+		consumer := c.arg(0)
+		return name + " " + consumer
+	}
+	return name
 }
 
 // summarize reports a missing majority, and the highest index that has been committed.
@@ -204,7 +251,8 @@ func (m requestVoteReply) Chip() engine.Chip {
 	return chip
 }
 
-// Chip shows the entries, and the entry before them, which the follower must have.
+// Chip returns the message's label in the picture, such as "x=1 after 3, term 1". It names the new entries, and
+// the preceding entry that the follower must already have.
 func (m appendEntries) Chip() engine.Chip {
 	if len(m.entries) == 0 {
 		return m.heartbeatChip()
@@ -293,6 +341,8 @@ func (m clientRequest) Chip() engine.Chip {
 	return chip
 }
 
+// Chip shows the result, or the reason for a refusal. For a lock request, it shows whether the client's key is
+// the oldest, since the oldest key holds the lock.
 func (m clientReply) Chip() engine.Chip {
 	if m.refused {
 		return engine.Chip{Name: "refused", Details: []string{"(" + m.value + ")"}, Denied: true}

@@ -50,18 +50,26 @@ func describeCommand(value string) string {
 	switch {
 	case value == noopValue:
 		return "no-op"
-	case !op.isMachineOp():
+	case !op.isMachineOp(): // a plain value or a configuration, which reads the same as in a reply
 		return describeResult(value)
-	case op[0] == opLock:
-		return leaseClient(op.arg(1)) + "'s lock(" + op.arg(0) + ")"
-	case op[0] == opConsume, op[0] == opAck, op[0] == opNack:
-		return op.arg(0) + "'s " + op[0]
-	case op[0] == entryRevoke:
-		return "the end of " + leaseClient(op.arg(0)) + "'s lease"
-	case op[0] == entryConsumerGone:
+	}
+
+	name := op[0]
+	switch name {
+	case opLock:
+		lock := op.arg(0)
+		lease := op.arg(1)
+		return leaseClient(lease) + "'s lock(" + lock + ")"
+	case opConsume, opAck, opNack:
+		consumer := op.arg(0)
+		return consumer + "'s " + name
+	case entryRevoke:
+		lease := op.arg(0)
+		return "the end of " + leaseClient(lease) + "'s lease"
+	case entryConsumerGone:
 		return "the loss of consumer " + op.arg(0)
 	}
-	return op[0] + "(" + strings.Join(op[1:], ", ") + ")"
+	return name + "(" + strings.Join(op[1:], ", ") + ")"
 }
 
 // entryPurposes says what the entries of a service are for, where their names do not.
@@ -95,8 +103,8 @@ var amqpResults = map[string]string{resultAcked: "ok", resultRequeued: "requeued
 // describeResult formats the value of a reply. The configuration "members:S1+S2/S3" becomes
 // "config {S1, S2}, learners {S3}".
 func describeResult(value string) string {
-	if term, found := amqpResults[value]; found {
-		return term
+	if amqpName, isQueueResult := amqpResults[value]; isQueueResult {
+		return amqpName
 	}
 
 	if own, oldest, isForLock := parseLockResult(value); isForLock {

@@ -124,13 +124,16 @@ func (s *server) explainConflict(from engine.NodeID, m appendEntries, keep int, 
 // explainAppend narrates a heartbeat or the entries that a follower has just stored. match is the phrase that
 // explains why the consistency check passed.
 func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string, fx *engine.Effects) {
-	switch {
-	case !fx.Explaining():
-	case len(m.entries) == 0:
-		fx.Why("hear-leader", string(from), itoa(m.term))
-	default:
-		fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(m.prevLog.index+len(m.entries)))
+	if !fx.Explaining() {
+		return
 	}
+	if isHeartbeat := len(m.entries) == 0; isHeartbeat {
+		fx.Why("hear-leader", string(from), itoa(m.term))
+		return
+	}
+
+	lastIndex := m.prevLog.index + len(m.entries)
+	fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(lastIndex))
 }
 
 // describeLogMatch explains the result of the consistency check on the previous entry.
@@ -205,24 +208,37 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 	if index <= s.commitIndex {
 		outcome = "That much is committed already, so late or repeated acks for it commit nothing new"
 	}
-	fx.Why("count-ack", string(from), itoa(index), itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), outcome)
+	voters := s.config
+	acked := s.replicasOf(index) & voters
+	fx.Why("count-ack", string(from), itoa(index), itoa(acked.Size()), itoa(voters.Size()), outcome)
 
 	if !s.isLearner(from) {
 		return
 	}
-	if s.countVoters {
-		fx.Why("learner-ack", string(from)) // a learner's ack does not count
+	if countsOnlyVoters := s.countVoters; countsOnlyVoters {
+		fx.Why("learner-ack", string(from))
 	} else {
-		fx.Why("count-voters", string(from)) // it does count, because this rule is off
+		// Citing a rule that is switched off narrates its breach: the learner is counted as a voter.
+		fx.Why("count-voters", string(from))
 	}
 }
 
 // explainCommit narrates the commit of the entry at index, with the servers that make up its majority.
 func (s *server) explainCommit(index int, fx *engine.Effects) {
-	if fx.Explaining() {
-		fx.Why("commit", itoa(index), s.log[index-1].String(), s.countedReplicaNames(index), describeCommand(s.log[index-1].value), itoa(s.term),
-			itoa((s.replicasOf(index) & s.config).Size()), itoa(s.config.Size()), effectRemark(s.log[index-1].value))
+	if !fx.Explaining() {
+		return
 	}
+
+	committed := s.log[index-1]
+	description := describeCommand(committed.value)
+	purpose := effectRemark(committed.value)
+
+	voters := s.config
+	replicaNames := s.countedReplicaNames(index)
+	replicaCount := itoa((s.replicasOf(index) & voters).Size())
+	voterCount := itoa(voters.Size())
+
+	fx.Why("commit", itoa(index), committed.String(), replicaNames, description, itoa(s.term), replicaCount, voterCount, purpose)
 }
 
 // explainOldEntry narrates an entry of an earlier term that a majority stores.

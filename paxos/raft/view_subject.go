@@ -60,6 +60,7 @@ func (c *cluster) mostCurrentServer(w *engine.World) (best server) {
 	return best
 }
 
+// service lists the queue's messages for the picture: those ready for delivery, and those that a consumer holds.
 func (q queue) service(*cluster, *engine.World) shown.Service {
 	ready := shown.Line{Label: "ready"}
 	unacked := shown.Line{Label: "unacknowledged"}
@@ -85,8 +86,11 @@ func (c *cluster) mistakenHolders(w *engine.World, store kvStore) (ids []engine.
 		holder := w.Node(id).(client)
 
 		// A store that lags behind the key's creation lacks it too, but has not deleted it.
-		isKeyDeleted := store.revision > holder.createRevision && store.get(holder.key).createRevision != holder.createRevision
-		if holder.locked && holder.pending.name != opUnlock && isKeyDeleted {
+		isPastCreation := store.revision > holder.createRevision
+		isKeyDeleted := isPastCreation && store.get(holder.key).createRevision != holder.createRevision
+
+		actsAsHolder := holder.locked && holder.pending.name != opUnlock
+		if actsAsHolder && isKeyDeleted {
 			ids = append(ids, id)
 		}
 	}
@@ -130,7 +134,8 @@ func (kv kvStore) keyLine(total int) shown.Line {
 	return line
 }
 
-// lockLine lists the holders of locks and their waiters, oldest first.
+// lockLine lists the holders of locks and their waiters, oldest first. A client claims a lock by creating a key
+// under "NAME/" with its lease. The revision that creates the key is the client's fencing token.
 func (kv kvStore) lockLine() shown.Line {
 	var claims []keyValue
 	for key := range kv.lockKeys.All() {
