@@ -189,15 +189,9 @@ func (c *Comparison) drawAllDifferences(f *runview.Frame, r canvas.Rect) {
 
 // drawRunsAtCursor draws the text of the current step in r, and the pictures of both runs in the remaining space.
 func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pictureKind) {
-	view := c.viewFor(f, kind)
-	clickable := f.Canvas.In(r).Aim(runview.NarrationTarget{})
-	titles, pictures := view.DrawText(clickable, fitsSideBySide(kind, r))
-	for i := range pictures { // from r's coordinates to the window's
-		titles[i].Y += r.Y
-		pictures[i].Y += r.Y
-	}
+	titles, pictures := c.drawStepText(f, r, kind)
 
-	// Until the runs differ, only the first is shown, and there are no differences to list.
+	// Until the runs differ, only the first is shown. A list of differences would be empty, so draw its network.
 	showsOneRun := pictures[1].H == 0
 	if kind == differences && showsOneRun {
 		kind = networks
@@ -207,20 +201,29 @@ func (c *Comparison) drawRunsAtCursor(f *runview.Frame, r canvas.Rect, kind pict
 	c.secondPicture = pictures[1] // for mouse clicks
 }
 
+// drawStepText draws the text of the current step in r. It returns the space left for each run's title and picture,
+// in window coordinates.
+func (c *Comparison) drawStepText(f *runview.Frame, r canvas.Rect, kind pictureKind) (titles, pictures [2]canvas.Rect) {
+	view := c.viewFor(f, kind)
+	clickable := f.Canvas.In(r).Aim(runview.NarrationTarget{})
+	titles, pictures = view.DrawText(clickable, fitsSideBySide(kind, r))
+
+	for i := range pictures { // DrawText counts rows from the top of r
+		titles[i].Y += r.Y
+		pictures[i].Y += r.Y
+	}
+	return titles, pictures
+}
+
 // drawPictures draws the title and the picture of each run in the given rectangles. It skips a run whose title
 // has no room.
 func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pictures [2]canvas.Rect) {
-	runs := &c.view.View
-	if kind == stateGrids && !c.inFog {
-		const padding = 2
-		pane.Alike(runs, pictures[0].W-padding, pictures[0].H) // gives both grids the same scale
-	}
-
-	// The two lists of differences are drawn together, so that their rows line up. drawRun then adds only the titles.
-	if kind == differences {
-		sides := [2]*canvas.Canvas{f.Padded(pictures[0]), f.Padded(pictures[1])}
-		rows := listDiffering(&runs[0].Apart.Difference, [2]*engine.World{runs[0].World, runs[1].World})
-		drawDiffering(sides, rows, f.Expand("{zoom}"))
+	showsWholeState := !c.inFog // and not one node's local view
+	switch {
+	case kind == stateGrids && showsWholeState:
+		c.matchGridScales(pictures[0])
+	case kind == differences:
+		c.drawDifferenceLists(f, pictures) // drawRun then adds only the titles
 	}
 
 	for i := range pictures {
@@ -228,6 +231,23 @@ func (c *Comparison) drawPictures(f *runview.Frame, kind pictureKind, titles, pi
 			c.drawRun(f, i, kind, titles[i], pictures[i])
 		}
 	}
+}
+
+// matchGridScales gives the state grids of both runs the same scale. area is the space for one grid.
+func (c *Comparison) matchGridScales(area canvas.Rect) {
+	const padding = 2
+	pane.Alike(&c.view.View, area.W-padding, area.H)
+}
+
+// drawDifferenceLists lists the parts of the state that differ between the runs, with each run's values in its own
+// area. Both lists are drawn at once, so that their rows line up.
+func (c *Comparison) drawDifferenceLists(f *runview.Frame, areas [2]canvas.Rect) {
+	first, second := &c.view.View[0], &c.view.View[1]
+	rows := listDiffering(&first.Apart.Difference, [2]*engine.World{first.World, second.World})
+
+	sides := [2]*canvas.Canvas{f.Padded(areas[0]), f.Padded(areas[1])}
+	zoomKey := f.Expand("{zoom}") // offered if not all rows fit
+	drawDiffering(sides, rows, zoomKey)
 }
 
 // viewFor returns a copy of the comparison's view that reserves enough rows for the given kind of picture. For

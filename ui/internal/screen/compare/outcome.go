@@ -93,8 +93,7 @@ func (o *Outcome) DrawPanes(f *runview.Frame) {
 	w, h := c.Size()
 	textW := w - 2*margin
 
-	headline := widget.WrapAtMost(maxPartRows, o.runs.Headline, textW, "")
-	detail := widget.WrapAtMost(maxPartRows+1, strings.TrimSpace(o.runs.Detail+" "+o.runs.Scope), textW, "")
+	headline, detail := o.wrapVerdict(textW)
 	textRows := max(minTextRows, len(headline)+len(detail))
 	dividerY := max(0, h-keyRows-textRows-dividerRows)
 	faultRows := min(len(o.runs.Faults), maxFaultRows, dividerY)
@@ -102,10 +101,7 @@ func (o *Outcome) DrawPanes(f *runview.Frame) {
 
 	o.drawRuns(c.In(canvas.Rect{W: w, H: runRows}), f.History)
 	o.drawFaults(c.In(canvas.Rect{Y: runRows, W: w, H: faultRows}))
-
-	position := o.describePosition()
-	c.HLine(margin, dividerY, textW, "─", canvas.Frame)
-	c.Text(w-margin-canvas.Width(position), dividerY, position, canvas.Muted)
+	o.drawDivider(c, margin, dividerY, textW)
 
 	textY := dividerY + dividerRows
 	for i, line := range headline {
@@ -115,6 +111,23 @@ func (o *Outcome) DrawPanes(f *runview.Frame) {
 		c.Text(margin, textY+len(headline)+i, line, canvas.Plain)
 	}
 	o.bar.Draw(c.In(canvas.Rect{Y: h - keyRows, W: w, H: keyRows}), margin, o.hints)
+}
+
+// wrapVerdict returns the lines of the verdict's headline, and the lines of the explanation below it.
+func (o *Outcome) wrapVerdict(width int) (headline, detail []string) {
+	const maxHeadlineRows, maxDetailRows = maxPartRows, maxPartRows + 1
+	explanation := strings.TrimSpace(o.runs.Detail + " " + o.runs.Scope)
+
+	headline = widget.WrapAtMost(maxHeadlineRows, o.runs.Headline, width, "")
+	detail = widget.WrapAtMost(maxDetailRows, explanation, width, "")
+	return headline, detail
+}
+
+// drawDivider draws a horizontal line from (x, y), with the current step at its right end.
+func (o *Outcome) drawDivider(c *canvas.Canvas, x, y, width int) {
+	position := o.describePosition()
+	c.HLine(x, y, width, "─", canvas.Frame)
+	c.Text(x+width-canvas.Width(position), y, position, canvas.Muted)
 }
 
 func (o *Outcome) describePosition() string {
@@ -130,23 +143,28 @@ func (o *Outcome) drawRuns(c *canvas.Canvas, historyName string) {
 		o.pictures = history.OfComparison(o.runs, o.step, historyName)
 	}
 
+	const separatorWidth, titleIndent, titleRows = 1, 1, 1
 	w, h := c.Size()
-	half := (w - 1) / 2
+	half := (w - separatorWidth) / 2
 	for i, picture := range o.pictures {
-		x := i * (half + 1)
-		style := canvas.Plain
-		isWhatIf := i == 1 // the first run is the baseline
-		if isWhatIf && o.runs.Verdict == whatif.Changed {
-			style = canvas.Danger
-		}
-		c.TextMax(x+1, 0, half-1, o.runs.Titles[i], style.Bold())
+		x := i * (half + separatorWidth)
+		c.TextMax(x+titleIndent, 0, half-titleIndent, o.runs.Titles[i], o.titleStyle(i))
 
-		body := canvas.Rect{X: x, Y: 1, W: half, H: max(0, h-1)}
+		body := canvas.Rect{X: x, Y: titleRows, W: half, H: max(0, h-titleRows)}
 		cells.Draw(c.In(body), picture.Place(cells.Ruler, body.W, body.H), nil)
 	}
 	for y := range h {
 		c.Text(half, y, "│", canvas.Frame)
 	}
+}
+
+// titleStyle returns the style for the title of run i. Run 0 is the baseline, and run 1 is highlighted if its
+// outcome is different.
+func (o *Outcome) titleStyle(i int) canvas.Style {
+	if i == 1 && o.runs.Verdict == whatif.Changed {
+		return canvas.Danger.Bold()
+	}
+	return canvas.Plain.Bold()
 }
 
 // drawFaults lists the user's faults by number. It uses a second column if necessary. If that is still not
