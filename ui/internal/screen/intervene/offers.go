@@ -96,17 +96,18 @@ func needsCutToDrop(w *engine.World, message engine.Choice) bool {
 // there it offers to cut the link.
 func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
 	message.Verb = fault
-	switch {
-	case fault == engine.DupMsg:
+	if fault == engine.DupMsg {
 		return Offer{Text: "duplicate it", Action: Step(message)}
-	case needsCutToDrop(w, message):
-		cut := offerLinkOf(w, message)
-		if cut.choice().Verb == engine.HealLink {
-			return Offer{Text: "cut its link", Action: alreadyCut}
-		}
-		return cut
 	}
-	return Offer{Text: "drop it", Action: Step(message)}
+	if !needsCutToDrop(w, message) {
+		return Offer{Text: "drop it", Action: Step(message)}
+	}
+
+	cutOrHeal := offerLinkOf(w, message)
+	if isAlreadyCut := cutOrHeal.choice().Verb == engine.HealLink; isAlreadyCut {
+		return Offer{Text: "cut its link", Action: alreadyCut}
+	}
+	return cutOrHeal
 }
 
 func offerLinkOf(w *engine.World, message engine.Choice) Offer {
