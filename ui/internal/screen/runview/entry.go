@@ -54,9 +54,8 @@ func (r *Run) IsAtScriptedStep() bool { return r.Time.Cursor() == r.LastScripted
 // HasNoteOrQuestion reports whether the author has written something about the step at the cursor. A chapter
 // heading after the step does not count, because it introduces the next step.
 func (r *Run) HasNoteOrQuestion() bool {
-	entriesAtCursor := r.Says()
 	isAboutStep := func(e *script.Entry) bool { return e.Kind != script.Chapter }
-	return slices.ContainsFunc(entriesAtCursor, isAboutStep) || r.HasDeferredQuestion()
+	return slices.ContainsFunc(r.VisibleEntries(), isAboutStep) || r.HasDeferredQuestion()
 }
 
 // BeginsChapter reports whether the step at the cursor is the first of a chapter, and so shows its title.

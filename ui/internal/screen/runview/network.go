@@ -168,7 +168,7 @@ func showBeforeStep(view *network.View, v *pane.View) {
 // markMessages tells the view which messages are unimportant, delayed or selected.
 func (r *Run) markMessages(view *network.View, v *pane.View) {
 	// The script for a user's program may be a shrunk counterexample, which leaves many messages in flight
-	// for ever. Those are marked as spare, so that they do not distract.
+	// for ever. Those are marked as unimportant ("spare"), so that they do not distract.
 	isUsersProgram := v.World.System().Protocol().Outside
 	if isUsersProgram && r.showsScriptedChoice(v) {
 		view.Spare = r.isNeverTaken

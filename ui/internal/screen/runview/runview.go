@@ -266,17 +266,27 @@ func (r *Run) updatePreview() {
 	r.previewed = r.SelectedChoice()
 
 	row := v.Row()
-	next, hasNext := r.Upcoming()
-	comesAnyway := hasNext && row != nil && !row.Prompt && row.Choice == next
-	v.IsSelection = !comesAnyway
+	v.IsSelection = !r.isUpcoming(row)
 
-	if row == nil || row.Blocked != "" {
+	canBeTaken := row != nil && row.Blocked == ""
+	if !canBeTaken {
 		return
 	}
-	if row.Prompt { // the user has yet to type the request's arguments
+	if needsArguments := row.Prompt; needsArguments { // preview the request with suggested arguments
 		r.previewed = r.Sim.Suggest(row.Choice.From, row.Spec)
 	}
 	v.Preview, _ = v.World.Foresee(r.previewed)
+}
+
+// isUpcoming reports whether row, which may be nil, is the step that the run will take next.
+func (r *Run) isUpcoming(row *pane.Row) bool {
+	next, hasNext := r.Upcoming()
+	if !hasNext || row == nil {
+		return false
+	}
+
+	needsArguments := row.Prompt // the user has to type them first
+	return row.Choice == next && !needsArguments
 }
 
 // selectActor selects the node that acted in the current step, unless the user has selected one.
@@ -466,6 +476,14 @@ func (r *Run) HasFIFOLinks() bool { return r.View.World.System().Config().Networ
 
 // FollowsScenario reports whether the run is a built-in scenario to which the user has added no step and no edit.
 func (r *Run) FollowsScenario() bool {
-	endsInUsersStep := func(b *timeline.Branch) bool { return b.Tip().Parent != nil && !r.IsScripted(b.Tip()) }
-	return r.Scenario != "" && r.Edits() == 0 && !r.IsInWhatIf() && !slices.ContainsFunc(r.Time.Branches(), endsInUsersStep)
+	isBuiltIn := r.Scenario != ""
+	if !isBuiltIn || r.Edits() != 0 || r.IsInWhatIf() {
+		return false
+	}
+
+	endsInUsersStep := func(b *timeline.Branch) bool {
+		hasSteps := b.Tip().Parent != nil
+		return hasSteps && !r.IsScripted(b.Tip())
+	}
+	return !slices.ContainsFunc(r.Time.Branches(), endsInUsersStep)
 }

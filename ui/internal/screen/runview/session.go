@@ -22,6 +22,15 @@ func (r *Run) HasCheckerQuery() bool { return r.Asked != nil }
 // HasStepsToReplay reports whether the next step is already determined, for example by the rest of the script.
 func (r *Run) HasStepsToReplay() bool { return r.IsReplaying() }
 
+// OffersFoundRun reports whether the model checker's answer offers a run to step through, such as a counterexample.
+func (r *Run) OffersFoundRun() bool { return r.OffersWalk() }
+
+// VisibleEntries returns the notes, questions and other entries of the script that are shown at the cursor.
+func (r *Run) VisibleEntries() []*script.Entry { return r.Says() }
+
+// ReturnToScript leaves free play, and moves the cursor to the step that the script played last.
+func (r *Run) ReturnToScript() { r.Home() }
+
 // OriginalScript returns the script as it was first opened, before any change of settings.
 func (r *Run) OriginalScript() *script.Script { return r.First() }
 
