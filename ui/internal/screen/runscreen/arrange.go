@@ -16,31 +16,44 @@ import (
 const maxTextWidth = 120
 
 // arrangeFrame lays out the standard screen. From the top, it has the views, the watched expressions, the
-// timeline, the text, and a line about the next step.
+// timeline, the text, and a line about the next step. A popup (a status message or a picker) may cover the last two.
 func (p *plan) arrangeFrame(in *situation) {
 	const padding = 2
-	watchRows := 0
-	if !p.local { // in a node's local view, a watch might show more than the node knows
-		watchRows = pane.WatchesHeight(&p.view, in.w-padding)
-	}
-
-	nextStepRows := max(1, p.banner.rows(in.w)) // one line, or the banner of a challenge
-	popup := p.measurePopup(in, nextStepRows)   // a status message or a picker, at the bottom of the screen
 	textWidth := min(in.w, maxTextWidth)
+
+	// Measure everything but the views, which get the remaining rows.
+	watchRows := p.measureWatches(in.w - padding)
+	nextStepRows := max(1, p.banner.rows(in.w)) // one line, or the banner of a challenge
+	popup := p.measurePopup(in, nextStepRows)
 	text := p.chooseText(in, textWidth-padding).makeRoomForPopup(popup)
 	p.pages = text.pages
-
 	p.Layout = layout.Frame(in.w, in.h, text.rows, nextStepRows)
-	views, watches := layout.CutBottom(p.Main, min(watchRows, p.Main.H/4))
-	p.arrangeViews(in, views)
-	p.place(watchesPane, watches, padded)
-	p.place(timelineRow, p.Timeline, bare)
+
+	p.arrangeViewsAndWatches(in, p.Layout.Main, watchRows)
+	p.place(timelineRow, p.Layout.Timeline, bare)
 	if text.pane != nil {
-		p.place(text.pane, canvas.Rect{Y: p.Narration.Y, W: textWidth, H: p.Narration.H - popup.coveredTextRows}, padded)
+		uncovered := canvas.Rect{Y: p.Layout.Narration.Y, W: textWidth, H: p.Layout.Narration.H - popup.coveredTextRows}
+		p.place(text.pane, uncovered, padded)
 	}
 	if !popup.isOpen {
 		p.arrangeNextLine(in)
 	}
+}
+
+// measureWatches returns the number of rows that the watched expressions need.
+func (p *plan) measureWatches(width int) int {
+	if p.local { // in a node's local view, a watch might show more than the node knows
+		return 0
+	}
+	return pane.WatchesHeight(&p.view, width)
+}
+
+// arrangeViewsAndWatches places the watched expressions at the bottom of area, and the views above them. The views
+// keep at least three quarters of the height.
+func (p *plan) arrangeViewsAndWatches(in *situation, area canvas.Rect, watchRows int) {
+	views, watches := layout.CutBottom(area, min(watchRows, area.H/4))
+	p.arrangeViews(in, views)
+	p.place(watchesPane, watches, padded)
 }
 
 // popupArea describes the status message or the picker at the bottom of the screen.
@@ -101,7 +114,7 @@ func (t textArea) makeRoomForPopup(popup popupArea) textArea {
 func (p *plan) chooseText(in *situation, w int) textArea {
 	r, v := in.run, &p.view
 	usualRows := in.usualTextRows(w)
-	isChoosingStep := r.Browsing && !r.Running && !r.Asks()
+	isChoosingStep := r.Browsing && !r.Running && !r.HasOpenQuestion()
 
 	var text textArea
 	switch {
@@ -136,7 +149,8 @@ func (p *plan) showsCheckerAnswer(r *runview.Run) bool {
 	}
 
 	offersRun := answer.Run
-	return offersRun || (!r.Browsing && !r.Asks())
+	isSelectingStep := r.Browsing
+	return offersRun || (!isSelectingStep && !r.HasOpenQuestion())
 }
 
 // canTurnPages reports whether the user can page through a long text. That is not possible in a replay, in a
@@ -188,23 +202,30 @@ func measureLongestNote(s *script.Script, w int) int {
 // arrangeViews places the current view in an area. A large area also gets a side pane with further views, such as
 // the history and the sequence diagram.
 func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
-	panes := p.choosePanes(in, area)
-	var halves sideHalves
-	halves.history, halves.diagram, halves.areLargeEnough = panes.SplitSide()
-
-	// The panes were sized for the usual amount of text below them. A longer text shrinks the area.
-	clipToBottom(area, &panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram)
+	panes, halves := p.fitPanes(in, area)
 	p.division = panes
-	p.Main = panes.Main
+	p.Layout.Main = panes.Main
 
 	hasSidePane := panes.Side.H > 0
-	p.Boxed = hasSidePane || p.mainView == detailsView
+	hasSeveralPanes := hasSidePane || p.mainView == detailsView // the details consist of several panes
+	p.Layout.Boxed = hasSeveralPanes
+
 	if hasSidePane {
 		focus := p.applyFocus(in.run)
 		p.placeWithSidePane(in, halves, focus)
 	} else {
 		p.placeAlone(area)
 	}
+}
+
+// fitPanes divides area into panes. It also returns the halves of the side pane, in case two views are to share it.
+func (p *plan) fitPanes(in *situation, area canvas.Rect) (panes layout.Panes, halves sideHalves) {
+	panes = p.choosePanes(in, area)
+	halves.history, halves.diagram, halves.areLargeEnough = panes.SplitSide()
+
+	// The panes were sized for the usual amount of text below them. A longer text shrinks the area.
+	clipToBottom(area, &panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram)
+	return panes, halves
 }
 
 // clipToBottom shortens the panes that extend below area.
@@ -270,36 +291,42 @@ func (p *plan) placeWithSidePane(in *situation, halves sideHalves, focus *paneKi
 	}
 }
 
-// chooseSideView decides what the side pane shows, given the view that has the focus. In order of priority:
-//
-//  1. the details, if they are wanted and have no pane of their own;
-//  2. the sequence diagram, if the history does not need the pane;
-//  3. both the history and the diagram (isShared), if they fit;
-//  4. the diagram if it has the focus, and otherwise the history.
+// chooseSideView decides what the side pane shows, given the view that has the focus. If the history and the
+// sequence diagram each get half of the pane, isShared is true and view is nil.
 func (p *plan) chooseSideView(focus *paneKind, halves sideHalves) (view *paneKind, isShared bool) {
-	// The study layout shows the details by default.
-	wantsDetails := focus == detailsView || (p.layoutMode == layout.Study && focus == pictureView)
-	hasDetailsPane := p.division.Details.H != 0
-	if wantsDetails && !hasDetailsPane {
+	historyNeedsPane := p.hasHistory && !p.mainShowsHistory()
+
+	switch {
+	case p.detailsNeedSidePane(focus):
 		return detailsView, false
-	}
-
-	if !p.hasHistory || p.mainShowsHistory() {
+	case !historyNeedsPane:
 		return diagramView, false
-	}
-
-	// A history with the focus should be as wide as in a small window, as far as the side pane allows.
-	const smallWindowWidth = layout.MinStudyW
-	minFocusedWidth := min(smallWindowWidth, p.division.Side.W)
-	isHalfTooNarrow := focus == historyView && halves.history.W < minFocusedWidth
-	if halves.areLargeEnough && !isHalfTooNarrow {
+	case p.canShareSidePane(focus, halves):
 		return nil, true
-	}
-
-	if focus == diagramView {
+	case focus == diagramView:
 		return diagramView, false
 	}
 	return historyView, false
+}
+
+// detailsNeedSidePane reports whether the details view should be visible but has no pane of its own.
+func (p *plan) detailsNeedSidePane(focus *paneKind) bool {
+	isShownByDefault := p.layoutMode == layout.Study && focus == pictureView
+	isWanted := focus == detailsView || isShownByDefault
+	hasOwnPane := p.division.Details.H != 0
+	return isWanted && !hasOwnPane
+}
+
+// canShareSidePane reports whether the side pane has room for both the history and the sequence diagram.
+func (p *plan) canShareSidePane(focus *paneKind, halves sideHalves) bool {
+	if focus != historyView {
+		return halves.areLargeEnough
+	}
+
+	// The user is reading the history, so sharing must not make it narrower than it would be in a small window.
+	const smallWindowWidth = layout.MinStudyW
+	minHistoryWidth := min(smallWindowWidth, p.division.Side.W)
+	return halves.areLargeEnough && halves.history.W >= minHistoryWidth
 }
 
 // placeAlone gives the whole area to the current view. Zoomed, the details go one level down.

@@ -14,6 +14,9 @@ type banner struct {
 	ofChallenge bool // and not an invitation to one
 }
 
+// hasKeys reports whether the banner suggests any keys.
+func (b banner) hasKeys() bool { return len(b.keys) > 0 }
+
 // layOut returns the lines of the text in a window of width w, and the cell at which the keys begin:
 // on the last of at least minRows rows, after the text if the first key fits there.
 func (b banner) layOut(w, minRows int) (lines []string, x, y int) {

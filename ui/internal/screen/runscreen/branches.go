@@ -103,7 +103,7 @@ func (s *Screen) promptComparison() tea.Cmd {
 	}
 
 	// After the user has injected faults, the first press shows the run without them. The second press asks.
-	if !s.showsFaultComparison() && !r.Asks() {
+	if !s.showsFaultComparison() && !r.HasOpenQuestion() {
 		if hasFaults := s.tryOpenComparison(); hasFaults {
 			return s.Notify("")
 		}

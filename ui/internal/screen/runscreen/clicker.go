@@ -59,44 +59,51 @@ func (c clickerState) back() click {
 	return clickStop
 }
 
-// clickerState collects the facts that decide what the next press of a presenter's clicker does.
+// clickerState collects the facts that decide what the next press of a presenter's clicker does. The clicker goes
+// through a script's steps, then shows a summary slide, and then adds a contrasting run to that slide.
 func (s *Screen) clickerState() clickerState {
 	r := s.run
-	isComparing := s.mode != nil
+	showsTwoRuns := s.mode != nil
 	c := clickerState{
 		hasPrevious:    s.playlist.Index > 0,
-		isSummaryNext:  !isComparing && r.EndsOnHistory() && !r.ShowsSummary(),
+		isSummaryNext:  !showsTwoRuns && r.EndsOnHistory() && !r.ShowsSummary(), // the summary is the history chart
 		isContrastNext: s.hasContrastToShow(),
 		showsSummary:   r.SummaryAt == r.Time.Cursor(),
-		showsContrast:  isComparing && s.plan.isSummary,
-	}
-	if !s.isOnPresentedScript() {
-		return c
+		showsContrast:  showsTwoRuns && s.plan.isSummary,
 	}
 
-	first, last := r.Extent()
-	step := r.Time.Cursor().Step
-	c.isAtStart = step <= first
-	if step >= last {
-		hasMoreToShow := r.Question() != nil || r.AsksLater() || s.course.isRecapNext()
-		c.isAtEnd = !hasMoreToShow
+	if s.isOnPresentedScript() {
+		first, last := r.Extent()
+		step := r.Time.Cursor().Step
+		c.isAtStart = step <= first
+		c.isAtEnd = step >= last && !s.hasQuestionOrRecapLeft()
 	}
 	return c
+}
+
+// hasQuestionOrRecapLeft reports whether a question or a lesson's recap remains at the current step.
+func (s *Screen) hasQuestionOrRecapLeft() bool {
+	return s.run.Question() != nil || s.run.HasDeferredQuestion() || s.course.isRecapNext()
 }
 
 // isOnPresentedScript reports whether the user is presenting a script to an audience, and has not left its steps.
 func (s *Screen) isOnPresentedScript() bool {
 	r := s.run
-	scene := s.playlist.Current()
-	isInLecture := scene != nil && scene.LessonID() == ""
-	isPresented := s.IsPresenting() || r.Demonstration != nil || isInLecture
-	if !isPresented || r.Unscripted {
+	if !s.hasAudience() || r.Unscripted {
 		return false
 	}
 
 	showsModelCheckersRun := s.suspended != nil
 	isInAudience := s.config.Follower.HasStarted()
 	return !showsModelCheckersRun && !isInAudience && r.IsAtScriptedStep()
+}
+
+// hasAudience reports whether the run is meant for an audience: it uses the presenter layout, or it is a
+// demonstration, or it is a lecture's scenario other than a lesson.
+func (s *Screen) hasAudience() bool {
+	scene := s.playlist.Current()
+	isLectureScenario := scene != nil && scene.LessonID() == ""
+	return s.IsPresenting() || s.run.Demonstration != nil || isLectureScenario
 }
 
 // listedStops returns the numbers of the steps at which a demonstration tells the clicker to pause. It returns nil
@@ -183,18 +190,17 @@ func (s *Screen) showLastFrame() {
 // and an ordinary script at its notes.
 func (s *Screen) advanceToStop() tea.Cmd {
 	r := s.run
-	stops := s.listedStops()
-	next, _ := slices.BinarySearch(stops, r.Time.Cursor().Step+1)
+	listedStop, hasListedStop := s.nextListedStop()
 	showsFoundRun := s.suspended != nil // a run that the model checker has found
 
 	switch {
 	case showsFoundRun:
 		return s.forwardInFoundRun()
-	case next < len(stops):
-		return s.advanceToListedStop(stops[next])
-	case r.Concluded() != nil: // the demonstration is over, so the others are offered
+	case hasListedStop:
+		return s.advanceToListedStop(listedStop)
+	case r.Concluded() != nil: // the demonstration is over, so offer the list of challenges
 		return s.challenges.openChallenges()
-	case r.Challenge().HasMove && !r.IsReplaying():
+	case r.Challenge().HasMove && !r.HasStepsToReplay():
 		return s.challenges.takeMove()
 	case s.isAtStartOfRecordingWithUndo():
 		return s.skipUndoneSteps()
@@ -202,6 +208,16 @@ func (s *Screen) advanceToStop() tea.Cmd {
 		return s.moveWithinTrim(s.nextMoment)
 	}
 	return s.advanceInScript()
+}
+
+// nextListedStop returns the first step after the cursor at which a demonstration tells the clicker to pause.
+func (s *Screen) nextListedStop() (step int, ok bool) {
+	stops := s.listedStops()
+	i, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step+1)
+	if i == len(stops) {
+		return 0, false
+	}
+	return stops[i], true
 }
 
 // isAtStartOfRecordingWithUndo reports whether the cursor is at the start of a recording that has yet to be
@@ -220,7 +236,7 @@ func (s *Screen) advanceToListedStop(step int) tea.Cmd {
 		return s.Notify("")
 	}
 
-	s.run.Home() // the user may have left the script
+	s.run.ReturnToScript()
 	return s.seekAhead(step)
 }
 
@@ -305,14 +321,16 @@ func (s *Screen) advanceInScript() tea.Cmd {
 	if s.clicksByNotes() && !s.isAtQuestion() && !s.isSceneOver() {
 		return s.advanceToNote()
 	}
+	return s.stepForward(s.describeEndUnlessPresenting)
+}
 
-	describeEnd := func(end action.Result) string {
-		if s.isOnPresentedScript() { // a presentation goes on after the script, so it announces no end
-			return ""
-		}
-		return s.describeResult(end)
+// describeEndUnlessPresenting returns the status message for the end of the run. It returns "" for a presented
+// script, because the presentation goes on after the script's last step.
+func (s *Screen) describeEndUnlessPresenting(end action.Result) string {
+	if s.isOnPresentedScript() {
+		return ""
 	}
-	return s.stepForward(describeEnd)
+	return s.describeResult(end)
 }
 
 // takeDefaultStepOffScript extends a run that has left its script, and reports whether it took a step. A clicker

@@ -34,7 +34,8 @@ func (c *commands) newTextSearch(direction int) *textSearch {
 	r := c.run
 	search := &textSearch{run: r.Session, played: r.Time.Line(), startStep: r.Time.Cursor().Step, direction: direction}
 
-	maySkipAhead := !c.plan.layers.readOnly && !c.config.Follower.HasStarted() && !r.Quizzing
+	isEditing := c.plan.layers.readOnly
+	maySkipAhead := !isEditing && !c.config.Follower.HasStarted() && !r.Quizzing
 	scriptContinuesThisBranch := r.HasMoreScript() && r.Player.At().On(search.played)
 	if maySkipAhead && scriptContinuesThisBranch {
 		search.unplayed = &scriptSearch{run: r.Session, player: script.NewPlayer(r.Script, r.Time.Start().State())}
@@ -65,20 +66,28 @@ type scriptSearch struct {
 // advance does a small part of the search, and reports whether the search is over.
 func (s *textSearch) advance() (status string, done bool) {
 	if s.isUnplayedPartNext() {
-		return "", s.advanceInUnplayedPart()
+		isAtMatch := s.advanceInUnplayedPart()
+		return "", isAtMatch
 	}
 	if s.checked == len(s.played) {
 		return msgNoMatch, true
 	}
-	return "", s.checkNextPlayedStep()
+
+	isAtMatch := s.checkNextPlayedStep()
+	return "", isAtMatch
 }
 
 // isUnplayedPartNext reports whether it is time to search the unplayed rest of the script. A forward search does
 // that before it wraps around to step 0. A backward search does it after all played steps.
 func (s *textSearch) isUnplayedPartNext() bool {
+	if s.unplayed == nil {
+		return false
+	}
+
+	lastPlayedStep := len(s.played) - 1
+	isAboutToWrap := s.direction > 0 && s.startStep+s.checked == lastPlayedStep
 	hasCheckedAll := s.checked == len(s.played)
-	isAboutToWrap := s.direction > 0 && s.startStep+s.checked == len(s.played)-1
-	return s.unplayed != nil && (hasCheckedAll || isAboutToWrap)
+	return isAboutToWrap || hasCheckedAll
 }
 
 // checkNextPlayedStep reports whether the next step in the direction of the search matches. If so, it moves the
@@ -173,16 +182,16 @@ func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 	return false
 }
 
-// isBeforeStudentsStep reports whether the student has already moved past an event of the script. The search
-// replays the script from the start, so it meets such events until it has caught up with the student.
+// isBeforeStudentsStep reports whether an event of the script belongs to a step that the student has left behind.
+// The search replays the script from the top, so it meets such events until it has caught up with the student.
 func (s *scriptSearch) isBeforeStudentsStep(event script.Event) bool {
-	if s.hasCaughtUp {
+	if isUnplayed := s.hasCaughtUp; isUnplayed {
 		return false
 	}
 
-	// A script can rewind, so an earlier event may have a higher step number.
-	studentsStep := s.run.Player.At().Step
-	return event.Point.Step != studentsStep
+	// A played event is either at the student's step or before it. Testing with < would fail if the script rewinds.
+	isAtStudentsStep := event.Point.Step == s.run.Player.At().Step
+	return !isAtStudentsStep
 }
 
 // showsQuery reports whether the text that the user is looking for is in the description of a step, or in the

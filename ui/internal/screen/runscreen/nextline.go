@@ -26,7 +26,7 @@ func (p *plan) arrangeNextLine(in *situation) {
 	}
 
 	switch advice := p.advise(in); {
-	case advice.keys != nil:
+	case advice.hasKeys():
 		p.banner = advice
 		p.place(bannerPane, line, bare)
 
@@ -53,33 +53,43 @@ func newAdvice(text string, keys ...keymap.Hint) banner {
 // text. It returns an empty banner if there is nothing to suggest.
 func (p *plan) advise(in *situation) banner {
 	r, v, hint := in.run, &p.view, in.keys.Hint
+	pageNumber := v.Page + 1
+	isSelectingStep := r.Browsing && !r.Running
+
 	switch {
 	case p.local:
 		return newAdvice("Only what "+r.NodeName(v.Node)+" knows.", hint("select", "another node"), hint("fog", "see everything"))
-	case v.Page+1 < p.pages:
-		return newAdvice("", hint("forward", fmt.Sprintf("read on (%d of %d)", v.Page+1, p.pages)))
-	case p.showsChallenge, r.Asks(), r.OffersWalk(): // a challenge, a question and a counterexample name their own keys
+	case pageNumber < p.pages:
+		return newAdvice("", hint("forward", fmt.Sprintf("read on (%d of %d)", pageNumber, p.pages)))
+	case p.showsChallenge, r.HasOpenQuestion(), r.OffersFoundRun(): // each of these names its own keys
 		return banner{}
-	case r.Browsing && !r.Running:
-		return newAdvice("", hint("take", "take this step"), hint("select", fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))), hint("close", "back"))
+	case isSelectingStep:
+		return adviseOnSelection(in, v)
 	case in.editing: // the advice below is about changing the run, which the editor does not allow
 		return banner{}
 	}
 
-	if advice := adviseOnFaults(in, v); advice.keys != nil {
+	if advice := adviseOnFaults(in, v); advice.hasKeys() {
 		return advice
 	}
 	return adviseOnRun(in, v)
+}
+
+// adviseOnSelection returns a banner with the keys for choosing among the possible next steps.
+func adviseOnSelection(in *situation, v *pane.View) banner {
+	hint := in.keys.Hint
+	another := fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))
+	return newAdvice("", hint("take", "take this step"), hint("select", another), hint("close", "back"))
 }
 
 // adviseOnFaults returns a banner with the keys that are useful after the user has injected a fault, or an empty
 // banner. The most specific advice comes first.
 func adviseOnFaults(in *situation, v *pane.View) banner {
 	last := in.run.LastIntervention()
-	if advice := adviseOnDelays(in, v, last); advice.keys != nil {
+	if advice := adviseOnDelays(in, v, last); advice.hasKeys() {
 		return advice
 	}
-	if advice := adviseOnWhatIf(in, v, last); advice.keys != nil {
+	if advice := adviseOnWhatIf(in, v, last); advice.hasKeys() {
 		return advice
 	}
 	if in.run.Running {
@@ -114,20 +124,24 @@ func adviseOnWhatIf(in *situation, v *pane.View, last whatif.Intervention) banne
 		return banner{}
 	}
 
-	// A saved what-if has the fault in its script. The user who replays it has injected nothing to undo.
-	hasJustInjectedFault := last.Fault == v.Point && !r.AtScript()
+	if r.HasStepsToReplay() {
+		if hasJustInjectedFault(r, v, last) {
+			return newAdvice("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), hint("beside", "compare"))
+		}
+		return banner{}
+	}
 
-	hasStepsLeft := r.HasStepsToReplay()
-	isAtStart := hasStepsLeft && hasJustInjectedFault
-	isAtEnd := !hasStepsLeft && r.LacksNextStep()
-
-	switch {
-	case isAtStart:
-		return newAdvice("What if?", hint("forward", "the script goes on"), hint("take back", "undo"), hint("beside", "compare"))
-	case isAtEnd && !r.Running:
+	if isPausedAtEnd := r.LacksNextStep() && !r.Running; isPausedAtEnd {
 		return newAdvice("The what-if ends here.", hint("beside", "compare"), hint("take back", last.UndoHint()))
 	}
 	return banner{}
+}
+
+// hasJustInjectedFault reports whether v shows the user's latest fault. A fault that is replayed from a saved
+// script does not count.
+func hasJustInjectedFault(r *runview.Run, v *pane.View, last whatif.Intervention) bool {
+	showsFault := last.Fault == v.Point
+	return showsFault && !r.AtScript()
 }
 
 // adviseOnLastFault suggests undoing the user's last fault, or comparing the run with and without it. It does so
@@ -212,18 +226,24 @@ func isDescribed(v *pane.View, step *timeline.Point) bool {
 	return v.Point == step || (v.Running && v.Moment != nil && v.Moment.Step == step.Step)
 }
 
-// describeTimerWait returns a sentence if a request is pending, no message moves, and a timeout comes next.
+// describeTimerWait explains why the cluster looks stuck when a client's request is only waiting for a timeout.
+// In any other situation it returns "".
 func describeTimerWait(r *runview.Run) string {
 	w := r.View.World
 	next, _ := r.Upcoming()
-	isTimeout := next.Verb == engine.FireTimer && !w.System().Role(next.From).Timer(next.Kind).Periodic
-	if !isTimeout || len(w.History().AllPending()) == 0 {
+	isTimeoutNext := next.Verb == engine.FireTimer && !w.System().Role(next.From).Timer(next.Kind).Periodic
+	if !isTimeoutNext {
 		return ""
 	}
-	if slices.ContainsFunc(r.Sim.Frame().Messages, func(m sim.Message) bool { return !m.Waiting }) {
+
+	hasPendingRequest := len(w.History().AllPending()) > 0
+	isMoving := func(m sim.Message) bool { return !m.Waiting }
+	if !hasPendingRequest || slices.ContainsFunc(r.Sim.Frame().Messages, isMoving) {
 		return ""
 	}
-	return "No message is moving: the run waits for " + show.OnScreen(w.System(), string(next.From)) + "'s timer."
+
+	node := show.OnScreen(w.System(), string(next.From))
+	return "No message is moving: the run waits for " + node + "'s timer."
 }
 
 // drawNextStep draws the selected step and, where they fit, the keys that act on the selection.

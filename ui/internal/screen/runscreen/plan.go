@@ -105,17 +105,7 @@ func decide(in *situation) *plan {
 // places no panes, so it is cheap enough to call before each key press.
 func decideMode(in *situation) *plan {
 	r := in.run
-	p := &plan{
-		viewChoices: in.viewChoices,
-		form:        in.chooseForm(in.w, in.h),
-		grid:        in.prefersGrid(r),
-		hasHistory:  r.Histories() != nil,
-		stage:       r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
-		banner:      in.banner,
-		viewed:      in.viewed, // the current step of a replay, or nil
-		nodeCursor:  r.NodePinned || r.View.Focus == pane.OnCluster,
-		inFog:       in.showsLocalView(),
-	}
+	p := newPlan(in)
 
 	// A challenge guides the user, except while the user selects a step or queries the model checker.
 	p.showsChallenge = in.banner.ofChallenge && !r.Browsing && !r.HasCheckerQuery()
@@ -129,6 +119,24 @@ func decideMode(in *situation) *plan {
 	}
 	p.layers = p.chooseKeyLayers(in)
 	return p
+}
+
+// newPlan returns a plan without panes or keys. It holds only the facts that follow directly from the situation.
+func newPlan(in *situation) *plan {
+	r := in.run
+	isNodeSelected := r.NodePinned || r.View.Focus == pane.OnCluster
+
+	return &plan{
+		viewChoices: in.viewChoices,
+		form:        in.chooseForm(in.w, in.h),
+		grid:        in.prefersGrid(r),
+		hasHistory:  r.Histories() != nil,
+		stage:       r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
+		banner:      in.banner,
+		viewed:      in.viewed, // the current step of a replay, or nil
+		nodeCursor:  isNodeSelected,
+		inFog:       in.showsLocalView(),
+	}
 }
 
 // hasCaption reports whether the screen describes the step in a caption next to the picture. The log and a
@@ -200,16 +208,21 @@ func (p *plan) describeStep(in *situation) {
 	p.resetView(r)
 	p.setTextStyle(in)
 	p.setCaptionMoment(p.chooseMoment(in))
+	p.captionNewDelay(r)
 
-	// Delaying a message is not a step, but it deserves a caption.
-	v := &p.view
-	if hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil; hasJustDelayed && !p.local {
-		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
-	}
-
-	if p.isStandard() && v.Moment != nil {
+	if p.isStandard() && p.view.Moment != nil {
 		p.addressUserInCaption(in)
 		p.addViolationToNotes(in)
+	}
+}
+
+// captionNewDelay replaces the caption if the user has just delayed a message. A delay adds no step to the run, so
+// it would otherwise get no caption. A node's local view does not mention it.
+func (p *plan) captionNewDelay(r *runview.Run) {
+	v := &p.view
+	hasJustDelayed := r.Delayed().AddedAt(v.Point) != nil
+	if hasJustDelayed && !p.local {
+		v.Moment = r.Moments.AfterDelays(v.Point, r.Delayed())
 	}
 }
 
@@ -315,7 +328,7 @@ func (p *plan) addViolationToNotes(in *situation) {
 		return
 	}
 
-	if notes := in.run.Says(); len(notes) > 0 {
+	if notes := in.run.VisibleEntries(); len(notes) > 0 {
 		violation := &script.Entry{Kind: script.Narrate, Text: moment.Headline}
 		p.view.Script = append([]*script.Entry{violation}, notes...)
 	}

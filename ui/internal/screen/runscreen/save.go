@@ -143,10 +143,18 @@ func (s *save) writeCopy(file string) prompt.Result {
 		return prompt.Result{Status: fmt.Sprintf(msgDownloaded, file)}
 	}
 
-	s.discardDraft() // of the old document
-	s.run.Document = document.Created(store.Typed(file), []byte(text), s.run.Time.Start().State(), s.run.Changes())
+	s.switchDocument(store.Typed(file), text)
 	s.noteSaved()
 	return prompt.Result{Status: status}
+}
+
+// switchDocument makes a newly written file the target of later saves. text is the file's content.
+func (s *save) switchDocument(path, text string) {
+	s.discardDraft() // it belongs to the old document
+
+	start := s.run.Time.Start().State()
+	alreadyInText := s.run.Changes() // the next save must not add these again
+	s.run.Document = document.Created(path, []byte(text), start, alreadyInText)
 }
 
 // originalNeedsEdits reports whether saving a copy should also update the original file. New steps are never added

@@ -405,17 +405,12 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 func (s *Screen) describeStepAloud() (text []string) {
 	v := &s.run.View
 	isLocalView := s.plan.inFog
-	isHiddenByPresenter := v.Covered&pane.CoverSentence != 0
-
-	if !isHiddenByPresenter && !isLocalView {
-		happened := show.Happened(v.Point)
-		if v.Held { // the sentences after the first tell the outcome, which might answer an open question
-			happened = happened[:min(1, len(happened))]
+	if !isLocalView {
+		text = append(text, describeRevealedEvents(v)...)
+		if s.plan.shows == picture.History {
+			chart := s.run.History(s.run.HistoryView(v, s.history))
+			text = append(text, chart.Sentences()...)
 		}
-		text = append(text, happened...)
-	}
-	if s.plan.shows == picture.History && !isLocalView {
-		text = append(text, s.run.History(s.run.HistoryView(v, s.history)).Sentences()...)
 	}
 
 	authorsText := runview.ScriptLines(v.Heard())
@@ -424,6 +419,20 @@ func (s *Screen) describeStepAloud() (text []string) {
 		text = append(text, modelCheck.Question, modelCheck.Answer)
 	}
 	return append(text, v.Goal)
+}
+
+// describeRevealedEvents returns sentences about v's step, as far as the user is allowed to know what it did.
+func describeRevealedEvents(v *pane.View) []string {
+	if isHiddenByPresenter := v.Covered&pane.CoverSentence != 0; isHiddenByPresenter {
+		return nil
+	}
+
+	sentences := show.Happened(v.Point) // the action first, and then its outcome
+	outcomeMayAnswerQuestion := v.Held
+	if outcomeMayAnswerQuestion && len(sentences) > 1 {
+		return sentences[:1]
+	}
+	return sentences
 }
 
 // describeSelectionAloud returns the selected next step for a screen reader, or "" if there is none. It adds the

@@ -166,6 +166,7 @@ func (p *plan) placeSummaryPictures(r *runview.Run) {
 	p.place(pictureView, p.Main, bare)
 }
 
+// wrap breaks the slide's title and text into lines for a window of the given width.
 func (s *slide) wrap(windowW int) (title, text []string) {
 	w := captionWidth(windowW)
 	return canvas.Wrap(s.title, w), canvas.Wrap(s.text, w)
@@ -177,6 +178,7 @@ func (s *slide) rows(windowW int) int {
 	return len(title) + len(text) + 1
 }
 
+// draw draws the title on a coloured band, and the text below it.
 func (s *slide) draw(c *canvas.Canvas) {
 	w, _ := c.Size()
 	title, text := s.wrap(w)

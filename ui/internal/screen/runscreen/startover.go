@@ -8,6 +8,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/internal/file/document"
+	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
@@ -106,26 +107,32 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	}
 
 	old := s.run
-	original := old.First()
+	original := old.OriginalScript()
 	edited.Head.Config.Labels = original.Head.Config.Labels
 	edited.Head.Config.PlayNames = original.Head.Config.PlayNames
 	if err := s.open(edited, old.Name, at); err != nil {
 		return err
 	}
 
-	// From here on, s.run is the new run.
-	s.run.Document = draft.Document
-	s.run.IsDraft = !draft.IsSaved
-	s.run.Replay = old.Replay
-	s.run.Demonstration = cmp.Or(s.run.Demonstration, old.Demonstration)
+	reopened := s.run // open has replaced it
+	reopened.Document = draft.Document
+	reopened.IsDraft = !draft.IsSaved
+	reopened.Replay = old.Replay
+	reopened.Demonstration = cmp.Or(reopened.Demonstration, old.Demonstration)
 
-	// The old run's edits live on in the draft, so closing it must not warn about them. The exception is a variant
-	// (a replay under other settings), because the draft has only the edits made before it.
-	if !old.IsVariant() {
+	s.finishRunReplacedByDraft(old)
+	return nil
+}
+
+// finishRunReplacedByDraft ends the old run. If its edits live on in the draft, it suppresses the warning about
+// unsaved edits.
+func (s *Screen) finishRunReplacedByDraft(old *runview.Run) {
+	// A variant is a replay under other settings. Its draft dates from before the change, and lacks any later edits.
+	draftHasAllEdits := !old.IsVariant()
+	if draftHasAllEdits {
 		old.MarkSaved()
 	}
 	s.host.FinishRun(old)
-	return nil
 }
 
 // offerDraft asks about the unsaved edits of the file that has just been opened, if there are any.
@@ -155,7 +162,7 @@ func (s *Screen) offerDraft(at string) {
 // savedScript returns the script that the run was opened with. If the user has since saved over that file, it
 // returns the saved version, provided that it can be parsed.
 func (s *shared) savedScript() *script.Script {
-	opened := s.run.First()
+	opened := s.run.OriginalScript()
 	file := &s.run.Document
 	isSavedInPlace := file.Path == opened.File && file.IsRewritten()
 	if !isSavedInPlace {

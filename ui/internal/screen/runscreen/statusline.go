@@ -58,22 +58,28 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	cluster := f.clusterStatus()
 	badge, style := f.playbackBadge(cluster)
 
-	const margins, gapBeforeItems = 2, 2
-	room := w - margins - gapBeforeItems // for the title and the items
+	const margin, gapBeforeBadge, gapBeforeItems = 1, 1, 2
+	room := w - 2*margin - gapBeforeItems // for the title and the items
 	if badge != "" {
-		room -= 1 + canvas.Width(badge)
+		room -= gapBeforeBadge + canvas.Width(badge)
 	}
 	title, items := f.fitTitle(f.statusItems(cluster), room)
+	itemsWidth := statusWidth(items)
 
-	x := c.TextMax(1, 0, room-statusWidth(items), title, canvas.Plain.Bold())
-	c.Aim(f.buttonFor("play")).Text(x+1, 0, badge, style)
+	titleEnd := c.TextMax(margin, 0, room-itemsWidth, title, canvas.Plain.Bold())
+	playButton := c.Aim(f.buttonFor("play"))
+	playButton.Text(titleEnd+gapBeforeBadge, 0, badge, style)
+	f.drawStatusItems(c, w-margin-itemsWidth, items)
+}
 
-	x = w - 1 - statusWidth(items)
+// drawStatusItems draws the items in a row from column x. A click on an item triggers its action.
+func (f *frame) drawStatusItems(c *canvas.Canvas, x int, items []statusItem) {
 	for i, item := range items {
 		if i > 0 {
 			x = c.Text(x, 0, statusSeparator, canvas.Frame)
 		}
-		x = terminal.DrawLine(c.Aim(f.buttonFor(item.action)), x, 0, item.long)
+		button := c.Aim(f.buttonFor(item.action))
+		x = terminal.DrawLine(button, x, 0, item.long)
 	}
 }
 
@@ -102,17 +108,17 @@ func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (t
 	full := prefix + f.Run.View.Title
 	short, minWidth := f.shortTitle()
 	line := statusSpace{width: room, reservedForTitle: max(minWidth, canvas.Width(system))}
-	withShortWarnings := shortenRank(all, rankCondition)
-	withShortAlarms := shortenRank(withShortWarnings, rankAlarm) // the caption describes the violation
+	wordings := listWordings(all)
 
-	for _, candidate := range []string{full, prefix + short} {
-		for _, wording := range [][]statusItem{all, withShortWarnings, withShortAlarms} {
-			var fits bool
-			items, fits = line.fitBeside(candidate, wording)
-			if fits {
-				return candidate, items
-			}
-		}
+	items, fits := line.chooseWording(full, wordings)
+	if fits {
+		return full, items
+	}
+
+	title = prefix + short
+	items, fits = line.chooseWording(title, wordings)
+	if fits {
+		return title, items
 	}
 
 	// No title fits. The user's own title is worth showing truncated; otherwise the system's name is enough.
@@ -122,6 +128,25 @@ func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (t
 		return full, items
 	}
 	return system, items
+}
+
+// listWordings returns the status items in three wordings, from the longest to the shortest.
+func listWordings(items []statusItem) [3][]statusItem {
+	withShortWarnings := shortenRank(items, rankCondition)
+	withShortAlarms := shortenRank(withShortWarnings, rankAlarm) // a violation is also described in the caption
+	return [3][]statusItem{items, withShortWarnings, withShortAlarms}
+}
+
+// chooseWording returns the status items in the first wording that leaves room for the whole title. If no wording
+// does, it uses the last one, and fits is false.
+func (s statusSpace) chooseWording(title string, wordings [3][]statusItem) (items []statusItem, fits bool) {
+	for _, wording := range wordings {
+		items, fits = s.fitBeside(title, wording)
+		if fits {
+			break
+		}
+	}
+	return items, fits
 }
 
 // statusSpace is the part of the status line that the title and the items share, in cells.
@@ -160,16 +185,19 @@ func (f *frame) shortTitle() (short string, reserved int) {
 		return name, min(len(name), canvas.Width(full))
 	}
 
-	protocol := f.Run.View.World.System().Protocol()
-	withoutSettings, _, _ := strings.Cut(full, script.OverridesInTitle)
-	short = full
-	if withoutSettings == protocol.Title {
-		short = capitalizeAsIn(protocol.Title, protocol.Name)
-	}
-
 	// Any other title may be truncated, so reserve only enough to keep it readable.
-	const readableWidth = minTitleWidth
-	return short, min(canvas.Width(short), readableWidth)
+	short = shortenProtocolTitle(full, f.Run.View.World.System().Protocol())
+	return short, min(canvas.Width(short), minTitleWidth)
+}
+
+// shortenProtocolTitle returns the protocol's name if title is the protocol's own title, with or without a list of
+// changed settings after it. It returns any other title unchanged.
+func shortenProtocolTitle(title string, protocol *engine.Protocol) string {
+	withoutSettings, _, _ := strings.Cut(title, script.OverridesInTitle)
+	if withoutSettings != protocol.Title {
+		return title
+	}
+	return capitalizeAsIn(protocol.Title, protocol.Name)
 }
 
 // capitalizeAsIn returns name as title writes it, such as "Raft" for "raft", or unchanged if title lacks it.
@@ -233,25 +261,36 @@ func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Styl
 		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
 	}
 
+	if f.isExport {
+		return "", canvas.Plain
+	}
+	if f.isMoving {
+		return f.activityBadge(cluster)
+	}
+
+	runsByItself := f.Run.Timed() || f.isPlaying // a playing script stops moving while a dialog is open
+	if runsByItself {
+		return " ‖ paused ", canvas.Select.Bold().Reverse()
+	}
+	return "", canvas.Plain
+}
+
+// activityBadge returns the status line's label for a run that is not paused, such as "▶ running" or "○ idle".
+// The label includes the speed if the user has changed it.
+func (f *frame) activityBadge(cluster []network.StatusItem) (string, canvas.Style) {
 	r := f.Run
 	speed := ""
 	if r.View.Speed != 1 {
 		speed = formatSpeed(r.View.Speed) + " "
 	}
-	runsByItself := r.Timed() || f.isPlaying // a playing script stops moving while a dialog is open
+	isBlocked := len(cluster) > 0 && cluster[0].Condition == network.Blocked // warnings are sorted first
 
 	switch {
-	case f.isExport:
-		return "", canvas.Plain
-	case !f.isMoving && runsByItself:
-		return " ‖ paused ", canvas.Select.Bold().Reverse()
-	case !f.isMoving:
-		return "", canvas.Plain
 	case !r.Timed(): // a script; the cases below are in simulated time
 		return " ▶ playing " + speed, canvas.Good.Bold().Reverse()
-	case r.IsReplaying() && !r.IsInWhatIf():
+	case r.IsReplaying() && !r.IsInWhatIf(): // after the user's fault, the run is no longer a replay
 		return " ▶ replaying " + speed, canvas.Good.Bold().Reverse()
-	case len(cluster) > 0 && cluster[0].Condition == network.Blocked:
+	case isBlocked:
 		return " ■ blocked " + speed, canvas.Danger.Bold().Reverse()
 	case r.Idle():
 		return " ○ idle " + speed, canvas.Plain.Bold().Reverse()

@@ -19,9 +19,18 @@ import (
 // clicksByNotes reports whether a clicker jumps from one note of the script to the next, instead of taking single
 // steps. It does while a narrated script is presented, unless the view or a quiz needs every step.
 func (s *Screen) clicksByNotes() bool {
-	isStepByStep := s.mode != nil || s.local || s.presenter.covering || s.run.Quizzing
+	isComparing := s.mode != nil
+	hidesOutcomes := s.presenter.covering
+	needsEveryStep := isComparing || s.local || hidesOutcomes || s.run.Quizzing
+	if needsEveryStep || !s.isOnPresentedScript() {
+		return false
+	}
+	if s.run.Timed() { // in simulated time, the clicker stops at key moments instead
+		return false
+	}
+
 	isNote := func(e script.Entry) bool { return e.Kind == script.Narrate }
-	return !isStepByStep && s.isOnPresentedScript() && !s.run.Timed() && slices.ContainsFunc(s.run.Script.Entries, isNote)
+	return slices.ContainsFunc(s.run.Script.Entries, isNote)
 }
 
 // advanceToNote plays the script up to the next step at which a presenter's clicker stops, usually a step with a
@@ -59,7 +68,7 @@ func (s *Screen) retreatToNote() tea.Cmd {
 // isAtQuestion reports whether the script asks something at the cursor, even if it has been answered.
 func (s *Screen) isAtQuestion() bool {
 	isQuestion := func(e *script.Entry) bool { return e.Kind == script.Ask }
-	return s.run.AsksLater() || slices.ContainsFunc(s.run.Says(), isQuestion)
+	return s.run.HasDeferredQuestion() || slices.ContainsFunc(s.run.VisibleEntries(), isQuestion)
 }
 
 // isAtStop reports whether a clicker pauses at the cursor: at either end of the run, off the script, where the
@@ -93,5 +102,5 @@ func (s *Screen) isAtDecisiveStep() bool {
 	}
 
 	isNotableResponse := m.Kind == explain.Response && !m.Routine
-	return m.IsStop() || isNotableResponse
+	return m.IsStop() || isNotableResponse // IsStop excludes all responses to clients
 }

@@ -25,9 +25,12 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	}
 
 	// Room is left for the highest step number, so that the timeline stays in place while it is dragged.
-	widestPosition := len(describePosition(outline.Span(), outline.Span(), false))
+	const isOpenEnded = false // measure the longer wording, "step 9 of 9"
+	highestStep := outline.Span()
+	counterWidth := len(describePosition(highestStep, highestStep, isOpenEnded))
 	right := f.W - margin
-	pane.Timeline(row.In(canvas.Rect{X: x, W: right - widestPosition - gap - x, H: 1}), &v)
+	timelineEnd := right - counterWidth - gap
+	pane.Timeline(row.In(canvas.Rect{X: x, W: timelineEnd - x, H: 1}), &v)
 
 	f.drawStepCounter(row, right, v.Point.Step, outline)
 }

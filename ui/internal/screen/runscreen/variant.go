@@ -101,7 +101,7 @@ func (s *setup) switchToVariant(r *runview.Run, variant *run.Variant) {
 		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
 
-	r.Resume(variant, old.Session)
+	r.Resume(variant, old.Session) // replays the steps
 }
 
 func describeVariant(v *run.Variant, recording string) string {

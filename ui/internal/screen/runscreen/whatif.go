@@ -107,7 +107,7 @@ func (s *Screen) leaveWhatIf() tea.Cmd {
 
 	// Make the current branch end at the script's furthest played step, so that stepping forward follows the
 	// script and does not repeat the fault.
-	r.Home()
+	r.ReturnToScript()
 	r.Time.EndAtCursor()
 
 	r.Jump(departure) // the user may have stepped back before injecting the fault
@@ -125,7 +125,7 @@ func (s *Screen) playWhatIfToStop() tea.Cmd {
 		}
 
 		isOrdinaryStep := result.Kind == action.Done
-		if s.isAtMajorMoment() || !isOrdinaryStep || !r.IsReplaying() {
+		if s.isAtMajorMoment() || !isOrdinaryStep || !r.HasStepsToReplay() {
 			return s.Notify(result.Text)
 		}
 	}
@@ -151,7 +151,7 @@ func (s *Screen) playWhatIfToEnd() tea.Cmd {
 	r := s.run
 	return s.startTask(task{
 		advance: func() (status string, done bool) {
-			if !r.IsReplaying() {
+			if !r.HasStepsToReplay() {
 				const onlyLastStep = false
 				return r.Inputs.DescribeSkipped(r.Time.Cursor(), onlyLastStep), true
 			}
