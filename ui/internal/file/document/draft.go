@@ -81,11 +81,15 @@ const (
 
 func digest(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
 
-// draftPath returns where the draft of a user's file is stored.
+// draftPath returns where the draft of a user's file is stored. Its name is a digest of the file's real path, so
+// the draft is also found if the file is opened from another directory or through a link.
 func (d *Document) draftPath() string {
-	path, _ := filepath.Abs(d.Path)          // the file has been opened, so there is a working directory
-	target, _ := filepath.EvalSymlinks(path) // a deleted file has none
-	return filepath.Join(filepath.Dir(store.Folder()), "drafts", digest([]byte(cmp.Or(target, path)))+Extension)
+	absolute, _ := filepath.Abs(d.Path)            // fails only without a working directory
+	resolved, _ := filepath.EvalSymlinks(absolute) // "" if the file has been deleted
+	name := digest([]byte(cmp.Or(resolved, absolute))) + Extension
+
+	recordingsFolder := store.Folder()
+	return filepath.Join(filepath.Dir(recordingsFolder), "drafts", name)
 }
 
 // Store writes the draft to disk, where FindDraft finds it when the user opens the file again. It replaces any

@@ -219,14 +219,20 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		return nil
 	}
 	if c.IsMove() {
-		return nil
+		return nil // findOrAppendPoint has added any new step
 	}
+	return m.applyEntry(c, at, cameFrom)
+}
 
+// applyEntry writes the note, comment or other entry of a session's change to the file, at the file's point at.
+// cameFrom is where the session was before its latest move. For an undo, that identifies the undone branch.
+func (m *merger) applyEntry(c recfile.Change, at, cameFrom *timeline.Point) error {
 	isDelayComment := recfile.IsPending(*c.Entry)
 	isUsersDelay := isDelayComment && !isFromScript(c.Entry)
+
 	switch {
 	case isUsersDelay && !m.isRecording():
-		m.NeedsCopy = true // like a new step, a delayed message can only be saved in a second file
+		m.NeedsCopy = true // a hand-written file takes no changes to its run, so a second file has to hold this one
 	case !m.needsEntry(at, c.Entry):
 		// There is nothing to write.
 	case c.IsEdit:
@@ -356,13 +362,13 @@ func (m *merger) mergeMarks(changes []recfile.Change) {
 	marks := collectMarks(changes)
 	for _, mark := range marks.changes {
 		filePoint := m.findOrAppendPoint(mark.At)
-		finalName := mark.At.Name
+		finalName := mark.At.Name // a later mark may have replaced this one
 		if filePoint == nil || filePoint.Name == finalName {
 			continue
 		}
 
-		// A mark that was only replayed from the file stays as it is. The test compares names, because typing the
-		// same name at another point takes it away from this one.
+		// The file's own marks stay as they are, unless the user has typed the same name. Typing it at another point
+		// moves the name there.
 		markName := mark.Entry.Text
 		isOnlyReplayed := !marks.isTypedByUser[markName] && m.hasEntry(filePoint, mark.Entry)
 		if isOnlyReplayed {

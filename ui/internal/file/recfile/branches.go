@@ -174,16 +174,11 @@ func (b *Branches) hide(root *timeline.Point, status Status) {
 // restore makes p and its ancestors visible again. If p was undone, this is a redo, so the later steps of the same
 // undo come back too.
 func (b *Branches) restore(p *timeline.Point) {
-	// A fault may be recorded as two steps: a wait that advances the clocks, and then the fault itself. A different
-	// fault at the same instant repeats that wait, and must not bring back the undone fault.
+	// Repeating a wait is not a redo. A fault may begin with a wait that advances the clocks, so the user can undo
+	// "wait, crash A1" and then take "wait, crash A2". The first crash must stay undone.
 	isRedo := b.Status(p) == Undone && p.Choice.Verb != engine.Wait
 	if isRedo {
-		undoGroup := b.hidden[p]
-		walkSubtree(p, func(later *timeline.Point) {
-			if b.hidden[later] == undoGroup {
-				delete(b.hidden, later)
-			}
-		})
+		b.restoreGroupFrom(p)
 	}
 
 	delete(b.hidden, p)
@@ -192,6 +187,17 @@ func (b *Branches) restore(p *timeline.Point) {
 	}
 }
 
+// restoreGroupFrom makes the step to first visible again, with all later steps that the same undo has hidden.
+func (b *Branches) restoreGroupFrom(first *timeline.Point) {
+	group := b.hidden[first]
+	walkSubtree(first, func(p *timeline.Point) {
+		if b.hidden[p] == group {
+			delete(b.hidden, p)
+		}
+	})
+}
+
+// walkSubtree calls visit for root and all its descendants, depth first.
 func walkSubtree(root *timeline.Point, visit func(*timeline.Point)) {
 	for stack := []*timeline.Point{root}; len(stack) > 0; {
 		last := len(stack) - 1

@@ -20,22 +20,30 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 
 	end := events[len(events)-1].Point
 	pathToEnd := end.Line()
-	w := newKeptWriter(pathToEnd[0])
+	start := pathToEnd[0]
+
+	w := newKeptWriter(start)
 	w.addVisible(events, &branches)
-	w.moveTo(branches.KeptEnd(end))
+	w.moveTo(branches.KeptEnd(end)) // the old end may itself be hidden
+
 	s := withEntries(played, w.entries)
-
-	// Begin and End trim the replay to a range of steps on that path. A trim that reaches into hidden steps is dropped.
-	lastTrimStep := min(max(s.Head.Begin, s.Head.End), end.Step)
-	if branches.IsHidden(pathToEnd[lastTrimStep]) {
-		s.Head.Begin = 0
-		s.Head.End = 0
-	}
-
+	clearTrimIfHidden(&s.Head, pathToEnd, &branches)
 	if wasComplete := !played.CutOff(); wasComplete {
 		addEndMarker(s)
 	}
 	return s
+}
+
+// clearTrimIfHidden removes a header's trim if it reaches into undone or removed steps. The trim limits a replay to
+// the steps Begin to End of path.
+func clearTrimIfHidden(head *script.Head, path []*timeline.Point, branches *Branches) {
+	lastBound := max(head.Begin, head.End) // End is 0 if only the beginning is trimmed
+	pointAtBound := path[min(lastBound, len(path)-1)]
+
+	if branches.IsHidden(pointAtBound) {
+		head.Begin = 0
+		head.End = 0
+	}
 }
 
 // withEntries returns a script with the origin and the header of s, and the given entries.
@@ -122,6 +130,7 @@ type keptWriter struct {
 	tips     []*timeline.Point
 }
 
+// newKeptWriter returns the writer of a new, empty script. So far that has only branch 0, whose tip is start.
 func newKeptWriter(start *timeline.Point) *keptWriter {
 	return &keptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
 }
@@ -138,8 +147,8 @@ func (w *keptWriter) skipWithMoves() {
 	w.bufferedMoves = nil
 }
 
-// addWithMoves writes an event, unless it is part of a trip to a skipped branch. A move that revisits a point may be
-// the start of such a trip, so it is buffered until an event with new content follows.
+// addWithMoves copies an event to the new script. A move to a known point, such as "back 3", is only buffered, because
+// it may lead to a branch that is left out. The buffered moves are written once a new step or a note follows them.
 func (w *keptWriter) addWithMoves(ev script.Event) {
 	if isEndMarker(ev.Entry) {
 		return // the caller ends the script

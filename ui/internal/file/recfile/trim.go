@@ -30,31 +30,42 @@ func TrimmedSteps(h *script.Head, steps int) (begin, end int, err error) {
 // Cut returns a script without branches that shows the steps begin to end of one path through a played script.
 // The steps before begin stay, since the later ones depend on them, but they lose their narration.
 func Cut(played *script.Script, events []script.Event, path []*timeline.Point, begin, end int) *script.Script {
-	byStep := make([][]script.Entry, end+1)
-	for _, ev := range events {
-		e, step := ev.Entry, ev.Point.Step
-		if e == nil || !ev.Point.On(path) || step > end || ev.Skipped {
-			continue
-		}
-
-		isRepeatedStep := e.Kind == script.Choose && byStep[step] != nil
-		isAboutBranches := e.Kind == script.Back || IsBranchStatus(*e)
-		if isRepeatedStep || isAboutBranches || isEndMarker(e) {
-			continue
-		}
-
-		affectsRun := e.Kind == script.Choose || e.Kind == script.Mark || e.Kind == script.Unlock
-		if affectsRun || step >= begin {
-			byStep[step] = append(byStep[step], *e)
-		}
-	}
-
-	s := withEntries(played, slices.Concat(byStep...))
+	s := withEntries(played, entriesOnPath(events, path, begin, end))
 	s.Head.Begin = begin
 	s.Head.End = 0     // the entries already stop at end
 	s.Head.Figure = "" // it may refer to steps that are gone
 	addEndMarker(s)
 	return s
+}
+
+// entriesOnPath returns the entries that were played on a path up to step end, ordered by step. Before step begin,
+// it keeps only the entries that affect the run.
+func entriesOnPath(events []script.Event, path []*timeline.Point, begin, end int) []script.Entry {
+	byStep := make([][]script.Entry, end+1)
+	for _, ev := range events {
+		e, step := ev.Entry, ev.Point.Step
+		wasPlayed := e != nil && !ev.Skipped
+		isInRange := ev.Point.On(path) && step <= end
+		if !wasPlayed || !isInRange || isStructural(e) {
+			continue
+		}
+
+		isStep := e.Kind == script.Choose
+		if isStep && byStep[step] != nil {
+			continue // the script has gone back and taken the same step again
+		}
+
+		affectsRun := isStep || e.Kind == script.Mark || e.Kind == script.Unlock
+		if affectsRun || step >= begin {
+			byStep[step] = append(byStep[step], *e)
+		}
+	}
+	return slices.Concat(byStep...)
+}
+
+// isStructural reports whether e only describes the shape of a recording: a jump, a branch's status, or the end.
+func isStructural(e *script.Entry) bool {
+	return e.Kind == script.Back || IsBranchStatus(*e) || isEndMarker(e)
 }
 
 // ChildLike returns the child of p that is reached by the same step as a point of another timeline, or nil.
