@@ -46,22 +46,26 @@ func (s *Session) recordWhatIfStart(p *timeline.Point) {
 	}
 }
 
-// recordAuthor adds a comment that names the author of the step to p, if the recording needs one. looksInjected is
-// true for a fault that the scheduler would not have chosen, such as a crash. When a recording is opened, exactly
-// those steps are assumed to be the user's. The comment corrects that guess, so that undo finds the right steps.
+// recordAuthor adds a comment that names the author of the step to p, if the recording needs one. When a recording
+// is opened, a step is assumed to be the user's exactly if it looksInjected, as a crash does. The comment corrects
+// a wrong assumption, so that undo finds the user's steps.
 func (s *Session) recordAuthor(p *timeline.Point, looksInjected bool) {
 	isByUser := s.Inputs.AuthorOf(p) == whatif.User
-
-	// Outside simulated time, picking a delivery or a timer is ordinary stepping, which undo ignores. A client's
-	// request can be undone there too.
-	isNotable := p.Timing.Timed() || p.Choice.Verb == engine.CallOp
 
 	switch {
 	case looksInjected && !isByUser:
 		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault})
-	case !looksInjected && isByUser && isNotable:
+	case !looksInjected && isByUser && !isOrdinaryStepping(p):
 		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.OwnStep})
 	}
+}
+
+// isOrdinaryStepping reports whether the user's step to p, which is not a fault, merely moves the run along, so that
+// undo ignores it. A client's request is more than that, and so is overruling the scheduler in simulated time.
+func isOrdinaryStepping(p *timeline.Point) bool {
+	isRequest := p.Choice.Verb == engine.CallOp
+	overrulesScheduler := p.Timing.Timed()
+	return !isRequest && !overrulesScheduler
 }
 
 // advancePlayer plays the script's next entry, and notes who has caused it. ok is false at the end of the script.
@@ -71,19 +75,27 @@ func (s *Session) advancePlayer() (event script.Event, ok bool) {
 		return event, false
 	}
 
-	// A fault can be recognized only in the state before it. The faults of a built-in scenario can be looked up
-	// later, so they need not be attributed now.
+	// A fault can be recognized only with the cursor at the state before it.
 	before := s.Player.At()
-	s.Time.Jump(before) // isRecordedFault examines the state at the cursor
-	isFaultToAttribute := !s.isUnchangedBuiltIn() && s.isRecordedFault(e)
+	s.Time.Jump(before)
+	isFault := s.isFaultToAttribute(e)
 
 	event, ok = s.Player.Next()
 	if tookStep := e.Kind == script.Choose && event.Point != before; tookStep {
-		s.notePlayedStep(e, event.Point, isFaultToAttribute)
+		s.notePlayedStep(e, event.Point, isFault)
 	} else {
 		s.restoreInput(e) // a comment may store an undo, a delayed message or a step's author
 	}
 	return event, ok
+}
+
+// isFaultToAttribute reports whether the script's entry e injects a fault at the cursor whose author must be noted,
+// so that undo can tell the user's faults from the script's.
+func (s *Session) isFaultToAttribute(e *script.Entry) bool {
+	if s.isUnchangedBuiltIn() {
+		return false // a recording names its built-in scenario, so those faults can be looked up later
+	}
+	return s.isRecordedFault(e)
 }
 
 // notePlayedStep stores who has caused the step to p, which the script's entry e has just taken.
@@ -103,20 +115,21 @@ func (s *Session) notePlayedStep(e *script.Entry, p *timeline.Point, isFault boo
 // restoreInput repeats an undo, a delay or another action of the user that is stored in the script's entry e.
 // The entry has just been played, and has taken no step.
 func (s *Session) restoreInput(e *script.Entry) {
-	// Suppose that the user delayed a message at a3, went to another branch, and returned with "back a3".
-	// Stepping forward must not replay the old steps after a3, which were taken without the delay.
-	hasDelaysHere := s.Inputs.PendingAt(s.Time.Cursor()).Delays != nil
-	returnsToDelay := e.Kind == script.Back && hasDelaysHere
-	isUndo := s.scriptIsRecording() && recfile.IsUndo(*e)
-	if returnsToDelay || isUndo {
-		s.Time.EndAtCursor()
-		return
-	}
+	isRecording := s.scriptIsRecording()
 
-	// In a hand-written script, all comments except those that delay messages are mere text.
-	if s.scriptIsRecording() || isDelayComment(e) {
+	switch {
+	case isRecording && recfile.IsUndo(*e):
+		s.Time.EndAtCursor() // the later steps are the undone ones
+	case e.Kind == script.Back && s.hasJustDelayedMessage():
+		s.Time.EndAtCursor() // the script has returned to a delay, and the later steps were taken without it
+	case isRecording || isDelayComment(e): // any other comment of a hand-written script is mere text
 		s.applyInputComment(*e, fromOpenScript)
 	}
+}
+
+// hasJustDelayedMessage reports whether a message has been delayed at the cursor, and no step has recorded that yet.
+func (s *Session) hasJustDelayedMessage() bool {
+	return s.Inputs.PendingAt(s.Time.Cursor()).Delays != nil
 }
 
 // isDelayComment reports whether e is a comment that lists the messages that the user has just delayed.
@@ -190,13 +203,14 @@ func (s *Session) restoreAuthor(p *timeline.Point, comment string) (changed bool
 func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 	at := s.Time.Cursor()
 	listed, stepsLeft := recfile.ParsePending(e)
+	isPartOfScript := source == fromOpenScript // otherwise the user added the delays, in a run that is being resumed
 
 	var pending whatif.Pending
 	if newDelays := delay.Set(listed).AddedAt(at); newDelays != nil {
 		pending = whatif.Pending{
 			Delays:       newDelays,
 			Start:        s.findWhatIf(at, stepsLeft, source), // like a fault, a delay may start a what-if
-			LeavesScript: source != fromOpenScript,
+			LeavesScript: !isPartOfScript,
 		}
 		s.Time.EndAtCursor() // any later steps were taken without these delays
 	}
@@ -239,25 +253,34 @@ func (s *Session) isInRecordedScenario(p *timeline.Point) bool {
 // recording stores only the number of remaining steps, so the steps themselves must be looked up. It returns nil
 // if what-ifs are disabled or the steps cannot be found.
 func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSource) *whatif.Run {
-	if !s.Inputs.ContinuesScripts || stepsLeft == recfile.NoWhatIf {
+	areWhatIfsEnabled := s.Inputs.ContinuesScripts
+	if !areWhatIfsEnabled || stepsLeft == recfile.NoWhatIf {
 		return nil
 	}
+
 	if source == fromResumedRun { // the recording was made from the open script
 		return whatif.NewRun(s.Sim.Fork(p), s.scriptAfter(p))
 	}
+	if steps, found := s.findBaselineSteps(p, stepsLeft); found {
+		return whatif.NewRun(s.Sim.Fork(p), steps)
+	}
+	return nil
+}
 
+// findBaselineSteps returns the count steps after p in the baseline, the script from which the open recording was
+// made. There may be several candidates. The right one has the same steps up to p, and enough further ones.
+func (s *Session) findBaselineSteps(p *timeline.Point, count int) (steps []sim.Event, found bool) {
 	if s.baselines == nil {
 		s.baselines = s.playBaselines()
 	}
 
-	// The baselines are the candidate scripts. The right one has the same steps up to p, and enough further ones.
-	for _, scriptStart := range s.baselines {
-		counterpart := recfile.PointLike(scriptStart, p)
-		if steps, found := findContinuation(counterpart, stepsLeft); found {
-			return whatif.NewRun(s.Sim.Fork(p), steps)
+	for _, root := range s.baselines {
+		counterpart := recfile.PointLike(root, p) // nil if this candidate does not lead to p
+		if steps, found := findContinuation(counterpart, count); found {
+			return steps, true
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // whatIfMark is the name of the points at which a what-if begins, in the trees of playBaselines. No mark
@@ -298,16 +321,9 @@ func findContinuation(p *timeline.Point, length int) (steps []sim.Event, found b
 		return nil, false
 	}
 
-	ends := []*timeline.Point{p} // one level of a breadth-first search
-	for range length {
-		var next []*timeline.Point
-		for _, end := range ends {
-			next = append(next, end.Children()...)
-		}
-		ends = slices.DeleteFunc(next, func(q *timeline.Point) bool { return q.Name == whatIfMark })
-		if len(ends) == 0 {
-			return nil, false
-		}
+	ends := descendantsOutsideWhatIfs(p, length)
+	if len(ends) == 0 {
+		return nil, false
 	}
 
 	end := ends[0]
@@ -321,4 +337,20 @@ func findContinuation(p *timeline.Point, length int) (steps []sim.Event, found b
 		steps = append(steps, sim.Event{Choice: q.Choice, Timing: q.Timing})
 	}
 	return steps, true
+}
+
+// descendantsOutsideWhatIfs returns the points that are exactly depth steps after root. It enters no branch that
+// playAndMarkWhatIfs has marked as a what-if.
+func descendantsOutsideWhatIfs(root *timeline.Point, depth int) []*timeline.Point {
+	startsWhatIf := func(p *timeline.Point) bool { return p.Name == whatIfMark }
+
+	level := []*timeline.Point{root}
+	for i := 0; i < depth && len(level) > 0; i++ {
+		var children []*timeline.Point
+		for _, p := range level {
+			children = append(children, p.Children()...)
+		}
+		level = slices.DeleteFunc(children, startsWhatIf)
+	}
+	return level
 }

@@ -64,13 +64,15 @@ type guestQuestion struct {
 	at    *timeline.Point
 }
 
-// AskGuest asks a question of the second run at the cursor, in place of the script's own text. It is
-// answered like any other, but not recorded. A nil question withdraws it.
+// AskGuest shows a question from another run, which is displayed beside this one, in place of the script's text at
+// the cursor. It is answered like any other question, but not recorded. A nil question withdraws it.
 func (s *Session) AskGuest(q *script.Entry) {
-	if q != nil || s.guest.entry != nil {
-		s.guest = guestQuestion{q, s.Time.Cursor()}
-		s.markViewChanged()
+	if q == nil && s.guest.entry == nil {
+		return // there is nothing to withdraw
 	}
+
+	s.guest = guestQuestion{entry: q, at: s.Time.Cursor()}
+	s.markViewChanged()
 }
 
 // Guest returns the question of the second run that is asked at the cursor, or nil.

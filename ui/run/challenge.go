@@ -16,7 +16,7 @@ const (
 	noteGoalMet         = "✓ Done. %s"
 	noteGoalUnreachable = "✗ It cannot be done: %s"
 	noteDemoLeft        = "The run has left the scenario: %s"
-	noteWatch           = "None for now: let the cluster run."
+	noteLetClusterRun   = "None for now: let the cluster run."
 )
 
 // challenge is the state of the playbook.Challenge that the user has taken on.
@@ -40,30 +40,50 @@ type decision struct {
 // SetChallenge ends the current challenge, if any, and starts c at the cursor unless c is nil. The automatic
 // clients are paused during a challenge. It fails if c does not fit the cluster.
 func (s *Session) SetChallenge(c *playbook.Challenge) error {
+	defer s.refresh()
+	s.endChallenge()
+	if c == nil {
+		return nil
+	}
+
+	started, err := s.compileChallenge(c)
+	if err != nil {
+		return err
+	}
+
+	s.challenge = started
+	started.hadClients = s.Sim.Clients // for endChallenge to restore
+	s.Sim.Clients = false
+	return nil
+}
+
+// endChallenge ends the current challenge, if any, and hides the hints. If the automatic clients were on before the
+// challenge, they resume.
+func (s *Session) endChallenge() {
 	if s.challenge != nil {
 		s.Sim.Clients = s.challenge.hadClients
 	}
 	s.challenge = nil
 	s.exercise.hints = 0
-	defer s.refresh()
-	if c == nil {
-		return nil
+}
+
+// compileChallenge prepares c to start at the cursor. The challenge's task and conditions are templates, in which
+// each {expression} gets its current value. It fails if the goal or a rule for delaying steps does not compile.
+func (s *Session) compileChallenge(c *playbook.Challenge) (*challenge, error) {
+	start := s.Time.Cursor()
+	fillTemplate := func(template string) string { return s.expandExpressions(template, start) }
+
+	lesson := c.Lesson(fillTemplate) // the goal and the hints, in the form that a lesson's exercise has
+	lesson.Task = show.Clean(fillTemplate(lesson.Task))
+	if _, err := s.compileCached(lesson.Goal); err != nil {
+		return nil, err
 	}
 
-	start := s.Time.Cursor()
-	lesson := c.Lesson(func(condition string) string { return s.expandExpressions(condition, start) })
-	lesson.Task = s.interpolate(lesson.Task, start)
-	if _, err := s.compileCached(lesson.Goal); err != nil {
-		return err
-	}
 	delays, err := sim.CompileBans(c.Delay, s.Time.Start().World.System())
 	if err != nil {
-		return err
+		return nil, err
 	}
-
-	s.challenge = &challenge{Challenge: c, lesson: lesson, start: start, delays: delays, showsMoves: c.Guided, hadClients: s.Sim.Clients}
-	s.Sim.Clients = false
-	return nil
+	return &challenge{Challenge: c, lesson: lesson, start: start, delays: delays, showsMoves: c.Guided}, nil
 }
 
 // Offer returns the task with which the cluster suggests a challenge at the cursor, or false if it
@@ -193,13 +213,15 @@ func (s *Session) hintedMove(hint int) (engine.Choice, bool) {
 	return move, err == nil && at.World.Legal(move) == nil
 }
 
-// revealMove returns the last hint of a challenge. From now on its moves are shown unasked.
-func (s *Session) revealMove(hint int) string {
+// revealMove returns the strongest form of a challenge's hint, which names the step to take, such as a crash.
+// From now on, the challenge names each such step without being asked.
+func (s *Session) revealMove(hintIndex int) string {
 	s.challenge.showsMoves = true
 	s.markViewChanged()
-	move, ok := s.hintedMove(hint)
-	if !ok {
-		return noteWatch
+
+	move, isPossible := s.hintedMove(hintIndex)
+	if !isPossible {
+		return noteLetClusterRun
 	}
 	return show.Choice(s.Time.Cursor().World.Protocol(), move) + "."
 }

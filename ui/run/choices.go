@@ -190,14 +190,13 @@ func (s *Session) isLegal(c engine.Choice) bool {
 	return err == nil
 }
 
-// takeStep takes and records a step that is not the script's. It returns the violation or the error,
-// if any, and reports whether the step was taken.
+// takeStep takes and records a step, without advancing the script. It returns the violation or the error, if any,
+// and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
-	// The recording names the author only if the step looks like someone else's. Judging that needs the state
-	// before the step.
+	// An injected fault can be recognized only in the state before the step.
 	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
 
-	if s.releasesPendingDelay(timing) {
+	if s.releasesPendingDelay(timing) { // as when the user delays a message and then delivers it at once
 		s.cancelRecordedDelays()
 	}
 	p, err := s.Time.TakeTimed(c, timing)
@@ -205,18 +204,34 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 		return err.Error(), false
 	}
 
-	isOnScript := s.IsScripted(p)
-	s.Inputs.Follows = isOnScript // repeating a step of the script resumes following it
+	s.creditStudent(p)
+	s.recordStep(p, author, looksInjected)
+	s.chooseContinuation(p)
+	s.refresh()
+
+	violation := s.Broke(p)
+	return violation, true
+}
+
+// creditStudent counts the step to p as the student's own work on the exercise, if there is one. This matters if
+// the lesson has demonstrated the same step earlier, because a demonstration alone earns no credit.
+func (s *Session) creditStudent(p *timeline.Point) {
 	if exercise := s.exercise.set; exercise != nil {
 		exercise.Take(p)
 	}
-	s.recordStep(p, author, looksInjected)
+}
 
+// chooseContinuation decides how the run goes on after a step that has just led the cursor to p. If the script has
+// the same step, the run follows the script again.
+func (s *Session) chooseContinuation(p *timeline.Point) {
+	isOnScript := s.IsScripted(p)
+	s.Inputs.Follows = isOnScript
+
+	// If the step was taken before, the timeline brings back the steps that followed it, perhaps with an undone
+	// fault. A what-if supplies its own next steps, so it drops the old ones.
 	if !isOnScript && s.isWhatIf() {
-		s.Time.EndAtCursor() // retaking a step brings back the steps that followed it, perhaps with an undone fault
+		s.Time.EndAtCursor()
 	}
-	s.refresh()
-	return s.Broke(p), true
 }
 
 // Broke returns a message naming the invariant that the step to p violated. It returns "" if there

@@ -229,9 +229,9 @@ func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, texts
 	return line, slices.DeleteFunc(texts, func(event script.Event) bool { return !event.Point.On(line) }), err
 }
 
-// Twin returns the result of CannotKnow as a second run: a state that node cannot distinguish from
-// the current one. found is the answer in short. It requires OffersTwin.
-func (s *Session) Twin() (two *Second, node engine.NodeID, found string, err error) {
+// Twin returns a second run to show beside this one. It leads to a twin of the current state: a different state that
+// looks the same to node. The model checker must have found one, as OffersTwin reports; see CannotKnow.
+func (s *Session) Twin() (secondRun *Second, node engine.NodeID, shortAnswer string, err error) {
 	query := s.Asked
 	twinRun := timeline.New(query.from.World)
 	for _, c := range query.runToTwin {
@@ -242,7 +242,7 @@ func (s *Session) Twin() (two *Second, node engine.NodeID, found string, err err
 
 	nodeName := query.about.Called
 	title := "a state that " + nodeName + " cannot distinguish"
-	pairs := timeline.InStep(s.Time.Start(), []*timeline.Point{twinRun.Cursor()}) // to show the runs side by side
+	pairs := timeline.InStep(s.Time.Start(), []*timeline.Point{twinRun.Cursor()}) // the twin, beside every step of this run
 	return &Second{Title: title, Pairs: pairs}, query.about.Node, query.answer.Short, nil
 }
 

@@ -40,23 +40,27 @@ func (s *Session) Delay(c engine.Choice) error {
 	return nil
 }
 
-// pendingWithDelay returns the user's actions at the cursor, for the next step to record, with one more delayed delivery.
+// pendingWithDelay returns the user's actions at the cursor with one more delayed delivery. Such actions are not
+// steps, so they are pending until the next step records them.
 func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
-	at := s.Time.Cursor()
-	pending := whatif.Pending{LeavesScript: true}
-
-	// The scheduler is asked because, after a rewind, it also knows the delays that are no longer pending.
-	alreadyDelayedHere := s.Sim.Instructions().Delayed.AddedAt(at)
-	pending.Delays = append(alreadyDelayedHere, delivery)
+	pending := whatif.Pending{Delays: append(s.delaysAddedAtCursor(), delivery), LeavesScript: true}
 
 	// The rest of the script plays on as a what-if. An earlier delay at this point may have started one.
-	earlierWhatIf := s.Inputs.PendingAt(at).Start
+	earlierWhatIf := s.Inputs.PendingAt(s.Time.Cursor()).Start
 	pending.Start = cmp.Or(s.newWhatIf(), earlierWhatIf)
 
+	// With this key, the other messages get the same random latencies as in the run without the delay.
 	if s.Timed() {
-		pending.Keyed = s.comparisonKey(delivery) // the other messages keep their random latencies
+		pending.Keyed = s.comparisonKey(delivery)
 	}
 	return pending
+}
+
+// delaysAddedAtCursor returns the deliveries that the user has delayed at the cursor, rather than at an earlier
+// step. It asks the scheduler, which knows them even if the user has stepped on and then rewound.
+func (s *Session) delaysAddedAtCursor() []engine.Choice {
+	allDelayed := s.Sim.Instructions().Delayed
+	return allDelayed.AddedAt(s.Time.Cursor())
 }
 
 // checkDelay returns an error if the user cannot delay a delivery at the cursor.
@@ -80,28 +84,37 @@ func (s *Session) releasesPendingDelay(timing timeline.Timing) bool {
 	return !whatif.RecordsDelays(timing, justDelayed)
 }
 
-// cmdDelay delays the message that a pattern such as "P1>A2 accept" names, or releases it.
+// cmdDelay delays the message that a pattern such as "P1>A2 accept" names. If that message is delayed already, it
+// is released and delivered.
 func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 	w := s.Time.Cursor().World
-	c, err := engine.ParseChoice("deliver " + pattern)
-	if err != nil {
-		return "", "expected a message, such as delay P1>A2 accept"
-	}
-	c, err = s.resolveDelivery(w.Spell(c))
+	delivery, err := s.parseDelivery(pattern)
 	if err != nil {
 		return "", err.Error()
 	}
 
-	if s.Sim.Instructions().Delayed.Has(c) {
-		if err := w.Legal(c); err != nil {
+	if isDelayed := s.Sim.Instructions().Delayed.Has(delivery); isDelayed {
+		if err := w.Legal(delivery); err != nil {
 			return "", err.Error()
 		}
-		return s.Choose(c), ""
+		return s.Choose(delivery), ""
 	}
-	if err := s.Delay(c); err != nil {
+
+	if err := s.Delay(delivery); err != nil {
 		return "", err.Error()
 	}
-	return show.Clean("You delayed " + whatif.NameMessage(w, c) + ". The same command releases it."), ""
+	return show.Clean("You delayed " + whatif.NameMessage(w, delivery) + ". The same command releases it."), ""
+}
+
+// parseDelivery returns the delivery of the message in flight that a pattern such as "P1>A2 accept" names.
+func (s *Session) parseDelivery(pattern string) (engine.Choice, error) {
+	typed, err := engine.ParseChoice("deliver " + pattern)
+	if err != nil {
+		return engine.Choice{}, errors.New("expected a message, such as delay P1>A2 accept")
+	}
+
+	canonical := s.Time.Cursor().World.Spell(typed) // translates the screen's names, such as "1a" for "prepare"
+	return s.resolveDelivery(canonical)
 }
 
 // resolveDelivery returns the one delivery that fits a pattern, whose empty parts match anything. Unlike
@@ -172,13 +185,25 @@ func (s *Session) instructScheduler() {
 	at := s.Time.Cursor()
 	instructions := s.Inputs.InstructionsAt(at)
 
-	// Branches may delay different messages at one point. If the timeline or the script has the next step already,
-	// that step determines which delays apply.
-	nextTiming, known := s.knownStep() // it may also come from a what-if, or from a cycle that starts over
-	if known && (s.Time.Next() != nil || s.AtScript()) {
+	// Two branches may delay different messages at the same point. So when a branch is replayed, the delays are
+	// read from its next step.
+	if nextTiming, isReplayed := s.replayedStepTiming(); isReplayed {
 		instructions.Delayed = delayedBetween(at, nextTiming)
 	}
 	s.Sim.Instruct(instructions)
+}
+
+// replayedStepTiming returns the timing of the next step, if that step will be replayed from the timeline or from
+// the script.
+func (s *Session) replayedStepTiming() (timing timeline.Timing, isReplayed bool) {
+	timing, isDetermined := s.knownStep()
+	if !isDetermined {
+		return timing, false // the scheduler will choose a new step
+	}
+
+	// A step can also be determined without being stored anywhere, as when a what-if computes it.
+	isInTimeline := s.Time.Next() != nil
+	return timing, isInTimeline || s.AtScript()
 }
 
 // delayedBetween returns the messages that are held back between p and the next step: those still delayed after

@@ -15,7 +15,7 @@ import (
 // the end of the line.
 type trimRange struct{ begin, end int }
 
-// lastNamedStep returns the trim's last step or, if it is open-ended (end is 0), its first.
+// lastNamedStep returns 9 for a replay of steps 3 to 9, and 3 for a replay from step 3 on, where end is 0.
 func (t trimRange) lastNamedStep() int { return max(t.begin, t.end) }
 
 // initialTrim returns the trim of a script. The step at which a lesson opens is not one.
@@ -145,12 +145,8 @@ func pointAtStep(p *timeline.Point, step int) *timeline.Point {
 // recordEdit writes an edit, such as a new note or title, to the recording.
 func (s *Session) recordEdit(edit script.Entry) {
 	s.Record.createFile()
-
-	// The header's trim has only step numbers. Before the first edit, record which branch they refer to, unless
-	// that edit is the trim itself.
-	isFirstEdit := s.edits == 0
-	if isFirstEdit && s.trimPoint != nil && edit.Text != s.trimEdit().Text {
-		s.Record.addEntry(s.trimEdit())
+	if isFirstEdit := s.edits == 0; isFirstEdit {
+		s.recordTrimBefore(edit)
 	}
 
 	s.Record.addEntry(edit)
@@ -158,29 +154,42 @@ func (s *Session) recordEdit(edit script.Entry) {
 	s.markViewChanged()
 }
 
+// recordTrimBefore records the trim, the range of steps that a replay shows, ahead of the user's first edit. The
+// header has the trim too, but only as step numbers. This entry also names the branch that they refer to.
+func (s *Session) recordTrimBefore(firstEdit script.Entry) {
+	if s.trimPoint == nil { // there is no trim, or its branch is not known yet
+		return
+	}
+
+	trim := s.trimEdit()
+	if isDuplicate := trim.Text == firstEdit.Text; !isDuplicate {
+		s.Record.addEntry(trim)
+	}
+}
+
 // Edits returns how many times the user has changed a note, a chapter, a mark, the trim or the header.
 func (s *Session) Edits() int { return s.edits }
 
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
-	changes := recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimSetAt: s.trimPoint}
+	return recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimSetAt: s.trimPoint, End: s.endOfSavedFile()}
+}
+
+// endOfSavedFile returns the point at which the run's file should end after saving, which is normally the tip of
+// the current branch. It returns nil if the file should keep its old end.
+func (s *Session) endOfSavedFile() *timeline.Point {
 	tip := s.visibleLineEnd()
+	hasUnplayedScript := s.Coming() != nil
 
-	if s.isLessonOrExercise() { // a student resumes at the cursor
-		changes.End = s.Time.Cursor()
-		return changes
+	switch {
+	case s.isLessonOrExercise():
+		return s.Time.Cursor() // a student resumes there
+	case hasUnplayedScript && s.endsOnScript(tip):
+		return nil // ending at the tip would cut off the rest of the script
+	case s.isTrimOnOtherBranch():
+		return nil // the range of steps that a replay shows refers to the branch on which the file ends
 	}
-
-	// The file should end at the tip of the current branch, unless that would cut off the rest of the script, or
-	// move the trim to another branch. In those cases End stays nil, and the file ends where it did before.
-	wouldCutScript := s.Coming() != nil && s.endsOnScript(tip)
-	wouldMoveTrim := s.isTrimOnOtherBranch()
-	if wouldCutScript || wouldMoveTrim {
-		return changes
-	}
-
-	changes.End = tip
-	return changes
+	return tip
 }
 
 // Header returns the script's header with the user's edits. Its trim may be that of another branch.
@@ -259,15 +268,9 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	if err != nil {
 		return err
 	}
-
-	// The automatic recording is append-only, so it gets the edit as a comment, which must be valid too.
-	editComment := recfile.TextEdit(s.Record.ID(at), kind, e.Text)
-	if _, err := script.ParseEntry(editComment.String()); err != nil {
+	if err := s.recordTextEdit(at, kind, e.Text); err != nil {
 		return err
 	}
-	s.unhideSteps(at) // annotating an undone step restores it, or no replay would show the text
-	s.recordEdit(editComment)
-	s.hasTextEdit = true
 
 	// Saving to the user's own file needs the old text, to find the lines to replace.
 	change := recfile.Change{At: at, Entry: &e, IsEdit: true, Before: s.paragraphsAtCursor(kind)}
@@ -275,6 +278,20 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 
 	s.notes[at] = replaceAnnotation(s.notes[at], &e)
 	s.refresh()
+	return nil
+}
+
+// recordTextEdit records a new note or chapter title for the point p. The recording is append-only, so the edit
+// becomes a comment that names p. It fails, and records nothing, if that comment could not be read back.
+func (s *Session) recordTextEdit(p *timeline.Point, kind script.EntryKind, text string) error {
+	comment := recfile.TextEdit(s.Record.ID(p), kind, text)
+	if _, err := script.ParseEntry(comment.String()); err != nil {
+		return err
+	}
+
+	s.unhideSteps(p) // annotating an undone step restores it, or no replay would show the text
+	s.recordEdit(comment)
+	s.hasTextEdit = true
 	return nil
 }
 

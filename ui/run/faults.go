@@ -18,21 +18,32 @@ func (s *Session) Inject(c engine.Choice) string {
 	if err := w.Legal(c); err != nil {
 		return err.Error()
 	}
-	isClientCrash := c.Verb == engine.CrashHost && !CanCrash(w.System(), engine.HostID(c.From))
-	c, _ = w.Resolve(c) // it is legal
+	fault, _ := w.Resolve(c) // fills in omitted details, which cannot fail for a legal choice
 
 	faultModel := s.Menu()
-	notice := ""
-	if !s.isAllowedByModel(&faultModel, c) {
-		if s.RestrictsFaults() || isClientCrash { // clients are outside the system, even in the sandbox
-			return s.explainDenial(c, &faultModel)
-		}
-		if s.needsSandboxForFault() {
-			s.Free = true // turn the sandbox on
-			notice = msgOpensSandbox
-		}
+	switch {
+	case s.isAllowedByModel(&faultModel, fault):
+		return s.Choose(fault)
+	case s.RestrictsFaults(), crashesClient(w.System(), c): // clients are outside the system, even in the sandbox
+		return s.explainDenial(fault, &faultModel)
 	}
-	return cmp.Or(s.Choose(c), notice)
+	return s.takeFaultOutsideModel(fault)
+}
+
+// crashesClient reports whether c is the crash of a host that runs only clients.
+func crashesClient(sys *engine.System, c engine.Choice) bool {
+	return c.Verb == engine.CrashHost && !CanCrash(sys, engine.HostID(c.From))
+}
+
+// takeFaultOutsideModel takes a fault that the scenario's fault model does not allow, and returns a message. If
+// necessary it turns on the sandbox (s.Free), and says so unless the step has a message of its own.
+func (s *Session) takeFaultOutsideModel(fault engine.Choice) string {
+	notice := ""
+	if s.needsSandboxForFault() {
+		s.Free = true
+		notice = msgOpensSandbox
+	}
+	return cmp.Or(s.Choose(fault), notice)
 }
 
 // isAllowedByModel reports whether a fault model allows a fault at the cursor.

@@ -87,12 +87,13 @@ func (s *Session) LearnMore(f Further) string {
 	}
 
 	// A run that was found within tighter bounds answers the original question too.
-	combinedReport := f.smaller.Into(f.report)
-	if f.smaller.Run != nil {
-		query.replaceAnswer(combinedReport)
+	if tighter := &f.smaller; tighter.Run != nil {
+		reportWithRun := tighter.Into(f.report)
+		query.replaceAnswer(reportWithRun)
 		return query.answer.Short
 	}
 
+	// A run that needs looser bounds does not, but it shows which bound the answer depends on.
 	msg := f.describe(query.about)
 	if foundWithLooserBounds := f.sensitivity.On; len(foundWithLooserBounds) > 0 {
 		s.offerRun(query, foundWithLooserBounds[0])

@@ -59,22 +59,23 @@ func (s *Session) RunOn() {
 func (s *Session) knownStep() (timeline.Timing, bool) {
 	at, next := s.Time.Cursor(), s.Time.Next()
 
-	// Where the user has switched to simulated time, the scheduler replaces any untimed continuation.
-	switchesToSimulatedTime := at == s.Inputs.RunsOnFrom
+	// Where the user has handed the run to the scheduler, it replaces an old untimed step or a cycle.
+	schedulerTakesOver := s.simulationStartsAtCursor()
 
 	switch {
 	case s.scriptMovesNext():
 		return s.Coming().Timing(at), true
-	case next != nil:
-		isReplaced := switchesToSimulatedTime && !next.Timing.Timed()
+	case next != nil: // the user has rewound
+		isReplaced := schedulerTakesOver && !next.Timing.Timed()
 		return next.Timing, !isReplaced
 	case s.hasWhatIfStep():
 		e, _ := s.Inputs.Upcoming(at)
 		return e.Timing, true
 	}
 
+	// A counterexample to liveness ends in a cycle. The jump back to its start has no timing.
 	restartsCycle := s.loops[at] != nil
-	return timeline.Timing{}, restartsCycle && !switchesToSimulatedTime
+	return timeline.Timing{}, restartsCycle && !schedulerTakesOver
 }
 
 // scriptMovesNext reports whether a step forward plays the script's next entry. If the current line goes on from
@@ -195,28 +196,38 @@ func (s *Session) IsReplaying() bool {
 	return known
 }
 
-// Upcoming returns the choice that Forward would take, or false if it would take none.
+// Upcoming returns the choice that Forward would take, or false if it would take none. It tries the sources of steps
+// in the same order as Step: the scheduler, the script, the timeline, and a what-if.
 func (s *Session) Upcoming() (engine.Choice, bool) {
-	_, known := s.knownStep()
-	switch next := s.Time.Next(); {
-	case !known && s.Timed():
-		if call, isDue := s.dueRequest(); isDue {
-			return call, true
-		}
-		e, scheduled, _ := s.Sim.Next()
-		return e.Choice, scheduled
+	switch {
+	case s.schedulerMovesNext():
+		return s.peekScheduledChoice()
 	case s.scriptMovesNext():
 		return s.scriptedChoice()
-	case next != nil:
-		return next.Choice, true
+	case s.Time.Next() != nil:
+		return s.Time.Next().Choice, true
 	case s.hasWhatIfStep():
-		if call, isDue := s.dueRequest(); isDue {
-			return call, true
-		}
-		e, _ := s.Inputs.Upcoming(s.Time.Cursor())
-		return e.Choice, true
+		return s.peekWhatIfChoice(), true
 	}
 	return engine.Choice{}, false
+}
+
+// schedulerMovesNext reports whether the scheduler chooses the next step. It does in simulated time, unless that
+// step is already determined, for example by the script.
+func (s *Session) schedulerMovesNext() bool {
+	_, isDetermined := s.knownStep()
+	return !isDetermined && s.Timed()
+}
+
+// peekScheduledChoice returns the next step in simulated time without taking it, or false if there is none. A
+// queued request of the user comes before the scheduler's own events.
+func (s *Session) peekScheduledChoice() (engine.Choice, bool) {
+	if call, isDue := s.dueRequest(); isDue {
+		return call, true
+	}
+
+	event, isScheduled, _ := s.Sim.Next() // takeScheduled reports any error
+	return event.Choice, isScheduled
 }
 
 // RunOnIfUnscripted calls RunOn in the sandbox and where no step follows the cursor, except in an
@@ -234,24 +245,31 @@ func (s *Session) RunOnIfUnscripted() bool {
 }
 
 // takeTimedChoice takes c at the present moment of simulated time, and returns the violation or the error, if any.
-// If the current line continues with the same choice, it repeats that step instead of opening a branch.
+// If the user has rewound and picks the same step as before, that step keeps its old time, so that no branch opens.
 func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg string) {
-	if timing, known := s.knownStep(); known && s.Time.Next() != nil && s.Time.Next().Choice == c {
-		msg, _ = s.takeStep(c, timing, author)
+	oldTiming, isNextStepKnown := s.knownStep()
+	next := s.Time.Next()
+
+	if isSameAsBefore := isNextStepKnown && next != nil && next.Choice == c; isSameAsBefore {
+		msg, _ = s.takeStep(c, oldTiming, author)
 		return msg
 	}
+	return s.takeNewTimedStep(c, author)
+}
 
-	// Inject takes no step. It only plans c, perhaps after a wait that advances the clocks.
-	planned := s.Sim.Inject(c)
+// takeNewTimedStep takes c at the present moment of simulated time, and returns the violation or the error, if any.
+// That may take two steps: a wait that brings the hosts' clocks up to date, and then c.
+func (s *Session) takeNewTimedStep(c engine.Choice, author whatif.Author) (msg string) {
+	steps := s.Sim.Inject(c) // only plans them
 
 	const isTimed = true
 	if whatif.IsFault(c, isTimed) && s.isLegal(c) {
-		s.preserveLatencies(planned, c) // for comparing the runs with and without the fault
-		s.prepareWhatIf()
+		s.preserveLatencies(steps, c) // for comparing the runs with and without the fault
+		s.prepareWhatIf()             // the rest of the script plays on after the fault
 	}
 
-	for _, e := range planned {
-		msg, _ = s.takeStep(e.Choice, e.Timing, author)
+	for _, step := range steps {
+		msg, _ = s.takeStep(step.Choice, step.Timing, author)
 	}
 	return msg
 }

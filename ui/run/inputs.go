@@ -52,10 +52,15 @@ type repeater struct {
 	sourceBefore, sourceAfter sim.Fork // the source's scheduler around the step to repeat
 }
 
-// newRepeater returns a repeater that is at the start of source and at the cursor of target.
+// newRepeater returns a repeater that copies the steps of source to target. It reads source from its start, and
+// adds the steps at target's cursor.
 func newRepeater(target, source *Session) *repeater {
-	sourceStart := source.Sim.Fork(source.Time.Start())
-	r := &repeater{target: target, start: target.Time.Cursor(), sourceBefore: sourceStart, sourceAfter: sourceStart}
+	r := &repeater{target: target, start: target.Time.Cursor()}
+
+	// These are the source's states around the step to repeat. They are equal until the first step is selected.
+	r.sourceBefore = source.Sim.Fork(source.Time.Start())
+	r.sourceAfter = r.sourceBefore
+
 	r.prepareNextStep()
 	return r
 }
@@ -77,12 +82,14 @@ func (r *repeater) hasViolation() bool {
 func (r *repeater) takeExtraSteps() {
 	excludeNothing := func(engine.Choice) bool { return false }
 	for !r.hasViolation() {
-		// Try a single step on the scratch copy, and then take it in the real run.
-		isStepDue := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
-		if !isStepDue {
+		// CatchUp finds one such step by taking it on a scratch copy of the target. The real run then repeats it.
+		hasExtraStep := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
+		if !hasExtraStep {
 			return
 		}
-		isTaken := r.target.takeReplayed(r.scratch.Point, whatif.Scheduler)
+
+		extraStep := r.scratch.Point
+		isTaken := r.target.takeReplayed(extraStep, whatif.Scheduler)
 		if !isTaken {
 			return
 		}
@@ -132,8 +139,10 @@ func (r *repeater) prepareNextStep() {
 // repeatDelays delays the counterparts of the messages that another run has delayed before its step to p.
 func (s *Session) repeatDelays(p *timeline.Point) {
 	for _, delivery := range delay.Before(p) {
-		if match, err := s.Time.Cursor().World.Match(p.Parent.State(), delivery); err == nil {
-			_ = s.Delay(match) // it fails only if the message is delayed already
+		ownState := s.Time.Cursor().World
+		otherState := p.Parent.State()
+		if counterpart, err := ownState.Match(otherState, delivery); err == nil {
+			_ = s.Delay(counterpart) // it fails only if the message is delayed already
 		}
 	}
 }

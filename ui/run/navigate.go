@@ -75,15 +75,15 @@ func (s *Session) Branch(offset int) (msg string) {
 	return s.describeBranch(to)
 }
 
-// Visit makes the run to the tip of branch b the current one. The cursor goes to where it last was in
-// that run, or else to the tip.
+// Visit switches to branch b. The cursor returns to the step at which the user last left b, or else goes to b's tip.
 func (s *Session) Visit(b *timeline.Branch) {
-	if b.Tip().On(s.Time.Line()) {
+	if isAlreadyCurrent := b.Tip().On(s.Time.Line()); isAlreadyCurrent {
 		return
 	}
 	s.lastVisited[s.Time.CurrentBranch()] = s.Time.Cursor()
+
 	s.Jump(b.Tip())
-	s.Inputs.Follows = false // the script may be about to leave this branch
+	s.stopFollowingScript() // the script's next move might leave this branch
 	if last := s.lastVisited[b]; last != nil {
 		s.Seek(last.Step)
 	}
@@ -150,15 +150,19 @@ func (s *Session) findRun(name string) []*timeline.Point {
 // Matches reports whether the user's search text, s.Found, occurs in the narration, caption, description, choice
 // or name of p.
 func (s *Session) Matches(p *timeline.Point) bool {
-	for _, e := range s.notes[p] {
-		if s.containsQuery(e.Text) {
+	for _, note := range s.notes[p] {
+		if s.containsQuery(note.Text) {
 			return true
 		}
 	}
+	return s.matchesStep(p)
+}
 
-	moment, _ := explain.MomentAt(p)
-	story := moment.Story(p)
-	if story.Step == nil {
+// matchesStep reports whether the user's search text occurs in any text that describes the step to p, or in p's name.
+func (s *Session) matchesStep(p *timeline.Point) bool {
+	moment, _ := explain.MomentAt(p) // what makes the step notable, if anything does
+	story := moment.Story(p)         // the step's explanation
+	if story.Step == nil {           // as for the initial state
 		return false
 	}
 

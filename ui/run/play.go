@@ -18,12 +18,10 @@ func (s *Session) Forward() string { return s.Step().Text }
 // Step advances the run by one step. In simulated time, the scheduler chooses the step unless it is already
 // determined. Otherwise it comes from the script, the current branch of the timeline, or a what-if, in that order.
 func (s *Session) Step() action.Result {
-	if _, isDetermined := s.knownStep(); !isDetermined && s.Timed() {
+	switch {
+	case s.schedulerMovesNext():
 		msg, _ := s.takeScheduled()
 		return action.Report(msg)
-	}
-
-	switch {
 	case s.scriptMovesNext():
 		return s.followScript()
 	case s.Time.Next() != nil:
@@ -47,17 +45,18 @@ func (s *Session) Step() action.Result {
 // Follow plays the script's next step and the narration after it.
 func (s *Session) Follow() string { return s.followScript().Text }
 
-// followScript plays the script's next move and the text after it. Its result is the first problem, or else
-// what the user should know before going on.
+// followScript plays the script's next step or jump, and the text after it. The result reports the first of these
+// that applies: a problem in the script, the script's end, an upcoming jump back, and a violated invariant.
 func (s *Session) followScript() action.Result {
 	if s.Coming() == nil {
 		return resultOf(action.ScriptOver)
 	}
 
 	s.Inputs.Follows = true
-	if !s.Replay {
+	if !s.Replay { // merely watching a replay creates no new file
 		s.Record.createFile()
 	}
+
 	moveProblem := s.playEntry()
 	textProblem := s.playNonStepEntries()
 	msg := cmp.Or(moveProblem, textProblem)
@@ -169,32 +168,34 @@ func (s *Session) stepOnce(countFrom *timeline.Point) (result action.Result, ok 
 	return s.takeDefaultStep(countFrom, s.Menu())
 }
 
-// takeDefaultStep takes the script's choice, or else the first step that the fault model m allows, and reports
-// whether there was any. Among timers, it picks the one that has fired least after the point since.
-func (s *Session) takeDefaultStep(since *timeline.Point, m engine.Menu) (action.Result, bool) {
-	c, known := s.scriptedChoice()
-	if !known {
-		c, known = script.Onward(s.Time.Cursor(), since, m)
-		if !known {
-			return action.Report(msgNothing), false
-		}
+// takeDefaultStep takes the script's choice, or else the first step that the fault model allows, and reports whether
+// there was any. So that no timer starves, it prefers the timer that has fired least often after countFrom.
+func (s *Session) takeDefaultStep(countFrom *timeline.Point, faultModel engine.Menu) (action.Result, bool) {
+	c, found := s.scriptedChoice()
+	if !found {
+		c, found = script.Onward(s.Time.Cursor(), countFrom, faultModel)
+	}
+
+	if !found {
+		return action.Report(msgNothing), false
 	}
 	return s.takeChoice(c, whatif.Scheduler), true
 }
 
 // Autoplay takes one step of autoplay: along the current line, with the script, or else the next event
-// in simulated time. It never repairs a fault, and issues requests only if Sim.Clients is set. on is
+// in simulated time. It never repairs a fault, and issues requests only if Sim.Clients is set. canContinue is
 // false if autoplay should pause, because there is something to read or to do.
-func (s *Session) Autoplay() (result action.Result, on bool) {
-	result, on = s.takeAutoplayStep()
-	if !on {
+func (s *Session) Autoplay() (result action.Result, canContinue bool) {
+	result, canContinue = s.takeAutoplayStep()
+	if !canContinue {
 		return result, false
 	}
 
 	if why := s.pauseReason(s.Time.Cursor()); why != "" {
 		return action.Report(why), false
 	}
-	return result, !s.decidesChallenge()
+	hasJustWonOrLost := s.decidesChallenge()
+	return result, !hasJustWonOrLost
 }
 
 // takeAutoplayStep takes the next step, unless the user should answer a question first. It reports whether

@@ -26,53 +26,69 @@ func (s *Session) Say(line string) (msg, problem string) {
 	return msg, show.Clean(script.Advise(problem, line, s.Time.Cursor().World.System()))
 }
 
-// execLine runs a command of the prompt, or else a line of the script language.
+// execLine runs a line typed at the prompt: a command such as "undo", or else a line of the script language. It
+// returns a message for the user, or what is wrong with the line.
 func (s *Session) execLine(line string) (msg, problem string) {
-	if rest, asked := strings.CutPrefix(line+" ", "why "); asked {
-		return s.cmdWhy(strings.TrimSpace(rest))
-	}
-	if line == "undo" {
+	command, argument, hasArgument := strings.Cut(line, " ")
+	argument = strings.TrimSpace(argument)
+
+	switch {
+	case command == "why":
+		return s.cmdWhy(argument)
+	case command == "delay":
+		return s.cmdDelay(argument)
+	case command == "undo" && !hasArgument:
 		return s.Undo(), ""
+	case command == "labels" && hasArgument:
+		return s.Relabel(argument)
 	}
-	if pattern, asked := strings.CutPrefix(line+" ", "delay "); asked {
-		return s.cmdDelay(strings.TrimSpace(pattern))
-	}
-	if name, asked := strings.CutPrefix(line, "labels "); asked {
-		return s.Relabel(strings.TrimSpace(name))
-	}
+
 	if msg, problem, handled := s.runDebugCommand(line); handled {
 		return msg, problem
 	}
+	return s.execScriptLine(line)
+}
 
+// execScriptLine runs a line of the script language, such as "crash A1" or "back 3", at the cursor. It returns a
+// message for the user, or what is wrong with the line.
+func (s *Session) execScriptLine(line string) (msg, problem string) {
 	e, err := script.ParseEntry(line)
 	if err != nil {
 		return "", formatLineError(err, 0)
 	}
+
 	switch e.Kind {
 	case script.Choose:
 		return s.cmdChoose(e.Choice)
-	case script.All:
-		e.Choice = e.Choice.ByID(s.Time.Cursor().World.System().Config().Names)
+	case script.All: // such as "deliver all"
+		displayNames := s.Time.Cursor().World.System().Config().Names
+		e.Choice = e.Choice.ByID(displayNames) // the user may have typed display names for node IDs
 		return s.takeAll(e)
 	case script.Expect:
-		return s.cmdExpect(e.Text, strings.Index(line, e.Text))
+		expressionOffset := strings.Index(line, e.Text) // for the column in an error message
+		return s.cmdExpect(e.Text, expressionOffset)
 	case script.Mark:
 		return s.cmdMark(e.Text)
 	case script.Back:
 		return s.cmdBack(e)
 	case script.Answered:
-		if s.Question() == nil {
-			return "", msgNoQuestion
-		}
-		return s.Answer(e.N), ""
+		return s.cmdAnswer(e.N)
 	}
 	return "", s.addRemark(e)
+}
+
+// cmdAnswer answers the open question with its nth answer, counting from 1.
+func (s *Session) cmdAnswer(n int) (msg, problem string) {
+	if s.Question() == nil {
+		return "", msgNoQuestion
+	}
+	return s.Answer(n), ""
 }
 
 // cmdChoose takes a step that the user has typed. The call of a busy client is queued instead.
 func (s *Session) cmdChoose(c engine.Choice) (msg, problem string) {
 	w := s.Time.Cursor().World
-	c = w.Spell(c)
+	c = w.Spell(c) // translate the screen's names, such as "1a" for "prepare"
 	if c.Verb == engine.CallOp && s.isBusy(c.From) {
 		msg, err := s.Request(c)
 		if err != nil {
@@ -126,24 +142,29 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 // addRemark attaches a line that the user has typed, such as a note or a comment, to the cursor, and records it.
 // It returns what is wrong with the line, or "".
 func (s *Session) addRemark(e script.Entry) (problem string) {
-	e.Line = 0 // it is not in the script
+	e.Line = 0 // only the script's own entries have line numbers
 
-	// Notes and chapter titles are edits, which a replay must show when it first reaches this point. Appending
-	// them will not do if, for example, the recording has moved on.
-	if isAnnotation(&e) {
-		if !s.canAppendAnnotation() {
-			return s.insertAnnotation(&e)
-		}
-		s.edits++
+	isNoteOrTitle := isAnnotation(&e)
+	if isNoteOrTitle && !s.canAppendAnnotation() { // for example, the user has rewound to an earlier step
+		return s.insertAnnotation(&e)
 	}
 
+	if isNoteOrTitle {
+		s.edits++ // other lines, such as comments, do not count as edits
+	}
+	s.appendRemark(&e)
+	return ""
+}
+
+// appendRemark shows e after the other text at the cursor, and appends it to the recording.
+func (s *Session) appendRemark(e *script.Entry) {
 	at := s.Time.Cursor()
-	s.notes[at] = append(s.notes[at], &e)
+	s.notes[at] = append(s.notes[at], e)
+
 	s.Record.createFile()
 	s.Record.Move(at)
-	s.Record.addEntry(e)
+	s.Record.addEntry(*e)
 	s.refresh()
-	return ""
 }
 
 // canAppendAnnotation reports whether a note at the cursor can simply be appended to the recording. Otherwise it
@@ -193,6 +214,8 @@ func formatLineError(err error, from int) string {
 	return show.Clean(err.Error())
 }
 
+// cmdMark gives a name to the point at the cursor, and records that. In the returned message, the front end replaces
+// "{say it}" with the key that opens the prompt.
 func (s *Session) cmdMark(name string) (msg, problem string) {
 	if err := s.Time.Mark(name); err != nil {
 		return "", show.Clean(err.Error())

@@ -75,26 +75,35 @@ func (s *Session) isBusy(node engine.NodeID) bool {
 // operation ends. The error says why the call is not possible.
 func (s *Session) Request(c engine.Choice) (msg string, err error) { return s.request(c, whatif.User) }
 
-// request makes a call, or queues it while its client is busy.
+// request makes the call c, such as a put, or queues it while its client is busy. It returns a message for the user.
 func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, err error) {
 	w := s.Time.Cursor().World
-	c = w.Spell(c)
-	if err := w.System().Knows(c); err != nil {
+	c = w.Spell(c)                              // translate display names to node IDs
+	if err := w.System().Knows(c); err != nil { // there is no such node or operation
 		return "", err
 	}
 
 	if s.isBusy(c.From) {
-		if reason := findRefusal(w, c); reason != "" {
-			return "", errors.New(reason)
-		}
-		s.Inputs.Queued = append(s.Inputs.Queued, whatif.Request{Choice: c, Step: s.Time.Cursor().Step})
-		return fmt.Sprintf(msgQueued, w.System().Protocol().NodeName(c.From)), nil
+		return s.queueRequest(c)
 	}
 
 	if err := w.Legal(c); err != nil {
 		return "", err
 	}
 	return s.takeChoice(c, author).Text, nil
+}
+
+// queueRequest stores a call until its busy client is idle, and returns a message that says so. It fails if the
+// client would refuse the call even then.
+func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
+	at := s.Time.Cursor()
+	if reason := findRefusal(at.World, call); reason != "" {
+		return "", errors.New(reason)
+	}
+
+	s.Inputs.Queued = append(s.Inputs.Queued, whatif.Request{Choice: call, Step: at.Step})
+	clientName := at.World.System().Protocol().NodeName(call.From)
+	return fmt.Sprintf(msgQueued, clientName), nil
 }
 
 // dueRequest returns the oldest queued call whose client is up and idle, or false if there is none.

@@ -255,10 +255,11 @@ func (s *Session) retakeStep(e *script.Entry) {
 		return
 	}
 
-	if s.releasesPendingDelay(timing) {
+	if s.releasesPendingDelay(timing) { // the user delayed a message here, but took this step without that delay
 		s.dropPendingDelays(at)
 	}
-	if s.isNextInScript(c) && timing == s.Coming().Timing(at) {
+
+	if isScriptsOwnStep := s.isNextInScript(c) && timing == s.Coming().Timing(at); isScriptsOwnStep {
 		s.followScript()
 		return
 	}
@@ -267,11 +268,15 @@ func (s *Session) retakeStep(e *script.Entry) {
 		s.Sim.Adopt(timing)     // go on with the recorded seed and latency
 		s.Time.EnableEviction() // a run in simulated time can be long
 	}
+	s.takeStep(c, timing, s.guessRetakenAuthor(e, timing))
+}
 
-	author := whatif.Scheduler
-	isManualRequest := c.Verb == engine.CallOp && !timing.Timed() // automatic clients need simulated time
+// guessRetakenAuthor returns who has probably caused the recorded step e, which the script lacks and which is about
+// to be taken again. If the guess is wrong, a comment after the step corrects it.
+func (s *Session) guessRetakenAuthor(e *script.Entry, timing timeline.Timing) whatif.Author {
+	isManualRequest := e.Choice.Verb == engine.CallOp && !timing.Timed() // automatic clients need simulated time
 	if s.isRecordedFault(e) || isManualRequest {
-		author = whatif.User
+		return whatif.User
 	}
-	s.takeStep(c, timing, author)
+	return whatif.Scheduler
 }

@@ -58,11 +58,12 @@ func (s *Session) playEpilogue() {
 	}
 }
 
-// Shown reports whether the script has revealed a pane. A pane that follows a question stays hidden
-// while the question is open.
+// Shown reports whether the script has revealed a pane of the screen. If the script does so just after asking a
+// question, the pane stays hidden while that question is open.
 func (s *Session) Shown(pane string) bool {
-	question, shown := s.revealedAfter[pane]
-	return shown && (question == nil || question != s.Question())
+	precedingQuestion, isRevealed := s.revealedAfter[pane]
+	awaitsAnswer := precedingQuestion != nil && precedingQuestion == s.Question()
+	return isRevealed && !awaitsAnswer
 }
 
 // PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
@@ -99,9 +100,11 @@ func (s *Session) playToOpening() (msg string) {
 // to the first step that a replay shows. It returns any problem.
 func (s *Session) openOnFinalBranch() (msg string) {
 	msg = s.PlayTo(AtEnd)
-	s.selectLine(s.branches().KeptEnd(s.lineEnd()))
+
+	lastVisibleStep := s.branches().KeptEnd(s.lineEnd()) // ignores undone and removed steps
+	s.selectLine(lastVisibleStep)
 	s.Seek(s.trim.begin)
-	s.Inputs.Follows = false // stepping forward follows that branch, not the script
+	s.stopFollowingScript() // stepping forward follows that branch, not the script
 	return msg
 }
 
@@ -170,24 +173,17 @@ func firstCorrectAnswer(e *script.Entry) int {
 	return 1 + slices.IndexFunc(e.Answers, func(a script.Answer) bool { return a.Right })
 }
 
-// scriptedChoice returns the resolved choice that the script takes from the cursor, if there is
-// one.
+// scriptedChoice returns the step that the script takes from the cursor, or false if there is none.
 func (s *Session) scriptedChoice() (engine.Choice, bool) {
 	at := s.Time.Cursor()
 	if !s.IsScripted(at) || s.leavesScriptAt(at) {
 		return engine.Choice{}, false
 	}
-
-	if at == s.Player.At() {
-		e := s.Coming()
-		if e == nil || e.Kind != script.Choose {
-			return engine.Choice{}, false
-		}
-		c, err := at.World.Resolve(e.Choice)
-		return c, err == nil
+	if scriptWaitsHere := at == s.Player.At(); scriptWaitsHere {
+		return s.resolveNextEntry(at.World)
 	}
 
-	// The script has been here before. Of its branches, the current line has priority.
+	// The user has rewound to a point that the script has passed. If it branches here, prefer the current branch.
 	if next := s.Time.Next(); next != nil && s.IsScripted(next) {
 		return next.Choice, true
 	}
@@ -195,6 +191,18 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 		return child.Choice, true
 	}
 	return engine.Choice{}, false
+}
+
+// resolveNextEntry returns the step that the script's next entry names in state w, with any omitted details filled
+// in. It returns false if no step comes next, or if that step is impossible in w.
+func (s *Session) resolveNextEntry(w *engine.World) (engine.Choice, bool) {
+	next := s.Coming()
+	if isStep := next != nil && next.Kind == script.Choose; !isStep {
+		return engine.Choice{}, false
+	}
+
+	c, err := w.Resolve(next.Choice)
+	return c, err == nil
 }
 
 // scriptedChild returns the first child of p that the script has played, or nil.
@@ -250,12 +258,15 @@ func (s *Session) Left() *timeline.Point {
 // Wanders reports whether the user is off the script or in the sandbox, so that Home has an effect.
 func (s *Session) Wanders() bool { return s.Free || s.Away() || s.isOwnWhatIf() || s.exercise.inDemo }
 
-// Home leaves the sandbox and returns to the script's current point.
+// Home leaves the sandbox (s.Free) and returns to the point from which the script continues. It returns a
+// confirmation, or "" if the user had not left the script.
 func (s *Session) Home() string {
 	wasOffScript := s.Free || s.Away() || s.isOwnWhatIf()
 
+	// A message that the user has just delayed, here or at the destination, would keep the run off the script.
 	s.dropPendingDelays(s.Time.Cursor())
 	s.dropPendingDelays(s.Player.At())
+
 	s.Free = false
 	if s.Coming() != nil {
 		s.Inputs.RunsOnFrom = nil // the script has more steps, so cancel any switch to simulated time

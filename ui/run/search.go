@@ -84,25 +84,33 @@ func (s *Session) CanBreak() (search func() Answered, err error) {
 // newSafetyCheck decides how the scenario's invariant is to be checked from the cursor.
 func (s *Session) newSafetyCheck() *safetyCheck {
 	here := s.Time.Cursor()
-	system := here.World.System()
-	property := ask.Property(system, "") // the one that the scenario is about; nil means all
-
-	// Normally the check tries ever larger models until it finds a violation. In these cases it uses only one.
-	scriptSetsBounds := s.Script.Head.Check != nil || s.isLessonOrExercise()
-	isReachability := property != nil && property.Sometimes // such a goal is never violated
-	runsExternalProgram := system.Protocol().Outside
-
-	// Asking again lifts the budget of states, but only if the previous answer left a further search to the user.
-	previous := s.Asked
-	wasAnsweredHere := previous != nil && previous.at == here && previous.answer != nil
+	property := ask.Property(here.World.System(), "") // with no name, the scenario's own property; nil means all
+	scriptListsCalls := len(s.Script.Head.Config.Menu.Calls) > 0
 
 	return &safetyCheck{
 		at:            here,
 		property:      property,
-		hasFixedModel: scriptSetsBounds || isReachability || runsExternalProgram,
-		isAskedAgain:  wasAnsweredHere && previous.waitsForUser,
-		addsCalls:     s.Timed() && len(s.Script.Head.Config.Menu.Calls) == 0, // free play lists no client calls
+		hasFixedModel: s.needsFixedModel(property),
+		isAskedAgain:  s.offersLongerSearch(),
+		mayAddCalls:   s.Timed() && !scriptListsCalls, // free play lists no client calls, so the check picks some
 	}
+}
+
+// needsFixedModel reports whether a property must be checked on a single model. Normally a check tries ever larger
+// models until it finds a violation. A nil property means all invariants.
+func (s *Session) needsFixedModel(property *engine.Property) bool {
+	scriptSetsBounds := s.Script.Head.Check != nil || s.isLessonOrExercise()
+	isReachability := property != nil && property.Sometimes // such a goal is never violated
+	runsExternalProgram := s.Time.Cursor().World.System().Protocol().Outside
+	return scriptSetsBounds || isReachability || runsExternalProgram
+}
+
+// offersLongerSearch reports whether the model checker has given a quick answer at the cursor, and will search on
+// if the user asks again.
+func (s *Session) offersLongerSearch() bool {
+	query := s.Asked
+	isAnsweredHere := query != nil && query.at == s.Time.Cursor() && query.answer != nil
+	return isAnsweredHere && query.waitsForUser
 }
 
 // safetyCheck is the background work of CanBreak.
@@ -112,35 +120,39 @@ type safetyCheck struct {
 	property      *engine.Property
 	hasFixedModel bool // the question is asked as it is, and does not grow
 	isAskedAgain  bool // the user has asked again, to search without a budget
-	addsCalls     bool // a running cluster lists no calls, so the check supplies some
+	mayAddCalls   bool // a running cluster lists no calls, so the check supplies some
 
-	grown     *ask.Case // the question that was answered, if it has grown
-	isLargest bool      // no larger question is left
+	grown   *ask.Case // the question that was answered, if it has grown
+	isFinal bool      // a counterexample was found, or the largest model was searched completely
 }
 
 // search checks the invariant from w. To answer quickly, the first attempt checks growing models within a budget
 // of states. If the model is fixed, or the user asks again, it checks the whole model.
 func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-	if c.hasFixedModel {
-		return ask.Break(ctx, c.at, c.property, w, o)
-	}
-	if c.hasBudget() {
-		o.Budget = workload.StateBudget
-		return c.searchGrowingModels(ctx, o)
+	switch {
+	case c.hasFixedModel:
+		return ask.Break(ctx, c.at, c.property, w, o) // a single search for a violation
+	case c.isAskedAgain:
+		return c.searchWithoutBudget(ctx, w, o)
 	}
 
+	o.Budget = workload.StateBudget
+	return c.searchGrowingModels(ctx, o)
+}
+
+// searchWithoutBudget searches the whole model for a violation of the invariant. The invariant may hold only
+// because too few client calls compete, so a complete search is repeated with more calls if that is allowed.
+func (c *safetyCheck) searchWithoutBudget(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 	report, err := ask.Break(ctx, c.at, c.property, w, o)
-	if err != nil || !report.Exhausted {
+	if err != nil || !report.Exhausted || !c.mayAddCalls {
 		return report, err
 	}
 
-	// The invariant may hold only because too few client calls compete. Then it is checked again with more.
-	lacksCalls := c.addsCalls && len(workload.Missing(w, w.System().Config().Menu.Calls)) > 0
-	if lacksCalls {
-		// This time o has no budget, so only the largest model is searched: the one with the added calls.
-		return c.searchGrowingModels(ctx, o)
+	modelledCalls := w.System().Config().Menu.Calls
+	if missingCalls := workload.Missing(w, modelledCalls); len(missingCalls) == 0 {
+		return report, nil
 	}
-	return report, nil
+	return c.searchGrowingModels(ctx, o) // with no budget, it goes straight to the largest model, which has those calls
 }
 
 // searchGrowingModels checks the invariant on ever larger models. It remembers the model that the report is about,
@@ -148,10 +160,10 @@ func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Opt
 func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options) (*explore.Report, error) {
 	model := *c.query.model // a copy, because Grow changes it
 	model.Options = o
-	isLargest, err := model.Grow(ctx, c.addsCalls)
+	isFinal, err := model.Grow(ctx, c.mayAddCalls)
 
 	c.grown = &model
-	c.isLargest = isLargest
+	c.isFinal = isFinal
 	return model.Report, err
 }
 
@@ -159,19 +171,19 @@ func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options
 // is searched in full, and so is any model when the user asks a second time.
 func (c *safetyCheck) hasBudget() bool { return !c.hasFixedModel && !c.isAskedAgain }
 
-// addCoverage adds to an answer which model was searched. If the search had a budget of states, it also notes
-// whether a larger model is left, and whether further searches must wait until the user asks again.
+// addCoverage adds to an answer which model was searched. A quick check, with a budget of states, may stop short of
+// the largest model. Then no automatic follow-up search starts, and the user can ask again to search on.
 func (c *safetyCheck) addCoverage(a Answered) Answered {
 	a.grown = c.grown
 	if !c.hasBudget() {
 		return a
 	}
 
-	a.hasLargerModel = !c.isLargest
+	a.hasLargerModel = !c.isFinal
 
-	// If the check has chosen the client calls itself, its answer names them. An automatic follow-up would
-	// overwrite that text.
-	isProvedWithAddedCalls := c.addsCalls && a.err == nil && a.Report.Exhausted
+	// Nor does a follow-up start if the invariant holds for client calls that the check has chosen itself. The
+	// answer lists those calls, and the follow-up's result would overwrite the list.
+	isProvedWithAddedCalls := c.mayAddCalls && a.err == nil && a.Report.Exhausted
 	a.waitsForUser = a.hasLargerModel || isProvedWithAddedCalls
 	return a
 }
@@ -249,16 +261,19 @@ func (s *Session) replaceQuery(start *timeline.Point, question ask.About) (*Sear
 	return query, nil
 }
 
-// newModel returns the model checker's input for a question at the cursor: the fault model (a Menu), the state
-// start under that fault model, and the limits of the search.
+// newModel returns the model checker's input for a question that is asked at the cursor and searched from start:
+// the fault model (a Menu), the initial state, and the limits of the search.
 func (s *Session) newModel(start *engine.World, question ask.About) (*ask.Case, error) {
 	at := s.Time.Cursor()
-	faults := ask.MenuAt(s.headerForSearch(), at.World)
-	faults.Never = s.activeBans()
+	defaultFaults := ask.MenuAt(s.headerForSearch(), at.World)
+	defaultFaults.Never = s.activeBans()
 
+	// The answer's text is written from the question, which thus needs the point and the client calls too.
 	question.At = at
-	question.Menu = &engine.Menu{Calls: faults.Calls}
-	faults, network := question.Place(start, faults) // adapts both to the kind of question
+	question.Menu = &engine.Menu{Calls: defaultFaults.Calls}
+
+	// Some kinds of question, such as liveness, need other faults or another network.
+	faults, network := question.Place(start, defaultFaults)
 	initial, err := ask.From(start, faults, network)
 	if err != nil {
 		return nil, err
@@ -268,15 +283,11 @@ func (s *Session) newModel(start *engine.World, question ask.About) (*ask.Case, 
 	return &ask.Case{About: question, At: at, Menu: faults, World: initial, Options: options}, nil
 }
 
-// prepareSearch returns a blocking function that answers a query by calling find. While it runs, it publishes its
-// progress and interim results in the query, for the screen to show.
+// prepareSearch returns a blocking function that answers a query by calling find. The caller runs that function in
+// the background.
 func (s *Session) prepareSearch(query *Search, find searchFunc) func() Answered {
 	initial, question := query.world, query.about
-
-	options := query.model.Options
-	options.Rest = s.Rest // the callback with which a search yields the CPU
-	options.Progress = func(p explore.Progress) { query.progress.Store(&p) }
-	options.Early = func(e explore.Early) { query.storeInterim(query.from.World, e) }
+	options := s.optionsWithCallbacks(query)
 
 	return func() Answered {
 		began := time.Now()
@@ -287,11 +298,23 @@ func (s *Session) prepareSearch(query *Search, find searchFunc) func() Answered 
 
 		result := Answered{Of: query, Report: report, reportWithoutRepairs: withoutRepairs, took: time.Since(began)}
 		if hasMissedGoal(question, report) {
-			result.unmetComparisons = ask.Unmet(initial, question.Goal)
+			result.unmetComparisons = ask.Unmet(initial, question.Goal) // to explain which part of the goal fails
 		}
+
+		// The search may have used another network, so its trace is translated into steps of the user's run.
 		result.run, result.err = ask.Run(query.from.World, report.Trace)
 		return result
 	}
+}
+
+// optionsWithCallbacks returns the options for a query's search. Their callbacks publish the progress and the interim
+// results in the query, for the screen to show.
+func (s *Session) optionsWithCallbacks(query *Search) explore.Options {
+	options := query.model.Options
+	options.Rest = s.Rest // lets the search yield the CPU
+	options.Progress = func(p explore.Progress) { query.progress.Store(&p) }
+	options.Early = func(e explore.Early) { query.storeInterim(query.from.World, e) }
+	return options
 }
 
 // hasMissedGoal reports whether a question has a goal that the search did not reach or, if the question is about
@@ -477,13 +500,7 @@ func (s *Session) OffersTwin() bool { return s.Inquiry() != nil && s.Asked.hasTw
 // start of that branch, so that the user can step through it. It returns instructions for that, or an error message.
 func (s *Session) Walk() (msg string) {
 	query := s.Asked
-	run := query.run
-	isStillSearching := query.answer == nil
-	if interim := query.interim.Load(); isStillSearching && interim != nil {
-		run = interim.run
-		s.cancelSearch() // it was looking for a shorter run
-	}
-	query.run = nil // offer it only once
+	run := s.popFoundRun()
 
 	if err := s.addBranch(query.from, run); err != nil {
 		s.Jump(query.from)
@@ -495,6 +512,21 @@ func (s *Session) Walk() (msg string) {
 	s.Record.Move(query.from)
 	s.stopFollowingScript()
 	return msgWalking
+}
+
+// popFoundRun returns the run that the model checker has found, and removes it from the query so that it is offered
+// only once. A search that is still looking for a shorter run is cancelled, and its best run so far is returned.
+func (s *Session) popFoundRun() []engine.Choice {
+	query := s.Asked
+	run := query.run
+	query.run = nil
+
+	isStillSearching := query.answer == nil
+	if interim := query.interim.Load(); isStillSearching && interim != nil {
+		s.cancelSearch()
+		return interim.run
+	}
+	return run
 }
 
 // addBranch takes and records a sequence of steps from a point, and leaves the cursor after the last of them.

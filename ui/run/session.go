@@ -86,24 +86,38 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 // newSession returns a session for script s, whose initial state is w.
 func newSession(s *script.Script, w *engine.World) *Session {
 	player := script.NewPlayer(s, w)
-	notes := map[*timeline.Point][]*script.Entry{}
+	notes := map[*timeline.Point][]*script.Entry{} // shared with the index of key moments
+
 	return &Session{
-		Script: player.Script(), Player: player, Time: player.Timeline(), Sim: sim.New(player.Timeline()),
-		Inputs:        whatif.NewAccount(player.At()),
-		Moments:       moments.NewIndex(notes),
+		Script:  player.Script(),
+		Player:  player,
+		Time:    player.Timeline(),
+		Sim:     sim.New(player.Timeline()),
+		Inputs:  whatif.NewAccount(player.At()),
+		Moments: moments.NewIndex(notes),
+		Record:  &Recording{},
+		trim:    initialTrim(&s.Head),
+
+		// What the script has shown so far.
 		notes:         notes,
+		titles:        map[*timeline.Point][]string{},
 		revealedAfter: map[string]*script.Entry{},
 		revisited:     map[*timeline.Point]bool{},
-		lastVisited:   map[*timeline.Branch]*timeline.Point{},
-		loops:         map[*timeline.Point]*timeline.Point{},
-		Answers:       map[*script.Entry]int{},
-		Tried:         map[*script.Entry]int{},
-		Passed:        map[*script.Entry]bool{},
-		titles:        map[*timeline.Point][]string{},
-		Trials:        map[*script.Entry]string{},
-		Record:        &Recording{},
-		exercise:      exercise{paths: map[*timeline.Point]*goalPath{}, cancel: func() {}, compiled: map[string]*script.Expr{}},
-		trim:          initialTrim(&s.Head),
+
+		// Navigation.
+		lastVisited: map[*timeline.Branch]*timeline.Point{},
+		loops:       map[*timeline.Point]*timeline.Point{},
+
+		// The student's work in a lesson.
+		Answers: map[*script.Entry]int{},
+		Tried:   map[*script.Entry]int{},
+		Passed:  map[*script.Entry]bool{},
+		Trials:  map[*script.Entry]string{},
+		exercise: exercise{
+			paths:    map[*timeline.Point]*goalPath{},
+			compiled: map[string]*script.Expr{},
+			cancel:   func() {}, // no search is running yet
+		},
 	}
 }
 
@@ -111,18 +125,21 @@ func newSession(s *script.Script, w *engine.World) *Session {
 func (s *Session) refresh() {
 	s.markViewChanged()
 	if s.Inputs.Follows && s.AtScript() {
-		s.Time.EndAtCursor() // what comes next is the script, and not an earlier continuation
+		s.Time.EndAtCursor() // the script supplies the next step, rather than an old branch
 	}
+
 	s.Sim.NoteMove()
 	s.adoptRecordedTiming()
 	s.cancelRewoundRequests()
 	s.trackTrim()
+
 	s.updateExercise()
 	s.updateChallenge()
-	s.updateDelays()
+	s.updateDelays() // they depend on the state of the challenge
 	s.instructScheduler()
-	if s.Asked != nil && s.Asked.at != s.Time.Cursor() {
-		s.Forget()
+
+	if query := s.Asked; query != nil && query.at != s.Time.Cursor() {
+		s.cancelSearch() // the model checker was asked about a point that the user has left
 	}
 	s.updateWatches()
 }
@@ -130,26 +147,34 @@ func (s *Session) refresh() {
 // markViewChanged tells front ends to redraw. They watch the counter s.Turn.
 func (s *Session) markViewChanged() { s.Turn++ }
 
-// Says returns the entries to show at the cursor: the script's narration up to any deferred
-// question, and the current prediction.
+// Says returns the text to show at the cursor: the script's narration and questions, followed by any question that
+// asks the user to predict the next step.
 func (s *Session) Says() []*script.Entry {
-	if q := s.Guest(); q != nil { // a question from the run shown beside this one replaces everything
-		return []*script.Entry{q}
+	if otherRunsQuestion := s.Guest(); otherRunsQuestion != nil { // from the run shown beside this one
+		return []*script.Entry{otherRunsQuestion}
 	}
-	at := s.Time.Cursor()
 
-	// The script's text describes its original run. It does not apply to a step that the script takes after the user
-	// has changed that run (a what-if).
-	if s.isOwnWhatIf() && s.IsScripted(at) {
+	// Delaying a message starts a what-if without taking a step. The cursor is then still on a step of the script,
+	// but the script's text there no longer describes the run.
+	at := s.Time.Cursor()
+	hasJustLeftScript := s.isOwnWhatIf() && s.IsScripted(at)
+	if hasJustLeftScript {
 		return nil
 	}
 
-	notes := s.notes[at]
-	if deferredQuestion := s.Later(); deferredQuestion != nil { // always one of notes
-		notes = notes[:slices.Index(notes, deferredQuestion)]
+	notes := s.notesBeforeDeferredQuestion()
+	if prediction := &s.predicted; prediction.at == at && prediction.entry != nil {
+		return append(slices.Clip(notes), prediction.entry)
 	}
-	if p := &s.predicted; p.at == at && p.entry != nil {
-		return append(slices.Clip(notes), p.entry)
+	return notes
+}
+
+// notesBeforeDeferredQuestion returns the narration and questions at the cursor. If one of those questions is to be
+// asked later, the result stops before it.
+func (s *Session) notesBeforeDeferredQuestion() []*script.Entry {
+	notes := s.notes[s.Time.Cursor()]
+	if deferred := s.Later(); deferred != nil { // Later picks it from notes
+		return notes[:slices.Index(notes, deferred)]
 	}
 	return notes
 }

@@ -171,20 +171,26 @@ func (s *Session) recordRestOfScript() (lines, endID string, err error) {
 		return "", "", err
 	}
 	startID := scratch.Record.ID(scratch.Player.At())
-	oldLength := scratch.Record.log.Len()
+	lines = scratch.playRemainingEntries()
 
-	for scratch.Coming() != nil {
-		scratch.playEntry()
-	}
-	lines = scratch.Record.Text()[oldLength:]
-
-	if needsJump := startID != s.Record.ID(s.Record.at); needsJump { // the real recording stops at another point
+	// The lines will follow the real recording. If that stops at another point, they have to begin with a jump.
+	if lastRecordedID := s.Record.ID(s.Record.at); lastRecordedID != startID {
 		lines = backLine(startID) + lines
 	}
+
 	if scratch.scriptIsRecording() {
 		return lines, "", nil
 	}
 	return lines, scratch.Record.ID(scratch.Player.At()), nil
+}
+
+// playRemainingEntries plays the script to its end, and returns the lines that this adds to the recording.
+func (s *Session) playRemainingEntries() (lines string) {
+	oldLength := s.Record.log.Len()
+	for s.Coming() != nil {
+		s.playEntry()
+	}
+	return s.Record.Text()[oldLength:]
 }
 
 // copyAtScript copies the session by replaying its recording, and moves the copy to the point from which the script

@@ -34,13 +34,14 @@ func (s *Session) Undo() string {
 	var isBackOnScript bool
 	switch {
 	case last.IsDelay():
-		description = whatif.DescribeDelay(last.Fault.State(), last.Delay)
+		delayedAt := last.Fault
 		stepAfterDelay := last.Carrier
+		description = whatif.DescribeDelay(delayedAt.State(), last.Delay)
 		isBackOnScript = s.undoDelay(stepAfterDelay)
 	case last.Point != nil: // a fault or a request that has taken a step
 		description = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		isBackOnScript = s.undoStep(last.Point)
-	default:
+	default: // a request that still waits for its busy client
 		request := s.popQueuedRequest()
 		description = whatif.Describe(s.Time.Cursor().World, request)
 	}
@@ -98,24 +99,34 @@ func (s *Session) rewindBefore(first *timeline.Point) {
 }
 
 // resumeAfterUndo prepares the run to go on from the cursor. It rejoins the script if possible, and reports whether
-// it did. Otherwise the scheduler takes over if it must, or else the run goes on as before.
-//
-// pending has the user's earlier actions at the cursor. undone is the first step taken back, or nil if there was none.
-func (s *Session) resumeAfterUndo(pending whatif.Pending, undone *timeline.Point) (isBackOnScript bool) {
-	at := s.Time.Cursor()
-	if len(pending.Delays) > 0 { // messages stay delayed, which the script does not expect
-		pending.LeavesScript = true
-		s.setPending(at, pending)
-	} else {
-		latencyKey := pending.Keyed // it is kept so that the undo does not change the random latencies
-		s.setPending(at, whatif.Pending{Keyed: latencyKey})
-		isBackOnScript = s.rejoinScript(undone)
+// it did. remaining has the user's actions at the cursor that were not undone, such as delaying another message.
+// undone is the first step taken back, or nil if the undo took back only a delay.
+func (s *Session) resumeAfterUndo(remaining whatif.Pending, undone *timeline.Point) (isBackOnScript bool) {
+	s.keepRemainingActions(remaining)
+
+	hasDelayedMessages := len(remaining.Delays) > 0 // the script does not expect them
+	if !hasDelayedMessages && s.rejoinScript(undone) {
+		return true
 	}
 
-	if !isBackOnScript && undone != nil && s.needsSchedulerAfterUndo(undone) {
-		s.RunOn()
+	if undone != nil && s.needsSchedulerAfterUndo(undone) {
+		s.RunOn() // hand the run to the scheduler
 	}
-	return isBackOnScript
+	return false
+}
+
+// keepRemainingActions stores the user's actions at the cursor that an undo has left in force. While a message stays
+// delayed, the run stays off the script.
+func (s *Session) keepRemainingActions(remaining whatif.Pending) {
+	at := s.Time.Cursor()
+	if len(remaining.Delays) > 0 {
+		remaining.LeavesScript = true
+		s.setPending(at, remaining)
+		return
+	}
+
+	// No action is left. Only the key that selects the random latencies is kept, so that the undo does not change them.
+	s.setPending(at, whatif.Pending{Keyed: remaining.Keyed})
 }
 
 // needsSchedulerAfterUndo reports whether the scheduler must take over, now that the cursor is back before an undone

@@ -132,33 +132,46 @@ type variantBuilder struct {
 // addSteps translates steps of the old configuration to the new one, and adds them to the variant. A step without
 // a counterpart, such as a delivery to a removed node, is skipped and named in the narration.
 func (b *variantBuilder) addSteps(steps []annotatedStep) (skipped int, err error) {
-	v := b.variant
 	var missing []string // the steps skipped since the last narration
 	for _, step := range steps {
-		counterpart, matchErr := b.newState.Match(b.oldState, step.choice)
-		if next, _, err := b.oldState.Take(step.choice); err == nil {
-			b.oldState = next
-		}
-		if matchErr != nil {
+		counterpart, found := b.advanceOldRun(step.choice)
+		if !found {
 			missing = append(missing, show.Choice(b.oldState.System().Protocol(), step.choice))
 			skipped++
 			continue
 		}
 
-		v.narrateMissing(missing)
+		b.variant.narrateMissing(missing)
 		missing = nil
-		v.addEntry(script.Entry{Kind: script.Choose, Choice: counterpart})
-		v.addMark(step.mark)
-		v.addEntries(step.notes)
-
-		b.newState, _, err = b.newState.Take(counterpart)
-		if err != nil {
+		if err := b.advanceNewRun(counterpart, step); err != nil {
 			return skipped, err
 		}
 	}
 
-	v.narrateMissing(missing)
+	b.variant.narrateMissing(missing)
 	return skipped, nil
+}
+
+// advanceOldRun takes the step c under the old configuration, if it is possible there. It returns the matching step
+// under the new configuration, or false if there is none.
+func (b *variantBuilder) advanceOldRun(c engine.Choice) (counterpart engine.Choice, found bool) {
+	counterpart, matchErr := b.newState.Match(b.oldState, c) // needs the state before the step
+
+	if next, _, err := b.oldState.Take(c); err == nil {
+		b.oldState = next
+	}
+	return counterpart, matchErr == nil
+}
+
+// advanceNewRun takes the step c under the new configuration, and adds it to the variant's script with the mark and
+// the notes of the original step.
+func (b *variantBuilder) advanceNewRun(c engine.Choice, original annotatedStep) (err error) {
+	b.variant.addEntry(script.Entry{Kind: script.Choose, Choice: c})
+	b.variant.addMark(original.mark)
+	b.variant.addEntries(original.notes)
+
+	b.newState, _, err = b.newState.Take(c)
+	return err
 }
 
 // addMark gives a name to the variant's latest point, unless name is empty.

@@ -38,6 +38,17 @@ func (s *Session) hasWhatIfStep() bool {
 	return ok
 }
 
+// peekWhatIfChoice returns the step that continueWhatIf would take: a queued request that is due, or else the next
+// step of the what-if, which must have one.
+func (s *Session) peekWhatIfChoice() engine.Choice {
+	if call, isDue := s.dueRequest(); isDue {
+		return call
+	}
+
+	next, _ := s.Inputs.Upcoming(s.Time.Cursor())
+	return next.Choice
+}
+
 // continueWhatIf takes a queued request that is due, or else the next step of the what-if.
 func (s *Session) continueWhatIf() action.Result {
 	if _, isDue := s.dueRequest(); isDue {
@@ -102,11 +113,18 @@ func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
 	if last == s.Player.At() {
 		steps = append(steps, s.unplayedSteps()...)
 	}
+	return s.cutAtTrimEnd(p, steps)
+}
 
-	if isTrimEndAhead := s.trim.end > 0 && s.trim.end >= p.Step; isTrimEndAhead {
-		return steps[:min(s.trim.end-p.Step, len(steps))]
+// cutAtTrimEnd shortens the steps that follow p, so that they stop where replays are trimmed to end. It keeps all
+// of them if no such end is set, or if p is already past it.
+func (s *Session) cutAtTrimEnd(p *timeline.Point, steps []sim.Event) []sim.Event {
+	hasEnd := s.trim.end > 0
+	stepsToEnd := s.trim.end - p.Step
+	if !hasEnd || stepsToEnd < 0 {
+		return steps
 	}
-	return steps
+	return steps[:min(stepsToEnd, len(steps))]
 }
 
 // nextScripted returns the step that the script has already taken after p, or nil. If the script branches at p, it
@@ -132,20 +150,16 @@ func (s *Session) scriptedSuccessor(path []*timeline.Point, p *timeline.Point) *
 	return nil
 }
 
-// unplayedSteps returns the steps that the player has yet to take before it goes back or ends.
+// unplayedSteps returns the steps that the script has yet to take before it jumps back or ends.
 func (s *Session) unplayedSteps() (steps []sim.Event) {
-	// Skip the entries that have been played.
-	entries := s.Player.Script().Entries
-	nextEntry := s.Coming()
-	for len(entries) > 0 && &entries[0] != nextEntry {
-		entries = entries[1:]
-	}
-
+	entries := s.unplayedEntries()
 	stepsLeft := s.Player.Left()
 	timing := s.Player.At().Timing
+
 	for i := 0; i < len(entries) && len(steps) < stepsLeft; i++ {
 		if e := &entries[i]; e.Kind == script.Choose {
-			// An entry inherits parts of its timing, such as the seed, from the previous step.
+			// A step inherits parts of its timing, such as the seed, from the previous point. That point may not
+			// exist yet, so a placeholder carries its timing.
 			previous := timeline.Point{Timing: timing}
 			timing = e.Timing(&previous)
 			steps = append(steps, sim.Event{Choice: e.Choice, Timing: timing})
@@ -154,22 +168,40 @@ func (s *Session) unplayedSteps() (steps []sim.Event) {
 	return steps
 }
 
-// comparisonKey returns the scheduler's settings before the user's first fault, such as "clients=true&loss=0.1", to
-// be stored with a fault at the cursor. From this key, the scheduler replays the fault-free run and reuses its random
-// latencies, so that the two runs can be compared. The key is "" if no comparison will be made.
+// unplayedEntries returns the script's next entry and all later ones, or nil if there is no next entry.
+func (s *Session) unplayedEntries() []script.Entry {
+	entries := s.Player.Script().Entries
+	next := s.Coming() // points into entries
+
+	for i := range entries {
+		if &entries[i] == next {
+			return entries[i:]
+		}
+	}
+	return nil
+}
+
+// comparisonKey returns the key to store with a fault at the cursor, or "" if the fault needs none.
+//
+// The runs with and without a fault are comparable only if their messages get the same random latencies. The key
+// lets the scheduler reproduce those of the fault-free run. It lists that run's settings: "clients=true&loss=0.1".
 func (s *Session) comparisonKey(fault engine.Choice) string {
 	if key := s.Sim.Instructions().Keyed; key != "" { // an earlier fault has set it
 		return key
 	}
 
-	// A fault that a guided challenge suggests is part of that scenario, and not the user's experiment.
-	challenge := s.Challenge()
-	isSuggested := challenge.HasMove && challenge.Guided && challenge.Move.Verb == fault.Verb
+	isPartOfScenario := s.isSuggestedByChallenge(fault)           // only the user's own experiments are compared
 	isExternalProgram := s.Time.Cursor().World.Protocol().Outside // it is never run a second time
-	if isSuggested || isExternalProgram {
+	if isPartOfScenario || isExternalProgram {
 		return ""
 	}
 	return s.Sim.Conditions().String()
+}
+
+// isSuggestedByChallenge reports whether a guided challenge is asking the user for this kind of fault, such as a crash.
+func (s *Session) isSuggestedByChallenge(fault engine.Choice) bool {
+	challenge := s.Challenge()
+	return challenge.HasMove && challenge.Guided && challenge.Move.Verb == fault.Verb
 }
 
 // CompareWithoutFaults compares the run with the one that has none of the user's recent faults. It returns
