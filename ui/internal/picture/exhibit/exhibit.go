@@ -51,25 +51,28 @@ func OfHistory(p *history.Picture) Panel {
 
 // OfNetwork returns a still picture of a network at a point, without animation or selection.
 func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
+	freezeView(&v)
+	return Panel{At: at, Network: net, View: &v, Draw: func(c *canvas.Canvas) {
+		w, h := c.Size()
+		_, idealHeight := net.Heights(w)
+		terminal.Draw(c, net.Layout(&v, w, min(h, idealHeight)))
+	}}
+}
+
+// freezeView removes from v the parts that do not belong in a still picture: the animation, the selection and a
+// running clock.
+func freezeView(v *network.View) {
 	v.Remaining = 0 // skip to the end of the step's animation
 
-	// Next highlights the selected step. It stays only if the user is asked to predict that step.
-	if v.Asked == "" {
+	// The selected next step stays highlighted only if a question refers to it.
+	if hasQuestion := v.Asked != ""; !hasQuestion {
 		v.Next = engine.Choice{}
 	}
 
-	// A running cluster's clock changes with every frame, so it is left out. A paused clock stands still, and is
-	// kept so that the picture matches the screen.
-	if v.Running {
+	if v.Running { // a paused clock stays, so that the picture matches the screen
 		v.Running = false
 		v.Time = nil
 	}
-
-	return Panel{At: at, Network: net, View: &v, Draw: func(c *canvas.Canvas) {
-		w, h := c.Size()
-		_, ideal := net.Heights(w)
-		terminal.Draw(c, net.Layout(&v, w, min(h, ideal)))
-	}}
 }
 
 // SetText sets the headline and the paragraphs after it. Empty ones do not count.

@@ -130,8 +130,7 @@ func formatCardValue(row engine.Row) string {
 	return row.Text
 }
 
-// addLog writes the log entries near index t.logCenter into a row of the table, each in its own column. An entry
-// that is not committed is in parentheses.
+// addLog writes the log entries near index t.logCenter into a row of the table, each in its own column.
 func (t cardTable) addLog(row int, log engine.Log, numbers subject.Numbered) {
 	first := max(log.First, t.logCenter-logMargin)
 	last := min(log.Last, t.logCenter+logMargin)
@@ -146,14 +145,24 @@ func (t cardTable) addLog(row int, log engine.Log, numbers subject.Numbered) {
 		t.isCommitted[cell] = entry.Committed
 
 		key, heading := nameLogColumn(index, numbers)
-		if entry.Committed {
-			t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, entry.Text))
-		} else if entry.Text != "" {
-			column := t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, "("+entry.Text+")"))
-			for detail := range column.Forms {
-				column.Forms[detail].Legend = []string{"( ) not known to be committed"}
-			}
-		}
+		t.setLogCell(row, key, heading, entry.Text, entry.Committed)
+	}
+}
+
+// setLogCell writes a log entry's text into a row of the column with the given key and heading. An entry that is not
+// committed is in parentheses, which the column's legend then explains.
+func (t cardTable) setLogCell(row int, key, heading, text string, isCommitted bool) {
+	if isCommitted {
+		t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, text))
+		return
+	}
+	if text == "" {
+		return
+	}
+
+	column := t.setCell(row, key, heading, lowestRank, chart.Say(chart.Plain, "("+text+")"))
+	for detail := range column.Forms { // one form for each level of detail
+		column.Forms[detail].Legend = []string{"( ) not known to be committed"}
 	}
 }
 

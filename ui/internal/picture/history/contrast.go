@@ -10,26 +10,35 @@ import (
 // contrast prepares the picture to be shown beside that of another run, p.Beside. Both get the same kind of chart
 // with the same rows and columns, and what they have in common is faded.
 func (p *Picture) contrast() {
-	other := p.chartAt(p.Beside, p.View.Name)
-	if p.chart.Name != other.Name {
-		name := chooseCommonHistory(p.chart, other)
-		p.chart = p.chartAt(p.At, name)
-		other = p.chartAt(p.Beside, name)
-	}
-	if p.chart.Table == nil { // a graph has no cells to compare
+	own, other := p.chartsOfSameKind()
+	p.chart = own
+	if own.Table == nil { // a graph has no cells to compare
 		return
 	}
 
 	// The other run's picture aligns the tables too. Both must pass them in the same order to get the same result.
-	left, right := p.chart.Table, other.Table
+	left, right := own.Table, other.Table
 	if p.isRightHalf {
 		left, right = right, left
 	}
 	areAligned := p.alignTables(left, right)
 	if areAligned {
 		p.otherTable = other.Table
-		emphasizeDifferences(p.chart.Table, other.Table)
+		emphasizeDifferences(own.Table, other.Table)
 	}
+}
+
+// chartsOfSameKind returns comparable charts of p's run and of the run beside it. If the user has not requested a kind
+// of chart, each run chooses its own, such as "operations" or "versions". Both are rebuilt if the choices differ.
+func (p *Picture) chartsOfSameKind() (own, other *chart.Chart) {
+	requestedKind := p.View.Name
+	other = p.chartAt(p.Beside, requestedKind)
+	if p.chart.Name == other.Name {
+		return p.chart, other
+	}
+
+	commonKind := chooseCommonHistory(p.chart, other)
+	return p.chartAt(p.At, commonKind), p.chartAt(p.Beside, commonKind)
 }
 
 // alignTables pads the tables of two runs with empty rows and columns, so that they can be compared cell by cell. It
@@ -91,7 +100,7 @@ func (p *Picture) addMissingRows(t, other *chart.Table) {
 			insertAt = len(t.Rows)
 		}
 
-		// The node may be down in only one of the runs. p draws only its own table, so its own run decides.
+		// The node may be down in only one of the runs. This picture shows the run at p.At, so use that state.
 		w, id := p.At.State(), engine.NodeID(row.Node)
 		row.Down = w.Node(id) != nil && !w.Up(id)
 		insertRow(t, insertAt, row)

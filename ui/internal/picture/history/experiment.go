@@ -63,7 +63,9 @@ func pointToShow(c *whatif.Comparison, step, run int, name string) *timeline.Poi
 func (p *Picture) adaptToComparison(c *whatif.Comparison, step, run int) {
 	p.isCompared = true
 	p.chart.Notes = nil
-	p.chart.Verdict = p.chart.Verdict[max(0, len(p.chart.Verdict)-1):]
+	if wordings := p.chart.Verdict; len(wordings) > 1 {
+		p.chart.Verdict = wordings[len(wordings)-1:]
+	}
 
 	// pointToShow may have rewound the picture to an earlier request, because the verdict is about that request.
 	isRewound := p.At != c.Steps[step][run]
@@ -103,13 +105,14 @@ func (p *Picture) numberFaults(faults []whatif.Fault) {
 // chooseFocus returns the index of the most interesting column of two aligned tables. That is the last column that
 // the verdict cites, or else the first in which the runs differ.
 func chooseFocus(left, right *chart.Chart) int {
-	// The chart of node cards has fixed ranks, which say nothing about the verdict.
-	ranksByVerdict := right.Name != cardsChart
-	if ranksByVerdict {
-		for i, column := range slices.Backward(right.Table.Columns) { // both tables have the same ranks
-			if column.Rank == chart.Cited {
-				return i
-			}
+	// The chart of node cards has fixed ranks, so the rank Cited does not refer to the verdict there.
+	if right.Name == cardsChart {
+		return findFirstDifference(left.Table, right.Table)
+	}
+
+	for i, column := range slices.Backward(right.Table.Columns) { // both tables have the same ranks
+		if column.Rank == chart.Cited {
+			return i
 		}
 	}
 	return findFirstDifference(left.Table, right.Table)
@@ -132,25 +135,37 @@ func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Po
 		return end
 	}
 
-	// Only a new request displaces a column, so it is enough to look just before each one, latest first.
-	candidates := []*timeline.Point{end}
-	for p := end; p.Step > start.Step; p = p.Parent {
-		if p.Choice.Verb == engine.CallOp {
-			candidates = append(candidates, p.Parent)
-		}
+	// Only a new request displaces a column, so it is enough to look at the end, and just before each request.
+	if hasRequestColumn(end, name, opID) {
+		return end
 	}
-
-	for _, p := range candidates {
+	for _, p := range pointsBeforeRequests(start, end) {
 		isPending := slices.ContainsFunc(p.State().History().AllPending(), func(op *engine.Op) bool { return op.ID == opID })
-		if isPending && p != end {
+		if isPending {
 			break // from here on back, the column would lack the result
 		}
-		view := View{At: p}
-		if t := view.chartAt(p, name).Table; t != nil && hasKey(t.Columns, opID) {
+		if hasRequestColumn(p, name, opID) {
 			return p
 		}
 	}
 	return end
+}
+
+// pointsBeforeRequests returns the point just before each client request between start and end, the latest first.
+func pointsBeforeRequests(start, end *timeline.Point) (points []*timeline.Point) {
+	for p := end; p.Step > start.Step; p = p.Parent {
+		if p.Choice.Verb == engine.CallOp {
+			points = append(points, p.Parent)
+		}
+	}
+	return points
+}
+
+// hasRequestColumn reports whether the named chart at p is a table with a column for the request opID.
+func hasRequestColumn(p *timeline.Point, chartName, opID string) bool {
+	view := View{At: p}
+	table := view.chartAt(p, chartName).Table
+	return table != nil && hasKey(table.Columns, opID)
 }
 
 // chooseHistory returns the name of the history that shows a comparison best. If only one run ends in a violation,
@@ -230,45 +245,59 @@ func findFirstDifference(a, b *chart.Table) (column int) {
 }
 
 // listRequests returns a note with the result of each request in run 0 or 1 of a comparison. Results that differ
-// between the runs are bold. A long list is cut to the first few differing requests and a count of the others.
+// between the runs are bold.
 func listRequests(requests []whatif.RequestRow, run int) []chart.Forms {
-	const maxRequests = 3
 	var all, differing []chart.Forms
 	for _, r := range requests {
+		isUnsentInBoth := r.Results[withoutFaults] == "" && r.Results[withFaults] == ""
+		if isUnsentInBoth {
+			continue
+		}
+
 		text := r.Name + " " + cmp.Or(r.Results[run], "is not sent yet")
-		switch {
-		case r.Results[0] != r.Results[1]:
-			all = append(all, chart.Forms{chart.Say(chart.Strong, text)})
-			differing = append(differing, all[len(all)-1])
-		case r.Results[0] != "":
+		if r.Results[withoutFaults] == r.Results[withFaults] {
 			all = append(all, chart.Forms{chart.Say(chart.Faint, text)})
+		} else {
+			note := chart.Forms{chart.Say(chart.Strong, text)}
+			all = append(all, note)
+			differing = append(differing, note)
 		}
 	}
-
-	if len(all) <= maxRequests {
-		return all
-	}
-	shown := differing
-	if shown == nil {
-		shown = all
-	}
-	shown = shown[:min(len(shown), maxRequests-1)]
-	rest := fmt.Sprintf("and %d other requests", len(all)-len(shown))
-	return append(shown, chart.Forms{chart.Say(chart.Faint, rest)})
+	return shortenRequestList(all, differing)
 }
 
-// markFault puts a fault's number into the cell of its message, or else beside the names of the nodes it concerns.
-func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
-	isOfMessage := fault.Choice.Verb.OfMessage()
-	if isOfMessage {
-		if isMarked := p.markMessage(fault, number); isMarked {
-			return
-		}
+// shortenRequestList cuts a long list of notes about requests to the first few and a count of the others. If some
+// requests have differing results in the two compared runs, it keeps only notes about those.
+func shortenRequestList(all, differing []chart.Forms) []chart.Forms {
+	const maxLines = 3
+	if len(all) <= maxLines {
+		return all
 	}
 
+	candidates := all
+	if len(differing) > 0 {
+		candidates = differing
+	}
+	shown := candidates[:min(len(candidates), maxLines-1)] // the count takes the last line
+	count := fmt.Sprintf("and %d other requests", len(all)-len(shown))
+	return append(shown, chart.Forms{chart.Say(chart.Faint, count)})
+}
+
+// markFault puts a fault's number into the table. A fault of nodes or links is marked beside the name of each node.
+// A fault of a message is marked once: in the message's cell, or else beside its sender or receiver.
+func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
+	if !fault.Choice.Verb.OfMessage() {
+		for _, id := range fault.Nodes() {
+			p.markRow(id, number)
+		}
+		return
+	}
+
+	if isMarked := p.markMessage(fault, number); isMarked {
+		return
+	}
 	for _, id := range fault.Nodes() {
-		isMarked := p.markRow(id, number)
-		if isMarked && isOfMessage { // one of the message's two ends is enough
+		if isMarked := p.markRow(id, number); isMarked {
 			return
 		}
 	}
@@ -296,7 +325,8 @@ func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked b
 		// The picture is of a later step than the fault, so it may no longer have the cell's column.
 		column := slices.IndexFunc(p.chart.Table.Columns, func(c chart.Column) bool { return c.Key == cell.columnKey })
 		if column >= 0 {
-			return p.markCell(column, cell.subcolumn, cell.node, number)
+			p.raiseFaultColumn(column)
+			return p.markCell(&p.chart.Table.Columns[column], cell, number)
 		}
 	}
 	return false
@@ -332,18 +362,21 @@ func findMessageCells(fault whatif.Fault, chartName string) (cells []cellAddress
 	return cells
 }
 
-// markCell puts a fault's number into a node's cell in a column, and reports whether there is such a cell.
-func (p *Picture) markCell(index, lane int, node string, number chart.Span) bool {
-	// In both tables, the column of a fault stays visible longer than those that merely differ.
-	column := &p.chart.Table.Columns[index]
-	column.Rank = max(column.Rank, highRank)
-	p.otherTable.Columns[index].Rank = column.Rank
+// raiseFaultColumn raises the rank of a column that shows a fault, in the tables of both compared runs. When the width
+// runs out, the column then stays visible longer than those that merely differ.
+func (p *Picture) raiseFaultColumn(column int) {
+	rank := max(p.chart.Table.Columns[column].Rank, highRank)
+	p.chart.Table.Columns[column].Rank = rank
+	p.otherTable.Columns[column].Rank = rank
+}
 
-	row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == node })
+// markCell puts a fault's number into a cell of a column, and reports whether there is such a cell.
+func (p *Picture) markCell(column *chart.Column, cell cellAddress, number chart.Span) bool {
+	row := slices.IndexFunc(p.chart.Table.Rows, func(r chart.Row) bool { return r.Node == cell.node })
 	if row < 0 {
 		return false
 	}
-	return prependToCell(column, lane, row, number)
+	return prependToCell(column, cell.subcolumn, row, number)
 }
 
 // prependToCell puts a span before a cell's text, and reports whether the column has any cells. A column has a form

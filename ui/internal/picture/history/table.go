@@ -112,16 +112,22 @@ func (s *sheet) placeTable() {
 	for _, sl := range l.slots {
 		l.placeSlot(sl)
 	}
-	for _, tone := range []chart.Tone{chart.Faint, chart.Bad, chart.Lit} { // the lit path is on top
+	l.placeArrows()
+
+	notes := append(slices.Clip(l.visibleNotes()), chart.Forms{l.legend()})
+	s.placeNotes(notes, l.footY+s.r.Line)
+}
+
+// placeArrows places the table's arrows, so that the more important ones are on top where they cross.
+func (l *tableLayout) placeArrows() {
+	bottomToTop := []chart.Tone{chart.Faint, chart.Bad, chart.Lit} // Lit is the path of the current value
+	for _, tone := range bottomToTop {
 		for _, arrow := range l.Arrows {
 			if arrow.Tone == tone {
 				l.placeArrow(arrow)
 			}
 		}
 	}
-
-	notes := append(slices.Clip(l.visibleNotes()), chart.Forms{l.legend()})
-	s.placeNotes(notes, l.footY+s.r.Line)
 }
 
 // placeRowNames writes each row's name, followed by the numbers of its faults. If the rows have captions, the name
@@ -141,19 +147,27 @@ func (l *tableLayout) placeRowNames() {
 
 // visibleNotes returns the notes below the table. It leaves out those that refer to columns which are folded away.
 func (l *tableLayout) visibleNotes() []chart.Forms {
-	notes := l.sheet.argument() // the verdict, and then the chart's notes
-
-	// In a comparison, the verdict may be about a hidden column. So it is dropped, unless it reports a violation.
-	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == foldedColumns })
-	if l.isCompared && hidesColumns && !l.IsViolation() {
-		notes = l.chart.Notes
+	notes := l.chart.Notes
+	if l.allowsVerdict() {
+		notes = l.sheet.argument() // the same notes, after the verdict if that is worth showing
 	}
 
-	// The last note draws a conclusion from the columns in Argued, and would mislead without them.
-	if len(notes) > 0 && slices.ContainsFunc(l.Argued, l.isFolded) {
+	// The last note draws a conclusion from certain columns, and would mislead without them.
+	supportingColumns := l.Argued
+	if len(notes) > 0 && slices.ContainsFunc(supportingColumns, l.isFolded) {
 		return notes[:len(notes)-1]
 	}
 	return notes
+}
+
+// allowsVerdict reports whether the chart's verdict may appear below the table. A comparison that hides columns leaves
+// the verdict out, because it may be about one of them. A violation is too important for that.
+func (l *tableLayout) allowsVerdict() bool {
+	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == foldedColumns })
+	if l.isCompared && hidesColumns {
+		return l.IsViolation()
+	}
+	return true
 }
 
 func (l *tableLayout) isFolded(column int) bool {
@@ -179,33 +193,46 @@ func rowName(row chart.Row) chart.Text {
 	return chart.Say(chart.Strong, row.Name)
 }
 
-// left returns the x of the first column.
-func (l *tableLayout) left() (x int) {
+// left returns the x of the first column, which follows the names of the rows.
+func (l *tableLayout) left() int {
+	charWidth := l.r.Sign
 	if l.captions != nil { // the names are above the rows, and need no room beside them
-		return l.r.Margin + minGap*l.r.Sign
+		return l.r.Margin + minGap*charWidth
 	}
 
+	// Leave room for the fault numbers of both compared runs, so that their tables line up.
+	nameWidth := 0
 	for k, row := range l.Rows {
-		row.Down = true // leave room for the mark of a crash, so that the columns do not move when it appears
-		x = max(x, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.otherRowMarks[k])))
+		row.Down = true // measure with the mark of a crash, so that the columns do not move when it appears
+		nameWidth = max(nameWidth, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.otherRowMarks[k])))
 	}
-	return l.r.Margin + x + l.r.Sign
+	return l.r.Margin + nameWidth + charWidth
 }
 
-// fitColumns fits the table into the width. It tries ever less detail, then folds away the least important column
-// and starts again, until the rest fits.
+// fitColumns fits the table into the width. It folds away (hides) one column after another, the least important first,
+// until the others fit. One column always remains, even if it is too wide.
 func (l *tableLayout) fitColumns() {
 	order := l.foldingOrder()
-	for folded := range max(1, len(order)) {
-		for _, details := range detailSteps {
-			if l.prefersFolding(order[:folded], order[folded:], details.important) {
-				break
-			}
-			if fits := l.arrange(order[:folded], details); fits {
-				return
-			}
+	maxHidden := max(0, len(order)-1)
+	for hiddenCount := 0; hiddenCount <= maxHidden; hiddenCount++ {
+		if fits := l.shortenToFit(order[:hiddenCount], order[hiddenCount:]); fits {
+			return
 		}
 	}
+}
+
+// shortenToFit arranges the visible columns with less and less detail, and reports whether they fit into the width.
+// It gives up early if hiding another column is better than shortening further. The arguments are column indexes.
+func (l *tableLayout) shortenToFit(hidden, visible []int) bool {
+	for _, details := range detailSteps {
+		if l.prefersFolding(hidden, visible, details.important) {
+			return false
+		}
+		if fits := l.arrange(hidden, details); fits {
+			return true
+		}
+	}
+	return false
 }
 
 // prefersFolding reports whether a table that is too wide should hide one more column, rather than shorten its text
