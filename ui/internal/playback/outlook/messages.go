@@ -21,19 +21,23 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 
 // describeDrop explains who needed a dropped message: a node that waits for a quorum, a client, or nobody.
 func (ch *change) describeDrop() Consequence {
+	attemptBefore, attempt := ch.findMostAffected()
+	affectsAttempt := attempt != nil
 	hasCopyInFlight := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(ch.message) })
-	missed := ""
-	if !hasCopyInFlight {
-		missed = ch.describeMissedContent()
+
+	if affectsAttempt {
+		text := ch.describeLostReply(attemptBefore, attempt)
+		if !hasCopyInFlight { // a copy would still bring the content
+			text = join(text, ch.describeMissedContent())
+		}
+		return Consequence{Text: text, Wait: attempt}
 	}
 
-	if old, attempt := ch.findMostAffected(); attempt != nil {
-		return Consequence{Text: join(ch.describeLostReply(old, attempt), missed), Wait: attempt}
-	}
 	if hasCopyInFlight { // the copy makes up for the loss
 		return Consequence{}
 	}
-	return ch.describeDropOutsideQuorum(cmp.Or(missed, describeRejection(ch.before, ch.message)))
+	remark := cmp.Or(ch.describeMissedContent(), describeRejection(ch.before, ch.message))
+	return ch.describeDropOutsideQuorum(remark)
 }
 
 // describeMissedContent returns the protocol's own sentence on what the receiver of the dropped message misses, or "".
@@ -79,24 +83,28 @@ func (ch *change) describeDropOutsideQuorum(remark string) Consequence {
 // client does next. It returns "" if neither end of the message is still waiting for that request.
 func (ch *change) describeClientLoss() string {
 	m := ch.message
-	for _, id := range []engine.NodeID{m.From, m.To} {
-		op := ch.after.History().Pending(id)
-		if op == nil || op.ID != m.Key {
-			continue
-		}
+	requestID := m.Key
+	history := ch.after.History()
 
-		reaction := "waits until it times out, and cannot tell whether its " + op.Name + " has been carried out"
-		if client, ok := ch.after.Node(id).(progress.TimeoutSource); ok {
-			reaction = client.DescribeTimeout()
-		}
+	// The sender is waiting, so the message was its request.
+	if op := history.Pending(m.From); op != nil && op.ID == requestID {
+		return join(ch.name(string(m.To))+" never sees this request.", ch.describeTimeout(m.From, op))
+	}
 
-		loss := ch.describeLostSuccess()
-		if id == m.From {
-			loss = ch.name(string(m.To)) + " never sees this request."
-		}
-		return join(loss, ch.name(string(id))+" "+reaction+".")
+	// The receiver is waiting, so the message was its response.
+	if op := history.Pending(m.To); op != nil && op.ID == requestID {
+		return join(ch.describeLostSuccess(), ch.describeTimeout(m.To, op))
 	}
 	return ""
+}
+
+// describeTimeout returns a sentence on what a client does when op gets no response. The protocol may word it.
+func (ch *change) describeTimeout(client engine.NodeID, op *engine.Op) string {
+	name := ch.name(string(client))
+	if source, ok := ch.after.Node(client).(progress.TimeoutSource); ok {
+		return name + " " + source.DescribeTimeout() + "."
+	}
+	return name + " waits until it times out, and cannot tell whether its " + op.Name + " has been carried out."
 }
 
 // describeLostSuccess returns a sentence such as "S1 has already carried out the put." if the dropped message would
@@ -134,15 +142,18 @@ func describeRejection(w *engine.World, m *engine.Message) string {
 	return ""
 }
 
-// describeDuplicate explains the effect of a duplicated message. Unless the copy counts as an extra reply, it tries
-// delivering both copies, to see what the receiver does with the second.
+// describeDuplicate explains the effect of a duplicated message.
 func (ch *change) describeDuplicate() Consequence {
-	attemptBefore, attempt := ch.findMostAffected()
-	countsAsReply := attempt != nil // a copy can affect an attempt to collect replies in no other way
-	if countsAsReply {
+	// A copy can affect a node's attempt to collect replies only by counting as an extra reply.
+	if attemptBefore, attempt := ch.findMostAffected(); attempt != nil {
 		return Consequence{Text: join("Both copies can count.", ch.describeProspects(attemptBefore, attempt)), Wait: attempt}
 	}
+	return ch.describeSecondDelivery()
+}
 
+// describeSecondDelivery simulates the delivery of both copies of a duplicated message, and describes what the receiver
+// does with the second. It returns zero if they cannot be delivered now.
+func (ch *change) describeSecondDelivery() Consequence {
 	deliver := ch.message.Choice(engine.DeliverMsg)
 	once, _, err := ch.after.Take(deliver)
 	if err != nil {

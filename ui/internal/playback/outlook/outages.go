@@ -1,6 +1,7 @@
 package outlook
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -56,29 +57,45 @@ func (ch *change) addStrandedNodes(text string) string {
 	return join(text, ch.report.Stranded)
 }
 
-// describeConnectivity answers two questions after a crash, a restart or a change of the links: can a new request
-// get a quorum, and can an attempt in progress finish?
+// describeConnectivity describes the cluster after a crash, a restart or a change of the links that does not newly
+// block it.
 func (ch *change) describeConnectivity() Consequence {
 	quorumText := ch.report.Capacity // such as "P1 can reach a quorum, but P2 cannot."
+	decidedText := ch.report.Decided // about a value that is already chosen, or ""
 	if ch.report.IsBlocked {
-		return Consequence{Text: join("The cluster is still blocked.", quorumText, ch.suggestRestart(), ch.report.Decided)}
+		return Consequence{Text: join("The cluster is still blocked.", quorumText, ch.suggestRestart(), decidedText)}
 	}
-	if ch.report.LacksQuorum {
+
+	if ch.report.LacksQuorum { // but a request in progress can still finish
 		quorumText = "New requests get no quorum. " + quorumText
 	}
 
-	old, attempt := ch.chooseAttempt()
-	isQuorumMainNews := ch.report.CapacityFirst // as when the sides of a partition differ
-	isAttemptMainNews := !isQuorumMainNews && isActive(attempt)
 	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage
+	if unblocksCluster && !ch.isAttemptMainNews() {
+		return Consequence{Text: join("The cluster is no longer blocked.", quorumText, decidedText)}
+	}
+	return ch.describeWorkingCluster(quorumText)
+}
+
+// isAttemptMainNews reports whether the caption should be about one node's attempt to collect replies, rather than
+// about the whole cluster.
+func (ch *change) isAttemptMainNews() bool {
+	isQuorumMainNews := ch.report.CapacityFirst // as when only one side of a partition has a quorum
+	_, attempt := ch.chooseAttempt()
+	return !isQuorumMainNews && isActive(attempt)
+}
+
+// describeWorkingCluster describes a change after which some request can finish. It combines quorumText, which
+// explains who can get a quorum, with the prospects of an attempt in progress.
+func (ch *change) describeWorkingCluster(quorumText string) Consequence {
+	attemptBefore, attempt := ch.chooseAttempt() // nil if the change affects none
+	isQuorumMainNews := ch.report.CapacityFirst  // as when only one side of a partition has a quorum
 
 	switch {
-	case unblocksCluster && !isAttemptMainNews:
-		return Consequence{Text: join("The cluster is no longer blocked.", quorumText, ch.report.Decided)}
 	case isQuorumMainNews:
-		return ch.describeQuorumChange(quorumText, old, attempt)
+		return ch.describeQuorumChange(quorumText, attemptBefore, attempt)
 	case attempt != nil:
-		return ch.describeAffectedAttempt(quorumText, old, attempt)
+		return ch.describeAffectedAttempt(quorumText, attemptBefore, attempt)
 	case quorumText == "": // the protocol does not report on its quorums
 		return Consequence{}
 	}
@@ -94,14 +111,22 @@ func isActive(attempt *progress.Wait) bool {
 // cannot." old and attempt are the affected attempt before and after the change, and may both be nil.
 func (ch *change) describeQuorumChange(quorumText string, old, attempt *progress.Wait) Consequence {
 	decidedText := ch.report.Decided // about a value that is already chosen, or ""
+
+	// An attempt that had no chance before the change, and has none now, is no news.
 	isWorthDescribing := isActive(attempt) && (old.CanWin() || attempt.CanWin())
 	if isWorthDescribing {
 		return Consequence{Text: join(decidedText, quorumText, ch.describeProspects(old, attempt)), Wait: attempt}
 	}
+	return ch.describeWinnersAndLosers(quorumText)
+}
 
-	// quorumText already names who is stuck, so the rest is about who can win and which request fails.
+// describeWinnersAndLosers puts quorumText, which explains who can get a quorum, between the past and the future. The
+// past is the decided value and the attempt that a crash has ended. The future is who can win, and which request fails.
+func (ch *change) describeWinnersAndLosers(quorumText string) Consequence {
 	doomed := ch.describeDoomedRequest()
+	decidedText := ch.report.Decided     // about a value that is already chosen, or ""
 	decidableText := ch.report.Decidable // about a value that the messages in flight can still decide, or ""
+
 	past := join(decidedText, ch.describeLostCandidate())
 	future := join(ch.describeViableRival(), doomed.Text, decidableText)
 	return Consequence{Text: join(past, quorumText, future), Wait: doomed.Wait}
@@ -211,25 +236,43 @@ func (ch *change) describeCrashedAttempt(attempt *progress.Wait) string {
 	return join(text, ch.describeStalemate())
 }
 
-// describeSurvivingAttempt describes an attempt that an outage has not affected: the first that can win,
-// or else the first.
+// describeSurvivingAttempt tells the user which attempt to collect replies carries on after an outage, if any does.
 func (ch *change) describeSurvivingAttempt() Consequence {
-	active := slices.DeleteFunc(slices.Clone(ch.report.Waits), func(attempt progress.Wait) bool { return !isActive(&attempt) })
-	if len(active) == 0 {
+	attempt := ch.findBestActiveAttempt()
+	if attempt == nil {
 		return Consequence{}
 	}
 
-	winner := slices.IndexFunc(active, func(attempt progress.Wait) bool { return attempt.CanWin() })
-	attempt := &active[max(0, winner)]
-	text := join(ch.describeLostListener(), ch.describeUnaffected(attempt))
+	text := join(ch.describeLostListener(), ch.describeUnaffected(attempt), ch.describeReplyFromCrashed(attempt))
+	return Consequence{Text: text, Wait: attempt}
+}
 
-	// It needs explaining if the reply of a node that has just crashed still counts.
+// findBestActiveAttempt returns the first active attempt that can win, or else the first active attempt, or nil.
+func (ch *change) findBestActiveAttempt() *progress.Wait {
+	var firstActive *progress.Wait
+	for i := range ch.report.Waits {
+		attempt := &ch.report.Waits[i]
+		if !isActive(attempt) {
+			continue
+		}
+		if attempt.CanWin() {
+			return attempt
+		}
+		firstActive = cmp.Or(firstActive, attempt)
+	}
+	return firstActive
+}
+
+// describeReplyFromCrashed explains why an attempt still expects a reply from the node that has just crashed: "A1 sent
+// its promise before the crash." It returns "" if no such reply is coming.
+func (ch *change) describeReplyFromCrashed(attempt *progress.Wait) string {
 	for _, sender := range attempt.Coming {
-		if id := engine.NodeID(sender); ch.before.Up(id) && !ch.after.Up(id) {
-			return Consequence{Text: join(text, ch.name(sender)+" sent its "+attempt.Reply.One+" before the crash."), Wait: attempt}
+		id := engine.NodeID(sender)
+		if ch.before.Up(id) && !ch.after.Up(id) {
+			return ch.name(sender) + " sent its " + attempt.Reply.One + " before the crash."
 		}
 	}
-	return Consequence{Text: text, Wait: attempt}
+	return ""
 }
 
 // describeEnd returns the sentence for an attempt whose node has crashed.

@@ -194,10 +194,10 @@ func (ch *change) clearUnrelatedHindrances() {
 // fault hits a message, the description starts with the attempt that needed the message.
 func (ch *change) describeBlocking(blockage string) Consequence {
 	old, attempt := ch.findMostAffected()
-	neededMessage := ch.message != nil && attempt != nil
+	attemptNeededMessage := ch.message != nil && attempt != nil
 
-	// An obstacle, such as an unreachable quorum, is the larger cause of the attempt's failure: it stops retries too.
-	isMessageToBlame := neededMessage && !hasObstacle(attempt)
+	// An attempt with an obstacle, such as an unreachable quorum, is explained by that and not by one message.
+	isMessageToBlame := attemptNeededMessage && !hasObstacle(attempt)
 	if isMessageToBlame {
 		return Consequence{Text: join(ch.describeProspects(old, attempt), blockage), Blocks: true, Wait: attempt}
 	}
@@ -249,7 +249,9 @@ func (ch *change) describeNewlyUnmetNeed() string {
 	for _, need := range ch.after.System().Needs() {
 		missingBefore := need.Missing(ch.before)
 		missingAfter := need.Missing(ch.after)
-		if len(missingAfter) <= len(missingBefore) { // any new line only rewords an old problem
+
+		// Each line describes one problem. Unless there are more lines now, a changed line only rewords an old problem.
+		if len(missingAfter) <= len(missingBefore) {
 			continue
 		}
 		for _, line := range missingAfter {
@@ -260,6 +262,12 @@ func (ch *change) describeNewlyUnmetNeed() string {
 	}
 
 	// A quorum may be lost while no node is waiting for one. Only the cluster's status shows that.
+	return ch.describeNewlyBlockingStatus()
+}
+
+// describeNewlyBlockingStatus returns a sentence about the first item in the cluster's status that blocks progress.
+// It returns "" if there is none, or if there was one before the change.
+func (ch *change) describeNewlyBlockingStatus() string {
 	blocks := func(item engine.Status) bool { return item.Blocks }
 	status := ch.after.Status()
 	if i := slices.IndexFunc(status, blocks); i >= 0 && !slices.ContainsFunc(ch.before.Status(), blocks) {

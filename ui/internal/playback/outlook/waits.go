@@ -129,26 +129,34 @@ func findSameAttempt(r progress.Report, attempt *progress.Wait) *progress.Wait {
 // describeProspects tells the user whether a node's attempt to collect replies can finish. old is the same attempt
 // before the fault or repair. An obstacle, such as a missing quorum, would also stop a retry, so it takes precedence.
 func (ch *change) describeProspects(old, attempt *progress.Wait) string {
-	node := ch.name(attempt.Node)
-	if hasObstacle(attempt) {
-		if attempt.IsPassive { // the node only listens, as a learner does
-			return attempt.Obstacle
-		}
-		return join("No attempt by "+node+" can finish.", attempt.Obstacle)
-	}
-
-	if attempt.Preempted != "" { // it will lose even if all its replies arrive
+	switch {
+	case hasObstacle(attempt):
+		return ch.describeObstacle(attempt)
+	case attempt.Preempted != "": // a sentence on why it will lose even if all its replies arrive
 		return join(ch.describeStalemate(), attempt.Preempted)
-	}
-
-	isRepairTooLate := hasObstacle(old) && !attempt.CanFinish
-	if isRepairTooLate {
-		if attempt.IsPassive {
-			return node + " is connected to a quorum again."
-		}
-		return join(node+" reaches a quorum again, but too late for this attempt.", attempt.Otherwise)
+	case hasObstacle(old) && !attempt.CanFinish: // the obstacle is gone, but too late
+		return ch.describeLateRepair(attempt)
 	}
 	return ch.describeReplies(old, attempt)
+}
+
+// describeObstacle explains why neither an attempt nor a retry can finish, for example for lack of a quorum.
+func (ch *change) describeObstacle(attempt *progress.Wait) string {
+	if attempt.IsPassive { // the node only listens, as a learner does, so the word "attempt" would not suit it
+		return attempt.Obstacle
+	}
+	return join("No attempt by "+ch.name(attempt.Node)+" can finish.", attempt.Obstacle)
+}
+
+// describeLateRepair describes a node that can reach a quorum again, but has missed too many replies to finish.
+func (ch *change) describeLateRepair(attempt *progress.Wait) string {
+	node := ch.name(attempt.Node)
+	if attempt.IsPassive { // the node only listens, as a learner does
+		return node + " is connected to a quorum again."
+	}
+
+	whatHappensInstead := attempt.Otherwise
+	return join(node+" reaches a quorum again, but too late for this attempt.", whatHappensInstead)
 }
 
 // describeReplies tells the user whether enough replies can arrive for an attempt, and counts them. old is the same
