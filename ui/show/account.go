@@ -109,7 +109,8 @@ func (a *Account) BesideWhy() []Event {
 	return slices.DeleteFunc(slices.Clone(a.Events), func(e Event) bool { return e.Kind == Forgotten })
 }
 
-// Tell returns the account of the step that led to at.
+// Tell describes the step that led to at: a sentence on what the node did, and the events that resulted, such as
+// decisions, responses and violations. The account is zero at the start of a run.
 func Tell(at *timeline.Point) Account {
 	step := at.Explain()
 	if step == nil {
@@ -119,14 +120,14 @@ func Tell(at *timeline.Point) Account {
 	after := at.State()
 
 	n := newNarrator(step)
-	n.recallRefusal(at, step)
+	n.recallRefusal(at, step) // if the step delivers a refusal, this may add why its sender refused
 	a := Account{Sentence: n.buildSentence(step), Step: step}
 
 	for _, m := range Milestones(step) {
 		a.addEvent(Event{Kind: Concluded, Mark: m.Glyph, Text: m.Text, Node: m.Fact.Node, IsDecision: m.isDecision(after.System())})
 	}
-	if n.lost != "" {
-		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(after, n.lost)})
+	if lostInCrash := n.lost; lostInCrash != "" {
+		a.addEvent(Event{Kind: Forgotten, Mark: "▼", Text: OnScreenIn(after, lostInCrash)})
 	}
 	for _, op := range endedOps(before, after) {
 		a.addEvent(Event{Kind: Answered, Mark: "→", Text: describeOutcome(after, op), Node: op.Client})
@@ -193,6 +194,8 @@ func ConsequenceWithDelays(before, after *engine.World, c engine.Choice, delayed
 		return "", false
 	}
 
-	found := outlook.Describe(before, after, c, delay.Set(delayed).Without(c))
-	return Clean(strings.TrimSpace(foreseeViolation(before, c) + " " + found.Text)), found.Blocks
+	stillDelayed := delay.Set(delayed).Without(c) // c may deliver or drop a delayed message
+	effect := outlook.Describe(before, after, c, stillDelayed)
+	violation := foreseeViolation(before, c)
+	return Clean(strings.TrimSpace(violation + " " + effect.Text)), effect.Blocks
 }

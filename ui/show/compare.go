@@ -118,16 +118,18 @@ func violationAnswer(at *timeline.Point) Answer {
 		return Answer{Gist: Gist{Word: "✓ no"}, Why: "All invariants hold so far."}
 	}
 
+	// Reuse the summary of the violating step, with the answer as its headline word.
 	account := Tell(at)
-	gist := account.Gist(at)
-	gist.Word = Breach.Mark() + " yes"
+	summary := account.Gist(at)
+	summary.Word = Breach.Mark() + " yes"
 
 	for _, e := range account.Events {
-		if e.Kind == Violated && !e.IsAside {
-			return Answer{Gist: gist, Why: Clean(e.Words())}
+		breaksGuarantee := e.Kind == Violated && !e.IsAside // an aside is a lemma, or was never promised
+		if breaksGuarantee {
+			return Answer{Gist: summary, Why: Clean(e.Words())}
 		}
 	}
-	return Answer{Gist: gist, Why: Clean(gist.Text)}
+	return Answer{Gist: summary, Why: Clean(summary.Text)}
 }
 
 // operationSubject returns the value, or else the key, of an operation, for matching it across

@@ -91,8 +91,8 @@ func Usage(spec *engine.CallSpec) string {
 	return u
 }
 
-// OnScreen returns a sentence with the names that the picture has: a node that shares its host goes
-// by the host's name, and the user's names replace IDs.
+// OnScreen replaces the node IDs in text by the names that the picture shows. A node that shares a host gets the
+// host's name, and then any names that the user has chosen are applied.
 func OnScreen(sys *engine.System, text string) string {
 	if hosts := outlook.HostWords(sys, text); hosts != nil {
 		text = engine.Reword(text, hosts)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"synod/engine"
+	"synod/internal/progress"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
@@ -27,34 +28,43 @@ func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 	}
 }
 
-// DescribeDelay explains the effect of holding back the message that c would deliver in w. Nodes cannot tell a
-// delayed message from a lost one. So it simulates the loss of this message and of those delayed earlier, and
-// reports on the node that waits for it.
+// DescribeDelay explains the effect of holding back the message that c would deliver in w, such as "Meanwhile, P1 can
+// still …". earlier has the messages that are delayed already.
 func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
+	const lesson = "No node can tell a slow message from a lost one."
 	sys := w.System()
-	lesson := "No node can tell a slow message from a lost one."
 	if sys.Config().Network == engine.Fifo {
 		return "This link keeps its order, so later messages wait behind it. " + lesson
 	}
 
+	attempt := findDelayedAttempt(w, earlier, c)
+	if attempt == nil {
+		return lesson
+	}
+	if whyItLosesAnyway := attempt.Preempted; whyItLosesAnyway != "" {
+		return show.Clean(whyItLosesAnyway + " " + lesson)
+	}
+
+	node := nameNode(sys, engine.NodeID(attempt.Node))
+	if attempt.CanFinish {
+		return show.Clean("Meanwhile, " + node + " can still " + attempt.Goal + ". " + lesson)
+	}
+	whatHappensInstead := attempt.Otherwise
+	return show.Clean("Meanwhile, " + node + " cannot " + attempt.Goal + ". " + cmp.Or(whatHappensInstead, lesson))
+}
+
+// findDelayedAttempt returns the attempt, such as a ballot, that waits for a delivery, or nil. Nodes cannot tell a
+// delayed message from a lost one, so it simulates the loss of this message and of those delayed earlier.
+func findDelayedAttempt(w *engine.World, earlier delay.Set, delivery engine.Choice) *progress.Wait {
+	drop := delivery
+	drop.Verb = engine.DropMsg
+
 	before := earlier.RemoveFrom(w)
-	c.Verb = engine.DropMsg
-	after, _, err := before.Take(c)
+	after, _, err := before.Take(drop)
 	if err != nil {
-		return lesson
+		return nil
 	}
 
-	wait := outlook.Describe(before, after, c, "").Wait
-	if wait == nil {
-		return lesson
-	}
-	if wait.Preempted != "" { // the node will lose with or without the message
-		return show.Clean(wait.Preempted + " " + lesson)
-	}
-
-	node := nameNode(sys, engine.NodeID(wait.Node))
-	if wait.CanFinish {
-		return show.Clean("Meanwhile, " + node + " can still " + wait.Goal + ". " + lesson)
-	}
-	return show.Clean("Meanwhile, " + node + " cannot " + wait.Goal + ". " + cmp.Or(wait.Otherwise, lesson))
+	const noDelays = ""
+	return outlook.Describe(before, after, drop, noDelays).Wait
 }

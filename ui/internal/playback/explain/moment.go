@@ -153,12 +153,12 @@ func (f momentFinder) findSurprise() (Moment, bool) {
 	}, true
 }
 
-// findRoleChange returns a moment if a node becomes the leader or steps down in this step. The caption comes from
-// a rule that the node applied and that the protocol marks as prominent.
+// findRoleChange returns a moment if a node becomes the leader or steps down in this step. The caption preferably
+// comes from a rule that the node applied.
 func (f momentFinder) findRoleChange() (Moment, bool) {
 	for i, applied := range f.step.Whys {
 		rule := f.step.From.Protocol().Rule(applied.Rule)
-		if rule == nil || !rule.Prominent || rule.Headline == "" {
+		if !canAnnounceRoleChange(rule) {
 			continue
 		}
 
@@ -167,17 +167,23 @@ func (f momentFinder) findRoleChange() (Moment, bool) {
 		if wasLeader == isLeader {
 			continue
 		}
-		if hasPluralForm(rule.Headline) { // a headline that can begin "S2 and S3" is about followers, not the leader
-			continue
-		}
 
 		m := f.describeRule(rule, applied)
 		if wasLeader { // the other rules, such as overwriting its log, are effects of stepping down
-			m.Reason = strings.Join(append([]string{m.Reason}, f.listHeadlinesExcept(i)...), " ")
+			effects := f.listHeadlinesExcept(i)
+			m.Reason = strings.Join(append([]string{m.Reason}, effects...), " ")
 		}
 		return m, true
 	}
+
+	// No rule announces a change, but a leader may still have stepped down as a side effect.
 	return f.findLostLeader()
+}
+
+// canAnnounceRoleChange reports whether a rule's headline can be the caption for a change of leader. The headline
+// must be about a single node: one that has a plural form, as in "S2 and S3 …", is about followers.
+func canAnnounceRoleChange(rule *engine.Rule) bool {
+	return rule != nil && rule.Prominent && rule.Headline != "" && !hasPluralForm(rule.Headline)
 }
 
 // findLostLeader returns a moment if a leader steps down as a side effect of something else, such as starting a new
@@ -261,14 +267,14 @@ func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 	case engine.HealLink:
 		return Recovery, "healed", true
 	case engine.DropMsg, engine.DupMsg:
-		if f.isExpectedLoss() {
+		if f.isExpectedLoss() { // the message is routine, or could not have arrived anyway
 			return 0, "", false
 		}
 		if c.Verb == engine.DupMsg {
 			return Fault, NameKind(f.sys, f.step.Taken) + " twice", true
 		}
 		return Fault, NameKind(f.sys, f.step.Taken) + " dropped", true
-	case engine.Assume:
+	case engine.Assume: // the scenario overwrites the state, which no rule of the protocol does
 		return Fault, "", true
 	}
 	return 0, "", false

@@ -21,7 +21,8 @@ func (m Moment) ForInjector() Moment {
 }
 
 // describeAsUserAction words a drop or a duplicate as the user's action: "You dropped A1's Promise to P1." The first
-// sentence of its effect joins the headline if it fits. The text about a blocked cluster is not split in this way.
+// sentence of its effect joins the headline if it fits. An effect that blocks the cluster stays whole, because a pane
+// moves it to a line of its own.
 func (f momentFinder) describeAsUserAction(effect string, blocksCluster bool) *userWording {
 	c := f.step.Choice
 	verb := "dropped"
@@ -35,11 +36,13 @@ func (f momentFinder) describeAsUserAction(effect string, blocksCluster bool) *u
 	why := show.Clean(show.Step(f.step).Why)
 
 	first, rest := cutSentence(effect)
-	if first == "" || blocksCluster || len(headline+first) >= maxHeadline {
+	fitsInHeadline := first != "" && len(headline+first) < maxHeadline
+	if blocksCluster || !fitsInHeadline {
 		return &userWording{headline: headline, reason: strings.TrimSpace(effect + " " + why)}
 	}
 
-	if strings.HasPrefix(first, receiver+" ") { // "… to P2. P2 can …" would look like the ballot 2.P2
+	// Do not name the receiver twice in a row: "… to P2. P2 can …" could be misread as the ballot number 2.P2.
+	if strings.HasPrefix(first, receiver+" ") {
 		headline = action + "."
 	}
 	return &userWording{headline: headline + " " + first, reason: strings.TrimSpace(rest + " " + why)}

@@ -237,12 +237,18 @@ func (r *Row) repeatsViolation(i int) bool {
 	return i > 0 && r.Labels[i].Class == Violation && r.Labels[i-1].Class == Violation && r.Labels[i-1].Moment.Mark == r.Labels[i].Moment.Mark
 }
 
-// inWords returns the label with its moment's words instead of a symbol.
+// inWords returns a timeline label that spells out its moment, as in "A2 down", instead of showing a symbol.
 func (r *Row) inWords(l Label) Label {
-	l.Text = strings.Join(strings.Fields(l.Moment.Mark), " ")
-	if note := l.Moment.Note; note != nil && note.Kind == script.Chapter && note.Text == l.Moment.Mark {
-		l.Text = "“" + l.Text + "”" // a title such as "c1 has a lock" would read as an event
+	words := l.Moment.Mark
+	l.Text = strings.Join(strings.Fields(words), " ")
+
+	// Without quotation marks, a title such as "c1 has a lock" would read as an event.
+	note := l.Moment.Note
+	isChapterTitle := note != nil && note.Kind == script.Chapter && note.Text == words
+	if isChapterTitle {
+		l.Text = "“" + l.Text + "”"
 	}
+
 	l.Width = textwidth.Cells(l.Text)
 	return l
 }
