@@ -23,8 +23,8 @@ type Travel struct {
 	Hit     []Hit
 }
 
-// Again prepares for the next frame, in which the panes add the screen positions again. It empties the
-// lists and keeps their memory.
+// Again prepares the animation for the next frame. It empties the lists of screen positions, which the panes fill as
+// they draw, and keeps their memory.
 func (t *Travel) Again() {
 	t.Ways = t.Ways[:0]
 	t.Parcels = t.Parcels[:0]

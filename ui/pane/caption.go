@@ -47,7 +47,7 @@ func (v *View) captionText(allActions bool) caption {
 // stepCaption turns the text of an ordinary step into a caption. The headline gets the main action, and the other
 // actions move to the reason, unless allActions is set or the view shows no reasons.
 func (v *View) stepCaption(t stepText, allActions bool) caption {
-	if v.isShortCaption() { // its few rows must not go to good news while a violation waits for the next page
+	if v.isShortCaption() { // it has only a few rows, and a violation must be on its first page
 		t.events = dropMilestonesIfViolated(t.events)
 	}
 
@@ -137,14 +137,16 @@ func (v *View) sentenceStatesResponse(t stepText) bool {
 // showsMomentWhenPaused reports whether a paused step gets the caption of its key moment, such as a decision,
 // instead of its ordinary description.
 func (v *View) showsMomentWhenPaused(hasRoomForReason bool) bool {
-	if !v.isAtMoment() || v.mustAvoidSpoilers() || v.isAnimationTarget(v.Point) {
+	isMessageStillMoving := v.isAnimationTarget(v.Point) // the picture does not show the moment yet
+	if !v.isAtMoment() || v.mustAvoidSpoilers() || isMessageStillMoving {
 		return false
 	}
 	if hasOwnHeadline := v.Moment.IsDeclared; hasOwnHeadline {
 		return true
 	}
 
-	// A violation's explanation starts in the headline and continues in the reason, so both must be visible.
+	// Of the other moments, only a violation adds to the ordinary description. Its explanation starts in the headline
+	// and continues in the reason, so both must be visible.
 	isReasonVisible := v.isShortCaption() && hasRoomForReason && v.showsReasons()
 	return v.Moment.Kind == explain.Violation && isReasonVisible
 }

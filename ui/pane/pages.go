@@ -43,8 +43,7 @@ func (wc *whatContent) hasQuestion() bool {
 // buildPages lays a caption out in pages of w by h cells. If one page is enough, its spare rows remind the user of
 // an earlier violation and of rules that are switched off.
 func (wc *whatContent) buildPages(v *View, w, h int) [][]line {
-	// At a script's ordinary steps after a violation, the reminder matters more than the step's reason. It is shown
-	// even without spare rows.
+	// Sometimes the reminder of a violation matters so much that the caption is shortened to make room for it.
 	if page := wc.shortenedPageWithReminder(v, w, h); page != nil {
 		return [][]line{page}
 	}

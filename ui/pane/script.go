@@ -94,27 +94,38 @@ func searchTaskLines(v *View, task *script.Entry, w int) []line {
 
 // goalLines renders the goal of the exercise, its parts, and whether it has become unreachable.
 func goalLines(v *View, w int) []line {
+	const indent = 3
 	if v.Goal == "" {
 		return nil
 	}
-	mark, text := styled.CutMark(v.Goal)
-	out := wrapLine(line{mark: cmp.Or(mark, "◇"), style: canvas.Select.Bold(), x: 3, text: text, ink: canvas.Plain.Bold()}, w, false)
+
+	mark, text := styled.CutMark(v.Goal) // the goal may bring its own bullet, such as a check mark
+	goal := line{text: text, ink: canvas.Plain.Bold()}.withMark(cmp.Or(mark, "◇"), canvas.Select.Bold(), indent)
+	out := goal.wrap(w)
+
 	var parts []line
-	for _, p := range v.Parts {
-		l := line{mark: p.Mark, style: canvas.Select, x: 2, text: p.Text}
-		switch p.Mark {
-		case styled.Check:
-			l.style, l.ink = canvas.Good.Bold(), canvas.Good
-		case styled.Cross:
-			l.style, l.ink = canvas.Danger.Bold(), canvas.Danger
-		}
-		parts = append(parts, l)
+	for _, part := range v.Parts {
+		parts = append(parts, goalPartLine(part))
 	}
 	out = append(out, arrangeItems(parts, w)...)
-	if v.Lost != "" {
-		out = append(out, wrapLine(line{mark: "✗", style: canvas.Danger.Bold(), x: 3, text: v.Lost}, w, false)...)
+
+	if whyUnreachable := v.Lost; whyUnreachable != "" {
+		warning := line{text: whyUnreachable}.withMark("✗", canvas.Danger.Bold(), indent)
+		out = append(out, warning.wrap(w)...)
 	}
 	return out
+}
+
+// goalPartLine renders one part of an exercise's goal, coloured by whether it is achieved, failed or still open.
+func goalPartLine(part Part) line {
+	const indent = 2
+	switch part.Mark {
+	case styled.Check:
+		return line{text: part.Text, ink: canvas.Good}.withMark(part.Mark, canvas.Good.Bold(), indent)
+	case styled.Cross:
+		return line{text: part.Text, ink: canvas.Danger}.withMark(part.Mark, canvas.Danger.Bold(), indent)
+	}
+	return line{text: part.Text}.withMark(part.Mark, canvas.Select, indent)
 }
 
 // Part is a part of an exercise's goal. Mark is ✓ if it holds, · if it does not yet, and ✗ if it

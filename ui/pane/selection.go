@@ -48,27 +48,33 @@ func selectionLines(v *View, w int) []line {
 	switch {
 	case v.Asked != nil:
 		answer := line{text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
-		if hasFoundRun := v.Asked.Run; hasFoundRun {
+		if hasFoundRun := v.Asked.Run; hasFoundRun { // such as a counterexample
 			answer.text += " · " + v.keyOf("take") + " steps through it"
 			answer.ink = canvas.Danger.Bold()
 		}
-		return wrapLine(answer, w, false)
+		return answer.wrap(w)
 	case v.Row() == nil:
 		return []line{{text: describeNoChoices(v), ink: canvas.Muted}}
 	}
+	return []line{v.selectedStepLine(w)}
+}
 
-	row := v.Row()
-	mark := "next: "
+// selectedStepLine describes the selected step for a pane of width w, as in "next: A1 crashes".
+func (v *View) selectedStepLine(w int) line {
+	step := v.Row()
+	label := "next: "
 	switch {
-	case row.Blocked != "":
-		mark = "later: "
-	case v.IsSelection:
-		mark = "selected: "
+	case step.Blocked != "": // it cannot be taken yet
+		label = "later: "
+	case v.IsSelection: // stepping forward would take a different step
+		label = "selected: "
 	}
-	if row.Choice.Verb.OfMessage() {
+
+	if step.Choice.Verb.OfMessage() {
 		w = min(w, maxMessageSentence)
 	}
-	return []line{{mark: mark, style: canvas.Muted, x: len(mark), text: v.describeRow(row, w-len(mark))}}
+	indent := len(label)
+	return line{text: v.describeRow(step, w-indent)}.withMark(label, canvas.Muted, indent)
 }
 
 func selectionPreview(v *View, w int) []line {
@@ -144,7 +150,7 @@ func describeChoice(sys *engine.System, c engine.Choice, subject string) string 
 		if c.Kind == "timeout" {
 			return from + " times out"
 		}
-		return from + "'s " + sys.Protocol().Named(subject) + " timer fires" // as in suspect-NODE
+		return from + "'s " + sys.Protocol().Named(subject) + " timer fires" // a timer's name may contain a node ID
 	case engine.CallOp:
 		return from + " calls " + subject
 	case engine.CutLink:

@@ -102,25 +102,27 @@ type authorLines struct {
 	isAsking bool
 	question []line // only while isAsking
 
-	solution []line // of the last question, unless isAsking
-	rest     []line // what follows the solution
+	solution     []line // of the last question, unless isAsking
+	instructions []line // of an exercise; they follow the solution
 }
 
 // appendOutcomes adds a step's outcomes and the author's text to the presenter's pane of w by h cells. The main
 // outcome is in large letters if there is room. Otherwise each outcome is a highlighted band.
 func (v *View) appendOutcomes(out []stageLine, content *whatContent, author authorLines, w, h int) []stageLine {
-	// largeOutcome returns nil if there is a solution to show, so this branch has none to add.
-	if letters := v.largeOutcome(author, w, h, len(out)); letters != nil {
-		return appendLines(append(out, letters...), author.note, author.rest)
+	hasSolution := len(author.solution) > 0
+	if !hasSolution { // a question's solution has priority over large letters
+		if letters := v.largeOutcome(author, w, h, len(out)); letters != nil {
+			return appendLines(append(out, letters...), author.note, author.instructions)
+		}
 	}
 
-	for _, l := range content.blocks[outcomeBlock].lines {
-		out = append(out, stageLine{line: line{x: 1, text: l.text, ink: l.ink.Bold().Reverse()}, band: true})
+	for _, outcome := range content.blocks[outcomeBlock].lines {
+		out = append(out, highlightAsBand(outcome))
 	}
-	out = appendLines(out, author.solution, author.note, author.rest)
+	out = appendLines(out, author.solution, author.note, author.instructions)
 
 	// The generated reason is needed only where the author explains nothing.
-	authorExplains := len(author.solution) > 0 || len(author.note) > 0
+	authorExplains := hasSolution || len(author.note) > 0
 	reason := content.blocks[reasonBlock].lines
 	if !authorExplains && len(out)+len(reason) <= h {
 		out = appendLines(out, reason)
@@ -128,20 +130,28 @@ func (v *View) appendOutcomes(out []stageLine, content *whatContent, author auth
 	return out
 }
 
+// highlightAsBand returns a line's text in reverse video, as a band across the whole pane.
+func highlightAsBand(l line) stageLine {
+	const margin = 1
+	return stageLine{line: line{x: margin, text: l.text, ink: l.ink.Bold().Reverse()}, band: true}
+}
+
 // largeOutcome renders the step's main outcome in large letters, for a pane of w by h cells of which usedRows are
-// taken. The author's text has priority: the result is nil if a question's solution is shown, or if the author's note
-// would no longer fit.
+// taken. It returns nil if there is no such outcome, or if the author's note would no longer fit.
 func (v *View) largeOutcome(author authorLines, w, h, usedRows int) []stageLine {
+	const rightMargin = 1
 	word := v.headlineWord(w)
-	if word == nil || len(author.solution) > 0 {
+	if word == nil {
 		return nil
 	}
 
 	hasNote := len(author.note) > 0
 	withReason := !hasNote // a note replaces the generated reason
-	maxLines := h / 4
-	letters := word.withCaption(v, w-1, maxLines, withReason)
-	if hasNote && usedRows+len(letters)+len(author.note)+len(author.rest) > h {
+	maxLines := h / 4      // of the text beside the letters
+	letters := word.withCaption(v, w-rightMargin, maxLines, withReason)
+
+	rowsLeft := h - usedRows - len(letters)
+	if hasNote && rowsLeft < len(author.note)+len(author.instructions) {
 		return nil
 	}
 	return letters
@@ -191,11 +201,12 @@ func (v *View) stageAuthorLines(content *whatContent, w int) authorLines {
 
 	task := content.blocks[questionBlock].lines // the open question, or else an exercise's instructions
 	if !v.hasOpenQuestion() {
-		return authorLines{note: note, solution: solutionLines(v, w), rest: task}
+		return authorLines{note: note, solution: solutionLines(v, w), instructions: task}
 	}
 
-	if !v.withholdsOutcome() {
-		note = nil // the audience has read it together with the outcome, before the question opened
+	// Normally the audience reads the note together with the step's outcome, before the question opens.
+	if isNoteRead := !v.withholdsOutcome(); isNoteRead {
+		note = nil
 	}
 	return authorLines{note: note, isAsking: true, question: task}
 }
@@ -222,7 +233,7 @@ func sentenceLines(v *View, w int, isBold bool) []line {
 	if !isBold {
 		sentence.ink = text.ink // formatHeadline has made it bold
 	}
-	return wrapLine(sentence, w, false)
+	return sentence.wrap(w)
 }
 
 func bandLines(l line, w int) []stageLine {

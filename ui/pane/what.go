@@ -25,30 +25,47 @@ func What(c *canvas.Canvas, v *View) {
 	}
 }
 
-// drawUnpaged draws as much of each block of text as fits, and then the citation. A block that is cut short ends
-// with a hint such as "… 3 more".
+// drawUnpaged draws as much of each block of text as fits, and then the citation for the step's reason.
 func (wc *whatContent) drawUnpaged(c *canvas.Canvas, v *View, colors *palette) {
 	_, h := c.Size()
-	blocks := wc.allocateLines(h)
-	lastVisible, linesOfHiddenBlocks := hiddenBlocks(blocks)
-
-	// Reordering would make the index lastVisible point at the wrong block. That is harmless only if none is hidden.
-	canReorder := linesOfHiddenBlocks == 0
-	if v.isShortCaption() && canReorder {
-		blocks = moveQuestionToEnd(blocks)
-	}
+	blocks := wc.fitBlocks(h)
+	isReasonCut := blocks[reasonBlock].omitted > 0
 
 	y := 0
-	for i, b := range blocks {
-		shown := b.shownLines()
-		omitted := len(b.lines) - len(shown)
-		if i == lastVisible { // its hint also counts the blocks that got no room
-			omitted += linesOfHiddenBlocks
+	lastLineEnd := 0
+	for _, b := range v.arrangeBlocks(blocks) {
+		if len(b.lines) > 0 {
+			lastLineEnd = b.draw(c, v, colors, y)
+			y += len(b.lines)
 		}
-		wc.drawBlock(c, v, colors, y, shown, omitted)
-		y += len(shown)
 	}
-	wc.drawCitation(c, y, h)
+
+	if !isReasonCut {
+		drawCitation(c, wc.cite, y, lastLineEnd)
+	}
+}
+
+// arrangeBlocks returns the blocks of text ready for drawing, from top to bottom. A block that got no room cannot show
+// its own hint ("… 3 more"), so the hint of the last visible block counts those lines too.
+func (v *View) arrangeBlocks(blocks [blockCount]block) [blockCount]block {
+	lastVisible := 0
+	hiddenLines := 0
+	for i, b := range blocks {
+		if len(b.lines) > 0 {
+			lastVisible = i
+		} else {
+			hiddenLines += b.omitted
+		}
+	}
+
+	if hiddenLines > 0 {
+		blocks[lastVisible].omitted += hiddenLines
+		return blocks // in their usual order, which keeps that hint at the bottom
+	}
+	if v.isShortCaption() {
+		return moveQuestionToEnd(blocks)
+	}
+	return blocks
 }
 
 // moveQuestionToEnd returns the blocks with the question last. In a caption, a sentence below the question's answers
@@ -60,37 +77,25 @@ func moveQuestionToEnd(blocks [blockCount]block) [blockCount]block {
 	return blocks
 }
 
-// drawBlock draws lines from row top. If further lines are omitted, the last row says how many. It records in
-// wc.end the column at which that row ends, since a citation may follow there.
-func (wc *whatContent) drawBlock(c *canvas.Canvas, v *View, colors *palette, top int, lines []line, omitted int) {
+// draw draws a block, which must not be empty, from row top. If lines are omitted, its last row ends with a hint such
+// as "… 3 more". It returns the column at which the last row ends.
+func (b block) draw(c *canvas.Canvas, v *View, colors *palette, top int) (end int) {
+	last := len(b.lines) - 1
+	for i, l := range b.lines[:last] {
+		l.draw(c, colors, top+i)
+	}
+
+	lastLine := b.lines[last]
+	if b.omitted == 0 {
+		return lastLine.draw(c, colors, top+last)
+	}
+
 	w, _ := c.Size()
-	for i, l := range lines {
-		y := top + i
-		needsHint := omitted != 0 && i == len(lines)-1
-		if !needsHint {
-			wc.end = l.draw(c, colors, y)
-			continue
-		}
-
-		hint := " " + moreText(omitted) + " · " + v.keyOf("zoom")
-		l.text = truncateAtWord(l.text, w-l.x-canvas.Width(hint))
-		l.draw(c, colors, y)
-		drawRightAligned(c, y, hint, canvas.Select)
-		wc.end = w
-	}
-}
-
-// hiddenBlocks returns the last visible block, and the number of lines in the blocks that got no
-// space.
-func hiddenBlocks(blocks [blockCount]block) (last, lines int) {
-	for k, b := range blocks {
-		if b.n > 0 {
-			last = k
-		} else {
-			lines += len(b.lines)
-		}
-	}
-	return last, lines
+	hint := " " + moreText(b.omitted) + " · " + v.keyOf("zoom")
+	lastLine.text = truncateAtWord(lastLine.text, w-lastLine.x-canvas.Width(hint))
+	lastLine.draw(c, colors, top+last)
+	drawRightAligned(c, top+last, hint, canvas.Select)
+	return w
 }
 
 // truncateAtWord returns the longest prefix of text that fits in width, ending at a space if
@@ -136,14 +141,11 @@ func (wc *whatContent) citationFitsInline(w int) bool {
 	return false
 }
 
-// block is a section of the What pane, of which the first n lines are shown.
+// block is a section of the What pane.
 type block struct {
-	lines []line
-	n     int
+	lines   []line
+	omitted int // the number of further lines that did not fit
 }
-
-// shownLines returns the first n lines of the block, for which the pane has room.
-func (b block) shownLines() []line { return b.lines[:b.n] }
 
 // The sections of the What pane, from top to bottom.
 const (
@@ -162,7 +164,6 @@ type whatContent struct {
 	cite            string
 	pages           byWidth[[][]line] // by height
 	favorsNarration bool              // the narration gets its lines before the step does, as in a lesson
-	end             int               // the x after the last line drawn
 }
 
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
@@ -178,31 +179,44 @@ var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBloc
 // and the picture.
 const longStep = 6
 
-// allocateLines shares h lines among the blocks of text in order of priority. It sets each block's n to the number
-// of its lines that are shown, and returns the blocks.
-func (wc *whatContent) allocateLines(h int) [blockCount]block {
-	order := &defaultPriority
-	explainsAnswer := len(wc.blocks[answeredBlock].lines) > 0 // the user has then read the narration already
-	if wc.favorsNarration && !explainsAnswer {
-		order = &lessonPriority
-	}
+// fitBlocks returns the blocks of text, cut to h lines in all. The blocks get their lines in order of priority.
+func (wc *whatContent) fitBlocks(h int) (fitted [blockCount]block) {
+	reserved := wc.linesReservedForNarration(h)
+	free := h - reserved
 
-	// A description of more than longStep lines must not crowd out the narration.
-	reservedForNarration := 0
-	if len(wc.blocks[stepBlock].lines) > longStep && !wc.hasQuestion() {
-		reservedForNarration = min(len(wc.blocks[narrationBlock].lines), max(0, h-longStep))
-	}
-
-	free := h - reservedForNarration
-	for _, i := range order {
+	for _, i := range wc.blocksByPriority() {
 		if i == narrationBlock {
-			free += reservedForNarration
+			free += reserved
 		}
-		b := &wc.blocks[i]
-		b.n = min(len(b.lines), free)
-		free -= b.n
+
+		lines := wc.blocks[i].lines
+		shown := min(len(lines), free)
+		fitted[i] = block{lines: lines[:shown], omitted: len(lines) - shown}
+		free -= shown
 	}
-	return wc.blocks
+	return fitted
+}
+
+// blocksByPriority returns the indexes of the blocks of text, in the order in which they get space. A lesson favors
+// its narration, but only until the question is answered: by then the user has read the narration.
+func (wc *whatContent) blocksByPriority() [blockCount]int {
+	isAnswered := len(wc.blocks[answeredBlock].lines) > 0
+	if wc.favorsNarration && !isAnswered {
+		return lessonPriority
+	}
+	return defaultPriority
+}
+
+// linesReservedForNarration returns how many of h lines are set aside, so that a long description of the step does not
+// crowd out the author's narration. The step keeps longStep lines. Nothing is reserved if a question needs the room.
+func (wc *whatContent) linesReservedForNarration(h int) int {
+	isStepLong := len(wc.blocks[stepBlock].lines) > longStep
+	if !isStepLong || wc.hasQuestion() {
+		return 0
+	}
+
+	spare := max(0, h-longStep)
+	return min(len(wc.blocks[narrationBlock].lines), spare)
 }
 
 // cachedWhatContent returns the content of the What pane at width w.
@@ -277,18 +291,9 @@ func (wc *whatContent) fillStep(v *View, w int) {
 	allActions := isFullPane && len(wc.blocks[narrationBlock].lines) > 0
 	t := v.captionText(allActions)
 	wc.blocks[stepBlock].lines = v.formatHeadline(t).wrap(w)
-
-	indent := v.captionIndent()
-	outcomes := &wc.blocks[outcomeBlock]
-	for _, e := range t.events {
-		outcomes.lines = append(outcomes.lines, line{x: indent, text: e.glyph + " " + e.text, ink: e.style}.wrap(w)...)
-	}
+	wc.blocks[outcomeBlock].lines = v.outcomeLines(&t.stepText, w)
 	if !v.showsReasons() {
 		return
-	}
-
-	if !v.hidesGlobalFacts() { // no single node knows what blocks progress
-		outcomes.lines = append(outcomes.lines, line{x: indent, text: t.blocked, ink: canvas.Danger}.wrap(w)...)
 	}
 
 	wc.blocks[reasonBlock].lines = v.reasonLines(t.Why, w)
@@ -297,13 +302,29 @@ func (wc *whatContent) fillStep(v *View, w int) {
 	}
 }
 
+// outcomeLines renders a step's outcomes at width w, followed by the reason why the cluster is blocked, if it is.
+func (v *View) outcomeLines(t *stepText, w int) (lines []line) {
+	indent := v.captionIndent()
+	for _, e := range t.events {
+		outcome := line{x: indent, text: e.glyph + " " + e.text, ink: e.style}
+		lines = append(lines, outcome.wrap(w)...)
+	}
+
+	// A blockage is a global fact, because no single node knows of it.
+	if v.showsReasons() && !v.hidesGlobalFacts() {
+		blockage := line{x: indent, text: t.blocked, ink: canvas.Danger}
+		lines = append(lines, blockage.wrap(w)...)
+	}
+	return lines
+}
+
 // reasonLines wraps a step's reason to width w. A terse caption starts each sentence on a new row, unless reminders
 // need the spare rows.
 func (v *View) reasonLines(reason string, w int) []line {
 	if v.Terse && v.listReminders() == nil {
 		return wrapReason(reason, w)
 	}
-	return wrapLine(line{x: v.captionIndent(), text: reason}, w, false)
+	return line{x: v.captionIndent(), text: reason}.wrap(w)
 }
 
 // fillStart fills in the scenario's title, summary and notes. A picture's caption has no optional text,
@@ -324,16 +345,20 @@ func (wc *whatContent) fillStart(v *View, w int) {
 	}
 }
 
-// drawCitation draws the citation at the right of the last line if it fits there, or else on a free
-// line.
-func (wc *whatContent) drawCitation(c *canvas.Canvas, y, h int) {
-	w, _ := c.Size()
-	n := canvas.Width(wc.cite)
+// drawCitation draws a citation at the right edge, after a text of textRows rows whose last line ends at column
+// lastLineEnd. The citation shares that line if it fits there, and otherwise takes the next row, if there is one.
+func drawCitation(c *canvas.Canvas, citation string, textRows, lastLineEnd int) {
+	const gap = 3
+	citationWidth := canvas.Width(citation)
+	if citationWidth == 0 {
+		return
+	}
+
+	w, h := c.Size()
 	switch {
-	case n == 0 || wc.blocks[reasonBlock].n < len(wc.blocks[reasonBlock].lines):
-	case y > 0 && wc.end+3+n <= w:
-		drawRightAligned(c, y-1, wc.cite, canvas.Frame)
-	case y < h:
-		drawRightAligned(c, y, wc.cite, canvas.Frame)
+	case textRows > 0 && lastLineEnd+gap+citationWidth <= w:
+		drawRightAligned(c, textRows-1, citation, canvas.Frame)
+	case textRows < h:
+		drawRightAligned(c, textRows, citation, canvas.Frame)
 	}
 }
