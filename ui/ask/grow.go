@@ -73,11 +73,17 @@ func (c *Case) setCounterexample(violation *attempt) {
 // setPartialResult chooses what to report when the search of model q did not finish. It prefers the completed
 // search of a smaller model, unless that would hide that the property could not be judged. smaller may be nil.
 func (c *Case) setPartialResult(q model, unfinished, smaller *attempt) {
-	if smaller == nil || unfinished.report.Unjudged != "" {
-		c.setResult(unfinished, modelSizes{checkedSize: unfinished.describe(c.At.World)})
+	start := c.At.World
+	couldNotJudge := unfinished.report.Unjudged != ""
+	if smaller == nil || couldNotJudge {
+		c.setResult(unfinished, modelSizes{checkedSize: unfinished.describe(start)})
 		return
 	}
-	c.setResult(smaller, modelSizes{checkedSize: smaller.describe(c.At.World), unfinishedSize: c.describeLarger(q, smaller.model)})
+
+	c.setResult(smaller, modelSizes{
+		checkedSize:    smaller.describe(start),
+		unfinishedSize: c.describeLarger(q, smaller.model),
+	})
 }
 
 // setFinalResult reports the completed search of the largest model, which found no violation. usefulSmaller is
@@ -212,39 +218,48 @@ func (g *grower) searchExhaustively(ctx context.Context, q model, budget int) (*
 // searchUpTo searches at most budget states of q, and subtracts them from the states that are left. If
 // onEarly is set, the search also tries random runs, and passes it their preliminary results.
 func (g *grower) searchUpTo(ctx context.Context, q model, budget int, onEarly func(explore.Early)) (*attempt, error) {
-	w, err := From(g.At.World, q.menuFrom(g.At.World), g.World.System().Config().Network)
+	// Every model starts in the same state and on the same network, but has its own fault model.
+	faultModel := q.menuFrom(g.At.World)
+	network := g.World.System().Config().Network
+	start, err := From(g.At.World, faultModel, network)
 	if err != nil {
 		return nil, err
 	}
 
-	o := g.Options
-	o.Budget = budget
-	o.Early = onEarly
+	options := g.Options
+	options.Budget = budget
+	options.Early = onEarly
 	if q.property != nil {
-		o.Property = q.property.ID
+		options.Property = q.property.ID
 	}
-	r, err := Break(ctx, g.At, q.property, w, o)
+	report, err := Break(ctx, g.At, q.property, start, options) // searches for a violation
 	if err != nil {
 		return nil, err
 	}
 
-	g.statesLeft = max(1, g.statesLeft-min(r.States, budget)) // a budget of 0 would mean no limit
-	return &attempt{q, w, r}, nil
+	statesUsed := min(report.States, budget)
+	g.statesLeft = max(1, g.statesLeft-statesUsed) // a budget of 0 would mean no limit
+	return &attempt{model: q, world: start, report: report}, nil
 }
 
-// isUseful reports whether a completed search is worth reporting: it has exercised the invariant, and some run
-// makes all the calls. Under low limits, a client may wait for ever and never get to its second call.
+// isUseful reports whether a completed search is worth reporting: it has exercised the invariant, its model has
+// enough client calls, and some run makes all of them.
 func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
-	if a.report.Vacuous() || !workload.Suffices(a.world, a.menu.Calls) {
-		return false
-	}
+	return !a.report.Vacuous() && workload.Suffices(a.world, a.menu.Calls) && g.canMakeAllCalls(ctx, a)
+}
 
-	// A second search looks for a state in which every call has been made.
-	operations := a.world.History().Len() + len(a.menu.Calls)
+// canMakeAllCalls searches an attempt's model again, and reports whether some run makes all its client calls.
+// Under low limits, a client may wait for ever and never get to its second call.
+func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
+	totalCalls := a.world.History().Len() + len(a.menu.Calls) // past and planned
+	hasMadeAllCalls := func(w *engine.World) (bool, error) { return w.History().Len() >= totalCalls, nil }
+
 	r, err := explore.Search(ctx, a.world, explore.Options{
-		Goal:   func(w *engine.World) (bool, error) { return w.History().Len() >= operations, nil },
-		Reads:  &engine.Reads{History: true},
-		Reduce: g.Options.Reduce, Budget: max(growthProbe, a.report.States), Rest: g.Options.Rest,
+		Goal:   hasMadeAllCalls,
+		Reads:  &engine.Reads{History: true},      // the part of a state that the goal depends on
+		Budget: max(growthProbe, a.report.States), // at least as many states as the first search
+		Reduce: g.Options.Reduce,
+		Rest:   g.Options.Rest,
 	})
 	return err == nil && r.Found
 }

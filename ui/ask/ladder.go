@@ -203,24 +203,33 @@ func routeInTurn(sys *engine.System, calls []engine.Choice, servers []engine.Nod
 // withRivalsSeparated returns q without messages between the two rivals for the leadership. They then compete
 // only through the other servers, where their quorums overlap. Without rivals or a third server, it returns q.
 func (q model) withRivalsSeparated(w *engine.World) model {
-	sys := w.System()
-	isThird := func(n engine.NodeSpec) bool {
-		return n.Role == sys.Role(q.rivals[0]).ID && !slices.Contains(q.rivals, n.ID)
+	if q.rivals == nil {
+		return q
 	}
-	if q.rivals == nil || !slices.ContainsFunc(sys.Nodes(), isThird) {
+
+	sys := w.System()
+	serverRole := sys.Role(q.rivals[0]).ID
+	isThirdServer := func(n engine.NodeSpec) bool { return n.Role == serverRole && !slices.Contains(q.rivals, n.ID) }
+	if !slices.ContainsFunc(sys.Nodes(), isThirdServer) {
 		return q
 	}
 
 	q.isSeparated = true
-	q.menu.Never = slices.Clone(q.menu.Never)
-	for _, a := range sys.NodesOn(sys.HostOf(q.rivals[0])) {
-		for _, b := range sys.NodesOn(sys.HostOf(q.rivals[1])) {
-			q.menu.Never = append(q.menu.Never,
+	q.menu.Never = slices.Concat(q.menu.Never, banMessagesBetweenHosts(sys, q.rivals[0], q.rivals[1]))
+	return q
+}
+
+// banMessagesBetweenHosts forbids all deliveries between the hosts of two nodes, in both directions. A host may
+// run several nodes.
+func banMessagesBetweenHosts(sys *engine.System, first, second engine.NodeID) (bans []engine.Ban) {
+	for _, a := range sys.NodesOn(sys.HostOf(first)) {
+		for _, b := range sys.NodesOn(sys.HostOf(second)) {
+			bans = append(bans,
 				engine.Ban{Choice: engine.Choice{Verb: engine.DeliverMsg, From: a, To: b}},
 				engine.Ban{Choice: engine.Choice{Verb: engine.DeliverMsg, From: b, To: a}})
 		}
 	}
-	return q
+	return bans
 }
 
 // electionTimers returns the armed timers with which nodes try to become the leader. Protocols do not mark
