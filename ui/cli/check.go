@@ -165,29 +165,34 @@ func (a *app) runMeasuredSearch(ctx context.Context, plan *searchPlan) (*explore
 // concludeCheck saves the run that a search has found, if any, and prints the answer. The error that it returns
 // carries the exit status.
 func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchStart, plan *searchPlan, sf *searchFlags) error {
-	// If the search stopped without an answer, a smaller model may still have one.
-	var smaller ask.Smaller
-	if isInterrupted := signalError(ctx) != nil; !isInterrupted {
-		smaller = plan.trySmallerModels(r, sf)
-	}
-	r = smaller.Into(r) // takes over a run that was found there
-	plan.about.Smaller = len(smaller.Tried) > 0
-
-	run, err := ask.Run(plan.from, r.Trace)
+	r, smallerSearches := plan.fallBackOnSmallerModels(ctx, r, sf)
+	steps, err := ask.Run(plan.from, r.Trace) // the trace, as steps that can be replayed
 	if err != nil {
 		return err
 	}
+	outcome := &searchOutcome{run: steps, smaller: smallerSearches}
 
 	// The answer is printed even if its run cannot be saved.
-	var written bool
 	var writeErr error
-	if r.Broken != nil || r.Found {
-		written, writeErr = a.writeTrace(sf, "check", plan.buildTrace(ss, r, run))
+	if hasFoundRun := r.Broken != nil || r.Found; hasFoundRun {
+		outcome.written, writeErr = a.writeTrace(sf, "check", plan.buildTrace(ss, r, steps))
 	}
-	if err := a.printAnswer(ctx, r, plan, &searchOutcome{run, written, smaller}, sf); err != nil {
+	if err := a.printAnswer(ctx, r, plan, outcome, sf); err != nil {
 		return err
 	}
 	return cmp.Or(writeErr, checkExitStatus(ctx, r, plan))
+}
+
+// fallBackOnSmallerModels tries smaller models if report r has no answer, unless the user has interrupted the
+// search. It returns r merged with any run that was found in a smaller model, and the searches that were tried.
+func (p *searchPlan) fallBackOnSmallerModels(ctx context.Context, r *explore.Report, sf *searchFlags) (merged *explore.Report, searches ask.Smaller) {
+	if isInterrupted := signalError(ctx) != nil; !isInterrupted {
+		searches = p.trySmallerModels(r, sf)
+	}
+
+	merged = searches.Into(r)
+	p.about.Smaller = len(searches.Tried) > 0 // for the wording of the answer
+	return merged, searches
 }
 
 // buildTrace returns the script for --trace. It replays the steps up to the start of the search, and then the

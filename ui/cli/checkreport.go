@@ -91,31 +91,33 @@ type searchOutcome struct {
 
 // printAnswer prints the result of a search. It prints the verdict first, because the sensitivity
 // analysis after it takes a while.
-func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPlan, f *searchOutcome, sf *searchFlags) error {
+func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
 	answer := ask.Say(r, plan.world, plan.about)
 	if sf.asJSON {
-		return a.printAnswerJSON(ctx, answer, r, plan, f, sf)
+		return a.printAnswerJSON(ctx, answer, r, plan, outcome, sf)
 	}
 
-	if err := a.printLines(append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)...); err != nil {
+	verdict := append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)
+	if err := a.printLines(verdict...); err != nil {
 		return err
 	}
 
 	sensitivity := plan.findSensitivity(ctx, r, sf)
-	lines := slices.Concat(
-		f.smaller.Say(plan.about, formatFlags),
+	resultsOfSmallerModels := outcome.smaller.Say(plan.about, formatFlags)
+	details := slices.Concat(
+		resultsOfSmallerModels,
 		plan.describeSensitivity(sensitivity, sf),
 		adviseOnFlags(r, plan, sf),
 		answer.More,
-		plan.formatRun(r, f.run),
+		plan.formatRun(r, outcome.run),
 	)
-	if warning := a.checkReproducible(plan.from, f.run, r.Broken); warning != "" {
-		lines = append(lines, warning)
+	if warning := a.checkReproducible(plan.from, outcome.run, r.Broken); warning != "" {
+		details = append(details, warning)
 	}
-	if f.written {
-		lines = append(lines, "The run is saved in "+sf.trace.path+".")
+	if outcome.written {
+		details = append(details, "The run is saved in "+sf.trace.path+".")
 	}
-	return a.printLines(append(lines, answer.Cost)...)
+	return a.printLines(append(details, answer.Cost)...)
 }
 
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.

@@ -151,7 +151,6 @@ func (a *app) isTypingExternalCommand(cmd *cobra.Command) bool {
 }
 
 // completeArguments returns the shell completions of the argument that follows args and starts with prefix.
-// The command's usage line, such as "run NAME|FILE|-", says what may come there.
 func (a *app) completeArguments(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	if a.isTypingExternalCommand(cmd) { // leave its arguments to the shell
 		return nil, cobra.ShellCompDirectiveDefault
@@ -161,17 +160,28 @@ func (a *app) completeArguments(cmd *cobra.Command, args []string, prefix string
 	var all []completion
 	isFirstWord := !cmd.HasParent() && len(args) == 0
 	if isFirstWord && prefix != "" {
-		all = append(all, fixedWords(playableProtocols()...), completion{words: listScenarios}, fixedWords(matchingScripts(prefix)...))
+		protocols := fixedWords(playableProtocols()...)
+		scenarios := completion{words: listScenarios}
+		files := fixedWords(matchingScripts(prefix)...)
+		all = append(all, protocols, scenarios, files)
 	}
+
+	all = append(all, completionsFromUsage(cmd, args)...)
+	return completionRequest{a, cmd, args}.complete(prefix, all...)
+}
+
+// completionsFromUsage returns what may follow args according to the command's usage line, such as
+// "run NAME|FILE|-". It leaves out "-", and the subcommands, which cobra offers by itself.
+func completionsFromUsage(cmd *cobra.Command, args []string) (completions []completion) {
 	for _, choice := range nextChoices(cmd.Use, args) {
 		switch {
-		case isPlaceholder(choice):
-			all = append(all, argumentCompletions[choice])
-		case choice != "-" && !slices.Contains(commandNames(cmd), choice): // cobra offers subcommands
-			all = append(all, fixedWords(choice))
+		case isPlaceholder(choice): // such as FILE
+			completions = append(completions, argumentCompletions[choice])
+		case choice != "-" && !slices.Contains(commandNames(cmd), choice):
+			completions = append(completions, fixedWords(choice))
 		}
 	}
-	return completionRequest{a, cmd, args}.complete(prefix, all...)
+	return completions
 }
 
 // complete returns the values that start with prefix. A shell offers files only if there is no

@@ -89,6 +89,8 @@ func (a *app) exportCommand() *cobra.Command {
 	return cmd
 }
 
+// runExport runs synod export on the scenario or file that arg names. The format comes from --format, or else from
+// the extension of the output file. Links and playable pages (--play) have their own exporters.
 func (a *app) runExport(arg string, e *exportFlags) error {
 	if e.view != "" && !e.given("layout") { // only figures have views
 		e.layout = figureLayout
@@ -130,19 +132,13 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 		return err
 	}
 
-	e.adaptScript(source, fm)
-	r, err := playToShow(source)
-	if err := cmp.Or(err, a.loadBeside(e.beside)); err != nil {
-		return err
-	}
-	isFigure := e.layout == figureLayout
-	c, err := selectClip(fm, r, e.steps, isFigure)
+	c, err := a.playClip(source, fm, e)
 	if err != nil {
 		return err
 	}
 
-	defer a.warnOfMissingCharacters(e.fonts)
-	if isFigure {
+	defer a.warnOfMissingCharacters(e.fonts) // they are known only after drawing
+	if e.layout == figureLayout {
 		return a.exportFigure(fm, kind, e, c.Run)
 	}
 	if err := e.rejectFlags("it is for --layout "+figureLayout, "bare", "view"); err != nil {
@@ -158,6 +154,20 @@ func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
 		a.warnf("%s", omitted)
 	}
 	return nil
+}
+
+// playClip plays a script for an export, and returns the part that the user has selected. It also loads the second
+// run of a comparison (--beside), if there is one.
+func (a *app) playClip(source *script.Script, fm *clip.Format, e *exportFlags) (*clip.Clip, error) {
+	e.adaptScript(source, fm)
+	played, playErr := playToShow(source)
+	besideErr := a.loadBeside(e.beside)
+	if err := cmp.Or(playErr, besideErr); err != nil {
+		return nil, err
+	}
+
+	isFigure := e.layout == figureLayout
+	return selectClip(fm, played, e.steps, isFigure)
 }
 
 // writeClip renders a clip in a format, and writes it to the output that -o names. A signal interrupts it.
@@ -320,22 +330,25 @@ func (e *exportFlags) validateForFormat(fm *clip.Format, c *clip.Clip) error {
 	return nil
 }
 
-// validateForRun checks the flags of an export that shows the steps of a run, and no screen.
+// validateForRun checks the flags of an export that lists a run's steps, as text or a diagram. It rejects the
+// flags for pictures of the screen, and a range of steps that cannot be listed.
 func (e *exportFlags) validateForRun(fm *clip.Format, c *clip.Clip) error {
 	why := fm.Name + " shows no screen"
-	if fm.WriteFilm != nil {
+	if canWritePictures := fm.WriteFilm != nil; canWritePictures {
 		why += " unless --steps names one step"
 	}
 	if err := e.rejectFlags(why, "size", "layout", "links", "theme", "speed", "no-hold", "beside"); err != nil {
 		return err
 	}
 
-	switch steps := c.Stretch; {
-	case steps.Away != "":
-		return usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, steps.Away, fm.Name)
+	steps := c.Stretch
+	endpointOnSideBranch := steps.Away
+	switch {
+	case endpointOnSideBranch != "":
+		return usageErrorf("--steps %s: '%s' is on a side branch, and %s shows only the steps that lead to the final state", e.steps, endpointOnSideBranch, fm.Name)
 	case e.steps != "" && steps.To < steps.From:
 		return usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", e.steps, c.Run.End.Step)
-	case fm.FullStates:
+	case fm.FullStates: // with the whole state at each step, the file may become too large
 		return traceBudget.checkRange(c.Run, steps)
 	}
 	return nil
@@ -343,30 +356,40 @@ func (e *exportFlags) validateForRun(fm *clip.Format, c *clip.Clip) error {
 
 // screenWriter returns the function that writes a clip as pictures of the screen.
 func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags, c *clip.Clip) (func(io.Writer) error, error) {
-	steps := c.Stretch
-	if isWebPage := fm.Cards; isWebPage { // it holds a whole screen for each step
-		if err := screenPageBudget.checkRange(c.Run, steps); err != nil {
-			return nil, err
-		}
-	}
-
-	switch {
-	case fm.Still && e.steps == "": // a still image shows the last step by default
-		steps.First = steps.Last
-	case fm.Still && !steps.One:
-		return nil, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, c.Run.End.Step)
-	}
-
-	f, err := a.buildFilm(e, c.Run, steps, fm)
+	frames, err := e.selectFrames(fm, c)
 	if err != nil {
 		return nil, err
 	}
-	f.Auto = !e.given("theme") // a web page then follows the reader's light or dark mode
+	film, err := a.buildFilm(e, c.Run, frames, fm)
+	if err != nil {
+		return nil, err
+	}
+	film.Auto = !e.given("theme") // without --theme, a web page follows the reader's light or dark mode
 
-	if size := clip.EstimateSize(fm, f); size > clip.LargeSize {
+	if size := clip.EstimateSize(fm, film); size > clip.LargeSize {
 		a.warnf("the file will have about %s; --steps selects a part of the run, and --size a smaller screen", clip.FormatSize(size))
 	}
-	return func(out io.Writer) error { return a.writeFilm(ctx, fm, f, out) }, nil
+	return func(out io.Writer) error { return a.writeFilm(ctx, fm, film, out) }, nil
+}
+
+// selectFrames returns the range of a clip to draw as pictures of the screen. It fails if the range is too long
+// for the format.
+func (e *exportFlags) selectFrames(fm *clip.Format, c *clip.Clip) (export.Stretch, error) {
+	frames := c.Stretch
+	if isWebPage := fm.Cards; isWebPage { // it holds a whole screen for each step
+		if err := screenPageBudget.checkRange(c.Run, frames); err != nil {
+			return export.Stretch{}, err
+		}
+	}
+
+	isSingleStep := frames.One
+	switch {
+	case fm.Still && e.steps == "": // without --steps, a still image shows the last step
+		frames.First = frames.Last
+	case fm.Still && !isSingleStep:
+		return export.Stretch{}, usageErrorf("--steps %s: %s shows one step; name one, such as --steps %d", e.steps, fm.Name, c.Run.End.Step)
+	}
+	return frames, nil
 }
 
 // asksForScreen reports whether a flag selects a look that only the terminal's screen has.

@@ -91,29 +91,38 @@ const maxQuotedPath = 200
 // readError turns a failure to read arg into a usage error, suggesting a scenario for a name that
 // may be misspelled.
 func readError(arg string, err error) error {
-	var path *fs.PathError
-	isName := !strings.ContainsAny(arg, "./")
+	looksLikePath := strings.ContainsAny(arg, "./")
 	if len(arg) > maxQuotedPath {
 		arg = text.Short(arg)
 	}
+
+	isMissing := errors.Is(err, fs.ErrNotExist)
 	switch {
-	case errors.Is(err, fs.ErrNotExist) && arg == "sandbox":
+	case isMissing && arg == "sandbox":
 		return usageErrorf("there is no preset or file '%s'; for a running cluster, write synod play", arg)
 	case namesOnlyProtocol(arg):
 		return usageErrorf("'%s' is a protocol; expected a scenario (see synod list %[1]s), or write synod play %[1]s for a running cluster", arg)
-	case errors.Is(err, fs.ErrNotExist) && isName:
-		near := engine.Nearest(arg, presetNames())
-		isMisspelling := strings.HasSuffix(near, "?") // Nearest words a close match as a question
-		if !isMisspelling {
-			return usageErrorf("there is no scenario or file '%s'; %s", arg, cmp.Or(suggestEntry(arg), "synod list shows them"))
-		}
-		return usageErrorf("there is no scenario or file '%s'; expected %s", arg, near)
-	case errors.Is(err, fs.ErrNotExist):
+	case isMissing && looksLikePath:
 		return usageErrorf("there is no file '%s'; synod list shows the built-in scenarios", arg)
-	case errors.As(err, &path):
-		return usageErrorf("cannot read '%s': %w", arg, path.Err)
+	case isMissing:
+		return usageErrorf("there is no scenario or file '%s'; %s", arg, adviseOnUnknownScenario(arg))
+	}
+
+	var pathErr *fs.PathError
+	if errors.As(err, &pathErr) {
+		err = pathErr.Err // the message names the file already
 	}
 	return usageErrorf("cannot read '%s': %w", arg, err)
+}
+
+// adviseOnUnknownScenario suggests a scenario with a similar name, or else one on that topic, or else synod list.
+func adviseOnUnknownScenario(name string) string {
+	// Nearest returns either a single guess, as "'NAME'?", or a list of alternatives.
+	nearest := engine.Nearest(name, presetNames())
+	if isSingleGuess := strings.HasSuffix(nearest, "?"); isSingleGuess {
+		return "expected " + nearest
+	}
+	return cmp.Or(suggestEntry(name), "synod list shows them")
 }
 
 // loadScript reads and parses the script that arg names, and returns it with its base name. It

@@ -170,28 +170,41 @@ func commandNames(root *cobra.Command) (names []string) {
 	return names
 }
 
-// unknownCommandError names the command that the user may have meant by a command line.
+// unknownCommandError returns the usage error for a command line whose first word is not a command.
 func unknownCommandError(root *cobra.Command, args []string) error {
-	word, last := args[0], args[len(args)-1]
-	known := slices.Concat(commandNames(root), playableProtocols(), slices.Sorted(maps.Keys(startWords)))
-	advice := "synod play runs a cluster, synod learn opens the course, and synod --help has more"
-	switch closest := engine.Closest(word, slices.Concat(known, presets.Names())); {
-	case word == "decide":
+	word := args[0]
+	switch {
+	case word == "decide": // a shorthand for an item of the start screen, which could not be opened
 		return usageErrorf("synod decide needs a terminal and takes no argument; in synod --plain, type: be acceptor")
-	case strings.HasSuffix(word, ".synod"):
+	case strings.HasSuffix(word, ".synod"): // an existing file would have been opened
 		return usageErrorf("there is no file '%s'; synod replay lists your recorded runs", word)
-	case root.Flag(word) != nil:
-		advice = "write synod --" + word
-	case len(closest) > 0 && closest[0] != word:
-		advice = "expected '" + closest[0] + "'?"
-	case namesOnlyProtocol(last):
-		advice = "for a running cluster, write synod play " + last
-	case namesScript(last):
-		advice = "to open that scenario, write synod open " + last
-	default:
-		advice = cmp.Or(suggestEntry(strings.Join(args, " ")), advice)
 	}
-	return usageErrorf("there is no command '%s'; %s", word, advice)
+	return usageErrorf("there is no command '%s'; %s", word, adviseOnUnknownCommand(root, args))
+}
+
+// adviseOnUnknownCommand guesses what the user meant by a command line whose first word is not a command.
+func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
+	first := args[0]
+	if isFlagWithoutDashes := root.Flag(first) != nil; isFlagWithoutDashes {
+		return "write synod --" + first
+	}
+
+	// The first word may be misspelt.
+	validWords := slices.Concat(commandNames(root), playableProtocols(), slices.Sorted(maps.Keys(startWords)), presets.Names())
+	if closest := engine.Closest(first, validWords); len(closest) > 0 && closest[0] != first {
+		return "expected '" + closest[0] + "'?"
+	}
+
+	// The last word may say what the user wants to see, as in "synod launch raft".
+	switch last := args[len(args)-1]; {
+	case namesOnlyProtocol(last):
+		return "for a running cluster, write synod play " + last
+	case namesScript(last):
+		return "to open that scenario, write synod open " + last
+	}
+
+	const generalAdvice = "synod play runs a cluster, synod learn opens the course, and synod --help has more"
+	return cmp.Or(suggestEntry(strings.Join(args, " ")), generalAdvice)
 }
 
 // flagError turns a flag parsing error into a usage error that says what would be right.

@@ -204,10 +204,11 @@ func (a *app) validateOpenFlags(args []string, last bool, beside string) error {
 	return nil
 }
 
-// openNamed presents the scenario, file or playlist that arg names.
+// openNamed presents the scenario, file or playlist that arg names. beside is the value of --beside, which names
+// a second run to compare with, or "".
 func (a *app) openNamed(arg, beside string) error {
-	a.allowDamaged = true
-	source := a.splitStartPoint(arg)
+	a.allowDamaged = true            // a damaged recording is loaded up to the damage
+	source := a.splitStartPoint(arg) // FILE, of FILE@STEP
 	s, name, playlist, err := a.loadScriptOrPlaylist(source)
 	if err != nil {
 		return err
@@ -215,13 +216,13 @@ func (a *app) openNamed(arg, beside string) error {
 
 	a.screen.playlist = playlist
 	if playlist != nil && !a.hasScreen() {
-		return a.runAll(playlist)
+		return a.runAll(playlist) // prints one line for each scenario
 	}
 
 	if err := a.loadBeside(beside); err != nil {
 		return err
 	}
-	a.rememberSource(source)
+	a.rememberSource(source) // for synod open --last
 	return a.presentScript(s, name)
 }
 

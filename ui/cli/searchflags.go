@@ -97,14 +97,14 @@ func (sf *searchFlags) validateForNetwork(n engine.Network) error {
 
 // validate rejects out-of-range values and conflicting flags.
 func (sf *searchFlags) validate() error {
-	hasFaultFlags := sf.bounds != [len(sf.bounds)]string{}
+	faultFlags := sf.givenFaultFlags()
 	hasNegativeLimit := sf.depth < 0 || sf.maxStates < 0 || sf.workers < 0 || sf.timeout < 0 || sf.leap < 0
 
 	switch {
 	case sf.workers > maxWorkers:
 		return usageErrorf("--workers cannot be %d; expected at most %d", sf.workers, maxWorkers)
-	case sf.timed && hasFaultFlags:
-		return usageErrorf("--timed runs have no faults; remove --%s", sf.givenFaultFlags()[0])
+	case sf.timed && len(faultFlags) > 0:
+		return usageErrorf("--timed runs have no faults; remove --%s", faultFlags[0])
 	case hasNegativeLimit:
 		return usageErrorf("--depth, --max-states, --workers, --leap and --timeout cannot be negative")
 	}

@@ -41,13 +41,9 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 		return nil, err
 	}
 
-	s, bounds, err := a.applyWith(s)
+	s, bounds, err := a.overrideSettings(s, sf.off)
 	if err != nil {
 		return nil, err
-	}
-	s.Head.Config.Off = append(s.Head.Config.Off, sf.off...)
-	if s.Changed() { // the expectations were written for other settings
-		s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool { return e.Kind == script.Expect })
 	}
 
 	ss := &searchStart{hasBounds: len(bounds) > 0}
@@ -64,6 +60,23 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 
 	ss.menu, err = ss.buildFaultModel(s.Head, bounds, sf)
 	return ss, err
+}
+
+// overrideSettings returns s with the settings of the --with flag, and with the given protocol rules switched off.
+// That flag may also hold bounds of the search, which are returned separately.
+func (a *app) overrideSettings(s *script.Script, rulesOff []string) (_ *script.Script, bounds []string, err error) {
+	s, bounds, err = a.applyWith(s)
+	if err != nil {
+		return nil, nil, err
+	}
+	s.Head.Config.Off = append(s.Head.Config.Off, rulesOff...)
+
+	// The script's expectations were written for its own settings, and may fail under others.
+	if s.Changed() {
+		isExpectation := func(e script.Entry) bool { return e.Kind == script.Expect }
+		s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), isExpectation)
+	}
+	return s, bounds, nil
 }
 
 // buildFaultModel returns the fault model of a search. It starts from the script's header, and applies first the
@@ -91,21 +104,22 @@ func (ss *searchStart) buildFaultModel(head script.Head, bounds []string, sf *se
 //   - the script's check mark, if a property is checked;
 //   - the initial state.
 func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn bool) error {
-	isRecording := s.Head.Encoding != 0
 	ss.script = script.NewPlayer(s, ss.start).Script() // expands multi-step lines
+
+	isRecording := s.Head.Encoding != 0
+	areRulesUnchanged := len(sf.off) == 0
+	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
+	hasCheckMark := slices.ContainsFunc(s.Entries, isCheckMark)
 
 	switch {
 	case sf.at != "":
 		return ss.moveTo(sf.at)
-	case sf.unknown != "", isRecording && len(sf.off) == 0:
+	case sf.asksWhatNodeKnows() || (isRecording && areRulesUnchanged):
 		return ss.moveTo(ui.AtEnd)
-	}
-
-	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
-	if sf.checksProperty && !isRecording && slices.ContainsFunc(s.Entries, isCheckMark) {
-		err := ss.moveTo(checkMark) // under other settings, the script may not get there
-		ss.isAtMark = err == nil
-		if ss.isAtMark {
+	case hasCheckMark && sf.checksProperty && !isRecording:
+		// Under other settings, the script may not get to its mark. The search then starts in the initial state.
+		if err := ss.moveTo(checkMark); err == nil {
+			ss.isAtMark = true
 			return nil
 		}
 	}

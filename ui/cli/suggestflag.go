@@ -28,28 +28,35 @@ var outputExtensions = []string{"gif", "png", "svg", "html", "cast"}
 // negation begins a flag that switches something off.
 const negation = "no-"
 
-// suggestFlag returns a usage error for an unknown flag. It names another only if that is close in meaning.
+// suggestFlag turns the error about an unknown flag into a usage error with advice, such as the flag that the user
+// may have meant. params are the parameters of the command's protocol.
 func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
-	var names []string
+	flags := suggestibleFlags(cmd, params)
+	name := unknownFlag(err)
+	isOnByDefault := slices.Contains(flags, negation+name) // only --no-NAME exists
+
+	switch meant := findMeantFlag(name, flags); {
+	case isOnByDefault && name == "record":
+		return usageErrorf("%s; every run is recorded, and synod replay lists them", err)
+	case isOnByDefault:
+		return usageErrorf("%s; that is the default, so leave it out", err)
+	case cmd.Name() == "export" && slices.Contains(outputExtensions, name): // such as --gif
+		return usageErrorf("%s; write -o FILE.%s", err, name)
+	case meant != "":
+		return usageErrorf("%s; expected '--%s'? (see %s --help)", err, meant, cmd.CommandPath())
+	}
+	return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
+}
+
+// suggestibleFlags returns the names of a command's visible flags and protocol parameters, except single letters.
+func suggestibleFlags(cmd *cobra.Command, params []engine.Param) (names []string) {
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		isParameter := findParam(params, f.Name) != nil // the help hides these, but they are meant to be used
 		if len(f.Name) > 1 && (!f.Hidden || isParameter) {
 			names = append(names, f.Name)
 		}
 	})
-
-	name := unknownFlag(err)
-	switch meant := findMeantFlag(name, names); {
-	case name == "record" && slices.Contains(names, negation+name):
-		return usageErrorf("%s; every run is recorded, and synod replay lists them", err)
-	case slices.Contains(names, negation+name):
-		return usageErrorf("%s; that is the default, so leave it out", err)
-	case slices.Contains(outputExtensions, name) && cmd.Name() == "export":
-		return usageErrorf("%s; write -o FILE.%s", err, name)
-	case meant != "":
-		return usageErrorf("%s; expected '--%s'? (see %s --help)", err, meant, cmd.CommandPath())
-	}
-	return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
+	return names
 }
 
 // findMeantFlag guesses which of flags the user meant by an unknown name. It returns "" if there is no good guess.

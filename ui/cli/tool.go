@@ -186,27 +186,18 @@ type Calculated struct {
 
 // runTool runs a calculator, such as synod quorum, with the flags that the user has given, and prints its answer.
 func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
-	var settings []engine.Setting
-	for _, f := range flags {
-		if !f.given {
-			continue
-		}
-		s, err := a.toolSetting(f)
-		if err != nil {
-			return err
-		}
-		settings = append(settings, s)
+	settings, err := a.givenToolSettings(flags)
+	if err != nil {
+		return err
 	}
 
-	ctx, stop := interruptibleContext(0)
+	const noTimeout = 0
+	ctx, stop := interruptibleContext(noTimeout)
 	defer stop()
 	answer, err := t.Ask(settings, a.progressCallback(ctx, t.Name))
 	a.clearProgress()
-	if bad := (&engine.ConfigError{}); errors.As(err, &bad) {
-		return usageErrorf("--%s: %w", bad.Item, bad.Err)
-	}
 	if err != nil {
-		return err
+		return blameToolFlag(err)
 	}
 
 	// If the calculator has the name of a protocol, the user may have wanted a running cluster, and gets a hint.
@@ -215,6 +206,7 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 	if mayWantCluster && len(settings) == 0 && !answer.Stopped {
 		return a.printToolSummary(t, answer.Doc)
 	}
+
 	if err := a.printTool(t, answer, asJSON); err != nil {
 		return err
 	}
@@ -225,6 +217,32 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 		return cmp.Or(signalError(ctx), ui.ErrInterrupted)
 	}
 	return nil
+}
+
+// givenToolSettings returns a calculator's settings for those of its flags that are on the command line.
+func (a *app) givenToolSettings(flags []*toolFlag) (settings []engine.Setting, err error) {
+	for _, f := range flags {
+		if !f.given {
+			continue
+		}
+
+		setting, err := a.toolSetting(f)
+		if err != nil {
+			return nil, err
+		}
+		settings = append(settings, setting)
+	}
+	return settings, nil
+}
+
+// blameToolFlag turns a calculator's error about a setting into a usage error about the flag of the same name.
+// It returns other errors unchanged.
+func blameToolFlag(err error) error {
+	var badSetting *engine.ConfigError
+	if errors.As(err, &badSetting) {
+		return usageErrorf("--%s: %w", badSetting.Item, badSetting.Err)
+	}
+	return err
 }
 
 // printToolSummary prints as much of a calculator's answer as fits on one screen. It starts with the command

@@ -235,18 +235,25 @@ func (a *app) printWalk(ss *searchStart, r *explore.WalkReport, file *script.Scr
 // unshrunkStepsShown is how many steps are printed of a counterexample whose shrinking was stopped.
 const unshrunkStepsShown = 10
 
-// formatWalkCounterexample returns the file of a counterexample. If shrinking was stopped, it returns only
-// the last steps, and how to continue.
+// formatWalkCounterexample returns the lines that present a counterexample of a random walk. Usually the run has
+// been shrunk, and its whole file is listed. If shrinking ended early, stopped is the cause. The run may then be
+// long, so only its last steps are listed, with advice on how to continue.
 func (a *app) formatWalkCounterexample(r *explore.WalkReport, file *script.Script, stopped error, trace *outputFile) []string {
-	shrinking := describeShrinking(len(r.Found), len(r.Trace), stopped)
+	original := r.Found
+	shrunk := r.Trace
+	shrinking := describeShrinking(len(original), len(shrunk), stopped)
 	if stopped == nil {
-		out := []string{"The counterexample, " + shrinking + ", as a file that fails when it is run:", ""}
-		return append(out, strings.Split(strings.TrimRight(file.Print(), "\n"), "\n")...)
+		heading := "The counterexample, " + shrinking + ", as a file that fails when it is run:"
+		fileLines := strings.Split(strings.TrimRight(file.Print(), "\n"), "\n")
+		return append([]string{heading, ""}, fileLines...)
 	}
+
 	out := []string{"The counterexample is " + shrinking + ". It ends with:", ""}
-	for _, line := range choiceLines(r.Trace[max(0, len(r.Trace)-unshrunkStepsShown):]) {
+	lastSteps := shrunk[max(0, len(shrunk)-unshrunkStepsShown):]
+	for _, line := range choiceLines(lastSteps) {
 		out = append(out, "  "+line)
 	}
+
 	if !trace.isFile() {
 		return append(out, "", "To get all of it, run this command again with --trace FILE, or with more time.")
 	}
