@@ -67,20 +67,27 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 		return err
 	}
 
-	var points [2][]*timeline.Point // for each of the two runs, the point that each card shows
+	var firstPoints, secondPoints []*timeline.Point
 	for _, c := range sc.cards {
-		points[0] = append(points[0], c.Point)
-		points[1] = append(points[1], second.Counterpart(c.Point))
+		firstPoints = append(firstPoints, c.Point)
+		secondPoints = append(secondPoints, second.Counterpart(c.Point))
 	}
 
 	sc.beside = &comparison{second: second}
-	for i, title := range [2]string{sc.Title(), second.Title} {
-		title = explain.TitleWithSystem(points[i][0].State().System(), title)
-		sc.beside.titles[i] = comparedTitle(title, points[i][0])
-		sc.beside.painters[i] = newComparedPainter(points[i], comparedPortraitSizes)
-		sc.beside.axes[i] = scene.Measure(points[i])
-	}
+	sc.beside.setUpSide(0, sc.Title(), firstPoints)
+	sc.beside.setUpSide(1, second.Title, secondPoints)
 	return nil
+}
+
+// setUpSide prepares the title and the pictures of the first (side 0) or second (side 1) run of a comparison.
+// points has that run's position on each card.
+func (c *comparison) setUpSide(side int, title string, points []*timeline.Point) {
+	start := points[0]
+	title = explain.TitleWithSystem(start.State().System(), title)
+
+	c.titles[side] = comparedTitle(title, start)
+	c.painters[side] = newComparedPainter(points, comparedPortraitSizes)
+	c.axes[side] = scene.Measure(points)
 }
 
 // illustrate draws both runs into a card. Unless the outcomes are withheld, it adds what each run's

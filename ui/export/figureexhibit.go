@@ -16,35 +16,47 @@ import (
 // Slide writes what a screen shows as an SVG figure in the shape of a slide.
 func Slide(out io.Writer, e *exhibit.Exhibit) error {
 	ink := vector.Light
-	f := &Figure{Messages: true}
-	for i, p := range e.Panels {
-		f.Panels = append(f.Panels, Panel{At: p.At, Title: p.Title, note: p.Text, showsStep: true, fromScreen: &e.Panels[i]})
-	}
-
 	var key legend
-	var pictures []drawing
-	for i := range f.Panels {
-		pictures = append(pictures, f.drawScreenPanel(&f.Panels[i], ink, &key))
-	}
-	body := f.arrangePanels(pictures, len(pictures), ink)
+	panels := drawExhibitPanels(e, ink, &key)
 
-	page := newColumn(ink, body.width)
-	page.height = spaceBelow
-	page.addText(describeSource(e), ink.Faint, regularType)
-	page.addText(e.Headline, ink.Black, boldType)
-	for _, text := range e.Text {
-		page.addText(text, ink.Black, regularType)
-	}
-	page.addText(e.Question, ink.Black, boldType)
-	page.height += lineHeight
-
-	page.add(0, body)
+	page := newColumn(ink, panels.width)
+	page.height = spaceBelow // the top margin
+	page.addExhibitText(e, ink)
+	page.add(0, panels)
 	key.appendTo(page)
-	page.height += spaceBelow
+	page.height += spaceBelow // the bottom margin
 	page = padToSlide(page)
 
 	const scale, asciiOnly = 1, false
 	return writeSVG(out, page.Writer, cmp.Or(e.Headline, e.Title), page.width, page.height, scale, asciiOnly)
+}
+
+// drawExhibitPanels draws the panels of a screen side by side, with their captions. It adds the symbols that they
+// use to the legend.
+func drawExhibitPanels(e *exhibit.Exhibit, ink *vector.Ink, key *legend) drawing {
+	f := &Figure{Messages: true}
+	for i := range e.Panels {
+		shown := &e.Panels[i]
+		f.Panels = append(f.Panels, Panel{At: shown.At, Title: shown.Title, note: shown.Text, showsStep: true, fromScreen: shown})
+	}
+
+	var pictures []drawing
+	for i := range f.Panels {
+		pictures = append(pictures, f.drawScreenPanel(&f.Panels[i], ink, key))
+	}
+	panelsPerRow := len(pictures)
+	return f.arrangePanels(pictures, panelsPerRow, ink)
+}
+
+// addExhibitText adds the text at the top of a slide, and a blank line below it.
+func (c *column) addExhibitText(e *exhibit.Exhibit, ink *vector.Ink) {
+	c.addText(describeSource(e), ink.Faint, regularType)
+	c.addText(e.Headline, ink.Black, boldType)
+	for _, paragraph := range e.Text {
+		c.addText(paragraph, ink.Black, regularType)
+	}
+	c.addText(e.Question, ink.Black, boldType)
+	c.height += lineHeight
 }
 
 // describeSource names the run and the step that an exhibit shows.
@@ -74,6 +86,7 @@ func (f *Figure) drawScreenPanel(p *Panel, ink *vector.Ink, key *legend) drawing
 		return f.drawSequence(ink, key, timeRunsDown)
 	}
 
-	d := p.fromScreen.Paint(svg.Light, exhibit.Columns, 0)
+	const networkRows = 0 // unused, since this panel is not a network
+	d := p.fromScreen.Paint(svg.Light, exhibit.Columns, networkRows)
 	return drawing{elements: d.Elements, width: d.W, height: d.H}
 }

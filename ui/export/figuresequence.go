@@ -61,17 +61,29 @@ func relabelSequence(t *scene.Time) {
 	}
 }
 
-// relabelMessage labels the message that a step acts on, if any. last is the final state of the diagram.
+// relabelMessage gives a step that delivers, drops or duplicates a message the label that the network view has
+// for that message. last is the final state of the diagram, which knows every key and value.
 func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
-	taken, verb := m.Point.Explain().Taken, m.Point.Choice.Verb
-	if taken == nil || !verb.OfMessage() {
+	message := m.Point.Explain().Taken
+	verb := m.Point.Choice.Verb
+	if message == nil || !verb.OfMessage() {
 		return
 	}
 
-	labels := net.MessageLabels(taken) // the longest first
-	suffix := map[engine.Verb]string{engine.DropMsg: " lost", engine.DupMsg: " duplicated"}[verb]
+	var suffix string
+	switch verb {
+	case engine.DropMsg:
+		suffix = " lost"
+	case engine.DupMsg:
+		suffix = " duplicated"
+	}
+
+	labels := net.MessageLabels(message) // the longest first
 	m.Text = show.OnScreenIn(last, labels[0]) + suffix
-	m.Short = show.OnScreenIn(last, labels[min(1, len(labels)-1)]) + suffix
+	m.Short = m.Text
+	if len(labels) > 1 {
+		m.Short = show.OnScreenIn(last, labels[1]) + suffix
+	}
 }
 
 // relabelOutcome rewrites the texts about a step's outcome, so that a sequence diagram uses the same words as the
