@@ -159,26 +159,42 @@ func (r *rehearsal) toScript() (*script.Script, error) {
 // setUp opens the cluster of a challenge, plays its setup, and leaves it running in simulated time with a fixed
 // seed.
 func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*rehearsal, error) {
-	cluster, err := run.Play(protocol, c.With, 0, protocols)
+	setup, err := buildSetupScript(protocol, c, protocols)
 	if err != nil {
 		return nil, err
 	}
+	session, err := run.Open(setup, protocols)
+	if err != nil {
+		return nil, err
+	}
+
+	session.Record.Start(setup.Head, session.Player.At(), nil) // in memory, without a file
+	if problem := session.PlayTo(run.AtEnd); problem != "" {
+		return nil, errors.New(problem)
+	}
+
+	session.Sim.Seed = lectureSeed
+	session.RunOn() // the scheduler takes over from the script
+
+	r := &rehearsal{Session: session, begin: session.Time.Cursor().Step, hints: map[int]string{}}
+	return r, session.SetChallenge(c)
+}
+
+// buildSetupScript returns the script that leads to the start of a challenge. Its cluster is the protocol's default
+// one, with the challenge's own settings (c.With).
+func buildSetupScript(protocol string, c *playbook.Challenge, protocols engine.Registry) (*script.Script, error) {
+	const anySeed = 0 // only the cluster's header is used
+	cluster, err := run.Play(protocol, c.With, anySeed, protocols)
+	if err != nil {
+		return nil, err
+	}
+
 	setup, err := c.Script(cluster.Script.Head)
 	if err != nil {
 		return nil, err
 	}
 	setup.Head.Title = c.Title
-	s, err := run.Open(setup, protocols)
-	if err != nil {
-		return nil, err
-	}
-	s.Record.Start(setup.Head, s.Player.At(), nil)
-	if problem := s.PlayTo(run.AtEnd); problem != "" {
-		return nil, errors.New(problem)
-	}
-	s.Sim.Seed = lectureSeed
-	s.RunOn()
-	return &rehearsal{Session: s, begin: s.Time.Cursor().Step, hints: map[int]string{}}, s.SetChallenge(c)
+	return setup, nil
 }
 
 // followHints plays the challenge until its goal is met. It takes each suggested move at once, and otherwise lets

@@ -187,32 +187,48 @@ type Finding struct {
 // step, with every node correct from then on. The check calls rest, if set, every few states, so that a browser
 // stays responsive.
 func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
-	from, here := d.Taken, d.Taken.World
-	about := ask.About{Property: ask.Property(here.System(), "")}
-	w, beginErr := about.Begin(here, ask.MenuAt(d.Run.Script.Head, here))
-	options := explore.Options{MaxStates: maxStates, Reduce: about.Reductions(), Rest: rest}
-	return func() Finding {
-		undecided := func(why string) Finding {
-			return Finding{from: from, outcome: Undecided, evidence: why}
-		}
-		if beginErr != nil {
-			return undecided(beginErr.Error())
-		}
-		report, err := ask.Break(ctx, from, about.Property, w, options)
-		switch {
-		case err != nil:
-			return undecided(err.Error())
-		case report.Broken == nil && !report.Exhausted:
-			return undecided(report.Stopped)
-		case report.Broken == nil:
-			return Finding{from: from, outcome: Harmless}
-		}
-		steps, err := ask.Run(here, report.Trace)
-		if err != nil {
-			return undecided(err.Error())
-		}
-		return Finding{from: from, outcome: Harmful, steps: steps}
+	// Everything is read from d now, because the user may take the decision back during the check.
+	usersStep := d.Taken
+	state := usersStep.World
+	faultModel := ask.MenuAt(d.Run.Script.Head, state)
+
+	const mainProperty = ""
+	query := ask.About{Property: ask.Property(state.System(), mainProperty)}
+	start, err := query.Begin(state, faultModel)
+	if err != nil {
+		return func() Finding { return undecidedFinding(usersStep, err.Error()) }
 	}
+	options := explore.Options{MaxStates: maxStates, Reduce: query.Reductions(), Rest: rest}
+
+	return func() Finding {
+		report, err := ask.Break(ctx, usersStep, query.Property, start, options)
+		if err != nil {
+			return undecidedFinding(usersStep, err.Error())
+		}
+		return judgeHarm(report, usersStep, state)
+	}
+}
+
+// judgeHarm turns the model checker's report into a finding about the user's step, which led to state. The step is
+// harmful if a violation can follow, and harmless only if a complete search has found none.
+func judgeHarm(report *explore.Report, usersStep *timeline.Point, state *engine.World) Finding {
+	if hasViolation := report.Broken != nil; !hasViolation {
+		if report.Exhausted {
+			return Finding{from: usersStep, outcome: Harmless}
+		}
+		return undecidedFinding(usersStep, report.Stopped)
+	}
+
+	counterexample, err := ask.Run(state, report.Trace)
+	if err != nil {
+		return undecidedFinding(usersStep, err.Error())
+	}
+	return Finding{from: usersStep, outcome: Harmful, steps: counterexample}
+}
+
+// undecidedFinding returns the result of a search that failed or stopped early, for the given reason.
+func undecidedFinding(usersStep *timeline.Point, reason string) Finding {
+	return Finding{from: usersStep, outcome: Undecided, evidence: reason}
 }
 
 // Conclude adds the run that a search has found, and leaves the cursor at the user's step. It ignores the

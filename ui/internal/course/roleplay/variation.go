@@ -46,35 +46,44 @@ properties: [AGREE]`
 // paxosScope puts the bounds of paxosHeader into words.
 const paxosScope = "ballot numbers up to {limit}, and no crashes or new requests"
 
-// varyPaxos fills the placeholders of a Paxos exercise at random, so that it looks different each time. {X} to {W}
-// are acceptors. {P}, {Q} and {R} are proposers in ascending order of their ballots. For example, {P} may be P2,
-// with {P.round} 1, {P.ballot} 1.P2 and {P.value} fig.
+// varyPaxos fills the placeholders of a Paxos exercise at random, so that it looks different each time. {X}, {Y},
+// {Z}, {V} and {W} are acceptors. {P}, {Q} and {R} are proposers in ascending order of their ballots.
 func varyPaxos(random *rand.Rand, s *situation) (v variation) {
-	acceptors := max(3, s.acceptors)
-	proposers := shuffled(random, numbered("P", max(2, s.proposers))...)
+	const minAcceptors, minProposers = 3, 2
+	proposers := shuffled(random, numbered("P", max(minProposers, s.proposers))...)
 	values := shuffled(random, "apple", "fig", "kiwi", "pear", "plum")
-	v.bind("X Y Z V W", shuffled(random, numbered("A", acceptors)...))
+	acceptors := shuffled(random, numbered("A", max(minAcceptors, s.acceptors))...)
+	v.bind("X Y Z V W", acceptors)
 
 	firstRound := 1 + random.IntN(2)
 	var rounds []int
 	if isMistakeHarmless := s.harmfulTwin != nil; isMistakeHarmless {
-		// Proving that takes an exhaustive search, which a single round keeps short. The IDs then order the ballots.
+		// To prove a mistake harmless, the model checker must try every run. That is quicker if all proposers
+		// share one round. Their IDs then order the ballots.
 		slices.Sort(proposers)
 		rounds = slices.Repeat([]int{firstRound}, len(proposers))
 	} else {
 		rounds = pickAscendingRounds(random, proposers, firstRound)
 	}
 
+	placeholders := []string{"P", "Q", "R"}
 	for i, id := range proposers {
-		name := string("PQR"[i])
-		round := strconv.Itoa(rounds[i])
-		v.bind(name+" "+name+".round "+name+".ballot "+name+".value", []string{id, round, round + "." + id, values[i]})
+		v.bindProposer(placeholders[i], id, rounds[i], values[i])
 	}
 
 	roundLimit := slices.Max(rounds) + 1 // the model checker may start one more round
-	v.header = fmt.Sprintf(paxosHeader, len(proposers), acceptors, roundLimit)
+	v.header = fmt.Sprintf(paxosHeader, len(proposers), len(acceptors), roundLimit)
 	v.bind("limit", []string{strconv.Itoa(roundLimit)})
 	return v
+}
+
+// bindProposer fills the placeholders of one proposer. For example, {P} may be P2, with {P.round} 1, {P.ballot} 1.P2
+// and {P.value} fig.
+func (v *variation) bindProposer(placeholder, id string, round int, value string) {
+	v.bind(placeholder, []string{id})
+	v.bind(placeholder+".round", []string{strconv.Itoa(round)})
+	v.bind(placeholder+".ballot", []string{fmt.Sprintf("%d.%s", round, id)})
+	v.bind(placeholder+".value", []string{value})
 }
 
 // pickAscendingRounds returns a round for each proposer, such that their ballots ascend. Ballots are ordered by

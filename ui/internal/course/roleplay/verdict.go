@@ -35,28 +35,30 @@ func (d *Decision) describeRefusal() string {
 	return d.format("You refused the " + show.Capital(d.Delivery.Kind) + " from " + d.stalls + ".")
 }
 
-// Verdict returns the judgement of the decision in a few words, and its proof. For a mistake, that is the
-// decision, the rule with the right answer, and the harm.
+// Verdict returns the judgement of the user's decision in a few words, and the paragraphs that justify it.
 func (d *Decision) Verdict() (headline string, proof []string) {
-	var harm string
+	explainMistake := func(consequence string) []string {
+		return []string{d.describeDeviation(), d.describeRule(), consequence}
+	}
+
 	switch d.Outcome {
-	case Open:
-		return "", nil
 	case Right:
 		return "✓ Right.", []string{d.format(d.rule)}
-	case Searching:
-		return "✗ That breaks a rule.", []string{"The model checker now plays the network, and looks for " + d.role.harm + "."}
 	case Needless:
 		return "Safe, but it costs progress.", []string{d.describeRefusal(), d.describeRule(), "Cost: " + d.describeCost()}
+
+	// If the decision breaks a rule, the model checker looks for its consequence.
+	case Searching:
+		return "✗ That breaks a rule.", []string{"The model checker now plays the network, and looks for " + d.role.harm + "."}
 	case Harmful:
-		headline, harm = "✗ Your decision leads to "+d.role.harm+".", "Harm: "+d.describeHarm()
+		return "✗ Your decision leads to " + d.role.harm + ".", explainMistake("Harm: " + d.describeHarm())
 	case Harmless:
-		headline = "✗ That breaks a rule, but does not lead to " + d.role.harm + " here."
-		harm = d.format(d.escape + " The model checker tried every run with " + d.role.scope + ".")
+		whyHarmless := d.format(d.escape + " The model checker tried every run with " + d.role.scope + ".")
+		return "✗ That breaks a rule, but does not lead to " + d.role.harm + " here.", explainMistake(whyHarmless)
 	case Undecided:
-		headline, harm = "✗ That breaks a rule.", "The model checker could not tell whether it does harm here: "+d.evidence+"."
+		return "✗ That breaks a rule.", explainMistake("The model checker could not tell whether it does harm here: " + d.evidence + ".")
 	}
-	return headline, []string{d.describeDeviation(), d.describeRule(), harm}
+	return "", nil // the user has not decided yet
 }
 
 // describeDeviation quotes the history's note on the user's step, without its label.
