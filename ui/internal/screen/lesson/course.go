@@ -145,15 +145,25 @@ func (c *Course) startRecordedRun(p presets.Preset) (*run.Session, error) {
 	return s, nil
 }
 
-// showReader puts a lesson on the screen.
+// showReader puts a lesson on the screen. review is nil unless missed questions are being asked again.
 func (c *Course) showReader(reader *run.Reader, status string, review *review) {
+	// The student's stored seed shuffles the multiple-choice answers. Without it, they are in the default order.
 	if !c.env.NoRecord {
-		reader.Seed, _ = store.Seed() // without one, the answers are in the default order
+		reader.Seed, _ = store.Seed()
 	}
-	c.isReviewed = false
+	c.isReviewed = false // so that this lesson's missed questions are asked again at its end
 
-	s := &Screen{host: c.host, course: c, reader: reader, review: review, runs: map[*run.Session]*runview.Run{}, networks: map[networkKey]*network.Network{}, geometries: map[*run.Session]*geometry{}}
+	s := &Screen{
+		host:       c.host,
+		course:     c,
+		reader:     reader,
+		review:     review,
+		runs:       map[*run.Session]*runview.Run{},
+		networks:   map[networkKey]*network.Network{},
+		geometries: map[*run.Session]*geometry{},
+	}
 	s.keys = c.host.Bind(s.bindings())
+
 	c.host.SetStatus(status)
 	c.host.ShowLesson(s)
 }

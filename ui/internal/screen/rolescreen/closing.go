@@ -54,18 +54,21 @@ func (s *Screen) closingParagraphs() (paragraphs []widget.Paragraph) {
 
 // drawClosingCard draws the role's title and the paragraphs, with blank rows between them if all fit.
 func (s *Screen) drawClosingCard(c *canvas.Canvas) {
+	const margin, titleRows = 1, 1
 	w, h := c.Size()
-	w = min(w-2, maxTextWidth)
+	textWidth := min(w-2*margin, maxTextWidth)
 	paragraphs := s.closingParagraphs()
 
 	gap := 0
-	if len(widget.WrapParagraphs(paragraphs, w))+len(paragraphs) < h {
+	rowsWithGaps := titleRows + len(widget.WrapParagraphs(paragraphs, textWidth)) + len(paragraphs)
+	if rowsWithGaps <= h {
 		gap = 1
 	}
 
-	c.Text(1, 0, "Decide · "+s.round.Role.Title, canvas.Plain.Bold())
-	y := 1
+	c.Text(margin, 0, "Decide · "+s.round.Role.Title, canvas.Plain.Bold())
+	y := titleRows
 	for i := range paragraphs {
-		y = widget.DrawLines(c, y+gap, widget.WrapParagraphs(paragraphs[i:i+1], w))
+		lines := widget.WrapParagraphs(paragraphs[i:i+1], textWidth)
+		y = widget.DrawLines(c, y+gap, lines)
 	}
 }

@@ -90,48 +90,65 @@ func (s *Screen) drawTitle(c *canvas.Canvas, w int) int {
 	return 2
 }
 
-// Draw draws the title, the picture, the text and the status bar.
+// Draw draws the current decision or the closing card, centred above the status bar.
 func (s *Screen) Draw(window *canvas.Canvas) {
-	windowW, h := window.Size()
-	bar, w := layout.Empty(windowW, h).Bar, min(windowW, maxWidth)
-	c := window.In(canvas.Rect{X: (windowW - w) / 2, W: w, H: bar.Status.Y})
+	windowW, windowH := window.Size()
+	bar := layout.Empty(windowW, windowH).Bar
+	bodyW := min(windowW, maxWidth)
+	body := window.In(canvas.Rect{X: (windowW - bodyW) / 2, W: bodyW, H: bar.Status.Y})
+
 	if s.isOver {
-		s.drawClosingCard(c)
+		s.drawClosingCard(body)
 	} else {
-		s.drawDecision(c)
+		s.drawDecision(body)
 	}
 	s.host.DrawStatusBar(window, bar)
 }
 
 // drawDecision draws the title, the picture, the text and, until the user has decided, the numbered options.
 func (s *Screen) drawDecision(c *canvas.Canvas) {
+	const margins = 2
 	w, h := c.Size()
 	top := s.drawTitle(c, w)
 
 	var options []string
-	if !s.isDecided() && !s.touch {
+	if !s.isDecided() && !s.touch { // a touch screen has buttons instead
 		options = s.round.Current.Options
 	}
-	lines := widget.WrapParagraphs(s.paragraphs(), min(w-2, maxTextWidth))
+	lines := widget.WrapParagraphs(s.paragraphs(), min(w-margins, maxTextWidth))
 	neededRows := len(lines) + len(options)
 
-	// The text has at least textRows, so that the picture rarely changes its size.
-	picture := canvas.Rect{Y: top, W: w, H: min(maxPictureRows, h-top-max(textRows, neededRows))}
-	if s.showsHistory() {
-		cells.Draw(c.In(picture), s.round.Current.History().Place(cells.Ruler, w, picture.H), nil)
-	} else {
-		terminal.Draw(c.In(picture), s.network.Layout(s.networkView(), w, picture.H))
-	}
+	// At least textRows are reserved for the text, so that the picture rarely changes its size.
+	reservedRows := max(textRows, neededRows)
+	pictureRows := min(maxPictureRows, h-top-reservedRows)
+	s.drawPicture(c, canvas.Rect{Y: top, W: w, H: pictureRows})
 
-	y := picture.Y + picture.H
-	if neededRows < textRows { // there is room for a blank line
+	y := top + pictureRows
+	if hasRoomForBlankRow := neededRows < reservedRows; hasRoomForBlankRow {
 		y++
 	}
 	y = widget.DrawLines(c, y, lines)
+	drawOptions(c, y, options)
+}
+
+// drawPicture draws the history chart or the network in an area of c.
+func (s *Screen) drawPicture(c *canvas.Canvas, area canvas.Rect) {
+	if s.showsHistory() {
+		chart := s.round.Current.History().Place(cells.Ruler, area.W, area.H)
+		cells.Draw(c.In(area), chart, nil)
+		return
+	}
+	terminal.Draw(c.In(area), s.network.Layout(s.networkView(), area.W, area.H))
+}
+
+// drawOptions draws a numbered list from row y down. A click on an option presses its number key.
+func drawOptions(c *canvas.Canvas, y int, options []string) {
+	const keyX, textX = 3, 6
 	for i, option := range options {
-		row := c.Aim(keymap.Button(keymap.Digits[i]))
-		row.Text(3, y+i, keymap.Digits[i]+"  ", canvas.Select.Bold())
-		row.Text(6, y+i, option, canvas.Plain)
+		key := keymap.Digits[i]
+		clickable := c.Aim(keymap.Button(key))
+		clickable.Text(keyX, y+i, key+"  ", canvas.Select.Bold())
+		clickable.Text(textX, y+i, option, canvas.Plain)
 	}
 }
 

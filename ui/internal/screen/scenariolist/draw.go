@@ -35,18 +35,23 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	s.host.DrawStatusBar(c, l.Bar)
 }
 
+// drawHeader draws the top row: the program's name, then the search query or a hint on how to search. If the user
+// follows a lecture, its status is at the right.
 func (s *Screen) drawHeader(c *canvas.Canvas) {
+	const margin, gapAfterName = 1, 3
 	w, _ := c.Size()
-	lecture := s.config.Follower.SyncStatus()
-	right := w - canvas.Width(lecture) - 1
-	c.Text(right, 0, lecture, canvas.Plain)
+	status := s.config.Follower.SyncStatus()
+	statusX := w - canvas.Width(status) - margin
+	c.Text(statusX, 0, status, canvas.Plain)
 
-	x := c.Text(1, 0, "synod", canvas.Select.Bold()) + 3
+	nameEnd := c.Text(margin, 0, "synod", canvas.Select.Bold())
+	searchX := nameEnd + gapAfterName
+	searchWidth := statusX - margin - searchX
 	switch {
 	case s.filter != "":
-		c.TextMax(x, 0, right-x-1, "search: "+show.Clean(s.filter), canvas.Plain)
+		c.TextMax(searchX, 0, searchWidth, "search: "+show.Clean(s.filter), canvas.Plain)
 	case s.hasCatalog():
-		c.TextMax(x, 0, right-x-1, s.host.Expand(`{filter} search, such as "infinite loop"`), canvas.Muted)
+		c.TextMax(searchX, 0, searchWidth, s.host.Expand(`{filter} search, such as "infinite loop"`), canvas.Muted)
 	}
 }
 
@@ -55,25 +60,37 @@ func (s *Screen) drawHeader(c *canvas.Canvas) {
 func (s *Screen) drawBody(c *canvas.Canvas) {
 	starts := s.topicStarts()
 	hasTopics := len(starts) > 1
-	list, about := s.divideBody(c, hasTopics)
+	listBox, previewBox := s.divideBody(c, hasTopics)
 
-	if hasTopics {
-		inside := drawFrame(c, canvas.Rect{W: topicsWidth, H: list.H}, "Topics", "")
+	if hasTopics { // they take the left part of the list's area
+		inside := drawFrame(c, canvas.Rect{W: topicsWidth, H: listBox.H}, "Topics", "")
 		s.drawTopics(inside, starts)
-		list.X += topicsWidth
-		list.W -= topicsWidth
+		listBox.X += topicsWidth
+		listBox.W -= topicsWidth
 	}
 
-	switch it := s.selectedItem(); {
-	case it != nil:
-		from, to := s.topicRange()
-		s.drawRows(drawFrame(c, list, it.topic, fmt.Sprintf("%d of %d", s.selected-from+1, to-from)))
-		s.drawPreview(c, about, it)
-	case len(s.all) == 0:
-		drawFrame(c, list, runsTopic, "").Text(0, 0, "No run is recorded yet. esc goes back.", canvas.Plain)
-	default:
-		drawFrame(c, list, resultsTopic, "").Text(0, 0, "Nothing matches '"+show.Clean(s.filter)+"'. esc shows all again.", canvas.Plain)
+	it := s.selectedItem()
+	if it == nil {
+		s.drawEmptyList(c, listBox)
+		return
 	}
+
+	from, to := s.topicRange()
+	position := fmt.Sprintf("%d of %d", s.selected-from+1, to-from)
+	s.drawRows(drawFrame(c, listBox, it.topic, position))
+	s.drawPreview(c, previewBox, it)
+}
+
+// drawEmptyList draws a box that says why there are no items: either no run is recorded, or a search found nothing.
+func (s *Screen) drawEmptyList(c *canvas.Canvas, box canvas.Rect) {
+	if len(s.all) == 0 {
+		inside := drawFrame(c, box, runsTopic, "")
+		inside.Text(0, 0, "No run is recorded yet. esc goes back.", canvas.Plain)
+		return
+	}
+
+	inside := drawFrame(c, box, resultsTopic, "")
+	inside.Text(0, 0, "Nothing matches '"+show.Clean(s.filter)+"'. esc shows all again.", canvas.Plain)
 }
 
 // divideBody returns the areas of the lists and of the preview: side by side in a wide window, and else stacked.
@@ -262,25 +279,37 @@ func (s *Screen) drawRows(c *canvas.Canvas) {
 	}
 }
 
-// formatRow returns the text of an item in a list of the given width. A recording shows its name, its date (the
-// title) and, once it has been read, its summary.
+// formatRow returns the text of an item in a list of the given width.
 func (s *Screen) formatRow(it *item, width int) string {
 	switch {
-	case it.label != "":
+	case it.label != "": // such as a lesson's ID
 		return fmt.Sprintf("%-3s %s", it.label, it.title)
-	case it.recording == nil:
-		return it.title
-	case it.recording.summary == nil:
-		return it.name + "  " + it.title
+	case it.recording != nil:
+		return s.formatRecordingRow(it, width)
+	}
+	return it.title
+}
+
+// formatRecordingRow returns a recording's name, its date and, once the file has been read, its summary.
+func (s *Screen) formatRecordingRow(it *item, width int) string {
+	date := it.title
+	if it.recording.summary == nil {
+		return it.name + "  " + date
 	}
 
-	// The names of recordings form a column, which takes at most a fifth of the width.
-	longest := 0
+	// The names form a column, which takes at most a fifth of the width.
+	columnWidth := min(s.widestRecordingName(), width/5)
+	padding := max(0, columnWidth-canvas.Width(it.name))
+	const dateWidth = len("Jan 12 15:04")
+	return fmt.Sprintf("%s%*s  %-*s  %s", it.name, padding, "", dateWidth, date, it.recording.summary.headline)
+}
+
+// widestRecordingName returns the width in cells of the longest name among the listed recordings.
+func (s *Screen) widestRecordingName() (width int) {
 	for i := range s.all {
-		if s.all[i].recording != nil {
-			longest = max(longest, canvas.Width(s.all[i].name))
+		if it := &s.all[i]; it.recording != nil {
+			width = max(width, canvas.Width(it.name))
 		}
 	}
-	padding := max(0, min(longest, width/5)-canvas.Width(it.name))
-	return fmt.Sprintf("%s%*s  %-12s  %s", it.name, padding, "", it.title, it.recording.summary.headline)
+	return width
 }

@@ -71,32 +71,14 @@ func listItems(config Config) (items []item) {
 	return items
 }
 
-// lessonItems returns the lessons of the course by track, with the user's progress, and the Decide rounds.
+// lessonItems returns the lessons of the course by track, with the user's progress. Some lessons are followed by
+// a Decide round, an exercise in which the user plays the role of one node.
 func lessonItems(protocols engine.Registry) (items []item) {
-	progress, _ := store.ReadProgress()
+	progress, _ := store.ReadProgress() // empty if it cannot be read
 	for _, l := range catalog.LessonsByTrack() {
 		track, _ := tracks.Of(l.ID)
-		title := show.Clean(l.Title())
-		best, done := progress.Lessons[l.ID]
-		if done {
-			title += " ✓"
-		}
+		items = append(items, lessonItem(l, track.Title, progress, protocols))
 
-		// The whole lesson is parsed only when it is selected.
-		describe := sync.OnceValue(func() []string {
-			whole, _ := presets.FindLesson(l.ID)
-			parts := describeScript(whole.Scenes[0].Script, protocols)
-			parts[summaryParagraph] = show.Clean(whole.Aim())
-			if done {
-				parts = append(parts, catalog.DescribeBestRun(best.Steps, whole.Exercise().Head.Lesson.Par))
-			}
-			return parts
-		})
-
-		items = append(items, item{
-			topic: lessonTopic, group: track.Title, name: l.ID, label: l.ID, title: title, command: "synod course " + l.ID, isIndexed: true,
-			describe: describe, open: func(h Host) tea.Cmd { return h.OpenLesson(l.ID) },
-		})
 		if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil {
 			items = append(items, roleItem(role, track.Title))
 		}
@@ -104,34 +86,90 @@ func lessonItems(protocols engine.Registry) (items []item) {
 	return items
 }
 
+// lessonItem returns the list item for a lesson, with a check mark if the user has done it.
+func lessonItem(l presets.Lesson, group string, progress store.Progress, protocols engine.Registry) item {
+	title := show.Clean(l.Title())
+	if _, isDone := progress.Lessons[l.ID]; isDone {
+		title += " ✓"
+	}
+
+	return item{
+		topic:     lessonTopic,
+		group:     group,
+		name:      l.ID,
+		label:     l.ID,
+		title:     title,
+		command:   "synod course " + l.ID,
+		isIndexed: true,
+		describe:  sync.OnceValue(func() []string { return describeLesson(l.ID, progress, protocols) }),
+		open:      func(h Host) tea.Cmd { return h.OpenLesson(l.ID) },
+	}
+}
+
+// describeLesson returns the paragraphs of a lesson's preview: those of its first scene, with the lesson's aim as
+// the summary, and the user's best result. It parses the whole lesson, so it is called only on selection.
+func describeLesson(id string, progress store.Progress, protocols engine.Registry) []string {
+	lesson, _ := presets.FindLesson(id)
+	paragraphs := describeScript(lesson.Scenes[0].Script, protocols)
+	paragraphs[summaryParagraph] = show.Clean(lesson.Aim())
+
+	if best, isDone := progress.Lessons[id]; isDone {
+		paragraphs = append(paragraphs, catalog.DescribeBestRun(best.Steps, lesson.Exercise().Head.Lesson.Par))
+	}
+	return paragraphs
+}
+
+// roleItem returns the list item for a Decide round, in which the user plays a role such as the acceptor.
 func roleItem(role *roleplay.Role, group string) item {
 	describe := func() []string {
 		return []string{role.Title, role.Summary + ", and see what a mistake causes.", "This exercise has about eight decisions."}
 	}
-	return item{topic: lessonTopic, group: group, name: role.Address(), title: role.Title, describe: describe, open: func(h Host) tea.Cmd { return h.PlayRole(role.Name) }}
+
+	return item{
+		topic:    lessonTopic,
+		group:    group,
+		name:     role.Address(),
+		title:    role.Title,
+		describe: describe,
+		open:     func(h Host) tea.Cmd { return h.PlayRole(role.Name) },
+	}
 }
 
-// presetItems returns the built-in scenarios. Each is parsed only when it is selected.
+// presetItems returns the built-in scenarios.
 func presetItems(protocols engine.Registry) (items []item) {
 	for _, p := range catalog.BrowseOrder() {
-		load := sync.OnceValue(func() *script.Script {
-			whole, _ := presets.Find(p.Name)
-			return whole.Script
-		})
-		items = append(items, item{
-			topic: show.Clean(p.Topic), group: show.Clean(p.Heading), name: p.Name, title: show.Clean(p.Script.Head.Title),
-			command: "synod " + p.Name, preview: &preview{load: load}, isIndexed: true,
-			describe: sync.OnceValue(func() []string {
-				parts := describeScript(load(), protocols)
-				if p.Topic == catalog.ArticleTopic {
-					parts[summaryParagraph] = p.Heading + ". " + parts[summaryParagraph]
-				}
-				return parts
-			}),
-			open: func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, "")) },
-		})
+		items = append(items, presetItem(p, protocols))
 	}
 	return items
+}
+
+// presetItem returns the list item for a built-in scenario. The whole script is parsed only when it is selected.
+func presetItem(p catalog.Listed, protocols engine.Registry) item {
+	load := sync.OnceValue(func() *script.Script {
+		whole, _ := presets.Find(p.Name)
+		return whole.Script
+	})
+
+	describe := sync.OnceValue(func() []string {
+		paragraphs := describeScript(load(), protocols)
+		if p.Topic == catalog.ArticleTopic { // the heading names the article's section that the scenario shows
+			paragraphs[summaryParagraph] = p.Heading + ". " + paragraphs[summaryParagraph]
+		}
+		return paragraphs
+	})
+
+	const atStart = ""
+	return item{
+		topic:     show.Clean(p.Topic),
+		group:     show.Clean(p.Heading),
+		name:      p.Name,
+		title:     show.Clean(p.Script.Head.Title),
+		command:   "synod " + p.Name,
+		preview:   &preview{load: load},
+		isIndexed: true,
+		describe:  describe,
+		open:      func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, atStart)) },
+	}
 }
 
 // offeredItems returns an item for each scene. A scene named after a lesson becomes that lesson's item.
@@ -143,9 +181,13 @@ func offeredItems(scenes []catalog.Scene, lessons []item, protocols engine.Regis
 			items = append(items, lesson)
 			continue
 		}
+
 		head := &scene.Script.Head
 		items = append(items, item{
-			topic: offerTopic, group: show.Clean(cmp.Or(head.Group, offerTopic)), name: scene.Name, title: show.Clean(cmp.Or(head.Title, scene.Name)),
+			topic:    offerTopic,
+			group:    show.Clean(cmp.Or(head.Group, offerTopic)),
+			name:     scene.Name,
+			title:    show.Clean(cmp.Or(head.Title, scene.Name)),
 			preview:  &preview{load: func() *script.Script { return scene.Script }},
 			describe: func() []string { return describeScript(scene.Script, protocols) },
 			open:     func(h Host) tea.Cmd { return h.OpenPlaylist(catalog.Playlist{Scenes: scenes, Index: i}) },
@@ -201,14 +243,15 @@ func describeProperty(s *script.Script, protocols engine.Registry) string {
 	if err != nil {
 		return ""
 	}
+
 	for _, p := range w.System().Properties() {
-		switch {
-		case p.ID != s.Head.Config.About:
-		case p.Sometimes:
-			return "It shows: " + p.Statement
-		default:
-			return "The invariant: " + p.Statement
+		if p.ID != s.Head.Config.About {
+			continue
 		}
+		if isReachability := p.Sometimes; isReachability {
+			return "It shows: " + p.Statement
+		}
+		return "The invariant: " + p.Statement
 	}
 	return ""
 }

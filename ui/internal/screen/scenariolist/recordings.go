@@ -70,33 +70,47 @@ func lessonOf(name string) string {
 // recordingItem returns the list item for a recorded run. Opening it replays the run from the start if replay is
 // set, and otherwise continues it.
 func recordingItem(file store.Recording, replay bool) item {
-	r, when := &recording{Recording: file}, file.Begun.Format("Jan 2 15:04")
-	purpose := "It continues where it ended."
-	if replay {
-		purpose = "It plays from the start. You can trim, annotate and export it, or branch off at any step."
-	}
+	r := &recording{Recording: file}
+	date := file.Begun.Format("Jan 2 15:04")
+
 	return item{
-		topic: runsTopic, group: "Your last runs", name: r.Name, title: when, recording: r,
-		preview: &preview{load: r.readScript, recording: r},
-		describe: func() []string {
-			parts := []string{"The run of " + when, purpose, "It is saved in " + show.Clean(r.Path)}
-			if s := r.summary; s != nil {
-				parts[titleParagraph] = s.title + ", " + when
-				parts = slices.Insert(parts, summaryParagraph, s.headline)
-			}
-			return parts
-		},
-		open: func(h Host) tea.Cmd {
-			s, err := run.ReadRecording(r.Path)
-			switch {
-			case err != nil:
-				return showError(h, err)
-			case replay:
-				return showError(h, h.ReplayScript(s, r.Name))
-			}
-			return showError(h, h.ContinueRecording(s, r.Name))
-		},
+		topic:     runsTopic,
+		group:     "Your last runs",
+		name:      r.Name,
+		title:     date,
+		recording: r,
+		preview:   &preview{load: r.readScript, recording: r},
+		describe:  func() []string { return describeRecording(r, date, replay) },
+		open:      func(h Host) tea.Cmd { return showError(h, openRecording(h, r, replay)) },
 	}
+}
+
+// describeRecording returns the paragraphs of a recording's preview, starting with a title. With replay, they say
+// that the run will play from the start.
+func describeRecording(r *recording, date string, replay bool) []string {
+	effectOfOpening := "It continues where it ended."
+	if replay {
+		effectOfOpening = "It plays from the start. You can trim, annotate and export it, or branch off at any step."
+	}
+	location := "It is saved in " + show.Clean(r.Path)
+
+	if r.summary == nil { // the file has not been read yet
+		return []string{"The run of " + date, effectOfOpening, location}
+	}
+	return []string{r.summary.title + ", " + date, r.summary.headline, effectOfOpening, location}
+}
+
+// openRecording replays a recorded run from the start if replay is set, and otherwise continues it.
+func openRecording(h Host, r *recording, replay bool) error {
+	s, err := run.ReadRecording(r.Path)
+	if err != nil {
+		return err
+	}
+
+	if replay {
+		return h.ReplayScript(s, r.Name)
+	}
+	return h.ContinueRecording(s, r.Name)
 }
 
 // summarized is the message with the summary of a recording.

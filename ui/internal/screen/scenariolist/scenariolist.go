@@ -74,21 +74,27 @@ var (
 func New(host Host, config Config, selectName string) *Screen {
 	s := &Screen{host: host, config: config}
 	s.keys = host.Bind(s.bindings())
-	if config.Browser {
+	if config.Browser { // a web page cannot quit
 		s.keys = slices.DeleteFunc(s.keys, func(b keymap.Binding) bool { return b.Action == "leave" })
 	}
 	s.all = listItems(config)
 
 	// A user who comes back from an item finds the same search and topic again.
-	var place Place
-	if config.Place.name == selectName {
-		place = *config.Place
+	if lastOpened := *config.Place; lastOpened.name == selectName {
+		s.goToPlace(lastOpened)
+	} else {
+		s.goToPlace(Place{name: selectName})
 	}
-	s.setFilter(place.filter)
-	s.selected = max(0, slices.IndexFunc(s.items, func(it item) bool {
-		return it.name == selectName && (place.topic == "" || it.topic == place.topic)
-	}))
 	return s
+}
+
+// goToPlace applies a place's search filter and selects its item, or else the first item. A scenario may be listed
+// in several topics. If the place names no topic, any of them will do.
+func (s *Screen) goToPlace(place Place) {
+	s.setFilter(place.filter)
+
+	isAtPlace := func(it item) bool { return it.name == place.name && (place.topic == "" || it.topic == place.topic) }
+	s.selected = max(0, slices.IndexFunc(s.items, isAtPlace))
 }
 
 // AfterUpdate starts the background work that the list still needs.
@@ -111,29 +117,53 @@ func (s *Screen) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 // DefaultKeys returns the list's key table for reference. Its actions cannot be run.
 func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 
+// bindings returns the keys of the list. Each binding has a menu group, the name of its action, its keys (separated
+// by spaces), its title in the menu, and its handler. A yielding binding gives way to the user's own use of its key.
 func (s *Screen) bindings() keymap.Table {
+	// The footer shows the lower slots first, and drops the higher ones in a narrow window.
+	const (
+		openSlot   = 3
+		selectSlot = 4
+		findSlot   = 5
+		fileSlot   = 6
+		backSlot   = 7
+		quitSlot   = 8
+	)
+	const itemsPerPage = 5
+
 	return keymap.Table{
-		keymap.New(keymap.Run, "open", "enter right l", "Open the selected scenario", s.openSelected).InFooter(3),
+		keymap.New(keymap.Run, "open", "enter right l", "Open the selected scenario", s.openSelected).InFooter(openSlot),
+
+		// Finding an item.
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveSelection, -1)),
-		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
-		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -5)),
-		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", keymap.With(s.moveSelection, 5)),
-		keymap.New(keymap.Run, "group", "tab", "Next topic", keymap.With(s.cycleTopic, 1)).InFooter(5).WithFooterWord("topic"),
+		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).
+			InFooter(selectSlot).WithFooterPartner("select above"),
+		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -itemsPerPage)),
+		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", keymap.With(s.moveSelection, itemsPerPage)),
+		keymap.New(keymap.Run, "group", "tab", "Next topic", keymap.With(s.cycleTopic, 1)).
+			InFooter(findSlot).WithFooterWord("topic"),
 		keymap.New(keymap.Run, "group before", "shift+tab", "Previous topic", keymap.With(s.cycleTopic, -1)),
 		keymap.NewWithKey(keymap.Run, "start", "g home", "Go to the start", s.selectFirst),
 		keymap.New(keymap.Run, "end", "G end", "Go to the end", s.selectLast),
-		keymap.New(keymap.View, "filter", "/", "Search…", s.PromptSearch).InFooter(5).WithFooterWord("search"),
-		keymap.New(keymap.Share, "rename", "r", "Rename the run or file", s.promptRename).InFooterIf(6, s.hasSelectedFile).Yielding(),
-		keymap.New(keymap.Share, "delete", "d delete", "Delete the run or file", s.confirmDelete).InFooterIf(6, s.hasSelectedFile).Yielding(),
+		keymap.New(keymap.View, "filter", "/", "Search…", s.PromptSearch).InFooter(findSlot).WithFooterWord("search"),
+
+		// The user's files.
+		keymap.New(keymap.Share, "rename", "r", "Rename the run or file", s.promptRename).
+			InFooterIf(fileSlot, s.hasSelectedFile).Yielding(),
+		keymap.New(keymap.Share, "delete", "d delete", "Delete the run or file", s.confirmDelete).
+			InFooterIf(fileSlot, s.hasSelectedFile).Yielding(),
+
+		// General keys. keymap.Global stands for a handler that all screens share.
 		keymap.New(keymap.Teach, "review", "U", "Repeat missed questions", keymap.Global),
 		keymap.New(keymap.More, "begin", "i", "Start screen", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "words", "E", "Glossary", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "End the search, or go back", s.clearFilter).InFooterIf(7, s.hasStartScreen).WithFooterWord("back"),
+		keymap.New(keymap.More, "close", "esc", "End the search, or go back", s.clearFilter).
+			InFooterIf(backSlot, s.hasStartScreen).WithFooterWord("back"),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
-		keymap.New(keymap.More, "leave", "q", "Quit", func() tea.Cmd { return tea.Quit }).InFooter(8),
+		keymap.New(keymap.More, "leave", "q", "Quit", func() tea.Cmd { return tea.Quit }).InFooter(quitSlot),
 		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }

@@ -3,7 +3,6 @@ package startscreen
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -92,23 +91,31 @@ func (s *Screen) openSetupOf(protocol string) tea.Cmd {
 	return s.host.OpenOverlay(form.New(s.host, s.preview.system(), &s.preview.run.Sim.Settings, action, form.IdleAction(play)))
 }
 
-// openOtherProtocols opens a menu of the protocols that are not featured and need no external program.
-// Those with a warning come last.
+// openOtherProtocols opens a menu of the protocols that the start screen does not feature.
 func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cmd {
+	w, h := s.host.Size()
+	mainMenu := s.arrange(w, h).menu
+
+	return s.host.OpenOverlay(&overlay.Menu{
+		Title: "more protocols",
+		Items: s.otherProtocolItems(choose),
+		X:     mainMenu.X + nameWidth,
+		Y:     mainMenu.Y,
+	})
+}
+
+// otherProtocolItems returns a menu item for each protocol that is not featured and needs no external program.
+// Those with a warning come last.
+func (s *Screen) otherProtocolItems(choose func(protocol string) tea.Cmd) []keymap.Command {
 	const titleWidth = 24
 	listings := playbook.Listings()
-	w, h := s.host.Size()
-	area := s.arrange(w, h).menu
-	menu := &overlay.Menu{Title: "more protocols", X: area.X + nameWidth, Y: area.Y}
 
-	var withWarning []keymap.Command
+	var ordinary, withWarning []keymap.Command
 	for _, p := range s.config.Env.Protocols {
-		var listing playbook.Listing
-		if i := slices.IndexFunc(listings, func(l playbook.Listing) bool { return l.Protocol == p.Name }); i >= 0 {
-			listing = listings[i]
-		}
-		isFeatured := listing.Name != ""
-		if p.Outside || isFeatured {
+		listing := findListing(listings, p.Name)
+		isFeatured := listing.Name != "" // only featured protocols have a short name
+		needsExternalProgram := p.Outside
+		if isFeatured || needsExternalProgram {
 			continue
 		}
 
@@ -116,12 +123,20 @@ func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cm
 		remark := cmp.Or(listing.Warning, listing.About)
 		item := keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, title, remark), Run: keymap.With(choose, p.Name)}
 		if listing.Warning == "" {
-			menu.Items = append(menu.Items, item)
-			continue
+			ordinary = append(ordinary, item)
+		} else {
+			withWarning = append(withWarning, item)
 		}
-		withWarning = append(withWarning, item)
 	}
+	return append(ordinary, withWarning...)
+}
 
-	menu.Items = append(menu.Items, withWarning...)
-	return s.host.OpenOverlay(menu)
+// findListing returns the listing of a protocol, which is empty if the protocol has none.
+func findListing(listings []playbook.Listing, protocol string) playbook.Listing {
+	for _, l := range listings {
+		if l.Protocol == protocol {
+			return l
+		}
+	}
+	return playbook.Listing{}
 }

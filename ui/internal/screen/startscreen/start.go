@@ -98,15 +98,10 @@ func HasSavedPlace() bool {
 	return err == nil && ok
 }
 
+// menuItems returns the lines of the main menu. Replay is left out if runs are not recorded. A user who has begun
+// the course gets Continue at the top, and Learn then opens the list of lessons instead of the first one.
 func (s *Screen) menuItems() []item {
-	items := []item{
-		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
-		{"Learn", "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", keymap.With(s.host.OpenLesson, "L1")},
-		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
-		{"Browse", fmt.Sprintf("%d scenarios", len(catalog.Presets())), "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", keymap.With(s.host.ShowList, "")},
-		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},
-		{"Present", "lectures for a class", "A lecture for a projector. Page down, or a clicker, is the only key you need.", s.openLectures},
-	}
+	items := s.defaultMenuItems()
 	if s.config.Env.NoRecord {
 		return slices.DeleteFunc(items, func(it item) bool { return it.name == "Replay" })
 	}
@@ -114,11 +109,33 @@ func (s *Screen) menuItems() []item {
 		return items
 	}
 
-	// A user who has begun the course can continue it, and Learn then opens the list of lessons.
-	const learnIndex = 1
 	progress, _ := store.ReadProgress()
-	items[learnIndex] = item{"Learn", tracks.DescribeProgress(progress.Lessons), "The list of all lessons.", keymap.With(s.host.ShowList, progress.Last)}
-	return slices.Insert(items, 0, continueItem(progress.Last, progress.Places[progress.Last], keymap.With(s.host.OpenLesson, progress.Last)))
+	lastLesson := progress.Last
+
+	learn := &items[slices.IndexFunc(items, func(it item) bool { return it.name == "Learn" })]
+	learn.detail = tracks.DescribeProgress(progress.Lessons)
+	learn.about = "The list of all lessons."
+	learn.open = keymap.With(s.host.ShowList, lastLesson)
+
+	resume := continueItem(lastLesson, progress.Places[lastLesson], keymap.With(s.host.OpenLesson, lastLesson))
+	return slices.Insert(items, 0, resume)
+}
+
+// defaultMenuItems returns the main menu for a new user. Each line has a name, a short detail beside the name,
+// a description that appears while the line is selected, and the handler that opens it.
+func (s *Screen) defaultMenuItems() []item {
+	scenarioCount := fmt.Sprintf("%d scenarios", len(catalog.Presets()))
+	openFirstLesson := keymap.With(s.host.OpenLesson, "L1")
+	showScenarios := keymap.With(s.host.ShowList, "")
+
+	return []item{
+		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
+		{"Learn", "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", openFirstLesson},
+		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
+		{"Browse", scenarioCount, "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", showScenarios},
+		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},
+		{"Present", "lectures for a class", "A lecture for a projector. Page down, or a clicker, is the only key you need.", s.openLectures},
+	}
 }
 
 // openLectures opens the menu of lectures.
@@ -148,26 +165,54 @@ func continueItem(lessonID string, at store.Place, open keymap.Handler) item {
 // DefaultKeys returns the key table for reference. Its actions cannot be run.
 func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 
+// bindings returns the screen's keys. Each binding has a menu group, the name of its action, its keys (separated by
+// spaces), its title in the menu, and its handler. A yielding binding gives way to the user's own use of its key.
 func (s *Screen) bindings() keymap.Table {
+	// The footer shows the lower slots first, and drops the higher ones in a narrow window.
+	const (
+		openSlot     = 3
+		selectSlot   = 4
+		protocolSlot = 5
+		setupSlot    = 6
+		backSlot     = 7
+		quitSlot     = 8
+	)
+	selectedName := func() string { return strings.ToLower(s.items[s.selected].name) }
+	canGoBack := func() bool { return s.config.Back != nil }
+
 	return keymap.Table{
-		keymap.New(keymap.Run, "open", "enter space", "Open the selected item", s.openSelected).InFooter(3).WithFooterText(func() string { return strings.ToLower(s.items[s.selected].name) }),
-		keymap.New(keymap.Run, "client", "n", "An idle cluster, for your requests", s.playIdle).InFooterIf(3, s.isPlaySelected).WithFooterWord("idle cluster").Yielding(),
+		// The main menu.
+		keymap.New(keymap.Run, "open", "enter space", "Open the selected item", s.openSelected).
+			InFooter(openSlot).WithFooterText(selectedName),
+		keymap.New(keymap.Run, "client", "n", "An idle cluster, for your requests", s.playIdle).
+			InFooterIf(openSlot, s.isPlaySelected).WithFooterWord("idle cluster").Yielding(),
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.moveSelection, -1)),
-		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).InFooter(4).WithFooterPartner("select above"),
+		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.moveSelection, 1)).
+			InFooter(selectSlot).WithFooterPartner("select above"),
+
+		// The cluster that Play starts.
 		keymap.New(keymap.Run, "previous value", "left h", "Previous protocol", keymap.With(s.moveProtocol, -1)),
-		keymap.New(keymap.Run, "next value", "right l", "Next protocol", keymap.With(s.moveProtocol, 1)).InFooterIf(5, s.isPlaySelected).WithFooterPartner("previous value").WithFooterWord("protocol"),
-		keymap.New(keymap.Run, "change", "e", "Setup: nodes, quorums, rules…", s.openSetup).InFooterIf(6, s.isPlaySelected).WithFooterWord("setup").Yielding(),
+		keymap.New(keymap.Run, "next value", "right l", "Next protocol", keymap.With(s.moveProtocol, 1)).
+			InFooterIf(protocolSlot, s.isPlaySelected).WithFooterPartner("previous value").WithFooterWord("protocol"),
+		keymap.New(keymap.Run, "change", "e", "Setup: nodes, quorums, rules…", s.openSetup).
+			InFooterIf(setupSlot, s.isPlaySelected).WithFooterWord("setup").Yielding(),
 		keymap.New(keymap.Run, "next field", "tab", "Setup: next field", s.openSetup),
 		keymap.New(keymap.Run, "previous field", "shift+tab", "Setup: previous field", s.openSetup),
+
+		// Shortcuts to other screens.
 		keymap.NewWithKey(keymap.Run, "browse", "i /", "List or search the scenarios", s.browse),
 		keymap.New(keymap.Run, "on", "pgdown", "Clicker: present a lecture", s.presentFirstLecture).Yielding(),
+
+		// General keys. keymap.Global stands for a handler that all screens share.
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "words", "E", "Glossary", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "Back to the run", s.goBack).InFooterIf(7, func() bool { return s.config.Back != nil }).WithFooterWord("back to the run"),
+		keymap.New(keymap.More, "close", "esc", "Back to the run", s.goBack).
+			InFooterIf(backSlot, canGoBack).WithFooterWord("back to the run"),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
-		keymap.New(keymap.More, "leave", "q", "Quit", func() tea.Cmd { return tea.Quit }).InFooter(8).WithFooterWord("quit"),
+		keymap.New(keymap.More, "leave", "q", "Quit", func() tea.Cmd { return tea.Quit }).
+			InFooter(quitSlot).WithFooterWord("quit"),
 		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }

@@ -12,9 +12,12 @@ import (
 // "Cyrillic". It returns "" for a Latin letter and for any other key.
 func NonLatinScript(key string) string {
 	letter, _ := utf8.DecodeRuneInString(key)
-	if !unicode.In(letter, unicode.Letter, unicode.Mark, unicode.Digit) || unicode.In(letter, unicode.Latin, unicode.Common, unicode.Inherited) {
+	isWordCharacter := unicode.In(letter, unicode.Letter, unicode.Mark, unicode.Digit)
+	isLatinOrShared := unicode.In(letter, unicode.Latin, unicode.Common, unicode.Inherited)
+	if !isWordCharacter || isLatinOrShared {
 		return ""
 	}
+
 	for name, letters := range unicode.Scripts {
 		if unicode.Is(letters, letter) {
 			return name
