@@ -39,20 +39,27 @@ func (s *Scene) markDifferentDecisions(o *Scene) {
 // scenes may number them differently.
 func (s *Scene) markDifferentCells(row *Row, o *Scene, counterpart *Row) {
 	for i := range row.Held {
-		h := &row.Held[i]
-		h.Apart = !slices.ContainsFunc(counterpart.Held, func(other Held) bool {
-			isSameValue := s.Cols[h.Col].Key == o.Cols[other.Col].Key && h.Text == other.Text
-			return isSameValue && h.Volatile == other.Volatile && h.Gone == other.Gone && h.Coming == other.Coming
-		})
+		value := &row.Held[i]
+		isMatch := func(other Held) bool { return s.Cols[value.Col].Key == o.Cols[other.Col].Key && value.looksLike(other) }
+		value.Apart = !slices.ContainsFunc(counterpart.Held, isMatch)
 	}
 
 	for i := range row.Walls {
-		w := &row.Walls[i]
-		w.Apart = !slices.ContainsFunc(counterpart.Walls, func(other Wall) bool {
-			return s.columnKey(w.At) == o.columnKey(other.At) && w.Soft == other.Soft && w.Open == other.Open
-		})
+		wall := &row.Walls[i]
+		isMatch := func(other Wall) bool { return s.columnKey(wall.At) == o.columnKey(other.At) && wall.looksLike(other) }
+		wall.Apart = !slices.ContainsFunc(counterpart.Walls, isMatch)
 	}
 }
+
+// looksLike reports whether two values in the grid have the same text and status. A value may be in memory only
+// (Volatile), forgotten (Gone) or still in flight (Coming).
+func (h Held) looksLike(other Held) bool {
+	return h.Text == other.Text && h.Volatile == other.Volatile && h.Gone == other.Gone && h.Coming == other.Coming
+}
+
+// looksLike reports whether two walls, such as promises, have the same status. A wall may be in memory only (Soft)
+// or not enforced (Open).
+func (w Wall) looksLike(other Wall) bool { return w.Soft == other.Soft && w.Open == other.Open }
 
 // markDifferentTexts adds a mark to the phrases and messages of a row that its counterpart lacks.
 func (r *Row) markDifferentTexts(counterpart *Row) {

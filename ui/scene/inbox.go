@@ -23,9 +23,8 @@ func (sb *builder) fillInboxes() {
 	}
 }
 
-// addMessagesInFlight adds each message in flight to its receiver's row. It skips messages that sb.Spare calls
-// obsolete, unless they have a number key, were just sent, or wait for a crashed host. It returns how many it has
-// skipped in each row.
+// addMessagesInFlight adds each message in flight to its receiver's row. Obsolete messages are only counted, and
+// the result has their number for each row.
 func (sb *builder) addMessagesInFlight() (obsolete []int) {
 	obsolete = make([]int, len(sb.s.Rows))
 	flight := sb.World.Flight()
@@ -37,31 +36,55 @@ func (sb *builder) addMessagesInFlight() (obsolete []int) {
 			continue
 		}
 
+		sender := &sb.s.Rows[from]
 		receiver := &sb.s.Rows[to]
-		delivery := e.Choice(engine.DeliverMsg)
-		number := sb.keyNumber(delivery)
-		isNew := sb.Before != nil && int(e.Sent) == sb.World.Steps()
-		mustShow := number != 0 || isNew || !receiver.Up
-		if !mustShow && sb.Spare != nil && sb.Spare(e.Message) {
+		if sb.hidesAsObsolete(e, receiver) {
 			obsolete[to]++
 			continue
 		}
 
-		sender := sb.s.Rows[from].Name
-		full, short := sb.messageLabel(e.Message)
-		receiver.addMail(Mail{
-			Text:    sender + " " + full,
-			Short:   sender + " " + short,
-			Number:  number,
-			New:     isNew,
-			Message: e.Message,
-			Next:    delivery == sb.Next,
-			Stuck:   !receiver.Up || sb.World.Cut(sb.sys.HostOf(e.From), sb.sys.HostOf(e.To)),
-			Choice:  delivery,
-			age:     len(flight) - k,
-		})
+		mail := sb.newMail(e, sender, receiver)
+		mail.age = len(flight) - k
+		receiver.addMail(mail)
 	}
 	return obsolete
+}
+
+// hidesAsObsolete reports whether a message is left out of its receiver's inbox because it is obsolete. A message
+// is always shown if the user can deliver it with a number key, it was just sent, or it waits for a crashed host.
+func (sb *builder) hidesAsObsolete(e engine.Envelope, receiver *Row) bool {
+	isObsolete := sb.Spare // an optional callback
+	if isObsolete == nil {
+		return false
+	}
+
+	hasNumberKey := sb.keyNumber(e.Choice(engine.DeliverMsg)) != 0
+	mustShow := hasNumberKey || sb.wasJustSent(e) || !receiver.Up
+	return !mustShow && isObsolete(e.Message)
+}
+
+// wasJustSent reports whether the scene shows the effects of the last step, and that step sent the message.
+func (sb *builder) wasJustSent(e engine.Envelope) bool {
+	showsLastStep := sb.Before != nil
+	return showsLastStep && int(e.Sent) == sb.World.Steps()
+}
+
+// newMail returns the inbox entry for a message in flight, labelled with the name of its sender.
+func (sb *builder) newMail(e engine.Envelope, sender, receiver *Row) Mail {
+	fullLabel, shortLabel := sb.messageLabel(e.Message)
+	delivery := e.Choice(engine.DeliverMsg)
+	isLinkCut := sb.World.Cut(sb.sys.HostOf(e.From), sb.sys.HostOf(e.To))
+
+	return Mail{
+		Text:    sender.Name + " " + fullLabel,
+		Short:   sender.Name + " " + shortLabel,
+		Number:  sb.keyNumber(delivery),
+		New:     sb.wasJustSent(e),
+		Message: e.Message,
+		Next:    delivery == sb.Next,
+		Stuck:   !receiver.Up || isLinkCut,
+		Choice:  delivery,
+	}
 }
 
 // addMail adds a message to the row's inbox. Messages that look the same share one entry, which counts the others
