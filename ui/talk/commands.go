@@ -135,32 +135,39 @@ func (r *repl) printWords(text string) {
 // printNarration prints the script's entries at the cursor that have not been printed yet, and
 // reports whether they include a question.
 func (r *repl) printNarration() (asks bool) {
-	if r.reader != nil {
-		return false // the lesson's cards include them
+	if isInLesson := r.reader != nil; isInLesson {
+		return false // the lesson's cards include these entries
 	}
+
 	for _, e := range r.session.Says() {
 		if r.printed[e] {
 			continue
 		}
 		r.printed[e] = true
+
 		switch e.Kind {
 		case script.Chapter:
 			r.printf("Chapter: %s.", e.Text)
 		case script.Ask:
-			r.printf("Question: %s", e.Text)
-			for i, a := range e.Answers {
-				r.printf("answer %d: %s", i+1, a.Text)
-			}
-			r.printf("Answer with a number, or press enter to skip it.")
+			r.printOptionalQuestion(e)
 			asks = true
-		case script.Try:
+		case script.Try: // an invitation to run the model checker; later entries wait for its result
 			r.printf("%s", r.describeTrial(e))
-			return asks // later entries wait for the search
+			return asks
 		default:
 			r.printWords(e.Text)
 		}
 	}
 	return asks
+}
+
+// printOptionalQuestion prints a multiple-choice question that the user may skip.
+func (r *repl) printOptionalQuestion(q *script.Entry) {
+	r.printf("Question: %s", q.Text)
+	for i, answer := range q.Answers {
+		r.printf("answer %d: %s", i+1, answer.Text)
+	}
+	r.printf("Answer with a number, or press enter to skip it.")
 }
 
 // describeTrial returns the invitation to run the search of a "try" entry.

@@ -116,28 +116,36 @@ type momentFeed struct {
 	pending *moments.Moment
 }
 
-// printSince prints what has happened after a point, up to the cursor. Steps in simulated time are summarized as
-// key moments, while a script's untimed steps are all printed. The feed holds the latest key moment back, so it is
-// flushed before any other output, to keep the order.
+// printSince prints the steps after a point, up to the cursor, and then the script's narration at the cursor.
 func (f *momentFeed) printSince(before *timeline.Point) {
-	line, last := f.session.Time.Line(), f.session.Time.Cursor().Step
-	for i := before.Step + 1; i <= last; i++ {
-		if delay.Before(line[i]) != nil {
-			f.flush()
-			f.printRecordedDelays(line[i])
-		}
-		if p := line[i]; p.Timing.Timed() {
-			f.addStep(p)
-			continue
-		}
-		f.flush()
-		for _, sentence := range show.Happened(line[i]) {
-			f.printf("%s", sentence)
-		}
+	line := f.session.Time.Line()
+	lastStep := f.session.Time.Cursor().Step
+	for step := before.Step + 1; step <= lastStep; step++ {
+		f.reportStep(line[step])
 	}
-	if len(f.session.Says()) > 0 {
-		f.flush()
+
+	if hasNarration := len(f.session.Says()) > 0; hasNarration {
+		f.flush() // the buffered summary of the steps comes first
 		f.printNarration()
+	}
+}
+
+// reportStep tells the user about the step to p. A step in simulated time goes into the feed's summary, while a
+// script's untimed step is printed in full. The summary is buffered, so it is flushed before any other output.
+func (f *momentFeed) reportStep(p *timeline.Point) {
+	if delayedMessages := delay.Before(p); delayedMessages != nil {
+		f.flush()
+		f.printRecordedDelays(p)
+	}
+
+	if p.Timing.Timed() {
+		f.addStep(p)
+		return
+	}
+
+	f.flush()
+	for _, sentence := range show.Happened(p) {
+		f.printf("%s", sentence)
 	}
 }
 

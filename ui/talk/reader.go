@@ -150,34 +150,40 @@ func (r *repl) printTask(c run.Card) {
 	case run.Asking:
 		r.printQuestion(c.Entry)
 
-	case run.Trying:
-		if msg := r.session.Trials[c.Entry]; msg != "" {
-			r.printf("%s", msg)
+	case run.Trying: // an invitation to run the model checker, until there is a result
+		if result := r.session.Trials[c.Entry]; result != "" {
+			r.printf("%s", result)
 			return
 		}
 		r.printf("%s", r.describeTrial(c.Entry))
 
-	case run.YourTurn:
-		if lost := r.reader.OutOfReach(); lost != "" {
-			r.printf("%s", stripBraces(lost))
+	case run.YourTurn: // an exercise in progress
+		if whyUnreachable := r.reader.OutOfReach(); whyUnreachable != "" {
+			r.printf("%s", stripBraces(whyUnreachable))
 			return
 		}
 		r.printf("%s", stripBraces(r.session.Goal()))
 
-	case run.Reached:
+	case run.Reached: // a solved exercise
 		r.printWords(r.session.Goal())
 
 	case run.Closing:
-		r.printf("To keep: %s", c.Text)
-		if from := r.reader.Lesson.Exercise().Head.Lesson.Sources; len(from) > 0 {
-			r.printf("Sources: %s", strings.Join(from, "; "))
-		}
-		if role := tracks.RoleAfter(r.reader.Lesson.ID); role != "" {
-			r.printf("For a Decide exercise on it, type: be %s", role)
-		}
-		if l, ok := r.nextLesson(); ok {
-			r.printf(noteNext, endSentence(l.Title()))
-		}
+		r.printLessonEnd(c.Text)
+	}
+}
+
+// printLessonEnd prints the last card of a lesson: its recap, its sources, and what the student can do next.
+func (r *repl) printLessonEnd(recap string) {
+	r.printf("To keep: %s", recap)
+	if sources := r.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
+		r.printf("Sources: %s", strings.Join(sources, "; "))
+	}
+
+	if role := tracks.RoleAfter(r.reader.Lesson.ID); role != "" {
+		r.printf("For a Decide exercise on it, type: be %s", role)
+	}
+	if next, ok := r.nextLesson(); ok {
+		r.printf(noteNext, endSentence(next.Title()))
 	}
 }
 

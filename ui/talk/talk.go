@@ -51,16 +51,19 @@ type repl struct {
 	unkept        []*run.Unkept          // what could not be saved
 }
 
-// Run executes lines from in until they end, the user quits, or ended delivers an error. With
-// prompt, it prints "> " before each line. It returns what could not be saved, and an error from
-// the script, in, out or ended, or ErrHungUp.
+// Run is the line mode: it opens the script o.Open, reads commands from in, and prints their results to out. With
+// prompt, it prints "> " before each command. It stops at the end of the input, when the user quits, or when the
+// caller sends an error on ended.
+//
+// unkept lists what could not be saved. err comes from the script, in, out or ended, or is ErrHungUp.
 func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*run.Unkept, err error) {
 	r := &repl{opts: o, isInteractive: prompt, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
 	if err := r.openScript(o.Open, o.Name, o.At); err != nil {
 		return nil, err
 	}
+
 	err = r.readEvalLoop(readLines(in), ended, prompt)
-	r.closeRound()
+	r.closeRound() // of a Decide exercise, if one is open
 	r.closeRun()
 	return r.unkept, err
 }
