@@ -52,17 +52,19 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 		return nil, errors.New("there is no run on the screen")
 	}
 
-	j := &exportJob{cursor: r.Record.ID(r.Time.Cursor()), subject: subject, kind: clip.LinkKind("")}
-	j.look = Options{Colours: a.options.chooseTheme(a.darkBackground), ASCII: a.options.ASCII, BoxLinks: a.options.BoxLinks, Site: a.options.Site, Speed: 1}
+	j := &exportJob{
+		cursor:  r.Record.ID(r.Time.Cursor()),
+		subject: subject,
+		look:    a.optionsForExport(),
+		fonts:   &raster.Fonts{},
+	}
 	j.w, j.h = clampExportSize(a.Size())
-
 	err := j.setTarget(file)
 	if err != nil {
 		return nil, err
 	}
 
-	// An image of the current view comes from the screen. Everything else replays a snapshot of the run.
-	j.fonts = &raster.Fonts{}
+	// An image of the current view comes straight from the screen.
 	isImage := !j.isLink() && j.format.IsImage()
 	if shown := a.runScreen.Exhibit(); shown != nil && isImage {
 		switch subject {
@@ -74,8 +76,20 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 		}
 	}
 
+	// Everything else, including a "diagram", is made later by replaying a snapshot of the run.
 	j.snapshot, err = r.SnapshotOfLine()
 	return j, err
+}
+
+// optionsForExport returns the options that make an export look like the user's screen, at normal speed.
+func (a *app) optionsForExport() Options {
+	return Options{
+		Colours:  a.options.chooseTheme(a.darkBackground),
+		ASCII:    a.options.ASCII,
+		BoxLinks: a.options.BoxLinks,
+		Site:     a.options.Site,
+		Speed:    1,
+	}
 }
 
 // clampExportSize returns the size of an exported screen: that of the window, kept between 80x24 and 120x40 cells.
@@ -87,8 +101,12 @@ func clampExportSize(windowW, windowH int) (w, h int) {
 func (j *exportJob) isLink() bool { return j.format == nil }
 
 // setTarget sets the file to write, and the format that its extension names. For a link, the format stays nil.
+// It fails if the file must not be replaced.
 func (j *exportJob) setTarget(file string) error {
-	if extension := clip.Extension(file); extension != clip.LinkFormat {
+	if extension := clip.Extension(file); extension == clip.LinkFormat {
+		const noScenarioName = "" // the link carries the run itself
+		j.kind = clip.LinkKind(noScenarioName)
+	} else {
 		format, err := clip.FindFormat("", extension)
 		if err != nil {
 			return fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
@@ -97,6 +115,7 @@ func (j *exportJob) setTarget(file string) error {
 		j.kind = made.Export(format.Name)
 	}
 
+	// kind.Own recognizes an earlier export of the same kind, which may be replaced.
 	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
 	return j.target.Check()
 }

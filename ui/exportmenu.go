@@ -33,33 +33,44 @@ const (
 // canExportFiles is a constant, so that the browser's program has neither the fonts nor the encoders.
 const canExportFiles = runtime.GOOS != "js"
 
-// showExportMenu offers the formats. Each asks for a file.
+// showExportMenu pauses the run and offers the export formats. In a browser, it offers only to copy a link.
 func (a *app) showExportMenu() tea.Cmd {
+	items := a.fileExportItems()
+	if a.options.inBrowser() {
+		a.status = msgExportInBrowser
+		items = []keymap.Command{{Key: "l", Name: "copy a link that carries the run", Run: a.copyLinkFromMenu}}
+	}
+	a.runScreen.Pause()
+
+	const halfWidth, halfHeight = 30, 6 // roughly, to centre the menu
+	w, h := a.Size()
+	return a.OpenOverlay(&overlay.Menu{Title: "export", Items: items, X: w/2 - halfWidth, Y: h/2 - halfHeight})
+}
+
+// fileExportItems returns a menu item for each export format. Choosing an item prompts for a file name.
+func (a *app) fileExportItems() []keymap.Command {
 	item := func(key, name, extension string) keymap.Command {
 		return keymap.Command{Key: key, Name: name, Run: keymap.With(a.promptExport, extension)}
 	}
+
 	linkText := "a URL that carries the run"
 	if a.options.Site == "" {
 		linkText = "needs a site that you host; send the page instead"
 	}
-	items := []keymap.Command{
+	return []keymap.Command{
 		item("f", "figure   this view as a picture for a slide", "png"),
 		item("g", "GIF      an animation for slides and chats", "gif"),
 		item("h", "HTML     a page that plays the run, also on a phone", "html"),
 		item("c", "cast     a recording for asciinema", "cast"),
 		item("l", "link     "+linkText, clip.LinkFormat),
 	}
-	if a.options.inBrowser() {
-		a.status = msgExportInBrowser
-		items = []keymap.Command{{Key: "l", Name: "copy a link that carries the run", Run: func() tea.Cmd {
-			result := a.copyLink("")
-			a.status = cmp.Or(result.Problem, result.Status)
-			return result.Cmd
-		}}}
-	}
-	a.runScreen.Pause()
-	w, h := a.Size()
-	return a.OpenOverlay(&overlay.Menu{Title: "export", Items: items, X: w/2 - 30, Y: h/2 - 6})
+}
+
+// copyLinkFromMenu copies a link to the run, and reports success or failure in the status bar.
+func (a *app) copyLinkFromMenu() tea.Cmd {
+	result := a.copyLink("")
+	a.status = cmp.Or(result.Problem, result.Status)
+	return result.Cmd
 }
 
 // promptExport asks for the file, and suggests one with the given extension.

@@ -40,36 +40,50 @@ func Run(o Options) error {
 	return wrapUnsaved(m.app.unsaved, err)
 }
 
-// runInTerminal runs a model until it quits, a signal arrives, or the terminal is gone. The error
-// is an Ended or the terminal's.
+// runInTerminal runs a model until it quits, a signal arrives, or the terminal is gone. After a signal it returns
+// an Ended error that names the signal. A lost terminal counts as SIGHUP.
 func runInTerminal(m tea.Model, options ...tea.ProgramOption) error {
-	var p *tea.Program
-	var ended atomic.Pointer[Ended]
-	ending := make(chan struct{})
-	end := func(by Ended) {
-		if ended.CompareAndSwap(nil, &by) {
-			close(ending)
-		}
-		go p.Quit() // Quit waits for the program, which may be waiting for the input that calls this
-	}
+	stop := &shutdown{requested: make(chan struct{})}
+	onHangUp := func() { stop.requestQuit(Ended{Signal: sighup}) }
 
-	options = append(options, tea.WithoutSignalHandler())
+	options = append(options, tea.WithoutSignalHandler()) // OnSignal replaces it
 	if runtime.GOOS != "windows" && term.IsTerminal(int(os.Stdin.Fd())) {
-		options = append(options, tea.WithInput(watchedInput{os.Stdin, func() { end(Ended{sighup}) }}))
+		options = append(options, tea.WithInput(watchedInput{File: os.Stdin, onEnd: onHangUp}))
 	}
+	program := tea.NewProgram(m, options...)
+	stop.program = program
 
-	p = tea.NewProgram(m, options...)
-	defer OnSignal(end)()
-	defer saveWindowTitle()()
+	removeHandler := OnSignal(stop.requestQuit)
+	defer removeHandler()
+	restoreTitle := saveWindowTitle()
+	defer restoreTitle()
 
-	err := runSuspendable(p, ending)
-	switch by := ended.Load(); {
-	case by != nil:
-		return *by
+	err := runSuspendable(program, stop.requested)
+	switch cause := stop.cause.Load(); {
+	case cause != nil:
+		return *cause
 	case errors.Is(err, tea.ErrInterrupted):
 		return ErrInterrupted
 	}
 	return err
+}
+
+// shutdown ends a program from another goroutine, and remembers why.
+type shutdown struct {
+	program   *tea.Program
+	cause     atomic.Pointer[Ended] // of the first request; nil until then
+	requested chan struct{}         // closed at the first request
+}
+
+// requestQuit asks the program to quit. It may be called several times, and keeps the first cause.
+func (s *shutdown) requestQuit(cause Ended) {
+	if isFirst := s.cause.CompareAndSwap(nil, &cause); isFirst {
+		close(s.requested)
+	}
+
+	// The caller may be the program's input reader. Quit waits for the program, which may be waiting for that
+	// reader, so a direct call could deadlock.
+	go s.program.Quit()
 }
 
 // saveWindowTitle makes the terminal remember its title, and returns the function that restores it.

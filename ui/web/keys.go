@@ -40,20 +40,36 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 
 	r, size := utf8.DecodeRuneInString(key)
 	isCharacter := size > 0 && size == len(key) // and not a name, such as "Dead"
-	switch {
-	case !isCharacter || meta:
+	if !isCharacter || meta {
 		return k, false
-	case ctrl && !alt: // both together are AltGr, which types text
+	}
+
+	// Ctrl or Alt alone makes a shortcut. Both together are AltGr, which types text.
+	switch {
+	case ctrl && !alt:
 		k.Code = unicode.ToLower(r)
 		return k, strings.ContainsRune(ctrlLetters, k.Code)
 	case alt && !ctrl && unicode.IsLetter(r):
 		k.Code = r
 		return k, true
-	case r > unicode.MaxASCII && isLetterKey && len(letter) == 1: // shortcuts work in non-Latin layouts too
-		base := unicode.ToLower(rune(letter[0]))
-		return tea.KeyPressMsg{Code: r, Text: key, Mod: k.Mod & tea.ModShift, BaseCode: base}, true
 	}
-	return tea.KeyPressMsg{Code: r, Text: key}, true
+	return withLatinBaseKey(tea.KeyPressMsg{Code: r, Text: key}, code, shift), true
+}
+
+// withLatinBaseKey makes shortcuts work in non-Latin layouts. If a letter key has typed a non-ASCII character, it
+// adds the key's Latin letter and the state of Shift. For example, "и" on the physical key "KeyB" gets the base 'b'.
+func withLatinBaseKey(typed tea.KeyPressMsg, physicalKey string, shift bool) tea.KeyPressMsg {
+	letter, hasPrefix := strings.CutPrefix(physicalKey, "Key")
+	isLetterKey := hasPrefix && len(letter) == 1
+	if !isLetterKey || typed.Code <= unicode.MaxASCII {
+		return typed
+	}
+
+	typed.BaseCode = unicode.ToLower(rune(letter[0]))
+	if shift {
+		typed.Mod = tea.ModShift
+	}
+	return typed
 }
 
 // resolveAltKey decides whether Alt with a letter key is a shortcut or types a symbol. On a Mac, Alt changes the
