@@ -24,38 +24,50 @@ func (m member) explainAppend(client engine.NodeID, r record, fx *engine.Effects
 	fx.Why("append", r.value, strconv.Itoa(len(m.log)), r.String(), string(client), remark)
 }
 
-// explainPosition narrates what the leader has learned from a follower's fetch or ack, and which records the
-// follower lacks.
-func (m member) explainPosition(from engine.NodeID, b position, fx *engine.Effects) {
+// explainPosition narrates that a follower has reported the end of its log to the leader m, in a fetch or an ack.
+// For example: "R1 hears that R2 has everything up to pear." For a fetch, it also names the records sent in reply.
+func (m member) explainPosition(follower engine.NodeID, report position, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
 
-	rule := "count-position"
-	if b.ack {
-		rule = "count-ack"
+	captionID := "count-position" // for a fetch
+	if report.ack {
+		captionID = "count-ack"
 	}
-	reply := "no new records"
-	if b.end < len(m.log) {
-		reply = m.log[b.end:].describe()
+
+	followerLogEnd := strconv.Itoa(report.end)
+	leaderLogEnd := strconv.Itoa(len(m.log))
+	copiedRecords := m.log[:report.end].describeExtent() // "everything up to pear"
+	stillWaitingRemark := m.uncommittedRemark()          // " R1 still waits for R3 to acknowledge tea."
+	missingRecords := "no new records"
+	if report.end < len(m.log) {
+		missingRecords = m.log[report.end:].describe()
 	}
-	fx.Why(rule, string(from), strconv.Itoa(b.end), strconv.Itoa(len(m.log)), m.log[:b.end].describeExtent(), m.uncommittedRemark(), reply)
+
+	// Both captions take the same arguments, and each uses those that it needs.
+	fx.Why(captionID, string(follower), followerLogEnd, leaderLogEnd, copiedRecords, stillWaitingRemark, missingRecords)
 }
 
-// uncommittedRemark names the followers that hold up the first record that cannot be committed yet.
+// uncommittedRemark returns a sentence about the first record that the leader m cannot commit yet: " R1 still waits
+// for R3 to acknowledge tea." It returns "" if there is no such record.
 func (m member) uncommittedRemark() string {
-	offset := max(m.minLogEnd(), m.committed)
-	if offset >= len(m.log) {
+	// A record can be committed once it is in every in-sync log, so the first blocked record is at the end of
+	// the shortest log. Records that are committed already wait for no follower, so skip those.
+	blockedOffset := max(m.minLogEnd(), m.committed)
+	if blockedOffset >= len(m.log) {
 		return ""
 	}
 
-	var lacking set
-	for _, id := range m.idsOf(m.effectiveISR() &^ m.setOf(m.id)) {
-		if m.logEnds[m.indexOf(id)] <= offset {
-			lacking |= m.setOf(id)
+	var laggingFollowers set // a bit set
+	for _, id := range m.idsOf(m.effectiveISR()) {
+		isFollower := id != m.id
+		reportedLogEnd := m.logEnds[m.indexOf(id)]
+		if isFollower && reportedLogEnd <= blockedOffset {
+			laggingFollowers |= m.setOf(id)
 		}
 	}
-	return m.waitingRemark(lacking, offset)
+	return m.waitingRemark(laggingFollowers, blockedOffset)
 }
 
 // explainInPlaceAck narrates that a member has written the record at offset, and which members have yet to do so.
