@@ -19,23 +19,31 @@ func (o *observer) durableProperty() engine.Property {
 	}, o.checkDurable)
 }
 
-// checkDurable uses the real-time order of operations, not the store's versions, to decide which
-// values may replace an acknowledged one.
+// checkDurable checks that some disk holds each acknowledged value of key, or a later value. "Later" refers to the
+// real-time order of the operations, not to the store's versions. The verdict is zero if nothing is acknowledged yet.
 func (o *observer) checkDurable(w *engine.World, key string) (verdict engine.Verdict) {
-	for _, f := range w.History().First() {
-		switch {
-		case !f.Acknowledged || f.Key != key:
+	// A scenario may declare that an initial value was acknowledged before the run.
+	for _, initial := range w.History().First() {
+		if !initial.Acknowledged || initial.Key != key {
 			continue
-		case !o.startValueSurvives(w, f):
-			return engine.Breaks(fmt.Sprintf("%s %s was acknowledged before the start, but no disk holds it or a later value", f.Key, f.Value))
+		}
+		if !o.startValueSurvives(w, initial) {
+			return engine.Breaks(fmt.Sprintf("%s %s was acknowledged before the start, but no disk holds it or a later value", initial.Key, initial.Value))
 		}
 		verdict = engine.Holds()
 	}
-	k := o.historyOf(w, key)
-	if p := firstPut(k.newest, func(p *ackedPut) bool { return !o.writeSurvives(w, p.Op) }); p != nil {
-		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no disk holds it or a later value%s", p, onItsWay(string(awaitingCopy(w, p)))))
+
+	// puts.newest has each put that was the newest when it was acknowledged. The others need no check, because
+	// a newer put may replace them.
+	puts := o.historyOf(w, key)
+	isLost := func(p *ackedPut) bool { return !o.writeSurvives(w, p.Op) }
+	if lost := firstPut(puts.newest, isLost); lost != nil {
+		recipient := findInFlightRecipient(w, lost)
+		inFlightClause := onItsWay(string(recipient)) // "; a copy is on its way to B", or ""
+		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no disk holds it or a later value%s", lost, inFlightClause))
 	}
-	if len(k.acked) > 0 {
+
+	if len(puts.acked) > 0 {
 		verdict = engine.Holds()
 	}
 	return verdict
@@ -169,24 +177,32 @@ func (o *observer) noSilentLossProperty() engine.Property {
 	}, o.checkNoSilentLoss)
 }
 
-func (o *observer) checkNoSilentLoss(w *engine.World, key string) (verdict engine.Verdict) {
+// checkNoSilentLoss checks that some node holds each acknowledged value of key, unless a client that had seen the
+// value has replaced it. The verdict is zero if there is nothing to check.
+func (o *observer) checkNoSilentLoss(w *engine.World, key string) engine.Verdict {
+	// Last-writer-wins replaces unseen values by design.
 	if o.Scheme == version.LastWriter {
-		return verdict
+		return engine.Verdict{}
 	}
-	verdict = o.checkKeepsStartValues(w, key)
-	if verdict.State == engine.Broken {
-		return verdict
+
+	startVerdict := o.checkKeepsStartValues(w, key)
+	if startVerdict.State == engine.Broken {
+		return startVerdict
 	}
-	k := o.historyOf(w, key)
-	if lost := o.lostPuts(w, key, k); lost != nil {
-		p := lost[0]
+
+	puts := o.historyOf(w, key)
+	if lost := o.lostPuts(w, key, puts); lost != nil {
+		first := lost[0]
+		recipient := findInFlightRecipient(w, first)
+		inFlightClause := onItsWay(string(recipient)) // "; a copy is on its way to B", or ""
 		return engine.Breaks(fmt.Sprintf("%s was acknowledged, but no node holds it%s. No client that had seen %s replaced it",
-			p, onItsWay(string(awaitingCopy(w, p))), p.value()))
+			first, inFlightClause, first.value()))
 	}
-	if len(k.acked) > 0 {
-		verdict = engine.Holds()
+
+	if len(puts.acked) > 0 {
+		return engine.Holds()
 	}
-	return verdict
+	return startVerdict
 }
 
 // lostPuts returns the puts to keep that no node holds.
@@ -199,10 +215,14 @@ func (o *observer) lostPuts(w *engine.World, key string, k *keyHistory) (lost []
 	return lost
 }
 
-// awaitingCopy returns a node to which a copy of a put is in flight, or "".
-func awaitingCopy(w *engine.World, p *ackedPut) engine.NodeID {
+// findInFlightRecipient looks for a message in flight that carries the version written by p, and returns its
+// recipient. It returns "" if there is no such message.
+func findInFlightRecipient(w *engine.World, p *ackedPut) engine.NodeID {
+	key := p.Args[0]
+	hasVersion := func(e entry) bool { return e.key == key && p.isIn(e.object) }
+
 	for _, m := range w.Flight() {
-		if slices.ContainsFunc(entriesToStore(m.Body), func(e entry) bool { return e.key == p.Args[0] && p.isIn(e.object) }) {
+		if slices.ContainsFunc(entriesToStore(m.Body), hasVersion) {
 			return m.To
 		}
 	}

@@ -60,26 +60,29 @@ func recentReadsAndWrites(w *engine.World) (ops []*engine.Op) {
 	return ops
 }
 
-// findBackwardRead returns a surprise if a get lacks a version that an earlier get has returned, or else the
-// zero value. earlier has the other operations on its key.
-func (s *settings) findBackwardRead(w *engine.World, read *engine.Op, earlier []*engine.Op) progress.Surprise {
+// findBackwardRead returns a surprise if the get that has just returned lacks a value that an earlier get saw.
+// Otherwise it returns the zero value. earlierOps holds the previous operations on the same key, newest first.
+func (s *settings) findBackwardRead(w *engine.World, lastGet *engine.Op, earlierOps []*engine.Op) progress.Surprise {
 	const mark = "older read"
-	found := version.ParseObject(s.Scheme, read.Detail)
-	reader := displayName(w, read.Client)
+	result := version.ParseObject(s.Scheme, lastGet.Detail)
+	reader := displayName(w, lastGet.Client)
 
-	// Comparing versions comes first, because it also covers the reads of other clients.
-	if old, value := s.findFresherRead(read, found, earlier); old != nil {
-		reason := explainMissedValue(read, value, earlier)
-		headline := fmt.Sprintf("The read goes back in time: %s gets %s after %s got %s.", reader, listWords(found.Live()), displayName(w, old.Client), value)
+	// First compare the versions that the gets returned. This works across clients, and names the missed value.
+	if fresherGet, missedValue := s.findFresherRead(lastGet, result, earlierOps); fresherGet != nil {
+		headline := fmt.Sprintf("The read goes back in time: %s gets %s after %s got %s.",
+			reader, listWords(result.Live()), displayName(w, fresherGet.Client), missedValue)
+		reason := explainMissedValue(lastGet, missedValue, earlierOps)
 		return progress.Surprise{Mark: mark, Headline: headline, Reason: reason}
 	}
 
-	// Otherwise ask the check of monotonic reads (MR), which compares only one client's reads.
-	for _, p := range w.System().AllProperties() {
-		if p.ID == "MR" && p.OnHistory(w.History()).State == engine.Broken {
+	// Versions cannot always be compared, for example after a delete. The check of monotonic reads needs only
+	// the order of the operations. It judges only the last get of the history, so its verdict is about lastGet.
+	const monotonicReads = "MR"
+	for _, property := range w.System().AllProperties() {
+		if property.ID == monotonicReads && property.OnHistory(w.History()).State == engine.Broken {
 			return progress.Surprise{
 				Mark:     mark,
-				Headline: fmt.Sprintf("The read goes back in time: %s gets %s after a later value.", reader, listWords(found.Live())),
+				Headline: fmt.Sprintf("The read goes back in time: %s gets %s after a later value.", reader, listWords(result.Live())),
 				Reason:   "A get returns what wins among its replies, whatever the client has read before.",
 			}
 		}
@@ -98,26 +101,30 @@ func explainMissedValue(read *engine.Op, value string, earlier []*engine.Op) str
 	return "A get sees only the replicas that answer first, and none of those had " + value + "."
 }
 
-// findFresherRead looks for an earlier get that saw more than read did. For example, c1 got soup, and then read
-// found only the older tea: the results are c1's get and "soup". It returns nil if there is no such get. found is
-// the result of read. earlier is ordered newest first, and only the last get of each client is compared.
-func (s *settings) findFresherRead(read *engine.Op, found version.Object, earlier []*engine.Op) (old *engine.Op, value string) {
-	if s.truncate > 0 || slices.ContainsFunc(earlier, isDelete) {
-		return nil, "" // a truncated vector or a purged tombstone no longer shows what it has replaced
+// findFresherRead looks for an earlier get that saw a value that lastGet has missed. For example, if c1 got soup and
+// lastResult has only the older tea, it returns c1's get and "soup". It returns nil if it finds no such get.
+// earlierOps is ordered newest first, and only the most recent get of each client is compared.
+func (s *settings) findFresherRead(lastGet *engine.Op, lastResult version.Object, earlierOps []*engine.Op) (fresherGet *engine.Op, missedValue string) {
+	// A truncated vector or a purged tombstone no longer shows which values it has replaced.
+	if s.truncate > 0 || slices.ContainsFunc(earlierOps, isDelete) {
+		return nil, ""
 	}
 
-	var compared []engine.NodeID
-	for _, old := range earlier {
-		isEarlierRead := old.Name == "get" && old.Outcome == engine.OK && old.HappensBefore(read)
-		if !isEarlierRead || slices.Contains(compared, old.Client) {
+	var comparedClients []engine.NodeID
+	for _, op := range earlierOps {
+		isEarlierGet := op.Name == "get" && op.Outcome == engine.OK && op.HappensBefore(lastGet)
+		if !isEarlierGet || slices.Contains(comparedClients, op.Client) {
 			continue
 		}
-		compared = append(compared, old.Client)
+		comparedClients = append(comparedClients, op.Client)
 
-		// A merge keeps exactly the old values that found does not supersede.
-		for _, value := range s.Merge(found, version.ParseObject(s.Scheme, old.Detail)).Each() {
-			if value != version.Nothing && !slices.Contains(found.Each(), value) {
-				return old, value
+		// Merging the two results drops the obsolete values. lastGet should have returned all that remain.
+		earlierResult := version.ParseObject(s.Scheme, op.Detail)
+		currentValues := s.Merge(lastResult, earlierResult).Each()
+		returnedValues := lastResult.Each()
+		for _, value := range currentValues {
+			if value != version.Nothing && !slices.Contains(returnedValues, value) {
+				return op, value
 			}
 		}
 	}

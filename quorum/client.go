@@ -173,30 +173,42 @@ func (c client) onGetOK(m getOK, fx *engine.Effects) client {
 	return c.succeed(m.object, "get-done", fx)
 }
 
-// succeed completes the pending call with the returned object and saves its vector as the new
-// causal context.
-func (c client) succeed(o version.Object, rule string, fx *engine.Effects) client {
+// succeed completes the client's pending call with the result from the coordinator. It saves the result for display,
+// and its version vector as the causal context of the next write. captionID narrates the success, as "get-done" does.
+func (c client) succeed(result version.Object, captionID string, fx *engine.Effects) client {
 	key := c.pending.key
-	if fx.Explaining() {
-		fx.Why(rule, key, listWords(o.Live()), string(c.pending.via))
-		c.whyShown(o, fx)
+	values := result.Live() // without tombstones, such as "soup tea"
+	c.lastResult = c.pending.name + " " + key + ": " + values
+
+	// Last-writer-wins orders writes by timestamp alone, so it needs no causal context.
+	needsContext := c.Scheme != version.LastWriter
+	if needsContext {
+		c.contexts = c.contexts.Set(key, result.Clock)
 	}
-	c.lastResult = c.pending.name + " " + key + ": " + o.Live()
-	if c.Scheme != version.LastWriter {
-		if fx.Explaining() {
-			fx.Why("keep-context", key, o.Clock.String())
+
+	if fx.Explaining() {
+		coordinator := string(c.pending.via)
+		fx.Why(captionID, key, listWords(values), coordinator)
+		c.narrateSiblingsOrTombstone(result, fx)
+		if needsContext {
+			fx.Why("keep-context", key, result.Clock.String())
 		}
-		c.contexts = c.contexts.Set(key, o.Clock)
 	}
 	return c.clearPending(fx)
 }
 
-// whyShown explains what a reply carries besides its result: siblings of a write, or a tombstone.
-func (c client) whyShown(o version.Object, fx *engine.Effects) {
-	switch {
-	case c.pending.isWrite() && len(o.Siblings) > 1:
-		fx.Why("reply-has-siblings", c.pending.key, valueList(o))
-	case !c.pending.isWrite() && o.Live() != o.Values():
+// narrateSiblingsOrTombstone adds a caption if the result of a write has siblings, or the result of a read has a
+// tombstone. They matter because the client has now seen them, so its next write is meant to replace them.
+func (c client) narrateSiblingsOrTombstone(result version.Object, fx *engine.Effects) {
+	if c.pending.isWrite() {
+		if len(result.Siblings) > 1 {
+			fx.Why("reply-has-siblings", c.pending.key, valueList(result))
+		}
+		return
+	}
+
+	hasTombstone := result.Live() != result.Values() // Live omits tombstones, and Values includes them
+	if hasTombstone {
 		fx.Why("reply-has-tombstone", c.pending.key)
 	}
 }

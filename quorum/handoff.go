@@ -103,20 +103,25 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 	return r
 }
 
-// storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica. slot says
-// which replica that is, and under which name the hint is stored. The hint is added to op as a durable ack.
-func (r replica) storeHint(op *operation, slot ring.Seat, now int64, fx *engine.Effects) replica {
-	hint := entry{key: op.key, seat: slot.Name, since: now, object: op.object}
-	before := r.store.lookup(hint.key, hint.seat)
+// storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica, and adds an
+// ack for the hint to op. A seat is an entry of the key's preference list. hintSeat is the entry in which the
+// coordinator substitutes for that replica, and has a name such as "hint for dev2".
+func (r replica) storeHint(op *operation, hintSeat ring.Seat, now int64, fx *engine.Effects) replica {
+	// The seat's name keeps the hint apart from the coordinator's own copy of the key.
+	hint := entry{key: op.key, seat: hintSeat.Name, since: now, object: op.object}
+	before := r.store.lookup(op.key, hintSeat.Name)
 	r = r.storeVersion(hint, storeNarration{isSilent: true}, fx)
-	after := r.store.lookup(hint.key, hint.seat)
+	after := r.store.lookup(op.key, hintSeat.Name)
 
 	// Record a new or changed hint for the history chart.
 	if fx.Explaining() && !after.Equal(before) {
-		fx.Because(storedHint{request: op.id, owner: slot.For, object: after})
+		fx.Because(storedHint{request: op.id, owner: hintSeat.For, object: after})
 	}
 
-	op.responses = op.responses.addOnce(response{from: r.id, seat: hint.seat, durable: true})
+	// The write waits for an ack from each seat. No put message is sent for a hint, so its final (durable) ack
+	// is added here. The settings decide later whether that ack counts toward the quorum.
+	ack := response{from: r.id, seat: hintSeat.Name, durable: true}
+	op.responses = op.responses.addOnce(ack)
 	return r
 }
 

@@ -157,14 +157,15 @@ func (r replica) onRingUpdate(from engine.NodeID, v view, fx *engine.Effects) re
 	return r.adoptView(v, fx)
 }
 
-// adoptView switches to the ring membership v, if v is newer than the node's own view.
+// adoptView switches to the ring membership v, if v is newer than the node's own view. The keys that the node no
+// longer replicates become hints for their new replicas.
 func (r replica) adoptView(v view, fx *engine.Effects) replica {
 	if v.epoch <= r.view.epoch {
 		fx.Why("old-ring", strconv.Itoa(v.epoch), strconv.Itoa(r.view.epoch))
 		return r
 	}
 
-	before := r
+	oldView := r.view
 	r.view = v
 	fx.Why("new-ring", prose.List(v.members))
 	fx.Fact("ring", strconv.Itoa(v.epoch), spaceList(v.members))
@@ -173,23 +174,29 @@ func (r replica) adoptView(v view, fx *engine.Effects) replica {
 	if !r.transferFirst {
 		return r
 	}
-	return r.convertMovedKeysToHints(before, fx)
+	return r.convertMovedKeysToHints(oldView, fx)
 }
 
-// convertMovedKeysToHints turns the keys that this node no longer replicates into hints, which it will hand off.
-// Dropping them could lose a late write that has reached no other node. before is the node before the ring changed.
-func (r replica) convertMovedKeysToHints(before replica, fx *engine.Effects) replica {
-	for _, e := range before.store.list() {
+// convertMovedKeysToHints runs after the ring has changed from oldView to r.view. It turns the keys that this node no
+// longer replicates into hints, which it will hand off. Dropping them could lose a late write that has reached no
+// other node.
+func (r replica) convertMovedKeysToHints(oldView view, fx *engine.Effects) replica {
+	for _, e := range r.store.list() {
 		hasMoved := e.isOwnCopy() && !r.isReplica(r.id, e.key, r.view)
 		if !hasMoved {
 			continue
 		}
 
-		// One new replica is enough to keep the write from being lost.
-		if successors := before.newReplicas(e.key, r.view); len(successors) > 0 {
-			r = r.dropEntry(e.key, e.seat)
-			r = r.storeVersion(e.asHintFor(successors[0]), storeNarration{isSilent: true}, fx)
+		wasReplica := func(id engine.NodeID) bool { return r.isReplica(id, e.key, oldView) }
+		addedReplicas := slices.DeleteFunc(r.replicasOf(e.key, r.view), wasReplica)
+		if len(addedReplicas) == 0 {
+			continue // no node has taken over the key, so a hint would have no recipient, and the copy stays
 		}
+
+		// A hint for one added replica is enough to keep the write from being lost.
+		hint := e.asHintFor(addedReplicas[0])
+		r = r.dropEntry(e.key, ownCopy)
+		r = r.storeVersion(hint, storeNarration{isSilent: true}, fx)
 	}
 	return r
 }

@@ -134,7 +134,7 @@ func (r replica) restart(fx *engine.Effects) replica {
 }
 
 // ownObject returns the object that the node stores for key as a primary.
-func (r replica) ownObject(key string) version.Object { return r.store.lookup(key, "") }
+func (r replica) ownObject(key string) version.Object { return r.store.lookup(key, ownCopy) }
 
 // ownSeat returns this node's first seat in a preference list.
 func (r replica) ownSeat(list []ring.Seat) (ring.Seat, bool) {

@@ -119,9 +119,10 @@ func (r replica) onReplyBeforeQuorum(i int, reply response, fx *engine.Effects) 
 // that already has the read's result is as good as such an ack.
 func (r replica) onReplyDuringRepair(i int, reply response, fx *engine.Effects) replica {
 	result := r.ops[i].object
-	r.whyTie(result, reply.object, fx) // narrates a tie of their timestamps, if there is one
+	r.narrateTombstoneTie(result, reply.object, fx)
 
-	hasResult := len(responses{reply}.upToDate(r.Scheme, result)) > 0
+	// The reply has the result if merging the result into it changes nothing.
+	hasResult := r.Scheme.Merge(result, reply.object).Equal(reply.object)
 	if !hasResult {
 		fx.Why("reply-lacks", string(reply.from), r.ops[i].id)
 		return r
@@ -174,29 +175,39 @@ func (r replica) failRead(i int, op operation, from engine.NodeID, fx *engine.Ef
 	return r.awaitLateReplies(i, op, "", fx)
 }
 
-// compareDigests completes a read if all digests match the merged object. On a mismatch it requests
-// the full object from each replica that sent a digest.
-func (r replica) compareDigests(i int, op operation, from engine.NodeID, fx *engine.Effects) replica {
-	full := op.responses.fullReplies()
-	object := full.merged(r.Scheme)
-	r.whyTies(full, fx)
-	if len(op.responses.filter(func(x response) bool { return x.digest != "" && x.digest != object.Digest() })) == 0 {
-		r.whyProgress("read-quorum", &op, from, fx)
-		op.object = object
+// compareDigests continues a read that has a quorum of replies, some of which may be digests (hashes) instead of
+// objects. If all digests match the merged objects, the read finishes. Otherwise the senders of the digests are asked
+// for their full objects. op is the updated copy of r.ops[i].
+func (r replica) compareDigests(i int, op operation, lastResponder engine.NodeID, fx *engine.Effects) replica {
+	fullReplies := op.responses.fullReplies()
+	merged := fullReplies.merged(r.Scheme)
+	r.narrateTombstoneTies(fullReplies, fx)
+
+	isMismatch := func(reply response) bool { return reply.digest != "" && reply.digest != merged.Digest() }
+	if !slices.ContainsFunc(op.responses, isMismatch) {
+		r.whyProgress("read-quorum", &op, lastResponder, fx) // narrates that the quorum is complete
+		op.object = merged
 		r.markQuorum(&op, fx)
-		op.responses = op.responses.resolveDigests(object)
+
+		// Read repair compares objects, so replace each digest with the object that it matches.
+		op.responses = op.responses.resolveDigests(merged)
 		return r.finishRead(i, op, fx)
 	}
-	var again []ring.Seat
-	for _, x := range op.responses {
-		if x.digest != "" {
-			again = append(again, op.seatOf(x))
+
+	var digestSenders []ring.Seat // entries of the key's preference list
+	for _, reply := range op.responses {
+		if reply.digest != "" {
+			digestSenders = append(digestSenders, op.seatOf(reply))
 		}
 	}
-	whyDigestsDiffer(op.key, again, object, fx)
-	op.responses, op.needsFull = full, true
-	for _, s := range again {
-		r.sendGet(&op, s, false, fx)
+	narrateDigestMismatch(op.key, digestSenders, merged, fx)
+
+	// A digest does not show which version is newer, so discard the digests and ask again.
+	op.responses = fullReplies
+	op.needsFull = true
+	const wantsDigest = false
+	for _, sender := range digestSenders {
+		r.sendGet(&op, sender, wantsDigest, fx)
 	}
 	return r.updateOp(i, op)
 }

@@ -35,22 +35,31 @@ func (r replica) awaitLateReplies(i int, op operation, from engine.NodeID, fx *e
 	return r.closeOp(i, fx)
 }
 
-// repairStale merges all replies and sends the result to the replicas that replied with less.
+// repairStale performs read repair after the client has been answered. It merges all replies into op.object, and
+// sends that to each replica whose reply differs from it. If all replicas agree on a tombstone, it may purge it.
 func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	op.object = op.responses.merged(r.Scheme)
-	r.whyTies(op.responses, fx)
+	r.narrateTombstoneTies(op.responses, fx)
 
-	stale := op.staleSeats(op.object)
-	if len(stale) == 0 {
-		responders := op.responses.sentenceList()              // "A and B"
-		respondersFromHere := r.seatList(op.responses.seats()) // "B and itself"
-		fx.Why("nothing-to-repair", responders, op.key, respondersFromHere, string(op.client()))
-
-		// A tombstone that every replica has may now be purged.
-		r.reapIfUnanimous(op, fx)
+	if staleReplicas := op.staleSeats(op.object); len(staleReplicas) > 0 {
+		const captionID = "repair-after"
+		r.sendRepairs(op, staleReplicas, captionID, fx)
 		return
 	}
-	r.sendRepairs(op, stale, "repair-after", fx)
+
+	r.narrateNothingToRepair(op, fx)
+	r.reapIfUnanimous(op, fx)
+}
+
+// narrateNothingToRepair adds the caption for a read whose replies all agree: "A has heard from B and itself, and
+// they agree on lunch."
+func (r replica) narrateNothingToRepair(op *operation, fx *engine.Effects) {
+	shownResponders := r.seatList(op.responses.seats()) // "B and itself"
+
+	// Tests check each caption against the run. That check needs real node names, not "itself".
+	checkedResponders := op.responses.sentenceList() // "A and B"
+
+	fx.Why("nothing-to-repair", checkedResponders, op.key, shownResponders, string(op.client()))
 }
 
 func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *engine.Effects) {
@@ -60,14 +69,24 @@ func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *
 	}
 }
 
-// onRepairAck counts the sender as holding the result of a read, if that read still waits for its repairs.
+// onRepairAck handles a replica's ack of a blocking read repair. The replica now holds the result of the read, and
+// the client gets its answer once a quorum does. An ack is ignored if the read no longer waits for repairs.
 func (r replica) onRepairAck(from engine.NodeID, m repairAck, fx *engine.Effects) replica {
 	i := r.findOp(m.id)
 	if i < 0 || r.ops[i].phase != repairing {
 		explainLateResponse(from, m.id, "ack", fx)
 		return r
 	}
-	return r.countRepaired(i, response{from: from, seat: m.seat, object: r.ops[i].object, durable: true}, fx)
+
+	// Count the ack as if the replica had replied to the read with the up-to-date result.
+	readResult := r.ops[i].object
+	reply := response{
+		from:    from,
+		seat:    m.seat, // the entry of the key's preference list for which the sender answers
+		object:  readResult,
+		durable: true, // as in every reply to a read; only writes distinguish memory from disk
+	}
+	return r.countRepaired(i, reply, fx)
 }
 
 // countRepaired counts a replica that has the read's result, and replies to the client once a

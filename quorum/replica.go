@@ -39,18 +39,23 @@ func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) r
 	return r.ackBeforeFlush(from, m, fx)
 }
 
-// onRepairPut stores a read repair. Only blocking read repair needs an ack, because the coordinator then waits
-// for the repair before it answers the client.
-func (r replica) onRepairPut(from engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
+// onRepairPut merges a read repair into the store, records it as a fact, and narrates it. Only blocking read repair
+// needs an ack, because the coordinator then waits for the repair before it answers the client.
+func (r replica) onRepairPut(coordinator engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
 	fx.Fact("repaired", m.key, m.id+" "+m.object.String())
 
+	// A node can store several copies of a key. The message's seat selects one: "" is the node's own copy, and
+	// "for dev2" is the copy that it keeps as a fallback for dev2.
+	repair := entry{key: m.key, seat: m.seat, since: now, object: m.object}
 	before := r.store.lookup(m.key, m.seat)
-	r = r.storeVersion(entry{key: m.key, seat: m.seat, since: now, object: m.object}, storeNarration{}, fx)
+	r = r.storeVersion(repair, storeNarration{isSilent: false}, fx)
 	after := r.store.lookup(m.key, m.seat)
-	narrateRepair(m.key, from, before, after, fx)
+
+	// storeVersion has narrated the merge. Add that it was a read repair.
+	narrateRepair(m.key, coordinator, before, after, fx)
 
 	if isBlocking := r.repair == RepairBefore; isBlocking {
-		fx.Send(from, repairAck{m.id, m.seat})
+		fx.Send(coordinator, repairAck{id: m.id, seat: m.seat})
 	}
 	return r
 }
@@ -69,13 +74,18 @@ func narrateRepair(key string, coordinator engine.NodeID, before, after version.
 }
 
 // onGet sends the coordinator of a read the object that this node stores for the key.
-func (r replica) onGet(from engine.NodeID, m get, fx *engine.Effects) replica {
+func (r replica) onGet(coordinator engine.NodeID, m get, fx *engine.Effects) replica {
+	// A node can store several copies of a key. The message's seat selects one: "" is the node's own copy, and
+	// "for dev2" is the copy that it keeps as a fallback for dev2.
 	held := r.readObject(m.key, m.seat)
-	if fx.Explaining() && from != r.id {
+
+	if fx.Explaining() && coordinator != r.id {
 		reader := parseRequest(m.id).client
-		fx.Why("replica-answers", m.key, held.String(), string(from), string(reader), r.fallbackRemark(m.seat))
+		remark := r.fallbackRemark(seatOwner(m.seat))
+		fx.Why("replica-answers", m.key, held.String(), string(coordinator), string(reader), remark)
 	}
-	fx.Send(from, getReply{m.id, held, m.seat})
+
+	fx.Send(coordinator, getReply{id: m.id, object: held, seat: m.seat})
 	return r
 }
 
@@ -154,42 +164,51 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 	return r.Merge(held, o)
 }
 
-// narrateMerge adds the captions for a replica that had the object held, received incoming, and now has merged.
-func (r replica) narrateMerge(incoming entry, held, merged version.Object, narration storeNarration, fx *engine.Effects) {
+// narrateMerge adds the captions for merging a received entry into the store. The objects held and kept are the
+// replica's copy before and after the merge.
+func (r replica) narrateMerge(arrived entry, held, kept version.Object, narration storeNarration, fx *engine.Effects) {
+	// A caller asks for silence if another caption already describes the outcome.
 	if !narration.isSilent {
-		basis := r.mergeBasis(held, incoming.object)
-		m := merge{key: incoming.key, held: held, arrived: incoming.object, kept: merged, basis: basis}
-		r.narrateMergeOutcome(m, incoming.fieldID(), r.ackRemark(narration), fx)
+		basis := r.mergeBasis(held, arrived.object) // what decided the merge, such as vectors or timestamps
+		m := merge{key: arrived.key, held: held, arrived: arrived.object, kept: kept, basis: basis}
+		entryName := arrived.fieldID()
+		r.narrateMergeOutcome(m, entryName, r.ackRemark(narration), fx)
 	}
 
-	// A silent merge is covered by the caller's caption, but that caption never explains a tie of timestamps.
-	// Ties matter only if the replica compares versions, instead of keeping the last to arrive.
+	// A tie between a tombstone and a value always needs its own caption, whether the merge is silent or not.
+	// A replica that does not compare versions has no ties: it keeps the last version to arrive.
 	if r.compareVersions {
-		r.whyTie(held, incoming.object, fx)
+		r.narrateTombstoneTie(held, arrived.object, fx)
 	}
 }
 
-// narrateMergeOutcome explains which versions a merge has kept, and why. entryName is the name of the stored entry
-// on the screen, and remark is an optional closing sentence.
+// nothingNewCaption is the ID of the caption for a merge that leaves the stored object unchanged, because the
+// received version is a duplicate or an ancestor.
+const nothingNewCaption = "replica-has-it"
+
+// narrateMergeOutcome adds a main caption that says which versions a merge has kept, and then any captions with
+// details. entryName is the name of the stored entry on the screen, and remark is an optional closing sentence.
 func (r replica) narrateMergeOutcome(m merge, entryName, remark string, fx *engine.Effects) {
-	rule := r.storeRule(m.held, m.arrived, m.kept)
+	mainCaption := r.chooseMergeCaption(m.held, m.arrived, m.kept)
 	args := r.mergeCaptionArgs(m, entryName, remark)
-	fx.Why(rule, args...)
-	fx.Because(m) // lets the history chart show the comparison
 
-	// Some outcomes need a further sentence: siblings that share one vector, a version that adds nothing
-	// because it is older (not a duplicate), and a tie that the coordinators' names have broken.
-	r.whySharedVector(m.key, m.held, m.kept, fx)
+	// Why adds the caption. Because attaches the compared versions to it, for the history chart.
+	fx.Why(mainCaption, args...)
+	fx.Because(m)
 
-	addsNothing := rule == "replica-has-it"
+	r.narrateSharedVector(m.key, m.held, m.kept, fx)
+
 	isOlder := len(writersAhead(m.held.Clock, m.arrived.Clock)) > 0
 	isDuplicate := m.held.Has(m.arrived)
 	switch {
-	case addsNothing && isOlder && !isDuplicate:
+	case mainCaption == nothingNewCaption && isOlder && !isDuplicate:
+		// "Nothing new" is reason enough for a duplicate. Here, add "It ignores tea, which is older."
 		fx.Why("replica-older", args...)
+
 	case m.basis == byCoordinator:
-		winner := m.kept.Siblings[0].Dot.Node
-		fx.Why("name-wins-tie", formatTimestamp(m.arrived), string(winner), m.kept.String())
+		// The timestamps were equal, so the names of the two coordinators broke the tie.
+		winningCoordinator := m.kept.Siblings[0].Dot.Node
+		fx.Why("name-wins-tie", formatTimestamp(m.arrived), string(winningCoordinator), m.kept.String())
 	}
 }
 
@@ -225,25 +244,35 @@ func (r replica) mergeCaptionArgs(m merge, entryName, remark string) []string {
 	}
 }
 
-// whyTie explains the merge of a tombstone and a value that have the same timestamp.
-func (s *settings) whyTie(a, b version.Object, fx *engine.Effects) {
-	if !fx.Explaining() || s.Scheme != version.LastWriter || s.timestampBasis(a, b) != byTombstone {
-		return
-	}
-	if a.Tombstone() {
-		a = b
-	}
-	fx.Why("tombstone-wins-tie", strconv.Itoa(a.Stamp()), a.Values())
-}
-
-// whyTies is whyTie for the replies to a read.
-func (s *settings) whyTies(rs responses, fx *engine.Effects) {
+// narrateTombstoneTie adds a caption if a and b are a tombstone and a value, in either order, with the same
+// timestamp. Under last-writer-wins, the tombstone wins such a tie.
+func (s *settings) narrateTombstoneTie(a, b version.Object, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
-	winner := rs.merged(s.Scheme)
-	for _, x := range rs {
-		s.whyTie(winner, x.object, fx)
+	tombstoneWinsTie := s.Scheme == version.LastWriter && s.timestampBasis(a, b) == byTombstone
+	if !tombstoneWinsTie {
+		return
+	}
+
+	loser := a
+	if a.Tombstone() {
+		loser = b
+	}
+	timestamp := strconv.Itoa(loser.Stamp())
+	fx.Why("tombstone-wins-tie", timestamp, loser.Values())
+}
+
+// narrateTombstoneTies adds a caption for each reply to a read whose value loses to a tombstone with the same
+// timestamp.
+func (s *settings) narrateTombstoneTies(replies responses, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	winner := replies.merged(s.Scheme)
+	for _, reply := range replies {
+		s.narrateTombstoneTie(winner, reply.object, fx)
 	}
 }
 
@@ -261,8 +290,9 @@ func formatTimestamp(o version.Object) string {
 	return strconv.Itoa(o.Stamp())
 }
 
-// storeRule returns the ID of the caption in rules.txt that explains how held and incoming became merged.
-func (r replica) storeRule(held, incoming, merged version.Object) string {
+// chooseMergeCaption returns the ID of the caption in rules.txt for a replica that has merged an incoming object with
+// the object that it held.
+func (r replica) chooseMergeCaption(held, incoming, merged version.Object) string {
 	switch {
 	case !r.compareVersions:
 		return "keep-last"
@@ -286,7 +316,7 @@ func (s *settings) lastWriterMergeRule(held, incoming, winner version.Object) st
 
 	switch {
 	case held.Equal(incoming):
-		return "replica-has-it"
+		return nothingNewCaption
 	case held.Empty():
 		return "replica-first"
 	case incomingWon:
@@ -305,7 +335,7 @@ func vectorMergeRule(held, incoming, merged version.Object) string {
 
 	switch {
 	case heldWon:
-		return "replica-has-it"
+		return nothingNewCaption
 	case held.Empty():
 		return "replica-first"
 	case incomingWon && addsSibling(held, incoming):

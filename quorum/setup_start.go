@@ -56,18 +56,21 @@ func startLineIDs(line string, id func(string) string) string {
 // parse builds the initial state from the "start" lines of a scenario, such as "A holds lunch soup". It does not
 // check that the state is reachable, because some scenarios show impossible states.
 func (st *startState) parse(lines []string) error {
+	// The ID of a version depends on the other versions of its key, so a first pass collects them all.
 	st.collectVersions(lines)
+
 	nameToID := func(name string) string { return engine.ID(st.names, name) }
 	for _, line := range lines {
-		// A suffix pins a line of an old recording to the meaning that it had when it was recorded.
-		text, isPinned := strings.CutSuffix(line, asRecorded)
+		// The suffix " (as recorded)" marks a line of an old recording, which must keep its old meaning. For
+		// example, a second "holds" line used to replace the stored version, and is now merged with it.
+		text, isLegacy := strings.CutSuffix(line, asRecorded)
 		words := strings.Fields(startLineIDs(text, nameToID))
-		if problem := st.parseLine(words, isPinned); problem != "" {
+		if problem := st.parseLine(words, isLegacy); problem != "" {
 			return &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s': %s", line, problem)}
 		}
 	}
 
-	// Later writes must not reuse the version numbers (dots) of the initial state.
+	// Later writes must not reuse the version IDs (dots) of the initial state.
 	for _, dot := range st.dots {
 		st.reserveDot(dot)
 	}
@@ -75,10 +78,11 @@ func (st *startState) parse(lines []string) error {
 	// The chart of version ancestry begins with the initial versions.
 	st.observeStart(st.written)
 
-	// The grace period of an initial tombstone begins with the run. The engine starts all clocks one tick
-	// before the highest initial timestamp.
+	// If tombstones are purged some time after they were stored, treat the initial entries as stored at the
+	// start of the run. The engine starts all clocks one tick before the highest timestamp in the lines.
 	if st.reap == ReapAfterTime {
-		initialClock := max(0, st.startTimestamp-1)
+		highestTimestamp := st.startTimestamp
+		initialClock := max(0, highestTimestamp-1)
 		st.setStoredSince(int64(initialClock))
 	}
 	return nil
@@ -136,8 +140,8 @@ func (st *startState) setStoredSince(now int64) {
 }
 
 // parseLine applies a line "NODE holds KEY VERSIONS", "NODE suspects NODES" or "CLIENT saw KEY VECTOR". It returns
-// an error message, or "". isPinned is true for a line from an old recording, which is read as it was then.
-func (st *startState) parseLine(words []string, isPinned bool) (problem string) {
+// an error message, or "". isLegacy is true for a line from an old recording, which keeps its old meaning.
+func (st *startState) parseLine(words []string, isLegacy bool) (problem string) {
 	if len(words) < 3 {
 		return "expected " + startLineHelp
 	}
@@ -155,11 +159,11 @@ func (st *startState) parseLine(words []string, isPinned bool) (problem string) 
 	case !isReplica && !isClient:
 		return "there is no node '" + words[0] + "'; expected " + startLineHelp
 	case isReplica && verb == "holds" && versions != "":
-		return st.addVersions(replicaIndex, key, versions, isPinned)
+		return st.addVersions(replicaIndex, key, versions, isLegacy)
 	case isReplica && verb == "suspects":
 		return st.addSuspects(&st.replicas[replicaIndex], words[2:])
 	case isClient && verb == "saw" && versions != "":
-		return st.addContext(&st.clients[clientIndex], key, versions, isPinned)
+		return st.addContext(&st.clients[clientIndex], key, versions, isLegacy)
 	}
 	return "expected " + startLineHelp
 }
@@ -193,54 +197,76 @@ func (st *startState) addSuspects(r *replica, names []string) (problem string) {
 	return ""
 }
 
-// addContext gives a client a causal context for a key. A pinned line comes from an old recording, and is
-// read without validation, as it was then.
-func (st *startState) addContext(c *client, key, text string, isPinned bool) (problem string) {
-	clock, problem := st.parseContext(text)
-	if isPinned {
-		clock = version.ParseVector(text)
-	} else if problem != "" {
-		return problem
+// addContext applies a start line such as "c1 saw lunch [0 1 0]": the vector becomes the client's causal context for
+// the key. It returns an error message, or "". isLegacy is true if the line comes from an old recording.
+func (st *startState) addContext(c *client, key, vectorText string, isLegacy bool) (problem string) {
+	var context version.Vector
+	if isLegacy {
+		// Old releases skipped malformed counters, and their recordings must still replay.
+		context = version.ParseVector(vectorText)
+	} else {
+		context, problem = st.parseContext(vectorText)
+		if problem != "" {
+			return problem
+		}
 	}
+	c.contexts = c.contexts.Set(key, context)
 
-	c.contexts = c.contexts.Set(key, clock)
-	for _, dot := range clock {
+	// Each counter (dot) of the vector identifies a past write. Collect them, so that no new write reuses one.
+	for _, dot := range context {
 		st.dots = append(st.dots, keyDot{key, dot})
 	}
 	return ""
 }
 
-// addVersions merges the versions of a line into what replica i holds, or with isPinned replaces that.
-func (st *startState) addVersions(i int, key, text string, isPinned bool) (problem string) {
+// addVersions applies a start line such as "A holds lunch soup [1 0]": it merges the versions in text into the
+// replica's copy of the key. It returns an error message, or "". isLegacy is true for a line from an old recording,
+// which replaces the copy instead.
+func (st *startState) addVersions(replicaIndex int, key, text string, isLegacy bool) (problem string) {
 	versions, problem := st.parseVersions(text)
 	for _, v := range versions {
-		problem = cmp.Or(problem, st.assignDot(key, v))
+		problem = cmp.Or(problem, st.assignDot(key, v)) // a dot is the ID of the write that created v
 	}
 	if problem != "" {
 		return problem
 	}
-	o, problem := st.combine(versions)
-	held := st.replicas[i].ownObject(key)
-	stored := st.Merge(held, o)
-	switch {
-	case problem != "":
+
+	// Several versions on one line become the siblings of one object.
+	declared, problem := st.combine(versions)
+	if problem != "" {
 		return problem
-	case isPinned:
-		stored = o
-	case !stored.Has(o):
-		return "the node already holds " + st.formatObject(nil, key, held) + ", and would drop this version; expected a concurrent or a newer one"
 	}
-	for _, v := range versions {
-		own := v.Object
-		if v.isStarred { // its context ends before the first sibling of its coordinator
-			own.Siblings = o.Siblings
-		}
-		for _, x := range v.Siblings {
-			st.written = append(st.written, startVersion(entry{key: key, object: own}, x))
+
+	toStore := declared
+	if !isLegacy {
+		held := st.replicas[replicaIndex].ownObject(key)
+		toStore = st.Merge(held, declared)
+		if !toStore.Has(declared) {
+			heldText := st.formatObject(nil, key, held) // nil, because no World exists yet
+			return "the node already holds " + heldText + ", and would drop this version; expected a concurrent or a newer one"
 		}
 	}
-	st.addObject(i, key, o, stored)
+
+	st.recordAncestry(key, versions, declared.Siblings)
+	st.addObject(replicaIndex, key, declared, toStore)
 	return ""
+}
+
+// recordAncestry adds the versions of one start line to st.written, for the chart of which version replaced which.
+// allSiblings holds the values of the whole line.
+func (st *startState) recordAncestry(key string, versions []typedVersion, allSiblings []version.Sibling) {
+	for _, v := range versions {
+		// startVersion assumes that a version has seen every write in its vector, except for its siblings. In
+		// "a [1 0] and b [2* 0]", the star says that b has not seen a, so a must be listed as a sibling of b.
+		stored := entry{key: key, object: v.Object}
+		if v.isStarred {
+			stored.object.Siblings = allSiblings
+		}
+
+		for _, sibling := range v.Siblings {
+			st.written = append(st.written, startVersion(stored, sibling))
+		}
+	}
 }
 
 // addObject puts stored on the disk of replica i, and records the writes in the vector of o as made

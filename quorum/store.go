@@ -17,12 +17,15 @@ type entry struct {
 	object version.Object
 }
 
+// ownCopy is the seat name of a node's regular copy of a key, as opposed to a copy that it keeps for another node.
+const ownCopy = ""
+
 // fieldID returns the entry's name on screen and in expressions.
 func (e entry) fieldID() string { return joinWords(e.key, e.seat) }
 
 // isOwnCopy reports whether e is the node's regular copy of its key. Any further copy, such as a hint, is stored
 // under a seat name like "for dev2".
-func (e entry) isOwnCopy() bool { return e.seat == "" }
+func (e entry) isOwnCopy() bool { return e.seat == ownCopy }
 
 // isHint reports whether the node stores e on behalf of another node, its owner.
 func (e entry) isHint() bool { return e.owner != "" }

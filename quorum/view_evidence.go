@@ -55,18 +55,29 @@ func (s *settings) timestampBasis(a, b version.Object) basis {
 	return byCoordinator
 }
 
-// ownMerge returns what a coordinator decides for its own copy when a put turns held into o.
-func (r replica) ownMerge(m clientPut, held, o version.Object) merge {
-	at := r.writerDot(m)
-	alone := r.Write(version.Object{}, m.context, at, m.value, r.issued).Truncate(r.truncate, at.Node)
-	x := merge{key: m.key, held: held, arrived: alone, kept: r.reconcile(held, o)}
+// describePutAsMerge describes a put at its coordinator as if the new version had arrived from another node. The
+// history chart can then show it like any other merge. held is the coordinator's object before the put, and created
+// is the object that the put has produced.
+func (r replica) describePutAsMerge(m clientPut, held, created version.Object) merge {
+	// The created object may include old siblings. Repeat the write on an empty object to get the new version alone.
+	writer := r.writerDot(m)
+	timestamp := r.issued
+	newVersion := r.Write(version.Object{}, m.context, writer, m.value, timestamp)
+	newVersion = newVersion.Truncate(r.truncate, writer.Node)
+
+	hasReplicaCounters := r.Counts()              // the vectors have a counter per replica
+	keepsOnlyLatest := r.Scheme == version.Latest // of concurrent values, only the latest timestamp survives
+	isConcurrent := !m.context.Descends(held.Clock)
+
+	decidedBy := byVectors
 	switch {
-	case !r.Counts():
-		x.basis = r.mergeBasis(held, o)
-	case r.Scheme == version.Latest && (!m.context.Descends(held.Clock) || r.decidedByTime(held, o)):
-		x.basis = r.timestampBasis(held, alone)
+	case !hasReplicaCounters:
+		// Such a scheme creates a version without looking at the held object, so an ordinary merge decides.
+		decidedBy = r.mergeBasis(held, created)
+	case keepsOnlyLatest && (isConcurrent || r.decidedByTime(held, created)):
+		decidedBy = r.timestampBasis(held, newVersion)
 	}
-	return x
+	return merge{key: m.key, held: held, arrived: newVersion, kept: r.reconcile(held, created), basis: decidedBy}
 }
 
 // storedHint is what a coordinator keeps of a request for a replica that it suspects.

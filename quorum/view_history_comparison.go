@@ -272,17 +272,27 @@ func (c *keyChart) describeKeepingBoth(choice *comparison, held, arrived compare
 	return c.name(choice.by) + " cannot tell, and keeps both."
 }
 
-// areVisiblyConcurrent reports whether two versions are concurrent, and their vectors in the chart do not
-// contradict that.
+// areVisiblyConcurrent reports whether a caption may call two versions concurrent. They must really be concurrent,
+// and the vectors that the chart shows must not suggest that one version is newer.
 func areVisiblyConcurrent(a, b comparedVersion) bool {
 	if !areConcurrent(a.writtenVersion, b.writtenVersion) {
 		return false
 	}
 
-	eachIsAhead := a.clock.Concurrent(b.clock)       // as with [1 0] and [0 1]
-	hasMarkedGap := a.skipsWrite() || b.skipsWrite() // the star in [2* 0] says that it does not include [1 0]
-	hasSharedVector := a.isShared || b.isShared      // one vector for several siblings implies no order for each
-	return eachIsAhead || hasMarkedGap || hasSharedVector
+	// Usually each vector is ahead in some counter, as with [1 0] and [0 1].
+	if a.clock.Concurrent(b.clock) {
+		return true
+	}
+
+	// [2 0] looks newer than [1 0]. But if write 2 was made without seeing write 1, the chart shows it with a
+	// star, as [2* 0], which tells the user that the higher counter implies no order.
+	if a.skipsWrite() || b.skipsWrite() {
+		return true
+	}
+
+	// Some stores keep one shared vector for all siblings. A higher counter in it may come from another
+	// sibling, so it does not suggest that this version is newer either.
+	return a.isShared || b.isShared
 }
 
 // describeWinner says why a version has won a merge that vectors did not decide, or else returns "".

@@ -131,17 +131,27 @@ func (c *keyChart) listOverlapArrows(rows []engine.NodeID, columns []*requestRec
 	return arrows
 }
 
-// addOverlapNotes sets the chart's notes: whether a replica has deviated from the protocol, and where the quorums of
-// a write and a later read overlap. columns holds the request of each column.
+// addOverlapNotes sets the notes below the table of requests. The first says how a replica has broken the protocol,
+// if one has. The last says where the quorums of a write and a later read overlap. columns holds the request of each
+// column of the table.
 func (c *keyChart) addOverlapNotes(out *chart.Chart, columns []*requestRecord, write, read *requestRecord) {
 	overlapNote := c.explainRead(write, read)
 	out.Notes = append(c.noteDeviation(), overlapNote...)
-
-	// The note would mislead if a narrow table dropped either column, so Argued ties it to both. That is
-	// unnecessary for a stale read, whose columns are the last to be dropped.
-	if overlapNote != nil && !read.isStaleRead() {
-		out.Table.Argued = []int{slices.Index(columns, write), slices.Index(columns, read)}
+	if overlapNote == nil {
+		return
 	}
+
+	// A narrow screen hides columns of low priority. A stale read and its write have the top priority, so their
+	// note can always be shown.
+	if read.isStaleRead() {
+		return
+	}
+
+	// Otherwise the note might describe a column that the user cannot see. The view prevents that: it omits the
+	// last note if any column listed in Argued is hidden.
+	writeColumn := slices.Index(columns, write)
+	readColumn := slices.Index(columns, read)
+	out.Table.Argued = []int{writeColumn, readColumn}
 }
 
 // addReadVerdict sets the chart's verdict on whether a read has found the write before it. If the read allows no

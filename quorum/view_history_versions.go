@@ -100,50 +100,54 @@ func (c *keyChart) listVectorForms(v *writtenVersion) (forms chart.Forms) {
 // history no longer keeps the request.
 func (c *keyChart) findRequestOf(v *writtenVersion) *requestRecord { return c.find(v.op) }
 
-// addFate labels a version's box in the graph with what has become of it, such as "lost" or "at A, B". The value of
-// a superseded version loses its filled background.
-func (c *keyChart) addFate(node *chart.Version, v *writtenVersion) {
-	const unfilled = chart.Strong
+// addFate labels the box of version v in the graph with what has become of it, such as "lost" or "at A, B". It dims
+// the box if the version is obsolete. A lost version is not dimmed, because it should still exist.
+func (c *keyChart) addFate(box *chart.Version, v *writtenVersion) {
+	const unfilled = chart.Strong // the usual style of a value, without its background
 	holders := strings.Join(prose.FormatEach(c.holders(v), c.name), ", ")
 	isStored := holders != ""
-	isLost := c.isLost(v)
-	isOnlyInFlight := isLost && awaitingCopy(c.w, c.lostPut(v)) != ""
-	isReplaced := c.isReplaced(v)
+	isReplaced := c.isReplaced(v) // a client has seen v and written over it
+	missingPut := c.lostPut(v)    // not nil if v was acknowledged and should be stored, but is on no node
 
-	node.IsLive = !isReplaced
+	box.IsLive = !isReplaced // false dims the frame
 	switch {
-	case isOnlyInFlight:
-		node.Fate = chart.Say(c.lossTone(), "only in flight")
-	case isLost:
-		node.Value = chart.Span{Text: "✗ " + v.value, Style: c.lossTone() | chart.Filled}
-		node.Fate = chart.Say(c.lossTone(), "lost")
+	case missingPut != nil:
+		// A message that carries the version may still save it.
+		if recipient := findInFlightRecipient(c.w, missingPut); recipient != "" {
+			box.Fate = chart.Say(c.lossTone(), "only in flight")
+		} else {
+			box.Value = chart.Span{Text: "✗ " + v.value, Style: c.lossTone() | chart.Filled}
+			box.Fate = chart.Say(c.lossTone(), "lost")
+		}
 
 	case isReplaced && isStored:
-		node.Value.Style = unfilled
-		node.Fate = chart.Say(chart.Plain, "still at "+holders)
+		box.Value.Style = unfilled
+		box.Fate = chart.Say(chart.Plain, "still at "+holders)
 	case isReplaced:
-		node.Value.Style = unfilled
-		node.Fate = chart.Say(chart.Faint, "replaced")
-
+		box.Value.Style = unfilled
+		box.Fate = chart.Say(chart.Faint, "replaced")
 	case isStored:
-		node.Fate = chart.Say(chart.Plain, "at "+holders)
-	case c.hasLostToLastWriter(v):
-		node.IsLive = false
-		node.Value.Style = unfilled
-		node.Fate = chart.Say(chart.Faint, "overwritten")
-	default:
-		node.Fate = chart.Say(chart.Faint, "on no node")
+		box.Fate = chart.Say(chart.Plain, "at "+holders)
+
+	case c.isOverwrittenByTimestamp(v):
+		// Under last-writer-wins, a write makes v obsolete even if its client has never seen v.
+		box.IsLive = false
+		box.Value.Style = unfilled
+		box.Fate = chart.Say(chart.Faint, "overwritten")
+
+	default: // for example, a new write that has not reached a replica yet
+		box.Fate = chart.Say(chart.Faint, "on no node")
 	}
 
 	// If the user has made a replica drop this version against the rules, point that out.
 	if deviation := c.deviated; deviation != nil && deviation.victim() == v {
 		const fullDetail = 0
-		node.Fate = node.Fate.With(c.DeviationMark(string(deviation.by), fullDetail))
+		box.Fate = box.Fate.With(c.DeviationMark(string(deviation.by), fullDetail))
 	}
 }
 
-// hasLostToLastWriter reports whether a replica has dropped v in favour of another write under last-writer-wins.
-func (c *keyChart) hasLostToLastWriter(v *writtenVersion) bool {
+// isOverwrittenByTimestamp reports whether a replica has dropped v in favour of another write under last-writer-wins.
+func (c *keyChart) isOverwrittenByTimestamp(v *writtenVersion) bool {
 	if c.Scheme != version.LastWriter {
 		return false
 	}
@@ -244,7 +248,7 @@ func (c *keyChart) describeLoss(v *writtenVersion) chart.Forms {
 	short := v.value + " is lost."
 
 	// A message in flight may still save the version.
-	if receiver := awaitingCopy(c.w, c.lostPut(v)); receiver != "" {
+	if receiver := findInFlightRecipient(c.w, c.lostPut(v)); receiver != "" {
 		long = fact + onItsWay(c.name(receiver)) + "."
 		short = v.value + " is only in flight."
 	}

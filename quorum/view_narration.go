@@ -47,24 +47,27 @@ func (r replica) ackRemark(n storeNarration) string {
 	return " " + string(r.id) + " acks " + string(parseRequest(n.requestID).client) + "'s write to its coordinator, " + string(n.coordinator) + "."
 }
 
-// whyCreated narrates that a coordinator has applied the put m to its stored entry, and sends the created object to
-// the given replicas.
-func (r replica) whyCreated(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64, fx *engine.Effects) {
+// narrateNewVersion adds the captions for a coordinator that has created an object from the client's put m. stored is
+// the coordinator's entry before the put. The main caption also names the replicas that will receive the object.
+func (r replica) narrateNewVersion(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64, fx *engine.Effects) {
 	onlyErases := m.value == version.Deleted && !r.tombstones // such a delete stores no new version
 	if !fx.Explaining() || onlyErases {
 		return
 	}
 
-	// If the new vector is shown with a star, as in [2* 0], explain that first.
-	r.whyDotted(m, created, fx)
+	// If the new vector is shown with a star, as in [2* 0], explain that notation first.
+	r.narrateStarredCounter(m, created, fx)
 
+	// Why adds the main caption. Because attaches the old and the new version to it, for the history chart.
 	previous := stored.object
-	rule := r.writeRule(m, previous, created)
-	fx.Why(rule, r.writeCaptionArgs(m, stored, created, replicas, now)...)
-	fx.Because(r.ownMerge(m, previous, created)) // lets the history chart compare the two versions
+	mainCaption := r.chooseNewVersionCaption(m, previous, created)
+	args := r.newVersionCaptionArgs(m, stored, created, replicas, now)
+	fx.Why(mainCaption, args...)
+	fx.Because(r.describePutAsMerge(m, previous, created))
 
-	// Add a sentence if the put has created siblings that share one vector, or has resolved siblings.
-	r.whySharedVector(m.key, previous, created, fx)
+	r.narrateSharedVector(m.key, previous, created, fx)
+
+	// Point out that the client has resolved a conflict.
 	clientSawAll := m.context.Descends(previous.Clock)
 	resolvesSiblings := clientSawAll && len(previous.Siblings) > 1 && len(created.Siblings) == 1
 	if resolvesSiblings {
@@ -72,9 +75,9 @@ func (r replica) whyCreated(m clientPut, stored entry, created version.Object, r
 	}
 }
 
-// writeCaptionArgs returns the values for the numbered placeholders that all captions of a new version share in
+// newVersionCaptionArgs returns the values for the numbered placeholders that all captions of a new version share in
 // rules.txt. Each caption uses a few, as in "{node} adds {2} as a sibling. Its version of {8} is now {3}{9}."
-func (r replica) writeCaptionArgs(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64) []string {
+func (r replica) newVersionCaptionArgs(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64) []string {
 	previous := stored.object
 	unseenByClient := writersAhead(r.untruncatedClock(previous), m.context)
 
@@ -107,44 +110,61 @@ func (r replica) untruncatedClock(o version.Object) version.Vector {
 	return clock
 }
 
-// whyDotted explains the new sibling of o if no plain vector describes it.
-func (r replica) whyDotted(m clientPut, o version.Object, fx *engine.Effects) {
-	count := o.Clock.At(r.id)
-	if r.Scheme == version.Dotted && r.tellsSiblingsApart() && len(o.Siblings) > 1 && m.context.At(r.id) < count-1 {
-		fx.Why("dotted-sibling", m.key, m.value, string(r.id), strconv.Itoa(count), o.String())
+// narrateStarredCounter adds a caption if the version created by the put m is shown with a star. For example, [2* 0]
+// is the coordinator's second write, from a client that had not seen the first. A plain [2 0] would claim to replace
+// the first write.
+func (r replica) narrateStarredCounter(m clientPut, created version.Object, fx *engine.Effects) {
+	writeNumber := created.Clock.At(r.id)
+	missedPreviousWrite := m.context.At(r.id) < writeNumber-1
+
+	// Only dotted version vectors can express such a gap, and only if each sibling is shown with its own vector.
+	showsStars := r.Scheme == version.Dotted && r.tellsSiblingsApart()
+	if showsStars && len(created.Siblings) > 1 && missedPreviousWrite {
+		fx.Why("dotted-sibling", m.key, m.value, string(r.id), strconv.Itoa(writeNumber), created.String())
 	}
 }
 
-// whySharedVector explains, when next has the first siblings, that they have no vectors of their own.
-func (r replica) whySharedVector(key string, held, next version.Object, fx *engine.Effects) {
-	if !r.tellsSiblingsApart() && len(held.Siblings) == 1 && len(next.Siblings) > 1 {
-		fx.Why("shared-vector", key, next.Clock.String(), valueList(next))
+// narrateSharedVector adds a caption when a single value gains siblings in a store that keeps one version vector for
+// all of them: "A stores one vector for soup and tea: [1 1]."
+func (r replica) narrateSharedVector(key string, before, after version.Object, fx *engine.Effects) {
+	sharesVector := !r.tellsSiblingsApart()
+	gainsSiblings := len(before.Siblings) == 1 && len(after.Siblings) > 1
+	if sharesVector && gainsSiblings {
+		fx.Why("shared-vector", key, after.Clock.String(), valueList(after))
 	}
 }
 
-// writeRule returns the rule that narrates the creation of a version.
-func (r replica) writeRule(m clientPut, held, object version.Object) string {
+// chooseNewVersionCaption returns the ID of the caption in rules.txt for a coordinator that has applied the put m to
+// the object that it held, and so created a new object.
+func (r replica) chooseNewVersionCaption(m clientPut, held, created version.Object) string {
+	isDelete := m.value == version.Deleted
+	keepsOnlyLatest := r.Scheme == version.Latest // of concurrent values, only the latest timestamp survives
+	isConcurrent := !m.context.Descends(held.Clock)
+
 	switch {
-	case r.Scheme == version.Latest && object.Values() != m.value:
-		return "new-earlier"
-	case m.value == version.Deleted && !object.Tombstone():
-		return "new-tombstone-sibling"
-	case m.value == version.Deleted:
+	case keepsOnlyLatest && created.Values() != m.value:
+		return "new-earlier" // the put has lost to the timestamp of the held value
+
+	case isDelete && !created.Tombstone():
+		return "new-tombstone-sibling" // a concurrent value survives the delete
+	case isDelete:
 		return "new-tombstone"
+
 	case r.Scheme == version.LastWriter:
 		return "new-timestamp"
 	case r.Scheme == version.Clients:
-		return "new-of-client"
-	case r.Scheme == version.Latest && !m.context.Descends(held.Clock):
-		return "new-later"
+		return "new-of-client" // the vector has a counter per client
+	case keepsOnlyLatest && isConcurrent:
+		return "new-later" // the put has won by its timestamp
+
 	case held.Empty():
 		return "new-version"
-	case len(object.Siblings) > 1:
+	case len(created.Siblings) > 1:
 		return "new-sibling"
-	case !object.Clock.Descends(held.Clock):
-		return "new-truncated"
+	case !created.Clock.Descends(held.Clock):
+		return "new-truncated" // the vector was too long, and has lost a counter
 	}
-	return "new-version-over"
+	return "new-version-over" // the put replaces the held value
 }
 
 // whySiblingLimit explains a rule about an object with more siblings than a limit.
@@ -209,9 +229,11 @@ func (r replica) whyKeyDiffers(key string, peer engine.NodeID, theirs []merkle.K
 	fx.Why("key-differs", key, string(peer), own.String(), reason)
 }
 
-func whyDigestsDiffer(key string, asked []ring.Seat, o version.Object, fx *engine.Effects) {
+// narrateDigestMismatch adds the caption for a read in which a digest does not match the merged replies, so that the
+// coordinator asks the senders of the digests for their full objects.
+func narrateDigestMismatch(key string, digestSenders []ring.Seat, merged version.Object, fx *engine.Effects) {
 	if fx.Explaining() {
-		fx.Why("digests-differ", key, prose.List(nodesOf(asked)), o.Digest())
+		fx.Why("digests-differ", key, prose.List(nodesOf(digestSenders)), merged.Digest())
 	}
 }
 

@@ -131,13 +131,13 @@ func (s *settings) missingQuorum(w *engine.World, v view, write, read operation)
 	return []engine.Status{item}
 }
 
-// differingKey returns a stored key whose replicas do not all hold the same object, or "". It prefers
-// the key in use.
+// differingKey returns a stored key whose replicas do not all hold the same object, or "". If there are several, it
+// returns the key inUse if that is among them, and otherwise the first that it finds.
 func (s *settings) differingKey(w *engine.World, v view, inUse string) (differing string) {
 	for _, id := range s.shape.Nodes {
 		for _, e := range w.Node(id).(replica).store.list() {
 			isWorthChecking := differing == "" || e.key == inUse
-			if isWorthChecking && s.doReplicasDiffer(w, v, id, e) {
+			if isWorthChecking && s.doReplicasDiffer(w, v, e.key) {
 				differing = e.key
 			}
 		}
@@ -145,20 +145,17 @@ func (s *settings) differingKey(w *engine.World, v view, inUse string) (differin
 	return differing
 }
 
-// doReplicasDiffer reports whether the replicas disagree on the key of an entry that holder stores.
-func (s *settings) doReplicasDiffer(w *engine.World, v view, holder engine.NodeID, e entry) (differ bool) {
-	replicas := s.replicasOf(e.key, v)
-	copyAt := func(id engine.NodeID) version.Object { return w.Node(id).(replica).ownObject(e.key) }
+// doReplicasDiffer reports whether the replicas of key in the ring membership v store different objects for it.
+// Hints that they keep for other nodes are ignored.
+func (s *settings) doReplicasDiffer(w *engine.World, v view, key string) bool {
+	replicas := s.replicasOf(key, v)
+	copyAt := func(id engine.NodeID) version.Object { return w.Node(id).(replica).ownObject(key) }
 
-	// All copies are compared with one of them. The entry saves a lookup, if it is a replica's own copy.
-	reference := e.object
-	if isReplicaCopy := e.isOwnCopy() && slices.Contains(replicas, holder); !isReplicaCopy {
-		reference = copyAt(replicas[0])
-	}
-	for _, id := range replicas {
-		if !copyAt(id).Equal(reference) {
-			differ = true
+	firstCopy := copyAt(replicas[0])
+	for _, id := range replicas[1:] {
+		if !copyAt(id).Equal(firstCopy) {
+			return true
 		}
 	}
-	return differ
+	return false
 }

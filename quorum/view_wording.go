@@ -78,14 +78,13 @@ func (r replica) raisedTimestampRemark(now int64) string {
 	return " " + string(r.id) + " raises it to " + strconv.Itoa(r.issued) + ", to stay above its earlier timestamps and the initial data."
 }
 
-// fallbackRemark returns "E is asked as a fallback for B. " if seat, the node's place in the preference list,
-// belongs to another replica. Otherwise it returns "".
-func (r replica) fallbackRemark(seat string) string {
-	owner := seatOwner(seat)
-	if owner == "" {
+// fallbackRemark returns a sentence for a node that answers in place of an unreachable replica: "E is asked as a
+// fallback for B. " If the node answers for itself, replacedNode is "" and so is the result.
+func (r replica) fallbackRemark(replacedNode engine.NodeID) string {
+	if replacedNode == "" {
 		return ""
 	}
-	return string(r.id) + " is asked as a fallback for " + string(owner) + ". "
+	return string(r.id) + " is asked as a fallback for " + string(replacedNode) + ". "
 }
 
 // seatName returns "dev2", or "dev5 (for dev2)" for a seat that has a name.

@@ -41,27 +41,41 @@ func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica
 	return r.storeInitialHints(op.id, now, fx)
 }
 
-// newVersion creates the object that a put writes. tooMany reports that the write must be refused
-// for having too many siblings.
-func (r replica) newVersion(m clientPut, seats []ring.Seat, now int64, fx *engine.Effects) (next replica, o version.Object, tooMany bool) {
+// newVersion creates and narrates the object that the coordinator r will send to the given replicas for the put m.
+// It does not store the object: next differs from r only in the last timestamp issued. If tooManySiblings is true,
+// the caller must refuse the write.
+func (r replica) newVersion(m clientPut, replicas []ring.Seat, now int64, fx *engine.Effects) (next replica, created version.Object, tooManySiblings bool) {
 	r = r.issueTimestamp(now)
+	timestamp := r.issued
+
+	// The coordinator's seat is its entry in the preference list, and selects its copy of the key. If it is not
+	// on the list, the zero seat selects its regular copy.
 	seat, _ := r.ownSeat(r.preferenceList(m.key))
 	held := r.store.lookup(m.key, seat.Name)
+
+	// A delete without a tombstone erases every held value, as if the client had seen them all.
 	if m.value == version.Deleted && !r.tombstones {
-		m.context = m.context.Merge(held.Clock) // a delete without a tombstone ignores causality
+		m.context = m.context.Merge(held.Clock)
 	}
-	at := r.writerDot(m)
-	o = r.Write(held, m.context, at, m.value, r.issued).Truncate(r.truncate, at.Node)
-	if r.exceedsSiblingLimit(m.key, o, fx) {
-		return r, o, true
+
+	writer := r.writerDot(m) // the node and counter from which the write gets its ID
+	created = r.Write(held, m.context, writer, m.value, timestamp)
+	created = created.Truncate(r.truncate, writer.Node) // limits the length of the vector
+	if r.exceedsSiblingLimit(m.key, created, fx) {
+		return r, created, true
 	}
-	record := m.id + " " + r.Written(o, at.Node).String() + " " + m.value
+
+	// Record the write for the invariant checks, as "REQUEST WRITE-ID VALUE [CONTEXT]".
+	writeID := r.Written(created, writer.Node)
+	record := m.id + " " + writeID.String() + " " + m.value
 	if len(m.context) > 0 {
 		record += " " + m.context.String()
 	}
 	fx.Fact("put", m.key, record)
-	r.whyCreated(m, entry{key: m.key, seat: seat.Name, object: held}, o, seats, now, fx)
-	return r, o, false
+
+	stored := entry{key: m.key, seat: seat.Name, object: held}
+	r.narrateNewVersion(m, stored, created, replicas, now, fx)
+	return r, created, false
 }
 
 // writerDot returns the dot to pass to Scheme.Write: a timestamp, the client's counter, or this
