@@ -229,9 +229,9 @@ func (a *arranger) costOf(c arrangement, limit float64) float64 {
 // their title or their name. It is used to compare layouts.
 func (a *arranger) sizeLoss(c arrangement) (cost float64) {
 	for _, g := range a.groups {
-		card := c.slots[g.hosts[0].index]            // all cards of a group have one size
-		arePeers := g == a.peers                     // such as Raft's servers, whose frames show their states
-		needsTimers := arePeers && g.isRunUnmeasured // an unmeasured run is played live, with timers in the frames
+		card := c.slots[g.hosts[0].index]                  // all cards of a group have one size
+		arePeers := g == a.peers                           // such as Raft's servers, whose frames show their states
+		needsTimers := arePeers && g.knowsOnlyInitialState // such a run is played live, with timers in the frames
 
 		if !card.framed {
 			cost += costFrameless
@@ -326,7 +326,7 @@ func (g *group) heightHintLoss(s slot) float64 {
 	wantedLines := g.recommendedLines(s)
 	missingLines := float64(max(0, wantedLines-g.innerOf(s).H))
 
-	if g.isRunUnmeasured {
+	if g.knowsOnlyInitialState {
 		// Missing lines will hide rows later. The penalty is quadratic, so that one very short card is worse than
 		// two slightly short ones.
 		const quadraticWeight = 4
@@ -344,7 +344,7 @@ func (g *group) widthHintLoss(s slot) float64 {
 	const costPerMissingColumn = 1.0
 
 	mayBeNarrow := g.role.Sink // a node that only listens, such as a learner
-	if g.isRunUnmeasured && !mayBeNarrow {
+	if g.knowsOnlyInitialState && !mayBeNarrow {
 		tolerableWidth := g.widthHint * 2 / 3 // a rule of thumb: shorter wordings can save the last third
 		missingColumns := max(0, tolerableWidth-g.innerOf(s).W)
 		return costPerMissingColumn * float64(missingColumns)
@@ -355,7 +355,7 @@ func (g *group) widthHintLoss(s slot) float64 {
 // recommendedLines returns the number of lines that the protocol recommends for the group's cards in the style of s.
 func (g *group) recommendedLines(s slot) int {
 	lines := g.linesHint
-	if lines == 0 && g.isRunUnmeasured { // with neither a hint nor measurements, assume a line for each row
+	if lines == 0 && g.knowsOnlyInitialState { // with neither a hint nor measurements, assume a line for each row
 		lines = len(g.samples[0].rows)
 	}
 	if s.isTabular { // the first two rows share a line

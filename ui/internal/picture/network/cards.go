@@ -70,6 +70,7 @@ type cardLook struct {
 	state Span
 
 	unmarkedState string // the state without its crown or cross; empty if it has neither
+	quorumOutcome string // such as "chosen", if state shows that in place of a state of the host
 }
 
 // addCards draws the card of each visible host. All three slices are indexed by host. A footer is a mark on a
@@ -175,6 +176,7 @@ func (f *frame) highlightDecided(look *cardLook, c *content, outcome string) {
 	}
 	if c.state == "" {
 		look.state = Span{Text: "★ " + outcome, Style: Good | Bold}
+		look.quorumOutcome = outcome
 	}
 }
 
@@ -254,8 +256,8 @@ func (f *frame) addNote(card *Card, note *cardNote) {
 // addEdges writes the texts in a card's frame. The top edge has the name, the badge and the state. The bottom edge
 // has the state if the top is full, the number of omitted rows, and a timer.
 func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
-	top := edge{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
-	bottom := edge{left: top.left, right: top.right, y: card.Y + card.H - 1}
+	top := freeStretch{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
+	bottom := freeStretch{left: top.left, right: top.right, y: card.Y + card.H - 1}
 	hasFooter := card.Footer.Line != nil
 	if hasFooter {
 		bottom.left = card.Footer.X + card.Footer.Line.Width()
@@ -292,16 +294,17 @@ func (f *frame) showsHiddenCount(fit *fitted) bool {
 	return fit.hidden > 0 && (!f.isSimulated() || fit.hidesMain)
 }
 
-// edge is the free part of the top or bottom edge of a card.
-type edge struct{ left, right, y int }
+// freeStretch is the free part of one line, such as the top or bottom edge of a card.
+type freeStretch struct{ left, right, y int }
 
 // width returns the number of cells that are still free.
-func (e edge) width() int { return e.right - e.left }
+func (e freeStretch) width() int { return e.right - e.left }
 
-// add writes the first text that fits at the right end of the edge, and reports whether one did.
-func (e *edge) add(card *Card, style Style, texts ...string) bool {
+// add writes the first text that fits at the right end of the stretch, and shrinks the stretch by that much. It
+// reports whether any text fits.
+func (e *freeStretch) add(card *Card, style Style, texts ...string) bool {
 	for _, text := range texts {
-		if Width(text) <= e.right-e.left {
+		if Width(text) <= e.width() {
 			e.right -= Width(text)
 			card.Texts = append(card.Texts, Text{e.right, e.y, Line{{Text: text, Style: style}}})
 			return true
@@ -345,21 +348,27 @@ func (f *frame) formatTabSign(c *content, nameStyle Style) Span {
 }
 
 // tabStyle returns the style of the name on a card without a frame. The name normally has a coloured background,
-// but is plain text if a background would draw attention to a host that does not matter now.
+// which is removed from hosts that should not draw attention.
 func (f *frame) tabStyle(c *content, look cardLook) Style {
 	background := look.tabColour(c)
-	isGrey := background.Role() == Muted
-	isInactive := f.isBystander(c.host) || (f.highlightsLastStep && c.down)
-	if isGrey && isInactive {
+	isGrey := background.Role() == Muted // any other colour has a meaning, such as a selection or a fresh crash
+	if isGrey && f.isBystander(c.host) {
 		return Muted
 	}
-
-	// Clients that share a line need the background, because nothing else separates them.
-	needsBackground := look.isEmphasized() || f.sharesLineWithClients(c.host)
-	if f.highlightsLastStep && !needsBackground {
-		return c.hue // text in the host's own colour, so that it does not compete with the last step
+	if !f.highlightsLastStep {
+		return background | Filled
 	}
-	return background | Filled
+
+	// Only the last step should stand out, so most other hosts lose their backgrounds too.
+	switch {
+	case isGrey && c.down: // it crashed at an earlier step
+		return Muted
+	case look.isEmphasized():
+		return background | Filled
+	case f.sharesLineWithClients(c.host): // nothing else separates it from its neighbours
+		return background | Filled
+	}
+	return c.hue
 }
 
 // sharesLineWithClients reports whether h is one of several clients whose cards are side by side.

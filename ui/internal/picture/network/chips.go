@@ -52,7 +52,7 @@ func (f *frame) addMessages() {
 
 // placeDimmedLabels labels the messages from earlier steps, starting with the one that the next step takes.
 func (f *frame) placeDimmedLabels(drafts []*messageDraft) {
-	if next := slices.IndexFunc(drafts, f.isDimmedNextMessage); next >= 0 && !drafts[next].placed {
+	if next := slices.IndexFunc(drafts, f.isPostponedNextMessage); next >= 0 && !drafts[next].placed {
 		f.placeChoiceLabel(drafts[next])
 	}
 	f.placeLabels(drafts, func(d *messageDraft) bool { return f.isDimmed(&d.message) })
@@ -63,11 +63,24 @@ func (f *frame) placeDimmedLabels(drafts []*messageDraft) {
 func (f *frame) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft) bool) {
 	for _, mayRepeat := range []bool{false, true} {
 		for _, d := range drafts {
-			if !d.placed && isChosen(d) && f.deservesLabel(d, mayRepeat) {
+			if d.placed || !isChosen(d) || !d.isLabelCandidate() {
+				continue
+			}
+
+			d.look = f.currentLook(d) // its wordings and colours
+			if f.deservesLabel(d, mayRepeat) {
 				f.placeLabel(d)
 			}
 		}
 	}
+}
+
+// isLabelCandidate reports whether a message may compete for the room for a label. A dot or a count is enough for a
+// message that will have no effect soon, because it is blocked, obsolete or far back in its link's queue.
+func (m *message) isLabelCandidate() bool {
+	isBlockedOrObsolete := m.tier == stuckTier
+	isFarBackInQueue := !m.isMoving() && m.queuePosition >= maxLinkLabels
+	return !isBlockedOrObsolete && !isFarBackInQueue
 }
 
 // addSlotRanges gives each batch of messages about log slots one label, such as "Accept slots 2–11", if the messages
@@ -106,7 +119,7 @@ func (f *frame) placeBatchLabel(batch []*messageDraft) {
 	first.look = f.newRangeLook(batch) // the first message carries the label for all
 	label := f.formatBestLabel(first)
 
-	freeTrack, index := f.findPlace(first.route, label.Width(), f.fractionOf(&first.message))
+	freeTrack, index := f.findPlace(first.route, label.Width(), f.positionOnLink(&first.message))
 	if freeTrack != nil {
 		f.commitLabel(first, label, freeTrack, index, others...)
 	}
@@ -165,7 +178,7 @@ func (f *frame) placeUrgentLabels(drafts []*messageDraft) {
 	}
 
 	for _, d := range drafts {
-		if f.isDimmedNextMessage(d) {
+		if f.isPostponedNextMessage(d) {
 			continue // placeDimmedLabels labels it after the messages of the last step
 		}
 
@@ -204,12 +217,6 @@ func (f *frame) bestForm(look *messageLook, r *Route) labelForm { return f.fitti
 // deservesLabel reports whether a message should get a label if there is room. mayRepeat allows a label that the
 // picture already has on another link, as in a broadcast.
 func (f *frame) deservesLabel(d *messageDraft, mayRepeat bool) bool {
-	isFarBackInQueue := !d.isMoving() && d.rank >= maxLinkLabels
-	if d.tier == stuckTier || isFarBackInQueue {
-		return false
-	}
-
-	d.look = f.currentLook(d) // the checks below read it
 	if f.isClutter(d) {
 		return false
 	}
@@ -261,11 +268,13 @@ func (f *frame) isWorthFollowing(d *messageDraft) bool {
 	return matters && d.isMoving() && !f.cuts.has(d.from, d.to)
 }
 
-// isBroadcastLabelled reports whether the picture has the label of d already, from the same sender and step.
+// isBroadcastLabelled reports whether another message of d's broadcast already has a label. Messages belong to one
+// broadcast if one node sent them in the same step, and their full wordings are equal.
 func (f *frame) isBroadcastLabelled(d *messageDraft) bool {
-	return slices.ContainsFunc(f.pic.Chips, func(c Chip) bool {
-		other := c.Messages[0]
-		return other.From == d.From && other.Sent == d.Sent && f.lookOf(other.Message).labels[0] == d.look.labels[0]
+	return slices.ContainsFunc(f.pic.Chips, func(label Chip) bool {
+		described := label.Messages[0] // a shared label has the text of its first message
+		wereSentTogether := described.From == d.From && described.Sent == d.Sent
+		return wereSentTogether && f.lookOf(described.Message).fullWording() == d.look.fullWording()
 	})
 }
 
@@ -352,20 +361,24 @@ func (p *plan) labelWidthLimit(r *Route) int {
 	return math.MaxInt
 }
 
-// namedForms returns the labels of a message between rows with the fullest prefix that costs no evidence
-// within a width, or nil.
-func (f *frame) namedForms(look *messageLook, r *Route, limit int) (named []labelForm) {
-	whole := look.forms[0]
+// namedForms returns the wordings of a message's label with a prefix that names its hosts, such as "S1→S2:" or "S1:".
+// It takes the longest prefix that leaves room for all the message's data. It returns nil if no prefix is better.
+func (f *frame) namedForms(look *messageLook, r *Route, maxWidth int) (named []labelForm) {
+	fullest := look.forms[0]
+	fitsWithAllData := func(form labelForm) bool { return form.width() <= maxWidth && form.dataKey == fullest.dataKey }
 	for _, prefix := range f.senderPrefixes(r) {
 		named = look.prefixed(prefix)
-		if slices.ContainsFunc(named, func(form labelForm) bool { return form.width() <= limit && form.evidence == whole.evidence }) {
+		if slices.ContainsFunc(named, fitsWithAllData) {
 			return named
 		}
 	}
-	if whole.width() <= limit && !f.areSeparated(r.from, r.to) {
+
+	// The data matters more than the prefix, except at a partition, where the link is not drawn up to the receiver.
+	fitsWithoutPrefix := fullest.width() <= maxWidth
+	if fitsWithoutPrefix && !f.areSeparated(r.from, r.to) {
 		return nil
 	}
-	return named
+	return named // with the shortest prefix
 }
 
 // placeLabel labels a message on its link, if there is room. During an animation, the label needs a free track for
@@ -373,7 +386,7 @@ func (f *frame) namedForms(look *messageLook, r *Route, limit int) (named []labe
 func (f *frame) placeLabel(d *messageDraft) {
 	line := f.formatBestLabel(d)
 	if !f.Running {
-		f.placeOnTrack(d, line)
+		f.placeOnLink(d, line)
 		return
 	}
 
@@ -382,28 +395,32 @@ func (f *frame) placeLabel(d *messageDraft) {
 	}
 }
 
-// placeOnTrack puts a label at the free place that is nearest to its message's position, if there is one.
-func (f *frame) placeOnTrack(d *messageDraft, label Line) {
-	freeTrack, index := f.findPlace(d.route, label.Width(), f.fractionOf(&d.message))
+// placeOnLink puts a label on its link, at the free place that is nearest to its message's position. It reports
+// whether it found a suitable place.
+func (f *frame) placeOnLink(d *messageDraft, label Line) bool {
+	freeTrack, index := f.findPlace(d.route, label.Width(), f.positionOnLink(&d.message))
 	if freeTrack == nil {
-		return
+		return false
 	}
 
-	// An old message is not worth a label off its link's line.
+	// Above or below its link, a label could be taken for another link's. An old message is not worth that risk.
 	if d.tier == olderTier && d.route.isBesideLane(freeTrack[index]) {
-		return
+		return false
 	}
+
 	f.commitLabel(d, label, freeTrack, index)
+	return true
 }
 
-// placeChoiceLabel labels a message that the user can choose or has delayed, on its link if possible.
+// placeChoiceLabel labels a message that the user can choose or has delayed, and sets d.placed if there was room.
 func (f *frame) placeChoiceLabel(d *messageDraft) {
-	d.look = f.currentLook(d)
+	d.look = f.currentLook(d) // its wordings and colours
 
-	// Some right-angled links have no stretch of their own. A label there would not show whose message it is.
-	if isOnSharedLine := d.route.Square && !d.route.hasLane(); isOnSharedLine {
-		if d.to.group.role.Sink { // many senders report to one learner, so try the sender's card
-			f.placeOnEdge(d)
+	// Some right-angled links overlap others for their whole length. A label on such a link would not show whose
+	// message it is, so the label always goes elsewhere.
+	if overlapsOtherLinks := d.route.Square && !d.route.hasLane(); overlapsOtherLinks {
+		if isToListener := d.to.group.role.Sink; isToListener { // such as a learner, which has many senders
+			f.placeOnSenderCard(d)
 		}
 		if !d.placed {
 			f.placeNearLink(d)
@@ -412,29 +429,36 @@ func (f *frame) placeChoiceLabel(d *messageDraft) {
 	}
 
 	f.placeLongestForm(d)
-	mustHaveLabel := d.tier == nextTier || d.isDelayed
-	if !d.placed && mustHaveLabel {
+
+	// If the link is full, only the most important messages may take the room around it.
+	isTakenByNextStep := d.tier == nextTier
+	if !d.placed && (isTakenByNextStep || d.isDelayed) {
 		f.placeNearLink(d)
 	}
 }
 
-// placeLongestForm places the longest wording of a message's label that has room on its link. A curved link, which has
-// no lane, is hard to follow among others, so there the label also names its receiver if possible.
+// placeLongestForm places the longest wording of a message's label that has room on its link. A curved link is hard
+// to follow among others, so there the label also names its receiver if possible.
 func (f *frame) placeLongestForm(d *messageDraft) {
-	namesReceiver := !d.route.hasLane() && len(f.hosts) > 2
-	forms := f.fittingForms(d.look, d.route)
+	isCurved := !d.route.hasLane()
+	namesReceiver := isCurved && len(f.hosts) > 2
 
-	for i, form := range forms {
+	longestFirst := f.fittingForms(d.look, d.route)
+	for i, form := range longestFirst {
+		// A leading digit would be mistaken for the number key that selects the message.
 		startsWithDigit := strings.IndexFunc(form.String(), unicode.IsDigit) == 0
-		if startsWithDigit && i < len(forms)-1 { // the digit would be mistaken for the number key that selects the message
+		isLastResort := i == len(longestFirst)-1
+		if startsWithDigit && !isLastResort {
 			continue
 		}
 
-		if !d.placed && namesReceiver {
-			f.placeOnTrack(d, f.formatLabel(d, form, d.to.name))
+		if namesReceiver {
+			if isPlaced := f.placeOnLink(d, f.formatLabel(d, form, d.to.name)); isPlaced {
+				return
+			}
 		}
-		if !d.placed {
-			f.placeOnTrack(d, f.formatLabel(d, form, noHostNames))
+		if isPlaced := f.placeOnLink(d, f.formatLabel(d, form, noHostNames)); isPlaced {
+			return
 		}
 	}
 }
@@ -453,12 +477,12 @@ func (f *frame) placeNearLink(d *messageDraft) {
 	}
 }
 
-// placeOnEdge writes a message's label into the bottom edge of its sender's card, for a link that is too short to
+// placeOnSenderCard writes a message's label into the bottom edge of its sender's card, for a link that is too short to
 // hold it. The label's text becomes the card's footer. Only the arrowhead is on the link, which is rerouted to
 // start at the card's corner:
 //
 //	╰── Accepted pear ▶───
-func (f *frame) placeOnEdge(d *messageDraft) {
+func (f *frame) placeOnSenderCard(d *messageDraft) {
 	card := f.findCardWithFreeFooter(d.from)
 	if card == nil || d.route.leftwards {
 		return
@@ -512,45 +536,50 @@ func (f *frame) findCardWithFreeFooter(h *host) *Card {
 	return &f.pic.Cards[i]
 }
 
-// fractionOf returns where a message is drawn on its link, from 0 at the sender to 1 at the receiver. Outside
-// simulated time, messages wait at restingPlace, and move only during the short animation of a step.
-func (f *frame) fractionOf(m *message) float64 {
-	isArriving := m.tier == nextTier && f.arrivalProgress > 0
-	isDeparting := f.isJustSent(m) && f.Remaining > 0
-
-	switch {
-	case m.isMoving():
+// positionOnLink returns where a message is drawn on its link, from 0 at the sender to 1 at the receiver.
+func (f *frame) positionOnLink(m *message) float64 {
+	if isMovedBySimulation := m.isMoving(); isMovedBySimulation {
 		return m.progress
-	case isArriving:
+	}
+
+	// Other messages wait at restingPlace, except during the animation of a step. In its first phase, the delivered
+	// message moves on from there to its receiver.
+	isBeingDelivered := m.tier == nextTier && f.arrivalProgress > 0
+	if isBeingDelivered {
 		return restingPlace + f.arrivalProgress*(1-restingPlace)
-	case isDeparting:
-		departureProgress := max(0, 1-f.Remaining/departureShare) // Remaining counts down to 0
-		return restingPlace * departureProgress
+	}
+
+	// In the second phase, the new messages move from their sender to restingPlace.
+	if isAnimating := f.Remaining > 0; isAnimating && f.isJustSent(m) {
+		return restingPlace * f.departureProgress()
 	}
 	return restingPlace
 }
 
-// commitLabel adds the label of message d to the picture. The track t lists the cells that the label can move
-// through, and index selects the current one. others are further messages that share the label.
-func (f *frame) commitLabel(d *messageDraft, line Line, t track, index int, others ...*messageDraft) {
-	at := t[index]
-	width := line.Width()
-	chip := Chip{Text: Text{at.x, at.y, line}, Labelled: true, Track: t.centres(width)}
+// commitLabel adds the label of message d to the picture, and keeps later labels out of its way. positions lists the
+// cells that the label can move through, and index selects the current one. others are messages that share the label.
+func (f *frame) commitLabel(d *messageDraft, label Line, positions track, index int, others ...*messageDraft) {
+	at := positions[index]
+	width := label.Width()
+	drawn := Chip{Text: Text{at.x, at.y, label}, Labelled: true, Track: positions.centres(width)}
 
-	// A moving label reserves its whole track, and keeps it in later frames. A resting one needs only its place.
 	if f.Running && d.isMoving() {
-		chip.Progress = d.progress
-		f.plan.keptTracks[d.Envelope] = t
-		f.reserve(t, width)
+		// A moving label follows the simulation. It reserves all its positions, and keeps them in later frames.
+		drawn.Progress = d.progress
+		f.plan.keptTracks[d.Envelope] = positions
+		f.reserve(positions, width)
 	} else {
-		chip.Progress = float64(index) / float64(max(1, len(t)-1))
+		// A resting label may have been pushed along its link, so its progress (0 to 1) is derived from its position.
+		lastIndex := max(1, len(positions)-1)
+		drawn.Progress = float64(index) / float64(lastIndex)
 		f.reserve(track{at}, width)
 	}
 
+	// A lane is room that a link has set aside for labels. Labels elsewhere are counted, to detect crowding.
 	if !d.route.hasLane() {
-		f.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded
+		f.labelsOutsideLanes++
 	}
-	f.commitChip(chip, append([]*messageDraft{d}, others...)...)
+	f.commitChip(drawn, append([]*messageDraft{d}, others...)...)
 }
 
 // commitFixedLabel adds a label that does not move to the picture.
@@ -685,22 +714,23 @@ func (f *frame) addDotKey() {
 
 // placeDots draws a group of messages on one link as dots, and reports whether there was room.
 func (f *frame) placeDots(group []*messageDraft) bool {
-	d := group[0]
-	d.look = f.currentLook(d)
+	first := group[0]
+	first.look = f.currentLook(first) // commitChip highlights the link in the first message's colour
 	dots := f.formatDots(group)
-	way, fraction := f.locateDots(d)
+	visiblePath, fraction := f.locateDots(first)
 
-	// Resting dots prefer the place that a label would have.
-	if !d.isMoving() && d.route.hasLane() && !f.stopsAtCut(d) {
+	// Resting dots prefer the lane, the part of the link that is meant for labels. On a cut link they must wait at
+	// the cut instead.
+	if !first.isMoving() && first.route.hasLane() && !f.stopsAtCut(first) {
 		if isPlaced := f.placeDotsOnLane(group, dots, fraction); isPlaced {
 			return true
 		}
 	}
 
 	// Otherwise they go anywhere on the link, if need be as their first symbol alone.
-	for _, line := range []Line{dots, dots[:1]} {
-		if at, found := f.findDotPlace(d.route, way, fraction, line.Width()); found {
-			f.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: way, Progress: fraction}, group...)
+	for _, symbols := range []Line{dots, dots[:1]} {
+		if at, found := f.findDotPlace(first.route, visiblePath, fraction, symbols.Width()); found {
+			f.commitChip(Chip{Text: Text{at.x, at.y, symbols}, Track: visiblePath, Progress: fraction}, group...)
 			return true
 		}
 	}
@@ -728,7 +758,7 @@ func (f *frame) locateDots(d *messageDraft) (way Path, fraction float64) {
 	case !d.isMoving() && (isCut || !f.World.HostUp(d.to.id)): // the dot waits at the cut or at its crashed receiver
 		return way, 1
 	}
-	return way, f.fractionOf(&d.message)
+	return way, f.positionOnLink(&d.message)
 }
 
 // placeDotsOnLane draws the dots of resting messages at a fraction of their link's lane, the stretch that is meant

@@ -33,11 +33,16 @@ func (f *frame) addChoices() []Mark {
 }
 
 // omitsNextRequest reports whether the next step is a client's request that is not announced on the client's card.
-// In the row layout, its label would cover the client's last result. A request that the user has selected is shown.
+// A request that the user has selected is always announced.
 func (f *frame) omitsNextRequest() bool {
 	isRequestNext := f.Next.Verb == engine.CallOp
-	wouldCoverLastResult := f.plan.shape == rowShape && f.highlightsLastStep
-	return isRequestNext && wouldCoverLastResult && !f.IsSelection
+	if !isRequestNext || f.IsSelection {
+		return false
+	}
+
+	// In the row layout, the announcement would cover the client's previous result, such as "put → ok". While the
+	// picture highlights what has just happened, that result matters more than what comes next.
+	return f.plan.shape == rowShape && f.highlightsLastStep
 }
 
 // formatChoice returns the wordings of a choice's label, longest first. Each starts with the number key, if there

@@ -25,39 +25,51 @@ const (
 type cardStyle uint8
 
 const (
-	framedCards cardStyle = iota // they leave out rows
-	tabbedCards                  // they lose their frames
+	omitRows   cardStyle = iota // they leave out rows
+	omitFrames                  // they lose their frames
 	cardStyles
 )
 
-// columnCandidates returns arrangements with one column for each group, with narrower and narrower
-// gaps.
+// columnCandidates returns arrangements with one column for each group, for the caller to rate. It tries narrower and
+// narrower gaps between the columns, each with and without headings, and with each style of card.
 func (a *arranger) columnCandidates() (candidates []arrangement) {
-	var previous map[*group]int
+	const linksAboveCards, linksBetweenColumns = true, false
+
+	var previousWidths map[*group]int
 	for gap := maxGap; gap >= trunkGap; gap-- {
-		room := a.w
-		for _, g := range a.groups[1:] {
-			if g.role.Sink && gap <= laneGap+4 {
-				room -= minSinkGap
-			} else {
-				room -= gap
-			}
-		}
-		widths := a.shareWidth(a.groups, room)
-		if maps.Equal(widths, previous) {
+		widths := a.shareWidth(a.groups, a.widthForCards(gap))
+		if maps.Equal(widths, previousWidths) { // the arrangements would be the same too
 			continue
 		}
-		previous = widths
-		for _, headed := range []bool{true, false} {
+		previousWidths = widths
+
+		isTooNarrowForLabels := gap < laneGap/2
+		for _, hasHeadings := range []bool{true, false} {
 			for style := range cardStyles {
-				candidates = append(candidates, a.arrangeColumns(widths, headed, style, false))
+				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, style, linksBetweenColumns))
 			}
-			if gap < laneGap/2 {
-				candidates = append(candidates, a.arrangeColumns(widths, headed, framedCards, true))
+			if isTooNarrowForLabels {
+				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, omitRows, linksAboveCards))
 			}
 		}
 	}
 	return candidates
+}
+
+// widthForCards returns the total width that remains for the columns of cards if they are gap cells apart. When room
+// is short, a group that only listens, such as the learners, gets a minimal gap instead.
+func (a *arranger) widthForCards(gap int) int {
+	const maxTightGap = laneGap + 4 // little more than a message's label needs
+
+	width := a.w
+	for _, g := range a.groups[1:] {
+		if onlyListens := g.role.Sink; onlyListens && gap <= maxTightGap {
+			width -= minSinkGap
+		} else {
+			width -= gap
+		}
+	}
+	return width
 }
 
 // shareWidth returns card widths that add up to at most room. Sinks give way first. The other groups go
@@ -216,32 +228,32 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	}
 }
 
-// sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. The cards have
-// frames if their text fits. Otherwise they save lines, where possible in the way that style asks for.
-func (a *arranger) sizeColumnCard(g *group, area Rect, style cardStyle) slot {
+// sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. If the text does
+// not fit into framed cards, ifTooShort says whether the cards should rather omit rows or their frames.
+func (a *arranger) sizeColumnCard(g *group, area Rect, ifTooShort cardStyle) slot {
 	needed, desired := a.countTextLines(g, area.W)
 
 	framed := slot{Rect: area, framed: true}
 	framed.H = g.cardHeightIn(area, needed+frameLines, desired+frameLines)
 	linesInFrame := framed.H - frameLines
-	if linesInFrame >= needed {
-		return framed
-	}
-
-	// An acceptor must show both its promise and its vote. They fit one line if their labels move above the column.
-	needsLabelsAbove := linesInFrame == 1 && g.hasTwoMainFields()
-	if hasLineAbove := area.Y > 0; needsLabelsAbove && hasLineAbove {
-		framed.isTabular = true
-		return framed
-	}
-
-	mayOmitRows := style == framedCards && !needsLabelsAbove
-	if mayOmitRows && linesInFrame > 0 {
-		return framed
-	}
 
 	frameless := slot{Rect: area}
 	frameless.H = max(1, g.cardHeightIn(area, needed, desired))
+
+	switch {
+	case linesInFrame >= needed:
+		return framed
+	case linesInFrame == 1 && g.sharesMainFields():
+		// An acceptor may omit neither its promise nor its vote. Both fit into one line if the column becomes a
+		// table, with the labels in a heading.
+		if hasRoomForHeading := area.Y > 0; !hasRoomForHeading {
+			return frameless
+		}
+		framed.isTabular = true
+		return framed
+	case linesInFrame > 0 && ifTooShort == omitRows:
+		return framed
+	}
 	return frameless
 }
 
@@ -249,7 +261,7 @@ func (a *arranger) sizeColumnCard(g *group, area Rect, style cardStyle) slot {
 // and how many the cards should get if there is room to spare.
 func (a *arranger) countTextLines(g *group, width int) (needed, desired int) {
 	_, needed, desired = a.linesAt(g, width)
-	if g.isRunUnmeasured { // later states may need more lines, so trust the protocol's hint
+	if g.knowsOnlyInitialState { // later states may need more lines, so trust the protocol's hint
 		hinted := min(g.linesHint, desired)
 		needed = max(needed, hinted)
 	}
@@ -267,12 +279,12 @@ func (g *group) cardHeightIn(column Rect, needed, desired int) int {
 	return max(ifTouching, ifApart)
 }
 
-// hasTwoMainFields reports whether the hosts are quorum members whose cards always start with the same two fields,
-// such as an acceptor's "promised" and "accepted".
-func (g *group) hasTwoMainFields() bool {
-	areQuorumMembers := g.role.Hub
+// sharesMainFields reports whether the hosts are acceptors or replicas whose cards all start with the same fields,
+// such as "promised" and "accepted". The labels of those fields can then head the group's column.
+func (g *group) sharesMainFields() bool {
+	areAcceptorsOrReplicas := g.role.Hub
 	shareFirstLabels := g.headingLabels != nil
-	return areQuorumMembers && shareFirstLabels
+	return areAcceptorsOrReplicas && shareFirstLabels
 }
 
 // stackUnderLanes is stack with rows above each card for a number of lanes, and for one more label.

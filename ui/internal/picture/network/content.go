@@ -90,20 +90,24 @@ type reader struct {
 	highlightedValues []string // on the card that is being read
 }
 
-// readContents returns the content of each host's card. f is the frame that will show them, or nil if they are
-// only measured.
+// readContents returns the content of each host's card, with changes highlighted. f is the frame that will show the
+// cards, or nil if they are only measured.
 func (n *Network) readContents(v *View, f *frame) []*content {
 	r := &reader{Network: n, View: v}
 
-	// All cards are read first, because a version vector has a component for each writer on any card.
+	// readNodes also collects the writers of all version vectors in n.writers. Each vector is shown with a component
+	// for every writer, so all hosts must be read before any card is formatted.
 	cards := make([][]nodeCard, len(n.hosts))
 	for i, h := range n.hosts {
 		cards[i] = r.readNodes(v.World, h)
 	}
 
+	// Configure the reader for the size of the picture. Raft's match indexes are a minor detail in a model of a
+	// product, such as etcd, so a small picture of one omits them.
 	if f != nil {
 		r.notation = n.notationFor(f.plan)
-		r.showsMatch = !n.isRealSystem() || f.plan.isRoomy() // a real system shows Raft's match indexes only if there is room
+		isSmallPictureOfProduct := n.isRealSystem() && !f.plan.isRoomy()
+		r.showsMatch = !isSmallPictureOfProduct
 	}
 
 	contents := make([]*content, len(n.hosts))
@@ -244,18 +248,24 @@ func compareSharedRows(a, b row) int {
 	return a.priority - b.priority
 }
 
-// mergeHead merges the state, the badge, the colour and the size hints of a node's card into its host's card c. If
-// the host has several nodes, the first state and the first badge win.
-func (r *reader) mergeHead(c *content, w *engine.World, card *nodeCard) {
-	c.state = cmp.Or(c.state, r.stateWord(card.State))
-	c.badge = cmp.Or(c.badge, r.displayText(card.Badge))
-	c.leads = c.leads || r.isLeader(w, card.id)
+// mergeHead adds what one node declares, apart from its rows, to the merged content of the node's host. If the host
+// has several nodes, the first state and the first badge win.
+func (r *reader) mergeHead(merged *content, w *engine.World, node *nodeCard) {
+	merged.state = cmp.Or(merged.state, r.stateWord(node.State))
+	merged.badge = cmp.Or(merged.badge, r.displayText(node.Badge))
+	merged.leads = merged.leads || r.isLeader(w, node.id)
 
-	c.hue = cmp.Or(r.tintHue(card.Tint), c.hue)
-	c.hasActiveRound = c.hasActiveRound || card.Tint != engine.Tint{}
+	// A node declares a tint while it works on a round: a ballot, a term or a request. The round's colour replaces
+	// the host's default colour.
+	if node.Tint != (engine.Tint{}) {
+		merged.hasActiveRound = true
+	}
+	if roundHue := r.tintHue(node.Tint); roundHue != Plain {
+		merged.hue = roundHue
+	}
 
-	c.widthHint = max(c.widthHint, card.Width)
-	c.linesHint = max(c.linesHint, card.Lines)
+	merged.widthHint = max(merged.widthHint, node.Width)
+	merged.linesHint = max(merged.linesHint, node.Lines)
 }
 
 // demote lowers the importance of the rows of a node that shares its card with a hub, such as a proposer
@@ -347,15 +357,18 @@ func (r *reader) markChanges(c, other *content) {
 	}
 }
 
-// brightenValue marks the parts of a row's value that have no colour of their own as new.
+// brightenValue highlights a row's value as new. A row holds several wordings of its value, for cards of different
+// widths, so each is highlighted. Parts that already have a style keep it.
 func (r *row) brightenValue() {
-	for f, value := range r.values {
-		r.values[f] = slices.Clone(value) // the forms may share their spans
-		for i, span := range value {
-			if span.Style == Plain && span.Text != " " {
-				r.values[f][i].Style = Fresh | Bold
+	for i := range r.values {
+		wording := slices.Clone(r.values[i]) // the wordings may share their spans
+		for j, span := range wording {
+			isSeparator := span.Text == " " // not a part of the value
+			if span.Style == Plain && !isSeparator {
+				wording[j].Style = Fresh | Bold
 			}
 		}
+		r.values[i] = wording
 	}
 }
 

@@ -22,18 +22,22 @@ func (f *frame) isOverdue(d *messageDraft) bool {
 	return !f.isSimulated() && d.tier == olderTier && age >= overdueSteps
 }
 
-// addCounts writes on each link how many of its messages have no label. The messages of links without room for
-// that are set aside for addSetAsideCounts.
-func (f *frame) addCounts(drafts []*messageDraft) {
-	for _, d := range drafts {
-		if !d.placed && d.route.isInRowLayout() {
-			isOnOtherLane := func(other *messageDraft) bool { return !f.shareLane(d, other) }
-			group := slices.DeleteFunc(slices.Clone(drafts), isOnOtherLane)
-			f.placeCount(group, group[0].route)
+// addCounts summarizes messages that got no label by a count on their link, such as "2 in flight". Messages that
+// cannot be counted there are appended to f.setAside, to be counted elsewhere later.
+func (f *frame) addCounts(unlabelled []*messageDraft) {
+	for _, d := range unlabelled {
+		runsThroughGutter := d.route.isInRowLayout() // the space beside the cards, where the counts go
+		if d.placed || !runsThroughGutter {
+			continue
 		}
+
+		isCountedSeparately := func(other *messageDraft) bool { return !f.shareCount(d, other) }
+		group := slices.DeleteFunc(slices.Clone(unlabelled), isCountedSeparately)
+		representative := group[0]
+		f.placeCount(group, representative.route) // on success, it marks the whole group as placed
 	}
 
-	for _, d := range drafts {
+	for _, d := range unlabelled {
 		if !d.placed {
 			f.setAside = append(f.setAside, d.message)
 		}
@@ -160,34 +164,41 @@ func (f *frame) addNoteNearGutter(note Line) {
 	}
 }
 
-// shareLane reports whether two messages are drawn on the same line. They are if they have the same route, or if they
-// have the same sender and a partition blocks both.
-func (f *frame) shareLane(a, b *messageDraft) bool {
-	return a.route == b.route || (a.from == b.from && f.areSeparated(a.from, a.to) && f.areSeparated(b.from, b.to))
+// shareCount reports whether two messages belong in one count, such as "2 in flight". That usually requires the same
+// route. But messages that a partition blocks all wait beside their sender, whatever their receivers are.
+func (f *frame) shareCount(a, b *messageDraft) bool {
+	if a.route == b.route {
+		return true
+	}
+
+	areBothBlocked := f.areSeparated(a.from, a.to) && f.areSeparated(b.from, b.to)
+	return areBothBlocked && a.from == b.from
 }
 
-// placeCount writes the number of a group of messages on their route, in the longest wording that has room.
+// placeCount writes a text such as "2 in flight" on the route of a group of messages, in the longest wording that has
+// room, and then marks them as placed. In any case, it sets the route and the look of the first message, which
+// represents the group.
 func (f *frame) placeCount(group []*messageDraft, route *Route) {
-	// The first message represents the group, so the count is drawn from its fields.
 	first := group[0]
 	first.route = route
 	first.look = f.currentLook(first)
 
-	// At a partition, the count reads "2 cut off" and is beside the sender. A sender in the majority would then
-	// seem to be the isolated host.
+	// Messages from the majority of a partition to the minority get no count. It would read "2 cut off" beside their
+	// sender, as if that host were the isolated one.
 	if f.leavesMajority(first.from, first.to) {
 		return
 	}
 
+	preferredPosition := f.positionOnLink(&first.message)
 	arrowhead := Span{Text: arrowFor(route.heading(), f.ASCII), Style: Muted | Arrow}
 	for _, text := range f.describeCount(first, len(group)) {
 		line := pointAlong(route, Line{{Text: " " + text + " ", Style: Muted}}, arrowhead)
-		at, found := f.findFixedPlace(route, line.Width(), f.fractionOf(&first.message))
-		if !found || route.isBesideLane(at) {
+		at, found := f.findFixedPlace(route, line.Width(), preferredPosition)
+		if !found || route.isBesideLane(at) { // above or below its link, a count could be taken for another link's
 			continue
 		}
 
-		if f.room.isFree(at.x, at.y, line.Width()) { // findFixedPlace does not check for dots
+		if f.room.isFree(at.x, at.y, line.Width()) { // findFixedPlace avoids labels, but not other messages' dots
 			f.commitFixedChip(group, line, at)
 			return
 		}

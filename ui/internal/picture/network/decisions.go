@@ -46,21 +46,25 @@ func (f *frame) readLastQuorums() explain.Overlap {
 	return f.tracker.Quorums(f.At)
 }
 
-// readNotes returns the note for the bottom edge of each host's card: the host's latest decision, or else the quorum
-// that it is in.
+// readNotes returns the note for the bottom edge of each host's card. The note shows the host's most recent
+// decision, such as a refusal. For a host without one, it may name a quorum that the host is in.
 func (f *frame) readNotes() []cardNote {
-	defaults := make([]cardNote, len(f.hosts))
+	notes := make([]cardNote, len(f.hosts))
 	if hasHistory := f.At != nil; !hasHistory {
-		return defaults
-	}
-	if f.keepsOldQuorums() || f.emphasizesQuorums() {
-		f.noteQuorums(defaults)
+		return notes
 	}
 
-	// The first note offered for a host replaces its default.
-	picker := notePicker{frame: f, picked: defaults, isFinal: make([]bool, len(f.hosts))}
-	for _, s := range f.recent { // newest first
-		picker.offerStep(s)
+	// Some protocols always mark their last quorums, to teach how quorums overlap. In the others, an old quorum would
+	// seem to be about the current request, so quorums are marked only while they are emphasized.
+	if f.keepsOldQuorums() || f.emphasizesQuorums() {
+		f.noteQuorums(notes)
+	}
+
+	// The picker overwrites each host's note at most once. The steps are sorted newest first, so the newest wins.
+	isOverwritten := make([]bool, len(f.hosts))
+	picker := notePicker{frame: f, picked: notes, isFinal: isOverwritten}
+	for _, step := range f.recent {
+		picker.offerStep(step)
 	}
 	return picker.picked
 }
@@ -91,7 +95,8 @@ func (p *notePicker) offerStep(s recentStep) {
 	}
 
 	for _, id := range p.membersOfNewQuorum(s.Step) {
-		p.offer(id, p.newMemberNote(id, s))
+		quorumNote := p.picked[p.byID[id].index] // a host's default note names its quorum
+		p.offer(id, p.highlightIfInBothQuorums(quorumNote, id, s))
 	}
 
 	// An older step's routine decisions would distract from a moving picture, or from a message that was just lost.
@@ -106,24 +111,25 @@ func (p *notePicker) offerStep(s recentStep) {
 	}
 }
 
-// newMemberNote returns the note of a member of the quorum that step s has completed. A node that is in both the
-// write and the read quorum is highlighted, with the value that was read.
-func (p *notePicker) newMemberNote(id engine.NodeID, s recentStep) cardNote {
-	note := p.picked[p.byID[id].index] // it already names the quorum
+// highlightIfInBothQuorums returns the note for a member of the quorum that step s has completed, given the member's ordinary
+// note. A node that is in both the write and the read quorum is highlighted, along with the values that were read.
+func (p *notePicker) highlightIfInBothQuorums(note cardNote, id engine.NodeID, s recentStep) cardNote {
 	if !slices.Contains(p.overlap.Both(), id) {
 		return note
 	}
 
 	// Do not compete with another highlight. A host that has just crashed always has one.
 	highlightsCrash := p.lastChoice().Verb == engine.CrashHost
-	highlightsLaterStep := p.highlightsLastStep && !s.fresh
+	isLastStep := s.fresh
+	highlightsLaterStep := p.highlightsLastStep && !isLastStep
 	if highlightsCrash || highlightsLaterStep {
 		return note
 	}
 
 	note.style = Select | Filled | Bold
 	note.frame = Select
-	note.highlightedValues = strings.Fields(p.displayText(p.overlap.Read.Value))
+	valuesRead := p.displayText(p.overlap.Read.Value) // a list, such as "eggs and ham", if the read found siblings
+	note.highlightedValues = strings.Fields(valuesRead)
 	return note
 }
 

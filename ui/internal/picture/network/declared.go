@@ -112,35 +112,38 @@ func (n *Network) rowLabel(row *engine.Row) string {
 	return n.displayText(row.Label)
 }
 
-// declaredChip returns what the protocol declares about a message's label, and about its kind. If the protocol's
-// code panics, the label is just the kind's ID.
-func (n *Network) declaredChip(m *engine.Message) (chip engine.Chip, kind engine.Kind) {
+// declaredChip returns the parts of a message's label, such as its name and its ballot, and the declaration of the
+// message's type. If the protocol's code panics, the label has only the ID of that type.
+func (n *Network) declaredChip(m *engine.Message) (label engine.Chip, messageType engine.Kind) {
+	typeID := m.Kind
 	defer func() {
 		if recover() != nil {
-			chip = engine.Chip{Name: m.Kind}
+			label = engine.Chip{Name: typeID}
 		}
 	}()
 
-	if k := n.sys.Protocol().Kind(m.Kind); k != nil {
-		kind = *k
+	if declared := n.sys.Protocol().Kind(typeID); declared != nil {
+		messageType = *declared
 	}
-	if body, ok := m.Body.(engine.ChipBody); ok {
-		chip = body.Chip()
+	if body, declaresLabel := m.Body.(engine.ChipBody); declaresLabel {
+		label = body.Chip()
 	} else {
-		chip.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key} // longest first
+		label.Details = []string{strings.TrimSpace(m.Key + " " + m.Text), m.Text, m.Key} // longest first
 	}
-	chip.Name, chip.Short = n.nameMessage(m.Kind, &kind, &chip)
 
-	chip.Details = slices.Clone(chip.Details)
-	for i, detail := range chip.Details {
-		chip.Details[i] = n.translatePhrase(n.lastReadState, detail)
+	// Translate the label into the run's terminology, such as "primary" for "leader". The state is needed to
+	// recognize the user's own keys and values, which stay as they are.
+	label.Name, label.Short = n.nameMessage(typeID, messageType, label)
+	label.Details = slices.Clone(label.Details) // the protocol owns the original
+	for i, detail := range label.Details {
+		label.Details[i] = n.translatePhrase(n.lastReadState, detail)
 	}
-	return chip, kind
+	return label, messageType
 }
 
 // nameMessage returns the name and the short name for a message's label. kind describes the message's type in the
 // terminology that the run has selected. chip is the label that the message declares for itself.
-func (n *Network) nameMessage(kindID string, kind *engine.Kind, chip *engine.Chip) (name, short string) {
+func (n *Network) nameMessage(kindID string, kind engine.Kind, chip engine.Chip) (name, short string) {
 	// First choice: the name in the real system that the run models, such as Kafka.
 	if systemName := n.words.MessageName(kindID, chip.Name); systemName != "" {
 		return systemName, systemName

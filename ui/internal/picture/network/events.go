@@ -251,23 +251,36 @@ func (f *frame) fitsLane(route *Route, body Line) bool {
 	return route.hasLane() && body.Width() < route.lanes[0].right-route.lanes[0].left
 }
 
-// keepsLabelOnArrival reports whether a message keeps its label after it has arrived. That depends on how much the label
-// would be in the way of others.
+// keepsLabelOnArrival reports whether a message keeps its label after it has arrived. Where room is short, it must be
+// important: it was refused, or belongs to a key moment (a step with a notable decision).
 func (f *frame) keepsLabelOnArrival(m *engine.Message, route *Route, refused bool) bool {
-	switch {
-	case route.hasLane(): // the link has room of its own, which only a moving reply competes for
-		replyNeedsLane := f.Running && route.isInRowLayout() && f.isAnswered(m)
-		return !replyNeedsLane || refused || f.isOfKeyMoment(m)
-
-	case route.Square: // a right-angled link without a lane is too short for a label
-		return false
-
-	case f.Running: // curved links share their room with all moving labels, so only a refusal is worth it
-		return refused && (!f.isCrowded() || f.isOfKeyMoment(m))
-
-	default: // on a curve during a pause, a reply already shows that the message has arrived
-		return refused || !f.isAnswered(m)
+	if isCurved := !route.hasLane() && !route.Square; isCurved {
+		return f.keepsLabelOnCurve(m, refused)
 	}
+	if hasRoomForLabels := route.hasLane(); !hasRoomForLabels {
+		return false
+	}
+
+	// In the row layout, a request and its reply share one line. A moving reply needs all of that line.
+	isInWayOfReply := f.Running && route.isInRowLayout() && f.isAnswered(m)
+	if isInWayOfReply {
+		return refused || f.isOfKeyMoment(m)
+	}
+	return true
+}
+
+// keepsLabelOnCurve reports whether a message keeps its label after it has arrived over a curved link. The labels of
+// all curved links compete for the same room, so few are kept.
+func (f *frame) keepsLabelOnCurve(m *engine.Message, refused bool) bool {
+	if isPaused := !f.Running; isPaused {
+		return refused || !f.isAnswered(m) // a reply already shows that the message has arrived
+	}
+
+	// An animation keeps only refusals. If it is crowded, they must also be part of a notable decision.
+	if f.isCrowded() {
+		return refused && f.isOfKeyMoment(m)
+	}
+	return refused
 }
 
 // isOfKeyMoment reports whether the last step took or sent a message, and made a notable decision.
@@ -296,21 +309,24 @@ func (f *frame) markPath(path Path, fraction float64, line Line) {
 // lossSymbol marks the place where a message was lost.
 var lossSymbol = Span{Text: lostMark, Style: Danger | Bold}
 
-// addLosses marks each message that has just been lost.
+// addLosses marks each message that has just been lost. A node cannot see losses, so its local view has none.
 func (f *frame) addLosses() {
 	if f.isLocalView() {
 		return
 	}
 
-	// The last step may have dropped a message. If the simulation lists that loss too, it is drawn below instead.
-	if f.lastChoice().Verb == engine.DropMsg && len(f.recent) > 0 {
-		if m := f.lastStep().Taken; m != nil && !f.isLastSimulatedLoss(m) {
-			f.addLoss(m, restingPlace)
+	// A message that the last step dropped is marked where it was waiting on its link. It is skipped if the
+	// simulation reports the same loss, so that it is not drawn twice.
+	isLastStepKnown := len(f.recent) > 0
+	if isLastStepKnown && f.lastChoice().Verb == engine.DropMsg {
+		if dropped := f.lastStep().Taken; dropped != nil && !f.isLastSimulatedLoss(dropped) {
+			f.addLoss(dropped, restingPlace)
 		}
 	}
 
-	if f.Time != nil {
-		for _, loss := range slices.Backward(f.Time.Losses) { // the newest gets the best place
+	// The simulation knows how far along its link each message had travelled.
+	if simulation := f.Time; simulation != nil {
+		for _, loss := range slices.Backward(simulation.Losses) { // the newest gets the best place
 			f.addLoss(loss.Message, loss.Progress)
 		}
 	}
@@ -342,10 +358,13 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 // addEarlierLoss draws a message that the simulated network lost a moment ago, without highlighting its link.
 // progress is the fraction of its flight that it had completed.
 func (f *frame) addEarlierLoss(m *engine.Message, route *Route, progress float64) {
+	// A paused picture draws the link, so that the user can trace the message. In an animation, that line would
+	// only flash up for as long as the loss is shown.
 	if isPaused := !f.Running; isPaused {
 		f.addIdleLink(route)
 	}
 
+	// A mark could, for example, make a sender in the majority of a partition look cut off.
 	look := f.lookOf(m)
 	if f.isMisleadingLoss(look, route) {
 		return
@@ -384,12 +403,21 @@ func (f *frame) isMisleadingLoss(look *messageLook, r *Route) bool {
 	return f.leavesMajority(r.from, r.to)
 }
 
-// deservesLossLabel reports whether a message that was lost earlier gets a label, instead of only a mark. It does not
-// if it is routine, or if the picture already shows the cause: a cut link or a crashed receiver.
+// deservesLossLabel reports whether a message that was lost earlier gets a label, instead of only a mark. The label
+// must be both informative and readable.
 func (f *frame) deservesLossLabel(look *messageLook, r *Route) bool {
-	isCauseShown := f.cuts.has(r.from, r.to) || (r.isInRowLayout() && !f.World.HostUp(r.To))
-	isReadable := !f.Running || r.hasLane() // among moving labels, it needs a line of its own
-	return !look.isRoutine && !isCauseShown && isReadable
+	switch {
+	case look.isRoutine: // such as a heartbeat
+		return false
+	case f.cuts.has(r.from, r.to): // the cut link already explains the loss
+		return false
+	case r.isInRowLayout() && !f.World.HostUp(r.To):
+		// So does a crashed receiver. Only the row layout saves that label, because its links share little room.
+		return false
+	case f.Running: // among moving labels, it is readable only on a line of its own
+		return r.hasLane()
+	}
+	return true
 }
 
 // placeLossMark puts a mark where a message was lost, after the fraction progress of its flight.
@@ -405,17 +433,23 @@ func (f *frame) placeLossMark(route *Route, progress float64) {
 	f.markPath(f.passablePart(route), progress, Line{lossSymbol})
 }
 
-// placeLossLabel places the longest label of a lost message that fits, and reports whether there is one.
+// placeLossLabel writes a text such as "Accept fig lost ⊘" on a message's link, in the longest wording that fits, and
+// reports whether any did. progress is where the message was lost, from 0 at the sender to 1 at the receiver.
 func (f *frame) placeLossLabel(m *engine.Message, route *Route, progress float64) bool {
 	style := Danger
 	if f.highlightsLastStep {
 		style |= Filled | Bold
 	}
 	word := Span{Text: "lost ", Style: style}
-	place := func(body Line) bool { return f.placeStoppedLabel(m, pointAlong(route, body, lossSymbol), progress) }
+	payloadStyle := style // the message's value loses its own colour too
+
+	place := func(body Line) bool {
+		withSymbol := pointAlong(route, body, lossSymbol) // the symbol takes the place of the arrowhead
+		return f.placeStoppedLabel(m, withSymbol, progress)
+	}
 
 	for _, form := range f.fittingForms(f.lookOf(m), route) {
-		body := formatBody(form, style, style)
+		body := formatBody(form, style, payloadStyle)
 		isPadded := !form.tight // otherwise the word would touch the text
 		if isPadded && place(append(slices.Clip(body), word)) {
 			return true

@@ -164,10 +164,15 @@ func (ft *fitter) overflowsWhenShortened(out *fitted) bool {
 	return isShortened && len(out.lines) > ft.height
 }
 
-// canDropRow reports whether a card may leave out one more row. It keeps its last one, unless that is a minor row
-// on a wide card.
+// canDropRow reports whether a card that overflows may leave out one more of its rows. rows must not be empty.
 func (ft *fitter) canDropRow(rows []*row) bool {
-	return len(rows) > 1 || (ft.isWideCard() && !rows[0].isMain())
+	if len(rows) > 1 {
+		return true
+	}
+
+	// A narrow card would be an empty box without its only row, so that row is truncated instead. On a wide card the
+	// rows share their room with the host's state or its log, so an inessential row can go.
+	return ft.isWideCard() && !rows[0].isMain()
 }
 
 // truncateLines forces a card's lines into its size. It appends surplus lines to the last one that fits, and then
@@ -228,11 +233,16 @@ func leastImportant(rows []*row) (worst int) {
 	return worst
 }
 
-// countsIfHidden reports whether omitting the row adds to a card's "2 more fields". Empty and optional rows do not
-// count. A stored value always does.
+// countsIfHidden reports whether omitting the row adds to a card's "2 more fields". Only rows that the user would miss
+// are counted.
 func (r *row) countsIfHidden() bool {
-	hasValue := r.spoken != ""
-	return (hasValue && r.rank < optionalRank) || r.kind == storedValueRow
+	if r.kind == storedValueRow {
+		return true
+	}
+
+	hasValue := r.spoken != ""           // spoken is the value as plain text
+	isOptional := r.rank >= optionalRank // a higher rank is less important
+	return hasValue && !isOptional
 }
 
 // pack sets the lines of a card from its rows. Usually only an inline row may share a line with the row before it.
@@ -367,22 +377,29 @@ func (ft *fitter) formatRow(r *row, f form, pad int) Line {
 	return r.format(f, pad)
 }
 
-// format returns a row as text in the form f: usually its label, padded to labelWidth, and then its value.
+// format returns a row as text: usually its label, padded to labelWidth, and then its value. f selects how fully the
+// row is worded. The shortest form, bareForm, omits whichever of the two is not data.
 func (r *row) format(f form, labelWidth int) Line {
 	value := r.values[f]
-
-	// The bare form keeps only the part with the data. For a key's heading that is the label. A stored value such
-	// as "soup [1 0]" has data in both parts.
-	dropsValue := f == bareForm && r.isKeyHeading
-	dropsLabel := f == bareForm && r.kind != storedValueRow
-
-	switch {
-	case value == nil || dropsValue:
+	if value == nil {
 		return Line{r.label}
-	case r.label.Text == "" || dropsLabel:
+	}
+
+	if f == bareForm {
+		switch {
+		case r.isKeyHeading: // the label is the stored key, and the value is only a remark
+			return Line{r.label}
+		case r.kind == storedValueRow: // both stay: the label "soup" is data, and so is the vector "[1 0]"
+		default:
+			return value
+		}
+	}
+
+	if r.label.Text == "" {
 		return value
 	}
-	return slices.Concat(Line{r.label, {Text: spaces(labelWidth-Width(r.label.Text)) + " "}}, value)
+	padding := Span{Text: spaces(labelWidth-Width(r.label.Text)) + " "}
+	return slices.Concat(Line{r.label, padding}, value)
 }
 
 // labelWidthOf returns the width to which the labels of a card are padded. Cards with joined rows or

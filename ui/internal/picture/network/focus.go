@@ -46,10 +46,15 @@ func (f *frame) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
-// isDimmedNextMessage reports whether d is the message that the next step takes, but is dimmed in a row layout. Its
-// label is then placed late, because the messages of the last step may need the same line.
-func (f *frame) isDimmedNextMessage(d *messageDraft) bool {
-	return d.tier == nextTier && f.plan.shape == rowShape && f.isDimmed(&d.message)
+// isPostponedNextMessage reports whether d is the message that the next step takes, but must wait for its label until
+// the highlighted messages have theirs. Normally the next message has the first pick of the free room.
+func (f *frame) isPostponedNextMessage(d *messageDraft) bool {
+	isTakenByNextStep := d.tier == nextTier
+
+	// Where the cards are stacked in rows, a link has little room. A dimmed, older message must not take that room
+	// from the new messages that the caption describes.
+	isRoomShort := f.plan.shape == rowShape
+	return isTakenByNextStep && isRoomShort && f.isDimmed(&d.message)
 }
 
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
@@ -77,18 +82,26 @@ func (f *frame) setAsideTraffic() {
 // splitTraffic separates the messages that are relevant to the last step from the others. While few messages from
 // earlier steps are in flight, all count as relevant.
 func (f *frame) splitTraffic() (relevant, others []message) {
-	active, earlierCount := f.findActiveRequesters()
-	isCrowded := earlierCount > calmTraffic
+	activeRequesters, earlierCount := f.findActiveRequesters()
 
-	// After a fault, the caption is about the messages that can still arrive, so more of them are kept.
-	if earlierCount <= maxEarlierMessages || (f.isAfterFault() && !isCrowded) {
+	// After a fault, the caption is about the messages that can still arrive, so the limit is higher.
+	keepAllLimit := maxEarlierMessages
+	if f.isAfterFault() {
+		keepAllLimit = calmTraffic
+	}
+	if earlierCount <= keepAllLimit {
 		return f.traffic, nil
 	}
 
+	isCrowded := earlierCount > calmTraffic
 	for _, m := range f.traffic {
-		isRelated := f.isPartOfExchange(m.Message, active)
-		isOldHeartbeat := isCrowded && f.isDimmed(&m) && f.lookOf(m.Message).isRoutine
-		if m.tier == nextTier || (isRelated && !isOldHeartbeat) {
+		isRelevant := f.isPartOfExchange(m.Message, activeRequesters)
+		if isCrowded && f.isDimmed(&m) && f.lookOf(m.Message).isRoutine {
+			isRelevant = false // a crowded picture has no room for old heartbeats
+		}
+
+		isTakenByNextStep := m.tier == nextTier
+		if isRelevant || isTakenByNextStep {
 			relevant = append(relevant, m)
 		} else {
 			others = append(others, m)

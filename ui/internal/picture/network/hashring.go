@@ -55,11 +55,14 @@ func (f *frame) isBystander(h *host) bool {
 	return hasKeyInUse && h.group == f.peers && !f.storesCurrentKey(h)
 }
 
-// formatRingNode returns a node's name, with a cross if it is down.
+// formatRingNode returns the name of a node on the hash ring, with a red cross if the node is known to be down.
 func (f *frame) formatRingNode(id engine.NodeID, style Style) Span {
-	name := f.joinNames([]engine.NodeID{id}, "")
-	if !f.isLocalView() && f.byID[id] != nil && !f.World.Up(id) {
-		return Span{Text: refusedMark + name, Style: Danger | Bold}
+	name := f.displayName(id)
+
+	seesCrashes := !f.isLocalView()  // one node cannot tell whether another has crashed
+	isInCluster := f.byID[id] != nil // the protocol supplies the ring, and could name any node
+	if seesCrashes && isInCluster && !f.World.Up(id) {
+		return Span{Text: "✗" + name, Style: Danger | Bold}
 	}
 	return Span{Text: name, Style: style}
 }

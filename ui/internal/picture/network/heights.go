@@ -57,13 +57,16 @@ func (a *arranger) searchHeights() (least, ideal int) {
 	return least, ideal
 }
 
-// Label returns the longest label of a message's chip in w, and whether the message is routine, such
-// as a heartbeat.
+// Label returns the full wording of a message for use in a sentence, such as "Prepare 1.P1", and whether the message
+// is routine, such as a heartbeat. It switches n to the display names of w, the state that the message belongs to.
 func (n *Network) Label(w *engine.World, m *engine.Message) (label string, routine bool) {
 	n.useNamesOf(w)
 	look := n.lookOf(m)
-	if look.forms[0].nameless { // a sentence needs the name
-		return look.name + " (" + look.labels[0] + ")", look.isRoutine
+	label = look.fullWording()
+
+	// On a link, a long message may be labelled with only its contents. A sentence needs its name too.
+	if fullest := look.forms[0]; fullest.nameless {
+		label = look.name + " (" + label + ")"
 	}
-	return look.labels[0], look.isRoutine
+	return label, look.isRoutine
 }

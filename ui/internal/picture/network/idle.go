@@ -54,7 +54,7 @@ func (f *frame) isIdleNode(h *host) bool {
 		return false
 	}
 
-	isUnscripted := f.peers.isRunUnmeasured
+	isUnscripted := f.peers.knowsOnlyInitialState
 	return h.isIdleInScript || (isUnscripted && !f.isCutOffFromReplicas(h))
 }
 

@@ -32,7 +32,7 @@ const (
 type labelForm struct {
 	text     string
 	payload  string // follows the text in a colour of its own; may be empty
-	evidence string // the details and the payload that it keeps
+	dataKey  string // the details and the payload that it keeps
 	tight    bool   // it has no padding at its ends
 	nameless bool   // it is only what the message carries
 }
@@ -81,37 +81,46 @@ func (n *Network) lookOf(m *engine.Message) *messageLook {
 	return look
 }
 
-// newLook derives the labels and the colours of a message from its protocol's declarations.
+// newLook derives the wordings, the symbol and the colours of a message from its protocol's declarations. Some
+// are made for this one message, and some for all messages of its type.
 func (n *Network) newLook(m *engine.Message) *messageLook {
-	chip, kind := n.declaredChip(m)
+	declared, messageType := n.declaredChip(m)
 	look := &messageLook{
-		name:      n.displayText(chip.Name),
-		slot:      chip.Slot,
+		name:      n.displayText(declared.Name),
+		slot:      declared.Slot,
 		symbol:    dotMark,
-		isRoutine: chip.Quiet,
-		isReply:   chip.Reply || kind.Reply,
+		isRoutine: declared.Quiet,
+		isReply:   declared.Reply || messageType.Reply,
 	}
-	if isHeartbeat := chip.Quiet && !kind.Reply; isHeartbeat {
+
+	// declared.Reply only selects the line that a message is drawn on. The type tells a heartbeat from its ack.
+	if isHeartbeat := look.isRoutine && !messageType.Reply; isHeartbeat {
 		look.symbol = "♥"
 	}
 
 	switch {
-	case chip.Denied:
+	case declared.Denied:
 		look.hue = Danger
-	case chip.Tint == engine.Tint{}:
+	case declared.Tint == engine.Tint{}:
 		look.hue = n.endpointHue(m)
 	default:
-		look.hue = n.tintHue(chip.Tint)
+		look.hue = n.tintHue(declared.Tint)
 	}
-	look.payloadHue = cmp.Or(n.tintHue(chip.PayloadTint), look.hue)
+	look.payloadHue = cmp.Or(n.tintHue(declared.PayloadTint), look.hue)
 
-	n.addForms(look, &chip)
+	// forms holds the wordings for drawing, and labels holds them as plain text. Plain text has no padding, so forms
+	// that differ only in their padding give duplicates.
+	n.addForms(look, &declared)
 	for _, form := range look.forms {
 		look.labels = append(look.labels, form.String())
 	}
-	look.labels = slices.Compact(look.labels) // some forms differ only in their padding
+	look.labels = slices.Compact(look.labels)
 	return look
 }
+
+// fullWording returns the longest wording of the message's label, such as "Prepare 1.P1". The wordings are sorted
+// longest first, and there is always at least one.
+func (look *messageLook) fullWording() string { return look.labels[0] }
 
 // prefixed returns the labels that have the message's name, each after a prefix.
 func (look *messageLook) prefixed(prefix string) (forms []labelForm) {
@@ -142,15 +151,19 @@ func (f *frame) newRangeLook(group []*messageDraft) *messageLook {
 	return &look
 }
 
-// currentLook returns the look of a message in this frame. In a recording of external programs, a new message that is
-// known never to arrive is grey. Older ones need no special look, because classify marks them as stuck.
+// currentLook returns the wordings and the colours of a message in this frame. A new message is normally bright. But
+// in a recording of external programs the future is fixed, so a new message that will never arrive is grey at once.
 func (f *frame) currentLook(d *messageDraft) *messageLook {
 	look := f.lookOf(d.Message)
 
 	isRecording := f.sys.Protocol().Outside
-	isNewButNeverArrives := isRecording && d.tier == freshTier && f.isObsolete(d.Message)
-	if isNewButNeverArrives {
-		grey := *look
+	isNew := d.tier == freshTier
+	if !isRecording || !isNew {
+		return look
+	}
+
+	if willNeverArrive := f.isObsolete(d.Message); willNeverArrive {
+		grey := *look // a copy, because the original is cached
 		grey.hue = Muted
 		grey.payloadHue = Muted
 		return &grey
@@ -183,8 +196,8 @@ func namesWithDetails(chip *engine.Chip) (texts []string) {
 	return texts
 }
 
-// addFormsWithoutPayload lists the labels of a message that carries no value, longest first: "Prepare 1.P1", and then
-// "Prepare". A message with a long name is shortened to its details instead: "RequestVote term 2", and then "term 2".
+// addFormsWithoutPayload adds to look the wordings of a message that carries no value, such as "Prepare 1.P1" and
+// "Prepare". A long name may be omitted, so "RequestVote term 2" can shrink to "term 2".
 func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
 	shortName := cmp.Or(chip.Short, chip.Name)
 	texts := namesWithDetails(chip)
@@ -196,6 +209,8 @@ func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
 	}
 	texts = append(texts, chip.Name, shortName)
 
+	// The texts are candidates, in order of preference. addLabelForm keeps only those that are narrower than all
+	// before them, so it discards "RequestVote" after "term 2".
 	const noPayload = ""
 	for _, text := range texts {
 		n.addLabelForm(look, chip, text, noPayload)
@@ -258,31 +273,43 @@ func findDetail(chip *engine.Chip, text string) string {
 	return ""
 }
 
-// addLabelForm adds one wording of a message's label to look. text has the message's name, its details or both:
-// "Promise", "2.P2" or "Promise 2.P2". payload is a value, such as "pear". Either may be empty.
+// addLabelForm adds one wording of a message's label to look, if it is narrower than the wordings so far. text is, for
+// example, "Promise 2.P2", and payload is a value, such as "pear". Either may be empty.
 func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
-	isOnlyDetails := slices.Contains(chip.Details, text)
-	form := labelForm{
-		nameless: text == "" || isOnlyDetails,
-		evidence: payload + findDetail(chip, text), // compared later, to see if a shorter wording loses information
-	}
-
-	if chip.Denied && !strings.Contains(text, refusedMark) {
-		text = refusedMark + " " + text
-	}
-	if look.payloadHue == look.hue { // one colour needs only one part
-		text = strings.TrimSpace(text) + " " + payload
-		payload = ""
-	}
-	form.text = n.displayText(strings.TrimSpace(text))
-	form.payload = n.displayText(payload)
+	hasTwoColours := look.payloadHue != look.hue
+	form := n.newLabelForm(chip, text, payload, hasTwoColours)
 	look.addForm(form)
 
-	// A label in two colours has padding around both parts, so it also gets a narrower variant.
-	if form.text != "" && form.payload != "" {
-		form.tight = true
-		look.addForm(form)
+	// A label in two parts has padding around both, so a variant with less padding may fit where it does not.
+	if hasTwoParts := form.text != "" && form.payload != ""; hasTwoParts {
+		narrower := form
+		narrower.tight = true
+		look.addForm(narrower)
 	}
+}
+
+// newLabelForm returns one wording of a message's label. text has the message's name, its details or both: "Promise",
+// "2.P2" or "Promise 2.P2". payload is a value, such as "pear". It remains a separate part only if the label has two
+// colours. The label of a denial starts with a cross.
+func (n *Network) newLabelForm(declared *engine.Chip, text, payload string, hasTwoColours bool) labelForm {
+	isOnlyDetails := slices.Contains(declared.Details, text)
+	form := labelForm{nameless: text == "" || isOnlyDetails}
+
+	// This key is never displayed. Wordings with equal keys show the same data, even if one abbreviates the name.
+	form.dataKey = payload + findDetail(declared, text)
+
+	if declared.Denied && !strings.Contains(text, refusedMark) {
+		text = refusedMark + " " + text
+	}
+	text = strings.TrimSpace(text)
+
+	if hasTwoColours {
+		form.text = n.displayText(text)
+		form.payload = n.displayText(payload)
+	} else {
+		form.text = n.displayText(strings.TrimSpace(text + " " + payload))
+	}
+	return form
 }
 
 // addForm adds a label if it is narrower than those before it.
@@ -383,22 +410,35 @@ func (f *frame) isMarkedAsNext(d *messageDraft) bool {
 	return !d.isDelayed && !isDroppedAtCut
 }
 
-// formatNextArrow returns the arrowhead of the message that is taken next. It is filled if the user has selected
-// the message, and else doubled if the label has a cell to spare.
+// formatNextArrow returns the arrowhead for the label of the message that is taken next. It has a background if the
+// user has selected the message. Otherwise it is doubled, as in "▶▶", if the label can spare a cell.
 func (f *frame) formatNextArrow(r *Route, form labelForm) Span {
 	arrow := arrowFor(r.heading(), f.ASCII)
 	head := Span{Text: arrow, Style: Select | Bold | Arrow}
 
-	// A label that has already given up its name or its padding cannot shrink to make room for a second arrowhead.
-	valueFillsLane := form.nameless && r.hasLane() && form.width() == r.lanes[0].capacity()
-	hasSpareCell := !form.tight && !valueFillsLane
-
 	if f.IsSelection {
 		head.Style |= Filled
-	} else if hasSpareCell {
+	} else if form.canSpareCell(r) {
 		head.Text += arrow
 	}
 	return head
+}
+
+// canSpareCell reports whether a label with this wording may grow by one cell on the route r. That is usually safe,
+// because a label that no longer fits falls back on a shorter wording.
+func (l labelForm) canSpareCell(r *Route) bool {
+	if hasGivenUpPadding := l.tight; hasGivenUpPadding { // it is already short of room
+		return false
+	}
+
+	// A label that has given up the message's name would lose data next, so it must not outgrow its lane, the part of
+	// the link that holds labels.
+	if l.nameless && r.hasLane() {
+		mainLane := r.lanes[0]
+		fillsLane := l.width() == mainLane.capacity()
+		return !fillsLane
+	}
+	return true
 }
 
 // prefixNextVerb puts a word such as "drop:" before the label of the next message, if that is not simply delivered.

@@ -99,16 +99,28 @@ func (f *frame) addGutterNote(forms []Line, avoid clearance) bool {
 	return false
 }
 
-// hasLinkToAvoid reports whether line y of the gutter has a link that a note must keep away from.
+// hasLinkToAvoid reports whether a note at the left of the cards must stay out of screen row y, because a link runs
+// horizontally into a card there. avoid selects which links count.
 func (f *frame) hasLinkToAvoid(y int, avoid clearance) bool {
 	if avoid == avoidAllLinks {
 		return slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.isInRowLayout() && l.endsInRow(y) })
 	}
 
-	// Otherwise only the main lanes count: the lines on which the first server's and the clients' links reach a card.
-	return slices.ContainsFunc(f.boxes, func(box Rect) bool {
-		return box.contains(box.X, y) && (y == f.plan.laneRow(box, firstTrunk) || y == f.plan.laneRow(box, clientTrunk))
-	})
+	// Otherwise only the busiest links count: those from the clients and from the first server that sends requests.
+	// Their rows stay free even while they are not drawn, so the rows are computed from the cards.
+	for _, card := range f.boxes {
+		isBesideCard := card.W > 0 && card.Y <= y && y < card.Y+card.H
+		if !isBesideCard {
+			continue
+		}
+
+		serverLinkY := f.plan.laneRow(card, firstTrunk)
+		clientLinkY := f.plan.laneRow(card, clientTrunk)
+		if y == serverLinkY || y == clientLinkY {
+			return true
+		}
+	}
+	return false
 }
 
 // endsInRow reports whether a route starts or ends in a row of the picture.
@@ -204,41 +216,59 @@ func (f *frame) idleStyle(r *Route, broken bool) Style {
 	return Faint
 }
 
-// columnLinkStyle returns the style of a link between two columns. It has the colour of the end that makes
-// requests, such as a proposer, while it carries a message or, in a small cluster, while that end is at work.
+// columnLinkStyle returns the style of the link between a requester, such as a proposer, and a server, such as an
+// acceptor. a and b may be in either order. A link in use has its requester's colour, and any other is faint.
 func (f *frame) columnLinkStyle(a, b *host) Style {
 	requester, server := a, b
-	if isHub(a.group, b.group) {
+	if aIsServer := isHub(a.group, b.group); aIsServer {
 		requester, server = b, a
 	}
 
-	hasMessage := slices.ContainsFunc(f.traffic, func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) })
-	isSmall := len(server.group.hosts) <= maxBrightLinks
-	if hasMessage || (isSmall && f.contents[requester.index].hasActiveRound) {
+	isOnLink := func(m message) bool { return (m.from == a && m.to == b) || (m.from == b && m.to == a) }
+	carriesMessage := slices.ContainsFunc(f.traffic, isOnLink)
+
+	// A requester's links stay coloured for its whole round, unless there are so many that they would distract.
+	hasFewLinks := len(server.group.hosts) <= maxBrightLinks
+	staysColoured := hasFewLinks && f.contents[requester.index].hasActiveRound
+
+	if carriesMessage || staysColoured {
 		return cmp.Or(f.hues[requester.nodes[0]], Faint)
 	}
 	return Faint
 }
 
-// lightLink highlights path, which is a route or a part of it. A link across a partition is highlighted only if it
-// is selected.
-func (f *frame) lightLink(r *Route, path Path, style Style, weight Weight) {
+// lightLink highlights path, which is the route r or a part of it. The highlight with the greater weight is drawn on
+// top. A link across a partition is highlighted only with the weight Selected.
+func (f *frame) lightLink(r *Route, path Path, colour Style, weight Weight) {
 	if f.areSeparated(r.from, r.to) && weight != Selected {
 		return
 	}
 
-	// Links between rows share lines, so they have their requester's colour unless they show a success or a selection.
-	if r.isInRowLayout() && style != Good && style != Select {
-		style = f.trunkStyle(r, style)
+	// In the row layout, all links of one requester share a vertical line, so they take that line's colour.
+	showsSuccessOrSelection := colour == Good || colour == Select
+	if r.isInRowLayout() && !showsSuccessOrSelection {
+		colour = f.trunkStyle(r, colour)
 	}
-
-	isReceiverDown := !f.isLocalView() && !f.World.HostUp(r.To)
-	isCutBetweenRows := r.isInRowLayout() && f.cuts.has(r.from, r.to)
-	isDrawnBroken := r.Square && (isReceiverDown || isCutBetweenRows) // a highlighted curve is always solid
 
 	part := *r
 	part.Path = path
-	f.pic.Links = append(f.pic.Links, Link{Route: part, Style: style, Weight: weight, Broken: isDrawnBroken})
+	f.pic.Links = append(f.pic.Links, Link{Route: part, Style: colour, Weight: weight, Broken: f.isHighlightBroken(r)})
+}
+
+// isHighlightBroken reports whether a highlighted link is drawn as a broken line, to show that messages cannot arrive.
+// Only right-angled links have that style. A highlighted curve is always solid.
+func (f *frame) isHighlightBroken(r *Route) bool {
+	if isCurve := !r.Square; isCurve {
+		return false
+	}
+
+	seesCrashes := !f.isLocalView() // one node cannot tell whether another has crashed
+	if seesCrashes && !f.World.HostUp(r.to.id) {
+		return true
+	}
+
+	// The row layout highlights a cut link for its whole length. In other layouts, a message's trail ends at the cut.
+	return r.isInRowLayout() && f.cuts.has(r.from, r.to)
 }
 
 // compareLinks orders links as they are drawn: by weight, and whole ones over broken ones.

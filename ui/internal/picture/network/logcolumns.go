@@ -363,10 +363,17 @@ func (t *logColumns) formatRemark(log *logTail, index int) Line {
 // formatRemarks returns the remarks that go below a log's entries, such as "was fig". Each has the X of its entry. The
 // caller chooses Y.
 func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
+	if t.hasInlineRemarks { // they follow their entries on the same line instead
+		return nil
+	}
+
 	x := t.plan.heading.X
 	for _, column := range t.columns {
-		if line := t.formatRemark(c.log, column.first); line != nil && !column.isPlaceholder && !t.hasInlineRemarks {
-			remarks = append(remarks, Text{X: x, Line: greyIf(c.down, line)})
+		if showsOneEntry := !column.isPlaceholder; showsOneEntry { // a placeholder replaces a range of hidden entries
+			logIndex := column.first
+			if remark := t.formatRemark(c.log, logIndex); remark != nil {
+				remarks = append(remarks, Text{X: x, Line: greyIf(c.down, remark)})
+			}
 		}
 		x += column.width
 	}

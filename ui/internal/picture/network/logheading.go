@@ -31,32 +31,46 @@ func (t *logColumns) addHeading() {
 	t.headingEnd = box.X + numbers.Width()
 }
 
-// addLegend explains the marks in the logs, as in "★ committed ☆ not told yet". It tries four places, and drops items
-// from the end until the legend fits one. It never splits the legend, since a part could be mistaken for a message.
+// addLegend explains the marks in the logs, as in "★ committed ☆ not told yet". It drops items from the end until
+// the legend fits somewhere. It never splits the legend, since a part could be mistaken for a message.
 func (t *logColumns) addLegend() {
-	if t.columns == nil {
+	if areLogsEmpty := t.columns == nil; areLogsEmpty {
 		return
 	}
 
-	heading := t.plan.heading
-	right := heading.X + heading.W + 1
-	lowest := slices.MaxFunc(t.boxes, func(a, b Rect) int { return a.Y - b.Y })
-	afterLinks := t.plan.trunkColumn(firstTrunk+1) + 1 // leaves room for the vertical lines of two servers
-
-	belowCards := edge{left: t.plan.gutter.X, right: right, y: lowest.Y + lowest.H}
-	afterHeading := edge{left: t.headingEnd + legendGap, right: right, y: heading.Y}
-	beforeHeading := edge{left: afterLinks, right: heading.X - Width(t.axisName()) - legendGap, y: heading.Y}
-
 	for items := t.formatLegend(); len(items) > 0; items = items[:len(items)-1] {
-		line := slices.Concat(items...)
-		if t.addAtEnd(belowCards, line) || t.addAtEnd(afterHeading, line) || t.addAtEnd(beforeHeading, line) || t.addToBottomEdge(lowest, line) {
+		if isPlaced := t.placeLegend(slices.Concat(items...)); isPlaced {
 			return
 		}
 	}
 }
 
+// placeLegend writes the legend of the logs below the cards or beside the heading of log indexes. Its last resort is
+// the frame of the lowest card. It reports whether there was room.
+func (t *logColumns) placeLegend(legend Line) bool {
+	const cardBorder = 1
+	heading := t.plan.heading
+	cardsEnd := heading.X + heading.W + cardBorder
+	headingStart := heading.X - Width(t.axisName()) // a word such as "index" precedes the numbers
+	lowestCard := slices.MaxFunc(t.boxes, func(a, b Rect) int { return a.Y - b.Y })
+
+	// The servers' links run along vertical lines (trunks) at the far left. The legend leaves room for two of them.
+	const secondTrunk, trunkWidth = firstTrunk + 1, 1
+	trunksEnd := t.plan.trunkColumn(secondTrunk) + trunkWidth
+
+	belowCards := freeStretch{left: t.plan.gutter.X, right: cardsEnd, y: lowestCard.Y + lowestCard.H}
+	afterHeading := freeStretch{left: t.headingEnd + legendGap, right: cardsEnd, y: heading.Y}
+	beforeHeading := freeStretch{left: trunksEnd, right: headingStart - legendGap, y: heading.Y}
+	for _, place := range []freeStretch{belowCards, afterHeading, beforeHeading} {
+		if isPlaced := t.addAtEnd(place, legend); isPlaced {
+			return true
+		}
+	}
+	return t.addToBottomEdge(lowestCard, legend)
+}
+
 // addAtEnd adds a mark at the right end of a stretch of a line, and reports whether there was room.
-func (f *frame) addAtEnd(stretch edge, line Line) bool {
+func (f *frame) addAtEnd(stretch freeStretch, line Line) bool {
 	x := stretch.right - line.Width()
 	return x >= stretch.left && f.addMark(Mark{Text: Text{x, stretch.y, line}})
 }
@@ -97,12 +111,14 @@ func (t *logColumns) formatLegend() (items []Line) {
 		items = append(items, Line{{Text: " " + mark, Style: style}, {Text: " " + meaning + " ", Style: Muted}})
 	}
 
-	// An entry's fate is what an observer of all nodes knows. Its Committed flag is what its own node knows.
-	isCommitted := func(e logEntry) bool { return e.fate == committedEntry }
-	isCommittedUnknowingly := func(e logEntry) bool { return isCommitted(e) && !e.Committed }
+	hasCommitMark := func(e logEntry) bool { return e.fate == committedEntry }
+	isCommittedUnknowingly := func(e logEntry) bool {
+		hostKnows := e.Committed
+		return hasCommitMark(e) && !hostKnows
+	}
 	switch {
-	case !t.hasEntry(isCommitted): // no entry has a mark to explain
-	case t.hidesOutcome(): // only the nodes' own knowledge is shown
+	case !t.hasEntry(hasCommitMark): // there is nothing to explain
+	case t.hidesOutcome(): // this view marks an entry only once its host knows, so one mark is enough
 		add("✓", Good, t.committedWord())
 	default:
 		add("★", Good, t.committedWord())
@@ -111,7 +127,8 @@ func (t *logColumns) formatLegend() (items []Line) {
 		}
 	}
 
-	// The marks of terms are explained by one example, in the protocol's word, such as "epoch".
+	// The marks of terms are explained by one example, in the protocol's word, such as "epoch". If the protocol declares
+	// no such word, the label of a card's term field supplies it.
 	termWord := t.words.Term
 	for _, c := range t.cards {
 		termWord = cmp.Or(termWord, c.termWord)

@@ -23,7 +23,7 @@ type group struct {
 	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
 	titleWidth            int // the card width at which the name and the state fit into the top edge
 	widthHint, linesHint  int
-	isRunUnmeasured       bool // only the first state was measured, so the hints replace the samples
+	knowsOnlyInitialState bool // only the first state was measured, so the hints replace the samples
 	// labelWidth is the padding of labels, or -1 for none. It only grows during a run, so that values
 	// do not move back and forth.
 	labelWidth int
@@ -74,11 +74,21 @@ func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 // newUnmeasured returns a Network with the hosts of sys grouped and coloured, empty caches, and no card sizes yet.
 func newUnmeasured(sys *engine.System, hidden Hidden) *Network {
 	n := &Network{
-		sys: sys, hidden: hidden, byID: map[engine.NodeID]*host{}, talks: map[[2]*group]bool{},
-		plans: map[planKey]*plan{}, losses: map[lossKey]float64{}, lines: map[lossKey][3]int{},
-		layouts: map[[2]int]rated{}, looks: map[*engine.Message]*messageLook{}, tracker: &explain.Tracker{},
+		sys:     sys,
+		hidden:  hidden,
+		words:   explain.Vocabulary(sys),
+		tracker: &explain.Tracker{},
+		byID:    map[engine.NodeID]*host{},
+		talks:   map[[2]*group]bool{}, // the pairs of groups that exchange messages
+
+		// The remaining fields are caches.
+		plans:   map[planKey]*plan{},                // the positions of cards and links, by picture size
+		layouts: map[[2]int]rated{},                 // the best arrangement and its cost, by picture size
+		losses:  map[lossKey]float64{},              // the cost of the text that a card omits, by card size
+		lines:   map[lossKey][3]int{},               // the lines that a card needs, by card width
+		looks:   map[*engine.Message]*messageLook{}, // the wordings and colours of each message
 	}
-	n.words = explain.Vocabulary(n.sys)
+
 	n.buildGroups()
 	n.assignHues()
 	return n
@@ -105,20 +115,27 @@ func (n *Network) noteLogs(w *engine.World) {
 	}
 }
 
-// measureCards keeps one card of each size that the states have, and derives the groups' widths from them.
-func (n *Network) measureCards(samples []*engine.World) {
-	seen := map[string]bool{}
-	for _, w := range samples {
-		for _, c := range n.readContents(&View{View: scene.View{World: w}}, nil) {
-			if key := c.sizeKey(); !seen[key] && len(c.host.group.samples) < maxSamples {
-				seen[key] = true
-				c.host.group.samples = append(c.host.group.samples, c)
+// measureCards derives each group's card widths and common labels from some states of a run, beginning with the initial
+// state. Each group keeps one sample card of each size that occurs, up to maxSamples.
+func (n *Network) measureCards(states []*engine.World) {
+	var noFrame *frame // the cards are not drawn
+
+	seenSizes := map[string]bool{}
+	for _, state := range states {
+		var view View
+		view.World = state
+
+		for _, card := range n.readContents(&view, noFrame) {
+			g := card.host.group
+			if size := card.sizeKey(); !seenSizes[size] && len(g.samples) < maxSamples {
+				seenSizes[size] = true
+				g.samples = append(g.samples, card)
 			}
 		}
 	}
 
 	for _, g := range n.groups {
-		g.isRunUnmeasured = len(samples) == 1
+		g.knowsOnlyInitialState = len(states) == 1 // as in a run without a script
 		g.headingLabels = g.sharedLabels()
 		g.measure()
 	}
@@ -220,8 +237,9 @@ func (c *content) titleWidth() int {
 	return Width(c.host.name) + state + 6
 }
 
-// measure sets the card widths that the group needs for its title, for its rows in their tight wording, and for its
-// rows in full. Each is at least as large as the one before.
+// measure derives three card widths from the group's sample cards: for the title, for the rows in their tight wording,
+// and for the rows in full. Each is at least as large as the one before. It also records the widest label of a row,
+// and the largest size that the protocol recommends (its hints).
 func (g *group) measure() {
 	for _, c := range g.samples {
 		g.noteLabels(c)
@@ -229,8 +247,11 @@ func (g *group) measure() {
 		g.linesHint = max(g.linesHint, c.linesHint)
 		g.titleWidth = max(g.titleWidth, c.titleWidth())
 	}
-	if g.isRunUnmeasured && g.role.Leads != nil { // a later state, such as "candidate", may be a longer word
-		g.titleWidth++
+
+	// If the samples are only from the start of the run, a host that can be elected will get a longer title later.
+	canBeElected := g.role.Leads != nil
+	if g.knowsOnlyInitialState && canBeElected {
+		g.titleWidth += len("candidate") - len("follower")
 	}
 
 	const titleMargin = 2
@@ -238,7 +259,7 @@ func (g *group) measure() {
 	tight := g.measureTightText()
 	g.tightWidth = max(tight+frameWidth, g.titleWidth)
 	g.fullWidth = max(full+frameWidth, g.titleWidth+titleMargin, g.tightWidth)
-	if g.role.Hub { // a quorum member shows its decisions in its bottom edge
+	if isAcceptorOrReplica := g.role.Hub; isAcceptorOrReplica { // it shows its decisions in its bottom edge
 		g.fullWidth = max(g.fullWidth, decisionWidth)
 	}
 }
@@ -265,7 +286,7 @@ func (g *group) measureTightText() int {
 	const tightPercent = 80 // the estimated length of a tight wording, relative to the full one
 
 	width := minTightWidth
-	if g.isRunUnmeasured { // the samples show only the first state, so estimate the later ones from the protocol's hint
+	if g.knowsOnlyInitialState { // the samples show only the first state, so estimate the later ones from the protocol's hint
 		width = max(width, g.widthHint*tightPercent/100)
 	}
 

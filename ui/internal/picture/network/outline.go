@@ -35,8 +35,12 @@ func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
 	lastLine := card.Y + card.H - 1
 	lineBelow := lastLine + 1
 
-	isLastLineBlank := t.textEnds[lastHost.index] <= lastLine
-	isTall := card.H >= framedHeight // a shorter card may need its last line for the next remark
+	firstBlankLine := t.textEnds[lastHost.index]
+	isLastLineBlank := firstBlankLine <= lastLine
+
+	// A card of one or two lines needs its last line whenever a remark such as "write quorum" appears. An edge in
+	// that line would jump from step to step, so such a card prefers the line below.
+	isTall := card.H > compactHeight
 	switch {
 	case isLastLineBlank && isTall:
 		return lastLine, true
@@ -48,20 +52,24 @@ func (t *versionTable) findOutlineBottom(lastHost *host) (y int, hasEdge bool) {
 	return lastLine, false // an edge would cross out the text
 }
 
-// findDividers returns the y of each horizontal line between two replicas. There is none where text or the wall of
-// a partition is.
+// findDividers returns the y of each horizontal line between two replicas in the table. A divider needs a line that
+// has no text and no partition wall, and that is likely to stay free, so that the divider does not flicker.
 func (t *versionTable) findDividers() (dividers []int) {
 	hosts := t.peers.hosts
 	for i := 1; i < len(hosts); i++ {
-		above := hosts[i-1].index
-		top := t.boxes[hosts[i].index].Y
-		y := top - 1
+		upper, lower := hosts[i-1], hosts[i]
+		upperY := t.boxes[upper.index].Y
+		lowerY := t.boxes[lower.index].Y
+		y := lowerY - 1
 
-		isTallEnough := top-t.boxes[above].Y >= framedHeight // else the divider would come and go with each remark
-		isIdle := t.plan.idle.contains(hosts[i-1])           // it has no remarks
-		isWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
-		hasText := y < t.textEnds[above]
-		if (isTallEnough || isIdle) && !isWall && !hasText {
+		hasText := y < t.textEnds[upper.index]
+		hasWall := t.rowSides != nil && slices.Contains(t.rowSides.wallRows, y)
+
+		// A short card needs this line whenever a remark such as "write quorum" appears. An idle replica gets no remarks.
+		isShort := lowerY-upperY < framedHeight
+		wouldFlicker := isShort && !t.plan.idle.contains(upper)
+
+		if !hasText && !hasWall && !wouldFlicker {
 			dividers = append(dividers, y)
 		}
 	}

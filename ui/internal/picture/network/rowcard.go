@@ -1,7 +1,6 @@
 package network
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -36,9 +35,10 @@ func (r *rowCard) add(x, y, end int, line Line) {
 	r.card.Texts = append(r.card.Texts, Text{x, y, line.truncate(end - x)})
 }
 
-// addRight writes a line at the right end of an edge if it fits, and reports whether it did.
-func (r *rowCard) addRight(e *edge, line Line) bool {
-	if line == nil || line.Width() > e.right-e.left {
+// addRight writes a text at the right end of a free stretch of the card, and shrinks the stretch by that much. It
+// reports whether the text fits. A nil text does not.
+func (r *rowCard) addRight(e *freeStretch, line Line) bool {
+	if line == nil || line.Width() > e.width() {
 		return false
 	}
 	e.right -= line.Width()
@@ -46,52 +46,65 @@ func (r *rowCard) addRight(e *edge, line Line) bool {
 	return true
 }
 
-// formatState returns the words after a host's name. These are its state, such as "leader" or "down", and either
-// its role before the state, such as "fallback", or its badge after the state, such as "coordinator".
+// formatState returns the words after a host's name, joined by dots. Each of them is optional:
+//
+//   - its role, such as "fallback", unless it has a badge
+//   - its state, such as "leader" or "down"
+//   - its badge, such as "coordinator"
+//   - "≠ log" if its log differs from that in the other run of a comparison
 func (r *rowCard) formatState() Line {
-	if r.isStateOfOtherKey() {
+	if r.isStateOfOtherKey() { // "coordinator" for key x would mislead beside the versions of key y
 		return nil
 	}
 
 	isUp := !r.content.down
 	isFallback := r.hashRing != nil && r.isAmong(r.content.host, r.hashRing.Fallbacks)
-	lacksState := r.look.state.Text == ""
+	state := r.formatStateWord()
 
 	var role, badge, difference Span // each is omitted if it stays empty
 	switch {
 	case isUp && r.content.badge != "":
 		badge = Span{Text: r.content.badge, Style: r.content.hue | Bold}
-	case lacksState || (isUp && isFallback):
+	case state.Text == "" || (isUp && isFallback): // only the unusual role of a fallback is worth showing beside a state
 		role = r.describeRole(r.content.host)
 	}
-	if r.content.log != nil && r.content.log.differs { // from the other run of a comparison
+	if r.content.log != nil && r.content.log.differs {
 		difference = Span{Text: "≠ log", Style: Select | Bold}
 	}
-	return joinWithDots([]Span{role, r.formatStateWord(), badge, difference})
+	return joinWithDots([]Span{role, state, badge, difference})
 }
 
-// isStateOfOtherKey reports whether a replica's state and role would mislead. They are about the key in use, but
-// the table starts with another key.
+// isStateOfOtherKey reports whether a replica's state would seem to be about the wrong key. A store is drawn as a table
+// with a column for each key. A state such as "coordinator" refers to the current request's key, but the user reads it
+// as referring to the key in the first column.
 func (r *rowCard) isStateOfOtherKey() bool {
-	if r.table == nil || !r.isTableGroup(r.content.host.group) || r.content.down {
+	isInTable := r.table != nil && r.isTableGroup(r.content.host.group)
+	if !isInTable {
 		return false
 	}
-	keys := r.subject.Store.Keys // the key in use is first
+	if r.content.down { // the state "down" is true for every key
+		return false
+	}
+
+	keys := r.subject.Store.Keys // the current request's key is first
 	return len(keys) > 0 && !r.table.startsWithKey(keys[0])
 }
 
 // formatStateWord returns a host's state, such as "♛ leader", reworded where it would repeat another part of the card.
 func (r *rowCard) formatStateWord() Span {
 	word := r.look.state
-	if !r.plan.slots[r.content.host.index].framed { // a frameless card has the ♛ or ✗ in front of the name
-		word.Text = cmp.Or(r.look.unmarkedState, word.Text)
+
+	// A frameless card already has the ♛ or ✗ in front of the host's name.
+	isFrameless := !r.plan.slots[r.content.host.index].framed
+	if withoutSymbol := r.look.unmarkedState; isFrameless && withoutSymbol != "" {
+		word.Text = withoutSymbol
 	}
 
-	// For a host without a state of its own, look.state already holds its quorum's decision, such as "chosen". If a
-	// field has that label too, the card would read "chosen · chosen pear".
-	isWordDecision := r.note.decided != "" && r.content.state == "" && !r.content.down
-	repeatsDecision := func(field row) bool { return field.label.Text == r.note.decided }
-	if isWordDecision && slices.ContainsFunc(r.content.rows, repeatsDecision) {
+	// The state may be the outcome of the host's quorum, such as "chosen". If a field has that label too, the card
+	// would read "chosen · chosen pear".
+	outcome := r.look.quorumOutcome
+	repeatsOutcome := func(field row) bool { return field.label.Text == outcome }
+	if outcome != "" && slices.ContainsFunc(r.content.rows, repeatsOutcome) {
 		word.Text = "in the quorum"
 	}
 	return word
@@ -142,31 +155,34 @@ func (f *frame) needsRoleLabel(g *group) bool {
 }
 
 // drawFramed fills a card that has a frame. The title goes into the top edge, and the log and the fields go inside.
-// allInside is a proposed layout with every field inside the frame. If it is too tight, some fields follow the title.
-func (r *rowCard) drawFramed(allInside fitted) {
+// proposedLayout has every field inside the frame. If that is too tight, some fields follow the title instead.
+func (r *rowCard) drawFramed(proposedLayout fitted) {
 	card := r.card
-	top := edge{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
-	bottom := edge{left: top.left, right: top.right, y: card.Y + card.H - 1}
+	top := freeStretch{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
+	bottom := freeStretch{left: top.left, right: top.right, y: card.Y + card.H - 1}
 
 	title := r.formatTitle(top.width())
-	afterTitle := region{width: top.width() - title.Width() - Width(" · "), separator: " · "}
-	fieldsAfterTitle, inside := r.fitFramed(allInside, afterTitle)
-	card.Hidden = inside.hidden
-	card.Cut = inside.cut
+	const beforeFields, afterFields = "· ", " " // the title already ends in a space
+	roomInTopEdge := region{width: top.width() - title.Width() - Width(beforeFields+afterFields), separator: " · "}
+	fieldsAfterTitle, interior := r.fitFramed(proposedLayout, roomInTopEdge)
+
+	// The card records what did not fit: the number of omitted fields, for "2 more fields", and any truncation.
+	card.Hidden = interior.hidden
+	card.Cut = interior.cut
 
 	if fieldsAfterTitle != nil {
-		dot := Line{{Text: "· ", Style: Muted}}
-		title = slices.Concat(title, dot, greyIf(r.content.down, fieldsAfterTitle), Line{{Text: " "}})
+		dot := Line{{Text: beforeFields, Style: Muted}}
+		title = slices.Concat(title, dot, greyIf(r.content.down, fieldsAfterTitle), Line{{Text: afterFields}})
 	}
 	r.add(top.left, top.y, top.right, title)
 
-	freeBottom := r.drawInterior(inside.lines, bottom)
-	r.drawBottomEdge(freeBottom, r.showsHiddenCount(&inside))
+	freeBottom := r.drawInterior(interior.lines, bottom)
+	r.drawBottomEdge(freeBottom, r.showsHiddenCount(&interior))
 }
 
 // drawInterior writes a framed card's log, if it has one, and the lines of its fields below that. Remarks on the log
 // may overflow into the bottom edge, so it returns the part of that edge that is still free.
-func (r *rowCard) drawInterior(fieldLines []Line, bottom edge) (freeBottom edge) {
+func (r *rowCard) drawInterior(fieldLines []Line, bottom freeStretch) (freeBottom freeStretch) {
 	const padding = 1
 
 	freeBottom = bottom
@@ -185,8 +201,13 @@ func (r *rowCard) drawInterior(fieldLines []Line, bottom edge) (freeBottom edge)
 
 // formatTitle returns a host's name, followed by its state if both fit into a width.
 func (r *rowCard) formatTitle(width int) Line {
-	title := r.nameLine(r.content.host, r.look.name)
-	if r.look.name&Filled != 0 && !r.content.down { // the state must not touch the name's coloured background
+	nameStyle := r.look.name
+	title := r.nameLine(r.content.host, nameStyle)
+
+	// The name ends in a space. If a background colours that space, a second one keeps the state's text from touching
+	// the colour. A crashed host does without it, since its state starts with a symbol: "✗ down".
+	hasBackground := nameStyle&Filled != 0
+	if hasBackground && !r.content.down {
 		title = append(title, Span{Text: " "})
 	}
 
@@ -239,7 +260,7 @@ func (r *rowCard) fitAroundLog(topEdge region, belowLog []region) (edgeText Line
 
 // drawLog writes the log at the top of a framed card. Remarks on its entries go on the next line if that is above
 // endY, and otherwise into the bottom edge. It returns the part of the bottom edge that is still free.
-func (r *rowCard) drawLog(endY int, bottom edge) edge {
+func (r *rowCard) drawLog(endY int, bottom freeStretch) freeStretch {
 	y := r.card.Y + 1
 	for _, line := range r.logs.formatLog(r.content) {
 		r.add(r.plan.heading.X, y, bottom.right, line) // aligned with the heading of indexes
@@ -255,12 +276,14 @@ func (r *rowCard) drawLog(endY int, bottom edge) edge {
 	return bottom.widestPartBeside(remarks)
 }
 
-// drawLogRemarks writes remarks on line y of a framed card. A remark that would reach the frame loses its padding.
+// drawLogRemarks writes remarks such as " was fig " on line y of a framed card. A remark that would reach the frame
+// loses its trailing space. It is trimmed in place, so the caller sees the width that remains.
 func (r *rowCard) drawLogRemarks(remarks []Text, y int) {
 	right := r.card.X + r.card.W - 1
 	for _, remark := range remarks {
 		if remark.X+remark.Line.Width() > right {
-			remark.Line[0].Text = strings.TrimRight(remark.Line[0].Text, " ")
+			lastSpan := &remark.Line[len(remark.Line)-1]
+			lastSpan.Text = strings.TrimRight(lastSpan.Text, " ")
 		}
 		r.add(remark.X, y, right, remark.Line)
 	}
@@ -268,14 +291,14 @@ func (r *rowCard) drawLogRemarks(remarks []Text, y int) {
 
 // widestPartBeside returns the part of the edge before the texts or the part after them, whichever is wider. The texts
 // must be sorted from left to right.
-func (e edge) widestPartBeside(texts []Text) edge {
+func (e freeStretch) widestPartBeside(texts []Text) freeStretch {
 	if len(texts) == 0 {
 		return e
 	}
 
 	last := texts[len(texts)-1]
-	before := edge{left: e.left, right: texts[0].X, y: e.y}
-	after := edge{left: last.X + last.Line.Width(), right: e.right, y: e.y}
+	before := freeStretch{left: e.left, right: texts[0].X, y: e.y}
+	after := freeStretch{left: last.X + last.Line.Width(), right: e.right, y: e.y}
 	if after.width() > before.width() {
 		return after
 	}
@@ -284,7 +307,7 @@ func (e edge) widestPartBeside(texts []Text) edge {
 
 // drawBottomEdge fills a card's bottom edge. Each item narrows the free part, so the most important come first: a choice
 // or a note, the host's side of a partition, the number of omitted rows, and the timer.
-func (r *rowCard) drawBottomEdge(bottom edge, showsHiddenCount bool) {
+func (r *rowCard) drawBottomEdge(bottom freeStretch, showsHiddenCount bool) {
 	hasFooter := r.placeFooter(&bottom)
 	for _, wording := range r.rowSides.formatSideMark(r.content.host) {
 		if isPlaced := r.addRight(&bottom, wording); isPlaced {
@@ -308,7 +331,7 @@ func (r *rowCard) drawBottomEdge(bottom edge, showsHiddenCount bool) {
 
 // drawTimerWithBar writes a text such as "election in 3 s" at the right of a card's bottom edge, and a bar for the
 // remaining time at the left. It draws nothing unless both fit.
-func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom edge) {
+func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom freeStretch) {
 	text := timer.format()
 	roomForBar := bottom.width() - text.Width()
 	if text == nil || roomForBar < minTimerBar {
@@ -325,22 +348,29 @@ func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom edge) {
 // describeHidden returns the words for the rows that a card leaves out.
 func describeHidden(rows int) string { return prose.Count(rows, "more field", "more fields") }
 
-// placeFooter puts the card's choice, or else its note, at the left end of an edge. It reports whether it
-// did. A note gives way to the remarks on a log.
-func (r *rowCard) placeFooter(e *edge) bool {
-	footer, room := &r.card.Footer, e.right-e.left
-	if footer.Line == nil && r.note.texts != nil {
-		footer.Line = r.note.format(room)
-		if footer.Line.Width() > room && room < max(minNoteWidth, r.card.W-2) {
-			footer.Line = nil
+// placeFooter puts a text at the left end of the free part of a card's bottom edge, shrinks that part, and reports
+// whether it did. The text is the user's choice if the footer already holds one, and otherwise the host's note. Without
+// any room, the footer is cleared.
+func (r *rowCard) placeFooter(free *freeStretch) bool {
+	footer := &r.card.Footer.Text
+	room := free.width()
+
+	hasChoice := footer.Line != nil
+	if !hasChoice && r.note.texts != nil {
+		// A truncated note is worth showing only if it has the whole edge, which remarks on a log may have shortened.
+		betweenCorners := r.card.W - 2
+		mayTruncate := room >= betweenCorners && room >= minNoteWidth
+		if note := r.note.format(room); note.Width() <= room || mayTruncate {
+			footer.Line = note
 		}
 	}
 	if footer.Line == nil || room <= 0 {
 		footer.Line = nil
 		return false
 	}
-	footer.Text = Text{e.left, e.y, footer.Line.truncate(room)}
-	e.left += footer.Line.Width()
+
+	*footer = Text{X: free.left, Y: free.y, Line: footer.Line.truncate(room)}
+	free.left += footer.Line.Width()
 	return true
 }
 
@@ -368,18 +398,18 @@ func (r *rowCard) drawCompact() {
 		r.drawCompactLog()
 	}
 
-	r.placeRoutineNote(&firstLine)
+	r.placeNoteIfRoom(&firstLine)
 	r.addServerTimer(&firstLine)
 }
 
 // lineAfterName returns line y of a frameless card, without the columns at its left that hold the host's name.
-func (r *rowCard) lineAfterName(y int) edge {
+func (r *rowCard) lineAfterName(y int) freeStretch {
 	indent := min(r.content.host.group.textIndent(), r.card.W)
-	return edge{left: r.card.X + indent, right: r.card.X + r.card.W, y: y}
+	return freeStretch{left: r.card.X + indent, right: r.card.X + r.card.W, y: y}
 }
 
 // compactFirstLine returns the part of a frameless card's first line that its name and its log leave free.
-func (r *rowCard) compactFirstLine() edge {
+func (r *rowCard) compactFirstLine() freeStretch {
 	line := r.lineAfterName(r.card.Y)
 	if sharesLineWithLog := r.content.log != nil && r.card.H == 1; sharesLineWithLog {
 		logStart := r.plan.heading.X
@@ -398,24 +428,28 @@ func (r *rowCard) drawCompactLog() {
 
 // addServerTimer writes a text such as "election in 3 s" at the right end of line, if it fits. It skips clients, and
 // hosts whose state the view hides.
-func (r *rowCard) addServerTimer(line *edge) {
+func (r *rowCard) addServerTimer(line *freeStretch) {
 	timer := r.findTimer(r.content.host)
 	if timer != nil && !r.content.isUnseen && !r.isClientGroup(r.content.host.group) {
 		r.addRight(line, timer.format())
 	}
 }
 
-// placeRoutineNote writes a frameless card's note at the right end of firstLine, and narrows firstLine by that much.
-// It does nothing if the card already shows a choice or a note, or if the note does not fit.
-func (r *rowCard) placeRoutineNote(firstLine *edge) {
-	if r.card.Footer.Line != nil || r.note.texts == nil {
+// placeNoteIfRoom shows a host's note, such as "write quorum", as the footer of a frameless card, unless the card
+// already has a footer or lacks the room. Such a card has no bottom edge, so its footer goes at the right end of
+// firstLine, which shrinks by that much.
+func (r *rowCard) placeNoteIfRoom(firstLine *freeStretch) {
+	footer := &r.card.Footer.Text
+	hasFooter := footer.Line != nil
+	hasNote := r.note.texts != nil
+	if hasFooter || !hasNote {
 		return
 	}
 
 	room := firstLine.width()
 	if note := r.note.format(room); note.Width() <= room {
 		firstLine.right -= note.Width()
-		r.card.Footer.Text = Text{firstLine.right, r.card.Y, note}
+		*footer = Text{X: firstLine.right, Y: r.card.Y, Line: note}
 	}
 }
 
@@ -425,15 +459,19 @@ func (r *rowCard) placeRoutineNote(firstLine *edge) {
 //	name | firstLine | log | spare room
 //
 // It narrows firstLine by what it uses, and reports whether the text replaces the log.
-func (r *rowCard) placeUrgentFooter(firstLine *edge) (coversLog bool) {
-	footer, isChoice := r.takeUrgentFooter()
+func (r *rowCard) placeUrgentFooter(firstLine *freeStretch) (coversLog bool) {
+	// A choice was positioned for a bottom edge, so it is removed and placed again.
+	choice := r.card.Footer.Line
+	r.card.Footer.Line = nil
+
+	footer := r.formatUrgentText(choice)
 	if footer == nil {
 		return false
 	}
 
 	placeAt := func(x int) { r.card.Footer.Text = Text{x, r.card.Y, footer} }
 	atCardEnd := r.card.X + r.card.W - footer.Width()
-	isWorthHidingLog := isChoice || r.note.refusal
+	isWorthHidingLog := choice != nil || r.note.refusal
 	switch {
 	case footer.Width() <= firstLine.width(): // before the log
 		firstLine.right -= footer.Width()
@@ -461,7 +499,7 @@ func (r *rowCard) logEndsBefore(x int) bool {
 
 // addPartitionSide writes a frameless card's side of a partition, such as "S1's side", at the right of firstLine. It
 // uses a longer wording only if that leaves room for the card's fields.
-func (r *rowCard) addPartitionSide(firstLine *edge, showsLog bool) {
+func (r *rowCard) addPartitionSide(firstLine *freeStretch, showsLog bool) {
 	const roomForFields = minClientWidth // as much as a client needs on a shared line
 
 	wordings := r.rowSides.formatSideMark(r.content.host)
@@ -479,23 +517,20 @@ func (r *rowCard) addPartitionSide(firstLine *edge, showsLog bool) {
 	}
 }
 
-// takeUrgentFooter returns the text that has the first claim on a frameless card's room, or nil. If the user can
-// choose a step on this host, the card's footer already holds that choice, which is removed so that the caller can
-// place it again. Otherwise the text is the host's latest decision, if that is notable.
-func (r *rowCard) takeUrgentFooter() (text Line, isChoice bool) {
-	choice := r.card.Footer.Line
-	r.card.Footer.Line = nil
-
+// formatUrgentText returns the most urgent text for a frameless card, truncated to fit after the host's name, or nil.
+// choice is the label of a step that the user can take on this host, such as "crash", and may be nil. It takes
+// precedence over a notable decision of the host, such as a refusal.
+func (r *rowCard) formatUrgentText(choice Line) Line {
 	width := r.lineAfterName(r.card.Y).width()
 	switch {
 	case width <= 0:
-		return nil, false
+		return nil
 	case choice != nil:
-		return choice.truncate(width), true
+		return choice.truncate(width)
 	case r.note.notable:
-		return r.note.format(width).truncate(width), false
+		return r.note.format(width).truncate(width)
 	}
-	return nil, false
+	return nil
 }
 
 // stateSeparator returns what comes between the state and the first row of a compact card.
@@ -540,9 +575,9 @@ func (r *rowCard) areFieldsLegible(fit *fitted) bool {
 	return !fit.cut && (hasLabels || r.content.down)
 }
 
-// drawCompactFields writes the state and the fields of a frameless card into its one or two lines. firstLine is the
-// free part of the first line, and is narrowed by the text that is written there.
-func (r *rowCard) drawCompactFields(firstLine *edge) {
+// drawCompactFields writes the state and the fields of a frameless card into its one or two lines, and records how many
+// fields the layout omits. firstLine is the free part of the first line, and shrinks by the text that is written there.
+func (r *rowCard) drawCompactFields(firstLine *freeStretch) {
 	secondLine := r.lineAfterName(r.card.Y + 1)
 	state, fields := r.fitStateAndFields(firstLine.width(), secondLine.width())
 	r.card.Hidden = fields.hidden
@@ -551,17 +586,19 @@ func (r *rowCard) drawCompactFields(firstLine *edge) {
 		r.add(secondLine.left, secondLine.y, secondLine.right, greyIf(r.content.down, fields.lines[1]))
 	}
 
-	// A frameless card has its footer in the first line. Values without labels would read as part of the footer.
-	hasFooter := r.card.Footer.Line != nil
-	hasLabels := fields.form != bareForm
-	if hasLabels || !hasFooter {
-		r.drawFirstLine(firstLine, state, &fields)
+	// A choice or a decision may already be in the first line. If it leaves so little room that the fields lose their
+	// labels, it gets the whole line to itself, because bare values would read as part of it.
+	hasChoiceOrDecision := r.card.Footer.Line != nil
+	lacksLabels := fields.form == bareForm
+	if hasChoiceOrDecision && lacksLabels {
+		return
 	}
+	r.drawFirstLine(firstLine, state, &fields)
 }
 
 // drawFirstLine writes a host's state and the first line of its fields at the left of free, and narrows free by that
 // much. state is nil, or ends in a separator.
-func (r *rowCard) drawFirstLine(free *edge, state Line, fields *fitted) {
+func (r *rowCard) drawFirstLine(free *freeStretch, state Line, fields *fitted) {
 	afterState := greyIf(r.content.down, fields.lines[0])
 	if state != nil && afterState == nil {
 		state = state[:len(state)-1] // nothing follows, so drop the separator

@@ -142,11 +142,20 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	}
 }
 
-// formatTally writes the replies that a node has collected. While it waits for more, the full form of the row reads
-// "A1 A2, needs 1 more", and the short form "2, needs 3". Otherwise the row is a plain count.
+// formatTally fills a row with the replies that a node has collected towards a quorum. The row is a plain count, such
+// as "●●○". While the node waits for the rest of a small quorum, the longer wordings also say what is missing, unless
+// that would answer a lesson's question.
 func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 	have := len(t.Nodes)
-	r.formatCount(out, engine.Count{Have: have, Need: t.Need}, hue)
+	quorumSize := t.Need
+	r.formatCount(out, engine.Count{Have: have, Need: quorumSize}, hue)
+
+	const maxListedQuorum = maxPips // a quorum that is too large for circles is too large for names
+	isWaiting := have > 0 && have < quorumSize
+	isQuestionOpen := r.Asks
+	if !isWaiting || quorumSize > maxListedQuorum || isQuestionOpen {
+		return
+	}
 
 	var names Line
 	for _, id := range t.Nodes {
@@ -156,15 +165,12 @@ func (r *reader) formatTally(out *row, t engine.Replies, hue Style) {
 		}
 		names = append(names, Span{Text: name, Style: hue | Bold}, Span{Text: " ", Style: Unbroken})
 	}
+	names = names[:len(names)-1] // without the space after the last name
 
-	isWaiting := have > 0 && have < t.Need
-	isSmallQuorum := t.Need <= maxPips
-	wouldRevealAnswer := r.Asks // a lesson is asking a question
-	if isWaiting && isSmallQuorum && !wouldRevealAnswer {
-		needed := Span{Text: ", needs " + itoa(t.Need-have) + " more"}
-		out.values[fullForm] = append(names[:len(names)-1], needed) // without the space after the last name
-		out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(t.Need)}}
-	}
+	// With two replies for a quorum of three, these read "A1 A2, needs 1 more" and "2, needs 3".
+	missing := quorumSize - have
+	out.values[fullForm] = append(names, Span{Text: ", needs " + itoa(missing) + " more"})
+	out.values[shortForm] = Line{{Text: itoa(have), Style: hue | Bold}, {Text: ", needs " + itoa(quorumSize)}}
 }
 
 // formatVersion fills a row with a stored value, a version vector, or both, as in "soup [1 0]". In a row that has no

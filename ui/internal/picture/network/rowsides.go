@@ -11,7 +11,7 @@ import (
 
 // rowSides is a partition between rows, or the preview of one.
 type rowSides struct {
-	of                  []byte // by host; see sidesOf
+	sideOfHost          []byte // by host; see sidesOf
 	style               Style
 	servers             []*host // from the top
 	largest             byte
@@ -23,17 +23,11 @@ type rowSides struct {
 // markSides decides how the row layout shows a partition, and stores the result in f.rowSides. sides has the number
 // of each host's side. It uses horizontal walls if possible. Otherwise each card will name its side.
 func (f *frame) markSides(sides []byte, style Style) {
-	s := &rowSides{of: sides, style: style, servers: f.serversFromTop()}
+	s := &rowSides{sideOfHost: sides, style: style, servers: f.serversFromTop()}
 	f.rowSides = s
 
 	serversOnSide := map[byte]int{}
-	for _, h := range s.servers {
-		side := sides[h.index]
-		serversOnSide[side]++
-		if serversOnSide[side] > serversOnSide[s.largest] {
-			s.largest = side
-		}
-	}
+	s.largest = s.countServersInto(serversOnSide)
 	sideCount := len(serversOnSide)
 	isEvenSplit := 2*serversOnSide[s.largest] == len(s.servers)
 	s.lacksSingleMinority = sideCount > 2 || isEvenSplit
@@ -43,12 +37,28 @@ func (f *frame) markSides(sides []byte, style Style) {
 		return
 	}
 
-	// Walls work if each side is one block of rows, or if they can surround a single server.
+	// Walls work if each side is one block of rows, or if they can surround a single server. There is a wall at each
+	// change of side, so contiguous sides have one wall fewer than there are sides.
 	areSidesContiguous := len(walls) < sideCount
 	s.enclosed = s.findServerToEnclose()
 	if areSidesContiguous || s.enclosed != nil {
 		s.wallRows = walls
 	}
+}
+
+// countServersInto fills the empty map counts with the number of servers on each side of the partition, and returns
+// the side that has the most. In a tie, the side that reaches that number first wins.
+func (s *rowSides) countServersInto(counts map[byte]int) (largest byte) {
+	most := 0
+	for _, h := range s.servers {
+		side := s.sideOfHost[h.index]
+		counts[side]++
+		if counts[side] > most {
+			most = counts[side]
+			largest = side
+		}
+	}
+	return largest
 }
 
 // serversFromTop returns the hosts other than clients, in the order of their cards.
@@ -58,36 +68,47 @@ func (f *frame) serversFromTop() []*host {
 	return servers
 }
 
-// findServerToEnclose returns the server that is cut off if it is the only host outside the largest side, or else
-// nil. A straight wall would put it on the same side as the hosts above it. The lowest server needs no enclosure,
-// because a straight wall already separates it from everything else.
+// findServerToEnclose returns the server that needs a partition's wall drawn around it, or nil. That applies if it is
+// the only host that is cut off. One straight wall would seem to group it with the hosts above or below it:
+//
+//	  S1
+//	╭────
+//	│ S2
+//	╰────
+//	  S3
 func (s *rowSides) findServerToEnclose() *host {
-	cutOffHosts := len(s.of) - bytes.Count(s.of, []byte{s.largest})
-	if cutOffHosts != 1 {
+	hostCount := len(s.sideOfHost)
+	hostsOnLargestSide := bytes.Count(s.sideOfHost, []byte{s.largest})
+	if cutOffHosts := hostCount - hostsOnLargestSide; cutOffHosts != 1 {
 		return nil
 	}
 
-	for _, h := range s.servers[:len(s.servers)-1] {
-		if s.of[h.index] != s.largest {
+	// The servers are sorted from the top. For the bottom one, a straight wall above it is enough.
+	allButBottom := s.servers[:len(s.servers)-1]
+	for _, h := range allButBottom {
+		if s.sideOfHost[h.index] != s.largest {
 			return h
 		}
 	}
 	return nil
 }
 
-// findWallRows returns the y of a wall between each two neighbouring servers that are on different sides, and
-// whether all these lines are free for it.
+// findWallRows returns the y of each wall, a horizontal line between neighbouring servers that are on different sides
+// of a partition. haveRoom is false if some wall would cross out a card's text.
 func (f *frame) findWallRows(s *rowSides) (rows []int, haveRoom bool) {
 	for i := 1; i < len(s.servers); i++ {
 		upper := s.servers[i-1].index
 		lower := s.servers[i].index
-		if s.of[upper] == s.of[lower] {
+		if s.sideOfHost[upper] == s.sideOfHost[lower] {
 			continue
 		}
 
-		// A wall replaces the upper card's bottom edge. A card that is too low to have one needs a gap below it.
+		// A wall goes into the gap between the cards, or else replaces the upper card's bottom edge.
 		y := f.boxes[lower].Y - 1
-		if card := f.plan.slots[upper]; card.H < framedHeight && card.contains(card.X, y) {
+		upperCard := f.boxes[upper]
+		isInsideUpperCard := upperCard.contains(upperCard.X, y)
+		hasBottomEdge := upperCard.H >= framedHeight
+		if isInsideUpperCard && !hasBottomEdge {
 			return nil, false
 		}
 		rows = append(rows, y)
@@ -111,7 +132,7 @@ func (s *rowSides) formatSideMark(h *host) (forms []Line) {
 
 // needsMark reports whether a host's place in the picture fails to show its side of a partition.
 func (s *rowSides) needsMark(h *host) bool {
-	side := s.of[h.index]
+	side := s.sideOfHost[h.index]
 	if side == noSide { // a client that reaches several sides has no side to name
 		return false
 	}
@@ -122,7 +143,7 @@ func (s *rowSides) needsMark(h *host) bool {
 	// Horizontal walls show the servers' sides. All clients are drawn above the first wall, so a client needs a mark
 	// if it belongs to another side.
 	if s.wallRows != nil {
-		topSide := s.of[s.servers[0].index]
+		topSide := s.sideOfHost[s.servers[0].index]
 		return !slices.Contains(s.servers, h) && side != topSide
 	}
 
@@ -133,12 +154,14 @@ func (s *rowSides) needsMark(h *host) bool {
 // describeSide returns the wordings for a host's side of a partition, longest first, and their style. An isolated
 // host and the servers of a minority are highlighted.
 func (s *rowSides) describeSide(h *host) ([]string, Style) {
-	side := s.of[h.index]
-	names := s.namesOn(side)
+	side := s.sideOfHost[h.index]
+	names := s.serverNamesOn(side)
 	isServer := slices.Contains(s.servers, h)
 	alarm := s.style | Filled | Bold
 
-	if isAlone := len(names) == 0 || (isServer && len(names) == 1); isAlone {
+	isClientWithoutServers := len(names) == 0
+	isOnlyServer := isServer && len(names) == 1
+	if isClientWithoutServers || isOnlyServer {
 		return []string{"cut off"}, alarm
 	}
 	if !isServer {
@@ -155,10 +178,10 @@ func (s *rowSides) describeSide(h *host) ([]string, Style) {
 // describeReach returns the words for the servers that a client on a side can reach, longest first. It lists
 // the others if they are fewer.
 func (s *rowSides) describeReach(side byte) []string {
-	reached := s.namesOn(side)
+	reached := s.serverNamesOn(side)
 	var others []string
 	for _, h := range s.servers {
-		if s.of[h.index] != side {
+		if s.sideOfHost[h.index] != side {
 			others = append(others, h.name)
 		}
 	}
@@ -170,10 +193,10 @@ func (s *rowSides) describeReach(side byte) []string {
 	return []string{"reaches only " + strings.Join(reached, " "), short}
 }
 
-// namesOn returns the names of the servers on a side.
-func (s *rowSides) namesOn(side byte) (names []string) {
+// serverNamesOn returns the names of the servers on a side.
+func (s *rowSides) serverNamesOn(side byte) (names []string) {
 	for _, h := range s.servers {
-		if s.of[h.index] == side {
+		if s.sideOfHost[h.index] == side {
 			names = append(names, h.name)
 		}
 	}
@@ -181,7 +204,7 @@ func (s *rowSides) namesOn(side byte) (names []string) {
 }
 
 // areServersSplit reports whether some server is outside the largest side of the partition.
-func (s *rowSides) areServersSplit() bool { return len(s.namesOn(s.largest)) != len(s.servers) }
+func (s *rowSides) areServersSplit() bool { return len(s.serverNamesOn(s.largest)) != len(s.servers) }
 
 // addRowWalls draws the lines between the sides of a partition, each with its label.
 func (f *frame) addRowWalls() {
@@ -270,7 +293,7 @@ func (f *frame) hasWallAt(x, y int) bool {
 func (s *rowSides) describeWall(width int) string {
 	var minority []string
 	for _, h := range s.servers {
-		if s.of[h.index] != s.largest {
+		if s.sideOfHost[h.index] != s.largest {
 			minority = append(minority, h.name)
 		}
 	}
@@ -301,5 +324,5 @@ func (f *frame) areSeparated(a, b *host) bool {
 
 // leavesMajority reports whether a link leads from the largest side of a partition between rows to another.
 func (f *frame) leavesMajority(from, to *host) bool {
-	return f.areSeparated(from, to) && f.rowSides.of[from.index] == f.rowSides.largest
+	return f.areSeparated(from, to) && f.rowSides.sideOfHost[from.index] == f.rowSides.largest
 }

@@ -14,7 +14,7 @@ import (
 //	╰────────────────────────────────────────────────────╯
 
 // addService draws the box above the servers that shows the replicated state as clients see it, such as keys or
-// locks. It is left out in a local view, and while it would give away the answer to a question.
+// locks. A view that hides the run's outcome, as during a lesson's question, omits it.
 func (f *frame) addService() {
 	box := f.plan.service
 	service := f.subject.Service
@@ -30,18 +30,26 @@ func (f *frame) addService() {
 		lines = service.Lines
 	}
 
-	inner := Rect{box.X + 1, box.Y, box.W - 2, box.H}
-	remarkX := box.X + box.W - 1 - Width(remark.Text)
-	f.addMark(Mark{Text: Text{remarkX, box.Y, Line{remark}}})
-	if box.framed { // the top edge has the title and the remark, and the content moves inside the frame
+	// The remark is right-aligned in the top line. Without a frame, the content starts in that line too, and must end
+	// before the remark.
+	const margin = 1
+	remarkStart := cell{x: box.X + box.W - margin - Width(remark.Text), y: box.Y}
+	f.addMark(Mark{Text: Text{remarkStart.x, remarkStart.y, Line{remark}}})
+
+	left := box.X + margin
+	if box.framed {
 		f.pic.Outlines = append(f.pic.Outlines, Outline{Rect: box.Rect})
-		f.addMark(Mark{Text: Text{inner.X, box.Y, Line{title}.truncate(remarkX - inner.X)}})
-		inner = Rect{box.X + 2, box.Y + 1, box.W - frameWidth, box.H - 2}
+		f.addMark(Mark{Text: Text{left, box.Y, Line{title}.truncate(remarkStart.x - left)}})
+
+		insideFrame := Rect{X: box.X + frameWidth/2, Y: box.Y + frameLines/2, W: box.W - frameWidth, H: box.H - frameLines}
+		f.addServiceLines(lines, insideFrame, remarkStart)
+	} else {
+		betweenMargins := Rect{X: left, Y: box.Y, W: box.W - 2*margin, H: box.H}
+		f.addServiceLines(lines, betweenMargins, remarkStart)
 	}
 
-	f.addServiceLines(lines, inner, cell{remarkX, box.Y})
-	f.room.take(box.Rect)
-	f.reserved.take(box.Rect)
+	f.room.take(box.Rect)     // no later text may be placed in the box
+	f.reserved.take(box.Rect) // and no moving label may pass through it
 }
 
 // addServiceLines writes as many lines as fit into an area, with their labels aligned. The caller has already

@@ -23,8 +23,8 @@ const (
 	framedHeight, airyHeight = 3, 5
 	// nameAndStateWidth is the width of what precedes the log on a card of one line.
 	nameAndStateWidth = 24
-	// smallRowsWidth by smallRowsHeight is the most that rows may take of an 80x24 terminal.
-	smallRowsWidth, smallRowsHeight = 80, 17
+	// smallRowsWidth by maxSmallHeight is the most that rows may take of an 80x24 terminal.
+	smallRowsWidth, maxSmallHeight = 80, 17
 )
 
 // clientPlace is where the clients are. The constants go from the most room for a client to the least.
@@ -50,7 +50,7 @@ type rowStack struct {
 	bannerHeight  int
 	serviceHeight int
 	clientLayout  clientPlace
-	heights       map[*group]int
+	cardHeights   map[*group]int
 	gap           int
 }
 
@@ -67,7 +67,7 @@ func (n *Network) isMainGroup(g *group) bool { return g == n.peers || g.hasLog |
 func (a *arranger) newRowStack(clientLayout clientPlace) *rowStack {
 	const ringPercent, gutterPercent = 27, 42
 
-	s := &rowStack{arranger: a, clientLayout: clientLayout, heights: map[*group]int{}}
+	s := &rowStack{arranger: a, clientLayout: clientLayout, cardHeights: map[*group]int{}}
 	if a.hasHashRing && a.w >= minCircleScreen && a.h >= minCircleHeight {
 		s.ringWidth = min(max(minCircleWidth, a.w*ringPercent/100), maxCircleWidth)
 	}
@@ -86,7 +86,7 @@ func (a *arranger) newRowStack(clientLayout clientPlace) *rowStack {
 		s.bannerHeight = 1
 	}
 	for _, g := range a.groups {
-		s.heights[g] = 1
+		s.cardHeights[g] = 1
 	}
 	return s
 }
@@ -129,7 +129,7 @@ func (s *rowStack) height() int {
 
 	for _, g := range s.groups {
 		if s.isStacked(g) {
-			lines += len(g.hosts) * (s.heights[g] + s.gap)
+			lines += len(g.hosts) * (s.cardHeights[g] + s.gap)
 		}
 	}
 	return lines - s.gap - s.savedDividerLines() // the last card needs no gap or divider below it
@@ -137,14 +137,22 @@ func (s *rowStack) height() int {
 
 // savedDividerLines returns how many lines a table saves because its last replica needs no divider below it: 1 or 0.
 func (s *rowStack) savedDividerLines() int {
-	cardsEndInDivider := s.extras.hasTable && s.heights[s.peers] >= framedHeight && s.gap == 0
-	if cardsEndInDivider {
+	if !s.extras.hasTable {
+		return 0
+	}
+
+	// A divider goes into the gap between two cards. Without gaps it takes each card's last line, unless the cards
+	// are so short that they need every line for text.
+	replicaGroup := s.peers
+	canSpareLine := s.cardHeights[replicaGroup] > compactHeight
+	if s.gap == 0 && canSpareLine {
 		return 1
 	}
 	return 0
 }
 
-// wantedHeight returns the height at which a group's cards leave nothing out.
+// wantedHeight returns the height that a group's cards need for their frames and all the text that they show during
+// the run. The text is capped at maxCardLines.
 func (s *rowStack) wantedHeight(g *group) int {
 	switch {
 	case s.isTableGroup(g):
@@ -155,18 +163,20 @@ func (s *rowStack) wantedHeight(g *group) int {
 		return innerLines + frameLines
 	}
 
-	_, measured, estimated := s.linesAt(g, s.cardWidth)
-	if g.isRunUnmeasured { // no later state was measured, so the protocol's estimate counts
+	// A scripted run is measured in advance, so its fullest card is known. For any other run, the protocol's estimate
+	// allows for the states to come. The typical card, which is the first result, does not matter here.
+	_, fullest, estimated := s.linesAt(g, s.cardWidth)
+	if g.knowsOnlyInitialState {
 		return estimated + frameLines
 	}
-	return measured + frameLines
+	return fullest + frameLines
 }
 
 // linesBelowLog returns the lines that a group's cards need inside their frames besides the log. A card's fields
 // follow its title in the top edge, and only what overflows from there needs lines.
 func (s *rowStack) linesBelowLog(g *group) (lines int) {
 	const topEdge = 1
-	if g.isRunUnmeasured { // no later state was measured, so start from the protocol's estimate
+	if g.knowsOnlyInitialState { // no later state was measured, so start from the protocol's estimate
 		lines = g.linesHint - topEdge
 	}
 
@@ -211,17 +221,18 @@ func (s *rowStack) usefulHeight(g *group) int {
 	return min(s.wantedHeight(g), maxUsefulHeight)
 }
 
-// grow adds a line to the cards of the chosen groups in turn, while they fit and are below a limit.
+// grow makes the cards of the chosen groups taller, until they reach their group's limit or the picture is full. The
+// groups take turns, one line at a time, so that they share the room. Only cards that have their own rows can grow.
 func (s *rowStack) grow(chosen func(*group) bool, limit func(*group) int) {
 	for grown := true; grown; {
 		grown = false
 		for _, g := range s.groups {
-			if !s.isStacked(g) || !chosen(g) || s.heights[g] >= limit(g) {
+			if !s.isStacked(g) || !chosen(g) || s.cardHeights[g] >= limit(g) {
 				continue
 			}
-			s.heights[g]++
-			if s.height() > s.h {
-				s.heights[g]--
+			s.cardHeights[g]++
+			if overflowsPicture := s.height() > s.h; overflowsPicture {
+				s.cardHeights[g]--
 				continue
 			}
 			grown = true
@@ -237,9 +248,11 @@ func (s *rowStack) widenGap() {
 	}
 }
 
-// reserve sets *height, which is a field of s, to a number of lines, unless the stack would then be too high.
-func (s *rowStack) reserve(height *int, lines int) {
-	if s.height()+lines-*height <= s.h {
+// setIfFits sets the height of one part of the stack, unless the stack would then overflow the picture. height points
+// to a field of s, such as bannerHeight.
+func (s *rowStack) setIfFits(height *int, lines int) {
+	growth := lines - *height
+	if s.height()+growth <= s.h {
 		*height = lines
 	}
 }
@@ -270,23 +283,27 @@ func everyGroup(*group) bool { return true }
 
 // fill distributes the picture's free lines among the cards and the parts above them, in order of importance.
 // A card grows from one line to two (compactHeight), gains a frame at three (framedHeight), and then gains lines of
-// text. grow never shrinks a card, and grow and reserve do nothing once the picture is full.
+// text. Each step takes effect only as far as lines remain.
 func (s *rowStack) fill() {
 	isServer := func(g *group) bool { return !s.isClientGroup(g) }
 	hasLog := func(g *group) bool { return g.hasLog }
 
-	// First come the main cards and the service's state, and then frames for both.
+	// First come the main cards (peers, possible leaders and hosts with a log), and the box above them that shows the
+	// replicated service's state, such as its keys.
 	s.grow(s.isMainGroup, upTo(compactHeight))
-	s.reserve(&s.serviceHeight, s.extras.serviceLines)
+	s.setIfFits(&s.serviceHeight, s.extras.serviceLines)
+
+	// Then these get frames, starting with the cards that have a log.
 	s.grow(hasLog, upTo(framedHeight))
 	s.grow(s.isMainGroup, upTo(framedHeight))
 	if s.serviceHeight > 0 {
-		s.reserve(&s.serviceHeight, s.serviceHeight+frameLines)
+		s.setIfFits(&s.serviceHeight, s.serviceHeight+frameLines)
 	}
 
 	// A marker such as Kafka's high watermark needs the line above the logs' heading, unless clients are there.
-	if s.extras.hasPosition && s.clientLayout != gutterClients {
-		s.reserve(&s.bannerHeight, 1)
+	clientsAreAboveHeading := s.clientLayout == gutterClients
+	if s.extras.hasPosition && !clientsAreAboveHeading {
+		s.setIfFits(&s.bannerHeight, 1)
 	}
 
 	// Next come the contents of the servers' cards.
@@ -301,32 +318,39 @@ func (s *rowStack) fill() {
 	}
 }
 
-// fillSpareLines uses the lines that a tall window has left: for the clients' frames, and then for white space.
+// fillSpareLines uses the lines that a tall window has left. It first lets all cards grow until they show all their
+// text in a frame, and then adds white space. A card's height alone decides whether it has a frame.
 func (s *rowStack) fillSpareLines() {
 	s.grow(everyGroup, s.wantedHeight)
 
-	// The smallest frame holds one line of text. A client that needs two is better off without it.
+	// A client may have stopped growing at three lines (framedHeight), of which the frame leaves one for text. If it
+	// has more text, it is better off with two lines and no frame (compactHeight).
 	for _, g := range s.groups {
-		if s.isClientGroup(g) && s.heights[g] == framedHeight && s.wantedHeight(g) > framedHeight {
-			s.heights[g] = compactHeight
+		hasSmallestFrame := s.cardHeights[g] == framedHeight
+		if s.isClientGroup(g) && hasSmallestFrame && s.wantedHeight(g) > framedHeight {
+			s.cardHeights[g] = compactHeight
 		}
 	}
 
-	if s.extras.hasTable { // its dividers separate the cards, so it needs less space
-		s.grow(s.isMainGroup, upTo(framedHeight+1))
+	// Pad the main servers' cards with blank lines. A table has dividers between its cards, so it needs fewer.
+	if s.extras.hasTable {
+		const airyTableHeight = airyHeight - 1
+		s.grow(s.isMainGroup, upTo(airyTableHeight))
 		return
 	}
 	s.grow(s.isMainGroup, upTo(airyHeight))
 	s.widenGap()
 }
 
-// serverLines rates a layout by the number of lines that show the servers and their state. Lines beyond a card's
-// useful height do not count, so that a layout gains nothing by taking those from the clients.
+// serverLines scores a layout by the number of lines that show the servers' state. The caller squeezes the clients
+// into fewer lines only if that raises the score. Each card counts only up to a cap, so the clients are not squeezed
+// for the sake of a server's minor details.
 func (s *rowStack) serverLines() int {
 	// If the log drives a service, such as a lock, or belongs to a product, such as Kafka, the clients' requests
 	// matter more than the details below the log.
 	countsOnlyLog := s.serviceHeight > 0 || s.isRealSystem()
 
+	// The box with the service's data and the banner, such as a high watermark, show the servers' state too.
 	lines := s.serviceHeight + s.bannerHeight
 	for _, g := range s.groups {
 		if s.isClientGroup(g) {
@@ -339,17 +363,21 @@ func (s *rowStack) serverLines() int {
 		} else {
 			maxCountedHeight = s.usefulHeight(g)
 		}
-		lines += len(g.hosts) * min(s.heights[g], maxCountedHeight)
+		lines += len(g.hosts) * min(s.cardHeights[g], maxCountedHeight)
 	}
 	return lines
 }
 
-// arrangeRows returns the best arrangement in rows, and reports whether any fits.
+// arrangeRows returns the best arrangement with one card below the other, and reports whether any fits.
 func (a *arranger) arrangeRows() (c arrangement, fits bool) {
+	// A larger window must not show less of the clients than an 80x24 terminal, so that size is laid out first.
 	var small *rowStack
-	if a.w >= smallRowsWidth && a.h >= smallRowsHeight {
-		small = (&arranger{Network: a.Network, w: smallRowsWidth, h: smallRowsHeight}).chooseStack(nil)
+	if a.w >= smallRowsWidth && a.h >= maxSmallHeight {
+		var noSmallerLayout *rowStack
+		smallWindow := &arranger{Network: a.Network, w: smallRowsWidth, h: maxSmallHeight}
+		small = smallWindow.chooseStack(noSmallerLayout)
 	}
+
 	best := a.chooseStack(small)
 	if best == nil {
 		return c, false
@@ -396,8 +424,8 @@ func (s *rowStack) canUseGutter() bool {
 	return len(clients) == 1 || isGutterWideEnough
 }
 
-// keepClientRoom sets the height of the clients' rows so that they show as much text as in the layout of a smaller
-// window. It gives them at most compactHeight, the two lines of a card without a frame.
+// keepClientRoom sets the initial height of the clients' cards, so that enlarging the window never hides a client's
+// text. small is the layout of a smaller window. A client gets at most two lines (compactHeight) here.
 func (s *rowStack) keepClientRoom(small *rowStack) {
 	if s.clientLayout != stackedClients { // clients without rows of their own always have one line
 		return
@@ -411,38 +439,49 @@ func (s *rowStack) keepClientRoom(small *rowStack) {
 		}
 
 		if hadOwnRows := small.isStacked(g); hadOwnRows {
-			s.heights[g] = min(small.heights[g], compactHeight)
-		} else if s.cardWidth < widthInSmallGrid { // a second line makes up for the lost width
-			s.heights[g] = s.framelessHeight(g)
+			s.cardHeights[g] = min(small.cardHeights[g], compactHeight)
+		} else if s.cardWidth < widthInSmallGrid {
+			// The small layout's grid spans the whole window, so a client can be wider there than a card is here.
+			// A second line makes up for the lost width, if the text needs it.
+			s.cardHeights[g] = s.framelessHeight(g)
 		}
 	}
 }
 
-// place turns the stack's sizes into positions, from top to bottom, centred vertically in the picture.
+// place turns the stack's sizes into positions, centred vertically in the picture. The gutter is the room for links,
+// and the rail is a bracket that marks a set of servers:
+//
+//	box with the service's state
+//	       | clients |
+//	gutter | heading | rail or hash ring
+//	       | servers |
 func (s *rowStack) place() arrangement {
-	c := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clientLayout}
-	c.gutter = Rect{X: s.left, W: s.gutterWidth, H: s.h}
-	c.rail = Rect{X: s.left + s.gutterWidth + s.cardWidth, W: s.railWidth, H: s.h}
+	pictureHeight := s.h
+	layout := arrangement{slots: make([]slot, len(s.hosts)), shape: rowShape, clients: s.clientLayout}
+	layout.gutter = Rect{X: s.left, W: s.gutterWidth, H: pictureHeight}
+	layout.rail = Rect{X: s.left + s.gutterWidth + s.cardWidth, W: s.railWidth, H: pictureHeight}
 
-	y := (s.h - s.height()) / 2
-	c.service.Rect = Rect{X: s.left, Y: y, W: s.gutterWidth + s.cardWidth, H: s.serviceHeight}
-	c.service.framed = s.serviceHeight > s.extras.serviceLines // it has more lines than its text needs
+	y := (pictureHeight - s.height()) / 2
+	layout.service.Rect = Rect{X: s.left, Y: y, W: s.gutterWidth + s.cardWidth, H: s.serviceHeight}
+	layout.service.framed = s.serviceHeight > s.extras.serviceLines // it has more lines than its text needs
 	y += s.serviceHeight
 
-	y = s.placeClientGrid(&c, y)
-	y = s.placeRows(&c, y, s.isAboveHeading)
+	y = s.placeClientGrid(&layout, y)
+	y = s.placeRows(&layout, y, s.isAboveHeading)
 	if s.ringWidth > 0 {
-		s.placeHashRing(&c, y)
+		s.placeHashRing(&layout, y)
 	}
 
-	y = s.placeHeading(&c, y)
-	s.placeRows(&c, y, func(g *group) bool { return !s.isAboveHeading(g) })
+	y = s.placeHeading(&layout, y)
+	s.placeRows(&layout, y, func(g *group) bool { return !s.isAboveHeading(g) })
 
 	if s.extras.hasTable { // the last replica in a table needs no divider below it
-		last := &c.slots[s.peers.hosts[len(s.peers.hosts)-1].index]
-		last.H = max(1, last.H-s.savedDividerLines())
+		replicas := s.peers.hosts
+		lastReplica := replicas[len(replicas)-1]
+		card := &layout.slots[lastReplica.index]
+		card.H = max(1, card.H-s.savedDividerLines())
 	}
-	return c
+	return layout
 }
 
 // placeHeading places two optional lines, starting at y: a banner, such as the marker of a high watermark, and the
@@ -461,26 +500,33 @@ func (s *rowStack) placeHeading(c *arrangement, y int) int {
 }
 
 // placeClientGrid places the clients that have no row of their own in a grid that starts at line y. It returns the
-// next free line.
+// line at which the next part of the picture starts. The layout gutterClients has one client on each line, and the
+// last is confined to the gutter (the room at the left of the cards), so that the logs' heading fits beside it:
+//
+//	c1 append(fig) → ok
+//	c2 idle    index 1  2  3
 func (s *rowStack) placeClientGrid(c *arrangement, y int) int {
 	const margin = 1 // at the left of each card
 
 	clients, gridWidth, perLine := s.clientGrid()
 	columnWidth := gridWidth / perLine
+	sharesLastLine := s.clientLayout == gutterClients
+
 	for i, h := range clients {
+		width := columnWidth
+		if isLast := i == len(clients)-1; sharesLastLine && !isLast {
+			width = s.gutterWidth + s.cardWidth // nothing is beside this client
+		}
+
 		column := i % perLine
 		line := i / perLine
 		x := s.left + column*columnWidth + margin
-		c.slots[h.index] = slot{Rect: Rect{X: x, Y: y + line, W: columnWidth - margin, H: 1}}
+		c.slots[h.index] = slot{Rect: Rect{X: x, Y: y + line, W: width - margin, H: 1}}
 	}
-	gridLines := (len(clients) + perLine - 1) / perLine // rounded up
 
-	// In the gutter, the last client shares its line with the logs' heading. Those above it can use the full width.
-	if s.clientLayout == gutterClients {
-		gridLines-- // the shared line counts as free
-		for _, h := range clients[:len(clients)-1] {
-			c.slots[h.index].W = s.gutterWidth + s.cardWidth - margin
-		}
+	gridLines := (len(clients) + perLine - 1) / perLine // rounded up
+	if sharesLastLine {
+		return y + gridLines - 1
 	}
 	return y + gridLines
 }
@@ -514,28 +560,38 @@ func (s *rowStack) placeHashRing(c *arrangement, clientsEnd int) {
 	c.circle = Rect{X: s.left + s.gutterWidth + s.cardWidth + 1, Y: top, W: s.ringWidth - 1, H: s.h - top}
 }
 
-// placeRows places the rows of the chosen groups from the line y, and returns the next free line.
+// placeRows places the cards of the chosen groups one below the other, starting at line y, and returns the next free
+// line. It skips clients that have no rows of their own.
 func (s *rowStack) placeRows(c *arrangement, y int, isChosen func(*group) bool) int {
 	for _, g := range s.groups {
 		if !s.isStacked(g) || !isChosen(g) {
 			continue
 		}
 		for _, h := range g.hosts {
-			box := Rect{s.left + s.gutterWidth, y, s.cardWidth, s.heights[g]}
-			c.slots[h.index] = slot{Rect: box, framed: box.H >= framedHeight && !s.isTableGroup(g)}
+			box := Rect{X: s.left + s.gutterWidth, Y: y, W: s.cardWidth, H: s.cardHeights[g]}
+			hasOwnFrame := box.H >= framedHeight && !s.isTableGroup(g) // a table has one frame for all its cards
+			c.slots[h.index] = slot{Rect: box, framed: hasOwnFrame}
 			y += box.H + s.gap
 		}
 	}
 	return y
 }
 
-// isAboveHeading reports whether a group's cards come before the heading of the logs or of the table. Clients do.
-// So do the servers before the first log, unless a client shares the heading's line and leaves no room between them.
+// isAboveHeading reports whether a group's cards come before the heading that names the log indexes or the keys.
+// From the top, the usual order is: clients, servers without a log, the heading, and servers with a log.
 func (s *rowStack) isAboveHeading(g *group) bool {
-	firstLog := slices.IndexFunc(s.groups, func(g *group) bool { return g.hasLog })
-	precedesLogs := firstLog >= 0 && g.index < firstLog
-	clientSharesHeading := s.clientLayout == gutterClients
-	return s.isClientGroup(g) || (precedesLogs && !clientSharesHeading)
+	if s.isClientGroup(g) {
+		return true
+	}
+
+	// This layout saves a line by putting the last client at the left of the heading. Servers follow the clients, so
+	// they are then all below the heading.
+	if s.clientLayout == gutterClients {
+		return false
+	}
+
+	firstWithLog := slices.IndexFunc(s.groups, func(other *group) bool { return other.hasLog })
+	return firstWithLog >= 0 && g.index < firstWithLog
 }
 
 // logIndent returns the distance of the logs from the left edge of their cards. All logs line up, so the card with
@@ -550,7 +606,7 @@ func (s *rowStack) logIndent() int {
 			continue
 		}
 
-		switch s.heights[g] {
+		switch s.cardHeights[g] {
 		case 1: // the log follows the host's name and state
 			indent = max(indent, min(nameAndStateWidth, halfCard+1))
 		case compactHeight: // the log has the second line, indented past the name
@@ -566,7 +622,7 @@ func (a *arranger) rowHeights() (least, ideal int) {
 	a.h = maxHeight // measure as if the window were tall
 	s := a.newRowStack(stackedClients)
 	for _, g := range a.groups {
-		s.heights[g] = s.wantedHeight(g)
+		s.cardHeights[g] = s.wantedHeight(g)
 	}
 	s.gap = 1
 	s.reserveExtras()
@@ -588,8 +644,8 @@ func (a *arranger) leastRowsHeight() int {
 	forExtras := 0
 	hasExtras := a.extras != extraParts{}
 	if hasExtras || a.isRealSystem() {
-		s.expandForExtras()
-		forExtras = min(s.height(), smallRowsHeight)
+		s.expandToComfortable()
+		forExtras = min(s.height(), maxSmallHeight)
 	}
 
 	forRing := 0
@@ -600,22 +656,19 @@ func (a *arranger) leastRowsHeight() int {
 	return max(forCards, forExtras, forRing)
 }
 
-// shrinkToSmallScreen lowers the tallest cards until the stack fits into the picture of an 80x24 terminal. The rest of
-// the screen can spare one more line, which is taken only once the cards are down to their smallest frames.
+// shrinkToSmallScreen lowers a limit on the cards' height until the stack fits into the picture of an 80x24 terminal.
+// In the worst case, the cards lose their frames and end up with one line each.
 func (s *rowStack) shrinkToSmallScreen() {
-	const (
-		usualPictureHeight = smallHeight
-		maxPictureHeight   = smallRowsHeight
-	)
-
 	for cardLimit := maxCardLines + frameLines; cardLimit >= 1; cardLimit-- {
 		for _, g := range s.groups {
-			s.heights[g] = min(cardLimit, s.wantedHeight(g))
+			s.cardHeights[g] = min(cardLimit, s.wantedHeight(g))
 		}
 
-		pictureHeight := usualPictureHeight
+		// Below framedHeight a card loses its frame. Rather than let that happen, the picture takes the one line that
+		// the rest of the screen can spare.
+		pictureHeight := smallHeight
 		if cardLimit <= framedHeight {
-			pictureHeight = maxPictureHeight
+			pictureHeight = maxSmallHeight
 		}
 		if s.height() <= pictureHeight {
 			return
@@ -623,15 +676,16 @@ func (s *rowStack) shrinkToSmallScreen() {
 	}
 }
 
-// expandForExtras gives each log or replica at least the height of a framed card, and each client a line of its
-// own. It also reserves the room for what the protocol shows above the cards.
-func (s *rowStack) expandForExtras() {
+// expandToComfortable changes a minimal layout into a comfortable one, so that the caller can measure how many lines to
+// ask for. The cards that show data get room for a frame, each client gets a line of its own, and the parts above the
+// cards, such as the box with a service's state, get their full height.
+func (s *rowStack) expandToComfortable() {
 	for _, g := range s.groups {
-		if g.hasLog || s.isTableGroup(g) {
-			s.heights[g] = max(s.heights[g], framedHeight)
+		if showsLogOrVersions := g.hasLog || s.isTableGroup(g); showsLogOrVersions {
+			s.cardHeights[g] = max(s.cardHeights[g], framedHeight)
 		}
 		if s.isClientGroup(g) {
-			s.heights[g] = 1
+			s.cardHeights[g] = 1
 		}
 	}
 	s.clientLayout = stackedClients

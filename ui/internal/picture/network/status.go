@@ -156,6 +156,12 @@ func (n *Network) describeLeaders(leaders []engine.NodeID) Line {
 	return Line{{Text: names + claim, Style: Select}}
 }
 
+// joinNames returns the display names of some nodes, with a separator between them.
 func (n *Network) joinNames(ids []engine.NodeID, separator string) string {
-	return prose.JoinFunc(ids, separator, func(id engine.NodeID) string { return sanitize(show.OnScreen(n.sys, string(id))) })
+	return prose.JoinFunc(ids, separator, n.displayName)
+}
+
+// displayName returns the name that the screen uses for a node, without characters that are unsafe to draw.
+func (n *Network) displayName(id engine.NodeID) string {
+	return sanitize(show.OnScreen(n.sys, string(id)))
 }

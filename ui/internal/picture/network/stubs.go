@@ -36,27 +36,33 @@ func (f *frame) placeCountOnStub(group []*messageDraft) {
 	}
 }
 
-// findStubPlace returns where a text of a width can start so that it ends at the left edge of a host's card. It
-// takes the line nearest to the card's middle that has no link, wall or other text.
+// findStubPlace returns where a text can start so that it ends at the left edge of a host's card. A stub, a short
+// piece of a link, must fit before the text. It takes the free line nearest to where links usually enter the card.
+//
+//	│ │  ── 2 messages from S2 ▶│ card
 func (f *frame) findStubPlace(h *host, width int) (at cell, found bool) {
 	card := f.boxes[h.index]
 	x := card.X - width
-	if coversVerticalLinks := x-stubLength <= f.firstLaneColumn(); coversVerticalLinks {
+	stubX := x - stubLength
+	verticalLinksEnd := f.firstLaneColumn()
+	if stubX <= verticalLinksEnd {
 		return cell{}, false
 	}
 
-	middle := f.plan.laneRow(card, firstTrunk)
-	for _, y := range append([]int{middle}, otherRows(card, middle)...) {
+	preferredY := f.plan.mainRow(card)
+	for _, y := range append([]int{preferredY}, otherRows(card, preferredY)...) {
 		isCrossed := f.hasLinkToAvoid(y, avoidAllLinks) || f.hasWallAt(x, y)
-		if !isCrossed && f.room.isFree(x-stubLength, y, width+stubLength) {
+		if !isCrossed && f.room.isFree(stubX, y, stubLength+width) {
 			return cell{x, y}, true
 		}
 	}
 	return cell{}, false
 }
 
-// placeStub draws the count of a group of messages on a short line that ends at the card of near, which is their
-// sender or their receiver. It reports whether there was room.
+// placeStub draws the count of a group of messages on a stub, a short line at the left of the card of near, which is
+// their sender or their receiver. It reports whether there was room, and if so marks the messages as placed.
+//
+//	── 2 messages from S2 ▶│ near
 func (f *frame) placeStub(group []*messageDraft, count Line, near *host) bool {
 	width := count.Width()
 	at, found := f.findStubPlace(near, width)
@@ -66,14 +72,18 @@ func (f *frame) placeStub(group []*messageDraft, count Line, near *host) bool {
 	f.room.take(Rect{X: at.x - stubLength, Y: at.y, W: stubLength + width, H: 1})
 
 	first := group[0]
-	route := newSquareRoute("stub", cell{at.x - stubLength, at.y}, cell{at.x + width, at.y})
+	looseEnd := cell{at.x - stubLength, at.y}
+	cardEdge := cell{at.x + width, at.y}
+	route := newSquareRoute("stub", looseEnd, cardEdge)
 	if leavesCard := near == first.from; leavesCard {
 		route = route.reversed()
 	}
 	route.setEnds(first.from, first.to)
 	f.pic.Links = append(f.pic.Links, Link{Route: *route, Style: Faint, Weight: Idle})
 
-	chip := Chip{Text: Text{at.x, at.y, count}, Route: route, Angle: route.heading(), Track: track{at}.centres(width)}
+	// A chip's Track lists the points that its centre moves through. A count stays at one point.
+	chip := Chip{Text: Text{at.x, at.y, count}, Route: route, Angle: route.heading()}
+	chip.Track = track{at}.centres(width)
 	for _, d := range group {
 		d.placed = true
 		chip.Messages = append(chip.Messages, d.Envelope)

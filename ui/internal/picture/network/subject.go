@@ -42,15 +42,18 @@ func (n *Network) subjectOf(w *engine.World) subject.Subject {
 // isRealSystem reports whether the run models a product, such as Kafka, and not a textbook protocol.
 func (n *Network) isRealSystem() bool { return n.words.System != "" }
 
-// measureExtras records in n.extras what the protocol shows besides the cards in some states of a run, and how
-// much room that needs.
+// measureExtras records in n.extras which optional parts the protocol adds to the picture, and how much room they
+// need. samples are states of one run, starting with the initial state.
 func (n *Network) measureExtras(samples []*engine.World) {
-	first := n.subjectOf(samples[0])
-	n.extras.hasPosition = first.Position != nil
-	n.extras.hasChain = first.Links != nil && first.Links.IsChain
-	n.extras.hasTable = first.Store != nil && n.peers != nil
+	declared := n.subjectOf(samples[0])
+	n.extras.hasPosition = declared.Position != nil // a marker above the logs, such as Kafka's high watermark
+	n.extras.hasChain = declared.Links != nil && declared.Links.IsChain
 
-	if first.Service != nil {
+	hasSeveralReplicas := n.peers != nil
+	n.extras.hasTable = declared.Store != nil && hasSeveralReplicas // the table compares their versions
+
+	// A box shows the state of the replicated service, such as its keys or locks.
+	if declared.Service != nil {
 		for _, w := range samples {
 			n.extras.serviceLines = max(n.extras.serviceLines, len(n.subjectOf(w).Service.Lines))
 		}
@@ -59,12 +62,13 @@ func (n *Network) measureExtras(samples []*engine.World) {
 		}
 	}
 
-	// The rail is a bracket beside a set of nodes, such as the in-sync replicas. It is as wide as the set's name.
+	// The rail is a bracket beside the logs of a set of nodes, such as the in-sync replicas, with the set's name on top.
 	if n.hasLogs() {
 		start := &View{}
 		start.World = samples[0]
 		if set := findNodeSet(n.declaredStatus(start)); set != nil {
-			n.extras.railWidth = min(Width(set.Text), maxEntryWidth) + 1
+			const gapBeforeName = 1
+			n.extras.railWidth = gapBeforeName + min(Width(set.Text), maxEntryWidth)
 		}
 	}
 }

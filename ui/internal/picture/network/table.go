@@ -324,8 +324,15 @@ func (t *versionTable) addOmittedKeyCount(y int) {
 	}
 }
 
-// namesCounters reports whether the table's heading names the writer of each component of the version vectors.
-// t may be nil.
-func (t *versionTable) namesCounters() bool {
-	return t != nil && len(t.columns) > 0 && t.columns[0].isNamed && t.columns[0].counterWidths != nil
+// namesVectorComponents reports whether the table's heading names the components of the version vectors, as "A B" does above
+// "[1 0]". t may be nil.
+func (t *versionTable) namesVectorComponents() bool {
+	if t == nil || len(t.columns) == 0 {
+		return false
+	}
+
+	// All vectors have their components in the same order, so the first column's heading explains them all.
+	first := &t.columns[0]
+	hasVectors := first.counterWidths != nil
+	return hasVectors && first.isNamed
 }

@@ -37,19 +37,22 @@ func (r *rowCard) drawTableRow() {
 
 	touchesNextCard := slices.ContainsFunc(r.boxes, func(other Rect) bool { return other.Y == card.Y+lines })
 	if touchesNextCard {
-		t.bracketLines()
+		t.drawBracket()
 	}
 }
 
-// bracketLines draws a line from a replica's name down to the last line of its card. It shows that the text there
-// belongs to this replica and not to the next.
-func (t *tableRow) bracketLines() {
+// drawBracket draws a bracket from a replica's name down to the last line of its card. The bracket shows that the text
+// in those lines belongs to this replica and not to the next.
+func (t *tableRow) drawBracket() {
+	nameX := t.card.X + 1
+	rightLimit := t.table.left // the versions start there
+
 	for line := 1; line < t.card.H; line++ {
 		piece := "│"
 		if line == t.card.H-1 {
 			piece = "╰"
 		}
-		t.add(t.card.X+1, t.card.Y+line, t.table.left, Line{{Text: piece, Style: Muted}})
+		t.add(nameX, t.card.Y+line, rightLimit, Line{{Text: piece, Style: Muted}})
 	}
 }
 
@@ -118,29 +121,31 @@ func (t *tableRow) write(line, x int, text Line) {
 	t.ends[line] = x + text.Width()
 }
 
-// drawRemarks writes the rest of a replica's card beside its versions: its state, the notes on the versions, its
-// other fields and so on. The most important come first, and what finds no room is counted as hidden.
-func (t *tableRow) drawRemarks(notes []tableNote) {
-	// The footer holds a choice that the user can take. There is no bottom edge for it, so it is placed again below.
-	choice := t.card.Footer
-	t.card.Footer = Mark{}
-
+// drawRemarks fills the free room beside a replica's versions with the rest of its card, most important first. An item
+// that finds no room is counted in card.Hidden. versionNotes are texts such as "hint for C".
+func (t *tableRow) drawRemarks(versionNotes []tableNote) {
 	t.addRemark(topLine, t.formatReplicaState())
-	for _, note := range notes {
+	for _, note := range versionNotes {
 		t.addRemark(note.line, greyIf(t.content.down, note.text))
 	}
+
+	// A step that the user can choose, such as "crash", was positioned for a bottom edge. A card in a table has none,
+	// so the choice moves to a free place.
+	choice := t.card.Footer
+	t.card.Footer = Mark{}
 	if choice.Line != nil {
 		t.addFooter(choice.Target, choice.Line)
 	}
 
 	isReplyCount := func(field *row) bool { return field.kind == countRow }
 	t.addFieldRemarks(isReplyCount)
-	t.drawNote()
-	if forms := t.rowSides.formatSideMark(t.content.host); forms != nil {
-		t.addRemark(topLine, forms...)
+	t.drawDecisionOrQuorum()
+	if partitionSide := t.rowSides.formatSideMark(t.content.host); partitionSide != nil {
+		t.addRemark(topLine, partitionSide...)
 	}
 	t.addFieldRemarks(func(field *row) bool { return !isReplyCount(field) })
 
+	// The last two items are optional. Unlike addRemark, tryRemark does not count them as hidden if they do not fit.
 	if t.card.Hidden > 0 {
 		t.tryRemark(topLine, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
 	}
@@ -175,9 +180,9 @@ func (t *tableRow) addFieldRemarks(isChosen func(*row) bool) {
 	}
 }
 
-// drawNote writes the replica's latest decision or its quorum beside its versions. The user reads such a note as
+// drawDecisionOrQuorum writes the replica's latest decision or its quorum beside its versions. The user reads such a note as
 // being about the table's first key, so a quorum for another key is omitted.
-func (t *tableRow) drawNote() {
+func (t *tableRow) drawDecisionOrQuorum() {
 	note := t.note
 	isQuorum := note.key != "" // a decision has no key
 	isAboutOtherKey := isQuorum && !t.table.startsWithKey(note.key)
@@ -202,7 +207,9 @@ func (t *tableRow) drawNote() {
 	}
 }
 
-// addFooter makes the first wording that fits the card's clickable footer, or else counts it as hidden.
+// addFooter sets the card's footer, a text that activates target when it is clicked. A card in a table has no bottom
+// edge, so the text takes any free place, searching from the top line down. The first wording that fits is used. If none
+// fits, the card counts one more hidden item.
 func (t *tableRow) addFooter(target Target, forms ...Line) {
 	if text, found := t.takeRoom(topLine, forms); found {
 		t.card.Footer = Mark{Text: text, Target: target}

@@ -60,16 +60,25 @@ func (t *shownTimer) format() Line {
 	return Line{{Text: " " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", Style: t.style()}}
 }
 
-// addTimer shows a host's timer in the bottom edge of its card, as a bar with its name.
-func (f *frame) addTimer(card *Card, h *host, bottom edge) {
-	t := f.findTimer(h)
-	if t == nil || card.Frame == Unknown {
+// addTimer shows a host's timer in the free part of its card's bottom edge: a bar for the remaining time at the left,
+// and the timer's name at the right if it fits. It skips a host whose state the view hides.
+func (f *frame) addTimer(card *Card, h *host, bottom freeStretch) {
+	timer := f.findTimer(h)
+	isStateHidden := card.Frame == Unknown
+	if timer == nil || isStateHidden {
 		return
 	}
+
+	// The name must leave room for the bar. add writes the first wording that fits, and moves bottom.right before it.
 	bottom.left += minTimerBar
-	bottom.add(card, Muted, " "+cmp.Or(t.name, "timer")+" ", " "+t.name, " timer")
-	card.Timer, card.TimerStyle = t.share*float64(max(0, bottom.right-card.X-1)), t.style()
-	if card.TimerStyle == Muted { // here the bar alone shows the time
+	bottom.add(card, Muted, " "+cmp.Or(timer.name, "timer")+" ", " "+timer.name, " timer")
+
+	afterCorner := card.X + 1
+	fullBarLength := max(0, bottom.right-afterCorner)
+	card.Timer = timer.share * float64(fullBarLength)
+
+	card.TimerStyle = timer.style()
+	if card.TimerStyle == Muted { // no text gives the time here, so the bar must be easy to see
 		card.TimerStyle = Plain
 	}
 }

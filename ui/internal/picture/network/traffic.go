@@ -23,11 +23,11 @@ const (
 // message is a message in flight with its place in the picture.
 type message struct {
 	engine.Envelope
-	from, to *host
-	tier     tier
-	number   int     // its number key, or 0
-	rank     int     // how many more important messages rest on its link
-	progress float64 // in simulated time; negative if it rests
+	from, to      *host
+	tier          tier
+	number        int     // its number key, or 0
+	queuePosition int     // how many more important messages rest on its link
+	progress      float64 // in simulated time; negative if it rests
 
 	isDelayed bool
 }
@@ -75,11 +75,14 @@ func (f *frame) markNumbered(all []message) {
 // notMoving is the progress of a message that rests on its link.
 const notMoving = -1
 
-// listInFlight returns the messages in flight. They move only in simulated time, and else rest on their links.
+// listInFlight returns the messages in flight. They move only in simulated time, and otherwise rest on their links.
+// A still picture, such as an exported figure, can set FreshOnly to get only the messages that the last step sent.
 func (f *frame) listInFlight() (all []message) {
 	if !f.isSimulated() {
 		for _, e := range f.World.Flight() {
-			if m := f.classify(e, notMoving); !f.FreshOnly || m.tier == freshTier {
+			m := f.classify(e, notMoving)
+			isFromLastStep := m.tier == freshTier
+			if isFromLastStep || !f.FreshOnly {
 				all = append(all, m)
 			}
 		}
@@ -117,7 +120,7 @@ func (f *frame) classify(e engine.Envelope, progress float64) message {
 	switch {
 	case f.isFresh(&m):
 		m.tier = freshTier
-	case f.isStuck(&m):
+	case f.isDrawnAsStuck(&m):
 		m.tier = stuckTier
 	default:
 		m.tier = olderTier
@@ -134,15 +137,16 @@ func (f *frame) isFresh(m *message) bool {
 	return f.isJustSent(m) && f.Before != nil
 }
 
-// isStuck reports whether a message loses its label because it is blocked or obsolete. A message that the text below
-// the picture is about never does.
-func (f *frame) isStuck(m *message) bool {
-	isLesson := f.NamesDots // only lessons explain the dots
+// isDrawnAsStuck reports whether a message is drawn as stuck, which means as a grey dot or in a count, without a label. That
+// applies to blocked and obsolete messages, except those that the text below the picture is about.
+func (f *frame) isDrawnAsStuck(m *message) bool {
+	isLesson := f.NamesDots // only lessons set this option
 	isOnlyMessageOfLesson := isLesson && len(f.World.Flight()) == 1
 	if isOnlyMessageOfLesson || f.isNarratedNext(m.Envelope) {
 		return false
 	}
 
+	// A moving message is still on its way, and counts as blocked only once it has to wait.
 	isBlocked := !m.isMoving() && (f.cuts.has(m.from, m.to) || !f.World.HostUp(m.to.id))
 	return isBlocked || f.isObsolete(m.Message)
 }
@@ -183,26 +187,30 @@ func (m *message) matchesChoice(c *engine.Choice) bool {
 		(c.Text == "" || m.Text == c.Text)
 }
 
-// sortTraffic sorts messages, given oldest first, into the order in which they get room: by tier of importance, and
-// within a tier the first on each link before the second on any. It sets their ranks.
+// sortTraffic sorts messages, given oldest first, into the order in which they get room for a label, and sets their
+// queue positions. They are sorted by tier of importance, and within a tier the links take turns.
 func (f *frame) sortTraffic(all []message) []message {
 	// The newest message on a link usually matters most. But on a FIFO link only the oldest can be delivered, and
 	// in simulated time the oldest already has a place, which it should keep.
 	if prefersNewest := !f.isSimulated() && f.sys.Config().Network != engine.Fifo; prefersNewest {
 		slices.Reverse(all)
 	}
-	slices.SortStableFunc(all, func(a, b message) int { return int(a.tier) - int(b.tier) })
 
-	// A resting message's rank is its position among those on its link.
+	// Number the messages that rest on each link, most important first. Moving messages are in no queue, and keep
+	// position 0.
+	slices.SortStableFunc(all, func(a, b message) int { return cmp.Compare(a.tier, b.tier) })
 	counts := map[[2]*host]int{}
 	for i := range all {
 		if m := &all[i]; !m.isMoving() {
 			link := [2]*host{m.from, m.to}
-			m.rank = counts[link]
+			m.queuePosition = counts[link]
 			counts[link]++
 		}
 	}
 
-	slices.SortStableFunc(all, func(a, b message) int { return cmp.Or(int(a.tier)-int(b.tier), a.rank-b.rank) })
+	// Put the first message of every link before the second of any.
+	slices.SortStableFunc(all, func(a, b message) int {
+		return cmp.Or(cmp.Compare(a.tier, b.tier), cmp.Compare(a.queuePosition, b.queuePosition))
+	})
 	return all
 }

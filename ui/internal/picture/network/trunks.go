@@ -55,16 +55,21 @@ func (f *frame) route(from, to *host) *Route {
 	return f.trunkRoute(from, to, from)
 }
 
-// requesterOf returns the host that started the exchange to which m belongs: the sender of a request, or the receiver
-// of a reply. Between a client and a server, that is always the client.
+// requesterOf returns the host whose exchange m is drawn as part of. That is normally the sender of a request, or the
+// receiver of a reply. Between a client and a server, it is always the client.
 func (f *frame) requesterOf(m *engine.Message) *host {
 	from, to := f.byID[m.From], f.byID[m.To]
 	if f.isClientGroup(from.group) {
 		return from
 	}
 
-	countsAsReply := f.isClientGroup(to.group) || f.lookOf(m).isReply || f.isAnsweredByRequest(m)
-	if countsAsReply {
+	if f.isClientGroup(to.group) || f.lookOf(m).isReply {
+		return to
+	}
+
+	// The receiver may have just reacted to m by sending a request back. Then m is drawn as part of that new exchange,
+	// so that the two messages share one line instead of forming a loop.
+	if f.isAnsweredByRequest(m) {
 		return to
 	}
 	return from
@@ -132,38 +137,51 @@ func keepTrunks(previous map[*host]int, needed, busy []*host) map[*host]int {
 }
 
 // listTrunkOwners returns the servers that need a trunk, the vertical line for their requests and the replies. It
-// may list one several times. busy has those on whose trunk a message is moving.
+// may list a server several times. busy lists those of them that have a moving message.
 func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
-	// The links of a replication chain have a line of their own, so they never need a trunk.
+	// Clients share one fixed line, and so do the links of a replication chain, so neither needs a trunk.
+	addRequesterOf := func(m *engine.Message, isMoving bool) {
+		if f.areChained(f.byID[m.From], f.byID[m.To]) {
+			return
+		}
+		if requester := f.requesterOf(m); !f.isClientGroup(requester.group) {
+			owners = append(owners, requester)
+			if isMoving {
+				busy = append(busy, requester)
+			}
+		}
+	}
+
+	// A leader or a coordinator has its links drawn even without messages.
 	for _, c := range contents {
-		if isCoordinating(c) && !f.hasChain {
+		if isCoordinating(c) && !f.hasChain && !f.isClientGroup(c.host.group) {
 			owners = append(owners, c.host)
 		}
 	}
 
-	for _, m := range f.traffic {
-		if f.areChained(m.from, m.to) {
-			continue
-		}
-		owners = append(owners, f.requesterOf(m.Message))
-		if m.isMoving() {
-			busy = append(busy, f.requesterOf(m.Message))
-		}
+	for _, inFlight := range f.traffic {
+		addRequesterOf(inFlight.Message, inFlight.isMoving())
 	}
 
-	// A message that has arrived is drawn while it is new, or while its receiver's card shows what it caused.
-	for _, s := range f.recent {
-		if s.Taken == nil || f.areChained(f.byID[s.Taken.From], f.byID[s.Taken.To]) {
-			continue
-		}
-		receiver := f.byID[s.Taken.To]
-		if s.fresh || f.notes[receiver.index].step == s.Step {
-			owners = append(owners, f.requesterOf(s.Taken))
+	for _, step := range f.recent {
+		if f.stillShowsMessageOf(step) {
+			const isMoving = false // it has arrived or was lost
+			addRequesterOf(step.Taken, isMoving)
 		}
 	}
+	return owners, busy
+}
 
-	isClient := func(h *host) bool { return f.isClientGroup(h.group) } // all clients share one fixed trunk
-	return slices.DeleteFunc(owners, isClient), busy
+// stillShowsMessageOf reports whether the message that a recent step delivered or dropped may still be drawn. It may
+// while the step is fresh, or while the note on the receiver's card shows a decision from that step.
+func (f *frame) stillShowsMessageOf(s recentStep) bool {
+	if s.Taken == nil { // the step took no message out of the network
+		return false
+	}
+
+	receiver := f.byID[s.Taken.To]
+	note := &f.notes[receiver.index]
+	return s.fresh || note.step == s.Step
 }
 
 // isCoordinating reports whether a card shows its host as a live leader, or as running a round: an election, a ballot
@@ -229,50 +247,52 @@ func (f *frame) trunkRoute(from, to, requester *host) *Route {
 	return r
 }
 
-// newTrunkLink describes the link between two cards in the row layout. A request and its reply share one line, which
-// runs from owner to peer and has its labels beside peer. For a reply, the link is marked as reversed.
+// newTrunkLink describes the link for a message between two cards in the row layout. requester is the end that started
+// the exchange. A request and its reply share one line, from the link's owner to its peer, with the labels beside the
+// peer. A reply travels that line in reverse.
 func (f *frame) newTrunkLink(from, to, requester *host) trunkLink {
-	link := trunkLink{owner: from, peer: to, chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
+	link := trunkLink{chained: f.areChained(from, to), severed: f.areSeparated(from, to)}
 
-	// Each requester has its own vertical line (trunk), but all links of a replication chain share the first.
-	if link.chained {
+	var isReply bool
+	if link.chained { // a replication chain has one vertical line (trunk), on which requests go down and replies go up
 		link.trunk = firstTrunk
-	} else {
-		link.trunk = f.ensureTrunk(requester)
-	}
-
-	isReply := from != requester
-	if link.chained { // in a chain, requests go down and replies go up
 		isReply = f.boxes[from.index].Y > f.boxes[to.index].Y
+	} else { // each requester has its own trunk
+		link.trunk = f.ensureTrunk(requester)
+		isReply = from != requester
 	}
 
-	// A message that a partition blocks is reversed too, so that its label stays beside its sender.
-	if isReply || link.severed {
+	// A reply has its label beside its sender. A message that a partition blocks gets no further than its sender, so
+	// it is drawn like a reply.
+	link.isReversed = isReply || link.severed
+	if link.isReversed {
 		link.owner, link.peer = to, from
-		link.isReversed = true
+	} else {
+		link.owner, link.peer = from, to
 	}
 	return link
 }
 
-// laneRow returns the y at which a link enters a card from one of the numbered vertical lines (trunks) at its left.
-// Trunks are spread over the card's lines, so that their labels do not collide. They wrap around on a short card.
+// laneRow returns the y at which a link enters a card from a trunk, one of the numbered vertical lines at its left.
+// Each trunk gets a different row of the card, so that labels do not collide. The rows wrap around on a short card.
+// Trunk -1 belongs to the clients.
 //
-//	clientTrunk (-1) ──╭────╮
-//	firstTrunk   (0) ──│ S2 │
-//	next trunk   (1) ──╰────╯
+//	ordinary card    in a table         in a replication chain
+//	-1 ──╭────╮          0 ── A soup    -1 ──╭────╮
+//	 0 ──│ S2 │      -1, 1 ──   salad    0 ──│ S2 │
+//	 1 ──╰────╯          2 ──           exit ╰────╯
 func (p *plan) laneRow(card Rect, trunk int) int {
-	// In a table, firstTrunk meets the replica's name in the top line. Nothing is above that line, so clientTrunk
-	// shares the second line with trunk 1.
-	if isInTable := p.hasTable && card.Y > p.heading.Y; isInTable {
+	isInTable := p.hasTable && card.Y > p.heading.Y // the clients are above the table's heading
+	if isInTable {
 		return card.Y + abs(trunk)%card.H
 	}
 
-	middle := (card.H - 1) / 2
-	line := middle + trunk
-	if p.hasChain && trunk > firstTrunk { // skip the line by which a replication chain leaves the card
-		line++
+	middleRow := (card.H - 1) / 2
+	row := middleRow + trunk
+	if p.hasChain && trunk > firstTrunk { // skip the chain's exit to the next card
+		row++
 	}
-	return card.Y + (line+card.H)%card.H
+	return card.Y + (row+card.H)%card.H
 }
 
 // mainRow returns the y at which a single link meets a card: the card's middle line or, in a table, its top line.
@@ -308,17 +328,24 @@ func (f *frame) lanePath(r *Route) Path {
 	return path
 }
 
-// newTrunkRoute returns the route for a link in the row layout, with the places for its labels. They go on the
-// horizontal stretch that enters the peer's card or, if that is taken, on a line above or below it.
+// newTrunkRoute returns the route for a link in the row layout, with its lanes: the rows in which its labels can go.
+// The main lane is on the link itself. The spare lanes are used if the main one is taken.
+//
+//	      ╭─────────────── owner
+//	trunk │  spare lane   ╭──────╮
+//	      ╰─ main lane ───│ peer │
+//	         spare lane   ╰──────╯
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	peer := p.boxes[link.peer.index]
-	entry := cell{peer.X, p.laneRow(peer, link.trunk)}
+	mainLaneY := p.laneRow(peer, link.trunk)
+	entry := cell{peer.X, mainLaneY}
 	r := p.newBracketRoute(link, entry)
 
 	trunkX := p.trunkColumn(link.trunk)
-	overhang := trunkX - p.gutter.X // a long label may extend past the link's vertical line
-	labelRows := append([]int{entry.y}, otherRows(peer, entry.y)...)
-	r.setLanes(trunkX, entry.x, overhang, labelRows...)
+	leftLimit := p.gutter.X
+	overhang := trunkX - leftLimit // a long label may extend this far to the left of the trunk
+	laneYs := append([]int{mainLaneY}, otherRows(peer, mainLaneY)...)
+	r.setLanes(trunkX, entry.x, overhang, laneYs...)
 
 	if link.isReversed {
 		return r.reversed()
@@ -326,19 +353,22 @@ func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	return r
 }
 
-// newBracketRoute returns a route from the card of the link's owner to the cell entry, by way of a vertical line (the
-// trunk). Its Port is the part that is drawn heavy, to show who owns the trunk. A Port of one point draws nothing.
+// newBracketRoute returns a route from the card of the link's owner to the cell entry, by way of a numbered vertical
+// line (the trunk). The route's Port is drawn heavy, to show who owns the trunk.
 //
-//	┍━━ owner
+//	┍━━ owner    (━━ is the Port)
 //	│
 //	╰── entry
 func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
-	trunkName := itoa(link.trunk)
+	// Routes in the row layout are recognized by having a Port. To hide one, it is reduced to a single point.
+	invisible := func(port Path) Path { return port[:1] }
+
+	trunkName := itoa(link.trunk) // routes with the same name are drawn joined, and others cross
 	trunkX := p.trunkColumn(link.trunk)
 	entryCorner := cell{trunkX, entry.y}
 	if link.severed { // a partition leaves only the last stretch
 		r := newSquareRoute(trunkName, entryCorner, entry)
-		r.Port = r.Path[:1]
+		r.Port = invisible(r.Path)
 		return r
 	}
 
@@ -346,8 +376,10 @@ func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
 	exitCorner := cell{trunkX, exit.y}
 	r := newSquareRoute(trunkName, exit, exitCorner, entryCorner, entry)
 	r.Port = straight(exitCorner.centre(), exit.centre())
+
+	// All clients share one trunk, and so do all links of a replication chain. Such a trunk has no owner to show.
 	if isSharedTrunk := link.trunk == clientTrunk || link.chained; isSharedTrunk {
-		r.Port = r.Port[:1]
+		r.Port = invisible(r.Port)
 	}
 	return r
 }
@@ -376,30 +408,31 @@ func otherRows(box Rect, y int) (rows []int) {
 	return rows
 }
 
-// misleadingPlaces returns where a label in the row layout must not be. Left of minX, it would cover the links'
-// vertical lines (trunks). On another link's horizontal line (lane), it would seem to belong to that link.
-//
-//	│ │minX
-//	╰─┼── label ▶│ card │  the label's own lane
-//	  ╰──────────╰──────╯  one of otherLaneYs
+// misleadingPlaces returns where the label of a route in the row layout must not be. Each link runs down a vertical
+// line (trunk), and then along a horizontal line (lane) into a card. Left of minX, the label would cover the trunks.
+// In otherLaneYs, it would seem to belong to another link. Other routes have no such restrictions.
 func (f *frame) misleadingPlaces(r *Route, labelWidth int) (minX int, otherLaneYs []int) {
 	if !r.isInRowLayout() || !r.hasLane() {
 		return 0, nil
 	}
 	ownLane := r.lanes[0]
 
-	// The label is in front of the receiver's card, or of the sender's if it travels to the left.
+	// A request and its reply both have their labels beside the card of the host that answers.
 	card := f.boxes[r.to.index]
-	if r.leftwards {
+	if isReply := r.leftwards; isReply {
 		card = f.boxes[r.from.index]
 	}
+
+	// Any trunk's owner may send to that host, so each trunk has a lane reserved there.
 	for _, trunk := range f.trunks {
 		if y := f.plan.laneRow(card, trunk); y != ownLane.y {
 			otherLaneYs = append(otherLaneYs, y)
 		}
 	}
 
-	minX = min(f.firstLaneColumn(), ownLane.right-labelWidth) // a long label may start as far left as it has to
+	afterTrunks := f.firstLaneColumn()
+	rightAligned := ownLane.right - labelWidth
+	minX = min(afterTrunks, rightAligned) // a label may cover trunks if it cannot fit otherwise
 	return minX, otherLaneYs
 }
 
@@ -418,9 +451,12 @@ func (f *frame) addTrunks(contents []*content) {
 }
 
 // omitDistractingLinks returns the idle links that are still worth drawing while the picture highlights its last
-// step. Each link is a sender and a receiver.
+// step. Each link is a sender and a receiver. If the links would cross each other, it keeps only those that a network
+// fault has cut, because the picture must still show that fault.
 func (f *frame) omitDistractingLinks(links [][2]*host) (kept [][2]*host) {
-	hasSeveralSenders := len(f.trunks) > 1 && !f.hasChain
+	// Each sender has its own vertical line (trunk), which the other senders' links must cross. The links of a
+	// replication chain only join neighbours, and cross nothing.
+	wouldCross := len(f.trunks) > 1 && !f.hasChain
 
 	for _, link := range links {
 		from, to := link[0], link[1]
@@ -428,10 +464,10 @@ func (f *frame) omitDistractingLinks(links [][2]*host) (kept [][2]*host) {
 			continue
 		}
 
-		// The links of several senders would cross, so keep only enough of them to show each cut once.
-		if hasSeveralSenders {
+		if wouldCross {
 			isCut := f.cuts.has(from, to) || f.cuts.has(to, from)
-			if !isCut || slices.Contains(kept, [2]*host{to, from}) {
+			isShownByReverseLink := slices.Contains(kept, [2]*host{to, from})
+			if !isCut || isShownByReverseLink {
 				continue
 			}
 		}
@@ -501,39 +537,48 @@ func (f *frame) senderPrefixes(r *Route) []string {
 	return []string{both, farEnd}
 }
 
-// addCutLanes marks each cut link between rows, unless a partition already separates its ends. It uses words if
-// there is room, and else scissors in front of the card.
-func (f *frame) addCutLanes() {
-	const scissorsInset = 5 // the distance from the card, in points of the path
+// markCutLinks marks each cut link in the row layout, unless a partition already separates its ends. It uses words if
+// there is room. Otherwise it draws scissors near the card of the host that receives the link's requests.
+func (f *frame) markCutLinks() {
+	const scissorsInset = 5 // the distance from that card, in points of the path
 
 	for _, l := range f.pic.Links {
-		isCut := l.isInRowLayout() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
-		if l.Weight != Idle || !isCut || f.areSeparated(l.from, l.to) {
-			continue
-		}
-		if isNamed := f.nameCutLane(&l.Route); isNamed {
+		if isHighlight := l.Weight != Idle; isHighlight { // it is drawn over an idle link, which gets the mark
 			continue
 		}
 
+		isCut := l.isInRowLayout() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
+		if !isCut || f.areSeparated(l.from, l.to) {
+			continue
+		}
+		if isNamed := f.labelCutLink(&l.Route); isNamed {
+			continue
+		}
+
+		// A request's path ends at that card, and a reply's path starts there.
 		point := len(l.Path) - 1 - scissorsInset
-		if l.leftwards { // a reply's path starts at that card
+		if isReply := l.leftwards; isReply {
 			point = scissorsInset
 		}
 		f.addCutMark(&l.Route, max(0, min(point, len(l.Path)-1)))
 	}
 }
 
-// nameCutLane writes a text such as "✂ S1–S2 cut" on a link that is cut in both directions, and reports whether it
+// labelCutLink writes a text such as "✂ S1–S2 cut" on a link that is cut in both directions, and reports whether it
 // did. It does so only in a paused picture that highlights its last step.
-func (f *frame) nameCutLane(r *Route) bool {
-	if !f.highlightsLastStep || !f.cuts.has(r.from, r.to) || !f.cuts.has(r.to, r.from) {
+func (f *frame) labelCutLink(r *Route) bool {
+	a, b := r.from, r.to
+	isCutBothWays := f.cuts.has(a, b) && f.cuts.has(b, a)
+	if !f.highlightsLastStep || !isCutBothWays {
 		return false
 	}
 
-	line := Line{{Text: " " + cutMark + " " + r.from.name + "–" + r.to.name + " cut ", Style: Danger | Bold}}
+	// The text goes where a message would rest. It must be on the link itself: a row above or below, it could be
+	// taken for another link's.
+	line := Line{{Text: " " + cutMark + " " + a.name + "–" + b.name + " cut ", Style: Danger | Bold}}
 	at, found := f.findFixedPlace(r, line.Width(), restingPlace)
 	if !found || r.isBesideLane(at) {
 		return false
 	}
-	return f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Host: r.From, Peer: r.To}})
+	return f.addMark(Mark{Text: Text{at.x, at.y, line}, Target: Target{Host: a.id, Peer: b.id}})
 }

@@ -53,15 +53,17 @@ func (n *Network) notationFor(p *plan) notation {
 // "soup [1 0]". cardLines is the number of lines of text on such a card.
 func (p *plan) widthBeforeVector(g *group, cardLines int) int {
 	const space = 1
+
+	// In every layout, a replica should show a stored value and its vector on one line.
 	if isReplica := g.role.Hub; isReplica {
 		return typicalValueWidth + space
 	}
 
 	// On a client's card, the vector follows a label.
 	switch {
-	case p.shape != rowShape: // the vector can wrap onto a line of its own
+	case p.shape != rowShape: // these narrow cards wrap their text, so the vector can have a line of its own
 		return 0
-	case cardLines == 1: // the whole card shares the vector's line
+	case cardLines == 1: // a card in the row layout never wraps, and here even its name is on the vector's line
 		return nameAndStateWidth + typicalLabelWidth + space
 	}
 	return typicalLabelWidth + space
@@ -101,7 +103,7 @@ func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared
 // addVectorOrder adds a footnote such as "vectors: [A B C]" if nothing else says whose counters a vector lists.
 func (f *frame) addVectorOrder() {
 	showsVectors := len(f.writers) > 0 && !f.Early // the early lessons have not introduced them
-	if !showsVectors || f.table.namesCounters() || f.notationFor(f.plan) == namedNotation {
+	if !showsVectors || f.table.namesVectorComponents() || f.notationFor(f.plan) == namedNotation {
 		return
 	}
 

@@ -113,29 +113,48 @@ func (v *View) isObsolete(m *engine.Message) bool { return v.Spare != nil && v.S
 // Layout lays out one frame of w by h cells.
 func (n *Network) Layout(v *View, w, h int) *Picture {
 	view := n.completeView(v)
-	f := &frame{Network: n, View: &view}
 
-	// A delivery is animated while Remaining falls from 1 to 0. Down to departureShare, the message arrives in the
-	// previous state. After that, the replies depart in the new state.
-	if view.Remaining > departureShare && view.At.Choice.Verb == engine.DeliverMsg {
-		f.arrivalProgress = 1 - (view.Remaining-departureShare)/(1-departureShare)
+	// A delivery is animated in two phases: the message arrives, and then the replies depart. During the first phase,
+	// the picture still shows the previous state.
+	arrivalProgress, isArriving := view.arrivalPhase()
+	if isArriving {
 		view = n.viewBeforeLastStep(view)
 	}
+	f := &frame{Network: n, View: &view, arrivalProgress: arrivalProgress}
 
-	key := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
-	f.plan = n.planFor(key)
+	request := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
+	f.plan = n.planFor(request)
 
-	// If that plan leaves a key's replicas short of lines, plan again with smaller cards for the idle nodes.
+	// On a hash ring, only some nodes take part in an operation. The first plan shows whether the idle nodes must
+	// shrink to make room for those. If none must, planFor returns the same plan again.
 	if n.hasHashRing && f.plan.shape == rowShape {
 		f.hashRing = n.readHashRing(&view)
-		key.idle = f.findShrinkableNodes()
-		f.plan = n.planFor(key)
+		request.idle = f.findShrinkableNodes()
+		f.plan = n.planFor(request)
 	}
 
-	f.pic = &Picture{W: key.w, H: key.h, Box: key.box}
+	f.pic = &Picture{W: request.w, H: request.h, Box: request.box}
 	f.build()
 	return f.pic
 }
+
+// arrivalPhase reports whether the animation of a delivery is in its first phase, in which the message arrives, and how
+// far that phase has progressed, from 0 to 1. v.Remaining is the fraction of the animation that is left. The last
+// departureShare of the animation belongs to the second phase.
+func (v *View) arrivalPhase() (progress float64, isArriving bool) {
+	isArriving = v.Remaining > departureShare && v.At.Choice.Verb == engine.DeliverMsg
+	if !isArriving {
+		return 0, false
+	}
+
+	const phaseLength = 1 - departureShare
+	leftOfPhase := v.Remaining - departureShare
+	return 1 - leftOfPhase/phaseLength, true
+}
+
+// departureProgress returns how far the last phase of a step's animation has progressed, from 0 to 1. In that phase the
+// new messages leave their sender. It takes the fraction departureShare of the animation, of which v.Remaining is left.
+func (v *View) departureProgress() float64 { return max(0, 1-v.Remaining/departureShare) }
 
 // viewBeforeLastStep returns the view one step earlier, with the undone step as its next choice.
 func (n *Network) viewBeforeLastStep(view View) View {
@@ -249,7 +268,7 @@ func (f *frame) build() {
 	f.addRowWalls()
 	f.addMessages()
 	if f.plan.shape == rowShape {
-		f.addCutLanes()
+		f.markCutLinks()
 		f.addChainArrows()
 	}
 
@@ -287,25 +306,30 @@ func (f *frame) readState() {
 	f.setAsideTraffic()
 }
 
-// prepareRows adds the parts around the cards of the row layout: the service's state, the headings of the table and
-// the logs, the hash ring and the links. It also lays out the columns that the cards will use.
+// prepareRows draws everything around the cards of the row layout, and lays out the columns that the cards will use.
+// Parts that are drawn earlier have the first pick of the free cells. A part that the protocol lacks is skipped.
 func (f *frame) prepareRows(contents []*content) {
+	// The subject is what the protocol declares besides its cards. All the following steps may use it.
 	f.subject = f.subjectOf(f.World)
-	f.addService()
-	f.addRail()
-	f.readLinks()
+	f.addService() // a box with the replicated state, such as keys or locks
+	f.addRail()    // a bracket beside a set of nodes, such as the in-sync replicas
+	f.readLinks()  // fixed links, such as a replication chain, which are drawn at the end
+
 	if f.extras.hasTable {
 		f.table = f.newVersionTable()
 		f.table.addHeading()
 	}
 
+	// Overwritten log entries are found first, because their remarks, such as "was fig", widen the columns.
 	f.noteReplaced(contents)
 	f.logs = f.newLogColumns(contents)
 	f.logs.addHeading()
-	f.logs.addPosition()
+	f.logs.addPosition() // a marker such as the high watermark
 
 	f.addHashRing()
-	if f.sides != nil {
+
+	// The links run along vertical lines (trunks), whose places depend on how a partition is shown.
+	if isPartitioned := f.sides != nil; isPartitioned {
 		f.markSides(f.sides, Danger)
 	}
 	f.assignTrunks(contents)
