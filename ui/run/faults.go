@@ -24,7 +24,7 @@ func (s *Session) Inject(c engine.Choice) string {
 	switch {
 	case s.isAllowedByModel(&faultModel, fault):
 		return s.Choose(fault)
-	case s.RestrictsFaults(), crashesClient(w.System(), c): // clients are outside the system, even in the sandbox
+	case s.RestrictsFaults(), crashesClient(w.System(), fault): // clients are outside the system, even in the sandbox
 		return s.explainDenial(fault, &faultModel)
 	}
 	return s.takeFaultOutsideModel(fault)

@@ -3,6 +3,8 @@ package run
 import (
 	"testing"
 
+	"synod/engine"
+	"synod/engine/script"
 	"synod/presets"
 )
 
@@ -24,5 +26,25 @@ func TestCrashTakesTheOfferedKind(t *testing.T) {
 		if got := s.Time.Cursor().Choice.Line(); got != want {
 			t.Errorf("%s: got %s, want %s", lesson, got, want)
 		}
+	}
+}
+
+// The fault model has no crashes, so Inject has to decide whether the name is a server's or a client's.
+func TestInjectAcceptsDisplayNames(t *testing.T) {
+	const text = "---\nsynod: 1\nprotocol: quorum\nnames:\n  dev1: Oslo\n  c1: Shop\n---\n"
+	scenario, err := script.Parse("test", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := beginSession(t, scenario)
+
+	msg := s.Inject(engine.Choice{Verb: engine.CrashHost, From: "Shop"})
+	if want := "Shop is a client, and clients do not crash"; msg != want {
+		t.Errorf("crash of a client: got %q, want %q", msg, want)
+	}
+
+	msg = s.Inject(engine.Choice{Verb: engine.CrashHost, From: "Oslo"})
+	if s.Time.Cursor().World.HostUp("dev1") {
+		t.Errorf("crash of a server: got %q with dev1 up, want dev1 down", msg)
 	}
 }
