@@ -20,18 +20,22 @@ import (
 // IsScripted reports whether the script has taken the step to p.
 func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
 
-// recordStep writes the step to p, which has just been taken, to the recording. It also stores the step's author
-// in s.Inputs, where undo looks for the user's steps. looksInjected is true for a fault that the scheduler would not
-// have chosen.
+// recordStep writes the step to p, which has just been taken, to the recording. It also stores the step's author in
+// s.Inputs, where undo looks for the user's steps. looksInjected is true for a fault that the scheduler would not have
+// chosen.
 func (s *Session) recordStep(p *timeline.Point, author whatif.Author, looksInjected bool) {
-	s.Record.createFile()
+	s.Record.ensureFile()
 	s.unhideSteps(p) // the step may have been undone earlier
 	s.Record.Move(p)
 
-	staysInWhatIf := !s.Free // the sandbox ends a what-if
+	// In a what-if, the rest of the script plays on after the user's fault. In the sandbox the user picks every step
+	// instead, so a step there ends the what-if.
+	isInSandbox := s.Free
+	staysInWhatIf := !isInSandbox
 	s.Inputs.Note(p, author, staysInWhatIf)
 
-	// A step of the script got its comments in the recording when the script first took it.
+	// A step's line in the file cannot name its author or start a what-if, so comments after the line store those
+	// facts from s.Inputs. A step of the script got its comments when the script first took it.
 	if !s.IsScripted(p) {
 		s.recordAuthor(p, looksInjected)
 		s.recordWhatIfStart(p)
@@ -68,60 +72,71 @@ func isOrdinaryStepping(p *timeline.Point) bool {
 	return !isRequest && !overrulesScheduler
 }
 
-// advancePlayer plays the script's next entry, and notes who has caused it. ok is false at the end of the script.
+// advancePlayer plays the script's next entry, and leaves the cursor at the script's new position. For a step, it
+// stores whether the user, the script or the scheduler caused it, because undo takes back only the user's steps. ok is
+// false at the end of the script.
 func (s *Session) advancePlayer() (event script.Event, ok bool) {
 	e := s.Player.Upcoming()
 	if e == nil {
 		return event, false
 	}
 
-	// A fault can be recognized only with the cursor at the state before it.
+	// The user may have moved the cursor away from the script. A fault can be recognized only in the state before it.
 	before := s.Player.At()
 	s.Time.Jump(before)
-	isFault := s.isFaultToAttribute(e)
+	isFault := s.isFaultOfAmbiguousAuthor(e)
 
 	event, ok = s.Player.Next()
 	if tookStep := e.Kind == script.Choose && event.Point != before; tookStep {
 		s.notePlayedStep(e, event.Point, isFault)
 	} else {
-		s.restoreInput(e) // a comment may store an undo, a delayed message or a step's author
+		s.restoreInput(e) // applies a recorded undo, delay or author; ignores other entries, such as a failed step
 	}
 	return event, ok
 }
 
-// isFaultToAttribute reports whether the script's entry e injects a fault at the cursor whose author must be noted,
-// so that undo can tell the user's faults from the script's.
-func (s *Session) isFaultToAttribute(e *script.Entry) bool {
+// isFaultOfAmbiguousAuthor reports whether the script's next entry e is a fault that could be the user's. The script
+// may be a recording of an earlier session, in which the user's faults and the scenario's look alike. Any other
+// script's faults will look alike in this session's recording. Undo has to tell the two kinds apart.
+func (s *Session) isFaultOfAmbiguousAuthor(e *script.Entry) bool {
 	if s.isUnchangedBuiltIn() {
-		return false // a recording names its built-in scenario, so those faults can be looked up later
+		return false // the recording names the scenario, so the scenario's faults can be looked up
 	}
-	return s.isRecordedFault(e)
+	return s.injectsFault(e)
 }
 
-// notePlayedStep stores who has caused the step to p, which the script's entry e has just taken.
+// notePlayedStep stores who has caused the step to p, which the script's entry e has just taken. In a hand-written
+// script, that is always the script. A recording of an earlier session may also have steps by the user.
 func (s *Session) notePlayedStep(e *script.Entry, p *timeline.Point, isFault bool) {
-	if s.scriptIsRecording() {
+	if s.isScriptARecording() {
 		s.Inputs.NoteRecorded(p, s.guessAuthor(p, isFault))
 		return
 	}
 
 	s.Inputs.NoteScripted(p)
-	if isFault { // without a comment, this session's recording would attribute the fault to the user
-		s.Record.Move(p)
+
+	// The current session is being recorded too. When that file is opened, a fault counts as the user's unless a
+	// comment follows it.
+	if isFault {
+		s.Record.Move(p) // writes the step's line
 		s.Record.addEntry(script.Entry{Kind: script.Comment, Text: recfile.ScriptedFault, Line: e.Line})
 	}
 }
 
-// restoreInput repeats an undo, a delay or another action of the user that is stored in the script's entry e.
-// The entry has just been played, and has taken no step.
+// restoreInput repeats an action of the user that the entry e stores, if any. The script language has no lines for
+// undoing a step or delaying a message, so files store those actions as comments. e has just been played, and has
+// taken no step.
 func (s *Session) restoreInput(e *script.Entry) {
-	isRecording := s.scriptIsRecording()
+	isRecording := s.isScriptARecording()
 
 	switch {
 	case isRecording && recfile.IsUndo(*e):
-		s.Time.EndAtCursor() // the later steps are the undone ones
+		// The preceding entry has jumped back. Detaching the steps after the cursor completes the undo.
+		s.Time.EndAtCursor()
 	case e.Kind == script.Back && s.hasJustDelayedMessage():
-		s.Time.EndAtCursor() // the script has returned to a delay, and the later steps were taken without it
+		// The jump has led to a point where a message is being held back. The old steps after that point were
+		// taken without the delay, so the run must not follow them.
+		s.Time.EndAtCursor()
 	case isRecording || isDelayComment(e): // any other comment of a hand-written script is mere text
 		s.applyInputComment(*e, fromOpenScript)
 	}
@@ -174,15 +189,17 @@ func (s *Session) applyInputComment(e script.Entry, source commentSource) (isNew
 	return s.restoreAuthor(at, e.Text)
 }
 
-// restoreWhatIf applies a recorded comment which says that the step to p began a what-if, by departing from a script
-// that had stepsLeft steps to go. It reports whether the comment is new to the session, and should thus be recorded
-// again. That holds even if the script can no longer be found, so that the comment is not lost.
+// restoreWhatIf applies a comment that marks the step to p as the start of a what-if: a fault after which the script's
+// remaining stepsLeft steps play on. source is the file that has the comment.
+//
+// It reports whether the what-if is new to the session. A caller that resumes a run then copies the comment to the new
+// recording. The result is the same if the remaining steps cannot be found, so that the comment is not lost.
 func (s *Session) restoreWhatIf(p *timeline.Point, stepsLeft int, source commentSource) (isNew bool) {
-	wasWhatIfKnown := s.Inputs.PendingBefore(p).Start != nil
+	knownWhatIf := s.Inputs.PendingBefore(p).Start // set if the session has already started one with this step
 	if whatIf := s.findWhatIf(p.Parent, stepsLeft, source); whatIf != nil {
 		s.Inputs.RestoreWhatIf(p, whatIf)
 	}
-	return !wasWhatIfKnown
+	return knownWhatIf == nil
 }
 
 // restoreAuthor sets the author of the step to p from a recorded comment, which is recfile.OwnStep or
@@ -198,37 +215,45 @@ func (s *Session) restoreAuthor(p *timeline.Point, comment string) (changed bool
 	return changed
 }
 
-// restorePendingDelays applies a recorded "delayed[...]" comment at the cursor: the listed messages are held back
-// from the next step on. An empty list cancels the delays that were added at this point.
+// restorePendingDelays applies a recorded "delayed[...]" comment at the cursor: the scheduler holds the listed
+// messages back from the next step on. An empty list cancels the delays that were added at this point. source is the
+// file that has the comment.
 func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 	at := s.Time.Cursor()
-	listed, stepsLeft := recfile.ParsePending(e)
-	isPartOfScript := source == fromOpenScript // otherwise the user added the delays, in a run that is being resumed
+	listed, scriptStepsLeft := recfile.ParsePending(e)
+	newDelays := delay.Set(listed).AddedAt(at) // omits the messages that were delayed at earlier steps
 
-	var pending whatif.Pending
-	if newDelays := delay.Set(listed).AddedAt(at); newDelays != nil {
-		pending = whatif.Pending{
-			Delays:       newDelays,
-			Start:        s.findWhatIf(at, stepsLeft, source), // like a fault, a delay may start a what-if
-			LeavesScript: !isPartOfScript,
-		}
-		s.Time.EndAtCursor() // any later steps were taken without these delays
+	if newDelays == nil {
+		noDelays := whatif.Pending{}
+		s.Inputs.SetPending(at, noDelays)
+		s.instructScheduler()
+		return
 	}
 
-	s.Inputs.SetPending(at, pending)
+	// As after a fault, the script's remaining steps may play on as a what-if.
+	whatIf := s.findWhatIf(at, scriptStepsLeft, source)
+	s.Time.EndAtCursor() // any later steps were taken without these delays
+
+	// The open script expects its own delays, but not those that the user added in an earlier run of it.
+	isAddedByUser := source == fromResumedRun
+	s.Inputs.SetPending(at, whatif.Pending{Delays: newDelays, Start: whatIf, LeavesScript: isAddedByUser})
 	s.instructScheduler()
 }
 
-// isRecordedFault reports whether an entry of the script injects a fault at the cursor.
-func (s *Session) isRecordedFault(e *script.Entry) bool {
-	if e.Kind != script.Choose || whatif.Noun(e.Choice) == "" {
+// injectsFault reports whether an entry injects a fault at the cursor, meaning one that the scheduler would not
+// have chosen. To decide that for a step in simulated time, it makes the scheduler adopt the entry's seed and latency.
+func (s *Session) injectsFault(e *script.Entry) bool {
+	mayBeFault := e.Kind == script.Choose && whatif.Noun(e.Choice) != "" // the noun is a word such as "crash"
+	if !mayBeFault {
 		return false
 	}
+
 	at := s.Time.Cursor()
 	timing := e.Timing(at)
 	if timing.Timed() {
 		s.Sim.Adopt(timing)
 	}
+
 	c, err := at.World.Resolve(e.Choice)
 	return err == nil && s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
 }
@@ -249,32 +274,36 @@ func (s *Session) isInRecordedScenario(p *timeline.Point) bool {
 	return false
 }
 
-// findWhatIf rebuilds a recorded what-if, in which the rest of a script plays on after the user's fault at p. A
-// recording stores only the number of remaining steps, so the steps themselves must be looked up. It returns nil
-// if what-ifs are disabled or the steps cannot be found.
+// findWhatIf rebuilds a what-if, in which the rest of the original script plays on after the user's fault at p. A
+// recording's comment stores only the number of those steps, stepsLeft. source is the file that has the comment. It
+// returns nil if there is no what-if, what-ifs are disabled, or the steps cannot be found.
 func (s *Session) findWhatIf(p *timeline.Point, stepsLeft int, source commentSource) *whatif.Run {
 	areWhatIfsEnabled := s.Inputs.ContinuesScripts
 	if !areWhatIfsEnabled || stepsLeft == recfile.NoWhatIf {
 		return nil
 	}
 
-	if source == fromResumedRun { // the recording was made from the open script
+	// When a run is resumed, the original script is open, so its steps can be read directly.
+	if source == fromResumedRun {
 		return whatif.NewRun(s.Sim.Fork(p), s.scriptAfter(p))
 	}
-	if steps, found := s.findBaselineSteps(p, stepsLeft); found {
+
+	// Only the recording is open. The number of steps helps to identify the original script.
+	if steps, found := s.findOriginalScriptSteps(p, stepsLeft); found {
 		return whatif.NewRun(s.Sim.Fork(p), steps)
 	}
 	return nil
 }
 
-// findBaselineSteps returns the count steps after p in the baseline, the script from which the open recording was
-// made. There may be several candidates. The right one has the same steps up to p, and enough further ones.
-func (s *Session) findBaselineSteps(p *timeline.Point, count int) (steps []sim.Event, found bool) {
-	if s.baselines == nil {
-		s.baselines = s.playBaselines()
+// findOriginalScriptSteps returns the count steps after p in the script from which the open recording was made. There
+// may be several candidates, whose timelines are cached. The right one has the same steps up to p, and enough further
+// ones.
+func (s *Session) findOriginalScriptSteps(p *timeline.Point, count int) (steps []sim.Event, found bool) {
+	if s.candidateOriginals == nil {
+		s.candidateOriginals = s.playCandidateOriginals()
 	}
 
-	for _, root := range s.baselines {
+	for _, root := range s.candidateOriginals {
 		counterpart := recfile.PointLike(root, p) // nil if this candidate does not lead to p
 		if steps, found := findContinuation(counterpart, count); found {
 			return steps, true
@@ -283,20 +312,23 @@ func (s *Session) findBaselineSteps(p *timeline.Point, count int) (steps []sim.E
 	return nil, false
 }
 
-// whatIfMark is the name of the points at which a what-if begins, in the trees of playBaselines. No mark
+// whatIfMark is the name of the points at which a what-if begins, in the trees of playCandidateOriginals. No mark
 // can have it.
 const whatIfMark = "(what-if)"
 
-// playBaselines plays the scripts from which the user may have departed in the open recording, and returns the
-// roots of their timelines. The first candidate is the built-in scenario named in the header. The second is the
-// recording itself, because a user's own script is copied into the recording when the run is saved.
-func (s *Session) playBaselines() (roots []*timeline.Point) {
+// playCandidateOriginals plays each script from which the open recording may have been made, and returns the roots of
+// their timelines. The caller searches them for the steps that would have followed without the user's fault. The
+// branches with such faults (what-ifs) are marked, so that the search can avoid them.
+func (s *Session) playCandidateOriginals() (roots []*timeline.Point) {
 	start := s.Time.Start().World
 
+	// The header names the original if it is a built-in scenario.
 	name, _, _ := strings.Cut(s.Script.Head.From, " ") // "NAME DIGEST"
 	if scenario, found := presets.Find(name); found {
 		roots = append(roots, playAndMarkWhatIfs(scenario.Script, start))
 	}
+
+	// Any other script is copied into the recording on saving, so its steps form a branch of the recording itself.
 	return append(roots, playAndMarkWhatIfs(s.Script, start))
 }
 

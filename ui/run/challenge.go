@@ -67,18 +67,21 @@ func (s *Session) endChallenge() {
 	s.exercise.hints = 0
 }
 
-// compileChallenge prepares c to start at the cursor. The challenge's task and conditions are templates, in which
-// each {expression} gets its current value. It fails if the goal or a rule for delaying steps does not compile.
+// compileChallenge prepares c to start at the cursor. Its task and its conditions for winning, losing and showing
+// hints are templates, in which each {expression} gets its current value. It fails if the goal or a rule for delaying
+// steps does not compile.
 func (s *Session) compileChallenge(c *playbook.Challenge) (*challenge, error) {
 	start := s.Time.Cursor()
 	fillTemplate := func(template string) string { return s.expandExpressions(template, start) }
 
-	lesson := c.Lesson(fillTemplate) // the goal and the hints, in the form that a lesson's exercise has
+	// Lesson converts the challenge to an exercise. It fills in the conditions, but copies the task unchanged.
+	lesson := c.Lesson(fillTemplate)
 	lesson.Task = show.Clean(fillTemplate(lesson.Task))
 	if _, err := s.compileCached(lesson.Goal); err != nil {
 		return nil, err
 	}
 
+	// The steps to delay are written in the same notation as the steps that a fault model bans.
 	delays, err := sim.CompileBans(c.Delay, s.Time.Start().World.System())
 	if err != nil {
 		return nil, err

@@ -20,25 +20,26 @@ type Row struct {
 	Spec     *engine.CallSpec
 }
 
-// sandboxMenu returns a fault model with unlimited budgets, and m's losses and calls.
-func sandboxMenu(m engine.Menu) engine.Menu {
+// unlimitedMenu returns a fault model that allows any number of faults and clock ticks. From m it keeps only the
+// client calls and the kinds of data that a crash may lose.
+func unlimitedMenu(m engine.Menu) engine.Menu {
 	return engine.Menu{
 		Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any, Cuts: engine.Any, Ticks: engine.Any,
 		Losses: m.Losses, Calls: m.Calls,
 	}
 }
 
-// Menu returns the fault model in force at the cursor. The script's fault budgets are lifted in the sandbox
-// (s.Free), in simulated time and in a what-if.
+// Menu returns the fault model in force at the cursor. The script's fault budgets are lifted in the user's own
+// experiments: in the sandbox, in simulated time, and in a what-if (a script that plays on after the user's fault).
 func (s *Session) Menu() engine.Menu {
 	m := s.Player.Menu()
 	switch {
-	case s.Free:
-		return sandboxMenu(m)
+	case s.Free: // the sandbox offers every legal choice, even in simulated time
+		return unlimitedMenu(m)
 	case s.Timed():
-		return freePlayMenu(m)
+		return unlimitedMenuWithoutTicks(m) // the scheduler advances the clocks, even in a what-if
 	case s.isWhatIf():
-		return sandboxMenu(m)
+		return unlimitedMenu(m)
 	}
 	return m
 }
@@ -156,8 +157,9 @@ func (s *Session) takeChoice(c engine.Choice, author whatif.Author) action.Resul
 	return action.Report(s.takeUntimedChoice(c, author))
 }
 
-// isNextInScript reports whether the script continues from the cursor with the step c.
+// isNextInScript reports whether c is the script's first unplayed step, and can be played from the cursor.
 func (s *Session) isNextInScript(c engine.Choice) bool {
+	// scriptedChoice also returns steps that were played before the user rewound. AtScript excludes those.
 	next, ok := s.scriptedChoice()
 	return ok && next == c && s.AtScript()
 }
@@ -227,8 +229,9 @@ func (s *Session) chooseContinuation(p *timeline.Point) {
 	isOnScript := s.IsScripted(p)
 	s.Inputs.Follows = isOnScript
 
-	// If the step was taken before, the timeline brings back the steps that followed it, perhaps with an undone
-	// fault. A what-if supplies its own next steps, so it drops the old ones.
+	// If p was visited before, stepping forward would replay the steps that followed it then, perhaps with a fault
+	// that the user has since undone. In a what-if, the next steps must instead be computed from the rest of the
+	// script. That happens only at the end of a branch, so the old steps are detached.
 	if !isOnScript && s.isWhatIf() {
 		s.Time.EndAtCursor()
 	}

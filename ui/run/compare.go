@@ -229,10 +229,11 @@ func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, texts
 	return line, slices.DeleteFunc(texts, func(event script.Event) bool { return !event.Point.On(line) }), err
 }
 
-// Twin returns a second run to show beside this one. It leads to a twin of the current state: a different state that
-// looks the same to node. The model checker must have found one, as OffersTwin reports; see CannotKnow.
+// Twin returns the result of the query "what can this node not know?", for display beside the current run. secondRun
+// shows a twin: a different state that looks the same to node. shortAnswer is the model checker's verdict in one line.
+// Call Twin only if OffersTwin is true.
 func (s *Session) Twin() (secondRun *Second, node engine.NodeID, shortAnswer string, err error) {
-	query := s.Asked
+	query := s.Asked // the latest model checker query
 	twinRun := timeline.New(query.from.World)
 	for _, c := range query.runToTwin {
 		if _, err := twinRun.Take(c); err != nil {
@@ -240,10 +241,13 @@ func (s *Session) Twin() (secondRun *Second, node engine.NodeID, shortAnswer str
 		}
 	}
 
-	nodeName := query.about.Called
-	title := "a state that " + nodeName + " cannot distinguish"
-	pairs := timeline.InStep(s.Time.Start(), []*timeline.Point{twinRun.Cursor()}) // the twin, beside every step of this run
-	return &Second{Title: title, Pairs: pairs}, query.about.Node, query.answer.Short, nil
+	// The second run consists of the twin alone, so that state stays on the screen while the first run is stepped.
+	onlyTwin := []*timeline.Point{twinRun.Cursor()}
+	pairs := timeline.InStep(s.Time.Start(), onlyTwin)
+
+	displayName := query.question.Called
+	title := "a state that " + displayName + " cannot distinguish"
+	return &Second{Title: title, Pairs: pairs}, query.question.Node, query.answer.Short, nil
 }
 
 // Guess suggests an argument for Beside. In order of preference, that is the last one used, the

@@ -53,13 +53,16 @@ func commandWords() []string {
 	return slices.Compact(words)
 }
 
-// candidateLines returns the lines that are possible at the cursor: legal choices, calls, marks to
-// go back to, and debugger commands.
+// candidateLines returns the lines that the prompt can complete at the cursor: legal steps, client calls, commands,
+// and jumps to marks. A line that ends in a space is a prefix, to which the user adds arguments.
 func (s *Session) candidateLines() []string {
 	w := s.Time.Cursor().World
 	sys := w.System()
-	menu := sandboxMenu(s.Player.Menu())
+
+	// The prompt accepts any legal step, even beyond the script's fault budgets.
+	menu := unlimitedMenu(s.Player.Menu())
 	lines := prose.FormatEach(w.Enabled(&menu, nil), engine.Choice.Line)
+
 	for _, n := range sys.Nodes() {
 		for _, spec := range sys.CallSpecs(n.ID) {
 			lines = append(lines, "call "+string(n.ID)+" "+spec.Name+" ")
@@ -72,9 +75,11 @@ func (s *Session) candidateLines() []string {
 	for _, k := range sys.Protocol().Kinds {
 		lines = append(lines, "break kind "+k.ID)
 	}
+
 	for _, name := range sys.Protocol().LabelNames() {
 		lines = append(lines, "labels "+name)
 	}
+
 	lines = append(lines, "break property", "break when ", "undo")
 	lines = append(lines, s.debug.completions()...)
 	return append(lines, s.backLines()...)

@@ -1,7 +1,6 @@
 package run
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
@@ -22,7 +21,8 @@ var (
 	errAlreadyDelayed = errors.New("that message is already delayed")
 )
 
-// Delay holds back the message that c delivers, while the run goes on. Taking c releases it.
+// Delay holds back the message that c delivers, while the run goes on. Taking c releases it. Delay fails if the
+// message is not in flight or is delayed already, and in a lesson that restricts faults.
 func (s *Session) Delay(c engine.Choice) error {
 	if err := s.checkDelay(c); err != nil {
 		return err
@@ -33,8 +33,11 @@ func (s *Session) Delay(c engine.Choice) error {
 	s.Time.EndAtCursor() // any later steps were taken without this delay
 	s.setPending(s.Time.Cursor(), pending)
 
-	if !s.hasWhatIfStep() && !s.Timed() {
-		s.RunOn() // no script supplies the next step, so the scheduler takes over
+	// Something has to drive the run on: either the rest of the script, played as a what-if, or the scheduler, which
+	// runs in simulated time.
+	hasSourceOfSteps := s.hasWhatIfStep() || s.Timed()
+	if !hasSourceOfSteps {
+		s.RunOn() // switches to simulated time
 	}
 	s.refresh()
 	return nil
@@ -43,17 +46,21 @@ func (s *Session) Delay(c engine.Choice) error {
 // pendingWithDelay returns the user's actions at the cursor with one more delayed delivery. Such actions are not
 // steps, so they are pending until the next step records them.
 func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
-	pending := whatif.Pending{Delays: append(s.delaysAddedAtCursor(), delivery), LeavesScript: true}
+	delays := append(s.delaysAddedAtCursor(), delivery)
 
-	// The rest of the script plays on as a what-if. An earlier delay at this point may have started one.
-	earlierWhatIf := s.Inputs.PendingAt(s.Time.Cursor()).Start
-	pending.Start = cmp.Or(s.newWhatIf(), earlierWhatIf)
+	// The first delay leaves the script, whose remaining steps then play on as a what-if. A second delay at the same
+	// point finds the run off the script already, and keeps the first one's what-if.
+	whatIf := s.newWhatIf()
+	if whatIf == nil {
+		whatIf = s.Inputs.PendingAt(s.Time.Cursor()).Start
+	}
 
 	// With this key, the other messages get the same random latencies as in the run without the delay.
+	var latencyKey string
 	if s.Timed() {
-		pending.Keyed = s.comparisonKey(delivery)
+		latencyKey = s.latencyKeyFor(delivery)
 	}
-	return pending
+	return whatif.Pending{Delays: delays, Start: whatIf, Keyed: latencyKey, LeavesScript: true}
 }
 
 // delaysAddedAtCursor returns the deliveries that the user has delayed at the cursor, rather than at an earlier
@@ -159,7 +166,7 @@ func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
 		stepsLeft = whatIf.StepsLeft()
 	}
 
-	s.Record.createFile()
+	s.Record.ensureFile()
 	s.Record.Move(p)
 	s.Record.addEntry(recfile.Pending(string(delayed), stepsLeft))
 }
@@ -206,11 +213,12 @@ func (s *Session) replayedStepTiming() (timing timeline.Timing, isReplayed bool)
 	return timing, isInTimeline || s.AtScript()
 }
 
-// delayedBetween returns the messages that are held back between p and the next step: those still delayed after
-// the step to p, plus those that the user delayed at p. The latter are recorded in the next step's timing.
+// delayedBetween returns the messages that are held back while the run is at p. next is the timing of the step after
+// p. Its own list is not enough: if that step releases a delayed message, the list no longer has the message.
 func delayedBetween(p *timeline.Point, next timeline.Timing) delay.Set {
-	delayed := delay.After(p)
-	for _, c := range delay.Set(next.Delayed).AddedAt(p) {
+	delayed := delay.After(p) // delayed at earlier steps, and still in flight
+	newlyDelayed := delay.Set(next.Delayed).AddedAt(p)
+	for _, c := range newlyDelayed {
 		delayed = delayed.With(c)
 	}
 	return delayed

@@ -15,8 +15,8 @@ import (
 // the end of the line.
 type trimRange struct{ begin, end int }
 
-// lastNamedStep returns 9 for a replay of steps 3 to 9, and 3 for a replay from step 3 on, where end is 0.
-func (t trimRange) lastNamedStep() int { return max(t.begin, t.end) }
+// anchorStep returns 9 for a replay of steps 3 to 9, and 3 for a replay from step 3 on, where end is 0.
+func (t trimRange) anchorStep() int { return max(t.begin, t.end) }
 
 // initialTrim returns the trim of a script. The step at which a lesson opens is not one.
 func initialTrim(h *script.Head) trimRange {
@@ -35,9 +35,10 @@ func (s *Session) Trim() (begin, end int) {
 	return s.trim.begin, s.trim.end
 }
 
-// TrimPoint returns the last point of the trim or, if it has no end, the first. The trim belongs to the
-// lines through that point. It is nil without a trim, and until the script has reached its own.
-func (s *Session) TrimPoint() *timeline.Point { return s.trimPoint }
+// TrimPoint returns the point that ties the trim, the range of steps that a replay shows, to a branch. That is step 9
+// for a replay from 3 to 9, and step 3 for a replay from 3 on. It is nil if there is no trim, or if the trim comes
+// from the script's header and the script has not reached that step yet.
+func (s *Session) TrimPoint() *timeline.Point { return s.trimAnchor }
 
 // hasTrim reports whether replays are limited to a range of steps.
 func (s *Session) hasTrim() bool { return s.trim != (trimRange{}) }
@@ -46,8 +47,8 @@ func (s *Session) hasTrim() bool { return s.trim != (trimRange{}) }
 // through the timeline. Without a trim, it is always true.
 func (s *Session) isOnTrimmedLine() bool {
 	switch {
-	case s.trimPoint != nil: // the point of the trim's last step, which ties it to a branch
-		return s.trimPoint.On(s.Time.Line())
+	case s.trimAnchor != nil: // the point of the trim's last step, which ties it to a branch
+		return s.trimAnchor.On(s.Time.Line())
 	case s.hasTrim():
 		// The trim is from the script's header, and its steps are yet to be played. Only a path that is still on
 		// the script can lead to them.
@@ -67,39 +68,46 @@ func (s *Session) SetTrim(begin, end int) {
 	}
 
 	// The old trim returns if the new one's branch is undone.
-	s.kept.formerTrims = append(s.kept.formerTrims, formerTrim{s.trim, s.trimPoint})
+	s.kept.formerTrims = append(s.kept.formerTrims, formerTrim{s.trim, s.trimAnchor})
 
 	s.trim = trimRange{begin, end}
-	s.trimPoint = nil
+	s.trimAnchor = nil
 	if s.hasTrim() {
-		// Step numbers do not identify a branch, so the trim is tied to the point of its last bound.
+		// Step numbers do not identify a branch, so the trim is anchored at a point: step end if it is set,
+		// and otherwise step begin.
 		line := s.Time.Line()
-		s.trimPoint = line[min(s.trim.lastNamedStep(), len(line)-1)]
+		s.trimAnchor = line[min(s.trim.anchorStep(), len(line)-1)]
+		s.unhideSteps(s.trimAnchor) // if these steps were undone, replays would leave them out
 	}
 
-	s.unhideSteps(s.trimPoint)
 	s.recordEdit(s.trimEdit())
 }
 
+// trimEdit returns the comment that records which steps a replay shows, such as "edit trim 3 9 b9". The last word is a
+// point that identifies the branch. It is omitted if that point is unknown.
 func (s *Session) trimEdit() script.Entry {
 	point := ""
-	if s.trimPoint != nil {
-		point = s.Record.ID(s.trimPoint)
+	if s.trimAnchor != nil {
+		point = s.Record.ID(s.trimAnchor)
 	}
 	return recfile.TrimEdit(s.trim.begin, s.trim.end, point)
 }
 
-// trackTrim updates the trim, the range of steps that a replay shows, after the cursor has moved.
+// trackTrim keeps the trim, the range of steps that a replay shows, valid after the cursor has moved.
 func (s *Session) trackTrim() {
 	if !s.hasTrim() {
 		return
 	}
 
-	// trimPoint ties the trim to a branch. For a trim from the header, it is nil until the script has got that far.
-	if s.trimPoint == nil {
-		s.trimPoint = s.findTrimPoint()
+	// The anchor is a point in the range, and identifies its branch. A script's header gives only step numbers, so the
+	// anchor is unknown until the script has been played that far.
+	if s.trimAnchor == nil {
+		s.trimAnchor = s.findTrimAnchor()
 	}
-	s.dropHiddenTrim() // its branch may have been undone
+
+	s.dropHiddenTrim() // only if the user has undone or removed that branch
+
+	// If the user has moved to another branch, this session's recording should replay that branch instead.
 	s.clearRecordedTrimIfExploring()
 }
 
@@ -115,19 +123,20 @@ func (s *Session) clearRecordedTrimIfExploring() {
 	}
 }
 
-// findTrimPoint returns the point of the last step that the script's trim names: step 9 for a replay from 3 to 9,
-// and step 3 for a replay from 3 on. The numbers refer to the branch on which the script ends, so the result is
-// nil until the script has got that far on that branch.
-func (s *Session) findTrimPoint() *timeline.Point {
-	at := s.Player.At()
-	step := s.trim.lastNamedStep()
-
-	scriptWillJumpBack := s.Player.Turns()
-	isStillToCome := at.Step < step && s.Coming() != nil
-	if scriptWillJumpBack || isStillToCome {
+// findTrimAnchor returns the point for the highest step number in the header's replay range: step 9 for a replay from 3
+// to 9, and step 3 for a replay from 3 on. It returns nil if the script has yet to get there.
+func (s *Session) findTrimAnchor() *timeline.Point {
+	// The numbers refer to the script's final branch, which begins after its last "back" line.
+	if hasJumpAhead := s.Player.Turns(); hasJumpAhead {
 		return nil
 	}
-	return pointAtStep(at, step)
+
+	lastPlayed := s.Player.At()
+	step := s.trim.anchorStep()
+	if lastPlayed.Step < step && s.hasUnplayedEntries() {
+		return nil
+	}
+	return pointAtStep(lastPlayed, step) // the branch's tip, if the script has ended before that step
 }
 
 // pointAtStep returns the point with a given step number on the branch through p, or its tip if it is too short.
@@ -142,9 +151,13 @@ func pointAtStep(p *timeline.Point, step int) *timeline.Point {
 	return p
 }
 
-// recordEdit writes an edit, such as a new note or title, to the recording.
+// recordEdit writes an edit, such as a new note or title, to the recording. It also counts the edit and requests a
+// redraw.
 func (s *Session) recordEdit(edit script.Entry) {
-	s.Record.createFile()
+	s.Record.ensureFile()
+
+	// Replays may be trimmed to a range of steps. The recording drops that range if the user merely explores another
+	// branch. An edit shows that the user is working on the trimmed run, so the range is recorded again.
 	if isFirstEdit := s.edits == 0; isFirstEdit {
 		s.recordTrimBefore(edit)
 	}
@@ -154,15 +167,17 @@ func (s *Session) recordEdit(edit script.Entry) {
 	s.markViewChanged()
 }
 
-// recordTrimBefore records the trim, the range of steps that a replay shows, ahead of the user's first edit. The
-// header has the trim too, but only as step numbers. This entry also names the branch that they refer to.
+// recordTrimBefore records the trim, the range of steps that a replay shows, when the user is about to make a first
+// edit. The header has only the step numbers. This entry also names their branch, so that the edited recording replays
+// that branch wherever the user quits.
 func (s *Session) recordTrimBefore(firstEdit script.Entry) {
-	if s.trimPoint == nil { // there is no trim, or its branch is not known yet
+	if s.trimAnchor == nil { // there is no trim, or its branch is not known yet
 		return
 	}
 
 	trim := s.trimEdit()
-	if isDuplicate := trim.Text == firstEdit.Text; !isDuplicate {
+	editSetsTrim := firstEdit.Text == trim.Text // then the caller is about to write this very entry
+	if !editSetsTrim {
 		s.Record.addEntry(trim)
 	}
 }
@@ -172,7 +187,7 @@ func (s *Session) Edits() int { return s.edits }
 
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
-	return recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimSetAt: s.trimPoint, End: s.endOfSavedFile()}
+	return recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimAnchor: s.trimAnchor, End: s.endOfSavedFile()}
 }
 
 // endOfSavedFile returns the point at which the run's file should end after saving, which is normally the tip of

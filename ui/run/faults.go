@@ -30,9 +30,9 @@ func (s *Session) Inject(c engine.Choice) string {
 	return s.takeFaultOutsideModel(fault)
 }
 
-// crashesClient reports whether c is the crash of a host that runs only clients.
+// crashesClient reports whether c is the crash of a host that runs only clients. c must name the host by its ID.
 func crashesClient(sys *engine.System, c engine.Choice) bool {
-	return c.Verb == engine.CrashHost && !CanCrash(sys, engine.HostID(c.From))
+	return c.Verb == engine.CrashHost && !runsServer(sys, engine.HostID(c.From))
 }
 
 // takeFaultOutsideModel takes a fault that the scenario's fault model does not allow, and returns a message. If
@@ -71,8 +71,12 @@ func (s *Session) RestrictsFaults() bool {
 	return (l.ID != "" || l.Goal != "") && !s.Free && !s.Timed()
 }
 
-// CanCrash reports whether a host runs anything but clients, which are outside the system.
-func CanCrash(sys *engine.System, host engine.HostID) bool {
+// CanCrash reports whether a host may be crashed. One that runs only clients may not, as clients are outside the
+// system.
+func CanCrash(sys *engine.System, host engine.HostID) bool { return runsServer(sys, host) }
+
+// runsServer reports whether a host has a node that is not a client.
+func runsServer(sys *engine.System, host engine.HostID) bool {
 	return slices.ContainsFunc(sys.NodesOn(host), func(n engine.NodeID) bool { return !sys.Role(n).Client })
 }
 

@@ -20,11 +20,11 @@ const followUpTimeout = 5 * time.Second
 // Further is the result of a follow-up search: the assumptions on which a "no" depends or, if the
 // first search was incomplete, what smaller searches decide.
 type Further struct {
-	Of          *Search
-	report      *explore.Report
-	sensitivity ask.Hanging
-	smaller     ask.Smaller
-	cancelled   bool // the user moved on
+	Of            *Search
+	report        *explore.Report
+	looserBounds  ask.Hanging
+	tighterBounds ask.Smaller
+	cancelled     bool // the user moved on
 }
 
 // GoFurther returns a follow-up for a search that has found nothing, or nil if none is needed. Run it in the
@@ -44,10 +44,10 @@ func (s *Session) GoFurther(a Answered) func() Further {
 		result := Further{Of: query, report: report}
 		if report.Exhausted {
 			// Loosen the bounds, to see which of them the answer depends ("hangs") on.
-			result.sensitivity = followUp.HangsOn(ctx)
+			result.looserBounds = followUp.HangsOn(ctx)
 		} else {
 			// Tighten the bounds, so that a search can finish.
-			result.smaller = followUp.Smaller(ctx)
+			result.tighterBounds = followUp.Smaller(ctx)
 		}
 		result.cancelled = query.ctx.Err() != nil
 		return result
@@ -65,7 +65,7 @@ func (s *Session) newFollowUp(query *Search, report *explore.Report) *ask.Case {
 
 // needsFollowUp reports whether an automatic second search, with other bounds, could add to the answer.
 func (a Answered) needsFollowUp() bool {
-	if a.err != nil || a.waitsForUser {
+	if a.err != nil || a.defersFollowUp {
 		return false
 	}
 
@@ -73,7 +73,7 @@ func (a Answered) needsFollowUp() bool {
 	hasFoundRun := r.Broken != nil || r.Found || r.Refuted()
 
 	// An unfinished search is followed by smaller ones, but a search on growing models has tried those already.
-	hasTriedSmaller := !r.Exhausted && a.grown != nil
+	hasTriedSmaller := !r.Exhausted && a.grownModel != nil
 	return !hasFoundRun && !hasTriedSmaller
 }
 
@@ -87,15 +87,15 @@ func (s *Session) LearnMore(f Further) string {
 	}
 
 	// A run that was found within tighter bounds answers the original question too.
-	if tighter := &f.smaller; tighter.Run != nil {
+	if tighter := &f.tighterBounds; tighter.Run != nil {
 		reportWithRun := tighter.Into(f.report)
 		query.replaceAnswer(reportWithRun)
 		return query.answer.Short
 	}
 
 	// A run that needs looser bounds does not, but it shows which bound the answer depends on.
-	msg := f.describe(query.about)
-	if foundWithLooserBounds := f.sensitivity.On; len(foundWithLooserBounds) > 0 {
+	msg := f.describe(query.question)
+	if foundWithLooserBounds := f.looserBounds.On; len(foundWithLooserBounds) > 0 {
 		s.offerRun(query, foundWithLooserBounds[0])
 	}
 	return msg
@@ -103,35 +103,42 @@ func (s *Session) LearnMore(f Further) string {
 
 // replaceAnswer sets the query's answer and its run from the report of a later search.
 func (s *Search) replaceAnswer(report *explore.Report) {
-	answer := ask.Say(report, s.world, s.about)
+	answer := ask.Say(report, s.modelStart, s.question)
 	s.answer = &answer
 	s.run, _ = ask.Run(s.from.World, report.Trace)
 	s.storeCycle(report)
 }
 
-// describe returns the results of a question's follow-up searches, with tighter and with looser bounds, as one line.
+// describe returns the results of the searches that repeated a question with tighter and with looser bounds, as one
+// line for the screen.
 func (f Further) describe(question ask.About) string {
-	omitFlags := func([]ask.Flag) string { return "" } // they are for the command line
-	lines := f.smaller.Say(question, omitFlags)
+	// Say formats a table for the command line, with the flags that repeat each search. A single line on the screen
+	// needs neither those flags nor the padding of the columns.
+	formatNoFlags := func([]ask.Flag) string { return "" }
+	lines := f.tighterBounds.Say(question, formatNoFlags)
 	for i, line := range lines {
-		lines[i] = strings.Join(strings.Fields(line), " ") // collapse white space
+		lines[i] = strings.Join(strings.Fields(line), " ")
 	}
 
-	if msg := f.sensitivity.Say(question); msg != "" {
+	if msg := f.looserBounds.Say(question); msg != "" {
 		lines = append(lines, msg)
 	}
 	return strings.Join(lines, " · ")
 }
 
-// offerRun stores a run that a follow-up search has found with looser bounds, so that the user can step through it.
+// offerRun stores a run that a follow-up search has found with looser bounds, so that the user can step through it. A
+// summary of that run replaces the query's one-line answer.
 func (s *Session) offerRun(query *Search, found *ask.Other) {
-	query.answer.Short = found.Brief(query.about)
+	query.answer.Short = found.Brief(query.question)
+
+	// A run with other cluster settings cannot be a branch of this timeline, so it gets a script of its own.
 	if needsOtherConfig := found.Elsewhere(); needsOtherConfig {
-		query.other = s.scriptForOther(found) // it cannot be a branch of this timeline
+		query.otherConfigRun = s.scriptForFoundRun(found)
 	} else {
 		query.run = found.Run
 	}
-	query.storeCycle(found.Report)
+
+	query.storeCycle(found.Report) // a counterexample to liveness ends in a cycle, which stepping repeats
 }
 
 // Elsewhere is a run that was found under another configuration, as a script. The found part begins
@@ -141,15 +148,18 @@ type Elsewhere struct {
 	At     int
 }
 
-// scriptForOther turns a run found under another configuration into a script.
-func (s *Session) scriptForOther(o *ask.Other) *Elsewhere {
-	v := s.newFoundVariant(o.At.World.System().Config())
-	before := choicesTo(o.At)
-	v.addChoices(before)
-	v.addNarration("With " + o.What + ". " + fmt.Sprintf(noteTrial, show.Steps(len(o.Run))))
-	v.addChoices(o.Run)
-	v.addNarration(noteFoundOver)
-	return &Elsewhere{v.Script, len(before)}
+// scriptForFoundRun turns a run that was found with other cluster settings into a script. The script first repeats the
+// steps up to the start of the search. The run follows, between an opening and a closing note.
+func (s *Session) scriptForFoundRun(found *ask.Other) *Elsewhere {
+	variant := s.newFoundVariant(found.At.World.System().Config())
+	setup := choicesTo(found.At)
+	variant.addChoices(setup)
+
+	changedSetting := found.What
+	variant.addNarration("With " + changedSetting + ". " + fmt.Sprintf(noteTrial, show.Steps(len(found.Run))))
+	variant.addChoices(found.Run)
+	variant.addNarration(noteFoundOver)
+	return &Elsewhere{Script: variant.Script, At: len(setup)}
 }
 
 // choicesTo returns the choices that lead to at.
@@ -161,11 +171,11 @@ func choicesTo(at *timeline.Point) (out []engine.Choice) {
 }
 
 // OffersElsewhere reports whether the query at the cursor found a run under another configuration.
-func (s *Session) OffersElsewhere() bool { return s.Inquiry() != nil && s.Asked.other != nil }
+func (s *Session) OffersElsewhere() bool { return s.Inquiry() != nil && s.Asked.otherConfigRun != nil }
 
 // TakeElsewhere returns the run that OffersElsewhere announced, and withdraws the offer.
 func (s *Session) TakeElsewhere() *Elsewhere {
-	to := s.Asked.other
-	s.Asked.other = nil
+	to := s.Asked.otherConfigRun
+	s.Asked.otherConfigRun = nil
 	return to
 }

@@ -12,34 +12,49 @@ import (
 	"synod/ui/internal/playback/whatif"
 )
 
-// Play returns a session with an unscripted cluster of the named protocol, in simulated time. All
-// faults are allowed, and clients issue requests. overrides changes the protocol's Play
-// configuration, as in Script.Under. Call Begin to start it.
+// Play returns a session with an unscripted cluster of the named protocol, in simulated time. All faults are allowed,
+// and clients issue requests by themselves. overrides changes the protocol's default settings for free play, in the
+// notation of Script.Under. Call Begin to start the session.
 func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*Session, error) {
 	p := protocols.Find(protocol)
 	if p == nil {
 		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", protocol, engine.Nearest(protocol, protocols.Names()))
 	}
-	cfg := engine.Config{Settings: p.Play.Settings, Network: p.Play.Network, Promised: p.Play.Promised, About: p.Play.About, Names: p.Play.Names, Menu: freePlayMenu(engine.Menu{})}
-	defaults := &script.Script{File: p.Name, Head: script.Head{Version: script.LanguageVersion, Title: p.Title, Protocol: p.Name, Config: cfg}}
+
+	// A session needs a script, so build one that has only a header.
+	cfg := engine.Config{
+		Settings: p.Play.Settings,
+		Network:  p.Play.Network,
+		Promised: p.Play.Promised,
+		About:    p.Play.About,
+		Names:    p.Play.Names,
+		Menu:     unlimitedMenuWithoutTicks(engine.Menu{}), // the fault model
+	}
+	head := script.Head{Version: script.LanguageVersion, Title: p.Title, Protocol: p.Name, Config: cfg}
+	defaults := &script.Script{File: p.Name, Head: head}
 	changed, _, err := defaults.Under(overrides, protocols)
 	if err != nil {
 		return nil, err
 	}
+
 	s, err := Open(&script.Script{File: p.Name, Head: changed.Head}, protocols)
 	if err != nil {
 		return nil, err
 	}
-	s.Script.Head.Config.Names = s.Time.Cursor().World.System().Config().Names // without those of absent nodes
-	s.Sim.Seed, s.Sim.Clients = seed, true
-	s.RunOn()
+
+	// The overrides may have removed nodes. Keep only the display names of those that exist.
+	s.Script.Head.Config.Names = s.Time.Cursor().World.System().Config().Names
+
+	s.Sim.Seed = seed
+	s.Sim.Clients = true
+	s.RunOn() // switches to simulated time
 	return s, nil
 }
 
-// freePlayMenu returns the fault model of a run in simulated time: that of the sandbox, except that
-// the scheduler advances the clocks.
-func freePlayMenu(m engine.Menu) engine.Menu {
-	m = sandboxMenu(m)
+// unlimitedMenuWithoutTicks returns the fault model of a run in simulated time. It lifts m's fault budgets, but offers
+// no manual clock ticks, because the scheduler advances the clocks.
+func unlimitedMenuWithoutTicks(m engine.Menu) engine.Menu {
+	m = unlimitedMenu(m)
 	m.Ticks = 0
 	return m
 }
@@ -54,28 +69,31 @@ func (s *Session) RunOn() {
 	s.markViewChanged()
 }
 
-// knownStep returns the timing of the next step if that step is already determined: by the script, the current
-// line, a what-if, or a cycle that starts over. It returns false if the scheduler is to choose the step.
-func (s *Session) knownStep() (timeline.Timing, bool) {
-	at, next := s.Time.Cursor(), s.Time.Next()
-
-	// Where the user has handed the run to the scheduler, it replaces an old untimed step or a cycle.
-	schedulerTakesOver := s.simulationStartsAtCursor()
-
-	switch {
-	case s.scriptMovesNext():
-		return s.Coming().Timing(at), true
-	case next != nil: // the user has rewound
-		isReplaced := schedulerTakesOver && !next.Timing.Timed()
-		return next.Timing, !isReplaced
-	case s.hasWhatIfStep():
-		e, _ := s.Inputs.Upcoming(at)
-		return e.Timing, true
+// knownStep returns the timing of the next step, and reports whether that step is already determined. If it is not,
+// the scheduler is free to choose one.
+func (s *Session) knownStep() (timing timeline.Timing, isDetermined bool) {
+	at := s.Time.Cursor()
+	if s.scriptMovesNext() {
+		scriptEntry := s.Coming()
+		return scriptEntry.Timing(at), true
 	}
 
-	// A counterexample to liveness ends in a cycle. The jump back to its start has no timing.
-	restartsCycle := s.loops[at] != nil
-	return timeline.Timing{}, restartsCycle && !schedulerTakesOver
+	// After a rewind, the old step is replayed. But a user who has switched to simulated time here wants a timed step,
+	// so the scheduler replaces an untimed one.
+	wantsTimedStep := s.simulationStartsAtCursor()
+	if oldStep := s.Time.Next(); oldStep != nil {
+		return oldStep.Timing, oldStep.Timing.Timed() || !wantsTimedStep
+	}
+
+	// After the user's fault, the rest of the script plays on as a what-if.
+	if s.hasWhatIfStep() {
+		whatIfStep, _ := s.Inputs.Upcoming(at)
+		return whatIfStep.Timing, true
+	}
+
+	// A counterexample to liveness ends in a cycle. The jump back to its start is untimed, so it can be replaced too.
+	isAtEndOfCycle := s.loops[at] != nil
+	return timeline.Timing{}, isAtEndOfCycle && !wantsTimedStep
 }
 
 // scriptMovesNext reports whether a step forward plays the script's next entry. If the current line goes on from
@@ -274,10 +292,10 @@ func (s *Session) takeNewTimedStep(c engine.Choice, author whatif.Author) (msg s
 	return msg
 }
 
-// preserveLatencies marks the events that inject a fault, so that the scheduler gives later messages the same random
-// latencies as in the run without the fault.
+// preserveLatencies stores a key in the events that inject a fault. Later steps inherit the key. From it the scheduler
+// rebuilds the random latencies of the run without the fault, and reuses them, so that the two runs are comparable.
 func (s *Session) preserveLatencies(events []sim.Event, fault engine.Choice) {
-	key := s.comparisonKey(fault) // it identifies that run
+	key := s.latencyKeyFor(fault) // the scheduler's settings, such as "clients=true&loss=0.1"
 	for i := range events {
 		events[i].Timing.Keyed = key
 	}

@@ -17,9 +17,9 @@ func (s *Session) RepeatInputs(source *Session) (repeated, impossible int) {
 	s.RunOn() // switch to simulated time
 	r := newRepeater(s, source)
 
-	sourceSteps := source.Time.Cursor().Line()[1:]
+	sourceSteps := source.Time.Cursor().Line()[1:] // the path begins with the initial state, which is not a step
 	for _, step := range sourceSteps {
-		r.selectSourceStep(step)
+		r.selectSourceStep(step) // r tracks the source's state, which even a skipped step changes
 		if !step.Timing.Timed() {
 			continue
 		}
@@ -29,7 +29,7 @@ func (s *Session) RepeatInputs(source *Session) (repeated, impossible int) {
 			break
 		}
 		isRepeated := r.repeatStep(source.Inputs.AuthorOf(step))
-		r.prepareNextStep()
+		r.issueQueuedAndResetScratch() // r tries each step on a scratch copy of this run, which is now out of date
 
 		if !source.isInput(step) {
 			continue
@@ -61,7 +61,7 @@ func newRepeater(target, source *Session) *repeater {
 	r.sourceBefore = source.Sim.Fork(source.Time.Start())
 	r.sourceAfter = r.sourceBefore
 
-	r.prepareNextStep()
+	r.issueQueuedAndResetScratch()
 	return r
 }
 
@@ -77,42 +77,50 @@ func (r *repeater) hasViolation() bool {
 	return at != r.start && r.target.Broke(at) != ""
 }
 
-// takeExtraSteps takes the steps that only the target cluster has, such as deliveries to an added node, until the
-// source's step is due or an invariant is violated.
+// takeExtraSteps takes the steps that only the target run has, such as deliveries to an added node. It stops when no
+// more of them are due before the step that is being copied from the source run, or at a violation.
 func (r *repeater) takeExtraSteps() {
 	excludeNothing := func(engine.Choice) bool { return false }
 	for !r.hasViolation() {
-		// CatchUp finds one such step by taking it on a scratch copy of the target. The real run then repeats it.
-		hasExtraStep := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
-		if !hasExtraStep {
+		// CatchUp takes one such step, if any is due, on a scratch copy of the target. It needs the source's states
+		// around the step being copied to know the deadline, and which messages both runs have.
+		isExtraStepDue := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
+		if !isExtraStepDue {
 			return
 		}
 
+		// The copy now ends with that step. Take it in the real run too.
 		extraStep := r.scratch.Point
 		isTaken := r.target.takeReplayed(extraStep, whatif.Scheduler)
 		if !isTaken {
 			return
 		}
-		r.prepareNextStep()
+		r.issueQueuedAndResetScratch()
 	}
 }
 
-// repeatStep takes the source run's current step in the target run, at the same simulated time, and reports whether
-// it could. The step is first tried on a scratch copy of the target.
+// repeatStep takes the source run's current step in the target run, at the same simulated time, and reports whether it
+// could. It first delays the messages that the source delayed before that step. Afterwards r.scratch, a copy of the
+// target, may be out of date, and the caller must reset it.
 func (r *repeater) repeatStep(author whatif.Author) bool {
 	step := r.sourceAfter.Point
 	r.target.repeatDelays(step)
-	r.scratch.Instructions = r.target.Sim.Instructions() // they now include those delays
+	r.scratch.Instructions = r.target.Sim.Instructions() // gives the copy the same delayed messages
 
-	// A client's call bypasses the scratch copy, which would make it wait for other clients.
+	// A client's call goes straight to the target, which can queue it while that client is busy. The copy has no queue.
 	if step.Choice.Verb == engine.CallOp {
 		r.advanceClockTo(r.sourceAfter.Now())
 		_, err := r.target.request(step.Choice, author)
 		return err == nil
 	}
 
-	isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter)
-	return isPossible && r.target.takeReplayed(r.scratch.Point, author)
+	// The clusters differ, so Repeat works out the equivalent step from the source's states before and after it. It
+	// takes that step on the copy, where a failed attempt is not recorded.
+	if isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter); !isPossible {
+		return false
+	}
+	equivalentStep := r.scratch.Point
+	return r.target.takeReplayed(equivalentStep, author)
 }
 
 // advanceClockTo lets simulated time pass in the target run until the time t, without taking a step.
@@ -124,9 +132,9 @@ func (r *repeater) advanceClockTo(t time.Duration) {
 	r.target.Sim.Pass(remaining)
 }
 
-// prepareNextStep issues the target run's queued requests, since the last step may have made their clients idle.
-// It then makes a new scratch copy of that run, on which the next step can be tried without recording it.
-func (r *repeater) prepareNextStep() {
+// issueQueuedAndResetScratch issues the target run's queued requests, since the last step may have made their clients
+// idle. It then makes a new scratch copy of that run, on which the next step can be tried without recording it.
+func (r *repeater) issueQueuedAndResetScratch() {
 	s := r.target
 	if violation := s.Broke(s.Time.Cursor()); violation == "" { // the run must stop at a violation
 		s.issueQueued()

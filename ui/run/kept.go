@@ -30,8 +30,8 @@ func (s *Session) branches() *recfile.Branches {
 	return &k.branches
 }
 
-// unhideSteps restores the steps up to p if they were undone or removed, so that replays show them again. It is
-// called when the user adds something at p, which may be nil.
+// unhideSteps restores the steps up to p if they were undone or removed, so that replays show them again. It is called
+// when the user adds something at p.
 func (s *Session) unhideSteps(p *timeline.Point) {
 	if s.branches().IsHidden(p) {
 		s.Record.Move(p)
@@ -52,7 +52,7 @@ func (s *Session) recordRemoval(b *timeline.Branch) {
 func (s *Session) visibleLineEnd() *timeline.Point {
 	end := s.lineEnd()
 	if s.branches().IsHidden(end) {
-		return s.branches().KeptEnd(end)
+		return s.branches().VisibleEnd(end)
 	}
 	return end
 }
@@ -75,7 +75,7 @@ func (s *Session) selectLine(end *timeline.Point) {
 // dropHiddenTrim discards the trim, the range of steps that a replay shows, if its branch was undone or removed.
 // The most recent earlier trim on a visible branch takes its place, if there is one.
 func (s *Session) dropHiddenTrim() {
-	if !s.branches().IsHidden(s.trimPoint) {
+	if !s.branches().IsHidden(s.trimAnchor) {
 		return
 	}
 
@@ -87,7 +87,7 @@ func (s *Session) dropHiddenTrim() {
 	}
 
 	s.trim = restored.steps
-	s.trimPoint = restored.point
+	s.trimAnchor = restored.point
 	s.Record.addEntry(s.trimEdit())
 }
 

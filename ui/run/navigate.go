@@ -17,7 +17,8 @@ func (s *Session) Back() string {
 	return ""
 }
 
-// Jump moves the cursor to any point of the tree.
+// Jump moves the cursor to any point of the tree. Stepping forward then follows the script if p is on it, and
+// otherwise p's branch.
 func (s *Session) Jump(p *timeline.Point) {
 	changesBranch := !p.On(s.Time.Line())
 	s.Time.Jump(p)
@@ -26,14 +27,15 @@ func (s *Session) Jump(p *timeline.Point) {
 	}
 	s.Inputs.Follows = s.IsScripted(p) // jumping onto the script resumes following it
 
-	// An earlier switch to simulated time must not make the scheduler replace the steps of this branch.
-	s.cancelOverriddenRunOn()
+	// The user may earlier have handed the run to the scheduler at some point of this branch. On passing that point
+	// again, the scheduler would take over and replace the steps that the user has just selected.
+	s.cancelConflictingSimulation()
 	s.refresh()
 }
 
-// cancelOverriddenRunOn cancels RunOn's switch to simulated time if the user has since selected a branch with an
+// cancelConflictingSimulation cancels RunOn's switch to simulated time if the user has since selected a branch with an
 // untimed step at that point, such as a counterexample. Otherwise the scheduler would replace that step.
-func (s *Session) cancelOverriddenRunOn() {
+func (s *Session) cancelConflictingSimulation() {
 	switchPoint := s.Inputs.RunsOnFrom
 	if switchPoint == nil {
 		return
@@ -64,7 +66,10 @@ func (s *Session) Branch(offset int) (msg string) {
 	all := s.Time.Branches()
 	n := len(all)
 
-	hasNowhereToGo := n == 1 && all[0].Tip().On(s.Time.Line()) // one branch, with no undone steps at its tip
+	// An undo shortens the path that the user steps along, but the undone steps stay on their branch. Visiting the
+	// branch makes them reachable again, so even the only branch can be a destination.
+	currentPath := s.Time.Line()
+	hasNowhereToGo := n == 1 && all[0].Tip().On(currentPath)
 	if hasNowhereToGo {
 		return msgOneBranch
 	}

@@ -54,7 +54,7 @@ func (s *Session) followScript() action.Result {
 
 	s.Inputs.Follows = true
 	if !s.Replay { // merely watching a replay creates no new file
-		s.Record.createFile()
+		s.Record.ensureFile()
 	}
 
 	moveProblem := s.playEntry()
@@ -124,7 +124,7 @@ func (s *Session) belongsInRecording(event script.Event) bool {
 			return false // the new recording writes its own
 		}
 		// A recording's comments store the user's actions. In a hand-written script, only delays affect the run.
-		return s.scriptIsRecording() || isDelayComment(e)
+		return s.isScriptARecording() || isDelayComment(e)
 
 	case script.Mark, script.Expect, script.Note, script.Unlock:
 		failsUnderNewSettings := event.Err != nil && s.Script.Changed()

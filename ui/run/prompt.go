@@ -161,41 +161,52 @@ func (s *Session) appendRemark(e *script.Entry) {
 	at := s.Time.Cursor()
 	s.notes[at] = append(s.notes[at], e)
 
-	s.Record.createFile()
+	s.Record.ensureFile()
 	s.Record.Move(at)
 	s.Record.addEntry(*e)
 	s.refresh()
 }
 
-// canAppendAnnotation reports whether a note at the cursor can simply be appended to the recording. Otherwise it
-// has to be recorded as an edit, which names its point.
+// canAppendAnnotation reports whether a note at the cursor can be recorded as a plain line at the end of the file.
+// Otherwise it must be recorded as an edit, a comment such as `edit a7 note "text"` that sets the whole note of a
+// point.
 func (s *Session) canAppendAnnotation() bool {
 	at := s.Time.Cursor()
-	recordingEndsHere := at == s.Record.at
-	isUnedited := !s.hasTextEdit && s.trimPoint == nil
+	recordingEndsHere := at == s.Record.at // a plain line belongs to the step before it
 
-	// If the run has come back to this point, appended text would replace the notes from the first visit.
-	wouldReplaceNotes := len(at.Children()) > 0 && len(s.notes[at]) > 0
-	return recordingEndsHere && isUnedited && !wouldReplaceNotes
+	// Once a text has been edited, all later notes are edits too. So are the notes of a run that is trimmed to a range
+	// of steps, because the first edit also records which branch that range is on.
+	usesEdits := s.hasTextEdit || s.trimAnchor != nil
+
+	// If steps follow this point, the recording can end here only by jumping back. In a script, a note after a jump
+	// replaces the point's earlier notes.
+	hasJumpedBack := len(at.Children()) > 0
+	wouldReplaceNotes := hasJumpedBack && len(s.notes[at]) > 0
+	return recordingEndsHere && !usesEdits && !wouldReplaceNotes
 }
 
-// cmdExpect evaluates an expression that begins at byte from of the line, and records it if it
-// holds.
-func (s *Session) cmdExpect(expression string, from int) (msg, problem string) {
+// cmdExpect evaluates an expression at the cursor, and returns the verdict or what is wrong with the expression. If it
+// holds, it is recorded as an "expect" line, which replays check. offset is the expression's position in the typed
+// line, for the column in an error message.
+func (s *Session) cmdExpect(expression string, offset int) (msg, problem string) {
 	at := s.Time.Cursor()
 	x, err := script.Compile(expression, at.World.System())
 	if err != nil {
-		return "", formatLineError(err, from)
+		return "", formatLineError(err, offset)
 	}
 	holds, err := x.HoldsAt(at)
 	if err != nil {
-		return "", formatLineError(err, from)
+		return "", formatLineError(err, offset)
 	}
-	s.Record.createFile()
+
+	s.Record.ensureFile()
 	s.Record.Move(at)
 	if !holds {
-		return strings.Join(append([]string{"✗ " + expression + " does not hold here"}, x.Compared(at)...), "; "), ""
+		verdict := "✗ " + expression + " does not hold here"
+		comparedValues := x.Compared(at)
+		return strings.Join(append([]string{verdict}, comparedValues...), "; "), ""
 	}
+
 	s.Record.addEntry(script.Entry{Kind: script.Expect, Text: expression})
 	return "✓ " + expression + " holds here.", ""
 }

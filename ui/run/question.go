@@ -173,11 +173,14 @@ func (s *Session) Answer(n int) string {
 	return msgWrong
 }
 
+// recordAnswer writes the user's answer n, counted from 1, to the recording. Only the first attempt at a question
+// counts toward the course progress.
 func (s *Session) recordAnswer(q *script.Entry, n int) {
-	if s.Tried[q] == 0 {
+	if lastWrongAnswer := s.Tried[q]; lastWrongAnswer == 0 {
 		s.Progress.noteAnswer(q.Text, q.Answers[n-1].Right)
 	}
-	s.Record.createFile()
+
+	s.Record.ensureFile()
 	s.Record.Move(s.Time.Cursor())
 	s.Record.addEntry(script.Entry{Kind: script.Answered, N: n})
 }

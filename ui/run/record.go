@@ -133,8 +133,9 @@ func (r *Recording) retrySync() {
 	}
 }
 
-// createFile creates the file, if one is wanted and missing, with everything recorded so far.
-func (r *Recording) createFile() {
+// ensureFile creates the recording's file, and writes everything recorded so far to it. It does nothing if the file
+// exists already, or if Create is nil, which means that the recording is kept only in memory.
+func (r *Recording) ensureFile() {
 	if r.Create == nil || r.Disk != nil {
 		return
 	}

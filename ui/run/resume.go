@@ -255,12 +255,15 @@ func (s *Session) retakeStep(e *script.Entry) {
 		return
 	}
 
-	if s.releasesPendingDelay(timing) { // the user delayed a message here, but took this step without that delay
+	// A step's timing also lists the messages that are held back. If a message that was just delayed is missing from
+	// that list, the user took this step without the delay.
+	if s.releasesPendingDelay(timing) {
 		s.dropPendingDelays(at)
 	}
 
-	if isScriptsOwnStep := s.isNextInScript(c) && timing == s.Coming().Timing(at); isScriptsOwnStep {
-		s.followScript()
+	nextScriptEntry := s.Coming()
+	if s.isNextInScript(c) && timing == nextScriptEntry.Timing(at) {
+		s.followScript() // the session adopts the timing of the script's steps by itself
 		return
 	}
 
@@ -275,7 +278,7 @@ func (s *Session) retakeStep(e *script.Entry) {
 // to be taken again. If the guess is wrong, a comment after the step corrects it.
 func (s *Session) guessRetakenAuthor(e *script.Entry, timing timeline.Timing) whatif.Author {
 	isManualRequest := e.Choice.Verb == engine.CallOp && !timing.Timed() // automatic clients need simulated time
-	if s.isRecordedFault(e) || isManualRequest {
+	if s.injectsFault(e) || isManualRequest {
 		return whatif.User
 	}
 	return whatif.Scheduler

@@ -37,6 +37,10 @@ func (s *Session) Coming() *script.Entry {
 	return s.Player.Upcoming()
 }
 
+// hasUnplayedEntries reports whether the script has a next entry. Entries that wait for the user to solve an
+// exercise do not count.
+func (s *Session) hasUnplayedEntries() bool { return s.Coming() != nil }
+
 // playEpilogue plays the entries that were held back by the exercise, attaching them to the cursor.
 func (s *Session) playEpilogue() {
 	at := s.Time.Cursor()
@@ -66,16 +70,19 @@ func (s *Session) Shown(pane string) bool {
 	return isRevealed && !awaitsAnswer
 }
 
-// PlayFrom is like PlayTo, but an empty at means the step at which the script's header says to
-// begin.
+// PlayFrom fast-forwards the script to the point from which the user will watch it. at is a step number, a mark, a
+// point such as "b7", AtEnd, or "" for the opening step in the script's header. It returns the first problem, or "".
 func (s *Session) PlayFrom(at string) (msg string) {
 	if at == "" {
 		return s.playToOpening()
 	}
 
 	msg = s.PlayTo(at)
+
+	// The end of a recording should be where the user quit. But if its replays are trimmed to steps of another branch,
+	// loading it has appended a jump to that branch. Go back to the point before that jump.
 	if at == AtEnd {
-		s.returnFromTrim() // loading a trimmed recording may have appended a jump that the user did not make
+		s.returnFromTrim()
 	}
 	return msg
 }
@@ -101,7 +108,7 @@ func (s *Session) playToOpening() (msg string) {
 func (s *Session) openOnFinalBranch() (msg string) {
 	msg = s.PlayTo(AtEnd)
 
-	lastVisibleStep := s.branches().KeptEnd(s.lineEnd()) // ignores undone and removed steps
+	lastVisibleStep := s.branches().VisibleEnd(s.lineEnd()) // ignores undone and removed steps
 	s.selectLine(lastVisibleStep)
 	s.Seek(s.trim.begin)
 	s.stopFollowingScript() // stepping forward follows that branch, not the script
@@ -134,25 +141,26 @@ func (s *Session) scriptIsAt(at string) bool {
 	return at != AtEnd && (strconv.Itoa(p.Step) == at || p.Name == at || p.ID() == at)
 }
 
-// GoTo plays the script through the entry target and the narration that follows. The script must not be past target.
-// Questions and searches on the way count as done. GoTo stops at the first problem, and returns it.
+// GoTo plays the script through the entry target and the narration that follows, for example to review one question of
+// a lesson. Earlier questions and searches are marked as done, so that only target is left for the user. The script
+// must not be past target. GoTo stops at the first problem, and returns it.
 func (s *Session) GoTo(target *script.Entry) (problem string) {
-	if isAlreadyShown := slices.Contains(s.Says(), target); isAlreadyShown {
-		return "" // it has been played with the other text at the cursor
+	textAtCursor := s.Says()
+	if slices.Contains(textAtCursor, target) {
+		return "" // it has been played already
 	}
 	defer s.refresh()
 
-	for next := s.Player.Upcoming(); next != nil; next = s.Player.Upcoming() {
-		problem = s.playEntry()
-		if next != target {
-			s.markDone(next)
-		}
+	for hasPlayedTarget := false; !hasPlayedTarget && s.Player.Upcoming() != nil; {
+		entry := s.Player.Upcoming()
+		problem = s.playEntry() // consumes the entry even if it has a problem
 
+		hasPlayedTarget = entry == target
+		if !hasPlayedTarget {
+			s.markDone(entry)
+		}
 		if problem != "" {
 			return problem
-		}
-		if next == target {
-			break
 		}
 	}
 	return s.playNonStepEntries()
@@ -215,9 +223,12 @@ func (s *Session) scriptedChild(p *timeline.Point) *timeline.Point {
 	return nil
 }
 
-// AtScript reports whether the cursor is at the point from which the script continues.
+// AtScript reports whether the script can continue from the cursor. The cursor must be where the script has stopped,
+// the script must have more entries, and the user must not have left it there by delaying a message or by switching to
+// simulated time.
 func (s *Session) AtScript() bool {
-	return s.Time.Cursor() == s.Player.At() && !s.leavesScriptAt(s.Player.At()) && s.Coming() != nil
+	at := s.Time.Cursor()
+	return at == s.Player.At() && !s.leavesScriptAt(at) && s.hasUnplayedEntries()
 }
 
 // leavesScriptAt reports whether the user has left the script at p without taking a step: by switching to simulated
@@ -226,13 +237,13 @@ func (s *Session) leavesScriptAt(p *timeline.Point) bool {
 	return p == s.Inputs.RunsOnFrom || s.Inputs.PendingAt(p).LeavesScript
 }
 
-// scriptIsRecording reports whether the open script is a recording rather than hand-written. Only the header of a
+// isScriptARecording reports whether the open script is a recording rather than hand-written. Only the header of a
 // recording has an encoding version.
-func (s *Session) scriptIsRecording() bool { return s.Script.Head.Encoding > 0 }
+func (s *Session) isScriptARecording() bool { return s.Script.Head.Encoding > 0 }
 
 // isUnchangedBuiltIn reports whether the open script is a built-in scenario with its original settings.
 func (s *Session) isUnchangedBuiltIn() bool {
-	return !s.scriptIsRecording() && s.Script.BuiltIn && !s.Script.Changed()
+	return !s.isScriptARecording() && s.Script.BuiltIn && !s.Script.Changed()
 }
 
 // isLessonOrExercise reports whether the script is a lesson of the course, or sets the user a goal.
@@ -255,8 +266,14 @@ func (s *Session) Left() *timeline.Point {
 	return p
 }
 
-// Wanders reports whether the user is off the script or in the sandbox, so that Home has an effect.
-func (s *Session) Wanders() bool { return s.Free || s.Away() || s.isOwnWhatIf() || s.exercise.inDemo }
+// Wanders reports whether the user is somewhere other than where the script wants them, so that a front end should
+// offer to return there with [Session.Home].
+func (s *Session) Wanders() bool {
+	isInSandbox := s.Free
+	hasLeftScript := s.Away() || s.isOwnWhatIf() // by taking another step, or by injecting a fault
+	isInDemonstration := s.exercise.inDemo       // on a step that the lesson has shown, rather than in the exercise
+	return isInSandbox || hasLeftScript || isInDemonstration
+}
 
 // Home leaves the sandbox (s.Free) and returns to the point from which the script continues. It returns a
 // confirmation, or "" if the user had not left the script.

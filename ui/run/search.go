@@ -17,24 +17,24 @@ import (
 
 // Search is a model checker query, asked at a point. It is either running or answered.
 type Search struct {
-	at       *timeline.Point
-	from     *timeline.Point // where the search starts
-	about    ask.About
-	world    *engine.World
-	model    *ask.Case // the question and its bounds, for the follow-up search
-	ctx      context.Context
-	cancel   context.CancelFunc
-	progress atomic.Pointer[explore.Progress]
-	interim  atomic.Pointer[interimResult]
-	answer   *ask.Answer     // nil while the search runs
-	run      []engine.Choice // the run that was found, if any
+	at         *timeline.Point
+	from       *timeline.Point // where the search starts
+	question   ask.About
+	modelStart *engine.World // the state at from, with the fault model and the network of the search
+	model      *ask.Case     // the question and its bounds, for the follow-up search
+	ctx        context.Context
+	cancel     context.CancelFunc
+	progress   atomic.Pointer[explore.Progress]
+	interim    atomic.Pointer[interimResult]
+	answer     *ask.Answer     // nil while the search runs
+	run        []engine.Choice // the run that was found, if any
 
 	cycleLength int    // the number of steps at the end of run that form a cycle; may be 0
 	renumbered  string // the numbers that are higher after each round of the cycle, such as "terms"; may be empty
 
-	waitsForUser bool // any further search, even a follow-up, waits until the user asks again
+	defersFollowUp bool // any further search, even a follow-up, waits until the user asks again
 
-	other *Elsewhere // a run found under another configuration, or nil
+	otherConfigRun *Elsewhere // a run found under another configuration, or nil
 
 	runToTwin []engine.Choice // leads to a state that the node cannot distinguish from this one
 	hasTwin   bool            // runToTwin is valid
@@ -53,9 +53,9 @@ type Answered struct {
 	run                  []engine.Choice
 	reportWithoutRepairs *explore.Report // the result without restarts and heals, if that was searched too
 	unmetComparisons     string          // the comparisons in the goal that never held
-	grown                *ask.Case       // the question that Report is about, if it grew
+	grownModel           *ask.Case       // the question that Report is about, if it grew
 	hasLargerModel       bool            // Report is about less than the whole question
-	waitsForUser         bool            // see Search.waitsForUser
+	defersFollowUp       bool            // see Search.defersFollowUp
 	took                 time.Duration
 	err                  error
 }
@@ -65,20 +65,22 @@ const msgSearchOn = "w searches on."
 // searchMemory is the memory limit of an interactive search, in bytes.
 const searchMemory = 2 << 30
 
-// CanBreak starts a safety query: can the scenario's invariant be violated from the cursor? Run the
-// returned search in the background and pass its result to Learn.
-//
-// The search checks ever larger models until a budget of states is spent. If the user asks again at the same
-// point, there is no budget. Lessons and files with a check section fix the model themselves.
+// CanBreak starts a safety query, in place of any current query: can the scenario's invariant be violated from the
+// cursor? Run the returned search in the background and pass its result to Learn. The first answer may cover only a
+// small model. Calling CanBreak again at the same point then searches the whole model.
 func (s *Session) CanBreak() (search func() Answered, err error) {
-	check := s.newSafetyCheck()
-	check.query, err = s.replaceQuery(check.at, ask.About{Property: check.property})
+	check := s.newSafetyCheck() // decides how much to search
+	check.query, err = s.replaceQuery(check.askedAt, ask.About{Property: check.property})
 	if err != nil {
 		return nil, err
 	}
 
-	runQuery := s.prepareSearch(check.query, withSingleReport(check.search))
-	return func() Answered { return check.addCoverage(runQuery()) }, nil
+	// check.search produces the model checker's raw report. prepareSearch adds progress updates and builds the answer.
+	findAnswer := s.prepareSearch(check.query, withSingleReport(check.search))
+	return func() Answered {
+		answer := findAnswer()
+		return check.addSearchedModel(answer)
+	}, nil
 }
 
 // newSafetyCheck decides how the scenario's invariant is to be checked from the cursor.
@@ -88,7 +90,7 @@ func (s *Session) newSafetyCheck() *safetyCheck {
 	scriptListsCalls := len(s.Script.Head.Config.Menu.Calls) > 0
 
 	return &safetyCheck{
-		at:            here,
+		askedAt:       here,
 		property:      property,
 		hasFixedModel: s.needsFixedModel(property),
 		isAskedAgain:  s.offersLongerSearch(),
@@ -110,20 +112,20 @@ func (s *Session) needsFixedModel(property *engine.Property) bool {
 func (s *Session) offersLongerSearch() bool {
 	query := s.Asked
 	isAnsweredHere := query != nil && query.at == s.Time.Cursor() && query.answer != nil
-	return isAnsweredHere && query.waitsForUser
+	return isAnsweredHere && query.defersFollowUp
 }
 
 // safetyCheck is the background work of CanBreak.
 type safetyCheck struct {
 	query         *Search
-	at            *timeline.Point
+	askedAt       *timeline.Point
 	property      *engine.Property
 	hasFixedModel bool // the question is asked as it is, and does not grow
 	isAskedAgain  bool // the user has asked again, to search without a budget
 	mayAddCalls   bool // a running cluster lists no calls, so the check supplies some
 
-	grown   *ask.Case // the question that was answered, if it has grown
-	isFinal bool      // a counterexample was found, or the largest model was searched completely
+	grownModel   *ask.Case // the question that was answered, if it has grown
+	isConclusive bool      // a counterexample was found, or the largest model was searched completely
 }
 
 // search checks the invariant from w. To answer quickly, the first attempt checks growing models within a budget
@@ -131,19 +133,21 @@ type safetyCheck struct {
 func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 	switch {
 	case c.hasFixedModel:
-		return ask.Break(ctx, c.at, c.property, w, o) // a single search for a violation
+		return ask.Break(ctx, c.askedAt, c.property, w, o) // a single search for a violation
 	case c.isAskedAgain:
-		return c.searchWithoutBudget(ctx, w, o)
+		return c.searchWithoutStateLimit(ctx, w, o)
 	}
 
 	o.Budget = workload.StateBudget
 	return c.searchGrowingModels(ctx, o)
 }
 
-// searchWithoutBudget searches the whole model for a violation of the invariant. The invariant may hold only
-// because too few client calls compete, so a complete search is repeated with more calls if that is allowed.
-func (c *safetyCheck) searchWithoutBudget(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-	report, err := ask.Break(ctx, c.at, c.property, w, o)
+// searchWithoutStateLimit searches for a violation of the invariant from w, however many states that takes. The
+// invariant may hold only because w's model has too few competing client calls. If the check may add calls, a search
+// that finds nothing is thus repeated with the missing ones.
+func (c *safetyCheck) searchWithoutStateLimit(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
+	// Break looks for a violation, both in the steps that led to the question and in all states reachable from w.
+	report, err := ask.Break(ctx, c.askedAt, c.property, w, o)
 	if err != nil || !report.Exhausted || !c.mayAddCalls {
 		return report, err
 	}
@@ -152,18 +156,20 @@ func (c *safetyCheck) searchWithoutBudget(ctx context.Context, w *engine.World, 
 	if missingCalls := workload.Missing(w, modelledCalls); len(missingCalls) == 0 {
 		return report, nil
 	}
-	return c.searchGrowingModels(ctx, o) // with no budget, it goes straight to the largest model, which has those calls
+
+	// searchGrowingModels adds the missing calls. As o sets no limit on states, it skips its smaller trial models.
+	return c.searchGrowingModels(ctx, o)
 }
 
 // searchGrowingModels checks the invariant on ever larger models. It remembers the model that the report is about,
-// so that addCoverage can add it to the answer.
+// so that addSearchedModel can add it to the answer.
 func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options) (*explore.Report, error) {
 	model := *c.query.model // a copy, because Grow changes it
 	model.Options = o
-	isFinal, err := model.Grow(ctx, c.mayAddCalls)
+	isConclusive, err := model.Grow(ctx, c.mayAddCalls)
 
-	c.grown = &model
-	c.isFinal = isFinal
+	c.grownModel = &model
+	c.isConclusive = isConclusive
 	return model.Report, err
 }
 
@@ -171,20 +177,21 @@ func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options
 // is searched in full, and so is any model when the user asks a second time.
 func (c *safetyCheck) hasBudget() bool { return !c.hasFixedModel && !c.isAskedAgain }
 
-// addCoverage adds to an answer which model was searched. A quick check, with a budget of states, may stop short of
-// the largest model. Then no automatic follow-up search starts, and the user can ask again to search on.
-func (c *safetyCheck) addCoverage(a Answered) Answered {
-	a.grown = c.grown
+// addSearchedModel adds to an answer which model was searched, and whether a larger one remains. It also decides
+// whether the follow-up search, which normally starts by itself, must wait until the user asks again.
+func (c *safetyCheck) addSearchedModel(a Answered) Answered {
+	a.grownModel = c.grownModel
 	if !c.hasBudget() {
-		return a
+		return a // the number of states was not limited, so no model was left out
 	}
 
-	a.hasLargerModel = !c.isFinal
+	// A quick check may have used up its budget of states before it reached the largest model.
+	a.hasLargerModel = !c.isConclusive
 
-	// Nor does a follow-up start if the invariant holds for client calls that the check has chosen itself. The
-	// answer lists those calls, and the follow-up's result would overwrite the list.
+	// If the invariant holds for client calls that the check has chosen itself, the answer lists those calls. A
+	// follow-up's result would overwrite that list.
 	isProvedWithAddedCalls := c.mayAddCalls && a.err == nil && a.Report.Exhausted
-	a.waitsForUser = a.hasLargerModel || isProvedWithAddedCalls
+	a.defersFollowUp = a.hasLargerModel || isProvedWithAddedCalls
 	return a
 }
 
@@ -224,7 +231,8 @@ func (s *Session) CannotKnow(node engine.NodeID, value string) (search func() An
 // searchFunc runs a search from w. It may return the report of a second, related search.
 type searchFunc func(ctx context.Context, w *engine.World, o explore.Options) (r, beside *explore.Report, err error)
 
-// withSingleReport adapts a search to searchFunc, whose second report (for the same search without repairs) is optional.
+// withSingleReport adapts a search to searchFunc, whose second report (for the same search without repairs) is
+// optional.
 func withSingleReport(search func(context.Context, *engine.World, explore.Options) (*explore.Report, error)) searchFunc {
 	return func(ctx context.Context, w *engine.World, o explore.Options) (report, withoutRepairs *explore.Report, err error) {
 		report, err = search(ctx, w, o)
@@ -256,53 +264,58 @@ func (s *Session) replaceQuery(start *timeline.Point, question ask.About) (*Sear
 	}
 
 	ctx, cancel := context.WithCancel(context.Background())
-	query := &Search{at: model.At, from: start, about: model.About, world: model.World, model: model, ctx: ctx, cancel: cancel}
+	query := &Search{at: model.At, from: start, question: model.About, modelStart: model.World, model: model, ctx: ctx, cancel: cancel}
 	s.Asked = query
 	return query, nil
 }
 
-// newModel returns the model checker's input for a question that is asked at the cursor and searched from start:
-// the fault model (a Menu), the initial state, and the limits of the search.
+// newModel returns the model checker's input for a question: the fault model, the initial state and the limits of the
+// search. The user asks at the cursor, but the search begins at start, which may be an earlier state.
 func (s *Session) newModel(start *engine.World, question ask.About) (*ask.Case, error) {
-	at := s.Time.Cursor()
-	defaultFaults := ask.MenuAt(s.headerForSearch(), at.World)
-	defaultFaults.Never = s.activeBans()
+	cursor := s.Time.Cursor()
+	scenarioFaults := ask.MenuAt(s.headerForSearch(), cursor.World)
+	scenarioFaults.Never = s.activeBans()
 
-	// The answer's text is written from the question, which thus needs the point and the client calls too.
-	question.At = at
-	question.Menu = &engine.Menu{Calls: defaultFaults.Calls}
+	// These two fields are for wording the answer, which is written from the question rather than from the model.
+	question.At = cursor
+	question.Menu = &engine.Menu{Calls: scenarioFaults.Calls}
 
-	// Some kinds of question, such as liveness, need other faults or another network.
-	faults, network := question.Place(start, defaultFaults)
-	initial, err := ask.From(start, faults, network)
+	// Place adapts the faults and the network to the kind of question, such as liveness. From returns a copy of start
+	// that uses them.
+	searchFaults, network := question.Place(start, scenarioFaults)
+	adaptedStart, err := ask.From(start, searchFaults, network)
 	if err != nil {
 		return nil, err
 	}
 
 	options := explore.Options{MaxMemory: ask.Memory(searchMemory), Reduce: question.Reductions()}
-	return &ask.Case{About: question, At: at, Menu: faults, World: initial, Options: options}, nil
+	return &ask.Case{About: question, At: cursor, Menu: searchFaults, World: adaptedStart, Options: options}, nil
 }
 
 // prepareSearch returns a blocking function that answers a query by calling find. The caller runs that function in
 // the background.
 func (s *Session) prepareSearch(query *Search, find searchFunc) func() Answered {
-	initial, question := query.world, query.about
+	question := query.question
+	modelStart := query.modelStart // has the search's own fault model and network
 	options := s.optionsWithCallbacks(query)
 
 	return func() Answered {
 		began := time.Now()
-		report, withoutRepairs, err := find(query.ctx, initial, options)
+
+		// The second report is optional. It answers the same question if no host restarts and no link heals.
+		report, withoutRepairs, err := find(query.ctx, modelStart, options)
 		if err != nil {
 			return Answered{Of: query, err: err}
 		}
 
 		result := Answered{Of: query, Report: report, reportWithoutRepairs: withoutRepairs, took: time.Since(began)}
 		if hasMissedGoal(question, report) {
-			result.unmetComparisons = ask.Unmet(initial, question.Goal) // to explain which part of the goal fails
+			result.unmetComparisons = ask.Unmet(modelStart, question.Goal) // to explain which part of the goal fails
 		}
 
-		// The search may have used another network, so its trace is translated into steps of the user's run.
-		result.run, result.err = ask.Run(query.from.World, report.Trace)
+		// The user's run may have another network than the model, so ask.Run translates the trace into its steps.
+		startInUsersRun := query.from.World
+		result.run, result.err = ask.Run(startInUsersRun, report.Trace)
 		return result
 	}
 }
@@ -317,16 +330,20 @@ func (s *Session) optionsWithCallbacks(query *Search) explore.Options {
 	return options
 }
 
-// hasMissedGoal reports whether a question has a goal that the search did not reach or, if the question is about
-// liveness, that some run never reaches.
+// hasMissedGoal reports whether the search has failed to confirm "can the goal be reached?", or has refuted "does
+// every run reach the goal?". It is false for all other kinds of question.
 func hasMissedGoal(question ask.About, report *explore.Report) bool {
-	isAboutKnowledge := question.Node != "" // then Goal is a value that the node may know, and not a target
-	if question.Goal == "" || isAboutKnowledge || report.Found {
+	// A question about what a node knows reuses the Goal field for the expression to be known.
+	asksToReachGoal := question.Goal != "" && question.Node == ""
+	hasTraceToGoal := report.Found
+	if !asksToReachGoal || hasTraceToGoal {
 		return false
 	}
 
-	isLiveness := report.Course != nil
-	return !isLiveness || report.Refuted()
+	if livenessResult := report.Course; livenessResult != nil {
+		return report.Refuted() // some run never reaches the goal
+	}
+	return true
 }
 
 // headerForSearch returns the header that bounds a search from the cursor. In simulated time, if it
@@ -363,7 +380,7 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 	query.storeDetails(a)
 	query.storeRun(a)
 
-	answer = ask.Say(a.Report, query.world, query.about)
+	answer = ask.Say(a.Report, query.modelStart, query.question)
 	if a.hasLargerModel {
 		answer.Short += " " + msgSearchOn
 	}
@@ -374,15 +391,15 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 // storeDetails copies the facts about a finished search into its query, from which the answer's text is written
 // and any follow-up search starts.
 func (s *Search) storeDetails(a Answered) {
-	if model := a.grown; model != nil { // the result may be about another model than the one first asked about
+	if model := a.grownModel; model != nil { // the result may be about another model than the one first asked about
 		s.model = model
-		s.about = model.About
-		s.world = model.World
+		s.question = model.About
+		s.modelStart = model.World
 	}
-	s.waitsForUser = a.waitsForUser
+	s.defersFollowUp = a.defersFollowUp
 
 	// The text mentions the duration, the result without restarts and heals, and the parts of a goal that never held.
-	forText := &s.about
+	forText := &s.question
 	forText.Took = a.took
 	forText.Unrepaired = a.reportWithoutRepairs
 	forText.Unmet = a.unmetComparisons
@@ -394,7 +411,7 @@ func (s *Search) storeRun(a Answered) {
 	s.storeCycle(a.Report)
 
 	// If the question was what a node knows, the run leads to a twin: a state that looks the same to that node.
-	isAboutKnowledge := s.about.Node != ""
+	isAboutKnowledge := s.question.Node != ""
 	s.hasTwin = isAboutKnowledge && a.Report.Found
 	s.runToTwin = a.run // valid only if hasTwin is set
 }
@@ -459,14 +476,14 @@ func (s *Session) Inquiry() *Inquiry {
 	}
 
 	status, hasRun := q.describeStatus()
-	return &Inquiry{Question: ask.Question(q.about), Answer: status, Run: hasRun}
+	return &Inquiry{Question: ask.Question(q.question), Answer: status, Run: hasRun}
 }
 
 // describeStatus returns the answer of a finished search, or the interim result or progress of a running one.
 // hasRun reports whether the search has found a run that the user can step through.
 func (s *Search) describeStatus() (status string, hasRun bool) {
 	if s.answer != nil {
-		hasRunUnderOtherConfig := s.other != nil
+		hasRunUnderOtherConfig := s.otherConfigRun != nil
 		return s.answer.Short, len(s.run) > 0 || hasRunUnderOtherConfig
 	}
 
@@ -531,7 +548,7 @@ func (s *Session) popFoundRun() []engine.Choice {
 
 // addBranch takes and records a sequence of steps from a point, and leaves the cursor after the last of them.
 func (s *Session) addBranch(from *timeline.Point, steps []engine.Choice) error {
-	s.Record.createFile()
+	s.Record.ensureFile()
 	s.Time.Jump(from)
 	s.Record.Move(from)
 

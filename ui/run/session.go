@@ -40,37 +40,37 @@ type Session struct {
 
 	kept keptState
 
-	notes            map[*timeline.Point][]*script.Entry // the narration and questions at each point
-	revealedAfter    map[string]*script.Entry            // revealed panes, with the question that was open before each
-	revisited        map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
-	loops            map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
-	lastVisited      map[*timeline.Branch]*timeline.Point
-	questions        []*script.Entry              // the questions that the script has reached
-	titles           map[*timeline.Point][]string // chapter titles, by the point at which they are shown
-	pendingTitles    []string                     // chapter titles not yet attached to a point
-	events           []script.Event               // the entries played so far
-	choices          []engine.Choice              // scratch buffer for Rows
-	deferral         deferral
-	skipped          *script.Entry // the last question skipped with Pass
-	followsPresenter bool          // a presenter decides when questions are asked
-	openedQuestion   *script.Entry // the last deferred question that was opened
-	guest            guestQuestion
-	predicted        prediction // the latest prediction
-	exercise         exercise
-	challenge        *challenge // nil if there is none
-	slowdown         slowdown
-	stager           stager
-	baselines        []*timeline.Point // see playBaselines
-	trim             trimRange
-	trimPoint        *timeline.Point // see TrimPoint
-	hasClearedTrim   bool            // the recording has dropped the script's trim
-	editedHead       *script.Head    // nil until EditHeader is called
-	edits            int             // see Edits
-	hasTextEdit      bool            // the recording has an edit of a note or a chapter
-	debug            debugger
-	origin           *script.Script             // the script before its rules were changed, or nil
-	outlines         map[*timeline.Point]string // a cache of outlineOf, for Flip
-	toggled          toggledRuns                // for the wrong answers of predictions
+	notes              map[*timeline.Point][]*script.Entry // the narration and questions at each point
+	revealedAfter      map[string]*script.Entry            // revealed panes, with the question that was open before each
+	revisited          map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
+	loops              map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
+	lastVisited        map[*timeline.Branch]*timeline.Point
+	questions          []*script.Entry              // the questions that the script has reached
+	titles             map[*timeline.Point][]string // chapter titles, by the point at which they are shown
+	pendingTitles      []string                     // chapter titles not yet attached to a point
+	events             []script.Event               // the entries played so far
+	choices            []engine.Choice              // scratch buffer for Rows
+	deferral           deferral
+	skipped            *script.Entry // the last question skipped with Pass
+	followsPresenter   bool          // a presenter decides when questions are asked
+	openedQuestion     *script.Entry // the last deferred question that was opened
+	guest              guestQuestion
+	predicted          prediction // the latest prediction
+	exercise           exercise
+	challenge          *challenge // nil if there is none
+	slowdown           slowdown
+	stager             stager
+	candidateOriginals []*timeline.Point // see playCandidateOriginals
+	trim               trimRange
+	trimAnchor         *timeline.Point // see TrimPoint
+	hasClearedTrim     bool            // the recording has dropped the script's trim
+	editedHead         *script.Head    // nil until EditHeader is called
+	edits              int             // see Edits
+	hasTextEdit        bool            // the recording has an edit of a note or a chapter
+	debug              debugger
+	origin             *script.Script             // the script before its rules were changed, or nil
+	outlines           map[*timeline.Point]string // a cache of outlineOf, for Flip
+	toggled            toggledRuns                // for the wrong answers of predictions
 }
 
 // Open returns a session for script s, at its initial state. Call Begin to start it. Open fails if

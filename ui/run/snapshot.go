@@ -56,55 +56,62 @@ func (s *Session) parseEndingAt(text, endID string) (*script.Script, error) {
 	return recording, nil
 }
 
-// snapshotEnding decides how a snapshot of the run ends. It returns the unplayed lines of the script to append, if
-// any, and the ID of the final point. An empty ID means the tip of the branch on which those lines stop.
+// snapshotEnding decides how a saved copy of the run ends. unplayed is the text of the script's remaining entries, if
+// they must be appended. endID names the final point, such as "b7". It is "" if the copy should simply end on the last
+// branch of unplayed.
 func (s *Session) snapshotEnding() (unplayed, endID string, err error) {
 	if s.isLessonOrExercise() { // a student resumes at the cursor
 		return "", s.Record.ID(s.Time.Cursor()), nil
 	}
 
-	tip := s.trimmedLineEnd()
+	tip := s.replayedBranchEnd()
 	if s.endsOnScript(tip) {
-		return s.endingOnScript(tip) // only this may yield an empty ID
+		return s.finishScriptedSnapshot(tip)
 	}
 
 	// The user has left the script, so the snapshot ends on their branch. A built-in script can be looked up
 	// later, but the rest of any other must be included.
 	endID = s.Record.ID(tip)
-	if hasUnplayed := s.Coming() != nil; hasUnplayed && !s.Script.BuiltIn {
-		unplayed, _, err = s.recordRestOfScript()
+	if s.hasUnplayedEntries() && !s.Script.BuiltIn {
+		unplayed, _, err = s.recordRestOfScript() // the script's own final point is not wanted
 	}
 	return unplayed, endID, err
 }
 
-// endingOnScript decides how a snapshot ends if its branch, which ends at tip, still follows the script. It returns
-// the script's unplayed lines, if any, and the ID of the final point.
-func (s *Session) endingOnScript(tip *timeline.Point) (unplayed, endID string, err error) {
-	if hasUnplayed := s.Coming() != nil; hasUnplayed {
+// finishScriptedSnapshot decides how a snapshot ends if its branch, which ends at tip, still follows the script. It
+// returns the script's unplayed lines, if any, and the ID of the final point.
+func (s *Session) finishScriptedSnapshot(tip *timeline.Point) (unplayed, endID string, err error) {
+	if s.hasUnplayedEntries() {
 		return s.recordRestOfScript()
 	}
 
-	// A hand-written scenario ends where its author has ended it, unless a trim selects the branch.
-	if !s.scriptIsRecording() && !s.hasTrim() {
-		return "", s.Record.ID(s.Player.At()), nil
+	// The whole script has been played, but the user may since have switched to another of its branches. A
+	// hand-written scenario still ends where its author ended it. The exception is a trim, which limits replays to
+	// some steps of tip's branch: it is valid only if the file ends on that branch.
+	if !s.isScriptARecording() && !s.hasTrim() {
+		endOfScript := s.Player.At()
+		return "", s.Record.ID(endOfScript), nil
 	}
 	return "", s.Record.ID(tip), nil
 }
 
-// trimmedLineEnd returns the end of the branch that replays show. That is the branch on which the trim (a range of
-// steps) was set or, without a trim, the current branch.
-func (s *Session) trimmedLineEnd() *timeline.Point {
-	switch {
-	case !s.hasTrim(), s.isOnTrimmedLine():
-		return s.visibleLineEnd()
-	case s.trimPoint != nil: // the trim was set at this point of another branch
-		return s.trimPoint.Branch.Tip()
+// replayedBranchEnd returns the last point so far of the branch that replays show. That is the current branch, unless
+// replays are trimmed to a range of steps on another one.
+func (s *Session) replayedBranchEnd() *timeline.Point {
+	if !s.isTrimOnOtherBranch() {
+		return s.visibleLineEnd() // the current branch, without undone steps
 	}
-	return s.Player.At() // the trim lies in the unplayed part of the script
+	if s.trimAnchor != nil { // a point in the range
+		return s.trimAnchor.Branch.Tip()
+	}
+
+	// Only a range from the script's header can lack an anchor, and only until its steps are played. So the branch is
+	// the script's, which so far ends at the last played step.
+	return s.Player.At()
 }
 
-// SnapshotOfLine is like Snapshot, but always ends on the branch that the user sees, as an export should.
-// Snapshot does so too, except if that branch was undone or removed, or if replays are trimmed to another branch.
+// SnapshotOfLine returns the whole run as a recording whose replay shows the branch that is on the screen, as an
+// export should. A replay shows the branch on which its recording ends.
 func (s *Session) SnapshotOfLine() (*script.Script, error) {
 	snapshot, err := s.Snapshot()
 	isExercise := s.Script.Head.Lesson.Goal != "" // its snapshot ends at the cursor already
@@ -112,9 +119,12 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 		return snapshot, err
 	}
 
+	// Snapshot avoids ending on undone or removed steps, but the user may be looking at them.
 	if s.branches().IsHidden(s.Time.Cursor()) {
 		endOnHiddenBranch(snapshot, s.Record.ID(s.lineEnd()))
 	}
+
+	// If replays are limited (trimmed) to some steps of another branch, Snapshot has ended on that branch.
 	if s.isTrimOnOtherBranch() {
 		endWithoutTrim(snapshot, s.Record.ID(s.lineEnd()))
 	}
@@ -178,7 +188,7 @@ func (s *Session) recordRestOfScript() (lines, endID string, err error) {
 		lines = backLine(startID) + lines
 	}
 
-	if scratch.scriptIsRecording() {
+	if scratch.isScriptARecording() {
 		return lines, "", nil
 	}
 	return lines, scratch.Record.ID(scratch.Player.At()), nil
@@ -194,7 +204,8 @@ func (s *Session) playRemainingEntries() (lines string) {
 }
 
 // copyAtScript copies the session by replaying its recording, and moves the copy to the point from which the script
-// continues.
+// continues. Saving plays the rest of the script on this copy, to add it to the recording without disturbing the
+// user's run.
 func (s *Session) copyAtScript() (*Session, error) {
 	recording, err := s.parseRecording(s.Record.Text())
 	if err != nil {
@@ -202,10 +213,12 @@ func (s *Session) copyAtScript() (*Session, error) {
 	}
 
 	scratch := s.newScratchSession()
-	if !scratch.Retake(recording) {
+	if isCopied := scratch.Retake(recording); !isCopied {
+		// A script that has been played to its end can be saved without a copy, hence the advice.
 		return nil, errors.New("the rest of the script cannot be added to the recording; play it to its end first")
 	}
 
+	// Moving the cursor records nothing, so the copy's recording has to be moved separately.
 	scratch.Jump(scratch.Player.At())
 	scratch.Record.Move(scratch.Player.At())
 	return scratch, nil

@@ -21,11 +21,13 @@ const (
 // appears in the result's Fault field only if the user has injected no real fault.
 func (s *Session) LastIntervention() whatif.Intervention { return s.Inputs.Last(s.Time) }
 
-// Undo takes back the LastIntervention. The cursor returns to the step before it, from where the
-// script or the scheduler goes on. The undone steps stay in the tree and in the recording.
+// Undo takes back the user's last intervention, and returns a message that describes it. There are three kinds: a
+// delayed message, a step such as a crash or a request, and a request that is still queued. The cursor returns to the
+// point before the intervention, from where the script or the scheduler goes on. The undone steps stay in the tree and
+// in the recording.
 func (s *Session) Undo() string {
 	last := s.LastIntervention()
-	if hasIntervened := last.Noun != ""; !hasIntervened {
+	if kind := last.Noun; kind == "" { // otherwise a word such as "drop" or "request"
 		return msgNothingToUndo
 	}
 	defer s.refresh()
@@ -34,6 +36,7 @@ func (s *Session) Undo() string {
 	var isBackOnScript bool
 	switch {
 	case last.IsDelay():
+		// A delay takes no step of its own. It happens at one point, and is stored in the next step, if any.
 		delayedAt := last.Fault
 		stepAfterDelay := last.Carrier
 		description = whatif.DescribeDelay(delayedAt.State(), last.Delay)
@@ -52,9 +55,10 @@ func (s *Session) Undo() string {
 	return fmt.Sprintf(msgUndone, show.Clean(description))
 }
 
-// undoDelay takes back the user's latest delay of a message, and all steps since. stepAfter is the first of those
-// steps, or nil if there is none. It reports whether the run follows the script again.
+// undoDelay takes back the user's latest delay of a message, which must exist, and all steps since. stepAfter is the
+// first of those steps, or nil if there is none. It reports whether the run follows the script again.
 func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
+	// A delay is not a step. It is stored at the cursor until the next step is taken, and from then on with that step.
 	pending := s.Inputs.PendingAt(s.Time.Cursor())
 	if stepAfter != nil {
 		pending = s.Inputs.PendingBefore(stepAfter)
@@ -90,7 +94,7 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 
 // rewindBefore moves the cursor to the parent of first, and records first and all later steps as undone.
 func (s *Session) rewindBefore(first *timeline.Point) {
-	s.Record.createFile() // the file is created at the user's first action, which in a reopened run may be this undo
+	s.Record.ensureFile() // the file is created at the user's first action, which in a reopened run may be this undo
 
 	// An undo is recorded as a jump back from the tip of the undone branch, followed by a comment.
 	s.Record.Move(s.lineEnd())
@@ -129,16 +133,22 @@ func (s *Session) keepRemainingActions(remaining whatif.Pending) {
 	s.setPending(at, whatif.Pending{Keyed: remaining.Keyed})
 }
 
-// needsSchedulerAfterUndo reports whether the scheduler must take over, now that the cursor is back before an undone
-// step. Without it, the script would repeat that step, or a cluster that was running in simulated time would stop.
+// needsSchedulerAfterUndo reports whether the scheduler must choose the next step, now that the cursor is back before
+// an undone step.
 func (s *Session) needsSchedulerAfterUndo(undone *timeline.Point) bool {
-	// The what-if of an earlier fault can supply the next step. But where the script continues, it takes precedence.
-	if s.hasWhatIfStep() && !s.AtScript() {
+	// After an earlier fault, the remaining steps of the script play on as a what-if, which needs no scheduler. The
+	// what-if gets its turn only if the open script has no entry to play at the cursor.
+	whatIfMovesNext := s.hasWhatIfStep() && !s.AtScript()
+	if whatIfMovesNext {
 		return false
 	}
 
-	hasLeftSimulatedTime := undone.Timing.Timed() && !s.Timed()
-	return s.IsScripted(undone) || hasLeftSimulatedTime
+	scriptWouldRepeatStep := s.IsScripted(undone) // as in a reopened recording, which contains the user's faults
+
+	// If the undone step was the first in simulated time, the running cluster would now stop.
+	wasSimulating := undone.Timing.Timed()
+	isSimulating := s.Timed()
+	return scriptWouldRepeatStep || (wasSimulating && !isSimulating)
 }
 
 func (s *Session) lineEnd() *timeline.Point {

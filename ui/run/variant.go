@@ -281,7 +281,7 @@ func (s *Session) Resume(v *Variant, old *Session) {
 	if old.Timed() {
 		s.RunOn()
 	}
-	s.Record.createFile()
+	s.Record.ensureFile()
 	s.refresh()
 }
 

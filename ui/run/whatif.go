@@ -82,8 +82,8 @@ func (s *Session) newWhatIf() *whatif.Run {
 	}
 
 	steps := s.scriptAfter(at)
-	isScriptEmpty := len(steps) == 0 && at.Parent == nil        // there is nothing to compare with
-	isRecordingOver := len(steps) == 0 && s.scriptIsRecording() // the fault continues the recorded experiment
+	isScriptEmpty := len(steps) == 0 && at.Parent == nil         // there is nothing to compare with
+	isRecordingOver := len(steps) == 0 && s.isScriptARecording() // the fault continues the recorded experiment
 	if isScriptEmpty || isRecordingOver {
 		return nil
 	}
@@ -100,17 +100,21 @@ func (s *Session) prepareWhatIf() {
 	}
 }
 
-// scriptAfter returns the steps that the script takes after p, up to its next jump back or its end. If replays are
-// trimmed to stop earlier, so is the result.
+// scriptAfter returns the steps that the script takes after p on one branch, that is, until it ends or has a "back"
+// line. If replays are trimmed to stop earlier, so is the result.
 func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
-	// The steps that have been played are in the timeline. The others are still entries of the script.
-	pathToPlayer := s.Player.At().Line()
-	last := p
-	for next := s.nextScripted(p, pathToPlayer); next != nil; next = s.nextScripted(next, pathToPlayer) {
+	lastPlayed := s.Player.At()
+	pathToLastPlayed := lastPlayed.Line() // helps nextScripted to pick a branch where the script has several
+
+	// The user may have rewound to p, so first collect the steps that have been played already.
+	branchEnd := p
+	for next := s.nextScripted(p, pathToLastPlayed); next != nil; next = s.nextScripted(next, pathToLastPlayed) {
 		steps = append(steps, sim.Event{Choice: next.Choice, Timing: next.Timing})
-		last = next
+		branchEnd = next
 	}
-	if last == s.Player.At() {
+
+	// The unplayed steps continue from lastPlayed. A branch that ends elsewhere is one that the script has finished.
+	if branchEnd == lastPlayed {
 		steps = append(steps, s.unplayedSteps()...)
 	}
 	return s.cutAtTrimEnd(p, steps)
@@ -127,19 +131,22 @@ func (s *Session) cutAtTrimEnd(p *timeline.Point, steps []sim.Event) []sim.Event
 	return steps[:min(stepsToEnd, len(steps))]
 }
 
-// nextScripted returns the step that the script has already taken after p, or nil. If the script branches at p, it
-// prefers the branch on the screen, then the path to the script player's position, and then any other.
+// nextScripted returns the child of p through which the script continues, or nil if that step has not been played or
+// does not exist. pathToPlayer leads from the root to the point at which playing the script has paused.
 func (s *Session) nextScripted(p *timeline.Point, pathToPlayer []*timeline.Point) *timeline.Point {
 	onScreen := s.scriptedSuccessor(s.Time.Line(), p)
-	if p != s.Player.At() {
-		return cmp.Or(onScreen, s.scriptedSuccessor(pathToPlayer, p), s.scriptedChild(p))
+	if isPausedAtP := p == s.Player.At(); !isPausedAtP {
+		// The script may have several branches from p. Prefer the one that the user sees.
+		towardPlayer := s.scriptedSuccessor(pathToPlayer, p)
+		anyChild := s.scriptedChild(p)
+		return cmp.Or(onScreen, towardPlayer, anyChild)
 	}
 
-	// The player is at p, so any scripted steps after p are on branches from which the script has jumped back.
-	if stepsLeft := s.Player.Left(); stepsLeft > 0 {
-		return nil // the script goes on with its unplayed steps instead
+	// If p has a scripted child even though the script is paused at p, a "back" line has returned from that child.
+	if unplayedSteps := s.Player.Left(); unplayedSteps > 0 {
+		return nil // the script continues with those steps instead
 	}
-	return onScreen // nothing replaces the old branch, as in a recording that the user rewound before quitting
+	return onScreen // the "back" was only a rewind, as when the user rewound a recording before quitting
 }
 
 // scriptedSuccessor returns the point after p on a path if the script has taken that step, and otherwise nil.
@@ -181,13 +188,14 @@ func (s *Session) unplayedEntries() []script.Entry {
 	return nil
 }
 
-// comparisonKey returns the key to store with a fault at the cursor, or "" if the fault needs none.
+// latencyKeyFor returns the key to store with a fault at the cursor, or "" if the fault needs none.
 //
-// The runs with and without a fault are comparable only if their messages get the same random latencies. The key
-// lets the scheduler reproduce those of the fault-free run. It lists that run's settings: "clients=true&loss=0.1".
-func (s *Session) comparisonKey(fault engine.Choice) string {
-	if key := s.Sim.Instructions().Keyed; key != "" { // an earlier fault has set it
-		return key
+// The runs with and without a fault are comparable only if their messages get the same random latencies. The key is
+// the scheduler's settings at the first fault, such as "clients=true&loss=0.1". With those settings and the seed, the
+// scheduler can simulate the fault-free run and reuse its latencies.
+func (s *Session) latencyKeyFor(fault engine.Choice) string {
+	if keyOfEarlierFault := s.Sim.Instructions().Keyed; keyOfEarlierFault != "" {
+		return keyOfEarlierFault
 	}
 
 	isPartOfScenario := s.isSuggestedByChallenge(fault)           // only the user's own experiments are compared
@@ -195,7 +203,9 @@ func (s *Session) comparisonKey(fault engine.Choice) string {
 	if isPartOfScenario || isExternalProgram {
 		return ""
 	}
-	return s.Sim.Conditions().String()
+
+	currentSettings := s.Sim.Conditions()
+	return currentSettings.String()
 }
 
 // isSuggestedByChallenge reports whether a guided challenge is asking the user for this kind of fault, such as a crash.
@@ -218,8 +228,8 @@ func (s *Session) CompareWithoutFaults() *whatif.Comparison {
 	return s.Inputs.Compare(s.Sim, s.Time)
 }
 
-// playAhead extends the current line with the script's steps until it is past a given step, without moving the
-// cursor. It does nothing unless the script goes on from the end of that line.
+// playAhead extends the current branch with the script's steps until it is past a given step number. The cursor ends
+// up where it was. It does nothing unless the script goes on from the end of that branch.
 func (s *Session) playAhead(step int) {
 	end := s.lineEnd()
 	scriptGoesOn := end == s.Player.At() && !s.leavesScriptAt(end)
@@ -232,6 +242,9 @@ func (s *Session) playAhead(step int) {
 	for hasStepsLeft() && s.Player.At().Step <= step {
 		s.playEntry()
 	}
-	s.playNonStepEntries() // the comments after the last step say who has caused it
-	s.Seek(cursor.Step)
+
+	// In a recording, a comment after the last step may mark that step as the user's, so play those entries too.
+	s.playNonStepEntries()
+
+	s.Seek(cursor.Step) // playing has moved the cursor along
 }

@@ -43,11 +43,11 @@ type Document struct {
 	Path    string
 	Warning string // names the line at which a UserFile stops before its end, or is ""
 
-	start      *engine.World
-	baseText   []byte          // the file as it was opened or created; every save starts from this
-	included   recfile.Changes // what baseText already has
-	onDisk     []byte          // the file as it was last read or written
-	inPlaceErr error           // why the file cannot be saved in place, or nil
+	start         *engine.World
+	mergeBase     []byte          // the text that every save merges into: the file as opened or created, or a draft
+	mergedChanges recfile.Changes // what mergeBase already has
+	onDisk        []byte          // the file as it was last read or written
+	inPlaceErr    error           // why the file cannot be saved in place, or nil
 }
 
 // Open returns the document of a script whose initial state is start. Built-in scripts, lessons and exercises have
@@ -78,7 +78,7 @@ func Open(s *script.Script, start *engine.World) Document {
 // Created returns the document of a user's file with the given text. included lists the session's changes that
 // the text already contains, so that saving does not add them again.
 func Created(path string, text []byte, start *engine.World, included recfile.Changes) Document {
-	return Document{Origin: UserFile, Path: path, start: start, baseText: text, onDisk: text, included: included}
+	return Document{Origin: UserFile, Path: path, start: start, mergeBase: text, onDisk: text, mergedChanges: included}
 }
 
 // printRun prints a script without the parts that depend on how it is opened.
@@ -110,7 +110,7 @@ type Update struct {
 	IsEmpty   bool   // the file has this content already
 
 	text       []byte
-	lacksEdits bool // a note, a mark or the trim is on the steps that need a copy
+	omitsEdits bool // a note, a mark or the trim is on the steps that need a copy
 }
 
 // Prepare returns the file's new content with a session's changes, without writing it. An error says why the file
@@ -128,11 +128,11 @@ func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
 // withChanges returns the document's text with a session's changes. To be safe, it parses the new text again, and
 // fails unless that describes the intended run.
 func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
-	f, err := parseFile(d.baseText, d.start)
+	f, err := parseFile(d.mergeBase, d.start)
 	if err != nil {
 		return nil, err
 	}
-	u, err := mergeInto(f, d.included, changes)
+	u, err := mergeInto(f, d.mergedChanges, changes)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func (d *Document) withChanges(changes recfile.Changes) (*Update, error) {
 func (d *Document) IsAt(path string) bool { return path == d.Path || isSameFile(path, d.Path) }
 
 // IsRewritten reports whether saving has changed the file since it was opened.
-func (d *Document) IsRewritten() bool { return !bytes.Equal(d.baseText, d.onDisk) }
+func (d *Document) IsRewritten() bool { return !bytes.Equal(d.mergeBase, d.onDisk) }
 
 // HasChangedOnDisk reports whether another program has changed the file. One that is gone has nothing to lose.
 func (d *Document) HasChangedOnDisk() bool {

@@ -37,39 +37,45 @@ var (
 // Draft returns a copy of the document with the user's unsaved edits, so that they survive the end of the run r.
 // opened and start are the script and the initial state of r.
 func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Draft, error) {
-	// The edits are merged into the user's own text if possible, and else into a printout of the script.
+	// The edits are merged into the user's own text if possible, and else into a printout of the opened script. A
+	// merge plays that text from the initial state, to find the lines of each step.
 	next := *d
 	canSaveInPlace := d.Origin == UserFile && d.inPlaceErr == nil
 	if !canSaveInPlace {
 		next.start = start
-		next.baseText = []byte(opened.Print())
-		next.included = recfile.Changes{Head: opened.Head}
+		next.mergeBase = []byte(opened.Print())
+		next.mergedChanges = recfile.Changes{Head: opened.Head} // none; edits of the header are found by comparing with Head
 	}
 
-	if u, err := next.withChanges(r.Changes()); err == nil && !u.lacksEdits {
-		next.baseText = u.text
+	merged, err := next.withChanges(r.Changes())
+	if err == nil && !merged.omitsEdits {
+		next.mergeBase = merged.text // Draft.Script resets mergedChanges before this text is merged into again
 		return &Draft{Document: next}, nil
 	}
 
-	// The merge has failed, or some edits are at steps that the script lacks. A recording of the run has them all,
-	// but it must not overwrite the user's file.
+	// The merge has failed or has left an edit out, such as a note on a crash that the user added to a hand-written
+	// script. A recording of the run has everything, but it must not overwrite the user's file.
 	snapshot, err := r.Snapshot()
 	if err != nil {
 		return nil, err
 	}
-	next.baseText = []byte(snapshot.Print())
+	next.mergeBase = []byte(snapshot.Print())
 	next.inPlaceErr = cmp.Or(next.inPlaceErr, errDraftNeedsCopy)
 	return &Draft{Document: next}, nil
 }
 
-// Script returns the edited script, and prepares the Document for a new run of it.
+// Script parses the draft's text, which has the user's edits, so that a new run can start from it. It also resets the
+// document's list of merged changes, because that list belongs to the previous run.
 func (dr *Draft) Script() (*script.Script, error) {
 	d := &dr.Document
-	s, err := parseScript(d.Path, d.baseText)
-	if err == nil {
-		d.included = recfile.Changes{Head: s.Head} // the text includes none of the new run's changes yet
+	edited, err := parseScript(d.Path, d.mergeBase)
+	if err != nil {
+		return edited, err
 	}
-	return s, err
+
+	// The next save finds edits of the header by comparing the run's header with this one.
+	d.mergedChanges = recfile.Changes{Head: edited.Head}
+	return edited, nil
 }
 
 // A stored draft is the edited script after one comment. That has the digest of the content that it may
@@ -106,7 +112,7 @@ func (dr *Draft) Store() error {
 	if d.inPlaceErr != nil {
 		replaces = copyOnly
 	}
-	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.baseText)))
+	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.mergeBase)))
 }
 
 // FindDraft returns the unsaved edits that an earlier run has stored for a user's file, or nil if there are none.
@@ -123,7 +129,7 @@ func (d *Document) FindDraft() *Draft {
 	}
 
 	draft := *d
-	draft.baseText = text
+	draft.mergeBase = text
 	switch strings.TrimPrefix(string(comment), draftComment) {
 	case digest(d.onDisk):
 		// The file has not changed since the draft was stored.

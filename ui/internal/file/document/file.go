@@ -25,7 +25,7 @@ type file struct {
 	header   []string // up to the first entry
 	keys     []string // see formatKeys
 	visits   []*visit
-	at       map[*timeline.Point][]*visit
+	visitsAt map[*timeline.Point][]*visit
 	timeline *timeline.Timeline
 }
 
@@ -76,7 +76,7 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 
 	decoded, _ := text.Read(source) // it has been parsed
 	lines := strings.Split(strings.TrimSuffix(decoded, "\n"), "\n")
-	f := &file{source: source, head: s.Head, keys: formatKeys(&s.Head), timeline: player.Timeline(), at: map[*timeline.Point][]*visit{}}
+	f := &file{source: source, head: s.Head, keys: formatKeys(&s.Head), timeline: player.Timeline(), visitsAt: map[*timeline.Point][]*visit{}}
 	f.assignLines(lines, events)
 
 	if !slices.Equal(f.lines(keepShorthand), lines) { // then saving could lose a line
@@ -140,10 +140,11 @@ func isParagraphBreak(line string) bool { return strings.TrimSpace(line) == ">" 
 
 func (f *file) last() *visit { return f.visits[len(f.visits)-1] }
 
+// addVisit appends a step or a jump to the file. move has its lines, and point is where it leads.
 func (f *file) addVisit(point *timeline.Point, move *block) {
 	v := &visit{point: point, move: *move, edited: map[script.EntryKind][]string{}}
 	f.visits = append(f.visits, v)
-	f.at[point] = append(f.at[point], v)
+	f.visitsAt[point] = append(f.visitsAt[point], v)
 }
 
 // splitStyle is how a shorthand line, such as "deliver all", is written if a note lies between its steps.
@@ -180,8 +181,9 @@ func (f *file) lines(style splitStyle) []string {
 	return lines
 }
 
-// splitShorthand rewrites a line that takes several steps, to make room for notes between them. last is the final
-// step, which owns the line. At least one of the earlier steps must have a note. "deliver all" becomes:
+// splitShorthand rewrites a line that takes several steps, to make room for notes or other entries between them. The
+// line's text is stored with its last step. At least one earlier step must have an entry. With a note after the first
+// of two steps, "deliver all" becomes:
 //
 //	keepShorthand           expandShorthand
 //
@@ -197,11 +199,13 @@ func splitShorthand(earlier []*visit, last *visit, style splitStyle) []string {
 		return slices.Concat([]string{commentedOut}, formatSteps(earlier), []string{explicitLastStep}, sourceLines[1:])
 	}
 
-	lastNote := len(earlier) - 1
-	for !earlier[lastNote].hasEntries() {
-		lastNote--
+	// Only the steps up to the last entry need lines of their own. The shorthand follows, and takes the remaining
+	// steps.
+	lastWithEntries := len(earlier) - 1
+	for !earlier[lastWithEntries].hasEntries() {
+		lastWithEntries--
 	}
-	return append(formatSteps(earlier[:lastNote+1]), sourceLines...)
+	return append(formatSteps(earlier[:lastWithEntries+1]), sourceLines...)
 }
 
 // formatSteps returns one script line for each step, followed by the lines of that step's notes and other entries.

@@ -16,34 +16,40 @@ type merger struct {
 	*file
 	Update
 	filePoints map[*timeline.Point]*timeline.Point // by the session's point
-	formatter  *script.Recorder                    // formats new steps; nil until the first
-	output     bytes.Buffer                        // what formatter writes
+	recorder   *script.Recorder                    // formats new steps; nil until the first
+	output     bytes.Buffer                        // what recorder writes
 
 	fileBranches    recfile.Branches // empty if the session has hidden nothing
 	sessionBranches recfile.Branches // after all changes
 }
 
-// mergeInto edits f to contain a session's changes: new steps, notes, marks and header values. included is the part
-// of those changes that f contains already.
-func mergeInto(f *file, included, changes recfile.Changes) (*Update, error) {
+// mergeInto edits f to contain a session's changes: new steps, notes, marks and header values. alreadyMerged is the
+// prefix of those changes that f contains. The result tells the caller what could not be saved, and whether the
+// current branch has another name in the file than on the screen.
+func mergeInto(f *file, alreadyMerged, changes recfile.Changes) (*Update, error) {
 	m := newMerger(f, changes.List)
-	oldEnd := f.last().point
-	endMarker := m.cutEnding() // new lines must come before it
+	oldFinalPoint := f.last().point
+	closingComment := m.cutEnding() // new lines must come before it
 
-	if err := m.applyFrom(changes.List, len(included.List)); err != nil {
+	// Adding an entry twice would duplicate it, so this pass skips the changes that f has.
+	if err := m.applyFrom(changes.List, len(alreadyMerged.List)); err != nil {
 		return nil, err
 	}
+
+	// These passes write only what differs from the file, so they can be given all changes.
 	m.restoreRedoneSteps(changes.List)
 	m.mergeNotes()
 	m.mergeMarks(changes.List)
-	head := m.mergeHeader(included.Head, changes.Head, changes.TrimSetAt)
+	head := m.mergeHeader(alreadyMerged.Head, changes.Head, changes.TrimAnchor)
 
-	newEnd := m.chooseEnd(oldEnd, head, changes)
-	m.restoreEnding(newEnd, endMarker)
+	newFinalPoint := m.chooseEnd(oldFinalPoint, head, changes)
+	m.restoreEnding(newFinalPoint, closingComment)
 
-	// The user is told if the current branch has another name in the file than on the screen.
-	if inFile := m.findOrAppendPoint(changes.End); inFile != nil && inFile.ID() != changes.End.ID() {
-		m.Renamed = inFile.Branch.Name
+	// An ID such as "b7" is a branch name and a step number. Only the name can differ between the two timelines.
+	tipOnScreen := changes.End
+	tipInFile := m.findOrAppendPoint(tipOnScreen) // any missing steps were appended above
+	if tipInFile != nil && tipInFile.ID() != tipOnScreen.ID() {
+		m.Renamed = tipInFile.Branch.Name
 	}
 	return &m.Update, nil
 }
@@ -66,11 +72,15 @@ func newMerger(f *file, changes []recfile.Change) *merger {
 	return m
 }
 
-// mergeHeader writes the user's edits of the header to the file, and returns the header as written. The trim, the
-// range of steps from Begin to End that a replay shows, stays unchanged if the file lacks the step at trimPoint.
-func (m *merger) mergeHeader(old, edited script.Head, trimPoint *timeline.Point) script.Head {
-	if trimPoint != nil && m.findOrAppendPoint(trimPoint) == nil {
-		m.lacksEdits = true
+// mergeHeader writes the user's edits of the header to the file, and returns the header as written.
+//
+// The header's Begin and End trim replays to a range of steps. trimAnchor is the session's point for the larger of
+// those numbers, or nil without a trim. If the file cannot hold that point, it keeps its old range, and the result of
+// the merge is marked as omitting an edit.
+func (m *merger) mergeHeader(old, edited script.Head, trimAnchor *timeline.Point) script.Head {
+	anchorInFile := m.findOrAppendPoint(trimAnchor) // nil if a hand-written file lacks the step
+	if trimAnchor != nil && anchorInFile == nil {
+		m.omitsEdits = true
 		edited.Begin = old.Begin
 		edited.End = old.End
 	}
@@ -84,7 +94,7 @@ func (m *merger) mergeHeader(old, edited script.Head, trimPoint *timeline.Point)
 func (m *merger) applyFrom(changes []recfile.Change, first int) error {
 	var cameFrom, at *timeline.Point
 	for i, c := range changes {
-		if c.IsMove() {
+		if c.IsStepOrJump() {
 			cameFrom = at
 			at = c.At
 		}
@@ -99,58 +109,76 @@ func (m *merger) applyFrom(changes []recfile.Change, first int) error {
 	return nil
 }
 
+// isRecording reports whether the file was recorded from a run. Only such a file has an encoding version.
 func (m *merger) isRecording() bool { return m.head.Encoding > 0 }
 
-// cutEnding removes the final "back" of a recording and its end marker, and returns the marker.
+// isHandWritten reports whether the file is an author's script rather than a recording. Saving adds no steps to it.
+func (m *merger) isHandWritten() bool { return !m.isRecording() }
+
+// cutEnding removes the lines that close a recording, so that more can be appended: the end marker, which is a
+// comment, and a final jump such as "back b7". It returns the marker, if any, for restoreEnding.
 func (m *merger) cutEnding() (endMarker []*block) {
-	v := m.last()
-	if n := len(v.blocks) - 1; n >= 0 && v.blocks[n].Kind == script.Comment && v.blocks[n].Text == script.End().Text {
-		v.blocks, endMarker = v.blocks[:n:n], v.blocks[n:]
+	last := m.last()
+	if n := len(last.blocks) - 1; n >= 0 && last.blocks[n].Kind == script.Comment && last.blocks[n].Text == script.End().Text {
+		endMarker = last.blocks[n:]
+		last.blocks = last.blocks[:n:n] // without spare capacity, an append cannot overwrite the marker
 	}
-	if m.isRecording() && len(v.blocks) == 0 && slices.Equal(v.move.lines, []string{"back " + v.point.ID()}) {
+
+	// A final jump with nothing after it only selects the point at which the recording ends.
+	isBareJump := !last.hasEntries() && slices.Equal(last.move.lines, []string{"back " + last.point.ID()})
+	if m.isRecording() && isBareJump {
 		m.visits = m.visits[:len(m.visits)-1]
-		m.at[v.point] = m.at[v.point][:len(m.at[v.point])-1]
+		visitsOfPoint := m.visitsAt[last.point]
+		m.visitsAt[last.point] = visitsOfPoint[:len(visitsOfPoint)-1]
 	}
 	return endMarker
 }
 
 // restoreEnding makes the file end at the given point, and appends the end marker that cutEnding has removed.
 func (m *merger) restoreEnding(end *timeline.Point, endMarker []*block) {
-	m.moveTo(end)
+	m.appendJumpTo(end)
 	last := m.last()
 	last.blocks = append(last.blocks, endMarker...)
 }
 
-// chooseEnd returns the point at which the saved file should end. That point selects the branch that replays show.
+// chooseEnd returns the point at which the saved file should end, and appends any steps to it that a recording lacks.
+// Replays show the branch through that point. If the user has trimmed replays to a range of steps, the branch must
+// thus pass through changes.TrimAnchor, a point in that range.
 func (m *merger) chooseEnd(oldEnd *timeline.Point, newHead script.Head, changes recfile.Changes) *timeline.Point {
-	end := oldEnd
-	if m.shouldEndWithSession(newHead, changes.TrimSetAt) {
-		end = cmp.Or(m.findOrAppendPoint(changes.End), oldEnd)
+	preferred := oldEnd
+	hasTrim := changes.TrimAnchor != nil
+	if m.shouldEndWithSession(newHead, hasTrim) {
+		sessionEnd := m.findOrAppendPoint(changes.End) // nil if there is none, or a hand-written file lacks it
+		preferred = cmp.Or(sessionEnd, oldEnd)
+	}
+	if m.fileBranches.IsHidden(preferred) { // the step was undone or removed
+		preferred = m.fileBranches.VisibleEnd(preferred)
 	}
 
-	// The file must not end on a step that was undone or removed.
-	if m.fileBranches.IsHidden(end) {
-		end = m.fileBranches.KeptEnd(end)
+	anchor := m.findOrAppendPoint(changes.TrimAnchor)
+	isTrimOnOtherBranch := anchor != nil && !anchor.On(preferred.Line())
+	if isTrimOnOtherBranch {
+		return anchor.Branch.Tip()
 	}
-
-	// If the user has trimmed replays to some steps of another branch, that branch must be shown.
-	trimSetAt := m.findOrAppendPoint(changes.TrimSetAt)
-	if trimSetAt != nil && !trimSetAt.On(end.Line()) {
-		return trimSetAt.Branch.Tip()
-	}
-	return end
+	return preferred
 }
 
-// shouldEndWithSession reports whether the saved file should end where the session does. A recording always should.
-// A hand-written file keeps its own end, unless the user has newly trimmed replays to run "from this step to the
-// end", which means the end on the screen. trimSetAt is nil without a trim.
-func (m *merger) shouldEndWithSession(newHead script.Head, trimSetAt *timeline.Point) bool {
-	hasNewTrimStart := trimSetAt != nil && newHead.Begin != m.head.Begin
-	isOpenEnded := newHead.End == 0
-	return m.isRecording() || (hasNewTrimStart && isOpenEnded)
+// shouldEndWithSession reports whether the saved file should end on the branch that the user sees. hasTrim is true if
+// replays are limited to the steps from newHead.Begin to newHead.End.
+func (m *merger) shouldEndWithSession(newHead script.Head, hasTrim bool) bool {
+	if m.isRecording() {
+		return true
+	}
+
+	// A hand-written file normally ends where its author ended it. But a user who asks to replay "from step 5 on"
+	// means the rest of the branch on the screen.
+	hasNewFirstStep := hasTrim && newHead.Begin != m.head.Begin
+	hasNoLastStep := newHead.End == 0
+	return hasNewFirstStep && hasNoLastStep
 }
 
-func (m *merger) moveTo(p *timeline.Point) {
+// appendJumpTo appends a jump such as "back b7" to p, unless the file ends at p already.
+func (m *merger) appendJumpTo(p *timeline.Point) {
 	if m.last().point != p {
 		m.addVisit(p, newBlock(script.Entry{Kind: script.Back, Text: p.ID()}))
 	}
@@ -182,19 +210,22 @@ func (m *merger) findOrAppendPoint(p *timeline.Point) *timeline.Point {
 // appendStep repeats a step of the session at the file's point from, and adds its line to the end of the file. It
 // returns the file's new point, or nil if the step cannot be taken there.
 func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
-	// A new formatter treats all steps of the timeline as written, so it must be created before the step is taken.
-	if m.formatter == nil {
-		m.formatter, _ = script.NewRecorder(&m.output, m.head, from) // a buffer does not fail
+	// A Recorder generates the step's line. It prints only steps that are taken after its creation, so create it
+	// first.
+	if m.recorder == nil {
+		m.recorder, _ = script.NewRecorder(&m.output, m.head, from) // a buffer does not fail
 	}
 
+	// Take the step in the file's timeline.
 	m.timeline.Jump(from)
 	to, err := m.timeline.TakeTimed(step.Choice, step.Timing)
 	if err != nil {
 		return nil
 	}
 
+	// Add the step to the file's text.
 	lines := m.formatStep(from, to)
-	m.moveTo(from) // adds a "back" line if the file ends elsewhere
+	m.appendJumpTo(from)
 	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: lines})
 	return to
 }
@@ -202,9 +233,9 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 // formatStep returns the lines that a recording has for the step from a point to its child.
 func (m *merger) formatStep(from, to *timeline.Point) []string {
 	// Errors are ignored, because writing to a buffer does not fail.
-	_ = m.formatter.Move(from)
+	_ = m.recorder.Move(from)
 	m.output.Reset() // discard the lines that lead up to the step
-	_ = m.formatter.Move(to)
+	_ = m.recorder.Move(to)
 	return strings.Split(strings.TrimSpace(m.output.String()), "\n")
 }
 
@@ -218,29 +249,32 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		m.noteMissingStep(c) // a hand-written file never gets new steps
 		return nil
 	}
-	if c.IsMove() {
+	if c.IsStepOrJump() {
 		return nil // findOrAppendPoint has added any new step
 	}
 	return m.applyEntry(c, at, cameFrom)
 }
 
-// applyEntry writes the note, comment or other entry of a session's change to the file, at the file's point at.
-// cameFrom is where the session was before its latest move. For an undo, that identifies the undone branch.
-func (m *merger) applyEntry(c recfile.Change, at, cameFrom *timeline.Point) error {
-	isDelayComment := recfile.IsPending(*c.Entry)
-	isUsersDelay := isDelayComment && !isFromScript(c.Entry)
+// applyEntry writes the note, comment or other entry of a session's change to the file, at filePoint.
+// previousInSession is where the session was before its latest step or jump. For an undo, that point identifies the
+// undone branch.
+func (m *merger) applyEntry(c recfile.Change, filePoint, previousInSession *timeline.Point) error {
+	// Delaying a message is recorded as a comment, but it alters the run as a step does. A hand-written file accepts
+	// no changes to its run, so a delay has to be saved to a second file.
+	listsDelayedMessages := recfile.IsPending(*c.Entry)
+	isUsersDelay := listsDelayedMessages && !isFromScript(c.Entry)
 
 	switch {
-	case isUsersDelay && !m.isRecording():
-		m.NeedsCopy = true // a hand-written file takes no changes to its run, so a second file has to hold this one
-	case !m.needsEntry(at, c.Entry):
+	case isUsersDelay && m.isHandWritten():
+		m.NeedsCopy = true
+	case !m.needsEntry(filePoint, c.Entry):
 		// There is nothing to write.
 	case c.IsEdit:
-		return m.applyEdit(at, c)
+		return m.applyEdit(filePoint, c)
 	case recfile.IsBranchStatus(*c.Entry):
-		m.appendStatus(c.Entry, m.findOrAppendPoint(cameFrom), at)
+		m.appendStatus(c.Entry, m.findOrAppendPoint(previousInSession), filePoint)
 	default:
-		m.insertEntry(at, c.Entry)
+		m.insertEntry(filePoint, c.Entry)
 	}
 	return nil
 }
@@ -248,33 +282,38 @@ func (m *merger) applyEntry(c recfile.Change, at, cameFrom *timeline.Point) erro
 // isFromScript reports whether e was played from a script. An entry that the session creates has no line number.
 func isFromScript(e *script.Entry) bool { return e.Line > 0 }
 
-// needsEntry reports whether an entry that the session has recorded should be added to the file at a point.
+// needsEntry reports whether an entry from the session's changes should be added to the file at a point.
 func (m *merger) needsEntry(at *timeline.Point, e *script.Entry) bool {
-	// mergeMarks handles the marks, and "unlock" lines are never recorded.
+	// mergeMarks writes the marks. An "unlock" entry allows a fault from some step on. script.Recorder leaves such
+	// entries out of files, and so does a merge.
 	if e.Kind == script.Mark || e.Kind == script.Unlock {
 		return false
 	}
 
 	// Only a recording keeps the user's answers, undos, and who took which step.
-	isHandWritten := !m.isRecording()
-	if isHandWritten && (e.Kind == script.Answered || recfile.IsBranchStatus(*e) || recfile.IsAboutStep(*e)) {
+	if m.isHandWritten() && (e.Kind == script.Answered || recfile.IsBranchStatus(*e) || recfile.IsAboutStep(*e)) {
 		return false
 	}
 
+	// The session also lists the entries that it has played from the script, which the file may have. An entry that
+	// the user has typed is always new, even if it repeats an old text.
 	isAlreadyInFile := isFromScript(e) && m.hasEntry(at, e)
 	return !isAlreadyInFile
 }
 
-// noteMissingStep handles a change at a step that the file lacks, by requesting that the run be saved to a second
-// file. It ignores steps that the user has undone or removed.
+// noteMissingStep handles a change at a step that a hand-written file lacks, by requesting that the run be saved to a
+// second file. If the change is an edit, such as a note or a mark, it also sets omitsEdits, so that a draft keeps the
+// whole recording instead. It ignores steps that the user has undone or removed.
 func (m *merger) noteMissingStep(c recfile.Change) {
 	if m.sessionBranches.IsHidden(c.At) {
 		return
 	}
 
 	m.NeedsCopy = true
-	if isEdit := !c.IsMove() && c.Entry.Kind != script.Comment; isEdit { // such as a note or a mark
-		m.lacksEdits = true
+
+	// Comments do not count as edits. The session generates them itself, for example to name a step's author.
+	if isEdit := !c.IsStepOrJump() && c.Entry.Kind != script.Comment; isEdit {
+		m.omitsEdits = true
 	}
 }
 
@@ -284,7 +323,7 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 	kind := c.Entry.Kind
 
 	var withOldText []*visit
-	for _, v := range m.at[at] {
+	for _, v := range m.visitsAt[at] {
 		if slices.Equal(v.paragraphs(kind), c.Before) {
 			withOldText = append(withOldText, v)
 		}
@@ -305,13 +344,13 @@ func (m *merger) insertEntry(p *timeline.Point, e *script.Entry) {
 		return
 	}
 
-	visits := m.at[p]
-	shownVisit(visits).addEntry(e)
+	// A file can visit p several times through "back" lines. The screen shows the text of only one of those visits.
+	shownVisit(m.visitsAt[p]).addEntry(e)
 }
 
 // appendEntry adds an entry for the point p to the end of the file, after a jump to p if necessary.
 func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
-	m.moveTo(p)
+	m.appendJumpTo(p)
 	m.last().addEntry(e)
 }
 
@@ -320,17 +359,23 @@ func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
 // written first. onBranch may be nil.
 func (m *merger) appendStatus(comment *script.Entry, onBranch, at *timeline.Point) {
 	if recfile.HidesBranch(*comment) && onBranch != nil {
-		m.moveTo(onBranch)
+		m.appendJumpTo(onBranch)
 	}
 	m.appendEntry(at, comment)
 }
 
-// restoreRedoneSteps adds a "kept" comment for steps that the user has undone and then taken again. The file has
-// their lines already and gets no new ones, so without the comment they would stay hidden when it is opened.
+// restoreRedoneSteps handles steps that the user has undone and then taken again. The file still has the "undo"
+// comment that hides them, so it gets a "kept" comment that makes them visible again. To find those steps, it loads
+// m.fileBranches, which tracks the steps that the file hides.
 func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
-	// Nothing can be redone before the first comment that changes the status of a branch.
-	first := slices.IndexFunc(changes, func(c recfile.Change) bool { return !c.IsMove() && recfile.IsBranchStatus(*c.Entry) })
-	if first < 0 || !m.isRecording() {
+	if m.isHandWritten() {
+		return // only recordings store undos
+	}
+
+	// Nothing can be redone before the first "undo", "removed" or "kept" comment.
+	isStatusComment := func(c recfile.Change) bool { return c.Entry != nil && recfile.IsBranchStatus(*c.Entry) }
+	first := slices.IndexFunc(changes, isStatusComment)
+	if first < 0 {
 		return
 	}
 	m.fileBranches = m.file.readBranches()
@@ -338,8 +383,9 @@ func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
 	// Keeping a step also keeps its ancestors, so going backward needs the fewest comments.
 	kept := recfile.Kept.Entry()
 	for _, c := range slices.Backward(changes[first:]) {
-		inFile := m.findOrAppendPoint(c.At)
-		if m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At) {
+		inFile := m.findOrAppendPoint(c.At) // the file has all steps by now
+		isRedone := m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At)
+		if isRedone {
 			m.appendEntry(inFile, &kept)
 			m.fileBranches.Add(&kept, inFile)
 		}
@@ -357,26 +403,26 @@ func (f *file) readBranches() (branches recfile.Branches) {
 	return branches
 }
 
-// mergeMarks saves the names that the user has given to points, by updating the file's "mark NAME" lines.
+// mergeMarks updates the file's "mark NAME" lines, so that each marked point has the name that it now has in the
+// session. If the user has marked a point as "x" and then as "y", the file gets only "mark y".
 func (m *merger) mergeMarks(changes []recfile.Change) {
 	marks := collectMarks(changes)
 	for _, mark := range marks.changes {
-		filePoint := m.findOrAppendPoint(mark.At)
-		finalName := mark.At.Name // a later mark may have replaced this one
-		if filePoint == nil || filePoint.Name == finalName {
+		inSession := mark.At
+		inFile := m.findOrAppendPoint(inSession) // nil if a hand-written file lacks the step
+		if inFile == nil || inFile.Name == inSession.Name {
 			continue
 		}
 
-		// The file's own marks stay as they are, unless the user has typed the same name. Typing it at another point
-		// moves the name there.
-		markName := mark.Entry.Text
-		isOnlyReplayed := !marks.isTypedByUser[markName] && m.hasEntry(filePoint, mark.Entry)
-		if isOnlyReplayed {
+		// Playing one of the file's own "mark" lines is listed as a change too. Such a line stays as it is, unless the
+		// user has typed its name somewhere.
+		isUntouchedLine := !marks.isTypedByUser[mark.Entry.Text] && m.hasEntry(inFile, mark.Entry)
+		if isUntouchedLine {
 			continue
 		}
 
-		namesToReplace := marks.namesAt[mark.At]
-		m.renamePoint(filePoint, finalName, namesToReplace)
+		namesToReplace := marks.namesAt[inSession]
+		m.renamePoint(inFile, inSession.Name, namesToReplace)
 	}
 }
 
@@ -392,7 +438,7 @@ type markHistory struct {
 func collectMarks(changes []recfile.Change) markHistory {
 	marks := markHistory{namesAt: map[*timeline.Point][]string{}, isTypedByUser: map[string]bool{}}
 	for _, c := range changes {
-		if c.IsMove() || c.Entry.Kind != script.Mark {
+		if c.IsStepOrJump() || c.Entry.Kind != script.Mark {
 			continue
 		}
 
@@ -406,34 +452,45 @@ func collectMarks(changes []recfile.Change) markHistory {
 	return marks
 }
 
-// renamePoint puts a name, which may be "", in the place of the marks that the user has seen at a point.
-// The line of a mark that the file refers to stays.
-func (m *merger) renamePoint(p *timeline.Point, name string, seen []string) {
-	if p.Name == "" { // its marks, if any, have moved on to other points
-		seen = nil
+// renamePoint gives p a new name, or none if name is "", by editing the file's "mark" lines. The last mark at a point
+// determines its name. That line is rewritten if it has one of oldNames and nothing refers to it. Otherwise a new mark
+// is inserted after it.
+func (m *merger) renamePoint(p *timeline.Point, name string, oldNames []string) {
+	if p.Name == "" { // later lines have given its names, if any, to other points
+		oldNames = nil
 	}
 	p.Name = name
-	for _, v := range slices.Backward(m.at[p]) {
+
+	isReferenced := func(mark string) bool {
+		jumpsToMark := func(v *visit) bool { return v.move.Kind == script.Back && v.move.Text == mark }
+		return slices.ContainsFunc(m.visits, jumpsToMark) || strings.Contains(m.head.Figure, mark)
+	}
+
+	// With an empty name, rewrite deletes the line and insert does nothing.
+	for _, v := range slices.Backward(m.visitsAt[p]) {
 		for i, b := range slices.Backward(v.blocks) {
-			goesBack := func(v *visit) bool { return v.move.Kind == script.Back && v.move.Text == b.Text }
-			switch {
-			case b.Kind != script.Mark:
+			if b.Kind != script.Mark {
 				continue
-			case slices.Contains(seen, b.Text) && !slices.ContainsFunc(m.visits, goesBack) && !strings.Contains(m.head.Figure, b.Text):
+			}
+
+			if slices.Contains(oldNames, b.Text) && !isReferenced(b.Text) {
 				b.rewrite(name)
-			default:
+			} else {
 				v.insert(i+1, script.Mark, name)
 			}
 			if name != "" {
-				return
+				return // only removing a name requires looking at the earlier marks too
 			}
 		}
 	}
-	m.at[p][0].insert(0, script.Mark, name)
+
+	firstVisit := m.visitsAt[p][0]
+	firstVisit.insert(0, script.Mark, name) // directly after the step to p
 }
 
 // hasEntry reports whether the file has an entry of the session's script at a point.
 func (m *merger) hasEntry(p *timeline.Point, e *script.Entry) bool {
+	// The file stores each paragraph of a note as a block of its own, so a match of e's first paragraph is enough.
 	isEntry := func(b *block) bool { return b.Kind == e.Kind && strings.HasPrefix(e.Text+"\n", b.Text+"\n") }
-	return slices.ContainsFunc(m.at[p], func(v *visit) bool { return slices.ContainsFunc(v.blocks, isEntry) })
+	return slices.ContainsFunc(m.visitsAt[p], func(v *visit) bool { return slices.ContainsFunc(v.blocks, isEntry) })
 }

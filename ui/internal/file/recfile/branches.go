@@ -102,24 +102,26 @@ func isComment(e *script.Entry, text string) bool { return e.Kind == script.Comm
 // isEndMarker reports whether e is the comment that ends a complete recording.
 func isEndMarker(e *script.Entry) bool { return isComment(e, script.End().Text) }
 
-// Apply updates the statuses for a change of a live session, as Add does for an entry of a file. A move makes the
-// whole path to its target visible, unless the user merely jumps to an undone or removed step to look at it.
+// Apply updates which steps are hidden (undone or removed) after a change in a live session. Taking a step makes the
+// whole path to it visible again. Jumping to a hidden step, just to look at it, does not.
 func (b *Branches) Apply(c Change) {
-	if !c.IsMove() {
-		b.Add(c.Entry, c.At)
+	if !c.IsStepOrJump() {
+		b.Add(c.Entry, c.At) // the entry may be a comment such as "undo"
 		return
 	}
 
-	isJumpToHidden := b.IsHidden(c.At) && !b.isStepTo(c.At)
-	if !isJumpToHidden {
-		b.restore(c.At) // this has no effect if the whole path is visible
+	// A new step is not hidden itself, but it may follow hidden ones.
+	if !b.IsHidden(c.At) || b.isReachedByStep(c.At) {
+		b.restore(c.At)
 	}
+
+	// The history tells the next call whether its change is a step or a jump, and tells an undo which branch to hide.
 	b.visited = append(b.visited, c.At)
 }
 
-// isStepTo reports whether a move to p is recorded as a step rather than as a jump. That is the case if p is a
+// isReachedByStep reports whether a move to p is recorded as a step rather than as a jump. That is the case if p is a
 // child of the current point, or has never been visited.
-func (b *Branches) isStepTo(p *timeline.Point) bool {
+func (b *Branches) isReachedByStep(p *timeline.Point) bool {
 	isChildOfCurrent := len(b.visited) > 0 && p.Parent == b.visited[len(b.visited)-1]
 	return isChildOfCurrent || !slices.Contains(b.visited, p)
 }
@@ -206,9 +208,9 @@ func walkSubtree(root *timeline.Point, visit func(*timeline.Point)) {
 	}
 }
 
-// KeptEnd returns where a run through p ends if undone and removed steps are ignored: at the most recently visited
+// VisibleEnd returns where a run through p ends if undone and removed steps are ignored: at the most recently visited
 // leaf of p's visible subtree. If p itself is hidden, its nearest visible ancestor takes its place.
-func (b *Branches) KeptEnd(p *timeline.Point) *timeline.Point {
+func (b *Branches) VisibleEnd(p *timeline.Point) *timeline.Point {
 	for b.IsHidden(p) {
 		p = p.Parent
 	}

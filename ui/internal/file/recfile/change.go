@@ -7,10 +7,10 @@ import (
 
 // Changes is what a session has recorded, in the form in which it is saved to a file.
 type Changes struct {
-	List      []Change
-	Head      script.Head     // with the user's edits
-	TrimSetAt *timeline.Point // the file must end on a line through it; may be nil
-	End       *timeline.Point // where a recording should end; nil if that is up to its script
+	List       []Change
+	Head       script.Head     // with the user's edits
+	TrimAnchor *timeline.Point // the file must end on a line through it; may be nil
+	End        *timeline.Point // where a recording should end; nil if that is up to its script
 }
 
 // Change is a move to a point, an entry that is added there, or an edit of its note or chapter title.
@@ -21,5 +21,5 @@ type Change struct {
 	Before []string // the paragraphs that an edit replaces
 }
 
-// IsMove reports whether the change only moves the run to the point At, by a step or a jump.
-func (c Change) IsMove() bool { return c.Entry == nil }
+// IsStepOrJump reports whether the change only moves the run to the point At, by a step or a jump.
+func (c Change) IsStepOrJump() bool { return c.Entry == nil }

@@ -8,10 +8,11 @@ import (
 	"synod/engine/timeline"
 )
 
-// Shown returns a played script as if its undone and removed steps had never been taken. events are the results
-// of playing it. The remaining branches are numbered again, so a point such as c7 may become b7.
+// Shown returns a copy of a script without its hidden steps, which are those that the user has undone or removed.
+// events are the results of playing the script. The remaining branches are named again, so point c7 may become b7.
 func Shown(played *script.Script, events []script.Event) *script.Script {
-	events = slices.DeleteFunc(slices.Clone(events), func(ev script.Event) bool { return ev.Skipped })
+	wasNotPlayed := func(ev script.Event) bool { return ev.Skipped }
+	events = slices.DeleteFunc(slices.Clone(events), wasNotPlayed)
 
 	var branches Branches
 	for _, ev := range events {
@@ -22,12 +23,16 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 	pathToEnd := end.Line()
 	start := pathToEnd[0]
 
-	w := newKeptWriter(start)
+	w := newScriptWriter(start)
 	w.addVisible(events, &branches)
-	w.moveTo(branches.KeptEnd(end)) // the old end may itself be hidden
+	w.moveTo(branches.VisibleEnd(end)) // the old end may itself be hidden
 
 	s := withEntries(played, w.entries)
+
+	// The header may trim replays to a range of steps. Its numbers refer to the original path, so they become
+	// meaningless if those steps are left out.
 	clearTrimIfHidden(&s.Head, pathToEnd, &branches)
+
 	if wasComplete := !played.CutOff(); wasComplete {
 		addEndMarker(s)
 	}
@@ -58,46 +63,51 @@ func addEndMarker(s *script.Script) {
 	}
 }
 
-// addVisible writes the events, except those on hidden branches, the comments that hide or restore a branch, and
-// obsolete comments about delays.
-func (w *keptWriter) addVisible(events []script.Event, branches *Branches) {
+// addVisible copies the events of the visible branches to the new script. That script has no undone or removed steps,
+// so it needs no "undo", "removed" or "kept" comments either. Obsolete lists of delayed messages are dropped too.
+func (w *scriptWriter) addVisible(events []script.Event, branches *Branches) {
 	neededDelays := findNeededDelays(events)
 	for _, ev := range events {
-		isDelayComment := IsPending(*ev.Entry)
-		switch {
-		case isDelayComment && neededDelays[ev.Point] != ev.Entry:
-			// Only the obsolete comment is left out. The moves around it may still be needed.
-		case branches.IsHidden(ev.Point), IsBranchStatus(*ev.Entry):
-			w.skipWithMoves() // the moves to and from a hidden branch are left out too
-		default:
-			w.addWithMoves(ev)
+		listsDelayedMessages := IsPending(*ev.Entry)
+		if listsDelayedMessages && neededDelays[ev.Point] != ev.Entry {
+			continue // the messages were released, or the next step lists them too
+		}
+
+		if branches.IsHidden(ev.Point) || IsBranchStatus(*ev.Entry) {
+			w.omitDetour() // leaves out the jumps to and from the event as well
+		} else {
+			w.keepEvent(ev)
 		}
 	}
 }
 
-// CutForReplay trims a played script to the steps begin to end of a path, as Cut does. Cut drops all other
-// branches, but a lecture that merely skips its setup must not lose its what-if branches. So if the script has
-// what-ifs and its header trims only the beginning, all branches after begin are kept.
+// CutForReplay returns a script that replays the steps begin to end of a path through a played script. The caller
+// takes that range from the header. If the header sets no End, end is the path's last step.
+//
+// Other branches are normally dropped. But a lecture that merely skips its setup must not lose its what-ifs, the
+// branches that try out faults. If the script has what-ifs and no End, all branches after begin are thus kept.
 func CutForReplay(played *script.Script, events []script.Event, path []*timeline.Point, begin, end int) *script.Script {
 	s := Cut(played, events, path, begin, end)
 
 	trimsOnlyBeginning := played.Head.End <= 0
 	if trimsOnlyBeginning && slices.ContainsFunc(played.Entries, isWhatIf) {
-		w := newKeptWriter(path[0])
+		w := newScriptWriter(path[0]) // the setup must still be executed, even though it is not shown
 		w.addSubtree(events, path, begin)
 		w.moveTo(path[end])
 
 		s.Entries = w.entries // only the header from Cut remains
-		addEndMarker(s)
+		addEndMarker(s)       // without its closing comment, a recording looks truncated
 	}
 	return s
 }
 
-// addSubtree writes every event at or below path[begin]. Of the setup, the part of the path before that point, it
-// writes only the steps and the entries that affect the run, and no narration.
-func (w *keptWriter) addSubtree(events []script.Event, path []*timeline.Point, begin int) {
+// addSubtree copies every event at or below path[begin] to the new script. It also copies the setup, the steps that
+// lead to that point, but without their narration. All other branches are left out.
+func (w *scriptWriter) addSubtree(events []script.Event, path []*timeline.Point, begin int) {
 	isInSubtree := map[*timeline.Point]bool{}
 	walkSubtree(path[begin], func(p *timeline.Point) { isInSubtree[p] = true })
+
+	// An "unlock" entry allows a fault in later steps. A comment about a step names its author or starts a what-if.
 	affectsRun := func(e *script.Entry) bool { return e.Kind == script.Unlock || IsAboutStep(*e) }
 
 	for _, ev := range events {
@@ -105,73 +115,79 @@ func (w *keptWriter) addSubtree(events []script.Event, path []*timeline.Point, b
 			continue
 		}
 
-		isSetupStep := ev.Point.On(path) && !w.hasWritten(ev.Point) // the first event at a point is the step to it
+		// Events are in playing order. The first event at a point is thus the step to it, and that step's entries follow
+		// while the new script still ends there.
+		isSetupStep := ev.Point.On(path) && !w.hasWritten(ev.Point)
 		isAtLastWrittenStep := ev.Point == w.at
 		switch {
 		case isInSubtree[ev.Point], isSetupStep:
-			w.addWithMoves(ev) // preceded by any jumps that led to it
+			w.keepEvent(ev)
 		case isAtLastWrittenStep && affectsRun(ev.Entry):
-			w.write(ev) // an entry of the setup; the output is at its point already, so it needs no jumps
+			w.write(ev) // an entry of the setup
 		default:
-			w.skipWithMoves()
+			w.omitDetour() // leaves out the jumps to and from the event as well
 		}
 	}
 }
 
-// keptWriter writes the kept events of a script. Moves among known points may only be the
-// way to a hidden step or back from it, so they wait until something new follows.
-type keptWriter struct {
-	entries        []script.Entry
-	at             *timeline.Point // where the entries end
-	bufferedMoves  []script.Event
-	hasJustSkipped bool // something was skipped since the last entry
+// scriptWriter builds a new script from some of the events of a played one. It generates the jumps between them.
+type scriptWriter struct {
+	entries               []script.Entry
+	at                    *timeline.Point // where the entries end
+	heldRevisits          []script.Event
+	isReturningFromDetour bool // an event was left out since the last entry
 
 	branchOf map[*timeline.Point]int // as the entries number them
 	tips     []*timeline.Point
 }
 
-// newKeptWriter returns the writer of a new, empty script. So far that has only branch 0, whose tip is start.
-func newKeptWriter(start *timeline.Point) *keptWriter {
-	return &keptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
+// newScriptWriter returns the writer of a new, empty script. So far that has only branch 0, whose tip is start.
+func newScriptWriter(start *timeline.Point) *scriptWriter {
+	return &scriptWriter{at: start, branchOf: map[*timeline.Point]int{start: 0}, tips: []*timeline.Point{start}}
 }
 
 // hasWritten reports whether the script written so far reaches the point p.
-func (w *keptWriter) hasWritten(p *timeline.Point) bool {
+func (w *scriptWriter) hasWritten(p *timeline.Point) bool {
 	_, ok := w.branchOf[p]
 	return ok
 }
 
-// skipWithMoves notes that an event is left out. The buffered moves only led to that event, so they are discarded.
-func (w *keptWriter) skipWithMoves() {
-	w.hasJustSkipped = true
-	w.bufferedMoves = nil
+// omitDetour is called for an event that is left out of the new script. The jumps and repeated steps around that
+// event are then a needless detour. It discards those that led there, and makes keepEvent ignore those that lead
+// back.
+func (w *scriptWriter) omitDetour() {
+	w.isReturningFromDetour = true
+	w.heldRevisits = nil
 }
 
-// addWithMoves copies an event to the new script. A move to a known point, such as "back 3", is only buffered, because
-// it may lead to a branch that is left out. The buffered moves are written once a new step or a note follows them.
-func (w *keptWriter) addWithMoves(ev script.Event) {
+// keepEvent copies an event to the new script.
+//
+// A revisit, which is a jump or a repeated step to a point that is already written, may only lead to an event that is
+// left out. So revisits are held back. The next kept event of any other kind writes them. If the caller leaves an
+// event out instead, omitDetour discards them and sets isReturningFromDetour.
+func (w *scriptWriter) keepEvent(ev script.Event) {
 	if isEndMarker(ev.Entry) {
 		return // the caller ends the script
 	}
 
 	if isRevisit := ev.Entry.Moves() && w.hasWritten(ev.Point); isRevisit {
-		if !w.hasJustSkipped { // the way back from a skipped branch is never needed
-			w.bufferedMoves = append(w.bufferedMoves, ev)
+		if !w.isReturningFromDetour { // the way back from an omitted event is never needed
+			w.heldRevisits = append(w.heldRevisits, ev)
 		}
 		return
 	}
 
-	for _, move := range w.bufferedMoves {
-		w.write(move)
+	for _, revisit := range w.heldRevisits {
+		w.write(revisit)
 	}
 	w.write(ev)
-	w.bufferedMoves = nil
-	w.hasJustSkipped = false
+	w.heldRevisits = nil
+	w.isReturningFromDetour = false
 }
 
 // write appends an event's entry to the new script. Earlier events may have been left out, so it first jumps to
 // the point at which the entry applies.
-func (w *keptWriter) write(ev script.Event) {
+func (w *scriptWriter) write(ev script.Event) {
 	switch e := ev.Entry; {
 	case e.Kind == script.Back:
 		w.writeJump(ev)
@@ -187,7 +203,7 @@ func (w *keptWriter) write(ev script.Event) {
 
 // writeJump appends a "back" entry to the new script. "back 3" is copied if it still leads to the same point.
 // "back b7" is always generated again, because the branches may have new names.
-func (w *keptWriter) writeJump(ev script.Event) {
+func (w *scriptWriter) writeJump(ev script.Event) {
 	targetName, stepsBack := ev.Entry.Text, ev.Entry.N
 	canCopy := targetName == "" && w.at.Up(stepsBack) == ev.Point
 	if canCopy {
@@ -198,14 +214,14 @@ func (w *keptWriter) writeJump(ev script.Event) {
 }
 
 // copyEntry appends an event's entry unchanged to the new script, which then ends at the event's point.
-func (w *keptWriter) copyEntry(ev script.Event) {
+func (w *scriptWriter) copyEntry(ev script.Event) {
 	w.entries = append(w.entries, *ev.Entry)
 	w.at = ev.Point
 }
 
 // assignBranch numbers p's branch as a player of the new script will, so that jumps can name p. A point extends
 // its parent's branch if the parent is the tip, and otherwise starts a new branch.
-func (w *keptWriter) assignBranch(p *timeline.Point) {
+func (w *scriptWriter) assignBranch(p *timeline.Point) {
 	if w.hasWritten(p) {
 		return
 	}
@@ -220,7 +236,7 @@ func (w *keptWriter) assignBranch(p *timeline.Point) {
 }
 
 // moveTo writes a jump such as "back b7" to p, unless the script is there already or does not have that point.
-func (w *keptWriter) moveTo(p *timeline.Point) {
+func (w *scriptWriter) moveTo(p *timeline.Point) {
 	if branch, isKnown := w.branchOf[p]; isKnown && p != w.at {
 		w.entries = append(w.entries, script.Entry{Kind: script.Back, Text: timeline.BranchName(branch) + strconv.Itoa(p.Step)})
 		w.at = p

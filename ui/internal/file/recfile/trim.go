@@ -38,33 +38,37 @@ func Cut(played *script.Script, events []script.Event, path []*timeline.Point, b
 	return s
 }
 
-// entriesOnPath returns the entries that were played on a path up to step end, ordered by step. Before step begin,
-// it keeps only the entries that affect the run.
+// entriesOnPath returns the entries that were played on a path up to step end, ordered by step, for a script without
+// branches. Before step begin, it keeps only the entries that later ones may depend on.
 func entriesOnPath(events []script.Event, path []*timeline.Point, begin, end int) []script.Entry {
 	byStep := make([][]script.Entry, end+1)
 	for _, ev := range events {
 		e, step := ev.Entry, ev.Point.Step
 		wasPlayed := e != nil && !ev.Skipped
 		isInRange := ev.Point.On(path) && step <= end
-		if !wasPlayed || !isInRange || isStructural(e) {
+		if !wasPlayed || !isInRange || isJumpStatusOrEndMarker(e) {
 			continue
 		}
 
+		// A step is played before any other entry at its point. If the point has entries already, the script has thus gone
+		// back and is taking the same step again.
 		isStep := e.Kind == script.Choose
 		if isStep && byStep[step] != nil {
-			continue // the script has gone back and taken the same step again
+			continue
 		}
 
-		affectsRun := isStep || e.Kind == script.Mark || e.Kind == script.Unlock
-		if affectsRun || step >= begin {
+		// A mark defines a name for a point, and "unlock" allows a fault in later steps.
+		mayBeNeededLater := isStep || e.Kind == script.Mark || e.Kind == script.Unlock
+		if mayBeNeededLater || step >= begin {
 			byStep[step] = append(byStep[step], *e)
 		}
 	}
 	return slices.Concat(byStep...)
 }
 
-// isStructural reports whether e only describes the shape of a recording: a jump, a branch's status, or the end.
-func isStructural(e *script.Entry) bool {
+// isJumpStatusOrEndMarker reports whether e only describes the shape of a recording: a jump, a branch's status, or the
+// end.
+func isJumpStatusOrEndMarker(e *script.Entry) bool {
 	return e.Kind == script.Back || IsBranchStatus(*e) || isEndMarker(e)
 }
 
