@@ -45,6 +45,10 @@ type Frame struct {
 	Expand   func(text string) string // replaces each {action} with its key
 }
 
+// IsSummarySlide reports whether two runs are drawn on the slide that sums up a demonstration. Only that slide
+// supplies names for the runs.
+func (f *Frame) IsSummarySlide() bool { return f.RunNames != nil }
+
 // DrawPane draws a titled frame, marked if it has the focus, and calls draw for its inside. It
 // skips a rectangle that is too low for any content.
 func (f *Frame) DrawPane(r canvas.Rect, title string, focused bool, draw func(*canvas.Canvas, *pane.View)) {

@@ -19,11 +19,20 @@ const maxMeasuredEntries = 400
 
 // Network returns the measurements of the run's network view.
 func (r *Run) Network() *network.Network {
-	if r.network == nil {
-		states, taken := r.playScript()
-		r.network, r.taken = network.New(states...), taken
-	}
+	r.ensureScriptScanned()
 	return r.network
+}
+
+// ensureScriptScanned plays a copy of the script in advance, unless that has been done. It records the script's
+// choices, and sizes the network picture to fit the states that the script reaches.
+func (r *Run) ensureScriptScanned() {
+	if r.network != nil {
+		return
+	}
+
+	states, choices := r.playScript()
+	r.network = network.New(states...)
+	r.scriptedChoices = choices
 }
 
 // MessageLabel returns the label of a message at the cursor, and reports whether it is routine.
@@ -75,7 +84,7 @@ func (r *Run) MeasureBeside(second *run.Second) *network.Network {
 
 // isNeverTaken reports whether the script neither delivers nor drops a message.
 func (r *Run) isNeverTaken(m *engine.Message) bool {
-	return !r.taken[m.Choice(engine.DeliverMsg)] && !r.taken[m.Choice(engine.DropMsg)]
+	return !r.scriptedChoices[m.Choice(engine.DeliverMsg)] && !r.scriptedChoices[m.Choice(engine.DropMsg)]
 }
 
 // NetworkView returns the input for drawing the network of the run in v. It leaves out anything that the user
@@ -103,21 +112,26 @@ func (r *Run) NetworkView(v *pane.View) *network.View {
 	return view
 }
 
-// newNetworkView returns a network view of v's step, with the user's drawing options and no marks on messages.
-func (r *Run) newNetworkView(v *pane.View) *network.View {
+// newNetworkView returns the input for drawing the network at the step in shown, without marks on messages. When
+// two runs are compared, r is always the first of them, while shown may belong to either.
+func (r *Run) newNetworkView(shown *pane.View) *network.View {
+	hasOpenQuestion := shown.Question() != nil
 	view := &network.View{
-		View:      scene.View{Covers: hidesOutcome(v), Asks: v.Question() != nil},
-		At:        v.Point,
-		Remaining: r.Gliding, // the fraction of the step's animation that is left
-		Box:       r.env.BoxLinks,
+		View:      scene.View{Covers: hidesOutcome(shown), Asks: hasOpenQuestion}, // so that the picture gives no answer away
+		At:        shown.Point,
+		Remaining: r.Gliding,      // the fraction of the step's animation that is left
+		Box:       r.env.BoxLinks, // draw links with box characters instead of braille
 		ASCII:     r.env.ASCII,
 	}
-	if comparison := v.Apart; comparison != nil {
-		view.Beside = comparison.Beside // the other run's state
+
+	// In a comparison, the picture needs the other run's state to highlight the values that differ.
+	if comparison := shown.Apart; comparison != nil {
+		view.Beside = comparison.Beside
 	}
 
 	// The animation belongs to the first run. The second run shares it only if both took the same step.
-	if isSecondOfComparison(v) && v.Point.Choice != r.View.Point.Choice {
+	firstRunStep := r.View.Point
+	if isSecondOfComparison(shown) && shown.Point.Choice != firstRunStep.Choice {
 		view.Remaining = noAnimation
 	}
 	return view
@@ -187,12 +201,14 @@ func (r *Run) markMessages(view *network.View, v *pane.View) {
 
 // showsScriptedChoice reports whether v shows a step that the script has chosen, and not the user or the scheduler.
 func (r *Run) showsScriptedChoice(v *pane.View) bool {
-	if v.Detour || r.Timed() || v.Point == nil {
+	hasUserLeftScript := v.Detour
+	isDrivenByScheduler := r.Timed() // in simulated time, the scheduler picks the steps
+	if hasUserLeftScript || isDrivenByScheduler || v.Point == nil {
 		return false
 	}
 
-	r.Network() // the first call fills r.taken with the script's choices
-	return r.taken[v.Point.Choice]
+	r.ensureScriptScanned()
+	return r.scriptedChoices[v.Point.Choice]
 }
 
 // addSimulatedTime gives the view the scheduler's state. With motion off, messages rest halfway along their links.

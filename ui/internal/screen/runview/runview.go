@@ -84,11 +84,11 @@ type Run struct {
 	Demonstration *playbook.Demonstration // what the script plays out, or nil
 	SummaryAt     *timeline.Point         // the cursor, while a clicker shows the summary of any other script there
 
-	env       *Env
-	network   *network.Network
-	histories []*history.Picture     // the latest ones
-	taken     map[engine.Choice]bool // the choices of the script; set with network
-	previewed engine.Choice          // the selected choice, with suggested arguments if it needs any
+	env             *Env
+	network         *network.Network
+	histories       []*history.Picture     // the latest ones
+	scriptedChoices map[engine.Choice]bool // set by ensureScriptScanned
+	previewed       engine.Choice          // the selected choice, with suggested arguments if it needs any
 
 	turn  int // the Session.Turn that View reflects
 	panel cachedPanel
@@ -360,12 +360,18 @@ func (r *Run) MoveChoice(by int) {
 // in an idle cluster, where a highlight would wrongly suggest that the step is about to happen.
 func (r *Run) HidesSelection() bool { return r.LacksNextStep() }
 
-// LacksNextStep reports whether a run that advances by itself has no step due, and the user has not picked one.
+// LacksNextStep reports whether a run that advances by itself has no step due, as in an idle cluster. It returns
+// false while the user is choosing a step by hand.
 func (r *Run) LacksNextStep() bool {
-	runsByItself := r.Timed() || r.IsInWhatIf()
-	isMerelySelected := r.View.IsSelection // stepping forward would not take the selected step
-	isPickedByUser := r.Browsing
-	return runsByItself && isMerelySelected && !isPickedByUser
+	advancesByItself := r.Timed() || r.IsInWhatIf()
+	isUserChoosing := r.Browsing
+	if !advancesByItself || isUserChoosing {
+		return false
+	}
+
+	// A step that is due gets selected automatically. So if the selected step is not due, no step is.
+	isSelectedStepDue := !r.View.IsSelection
+	return !isSelectedStepDue
 }
 
 // IsInWhatIf reports whether the cursor is in a what-if: the user has injected a fault into a script, and the rest

@@ -16,6 +16,9 @@ func (r *Run) HasOpenQuestion() bool { return r.Asks() }
 // HasDeferredQuestion reports whether a question at the cursor will be asked once the user has seen the step's outcome.
 func (r *Run) HasDeferredQuestion() bool { return r.AsksLater() }
 
+// RevealCorrectAnswer shows the answer to the open question, and reports whether there was one to show.
+func (r *Run) RevealCorrectAnswer() bool { return r.Tell() }
+
 // HasCheckerQuery reports whether the user has asked the model checker something.
 func (r *Run) HasCheckerQuery() bool { return r.Asked != nil }
 
