@@ -121,7 +121,7 @@ func (c *Comparison) ArrangePresenter(f *runview.Frame, rows int) {
 // DrawPresenter draws only the two runs.
 func (c *Comparison) DrawPresenter(f *runview.Frame) {
 	c.updateView()
-	c.drawRuns(f, f.Layout.Main)
+	c.drawRuns(f)
 }
 
 // ArrangePanes places the two runs and, in a large window, the timeline and the choices of the first.
@@ -138,13 +138,13 @@ func (c *Comparison) ArrangePanes(f *runview.Frame) {
 	l.Main = canvas.Rect{Y: 1, W: f.W, H: rows}
 }
 
-// DrawPanes draws what ArrangePanes has placed.
+// DrawPanes draws the two runs, and the first run's next steps and timeline if ArrangePanes has made room for them.
 func (c *Comparison) DrawPanes(f *runview.Frame) {
 	c.updateView()
 	l, v := f.Layout, f.View
 	f.DrawPane(l.Choices, pane.NextTitle(v)+" in this run", v.Focus == pane.OnNext, pane.Next)
 	f.DrawPane(l.Timeline, "Timeline", v.Focus == pane.OnTimeline, pane.Timeline)
-	c.drawRuns(f, l.Main)
+	c.drawRuns(f)
 }
 
 // A network needs about minRunWidth columns for its labels, which matters more than its height. Only
@@ -154,23 +154,25 @@ const (
 	minStackedHeight            = 20
 )
 
-// drawRuns draws the comparison in r. Usually that is a title, a text and a picture for each run. Zooming
-// replaces them with a list of all differences, unless a question is open.
-func (c *Comparison) drawRuns(f *runview.Frame, r canvas.Rect) {
+// drawRuns draws the two compared runs in the main area of the screen. Usually each run gets a title, a text and a
+// picture of its state at the cursor. Zooming replaces them with a list of all differences, unless a question is open.
+func (c *Comparison) drawRuns(f *runview.Frame) {
+	area := f.Layout.Main
 	c.secondPicture = canvas.Rect{} // for mouse clicks; set again if that picture is drawn
 	if f.Zoomed && c.view.Question == nil {
-		c.drawAllDifferences(f, r)
+		c.drawAllDifferences(f, area)
 		return
 	}
 
-	isSummarySlide := f.RunNames != nil
-	switch kind := c.choosePictures(f, r); {
-	case isSummarySlide && kind == histories:
-		c.drawNamedRuns(f, r)
-	case c.drawsOutcome(f, kind):
+	switch kind := c.choosePictures(f, area); {
+	case f.IsSummarySlide() && kind == histories:
+		// The slide's own text explains the difference, so the history charts need only titles.
+		c.drawTitledHistories(f, area)
+	case c.shouldDrawOutcome(f, kind):
+		// The steps have run out while a request is still pending, so show how both runs would end.
 		c.currentOutcome().DrawPanes(f)
 	default:
-		c.drawRunsAtCursor(f, r, kind)
+		c.drawRunsAtCursor(f, area, kind)
 	}
 }
 
@@ -295,26 +297,35 @@ func fitsSideBySide(kind pictureKind, r canvas.Rect) bool {
 	return true
 }
 
-// drawsOutcome reports whether to draw how both runs end, instead of their states at the cursor. The endings
-// are drawn as histories, so they are not shown if the user has switched from the histories to another picture.
-func (c *Comparison) drawsOutcome(f *runview.Frame, kind pictureKind) bool {
-	isOutcomeDue := c.showsOutcome()
-	isSummarySlide := f.RunNames != nil
-	if !isOutcomeDue || isSummarySlide {
+// shouldDrawOutcome reports whether to draw the outcome page, which shows how both runs would end, in place of
+// their pictures at the cursor. kind is the kind of picture that the page would replace.
+func (c *Comparison) shouldDrawOutcome(f *runview.Frame, kind pictureKind) bool {
+	if !c.hasReachedOutcome() {
+		return false
+	}
+	if f.IsSummarySlide() { // the slide has a conclusion of its own
 		return false
 	}
 
-	hasSwitchedPicture := kind != histories && c.HasHistories()
-	return !hasSwitchedPicture
+	// History charts are the default picture for runs that have them. Any other kind is then the user's explicit
+	// choice, which the page must not override.
+	hasUserChosenPicture := kind != histories && c.HasHistories()
+	return !hasUserChosenPicture
 }
 
-// drawNamedRuns draws the two histories side by side, with nothing but their names.
-func (c *Comparison) drawNamedRuns(f *runview.Frame, r canvas.Rect) {
-	w := r.W/2 - 1
-	for i := range f.RunNames {
-		title := canvas.Rect{X: r.X + i*(r.W-w), Y: r.Y, W: w, H: 1}
-		c.secondPicture = canvas.Rect{X: title.X, Y: r.Y + 1, W: w, H: r.H - 1}
-		c.drawRun(f, i, histories, title, c.secondPicture)
+// drawTitledHistories draws the history charts of both runs side by side in r, each under its run's name.
+func (c *Comparison) drawTitledHistories(f *runview.Frame, r canvas.Rect) {
+	const gap, titleRows = 2, 1
+	width := r.W/2 - gap/2
+	leftEdges := [2]int{r.X, r.X + r.W - width}
+
+	for i, x := range leftEdges {
+		title := canvas.Rect{X: x, Y: r.Y, W: width, H: titleRows}
+		chart := canvas.Rect{X: x, Y: r.Y + titleRows, W: width, H: r.H - titleRows}
+		c.drawRun(f, i, histories, title, chart)
+		if i == 1 {
+			c.secondPicture = chart // for mouse clicks
+		}
 	}
 }
 

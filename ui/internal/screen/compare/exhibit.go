@@ -29,7 +29,7 @@ func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	c.updateView()
 	pictureType := c.choosePictures(f, f.Layout.Main)
-	if c.drawsOutcome(f, pictureType) {
+	if c.shouldDrawOutcome(f, pictureType) {
 		return c.currentOutcome().Exhibit(f)
 	}
 
@@ -39,7 +39,7 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	const runCount = 2
 	for i := range runCount {
 		panel := c.describeRun(f, i, pictureType)
-		if isSummarySlide := f.RunNames != nil; isSummarySlide {
+		if f.IsSummarySlide() {
 			panel.Title = f.RunNames[i]
 		} else {
 			panel.Title = c.view.SideTitle(i)

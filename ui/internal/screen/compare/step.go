@@ -27,11 +27,11 @@ const (
 
 // pause is how far the comparison has come while the first run is at one point.
 type pause struct {
-	at        *timeline.Point
-	lag       int      // the steps that the second run has yet to take
-	narrating bool     // the narration of a moment is shown, before the runs are compared
-	playsOn   bool     // the user has stepped on to the outcome
-	outcome   *Outcome // nil until it is needed
+	at                *timeline.Point
+	lag               int      // the steps that the second run has yet to take
+	narrating         bool     // the narration of a moment is shown, before the runs are compared
+	hasSteppedPastEnd bool     // the user has stepped on to the outcome
+	outcome           *Outcome // nil until it is needed
 }
 
 // currentPause returns the pause at the first run's cursor.
@@ -192,28 +192,57 @@ func (c *Comparison) stepSecondAlone(by int) bool {
 	return true
 }
 
-// lacksOutcome reports whether the first run has no further step, while a request is still open in a
-// second run that repeats its steps under other settings.
-func (c *Comparison) lacksOutcome() bool {
-	r, right := c.host.Run(), c.view.Beat.Right.State()
-	isRepeated := c.second.Run == nil && c.validAt == nil && c.pinned == nil && right.Protocol().Name == r.View.World.Protocol().Name
-	isAtEnd := !r.Running && !r.AtScript() && r.Time.Next() == nil && c.view.Question == nil && !r.IsCovered() && r.Concluded() == nil
-	return isRepeated && isAtEnd && len(right.History().AllPending()) > 0
+// endsWithPendingRequest reports whether the comparison has run out of steps while a client of the second run still
+// waits for a response. That can happen when the second run repeats the first one's steps under other settings:
+// with a larger quorum, for example, it needs more replies than the first run has delivered.
+func (c *Comparison) endsWithPendingRequest() bool {
+	first := c.host.Run()
+	secondState := c.view.Beat.Right.State()
+
+	hasOwnSteps := c.second.Run != nil
+	isFromModelChecker := c.validAt != nil
+	isFromPresenter := c.pinned != nil
+	if hasOwnSteps || isFromModelChecker || isFromPresenter {
+		return false
+	}
+	if secondState.Protocol().Name != first.View.World.Protocol().Name {
+		return false
+	}
+
+	if hasNextStep := first.Running || first.AtScript() || first.Time.Next() != nil; hasNextStep {
+		return false
+	}
+
+	// An open question, a step that the presenter has covered, or a demonstration's conclusion is still to be shown.
+	if c.view.Question != nil || first.IsCovered() || first.Concluded() != nil {
+		return false
+	}
+	return len(secondState.History().AllPending()) > 0
 }
 
-// showsOutcome reports whether both runs are shown played out. That waits for another step forward
-// where it would hide the script's text, and where it covers only the beginning of a long run.
-func (c *Comparison) showsOutcome() bool {
+// hasReachedOutcome reports whether the user has arrived at the outcome page. That page follows the last step of a
+// comparison that ends with a pending request, and shows how both runs would end.
+func (c *Comparison) hasReachedOutcome() bool {
+	if !c.endsWithPendingRequest() {
+		return false
+	}
+	if c.currentPause().hasSteppedPastEnd {
+		return true
+	}
+
+	// The page opens by itself, unless it would hide the script's notes or cover only the beginning of a long run.
 	r := c.host.Run()
-	hasText := slices.ContainsFunc(r.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate })
-	return c.lacksOutcome() && (c.currentPause().playsOn || (!hasText && r.Time.Cursor().Step <= whatif.MaxRequestSteps))
+	hasNotes := slices.ContainsFunc(r.Script.Entries, func(e script.Entry) bool { return e.Kind == script.Narrate })
+	coversWholeRun := r.Time.Cursor().Step <= whatif.MaxRequestSteps
+	return !hasNotes && coversWholeRun
 }
 
-// stepToOutcome moves between the last step and the outcome, and reports whether it did.
+// stepToOutcome tries to move from the last step to the page that shows how both runs would end, or back from that
+// page if by is negative. It reports whether the page has opened or closed as a result.
 func (c *Comparison) stepToOutcome(by int) bool {
-	was := c.showsOutcome()
-	c.currentPause().playsOn = by > 0
-	return c.showsOutcome() != was
+	wasOpen := c.hasReachedOutcome()
+	c.currentPause().hasSteppedPastEnd = by > 0
+	return c.hasReachedOutcome() != wasOpen
 }
 
 // currentOutcome returns both runs played out from the first one's cursor.
