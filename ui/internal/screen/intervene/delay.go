@@ -27,7 +27,7 @@ func (s Situation) DelayOrRelease() Action {
 	if i := slices.IndexFunc(listed, s.Run.Delayed().Has); i >= 0 && !s.Run.Browsing {
 		picker.Cursor = i
 	}
-	return s.completePicker("delay", picker)
+	return s.withConfirmKeyAndPreview("delay", picker)
 }
 
 // listDelayCandidates returns the messages that can be delayed or released, and reports whether any is delayed

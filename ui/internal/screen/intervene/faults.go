@@ -13,9 +13,13 @@ import (
 // This file has the keys that inject faults. One acts at once only on a node or a link that the user has
 // selected. Otherwise it opens a picker, and a running cluster waits until that closes.
 
-// completePicker lets the key that opened a picker also confirm it, and adds a preview of what the selected
-// option would do. There is no preview in a node's local view, or while the presenter hides outcomes.
-func (s Situation) completePicker(action string, p *Picker) *Picker {
+// The values for the second argument of pickableHosts.
+const withClients, withoutClients = true, false
+
+// withConfirmKeyAndPreview modifies and returns p, the picker that the key of the named action opens. Pressing that
+// key again now confirms the selected option, and the picker previews the option's effect. There is no preview in a
+// node's local view, or while the presenter hides outcomes.
+func (s Situation) withConfirmKeyAndPreview(action string, p *Picker) *Picker {
 	p.ConfirmKey = s.firstKey(action)
 	if w := s.Run.View.World; !s.InFog && !s.Run.IsCovered() {
 		p.Preview = func() string {
@@ -35,27 +39,28 @@ func (s Situation) CrashOrRestart() Action {
 	if s.NodeCursor {
 		return offerToggle(w, w.System().HostOf(s.Run.View.Node)).Action
 	}
-	hosts := pickableHosts(w.System(), false)
+	hosts := pickableHosts(w.System(), withoutClients)
 	if len(hosts) == 0 {
 		return onlyClients
 	}
-	return s.completePicker("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
+	return s.withConfirmKeyAndPreview("crash/restart", pickHost(w, "Crash or restart which node?", hosts, offerToggle))
 }
 
-// LoseDisk returns a picker that asks for a node to crash with the loss of its stored state.
+// LoseDisk returns a picker that asks for a node to crash with the loss of its stored state. It returns a refusal if
+// no node has such state to lose.
 func (s Situation) LoseDisk() Action {
-	const withClients = false
 	w := s.Run.View.World
-
-	// Losses lists the things that a crash can destroy. The first is always the host's memory.
-	hasNoDisk := func(h engine.HostID) bool { return len(w.System().Losses(h)) <= 1 }
-	hosts := slices.DeleteFunc(pickableHosts(w.System(), withClients), hasNoDisk)
+	hasNoDisk := func(h engine.HostID) bool { return len(offerDiskLosses(w, h)) == 0 }
+	hosts := slices.DeleteFunc(pickableHosts(w.System(), withoutClients), hasNoDisk)
 	if len(hosts) == 0 {
 		return noDisks
 	}
 
-	offerFirst := func(w *engine.World, h engine.HostID) Offer { return offerDiskLosses(w, h)[0] }
-	return s.completePicker("lose disk", pickHost(w, "Crash which node, and lose its disk?", hosts, offerFirst))
+	// A host may have several kinds of stored state, but the picker has only one option per host. The node's
+	// context menu offers the other kinds.
+	offerFirstKind := func(w *engine.World, h engine.HostID) Offer { return offerDiskLosses(w, h)[0] }
+	picker := pickHost(w, "Crash which node, and lose its disk?", hosts, offerFirstKind)
+	return s.withConfirmKeyAndPreview("lose disk", picker)
 }
 
 // selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
@@ -85,7 +90,8 @@ func (s Situation) askForMessageFault(fault engine.Verb, question string) Action
 	return s.askForMessage(fault.String(), question, func(c engine.Choice) Offer { return offerMessageFault(s.Run.View.World, c, fault) })
 }
 
-// askForMessage opens a picker of the messages in flight, with its cursor on the selected one.
+// askForMessage returns a picker of the messages in flight, or a refusal if the user can see none. action names the
+// key binding that opens the picker, such as "drop". offerFor returns the effect of picking a message.
 func (s Situation) askForMessage(action, question string, offerFor func(engine.Choice) Offer) Action {
 	if s.InFog {
 		return HiddenByFog
@@ -96,7 +102,7 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 	}
 
 	picker, _ := s.newMessagePicker(question, messages, offerFor)
-	return s.completePicker(action, picker)
+	return s.withConfirmKeyAndPreview(action, picker)
 }
 
 // newMessagePicker returns a picker of one or more messages, and the messages in the picker's order. The cursor
@@ -138,29 +144,34 @@ func (s Situation) DescribeMessage(c engine.Choice) string {
 	return hostName(w, w.System().HostOf(c.From)) + "'s " + label + " to " + hostName(w, w.System().HostOf(c.To))
 }
 
-// Partition asks for one side of a partition. A lesson allows only single cuts, so there it cuts or
-// heals the link of a message.
+// Partition returns a picker that asks for one side of a network partition. A lesson allows only single links to be
+// cut, so there it cuts or heals the link of a message instead, and asks for the message if none is selected.
 func (s Situation) Partition() Action {
-	w := s.Run.View.World
-	var message engine.Choice
-	if s.Run.Browsing {
-		message = s.selectedMessage()
-	}
-	switch {
-	case s.InFog:
+	const action = "cut/heal"
+	if s.InFog { // a node's local view
 		return HiddenByFog
-	case !s.Run.RestrictsFaults():
-		return s.completePicker("cut/heal", pickPartition(w, s.firstKey("cut/heal"), message))
-	case message.Verb == engine.DeliverMsg:
-		return offerLinkOf(w, message).Action
 	}
-	return s.askForMessage("cut/heal", "Cut or heal the link of which message?", func(c engine.Choice) Offer { return offerLinkOf(w, c) })
+
+	w := s.Run.View.World
+	var selected engine.Choice // stays zero unless the user has selected a message by hand
+	if s.Run.Browsing {
+		selected = s.selectedMessage()
+	}
+	if !s.Run.RestrictsFaults() {
+		return s.withConfirmKeyAndPreview(action, pickPartition(w, s.firstKey(action), selected))
+	}
+
+	offerCutOrHeal := func(message engine.Choice) Offer { return offerLinkOf(w, message) }
+	if hasSelection := selected.Verb == engine.DeliverMsg; hasSelection {
+		return offerCutOrHeal(selected).Action
+	}
+	return s.askForMessage(action, "Cut or heal the link of which message?", offerCutOrHeal)
 }
 
 // Isolate asks for a node to cut off from all others.
 func (s Situation) Isolate() Action {
 	w := s.Run.View.World
-	return s.completePicker("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), true), offerIsolation))
+	return s.withConfirmKeyAndPreview("isolate", pickHost(w, "Isolate which node?", pickableHosts(w.System(), withClients), offerIsolation))
 }
 
 // Heal heals all links.
@@ -171,11 +182,12 @@ func (s Situation) Heal() Action {
 	return Step{Verb: engine.HealLink}
 }
 
-// TimeOut asks for a node whose timer is to fire at once.
+// TimeOut returns a picker that asks for a node whose timer is to fire at once. The cursor starts on the first node
+// that is waiting for a timeout.
 func (s Situation) TimeOut() Action {
 	w := s.Run.View.World
-	hosts := pickableHosts(w.System(), true)
+	hosts := pickableHosts(w.System(), withClients)
 	p := pickHost(w, "Time out which node?", hosts, offerTimeout)
 	p.Cursor = max(0, slices.IndexFunc(hosts, func(h engine.HostID) bool { return len(listTimeouts(w, h)) > 0 }))
-	return s.completePicker("time out", p)
+	return s.withConfirmKeyAndPreview("time out", p)
 }

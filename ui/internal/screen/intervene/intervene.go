@@ -53,11 +53,11 @@ const (
 	// HiddenByFog is the refusal of anything that needs the messages in flight, in a local view.
 	HiddenByFog Refusal = "The local view hides the choices: {forward} continues, {fog} leaves it."
 
-	nothingInFlight Refusal = "No message is in flight."
-	nothingCut      Refusal = "No link is cut."
-	alreadyCut      Refusal = "Its link is already cut."
-	onlyOneSide     Refusal = "A partition needs nodes on both sides."
-	onlyClients     Refusal = "There are only clients here, and they do not crash."
-	noDisks         Refusal = "No node of this protocol can lose its disk."
-	noRequests      Refusal = "No client can send a request now."
+	nothingInFlight   Refusal = "No message is in flight."
+	nothingCut        Refusal = "No link is cut."
+	refusalAlreadyCut Refusal = "Its link is already cut."
+	onlyOneSide       Refusal = "A partition needs nodes on both sides."
+	onlyClients       Refusal = "There are only clients here, and they do not crash."
+	noDisks           Refusal = "No node of this protocol can lose its disk."
+	noRequests        Refusal = "No client can send a request now."
 )

@@ -92,8 +92,8 @@ func needsCutToDrop(w *engine.World, message engine.Choice) bool {
 	return w.System().Config().Network == engine.Fifo && w.Legal(drop) != nil
 }
 
-// offerMessageFault offers to drop or duplicate a message. A FIFO link loses messages only by breaking, so
-// there it offers to cut the link.
+// offerMessageFault returns the picker's option to drop or duplicate a message. A FIFO link loses messages only by
+// breaking, so there the option cuts the message's link.
 func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
 	message.Verb = fault
 	if fault == engine.DupMsg {
@@ -103,11 +103,13 @@ func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb
 		return Offer{Text: "drop it", Action: Step(message)}
 	}
 
-	cutOrHeal := offerLinkOf(w, message)
-	if isAlreadyCut := cutOrHeal.choice().Verb == engine.HealLink; isAlreadyCut {
-		return Offer{Text: "cut its link", Action: alreadyCut}
+	sender := w.System().HostOf(message.From)
+	receiver := w.System().HostOf(message.To)
+	if w.Cut(sender, receiver) || w.Cut(receiver, sender) {
+		// The picker needs an option for every message. Choosing this one only tells the user why it is impossible.
+		return Offer{Text: "cut its link", Action: refusalAlreadyCut}
 	}
-	return cutOrHeal
+	return offerLink(w, sender, receiver) // cuts the link, which is intact
 }
 
 func offerLinkOf(w *engine.World, message engine.Choice) Offer {
