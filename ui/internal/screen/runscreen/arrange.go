@@ -81,24 +81,25 @@ func (p *plan) measurePopup(in *situation, nextStepRows int) popupArea {
 type textArea struct {
 	pane            *paneKind // nil if the area stays blank
 	rows            int       // the height of the area
-	minRows         int       // the text is cut off in fewer rows
+	neededRows      int       // the text is cut off in fewer rows
 	pages           int       // 0 unless the text is narration that can be divided into pages
 	mustStayVisible bool      // a status message must not hide the text
 }
 
-// makeRoomForPopup returns the text area adjusted to a picker or a status message that may cover its last rows.
+// makeRoomForPopup returns the text area adjusted to a picker or a status message that covers its last rows. The text
+// is never cut off: it either fits above the popup or is hidden. Any rows that the area gains come from the picture.
 func (t textArea) makeRoomForPopup(popup popupArea) textArea {
 	if popup.coveredTextRows == 0 {
 		return t
 	}
 
-	blank := textArea{rows: max(t.rows, popup.coveredTextRows)}
-	if popup.isPicker { // the user picks from the picture, so the text must not take rows from it
-		return blank
+	// Without text, the area keeps its height, and grows only if the popup alone needs more.
+	withoutText := textArea{rows: max(t.rows, popup.coveredTextRows)}
+	if popup.isPicker { // the user picks from the picture, which matters more than the text
+		return withoutText
 	}
 
-	// Above a status message, the text is shown in full or not at all.
-	rowsForBoth := t.minRows + popup.coveredTextRows
+	rowsForBoth := t.neededRows + popup.coveredTextRows
 	switch {
 	case rowsForBoth <= t.rows:
 		return t
@@ -106,7 +107,7 @@ func (t textArea) makeRoomForPopup(popup popupArea) textArea {
 		t.rows = rowsForBoth
 		return t
 	}
-	return blank
+	return withoutText
 }
 
 // chooseText decides which text goes below the timeline, and measures it at width w. In order of priority, it is
@@ -114,30 +115,35 @@ func (t textArea) makeRoomForPopup(popup popupArea) textArea {
 func (p *plan) chooseText(in *situation, w int) textArea {
 	r, v := in.run, &p.view
 	usualRows := in.usualTextRows(w)
-	isChoosingStep := r.Browsing && !r.Running && !r.HasOpenQuestion()
+	isPaused := !r.Running
+	isChoosingStep := r.Browsing && isPaused && !r.HasOpenQuestion()
+	showsOnlyKeyMoment := v.Running // set while steps pass too fast to be narrated
 
 	var text textArea
 	switch {
-	case p.local:
-		text.pane = localTextPane
-		text.minRows = pane.SeenHeight(p.visibleView(r), w)
+	case p.showsLocalView():
+		rows := pane.SeenHeight(p.visibleView(r), w) // of the step as the node has seen it
+		text = textArea{pane: localTextPane, neededRows: rows}
 	case p.showsCheckerAnswer(r):
-		text.pane = answerPane
-		text.minRows, _ = pane.SelectionHeight(withoutWatches(*v), w)
-		text.mustStayVisible = true
+		text = textArea{pane: answerPane, neededRows: measureCheckerAnswer(v, w), mustStayVisible: true}
 	case isChoosingStep && p.mainView != detailsView: // the details view shows the selected step itself
-		text.pane = selectionPane
-		text.minRows, _ = pane.SelectionHeight(onlyChoice(*v), w)
-	case v.Running: // the narration is reduced to a caption
-		text.pane = narrationPane
-		text.minRows = 1
-		text.mustStayVisible = true
+		rows, _ := pane.SelectionHeight(onlyChoice(*v), w)
+		text = textArea{pane: selectionPane, neededRows: rows}
+	case showsOnlyKeyMoment:
+		text = textArea{pane: narrationPane, neededRows: 1, mustStayVisible: true}
 	default:
-		text = paginateNarration(v, w, usualRows, in.canTurnPages() && !r.Running)
+		text = paginateNarration(v, w, usualRows, in.canTurnPages() && isPaused)
 	}
 
-	text.rows = max(usualRows, text.minRows)
+	text.rows = max(usualRows, text.neededRows)
 	return text
+}
+
+// measureCheckerAnswer returns the rows that the model checker's answer needs at width w. The answer is drawn by
+// pane.Selection, which would also draw the watched expressions. Those have their own pane, so they are left out.
+func measureCheckerAnswer(v *pane.View, w int) int {
+	rows, _ := pane.SelectionHeight(withoutWatches(*v), w)
+	return rows
 }
 
 // showsCheckerAnswer reports whether the model checker's answer replaces the narration. The answer is hidden while
@@ -156,7 +162,7 @@ func (p *plan) showsCheckerAnswer(r *runview.Run) bool {
 // canTurnPages reports whether the user can page through a long text. That is not possible in a replay, in a
 // followed lecture, in the editor, or while the run plays for a viewer.
 func (in *situation) canTurnPages() bool {
-	return !in.config.Replay && in.config.Follower == nil && !in.editing && in.viewed == nil
+	return !in.config.Replay && in.config.Follower == nil && !in.editing && in.replayStep == nil
 }
 
 // usualTextRows returns the height that is reserved for text at every step. Where pages cannot be turned, it
@@ -181,13 +187,13 @@ func paginateNarration(v *pane.View, w, pageRows int, canTurnPages bool) textAre
 
 	switch {
 	case pages == 0: // the text cannot be divided, like a question with its answers
-		return textArea{pane: narrationPane, minRows: allRows, mustStayVisible: true}
+		return textArea{pane: narrationPane, neededRows: allRows, mustStayVisible: true}
 	case pages == 1:
-		return textArea{pane: narrationPane, minRows: essentialRows, pages: 1}
+		return textArea{pane: narrationPane, neededRows: essentialRows, pages: 1}
 	case !canTurnPages: // nobody would get to see a second page
-		return textArea{pane: narrationPane, minRows: allRows, pages: 1}
+		return textArea{pane: narrationPane, neededRows: allRows, pages: 1}
 	}
-	return textArea{pane: narrationPane, minRows: pageRows, pages: pages}
+	return textArea{pane: narrationPane, neededRows: pageRows, pages: pages}
 }
 
 // measureLongestNote returns the most rows that a script's text takes at one step.
@@ -208,14 +214,20 @@ func (p *plan) arrangeViews(in *situation, area canvas.Rect) {
 
 	hasSidePane := panes.Side.H > 0
 	hasSeveralPanes := hasSidePane || p.mainView == detailsView // the details consist of several panes
-	p.Layout.Boxed = hasSeveralPanes
+	p.Layout.Boxed = hasSeveralPanes                            // each pane gets a border
 
-	if hasSidePane {
-		focus := p.applyFocus(in.run)
-		p.placeWithSidePane(in, halves, focus)
-	} else {
+	if !hasSidePane {
 		p.placeAlone(area)
+		return
 	}
+
+	focus := pictureView // the view of the main pane
+	if p.isSideViewFocused {
+		// The view that the user has tabbed to has a pane of its own here, so the main pane can keep the network.
+		focus = p.currentView(in.run)
+		p.replacesNetwork = false
+	}
+	p.placeWithSidePane(in, halves, focus)
 }
 
 // fitPanes divides area into panes. It also returns the halves of the side pane, in case two views are to share it.
@@ -246,7 +258,7 @@ type sideHalves struct {
 // or that replaces the picture, gets all of area. Otherwise the panes are sized from the window and may extend below
 // area, so the caller must clip them.
 func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
-	viewReplacesPicture := p.mainView != pictureView && !p.inOwnPane
+	viewReplacesPicture := p.mainView != pictureView && !p.isSideViewFocused
 	if p.zoomed || viewReplacesPicture {
 		return layout.Panes{Main: area}
 	}
@@ -256,17 +268,6 @@ func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
 	usualArea := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
 	withDetails := !in.isExport || p.layoutMode == layout.Study // an export has them only on request
 	return layout.Divide(usualArea, p.offsets, withDetails, in.run.Network().Heights)
-}
-
-// applyFocus returns the view that has the focus in a window with several panes. If that view has its own pane
-// beside the main one, applyFocus also switches the main pane from the grid back to the network.
-func (p *plan) applyFocus(r *runview.Run) *paneKind {
-	if !p.inOwnPane {
-		return pictureView
-	}
-
-	p.grid = false
-	return p.currentView(r)
 }
 
 // placeWithSidePane places the views of a large window: the picture, the details, and a side pane that has

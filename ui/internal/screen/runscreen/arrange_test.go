@@ -38,7 +38,7 @@ func openRun(t *testing.T, config string) *runview.Run {
 func layOutNetwork(r *runview.Run, w, h int) *network.Picture {
 	in := &situation{w: w, h: h, run: r, config: &Config{}}
 	in.showFirstView()
-	p := decide(in)
+	p := planScreen(in)
 	room := p.Main
 	if p.Boxed {
 		room.W, room.H = room.W-4, room.H-2

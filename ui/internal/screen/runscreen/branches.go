@@ -94,18 +94,20 @@ func (s *Screen) promptComparison() tea.Cmd {
 		return s.showContrast()
 	}
 
-	// The user has selected another branch in the tree.
+	// The user has selected another branch in the tree. Compare takes its name as if it had been typed at the prompt.
 	if selected := r.View.Branch; s.isTreeFocused() && selected != r.Time.CurrentBranch() {
-		if err := s.Compare(&catalog.Beside{Words: selected.Name}); err != nil {
+		secondRun := &catalog.Beside{Words: selected.Name}
+		if err := s.Compare(secondRun); err != nil {
 			return s.Notify(err.Error())
 		}
 		return nil
 	}
 
 	// After the user has injected faults, the first press shows the run without them. The second press asks.
+	// That comparison plays both runs to the end, so it would give away the answer to an open question.
 	if !s.showsFaultComparison() && !r.HasOpenQuestion() {
 		if hasFaults := s.tryOpenComparison(); hasFaults {
-			return s.Notify("")
+			return s.clearStatusAndPause()
 		}
 	}
 	return s.promptSecondRun()

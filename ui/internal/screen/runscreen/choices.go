@@ -14,19 +14,19 @@ import (
 
 // viewChoices is how the user has chosen to look at a run. It is a value: its methods change nothing else.
 type viewChoices struct {
-	layoutMode layout.Mode
-	homeLayout layout.Mode  // Network or Study: where the layout key returns to
-	mode       runview.Mode // replaces the frame, unless it is nil
-	mainView   *paneKind
-	inOwnPane  bool // in a large window the current view has the focus in its own pane, beside the network
-	local      bool // only what the selected node can know is shown
-	panel      int  // the protocol panel that panelView shows
-	picture    pictureChoice
-	history    string // which of the protocol's histories is shown; with "", the script or the run chooses
-	diagram    pane.Space
-	zoomed     bool
-	offsets    layout.Offsets
-	hidesNotes bool // the presenter layout leaves the script's narration to the speaker
+	layoutMode        layout.Mode
+	homeLayout        layout.Mode  // Network or Study: where the layout key returns to
+	mode              runview.Mode // replaces the frame, unless it is nil
+	mainView          *paneKind
+	isSideViewFocused bool // in a large window the current view has the focus in its own pane, beside the network
+	local             bool // only what the selected node can know is shown
+	panel             int  // the protocol panel that panelView shows
+	picture           pictureChoice
+	history           string // which of the protocol's histories is shown; with "", the script or the run chooses
+	diagram           pane.Space
+	zoomed            bool
+	offsets           layout.Offsets
+	hidesNotes        bool // the presenter layout leaves the script's narration to the speaker
 }
 
 // pictureChoice is the picture that the user has asked for.
@@ -40,17 +40,21 @@ const (
 
 var pictureTitles = [...]string{picture.Network: "Network", picture.History: "History", picture.StateGrid: "State grid"}
 
-// showView gives the window to a view, and closes any mode.
+// showView gives the window to a view, and closes any comparison or local view of a node.
 func (c *viewChoices) showView(view *paneKind) {
-	c.mainView, c.mode, c.local, c.inOwnPane = view, nil, false, false
+	c.mainView = view
+	c.mode = nil // the comparison
+	c.local = false
+	c.isSideViewFocused = false
 }
 
-// showFirstView shows the view with which the layout opens a run.
+// showFirstView shows the view with which a run opens: the details in the study layout, and otherwise the picture.
 func (c *viewChoices) showFirstView() {
 	c.showView(pictureView)
 	c.zoomed = false
 	if c.layoutMode == layout.Study {
-		c.mainView, c.inOwnPane = detailsView, true
+		c.mainView = detailsView
+		c.isSideViewFocused = true // a large window shows the details beside the picture
 	}
 }
 
@@ -86,28 +90,33 @@ func (c *viewChoices) panelTitle(r *runview.Run) string {
 	return show.Capital(r.View.World.System().Panels()[c.panel].Title)
 }
 
-// cycleViews goes to the next (by = 1) or the previous (by = -1) view. A mode has only the two pictures,
-// and a comparison of outcomes gives way to the run.
+// cycleViews goes to the next (by = 1) or the previous (by = -1) of the network, the history, the sequence diagram and
+// the details. From any other view, it returns to the network.
 func (c *viewChoices) cycleViews(r *runview.Run, by int) {
-	if c.outcome() != nil {
+	if c.showsFaultComparison() { // it has only one view, so close it
 		c.showView(pictureView)
 		return
 	}
-	if c.mode != nil {
+	if c.showsTwoRuns() { // other comparisons have only two pictures to switch between
 		c.setGrid(r, !c.prefersGrid(r))
 		return
 	}
+
 	views := []*paneKind{pictureView, historyView, diagramView, detailsView}
 	if r.Histories() == nil {
-		views = slices.Delete(views, 1, 2)
+		views = []*paneKind{pictureView, diagramView, detailsView}
 	}
 	next := pictureView
 	if i := slices.Index(views, c.currentView(r)); i >= 0 {
 		next = views[(i+by+len(views))%len(views)]
 	}
-	c.mainView, c.inOwnPane = next, next != pictureView
-	c.setGrid(r, next == historyView)
-	if next == historyView {
+	c.mainView = next
+	c.isSideViewFocused = next != pictureView
+
+	// The history is not stored as a main view. It is the picture view, with the network switched off.
+	replacesNetwork := next == historyView
+	c.setGrid(r, replacesNetwork)
+	if replacesNetwork {
 		c.mainView = pictureView
 	}
 }
@@ -126,14 +135,23 @@ func (c *viewChoices) closeView() bool {
 	return true
 }
 
-// focus returns what the keys that select move through: the next steps, the nodes, or the main view.
+// focus returns the list that the up and down keys move through: the possible next steps (OnNext), the nodes
+// (OnCluster), or the rows of the main view (OnLog).
 func (c *viewChoices) focus() pane.Focus {
-	isDiagramRead := c.inOwnPane || c.zoomed || c.diagram.Causes || c.diagram.Clocks || c.diagram.Zoom > 0
-	switch view := c.mainView; {
-	case c.mode != nil:
-	case c.local, view == panelView, view == detailsView && c.zoomed:
+	if c.showsTwoRuns() {
+		return pane.OnNext
+	}
+
+	view := c.mainView
+	isAboutSelectedNode := c.local || view == panelView || (view == detailsView && c.zoomed)
+	if isAboutSelectedNode {
 		return pane.OnCluster
-	case view == logView, view == treeView, view == diagramView && isDiagramRead:
+	}
+
+	// The sequence diagram takes the keys only once the user has focused it, zoomed it or set one of its options.
+	hasDiagramOptions := c.diagram.Causes || c.diagram.Clocks || c.diagram.Zoom > 0
+	isStudyingDiagram := view == diagramView && (c.isSideViewFocused || c.zoomed || hasDiagramOptions)
+	if view == logView || view == treeView || isStudyingDiagram {
 		return pane.OnLog
 	}
 	return pane.OnNext
@@ -198,6 +216,9 @@ func (c *viewChoices) outcome() *compare.Outcome {
 	o, _ := c.mode.(*compare.Outcome)
 	return o
 }
+
+// showsTwoRuns reports whether a comparison of two runs has replaced the usual panes. Every mode is such a comparison.
+func (c *viewChoices) showsTwoRuns() bool { return c.mode != nil }
 
 // showsFaultComparison reports whether the screen compares the outcomes of the run with and without the user's faults.
 func (c *viewChoices) showsFaultComparison() bool { return c.outcome() != nil }

@@ -20,7 +20,7 @@ type clickerState struct {
 	hasPrevious        bool // another entry comes before it
 	isSummaryNext      bool
 	isContrastNext     bool
-	showsSummary       bool // one that a press has opened
+	hasOpenedSummary   bool // by a press of the clicker
 	showsContrast      bool
 }
 
@@ -46,12 +46,13 @@ func (c clickerState) forward() click {
 	return clickEntry
 }
 
-// back returns the click that is to be undone.
+// back returns the forward click that a clicker's back button undoes. Forward clicks open an entry of the playlist,
+// go through its stops, open its summary and add the contrasting run. The latest of those is undone first.
 func (c clickerState) back() click {
 	switch {
 	case c.showsContrast:
 		return clickContrast
-	case c.showsSummary:
+	case c.hasOpenedSummary:
 		return clickSummary
 	case c.isAtStart && c.hasPrevious:
 		return clickEntry
@@ -63,14 +64,18 @@ func (c clickerState) back() click {
 // through a script's steps, then shows a summary slide, and then adds a contrasting run to that slide.
 func (s *Screen) clickerState() clickerState {
 	r := s.run
-	showsTwoRuns := s.mode != nil
-	c := clickerState{
-		hasPrevious:    s.playlist.Index > 0,
-		isSummaryNext:  !showsTwoRuns && r.EndsOnHistory() && !r.ShowsSummary(), // the summary is the history chart
-		isContrastNext: s.hasContrastToShow(),
-		showsSummary:   r.SummaryAt == r.Time.Cursor(),
-		showsContrast:  showsTwoRuns && s.plan.isSummary,
-	}
+	c := clickerState{hasPrevious: s.playlist.Index > 0}
+
+	// The forward button can open the summary slide, which consists of the history chart, and then add the contrast.
+	c.isSummaryNext = !s.showsTwoRuns() && r.EndsOnHistory() && !r.ShowsSummary()
+	c.isContrastNext = s.hasContrastToShow()
+
+	// The back button closes only a slide that the clicker has opened, and SummaryAt records where it did so.
+	// A demonstration's slide appears without a press.
+	c.hasOpenedSummary = r.SummaryAt == r.Time.Cursor()
+
+	// The user can put any run beside this one, but only the author's contrast is laid out as a slide.
+	c.showsContrast = s.showsTwoRuns() && s.plan.isSummary
 
 	if s.isOnPresentedScript() {
 		first, last := r.Extent()
@@ -245,11 +250,12 @@ func (s *Screen) advanceToListedStop(step int) tea.Cmd {
 func (s *Screen) revealPoll() bool {
 	lecture := s.config.Lecture
 	question := s.run.Question()
-	if showsVotes := lecture.Counts()[question] != nil; showsVotes {
-		hasRevealedAnswer := s.run.Tell()
-		return hasRevealedAnswer
+
+	revealedVotes := lecture.Counts() // ShowVotes adds a question's votes to this map
+	if revealedVotes[question] == nil {
+		return lecture.ShowVotes(question)
 	}
-	return lecture.ShowVotes(question)
+	return s.run.RevealCorrectAnswer()
 }
 
 // skipUndoneSteps goes to the first stop of the line on which a recording ends.
@@ -276,7 +282,7 @@ func (s *Screen) retreatToStop() tea.Cmd {
 		return s.Notify(msgFirstScene)
 	case s.clicksByMoments():
 		return s.moveWithinTrim(s.previousMoment)
-	case s.clicksByNotes():
+	case s.clickerSkipsToNotes():
 		return s.retreatToNote()
 	}
 	return s.Back()
@@ -305,20 +311,28 @@ func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
 	return cmd
 }
 
-// advanceInScript handles a clicker's forward button in an ordinary script. It goes through a question at the
-// cursor first, and then on to the next scenario, note or step.
+// advanceInScript handles a clicker's forward button in an ordinary script. It does the first of the following
+// that applies.
 func (s *Screen) advanceInScript() tea.Cmd {
+	// Ask the question at the cursor, or reveal its answer.
 	if advanced := s.advanceQuestion(); advanced {
-		return s.Notify("")
+		return s.clearStatusAndPause()
 	}
+
+	// If the user has left the script, let autoplay choose a step.
 	if result, moved := s.takeDefaultStepOffScript(); moved {
 		return s.Notify(s.describeResult(result))
 	}
 
-	if s.isSceneOver() && s.playlist.Next() != nil {
+	// After the script's end, open the next script of the playlist.
+	isAtEnd := s.isSceneOver()
+	if isAtEnd && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
 	}
-	if s.clicksByNotes() && !s.isAtQuestion() && !s.isSceneOver() {
+
+	// Skip ahead to the author's next note. After a question, even an answered one, take only a single step, so that
+	// the audience sees the step that follows it.
+	if s.clickerSkipsToNotes() && !s.isAtQuestion() && !isAtEnd {
 		return s.advanceToNote()
 	}
 	return s.stepForward(s.describeEndUnlessPresenting)

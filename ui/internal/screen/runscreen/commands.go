@@ -38,34 +38,36 @@ func (c *commands) runCommand(line string) prompt.Result {
 	return c.runScriptLine(line)
 }
 
-// runScriptLine executes a typed line of the script language, such as "crash A1" or "back 3". An expectation that
-// fails stops the rest of a pasted batch of lines, because those lines assume that it holds.
+// runScriptLine executes a typed line of the script language, such as "crash A1" or "back 3". It pauses the cluster if
+// the line has a reply or rewinds the run. The user's first client request also switches the automatic clients off.
 func (c *commands) runScriptLine(line string) prompt.Result {
 	before := c.run.Time.Cursor()
 	status, problem := c.run.Execute(line)
 
-	// A cluster that kept running would replace the reply, or undo the rewind, before the user has seen it.
-	hasRewound := c.run.Time.Cursor().Step < before.Step
-	if problem == "" && (status != "" || hasRewound) {
-		c.Pause()
+	if problem == "" {
+		// A cluster that kept running would replace the reply, or undo the rewind, before the user has seen it.
+		hasRewound := c.run.Time.Cursor().Step < before.Step
+		if status != "" || hasRewound {
+			c.Pause()
+		}
+		if request, ok := parseClientRequest(line, before); ok {
+			status = recordUserRequest(c.run, request, status)
+		}
 	}
 
-	if problem == "" {
-		status = c.stopAutomaticClientsOnRequest(line, before, status)
-	}
+	// An "expect" line that turns out false is still valid input, so Execute does not count it as a problem. But it
+	// must stop a pasted batch of lines, because the later lines assume that it holds.
 	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
 }
 
-// stopAutomaticClientsOnRequest gives the user priority over the automatic clients if the line typed at a point is
-// a client request. It returns the status message, updated to say so. Any other line leaves status unchanged.
-func (c *commands) stopAutomaticClientsOnRequest(line string, at *timeline.Point, status string) string {
+// parseClientRequest parses a line such as "call P1 propose pear", and reports whether it is a client request. The
+// state at the given point supplies the nodes' names.
+func parseClientRequest(line string, at *timeline.Point) (request engine.Choice, ok bool) {
 	typed, err := engine.ParseChoice(line)
 	if err != nil || typed.Verb != engine.CallOp {
-		return status
+		return engine.Choice{}, false
 	}
-
-	request := at.State().Spell(typed) // replaces display names by node IDs
-	return putUserFirst(c.run, request, status)
+	return at.State().Spell(typed), true // Spell replaces display names by node IDs
 }
 
 // isFalseExpectation reports whether a line is a valid expectation that does not hold at a point.

@@ -31,9 +31,20 @@ type frame struct {
 	isExport, isFollower bool
 }
 
-// newFrame returns what a mode needs from the plan. c is nil while the mode is being arranged.
+// newFrame returns the drawing context for run r in a window of w by h cells. c is nil if the caller only arranges
+// or describes the panes.
 func (p *plan) newFrame(c *canvas.Canvas, w, h int, r *runview.Run) *runview.Frame {
-	return &runview.Frame{Canvas: c, W: w, H: h, Layout: &p.Layout, Run: r, View: &p.view, Zoomed: p.zoomed, Grid: p.grid, History: p.history}
+	return &runview.Frame{
+		Canvas:  c,
+		W:       w,
+		H:       h,
+		Layout:  &p.Layout,
+		Run:     r,
+		View:    &p.view,
+		Zoomed:  p.zoomed,
+		Grid:    p.replacesNetwork, // by the state grid or the history chart
+		History: p.history,
+	}
 }
 
 // Draw draws the plan that PrepareFrame has made.
@@ -95,13 +106,18 @@ func (f *frame) draw() {
 	}
 }
 
-// offersNextSteps reports whether the panes mark the possible next steps. They do not if the user only watches,
-// or if a banner has replaced the line that explains the mark.
+// offersNextSteps reports whether the panes mark the possible next steps. They do not if the user only watches, or if
+// other text has replaced the line that describes the next step, because nothing would then explain the mark.
 func (f *frame) offersNextSteps() bool {
 	p := f.plan
-	isOnlyWatching := p.view.ForViewer || p.isSummary || f.isExport
-	showsBanner := p.isStandard() && (f.Run.Running || p.showsChallenge)
-	return !isOnlyWatching && !showsBanner && !p.hidesNext
+	if isOnlyWatching := p.view.ForViewer || p.isSummary || f.isExport; isOnlyWatching {
+		return false
+	}
+
+	// Only the standard layout has that line. A banner replaces it while the cluster runs and during a challenge,
+	// and so does advice on useful keys.
+	bannerHidesNextStep := p.isStandard() && (f.Run.Running || p.showsChallenge)
+	return !bannerHidesNextStep && !p.adviceHidesNextStep
 }
 
 func (f *frame) drawPlaced(p placedPane, v *pane.View) {
@@ -202,9 +218,10 @@ func (f *frame) drawSyncStatus(c *canvas.Canvas, _ *pane.View) {
 	c.Text(f.W-canvas.Width(text)-1, 0, text, canvas.Select.Bold())
 }
 
-// drawAction shows a viewer the fault that the user has just injected, with its key.
+// drawAction shows the viewer of a replay which fault the recorded user has just injected. The step's Action has the
+// key and its description, separated by two spaces. The key is drawn in reverse video.
 func (f *frame) drawAction(c *canvas.Canvas, _ *pane.View) {
-	if step := f.plan.viewed; step != nil && step.Action != "" {
+	if step := f.plan.replayStep; step != nil && step.Action != "" {
 		key, action, _ := strings.Cut(step.Action, "  ")
 		x := c.Text(0, 0, " "+key+" ", canvas.Danger.Bold().Reverse())
 		c.Text(x, 0, " "+action+" ", canvas.Danger.Bold())

@@ -40,17 +40,19 @@ func (s *Screen) Exhibit() *exhibit.Exhibit {
 	return e
 }
 
-// planExportFrame plans the screen as if it were about to be drawn, and returns a frame without a canvas.
+// planExportFrame lays out the screen as if it were about to be drawn, so that an export can describe its contents.
+// It returns the drawing context, which has no canvas.
 func (s *Screen) planExportFrame() *frame {
-	in := s.refreshSituation()
-	p := decide(in)
+	current := s.refreshSituation()
+	p := planScreen(current)
 
-	f := &frame{Frame: p.newFrame(nil, in.w, in.h, s.run), plan: p, isExport: true}
-	f.Expand = s.host.Expand
+	var noCanvas *canvas.Canvas
+	context := p.newFrame(noCanvas, current.w, current.h, s.run)
+	context.Expand = s.host.Expand // replaces a placeholder such as "{zoom}" with the user's key
 	if p.isSummary {
-		f.RunNames = p.slide.runNames
+		context.RunNames = p.slide.runNames // a slide that compares two runs supplies the titles of their pictures
 	}
-	return f
+	return &frame{Frame: context, plan: p, isExport: true}
 }
 
 // describeView returns the main view with the step's text. A mode that replaces them, such as a comparison,
@@ -94,7 +96,7 @@ func (f *frame) describeMainPane(v *pane.View) exhibit.Panel {
 func (f *frame) describePicture(v *pane.View) exhibit.Panel {
 	p := f.plan
 	if p.shows == picture.None { // the window may be too small for a picture, but an export needs one
-		p.shows = picture.Choose(p.grid, v.Point)
+		p.shows = picture.Choose(p.replacesNetwork, v.Point)
 	}
 
 	switch p.shows {

@@ -56,11 +56,11 @@ type textSearch struct {
 
 // scriptSearch looks for text in the part of a script that the run has not played yet.
 type scriptSearch struct {
-	run         *run.Session
-	player      *script.Player // has a timeline of its own, so that a search without a match changes nothing
-	hasCaughtUp bool           // player has reached the run's place in the script
-	stepsAhead  int            // how far player is ahead of the run
-	hasMatch    bool           // player has stopped at a match
+	run              *run.Session
+	player           *script.Player // has a timeline of its own, so that a search without a match changes nothing
+	isInUnplayedPart bool           // player has reached the run's place in the script
+	stepsAhead       int            // how far player is ahead of the run
+	hasMatch         bool           // player has stopped at a match
 }
 
 // advance does a small part of the search, and reports whether the search is over.
@@ -133,7 +133,7 @@ func (s *scriptSearch) checkNextEntry() (canContinue bool) {
 	// The search's player starts at the top of the script, so it first repeats the entries that the run has played.
 	entry := s.player.Upcoming()
 	if entry == s.run.Player.Upcoming() {
-		s.hasCaughtUp = true
+		s.isInUnplayedPart = true
 	}
 
 	event, ok := s.player.Next()
@@ -141,7 +141,7 @@ func (s *scriptSearch) checkNextEntry() (canContinue bool) {
 		return false
 	}
 
-	if s.hasCaughtUp {
+	if s.isInUnplayedPart {
 		if entry.Moves() {
 			s.stepsAhead++
 		}
@@ -167,7 +167,7 @@ func (s *scriptSearch) matches(entry *script.Entry, event script.Event) bool {
 func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 	lesson := &s.run.Script.Head.Lesson
 	isLesson := lesson.ID != ""
-	if !isLesson || s.isBeforeStudentsStep(event) {
+	if !isLesson || s.hasStudentPassed(event) {
 		return false
 	}
 
@@ -182,16 +182,16 @@ func (s *scriptSearch) isStudentsTurn(event script.Event) bool {
 	return false
 }
 
-// isBeforeStudentsStep reports whether an event of the script belongs to a step that the student has left behind.
-// The search replays the script from the top, so it meets such events until it has caught up with the student.
-func (s *scriptSearch) isBeforeStudentsStep(event script.Event) bool {
-	if isUnplayed := s.hasCaughtUp; isUnplayed {
+// hasStudentPassed reports whether the student has played an event of the script and moved on to another step. The
+// search meets such events because it replays the script from the top.
+func (s *scriptSearch) hasStudentPassed(event script.Event) bool {
+	if s.isInUnplayedPart {
 		return false
 	}
 
-	// A played event is either at the student's step or before it. Testing with < would fail if the script rewinds.
-	isAtStudentsStep := event.Point.Step == s.run.Player.At().Step
-	return !isAtStudentsStep
+	// The other step need not have a higher number, because a script can rewind.
+	studentsStep := s.run.Player.At().Step
+	return event.Point.Step != studentsStep
 }
 
 // showsQuery reports whether the text that the user is looking for is in the description of a step, or in the

@@ -29,17 +29,25 @@ func (s *Screen) showFoundRun(found *script.Script, step int) {
 	}
 }
 
-// restoreSuspended discards a found run in favour of the run that waits for it.
-func (s *Screen) restoreSuspended() {
-	if s.suspended != nil {
-		s.run, s.suspended, s.mode, s.local = s.suspended, nil, nil, false
+// returnToOwnRun discards a run that the model checker has found, such as a counterexample, and brings back the
+// user's own run, which was suspended meanwhile. It does nothing if the user's run is already on the screen.
+func (s *Screen) returnToOwnRun() {
+	if s.suspended == nil {
+		return
 	}
+	s.run = s.suspended
+	s.suspended = nil
+
+	// Close any comparison or local view of the discarded run.
+	s.mode = nil
+	s.local = false
 }
 
-// leaveFoundRun returns to the suspended run and says how it continues.
+// leaveFoundRun returns from a run that the model checker has found to the user's own. In a lesson, the status bar
+// then says how to go on.
 func (s *Screen) leaveFoundRun() tea.Cmd {
-	s.restoreSuspended()
-	s.host.Canvas().Clear()
+	s.returnToOwnRun()
+	s.host.Canvas().Clear() // removes the click targets of the discarded run
 	return s.Notify(s.course.recapHint())
 }
 

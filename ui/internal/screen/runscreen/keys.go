@@ -53,17 +53,48 @@ func (s *Screen) Keys() keymap.Table {
 	return table
 }
 
+// The slots of the footer, from left to right. A narrow window leaves out the last ones first.
+const (
+	slotUrgent    = iota + 1 // the screen is waiting for this key
+	slotSuggested            // the key is useful in the current situation
+	slotPlay
+	slotStep
+	slotCrash
+	slotMessageFault
+	slotRequest
+	slotView
+)
+
 // baseBindings returns the keys of the run screen, in the order of the menu.
+//
+// Each binding has a menu section, an action ID, default keys, a menu title and a handler. Users' settings refer to
+// the IDs, so even odd ones such as "say it" cannot change. The handler keymap.Global leaves the action to the
+// application, which implements it for all screens.
 //
 // Mark a key that is added after a release as Yielding, so that it gives way if a user has already bound that key.
 // Mark a key as ChangesRun if it can take or remove steps, set the simulation or replace the run. The editor
 // disables those keys.
 func (s *Screen) baseBindings() keymap.Table {
+	// These conditions decide when the footer shows a key.
+	canCrash := s.offersFault((*run.Session).OffersCrash)
+	canDrop := s.offersFault((*run.Session).OffersDrop)
+	allowsAnyFault := func() bool { return !s.run.RestrictsFaults() }
+	lessonOffersCut := func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }
+	clusterHasCutLinks := func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }
+	lessonAwaitsCheck := func() bool { return s.run.Trial() != nil }
+	hasOpenQuestion := func() bool { return s.run.Asks() }
+	isInExercise := func() bool { return s.run.Exercising() }
+	hasHiddenParts := func() bool { return s.run.IsCovered() }
+	isEditorOffered := func() bool { return offersEditor(s.run) }
+
 	return keymap.Table{
-		keymap.New(keymap.Run, "play", "space", "Run or pause", s.togglePlaying).InFooter(3).WithFooterText(s.playFooterText).ChangesRun(),
-		keymap.New(keymap.Run, "forward", "right l", "Step forward", s.Forward).InFooter(4).WithFooterPartner("back").WithFooterWord("step").ChangesRun(),
+		keymap.New(keymap.Run, "play", "space", "Run or pause", s.togglePlaying).
+			InFooter(slotPlay).WithFooterText(s.playFooterText).ChangesRun(),
+		keymap.New(keymap.Run, "forward", "right l", "Step forward", s.Forward).
+			InFooter(slotStep).WithFooterPartner("back").WithFooterWord("step").ChangesRun(),
 		keymap.New(keymap.Run, "back", "left h", "Step back", s.Back),
-		keymap.New(keymap.Run, "client", "n", "Send a client request…", s.commands.requestOrFindNext).InFooter(7).WithFooterWord("request").ChangesRun(),
+		keymap.New(keymap.Run, "client", "n", "Send a client request…", s.commands.requestOrFindNext).
+			InFooter(slotRequest).WithFooterWord("request").ChangesRun(),
 		keymap.New(keymap.Run, "change", "e", "Setup: nodes, quorums, rules…", s.setup.openSetup).ChangesRun(),
 		keymap.New(keymap.Run, "slower", "< ,", "Slower", keymap.With(s.switches.scaleSpeed, 0.5)),
 		keymap.New(keymap.Run, "faster", "> .", "Faster", keymap.With(s.switches.scaleSpeed, 2)),
@@ -84,13 +115,18 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Run, "node before", "{", "This node's previous step", keymap.With(s.seekNodeStep, -1)),
 		keymap.New(keymap.Run, "node next", "}", "This node's next step", keymap.With(s.seekNodeStep, 1)).ChangesRun(),
 
-		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.interventionHandler(intervene.Situation.CrashOrRestart)).InFooterIf(5, s.offersFault((*run.Session).OffersCrash)).WithFooterWord("crash").ChangesRun(),
-		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", s.interventionHandler(intervene.Situation.Drop)).InFooterIf(6, s.offersFault((*run.Session).OffersDrop)).ChangesRun(),
-		keymap.New(keymap.Faults, "delay", "#", "Delay or release a message…", s.interventionHandler(intervene.Situation.DelayOrRelease)).InFooterIf(6, func() bool { return !s.run.RestrictsFaults() }).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.interventionHandler(intervene.Situation.CrashOrRestart)).
+			InFooterIf(slotCrash, canCrash).WithFooterWord("crash").ChangesRun(),
+		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", s.interventionHandler(intervene.Situation.Drop)).
+			InFooterIf(slotMessageFault, canDrop).ChangesRun(),
+		keymap.New(keymap.Faults, "delay", "#", "Delay or release a message…", s.interventionHandler(intervene.Situation.DelayOrRelease)).
+			InFooterIf(slotMessageFault, allowsAnyFault).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", s.interventionHandler(intervene.Situation.Duplicate)).ChangesRun(),
-		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.interventionHandler(intervene.Situation.Partition)).InFooterIf(2, func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }).WithFooterWord("cut").ChangesRun(),
+		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.interventionHandler(intervene.Situation.Partition)).
+			InFooterIf(slotSuggested, lessonOffersCut).WithFooterWord("cut").ChangesRun(),
 		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.interventionHandler(intervene.Situation.Isolate)).Yielding().ChangesRun(),
-		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.interventionHandler(intervene.Situation.Heal)).InFooterIf(2, func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.interventionHandler(intervene.Situation.Heal)).
+			InFooterIf(slotSuggested, clusterHasCutLinks).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.interventionHandler(intervene.Situation.TimeOut)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "lose disk", "", "Crash a node and lose its disk…", s.interventionHandler(intervene.Situation.LoseDisk)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
@@ -98,7 +134,8 @@ func (s *Screen) baseBindings() keymap.Table {
 
 		keymap.New(keymap.View, "grid", "F", "History, or the network", s.toggleGrid).Yielding(),
 		keymap.New(keymap.View, "space-time", "v", "Sequence diagram", keymap.With(s.toggleView, diagramView)),
-		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.showNextView, 1)).InFooter(8).WithFooterText(s.nextViewName),
+		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.showNextView, 1)).
+			InFooter(slotView).WithFooterText(s.nextViewName),
 		keymap.New(keymap.View, "pane before", "shift+tab", "Previous view", keymap.With(s.showNextView, -1)),
 		keymap.New(keymap.View, "rule", "y", "Why? This step's rule", s.setup.showRuleCard).ChangesRun(),
 		keymap.New(keymap.View, "beside", "B", "Compare with another run", s.promptComparison),
@@ -120,30 +157,36 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.View, "nearer", "+ =", "Diagram: zoom in", keymap.With(s.changeDiagram, zoomIn)),
 		keymap.New(keymap.View, "further", "-", "Diagram: zoom out", keymap.With(s.changeDiagram, zoomOut)),
 
-		keymap.New(keymap.Check, "check", "w", "Model-check from here", s.searches.checkInvariant).InFooterIf(2, func() bool { return s.run.Trial() != nil }).ChangesRun(),
+		keymap.New(keymap.Check, "check", "w", "Model-check from here", s.searches.checkInvariant).
+			InFooterIf(slotSuggested, lessonAwaitsCheck).ChangesRun(),
 		keymap.New(keymap.Check, "every run", "D", "Check liveness…", s.searches.promptLiveness).Yielding().ChangesRun(),
 		keymap.New(keymap.Check, "find world", "W", "Find a state…", s.searches.promptReachability).ChangesRun(),
 		keymap.New(keymap.Check, "know", "K", "What can this node not know?", s.searches.promptKnowledge).ChangesRun(),
 		keymap.New(keymap.Check, "differs", "S", "Where the real system differs", s.setup.showSystemDifferences).
-			InFooterIf(2, s.setup.offersSystemDifferences).WithFooterWord("caveats"),
+			InFooterIf(slotSuggested, s.setup.offersSystemDifferences).WithFooterWord("caveats"),
 
 		keymap.New(keymap.Teach, "try", "!", "Things to try…", s.challenges.openChallenges).Yielding().ChangesRun(),
-		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer the question", s.course.answerQuestion).InFooterIf(1, func() bool { return s.run.Asks() }).ChangesRun(),
-		keymap.New(keymap.Teach, "hint", "H", "Hint", s.course.showHints).InFooterIf(2, func() bool { return s.run.Exercising() }).ChangesRun(),
+		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer the question", s.course.answerQuestion).
+			InFooterIf(slotUrgent, hasOpenQuestion).ChangesRun(),
+		keymap.New(keymap.Teach, "hint", "H", "Hint", s.course.showHints).
+			InFooterIf(slotSuggested, isInExercise).ChangesRun(),
 		keymap.New(keymap.Teach, "lesson", "A", "The aim of the lesson", s.course.showAim).ChangesRun(),
 		keymap.New(keymap.Teach, "review", "U", "Repeat missed questions", keymap.Global).ChangesRun(),
 		keymap.New(keymap.Teach, "predict", "Q", "Predict each step", s.presenter.togglePredicting),
 		keymap.New(keymap.Teach, "layout", "P", "Layout: presenter, log, usual", s.cycleLayout),
 		keymap.New(keymap.Teach, "caption", "O", "Presenter's narration", s.toggleCaptions),
 		keymap.New(keymap.Teach, "cover", "C", "Hide each step's outcome", s.presenter.toggleCover),
-		keymap.New(keymap.Teach, "show", "b", "Reveal the next part", s.presenter.revealNext).InFooterIf(1, func() bool { return s.run.IsCovered() }),
+		keymap.New(keymap.Teach, "show", "b", "Reveal the next part", s.presenter.revealNext).
+			InFooterIf(slotUrgent, hasHiddenParts),
 		keymap.New(keymap.Teach, "previous", "(", "Previous scenario", keymap.With(s.moveInPlaylist, -1)).ChangesRun(),
 		keymap.New(keymap.Teach, "next", ")", "Next scenario", keymap.With(s.moveInPlaylist, 1)).ChangesRun(),
 		keymap.New(keymap.Teach, "live", "J", "Invite the audience", keymap.Global),
 
-		keymap.New(keymap.Share, "record", "r", "Save…", s.promptSave).InFooterIf(2, func() bool { return offersEditor(s.run) }).WithFooterWord("save"),
+		keymap.New(keymap.Share, "record", "r", "Save…", s.promptSave).
+			InFooterIf(slotSuggested, isEditorOffered).WithFooterWord("save"),
 		keymap.New(keymap.Share, "export", "ctrl+x", "Export a GIF, page or link…", keymap.Global).Yielding(),
-		keymap.New(keymap.Share, "edit", "_ ctrl+e", "Trim and annotate", s.editor.openEditor).InFooterIf(2, func() bool { return offersEditor(s.run) }).Yielding(),
+		keymap.New(keymap.Share, "edit", "_ ctrl+e", "Trim and annotate", s.editor.openEditor).
+			InFooterIf(slotSuggested, isEditorOffered).Yielding(),
 		keymap.New(keymap.Share, "note", "\"", "Add or change a note…", s.editor.promptNote).Yielding(),
 		keymap.New(keymap.Share, "mark", "m", "Name this point…", s.commands.promptMark),
 		keymap.New(keymap.Share, "copy", "Y", "Copy the screen or a picture…", keymap.Global),
@@ -153,7 +196,8 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "begin", "i", "Start screen, or the lesson", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).InFooterIf(1, s.isOutsideViews).WithFooterWord("back"),
+		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).
+			InFooterIf(slotUrgent, s.isOutsideViews).WithFooterWord("back"),
 		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -10)),
 		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", s.pageDown),
 		keymap.New(keymap.More, "wider", "shift+right", "Make the picture wider", keymap.With(s.widenPicture, 2)),
@@ -176,8 +220,11 @@ func (s *Screen) clickerBindings() keymap.Table {
 	}
 }
 
+// homeBinding returns the Home key, which the footer shows while the user is on a detour. For a student who follows
+// a live lecture, the key leads back to the lecture and is labelled accordingly.
 func (s *Screen) homeBinding() keymap.Binding {
-	b := keymap.New(keymap.Run, "script", "home", "Back to the script", s.goHome).InFooterIf(2, func() bool { return s.run.CanGoHome() }).ChangesRun()
+	b := keymap.New(keymap.Run, "script", "home", "Back to the script", s.goHome).
+		InFooterIf(slotSuggested, func() bool { return s.run.CanGoHome() }).ChangesRun()
 	if s.config.Follower != nil {
 		return b.WithFooterWord("lecture")
 	}

@@ -64,7 +64,7 @@ func (s *Screen) widenPicture(by int) tea.Cmd { return s.moveBorder(layout.Offse
 
 // growPane makes the focused pane taller.
 func (s *Screen) growPane(by int) tea.Cmd {
-	if s.inOwnPane {
+	if s.isSideViewFocused { // moveBorder resizes the main pane, which must shrink for another pane to grow
 		by = -by
 	}
 	return s.moveBorder(layout.Offsets{H: by})

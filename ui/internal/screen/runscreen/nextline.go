@@ -20,7 +20,7 @@ import (
 // takes priority, and then a challenge's banner. A replay or an export shows the recorded user's action there.
 func (p *plan) arrangeNextLine(in *situation) {
 	line := p.nextLineRect()
-	if isReplaying := in.viewed != nil; isReplaying || in.isExport {
+	if isReplaying := in.replayStep != nil; isReplaying || in.isExport {
 		p.place(actionPane, line, padded)
 		return
 	}
@@ -32,9 +32,9 @@ func (p *plan) arrangeNextLine(in *situation) {
 
 		// The picture marks the next step only if some text explains the mark.
 		isNextStepDescribedElsewhere := in.run.Browsing || p.mainView == detailsView
-		p.hidesNext = !isNextStepDescribedElsewhere
+		p.adviceHidesNextStep = !isNextStepDescribedElsewhere
 	case p.showsChallenge || in.run.Running:
-		// decideMode has already set p.banner to the current challenge, or to an invitation to try one.
+		// planWithoutPanes has already set p.banner to the current challenge, or to an invitation to try one.
 		p.place(bannerPane, line, bare)
 	default:
 		p.place(nextStepPane, line, padded)
@@ -100,16 +100,18 @@ func adviseOnFaults(in *situation, v *pane.View) banner {
 	return adviseOnLastFault(in, v, last)
 }
 
-// adviseOnDelays suggests releasing a message if the user has just delayed it, or if the cluster has nothing else
-// left to do. Otherwise it returns an empty banner.
+// adviseOnDelays returns a banner that suggests releasing a delayed message. It does so while the caption describes
+// the user's delay, and when the cluster has nothing else left to do. Otherwise it returns an empty banner.
 func adviseOnDelays(in *situation, v *pane.View, last whatif.Intervention) banner {
-	r, hint := in.run, in.keys.Hint
-	hasJustDelayed := last.Fault != nil && isDescribed(v, last.Fault) && last.IsDelay()
+	const noText = ""
+	r := in.run
+	hint := in.keys.Hint // takes the ID of an action, and the label to show beside its key
+	isCaptionAboutDelay := last.Fault != nil && isCaptionAbout(v, last.Fault) && last.IsDelay()
 	hasDelayedMessages := r.Delayed() != ""
 
 	switch {
-	case hasJustDelayed:
-		return newAdvice("", hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
+	case isCaptionAboutDelay:
+		return newAdvice(noText, hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
 	case hasDelayedMessages && r.Timed() && r.Idle():
 		return newAdvice("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), hint("beside", "compare"))
 	}
@@ -152,8 +154,11 @@ func adviseOnLastFault(in *situation, v *pane.View, last whatif.Intervention) ba
 	}
 
 	isBannerUnused := in.run.Running && in.banner.text == ""
-	if isDescribed(v, last.Fault) || isBannerUnused || show.NewViolation(v.Point) >= 0 {
-		return newAdvice("", in.keys.Hint("take back", last.UndoHint()), in.keys.Hint("beside", last.CompareHint()))
+	if isCaptionAbout(v, last.Fault) || isBannerUnused || show.NewViolation(v.Point) >= 0 {
+		const noText = ""
+		undoKey := in.keys.Hint("take back", last.UndoHint())
+		compareKey := in.keys.Hint("beside", last.CompareHint())
+		return newAdvice(noText, undoKey, compareKey)
 	}
 	return banner{}
 }
@@ -221,8 +226,9 @@ func hasEnded(r *runview.Run) bool {
 	return !r.Unscripted && !r.Free && !hasTask && r.Coming() == nil && at == r.Player.At() && at.Parent != nil
 }
 
-// isDescribed reports whether the text is about the step to a point. While running, that is not the last step.
-func isDescribed(v *pane.View, step *timeline.Point) bool {
+// isCaptionAbout reports whether the caption describes the given step. The caption is about the current step, but
+// while the cluster runs it may stay on an earlier key moment, so that the user has time to read it.
+func isCaptionAbout(v *pane.View, step *timeline.Point) bool {
 	return v.Point == step || (v.Running && v.Moment != nil && v.Moment.Step == step.Step)
 }
 

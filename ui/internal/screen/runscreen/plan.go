@@ -15,7 +15,7 @@ import (
 	"synod/ui/pane"
 )
 
-// This file decides what the screen shows. The function decide maps a situation to a plan, and drawing,
+// This file decides what the screen shows. The function planScreen maps a situation to a plan, and drawing,
 // the keys and the mouse read only that plan. The kinds of pane are in panes.go, and their places in arrange.go
 // and stage.go.
 
@@ -28,10 +28,10 @@ type situation struct {
 
 	editing, onFoundRun bool
 	brief               bool       // a lesson leaves the reasons for steps to the class
-	viewed              *pace.Step // the step of the schedule that plays for a viewer, who takes no step; else nil
-	momentCaption       bool       // the steps follow each other too fast to be read
+	replayStep          *pace.Step // the step of the schedule that plays for a viewer, who takes no step; else nil
+	isTooFastToRead     bool       // the steps follow each other too fast to be read
 	banner              banner     // of the challenge, or the invitation to one
-	summary             *slide     // of the demonstration that ends at the cursor, or nil
+	summarySlide        *slide     // of the demonstration that ends at the cursor, or nil
 	hasNextScene        bool       // in the playlist
 	isExport            bool       // nobody can press a key
 	keys                keymap.Table
@@ -43,27 +43,27 @@ type situation struct {
 // plan is what the screen shows and allows.
 type plan struct {
 	viewChoices
-	form          screenForm
-	layout.Layout              // the rectangles by their role, for the mouse
-	panes         []placedPane // in the order of drawing; a mode draws its own
-	shows         picture.Kind // the picture that is on the screen
-	grid          bool         // the state grid, or the history, is preferred to the network
-	hasHistory    bool         // the protocol's grid is its history
-	view          pane.View
-	stage         runview.StageRows
-	division      layout.Panes // of the frame's picture area
-	pages         int          // of the frame's text
-	banner        banner
-	slide         *slide     // replaces the narration, unless it is nil
-	isSummary     bool       // the slide is a summary, which has an arrangement of its own
-	viewed        *pace.Step // as in the situation
+	form            screenForm
+	layout.Layout                // the rectangles by their role, for the mouse
+	panes           []placedPane // in the order of drawing; a mode draws its own
+	shows           picture.Kind // the picture that is on the screen
+	replacesNetwork bool         // the state grid, or the history, is preferred to the network
+	hasHistory      bool         // the protocol has a history chart, which it shows instead of the state grid
+	view            pane.View
+	stage           runview.StageRows
+	division        layout.Panes // of the frame's picture area
+	pages           int          // of the frame's text
+	banner          banner
+	slide           *slide     // replaces the narration, unless it is nil
+	isSummary       bool       // the slide is a summary, which has an arrangement of its own
+	replayStep      *pace.Step // as in the situation
 
-	layers         keyLayers
-	inFog          bool // what only an outside observer knows is hidden
-	showsChallenge bool // the banner of a challenge replaces the choices
-	nodeCursor     bool // a node is selected; otherwise the only cursor is that of the choices
-	hidesNext      bool // no text says what the next step is, so the picture does not mark it
-	hidesStatus    bool // the narration shows the same violation, with its reason
+	layers              keyLayers
+	inFog               bool // what only an outside observer knows is hidden
+	showsChallenge      bool // the banner of a challenge replaces the choices
+	nodeCursor          bool // a node is selected; otherwise the only cursor is that of the choices
+	adviceHidesNextStep bool // no text says what the next step is, so the picture does not mark it
+	hidesStatus         bool // the narration shows the same violation, with its reason
 }
 
 // screenForm is the arrangement of the window. A layout is a preset: it names the form that the user prefers.
@@ -76,45 +76,60 @@ const (
 	logForm
 )
 
-// decide returns the plan for a situation. It changes nothing but caches of measurements.
-func decide(in *situation) *plan {
-	p, r := decideMode(in), in.run
+// planScreen decides which panes the screen shows in a situation, where they go, and which keys apply. It changes
+// nothing but caches of measurements.
+func planScreen(in *situation) *plan {
+	p := planWithoutPanes(in)
 	p.describeStep(in)
-	if in.w < layout.MinPresenterW || in.h < layout.MinPresenterH {
+	if isTooSmallForPanes := in.w < layout.MinPresenterW || in.h < layout.MinPresenterH; isTooSmallForPanes {
 		return p
 	}
+
 	switch {
 	case p.isSummary:
 		p.arrangeSummary(in)
 	case p.form == presenterForm:
 		p.arrangePresenter(in)
-	case p.mode != nil:
+	case p.showsTwoRuns(): // the comparison, p.mode, fills in the layout itself
+		var noCanvas *canvas.Canvas
 		p.Layout = layout.Empty(in.w, in.h)
-		p.mode.ArrangePanes(p.newFrame(nil, in.w, in.h, r))
-	case p.form == frameForm:
+		p.mode.ArrangePanes(p.newFrame(noCanvas, in.w, in.h, in.run))
+	case p.isStandard():
 		p.arrangeFrame(in)
 	default:
-		p.Layout = layout.Layout{Header: canvas.Rect{W: in.w, H: 1}, Main: canvas.Rect{Y: 1, W: in.w, H: in.h - 2}, Bar: layout.OneRowBar(in.w, in.h)}
-		p.panes = []placedPane{{logView, p.Main, focused}}
+		p.arrangeLog(in)
 	}
 	p.shows = p.choosePicture(in)
 	return p
 }
 
-// decideMode starts a plan for the screen: it decides the kind of screen and the keys that apply. It measures and
-// places no panes, so it is cheap enough to call before each key press.
-func decideMode(in *situation) *plan {
-	r := in.run
+// arrangeLog gives the log of steps all rows between the header and the key bar.
+func (p *plan) arrangeLog(in *situation) {
+	const headerRows, barRows = 1, 1
+	p.Layout = layout.Layout{
+		Header: canvas.Rect{W: in.w, H: headerRows},
+		Main:   canvas.Rect{Y: headerRows, W: in.w, H: in.h - headerRows - barRows},
+		Bar:    layout.OneRowBar(in.w, in.h),
+	}
+	p.panes = []placedPane{{logView, p.Main, focused}}
+}
+
+// planWithoutPanes decides whether the screen shows a challenge, the status message and a summary slide, and which
+// keys apply. It measures and places no panes, so it is cheap enough to call before each key press.
+func planWithoutPanes(in *situation) *plan {
 	p := newPlan(in)
 
-	// A challenge guides the user, except while the user selects a step or queries the model checker.
-	p.showsChallenge = in.banner.ofChallenge && !r.Browsing && !r.HasCheckerQuery()
+	// A challenge's instructions give way while the user selects a step or queries the model checker.
+	isInChallenge := in.banner.ofChallenge
+	isSelectingStep := in.run.Browsing
+	p.showsChallenge = isInChallenge && !isSelectingStep && !in.run.HasCheckerQuery()
 
 	// A caption states a violation with its reason, so the status message need not repeat it.
 	p.hidesStatus = in.statusIsViolation && p.hasCaption()
 
-	if in.summary != nil && p.hasRoomForSummary(in) {
-		p.slide = in.summary
+	// A scenario may end with a slide that sums it up.
+	if in.summarySlide != nil && p.canShowSummary(in) {
+		p.slide = in.summarySlide
 		p.isSummary = true
 	}
 	p.layers = p.chooseKeyLayers(in)
@@ -127,15 +142,15 @@ func newPlan(in *situation) *plan {
 	isNodeSelected := r.NodePinned || r.View.Focus == pane.OnCluster
 
 	return &plan{
-		viewChoices: in.viewChoices,
-		form:        in.chooseForm(in.w, in.h),
-		grid:        in.prefersGrid(r),
-		hasHistory:  r.Histories() != nil,
-		stage:       r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
-		banner:      in.banner,
-		viewed:      in.viewed, // the current step of a replay, or nil
-		nodeCursor:  isNodeSelected,
-		inFog:       in.showsLocalView(),
+		viewChoices:     in.viewChoices,
+		form:            in.chooseForm(in.w, in.h),
+		replacesNetwork: in.prefersGrid(r), // by the state grid or the history chart
+		hasHistory:      r.Histories() != nil,
+		stage:           r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
+		banner:          in.banner,
+		replayStep:      in.replayStep,
+		nodeCursor:      isNodeSelected,
+		inFog:           in.showsLocalView(),
 	}
 }
 
@@ -183,16 +198,22 @@ func (c *viewChoices) chooseForm(w, h int) screenForm {
 	return modeForm
 }
 
-// choosePicture returns the picture of the main pane.
+// choosePicture returns the picture of the main pane: the network, the history chart, the state grid, or none. The
+// panes must have been placed.
 func (p *plan) choosePicture(in *situation) picture.Kind {
-	isPlaced := slices.ContainsFunc(p.panes, func(placed placedPane) bool { return placed.paneKind == pictureView })
-	if !isPlaced && (p.mode == nil || p.zoomed) {
+	hasPicturePane := slices.ContainsFunc(p.panes, func(placed placedPane) bool { return placed.paneKind == pictureView })
+	comparesPictures := p.showsTwoRuns() && !p.zoomed // a zoomed comparison lists differences instead
+	if !hasPicturePane && !comparesPictures {
 		return picture.None
 	}
-	kind := picture.Choose(p.grid, p.view.Point)
-	if kind == picture.Network && isPlaced && p.form == presenterForm && !p.IsPresenting() {
-		if least, _ := in.run.Network().Heights(p.Main.W); p.Main.H < least {
-			return picture.StateGrid // a window that is too small for the frame may have no room for cards
+
+	kind := picture.Choose(p.replacesNetwork, p.view.Point)
+
+	// A tiny window gets the presenter layout unasked. If the network does not fit there, the compact grid is used.
+	isTinyWindow := p.form == presenterForm && !p.IsPresenting()
+	if kind == picture.Network && hasPicturePane && isTinyWindow {
+		if minHeight, _ := in.run.Network().Heights(p.Main.W); p.Main.H < minHeight {
+			return picture.StateGrid
 		}
 	}
 	return kind
@@ -202,14 +223,20 @@ func (p *plan) choosePicture(in *situation) picture.Kind {
 const minBigLetterRows = 22
 
 // describeStep fills p.view, from which the panes draw the current step. It starts from the run's own view, and
-// chooses the style of the text and the key moment (such as a decision or a crash) for the caption.
+// chooses the style of the text, the goal to show, and the key moment (such as a decision or a crash) for the caption.
 func (p *plan) describeStep(in *situation) {
 	r := in.run
-	p.resetView(r)
-	p.setTextStyle(in)
-	p.setCaptionMoment(p.chooseMoment(in))
-	p.captionNewDelay(r)
+	p.view = r.View
+	p.view.Subject = script.Subject{} // r.View is saved after each frame, so it still has that frame's highlights
+	p.setTextOptions(in)
 
+	// A layout without a caption has no row for a challenge's banner, so the banner's text is shown as the run's goal.
+	if !p.hasCaption() && p.showsChallenge {
+		p.view.Goal = p.banner.describe()
+	}
+
+	p.setCaptionMoment(p.chooseCaptionMoment(in))
+	p.captionNewDelay(r)
 	if p.isStandard() && p.view.Moment != nil {
 		p.addressUserInCaption(in)
 		p.addViolationToNotes(in)
@@ -233,74 +260,63 @@ func (p *plan) setCaptionMoment(m *moments.Moment, replacesStepText bool) {
 	p.view.Running = replacesStepText
 }
 
-// setTextStyle sets the options of p.view that control the wording and the size of text.
-func (p *plan) setTextStyle(in *situation) {
+// setTextOptions sets the options of p.view that control how the description of a step is worded, and how large it is.
+func (p *plan) setTextOptions(in *situation) {
 	v := &p.view
 	isProjected := p.form == presenterForm
-	isReplaying := in.viewed != nil
-	showsWholeRun := p.mode == nil && !p.local // not a comparison, nor one node's local view
 
-	v.Terse = p.isStandard() // a short caption
-	v.Far = isProjected      // few words
-	v.Brief = in.brief       // no reasons
+	v.Terse = p.isStandard() // omit the step number and the outcome, which the standard layout shows elsewhere
+	v.Far = isProjected      // use large shapes and few words, to be read from far away
+	v.Brief = in.brief       // omit the reason for the step, which a lesson leaves to the class
 
 	// Large letters are drawn with block characters, and need a tall window.
 	v.Big = isProjected && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
 
-	// The viewer of a replay sees the author's notes without the generated text.
-	v.ForViewer = p.hasCaption() && isReplaying && showsWholeRun
+	// The viewer of a replay sees the author's notes without the generated description.
+	isReplaying := in.replayStep != nil
+	v.ForViewer = isReplaying && p.hasCaption() && !p.showsTwoRuns() && !p.showsLocalView()
 
-	// A layout without a caption has no banner either, so it shows a challenge as the goal.
-	if !p.hasCaption() && p.showsChallenge {
-		v.Goal = p.banner.describe()
-	}
-}
-
-// resetView sets p.view to a copy of the run's view, without the picture options left over from the last frame.
-func (p *plan) resetView(r *runview.Run) {
-	p.view = r.View
-	p.view.Lines = false
-	p.view.Subject = script.Subject{}
-
-	// The text names messages as the picture does. The state grid uses their default names.
+	// The description must call a message by the same name as the picture does.
 	if p.prefersStateGrid() {
-		p.view.Label = nil
+		v.Label = nil // the grid uses the default names
 	} else {
-		p.view.Label = r.MessageLabel
+		v.Label = in.run.MessageLabel
 	}
 }
 
-// prefersStateGrid reports whether the picture is to be the state grid. When the user or the script asks for a
-// grid, a protocol with a history shows that history instead.
-func (p *plan) prefersStateGrid() bool { return p.grid && !p.hasHistory }
+// prefersStateGrid reports whether the state grid replaces the network in the main pane. The grid is the alternative
+// to the network for a protocol that has no history chart.
+func (p *plan) prefersStateGrid() bool { return p.replacesNetwork && !p.hasHistory }
 
-// mainShowsHistory reports whether the history chart replaces the network in the main pane. It does when the grid
-// is asked for and the protocol has a history.
-func (p *plan) mainShowsHistory() bool { return p.grid && p.hasHistory }
+// mainShowsHistory reports whether the history chart replaces the network in the main pane.
+func (p *plan) mainShowsHistory() bool { return p.replacesNetwork && p.hasHistory }
 
-// chooseMoment returns the key moment, such as a decision or a crash, for the caption to describe, or nil. When
+// chooseCaptionMoment returns the key moment, such as a decision or a crash, for the caption to describe, or nil. When
 // steps pass too fast to be read, the moment replaces the text about the current step, and replacesStep is true.
-func (p *plan) chooseMoment(in *situation) (m *moments.Moment, replacesStep bool) {
-	r, v := in.run, &p.view
-	isTooFastToRead := in.momentCaption
+func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesStep bool) {
+	r := in.run
+	isWatchingReplay := p.view.ForViewer
 	presentsScript := p.form == presenterForm && !r.Timed()
 
 	switch {
-	case v.ForViewer: // the schedule of the replay has chosen the caption
-		return in.viewed.Caption, isTooFastToRead
-	case p.local || !p.hasCaption():
+	case isWatchingReplay: // a replay is planned in advance, with a moment for each step
+		plannedMoment := in.replayStep.Caption
+		return plannedMoment, in.isTooFastToRead
+	case !p.hasCaption():
 		return nil, false
-	case isTooFastToRead && r.Running:
-		return runningCaption(r), true
+	case p.local: // the screen shows only what one node knows, and a key moment could tell more
+		return nil, false
+	case in.isTooFastToRead && r.Running:
+		return momentWhileRunning(r), true
 	case presentsScript: // the lecturer talks about each step by itself
 		return nil, false
 	}
-	return r.Moments.At(v.Point), false
+	return r.Moments.At(p.view.Point), false
 }
 
-// runningCaption returns the key moment to show while the cluster runs, or nil. A caption stays for a while so
+// momentWhileRunning returns the key moment to show while the cluster runs, or nil. A caption stays for a while so
 // that it can be read, but a later intervention by the user replaces it at once.
-func runningCaption(r *runview.Run) *moments.Moment {
+func momentWhileRunning(r *runview.Run) *moments.Moment {
 	caption := r.Moments.Caption(r.View.Point)
 	intervention := r.LastIntervention().Point
 	if intervention != nil && caption != nil && caption.Step < intervention.Step {

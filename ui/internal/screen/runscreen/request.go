@@ -22,35 +22,51 @@ const (
 	msgRestartedWith = "Started over: %s is the first proposal."
 )
 
-// promptRequest asks for the arguments of a request, if it has any, and sends it. It goes to the suggested
-// server unless the user types another.
+// promptRequest asks for the arguments of a client request, with those in r as the suggestion, and sends it. A
+// request without arguments is sent at once.
 func (s *Screen) promptRequest(r run.Request) tea.Cmd {
-	protocol := s.run.View.World.System().Protocol()
-	_, server := r.Choice.SplitVia()
-	send := func(args string) prompt.Result {
-		c, err := engine.ParseChoice("call " + string(r.Choice.From) + " " + r.Choice.Kind + " " + args)
-		if err != nil {
-			return prompt.Reject(err)
-		}
-		if _, typed := c.SplitVia(); typed == "" && server != "" && s.run.View.World.System().Knows(c) == nil {
-			c = intervene.WithServer(c, server)
-		}
-		status, err := s.run.Request(c)
-		if err != nil {
-			return prompt.Reject(err)
-		}
-		status = putUserFirst(s.run, c, status)
-		s.keepPlaying(status)
-		return prompt.Result{Status: status}
-	}
 	if len(r.Spec.Args) == 0 {
-		result := send("")
-		return s.keepPlaying(result.Status + result.Problem)
+		const noArguments = ""
+		result := s.sendTypedRequest(r.Choice, noArguments)
+		return s.keepPlaying(result.Status + result.Problem) // at most one of them is set
 	}
-	suggested := strings.Join(protocol.NamedCall(r.Choice.Kind, r.Choice.Args()), " ")
+
+	client, operation := r.Choice.From, r.Choice.Kind
+	protocol := s.run.View.World.System().Protocol()
+	suggestedArgs := protocol.NamedCall(operation, r.Choice.Args()) // with their display names
 	return s.host.OpenPrompt(prompt.Prompt{
-		Label: s.run.NodeName(r.Choice.From) + " " + r.Choice.Kind + " ", Value: suggested, Suggested: true, Submit: send, Hint: requestHint(r.Spec),
+		Label:     s.run.NodeName(client) + " " + operation + " ",
+		Value:     strings.Join(suggestedArgs, " "),
+		Suggested: true,
+		Hint:      requestHint(r.Spec),
+		Submit:    func(args string) prompt.Result { return s.sendTypedRequest(r.Choice, args) },
 	})
+}
+
+// sendTypedRequest sends the suggested client request, but with the arguments that the user has typed. It goes to the
+// suggested server, unless the arguments name another, as in "via S2". The status is shown without pausing the run.
+func (s *Screen) sendTypedRequest(suggested engine.Choice, args string) prompt.Result {
+	request, err := engine.ParseChoice("call " + string(suggested.From) + " " + suggested.Kind + " " + args)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+
+	_, suggestedServer := suggested.SplitVia()
+	_, typedServer := request.SplitVia()
+	if typedServer == "" && suggestedServer != "" {
+		// An invalid request stays as it is, so that the error below is about the text that the user has typed.
+		if isValid := s.run.View.World.System().Knows(request) == nil; isValid {
+			request = intervene.WithServer(request, suggestedServer)
+		}
+	}
+
+	status, err := s.run.Request(request)
+	if err != nil {
+		return prompt.Reject(err)
+	}
+	status = recordUserRequest(s.run, request, status)
+	s.keepPlaying(status)
+	return prompt.Result{Status: status}
 }
 
 // requestHint returns the usage of an operation. If it has many options, it names only the server.
@@ -64,19 +80,29 @@ func requestHint(spec *engine.CallSpec) string {
 	return show.Usage(spec) + " · " + spec.Help + hintRequest
 }
 
-// putUserFirst follows a request that the user has just made or queued. The first one switches the
-// automatic clients off. It returns the request's status message with that news.
-func putUserFirst(r *runview.Run, call engine.Choice, status string) string {
-	hadClients := r.Sim.Clients && !r.HasOwnRequest
-	r.Sim.Clients = r.Sim.Clients && !hadClients
-	r.HasOwnRequest, r.LateProposal = true, nil
-	r.Turn++
-	if r.Unscripted && r.SetUpFor == nil && r.Challenge().Challenge == nil {
-		if reason := whatif.ExplainLate(r.Sim.Fork(r.Time.Cursor()), call); reason != "" {
-			status, r.LateProposal = show.Clean(fmt.Sprintf(msgTooLate, call.Args()[0], reason)), &call
+// recordUserRequest updates the run after the user has made a client request by hand. The first such request
+// switches the automatic clients off. A proposal that comes too late to be chosen is remembered, so that starting
+// over can repeat it. The result is the request's status message, changed to tell the user of either event.
+func recordUserRequest(r *runview.Run, request engine.Choice, status string) string {
+	stopsAutomaticClients := r.Sim.Clients && !r.HasOwnRequest
+	if stopsAutomaticClients {
+		r.Sim.Clients = false
+	}
+	r.HasOwnRequest = true
+	r.LateProposal = nil
+	r.Turn++ // marks the run's view as out of date
+
+	// Only free play can start over with the proposal. A script or a challenge starts over with its own steps.
+	isFreePlay := r.Unscripted && r.SetUpFor == nil && r.Challenge().Challenge == nil
+	if isFreePlay {
+		if whyTooLate := whatif.ExplainLate(r.Sim.Fork(r.Time.Cursor()), request); whyTooLate != "" {
+			proposedValue := request.Args()[0]
+			status = show.Clean(fmt.Sprintf(msgTooLate, proposedValue, whyTooLate))
+			r.LateProposal = &request
 		}
 	}
-	if hadClients {
+
+	if stopsAutomaticClients {
 		status = strings.TrimSpace(status + " " + msgClientsOff)
 	}
 	return status

@@ -146,62 +146,110 @@ func New(host Host, config Config) *Screen {
 	return s
 }
 
-// PrepareFrame decides what the screen shows.
+// PrepareFrame plans the next frame. It saves the planned view in the run, and clears a status message that would
+// repeat the caption.
 func (s *Screen) PrepareFrame() {
-	s.plan = decide(s.refreshSituation())
-	s.run.View, s.run.Stable.Stage = s.plan.view, s.plan.stage
+	s.plan = planScreen(s.refreshSituation())
+	s.run.View = s.plan.view
+	s.run.Stable.Stage = s.plan.stage // later frames reserve as many rows for the presenter's text, so panes do not jump
 	if s.plan.hidesStatus {
 		s.host.SetStatus("")
 	}
 }
 
-// PrepareInput updates what the plan allows. The panes stay where the user has last seen them.
+// PrepareInput brings the plan up to date before a key or a click is handled. It keeps the last frame's panes and
+// picture, because a click refers to the screen as the user has seen it.
 func (s *Screen) PrepareInput() {
 	last := s.plan
-	s.plan = decideMode(s.refreshSituation())
-	s.plan.Layout, s.plan.panes, s.plan.division, s.plan.shows = last.Layout, last.panes, last.division, last.shows
+	s.plan = planWithoutPanes(s.refreshSituation())
+
+	s.plan.Layout = last.Layout
+	s.plan.panes = last.panes
+	s.plan.division = last.division
+	s.plan.shows = last.shows
 }
 
-// refreshSituation brings the run's view up to date, and returns what the plan depends on.
+// refreshSituation closes an outdated comparison and brings the run's view up to date. It then returns all the facts
+// that are needed to plan the screen.
 func (s *Screen) refreshSituation() *situation {
-	r, follower, lecture := s.run, s.config.Follower, s.config.Lecture
-	if o := s.outcome(); o != nil && (!o.IsFor(r.Time.Cursor()) || s.playing || s.isPicking()) {
-		s.CloseMode()
-	}
-	if comparison, ok := s.mode.(*compare.Comparison); ok && comparison.IsStale() {
-		s.CloseMode()
-	} else if !ok {
-		r.AskGuest(nil) // the question belongs to a comparison that has been replaced
-	}
-	if !s.host.IsAnimating() { // an animation may have put the previous step's view in place
-		r.Refresh()
-	}
-	r.View.Room = cmp.Or(follower.VoteStatus(), lecture.VoteStatus(r.Question()))
-	r.OutOfSync = follower != nil && !follower.InSync()
-	if lecture != nil {
-		r.View.Counts = lecture.Counts()
-	}
-	s.local = s.local && s.mode == nil
-	r.InFog, r.View.Focus, r.View.Space = s.local, s.focus(), s.diagram
+	s.closeStaleComparison()
+	s.refreshRunView()
+
 	in := &situation{
-		viewChoices: s.viewChoices, run: s.run, config: &s.config, editing: s.editor.isOpen(), onFoundRun: s.suspended != nil,
-		brief: s.course.wantsBriefNarration(), viewed: s.viewedStep(), momentCaption: s.showsMomentCaption(), banner: s.challenges.currentBanner(),
-		hasNextScene: s.playlist.Next() != nil, isExport: s.isAnimation, keys: s.baseKeys,
-		statusRows: s.host.StatusRows(), statusIsViolation: s.statusIsViolation(), summary: s.currentSummary(),
+		viewChoices:       s.viewChoices,
+		run:               s.run,
+		config:            &s.config,
+		editing:           s.editor.isOpen(),
+		onFoundRun:        s.suspended != nil, // the user's run is suspended while the model checker's is shown
+		brief:             s.course.wantsBriefNarration(),
+		replayStep:        s.viewedStep(),
+		isTooFastToRead:   s.showsMomentCaption(),
+		banner:            s.challenges.currentBanner(),
+		hasNextScene:      s.playlist.Next() != nil,
+		isExport:          s.isAnimation,
+		keys:              s.baseKeys,
+		statusRows:        s.host.StatusRows(),
+		statusIsViolation: s.statusIsViolation(),
+		summarySlide:      s.currentSummary(),
 	}
 	in.w, in.h = s.host.Size()
+
 	if s.isPicking() {
 		in.pickerRows = s.picker.Rows(in.w)
-		in.showTargets()
+		in.showTargets() // switches to the picture in which the picker numbers its options
 	}
-	if in.editing { // their actions change the run
+	if in.editing { // the banner's keys change the run, which the editor does not allow
 		in.banner.keys = nil
 	}
 	return in
 }
 
+// closeStaleComparison closes a comparison of two runs that no longer applies, and withdraws any question that
+// remains from an earlier one.
+func (s *Screen) closeStaleComparison() {
+	// The comparison with and without the user's faults is made for one step, so it closes when the user moves on.
+	if faultComparison := s.outcome(); faultComparison != nil {
+		if !faultComparison.IsFor(s.run.Time.Cursor()) || s.playing || s.isPicking() {
+			s.CloseMode()
+		}
+	}
+
+	comparison, isComparing := s.mode.(*compare.Comparison)
+	if !isComparing {
+		s.run.AskGuest(nil) // withdraws the question that a second run's script has asked
+	} else if comparison.IsStale() {
+		s.CloseMode()
+	}
+}
+
+// refreshRunView updates the run's view from the run itself, from a live lecture, and from the user's view settings.
+func (s *Screen) refreshRunView() {
+	r := s.run
+	if !s.host.IsAnimating() { // an animation may have put the previous step's view in place
+		r.Refresh()
+	}
+
+	follower := s.config.Follower // nil unless the user is in a lecture's audience
+	lecture := s.config.Lecture   // nil unless the user gives a lecture
+	r.View.Room = cmp.Or(follower.VoteStatus(), lecture.VoteStatus(r.Question()))
+	r.OutOfSync = follower != nil && !follower.InSync()
+	if lecture != nil {
+		r.View.Counts = lecture.Counts() // the audience's votes
+	}
+
+	if s.showsTwoRuns() { // a comparison ends a node's local view
+		s.local = false
+	}
+	r.InFog = s.local // the fog hides everything outside the local view
+	r.View.Focus = s.focus()
+	r.View.Space = s.diagram // the options of the sequence diagram
+}
+
 // Run returns the run on the screen, or nil while another screen is in front.
 func (s *shared) Run() *runview.Run { return s.run }
+
+// clearStatusAndPause removes the status message and pauses playing.
+func (s *shared) clearStatusAndPause() tea.Cmd { return s.Notify("") }
 
 // Notify shows a status message and pauses playing.
 func (s *shared) Notify(text string) tea.Cmd { return s.host.Notify(text) }
@@ -216,20 +264,27 @@ func (s *Screen) Open(src *script.Script, name, at string) error {
 	return err
 }
 
-// open starts a run of a script, and plays it up to the point named by at. The status bar shows the first message
-// that arises: from playing the script, from a lesson's greeting, or from a warning about the file.
+// open starts a run of a script, and plays it up to the point named by at, or to the script's usual opening if at is
+// empty. It returns an error only if the run cannot start. A problem with a line of the script, such as a failed
+// expectation, goes to the status bar. Otherwise the bar shows a lesson's greeting or a warning about the file.
 func (s *Screen) open(src *script.Script, name, at string) error {
-	status, err := s.begin(src, name)
+	problem, err := s.begin(src, name) // also plays the lines before the first step
 	if err != nil {
 		return err
 	}
-	if status == "" {
-		status = s.run.PlayFrom(at)
+	if problem == "" { // otherwise stay at the start, where the problem is
+		problem = s.run.PlayFrom(at)
 	}
-	if status == "" && at == "" {
-		status = s.course.greetLesson()
+	if problem != "" {
+		s.host.SetStatus(problem)
+		return nil
 	}
-	s.host.SetStatus(cmp.Or(status, show.Clean(s.run.Document.Warning)))
+
+	greeting := ""
+	if at == "" {
+		greeting = s.course.greetLesson()
+	}
+	s.host.SetStatus(cmp.Or(greeting, show.Clean(s.run.Document.Warning)))
 	return nil
 }
 
@@ -305,11 +360,12 @@ func (s *Screen) Release() {
 	}
 }
 
-// Park lets go of the run for a while, and returns the function that brings it back.
+// Park sets the user's run aside while another screen is in front. It returns a function that brings the run back,
+// with its playlist and layout.
 func (s *Screen) Park() (resume func()) {
-	s.restoreSuspended()
+	s.returnToOwnRun()
 	r, list, layoutMode := s.run, s.playlist, s.layoutMode
-	r.Forget()
+	r.Forget() // cancels any search by the model checker
 	return func() {
 		s.setLayoutMode(layoutMode)
 		s.Adopt(r, list)
@@ -319,7 +375,7 @@ func (s *Screen) Park() (resume func()) {
 // Close cancels any search and finishes the recording at the current step.
 func (s *Screen) Close() {
 	s.Pause()
-	s.restoreSuspended()
+	s.returnToOwnRun()
 	if s.run != nil {
 		s.run.Forget()
 		s.host.FinishRun(s.run)
@@ -378,24 +434,27 @@ func (s *Screen) saveLayout() {
 	}
 }
 
-// ScreenReaderText returns the status message and the narration, and separately the selected next step.
+// ScreenReaderText returns the status message and the narration, and separately the selected next step. It first
+// updates s.plan, because the run may have changed since the last frame was drawn.
 func (s *Screen) ScreenReaderText() (text []string, selected string) {
+	const noSelection = ""
 	s.PrepareInput()
+	p := s.plan
 	text = []string{s.host.Status()}
+
+	// The verdict on the user's faults fills the screen, so there is no step to describe.
 	if s.showsFaultComparison() {
-		return append(text, s.outcome().Sentences()...), ""
+		return append(text, s.outcome().Sentences()...), noSelection
 	}
 
-	// The banner and the narration sum up only one run, so the summary of a comparison is read from its slide.
-	p := s.plan
-	if summarizesTwoRuns := p.isSummary && p.mode != nil; summarizesTwoRuns {
-		text = append(text, p.slide.text)
+	if p.isSummary && p.showsTwoRuns() {
+		text = append(text, p.slide.text) // the author's conclusion on both runs; the narration covers only the first
 	} else if p.showsChallenge {
-		text = append(text, p.banner.describe())
+		text = append(text, p.banner.describe()) // the challenge's task or result
 	}
 
 	if s.run.Running { // steps follow each other too fast to be read aloud
-		return append(text, s.host.Expand(noteRunning)), ""
+		return append(text, s.host.Expand(noteRunning)), noSelection
 	}
 	return append(text, s.describeStepAloud()...), s.describeSelectionAloud()
 }

@@ -135,25 +135,28 @@ func (s *setup) repeatInputs(config engine.Config) (status string, err error) {
 	return status + "." + suffixRunOn, nil
 }
 
-// replaceCluster replaces the run with a new cluster, which plays the steps of source and then runs by itself. It
-// keeps the speed and the network's settings. It returns a message for the user if there was a problem, or else "".
+// replaceCluster ends the user's run and any challenge, and opens a new cluster, which plays the steps of source and
+// then runs by itself. It keeps the speed and the network's settings. It returns a message for the user if the cluster
+// cannot start or one of the steps fails, and otherwise "".
 func (s *setup) replaceCluster(source *script.Script) (problem string) {
-	s.screen.restoreSuspended()
-	s.screen.challenges.endChallenge()
+	screen := s.screen
+	screen.returnToOwnRun() // in case a counterexample is shown
+	screen.challenges.endChallenge()
 
-	old := s.run
-	settings := old.Sim.Settings
-	if !old.Unscripted {
+	oldRun := screen.Run()
+	settings := oldRun.Sim.Settings
+	if !oldRun.Unscripted {
 		settings.Clients = true // the old script made the requests; now automatic clients must
 	}
-	err := s.screen.OpenCluster(source, old.Name, run.AtEnd, settings)
-	if err != nil {
+	if err := screen.OpenCluster(source, oldRun.Name, run.AtEnd, settings); err != nil {
 		return show.Clean(err.Error())
 	}
 
-	// From here on, s.run is the new run.
-	s.run.Unscripted = true
-	s.run.View.Speed = old.View.Speed
-	s.host.FinishRun(old)
-	return s.host.Status() // OpenCluster reports problems with the script's steps there
+	newRun := screen.Run()
+	newRun.Unscripted = true // the steps of source only set the cluster up
+	newRun.View.Speed = oldRun.View.Speed
+	screen.host.FinishRun(oldRun)
+
+	// OpenCluster reports a failed step in the status bar, and not as an error.
+	return screen.host.Status()
 }

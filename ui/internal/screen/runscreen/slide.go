@@ -117,11 +117,18 @@ func (s *Screen) showContrast() tea.Cmd {
 	return s.Notify("")
 }
 
-// hasRoomForSummary reports whether the user is looking at the picture, and not working with the run.
-func (p *plan) hasRoomForSummary(in *situation) bool {
+// canShowSummary reports whether a summary slide may take over the screen. It must not interrupt the user's work,
+// give away an outcome that the presenter has covered, or replace a view that the user has chosen.
+func (p *plan) canShowSummary(in *situation) bool {
 	r := in.run
-	isBusy := in.editing || in.pickerRows > 0 || in.viewed != nil || r.Browsing || r.Asked != nil || r.IsCovered()
-	return !isBusy && p.form != logForm && p.mainView == pictureView && !p.zoomed && !p.local
+	isPickerOpen := in.pickerRows > 0
+	isReplaying := in.replayStep != nil
+	isSelectingStep := r.Browsing
+	isBusy := in.editing || isPickerOpen || isReplaying || isSelectingStep || r.HasCheckerQuery()
+
+	showsOneNodesView := p.local
+	showsUsualPicture := p.form != logForm && p.mainView == pictureView && !p.zoomed && !showsOneNodesView
+	return !isBusy && !r.IsCovered() && showsUsualPicture
 }
 
 // arrangeSummary places the summary on top, the picture below it, and then the keys of a challenge and
@@ -153,14 +160,19 @@ func (p *plan) arrangeSummary(in *situation) {
 	}
 }
 
-// placeSummaryPictures places the picture. Rows that a history leaves free show the network, if it fits.
+// placeSummaryPictures places the picture of a summary slide in p.Main. If that picture is a history chart that leaves
+// enough rows free, p.Main shrinks to the chart, and the network is shown below it.
 func (p *plan) placeSummaryPictures(r *runview.Run) {
-	if p.grid && r.Histories() != nil {
-		used := r.History(r.HistoryView(&p.view, p.history)).Place(cells.Ruler, p.Main.W, p.Main.H).H
-		free := canvas.Rect{Y: p.Main.Y + used + 1, W: p.Main.W, H: p.Main.H - used - 1}
-		if least, _ := r.Network().Heights(free.W); free.H >= max(least, minSummaryNetworkRows) {
-			p.Main.H = used
-			p.place(summaryNetworkPane, free, bare)
+	if p.mainShowsHistory() {
+		const gap = 1
+		chart := r.History(r.HistoryView(&p.view, p.history))
+		chartRows := chart.Place(cells.Ruler, p.Main.W, p.Main.H).H
+		below := canvas.Rect{Y: p.Main.Y + chartRows + gap, W: p.Main.W, H: p.Main.H - chartRows - gap}
+
+		minNetworkRows, _ := r.Network().Heights(below.W)
+		if below.H >= max(minNetworkRows, minSummaryNetworkRows) {
+			p.Main.H = chartRows
+			p.place(summaryNetworkPane, below, bare)
 		}
 	}
 	p.place(pictureView, p.Main, bare)

@@ -25,7 +25,7 @@ const (
 // restart starts the run over: a challenge from its setup, a free-running cluster as a new cluster, and a script
 // from its beginning.
 func (s *Screen) restart() tea.Cmd {
-	s.restoreSuspended() // returns from a counterexample to the user's own run
+	s.returnToOwnRun() // in case a counterexample is shown
 	r := s.run
 
 	// A new cluster would lose the steps that the user has annotated, so the first press only rewinds.
@@ -120,16 +120,16 @@ func (s *Screen) openDraft(draft *document.Draft, at string) error {
 	reopened.Replay = old.Replay
 	reopened.Demonstration = cmp.Or(reopened.Demonstration, old.Demonstration)
 
-	s.finishRunReplacedByDraft(old)
+	s.finishRestartedRun(old)
 	return nil
 }
 
-// finishRunReplacedByDraft ends the old run. If its edits live on in the draft, it suppresses the warning about
-// unsaved edits.
-func (s *Screen) finishRunReplacedByDraft(old *runview.Run) {
-	// A variant is a replay under other settings. Its draft dates from before the change, and lacks any later edits.
-	draftHasAllEdits := !old.IsVariant()
-	if draftHasAllEdits {
+// finishRestartedRun ends the old run after its script has been opened again with the user's edits, such as notes.
+// Ending a run normally warns about unsaved edits. That warning is suppressed if the new run has all of them.
+func (s *Screen) finishRestartedRun(old *runview.Run) {
+	// If the user has changed a setting, such as the quorum size, the new run has only the edits made before that.
+	hasChangedSettings := old.IsVariant()
+	if !hasChangedSettings {
 		old.MarkSaved()
 	}
 	s.host.FinishRun(old)

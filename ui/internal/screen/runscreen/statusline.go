@@ -19,10 +19,10 @@ import (
 
 // statusItem is a part of the status line.
 type statusItem struct {
-	long, short network.Line // short is nil if the item can only be left out
-	rank        int          // items of a higher rank are shortened and left out first
-	yields      bool         // it is shortened to leave room for the position
-	action      string       // what a click on it does, or ""
+	long, short           network.Line // short is nil if the item can only be left out
+	rank                  int          // items of a higher rank are shortened and left out first
+	shortensForStepNumber bool         // it is shortened if "step 3 of 9" would not fit after it
+	action                string       // what a click on it does, or ""
 }
 
 // The ranks of status items.
@@ -102,30 +102,31 @@ func (f *frame) fitTitle(all []statusItem, room int) (title string, items []stat
 }
 
 // fitTitleWithSystem returns the title and the status items for a run that models a real system, in a line that is
-// room cells wide. The title reads "etcd · TITLE". To make it fit, the warnings are shortened, and then the title.
-func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (title string, items []statusItem) {
+// room cells wide. The title reads "etcd · TITLE". To make it fit, the items are shortened, and then the title. If the
+// returned title is still too wide, the caller truncates it.
+func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (string, []statusItem) {
 	prefix := system + statusSeparator
-	full := prefix + f.Run.View.Title
-	short, minWidth := f.shortTitle()
-	line := statusSpace{width: room, reservedForTitle: max(minWidth, canvas.Width(system))}
+	fullTitle := prefix + f.Run.View.Title
+	short, reserved := f.shortTitle()
+	shortTitle := prefix + short
+	reserved = max(reserved, canvas.Width(system)) // the items must never crowd out the system's name
+	line := statusSpace{width: room, reservedForTitle: reserved}
+
 	wordings := listWordings(all)
-
-	items, fits := line.chooseWording(full, wordings)
+	if items, fits := line.chooseWording(fullTitle, wordings); fits {
+		return fullTitle, items
+	}
+	items, fits := line.chooseWording(shortTitle, wordings)
 	if fits {
-		return full, items
+		return shortTitle, items
 	}
 
-	title = prefix + short
-	items, fits = line.chooseWording(title, wordings)
-	if fits {
-		return title, items
-	}
-
-	// No title fits. The user's own title is worth showing truncated; otherwise the system's name is enough.
-	isUsersRun := f.Run.Scenario == ""
-	isReadableIfTruncated := room-statusWidth(items) >= canvas.Width(prefix)+minTitleWidth
-	if isUsersRun && isReadableIfTruncated {
-		return full, items
+	// Neither title fits, although items now has the shortest wording. The user's own title is worth showing
+	// truncated, if enough of it remains to be read. Otherwise the system's name will do.
+	isUsersTitle := f.Run.Scenario == ""
+	remainingWidth := room - statusWidth(items) - canvas.Width(prefix)
+	if isUsersTitle && remainingWidth >= minTitleWidth {
+		return fullTitle, items
 	}
 	return system, items
 }
@@ -228,51 +229,67 @@ func statusWidth(items []statusItem) int {
 	return width
 }
 
-// fitStatusItems returns the items that fit, chosen by rank, each in its long or short form. They must
-// fit in the spare cells beside the whole title; only those above invariants may take up to most.
-func fitStatusItems(items []statusItem, most, spare int) []statusItem {
-	fitted, used := make([]statusItem, len(items)), -canvas.Width(statusSeparator)
-	isTight := statusWidth(slices.DeleteFunc(slices.Clone(items), func(item statusItem) bool { return item.rank > rankInvariant })) > spare
+// fitStatusItems returns the items that fit in the status line, in their original order. It hands out room by rank,
+// the most important first, and shortens an item before leaving it out. besideTitle is the width that the whole title
+// leaves free. Items that are more important than the invariant may cut into the title, up to maxWidth in all.
+func fitStatusItems(items []statusItem, maxWidth, besideTitle int) []statusItem {
+	isMinor := func(item statusItem) bool { return item.rank > rankInvariant }
+	majorItems := slices.DeleteFunc(slices.Clone(items), isMinor)
+	isCrowded := statusWidth(majorItems) > besideTitle
+
+	fitted := make([]statusItem, len(items)) // an item that is left out stays zero
+	used := 0
 	for rank := rankAlarm; rank <= rankTrivia; rank++ {
+		isWarning := rank <= rankCondition
+		limit := besideTitle
+		if rank < rankInvariant {
+			limit = maxWidth
+		}
+
 		for i, item := range items {
 			if item.rank != rank {
 				continue
 			}
-			start, limit := used+canvas.Width(statusSeparator), spare
-			if rank < rankInvariant {
-				limit = most
+
+			// A warning keeps its long form if it can. Other items are also shortened to spare the title.
+			longEnd := used + item.long.Width()
+			crowdsTitle := !isWarning && (longEnd > besideTitle || isCrowded)
+			crowdsStepNumber := item.shortensForStepNumber && longEnd+positionWidth > limit
+			if item.short != nil && (longEnd > limit || crowdsTitle || crowdsStepNumber) {
+				item.long = item.short // long is the form that gets drawn
 			}
-			if width := start + item.long.Width(); item.short != nil && (width > limit || ((width > spare || isTight) && rank > rankCondition) || (item.yields && width+positionWidth > limit)) {
-				item.long = item.short
-			}
-			if end := start + item.long.Width(); end <= limit {
-				fitted[i], used = item, end
+
+			if end := used + item.long.Width(); end <= limit {
+				fitted[i] = item
+				used = end + canvas.Width(statusSeparator)
 			}
 		}
 	}
 	return slices.DeleteFunc(fitted, func(item statusItem) bool { return item.long == nil })
 }
 
-// playbackBadge returns the status line's label for the state of playback, such as "▶ running" or "‖ paused". An
-// export has no label, and neither has a script that the user steps through by hand.
+// playbackBadge returns the status line's label for the state of playback, such as "▶ running" or "‖ paused", or ""
+// if there is none. In a replay, the label may instead name the fault that the recorded user has just injected.
 func (f *frame) playbackBadge(cluster []network.StatusItem) (string, canvas.Style) {
-	// A replay shows the recorded user's action here, except in the standard layout, which has a row for it.
-	if step := f.plan.viewed; step != nil && step.Action != "" && !f.plan.isStandard() {
+	// The standard layout has a separate row for the recorded user's action.
+	if step := f.plan.replayStep; step != nil && step.Action != "" && !f.plan.isStandard() {
 		return " " + step.Action + " ", canvas.Danger.Bold().Reverse()
 	}
 
-	if f.isExport {
+	if f.isExport { // its viewer has no playback to control
 		return "", canvas.Plain
 	}
 	if f.isMoving {
 		return f.activityBadge(cluster)
 	}
 
-	runsByItself := f.Run.Timed() || f.isPlaying // a playing script stops moving while a dialog is open
-	if runsByItself {
+	// Nothing is moving. That counts as a pause only if the run would otherwise advance by itself.
+	hasStoppedClock := f.Run.Timed() // the cluster is in simulated time
+	isHeldUpByDialog := f.isPlaying  // only an open dialog keeps a playing run from moving
+	if hasStoppedClock || isHeldUpByDialog {
 		return " ‖ paused ", canvas.Select.Bold().Reverse()
 	}
-	return "", canvas.Plain
+	return "", canvas.Plain // the user steps through a script by hand
 }
 
 // activityBadge returns the status line's label for a run that is not paused, such as "▶ running" or "○ idle".
@@ -305,7 +322,8 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 	var atRisk []string // the invariants that these items warn about, which must not get a check mark
 	for _, c := range cluster {
 		if f.showsClusterItem(c.Condition) {
-			items = append(items, f.newClusterItem(c, favorsTitle))
+			rank := f.rankClusterItem(c, favorsTitle)
+			items = append(items, f.newClusterItem(c, rank))
 			atRisk = append(atRisk, c.Property)
 		}
 	}
@@ -318,10 +336,11 @@ func (f *frame) statusItems(cluster []network.StatusItem) (items []statusItem) {
 }
 
 // favorsTitleOver reports whether the title gets its room before facts about the cluster, such as its quorum sizes.
-// The title comes first at the start of a script. But if the line also holds a real system's name and a warning,
-// the title would crowd those facts out completely, so it gets no priority then.
+// The title comes first at the start of a script, where it tells the user what is about to be shown. But if the line
+// also holds a warning and a real system's name, such as "etcd", the title would crowd those facts out completely.
 func (f *frame) favorsTitleOver(cluster []network.StatusItem) bool {
-	isAtScriptStart := f.Run.View.Point.Parent == nil && !f.Run.Timed()
+	runsByItself := f.Run.Timed() // in simulated time, and not from a script
+	isAtScriptStart := f.Run.View.Point.Parent == nil && !runsByItself
 	hasWarning := len(cluster) > 0 && cluster[0].Condition != network.NoCondition // warnings are sorted first
 	isCrowded := f.showsSystemName() && hasWarning
 	return isAtScriptStart && !isCrowded
@@ -348,17 +367,20 @@ func (f *frame) showsClusterItem(condition network.Condition) bool {
 	return isWarning && f.Run.Timed()
 }
 
-// newClusterItem converts a fact or a warning about the cluster into an item of the status line.
-func (f *frame) newClusterItem(c network.StatusItem, favorsTitle bool) statusItem {
-	item := statusItem{long: c.Long, short: c.Short, rank: f.rankClusterItem(c, favorsTitle)}
+// newClusterItem converts a fact or a warning about the cluster into an item of the status line. rank is its priority
+// in a crowded line. The warning that lists the disabled rules is clickable, and is shortened sooner than other items.
+func (f *frame) newClusterItem(c network.StatusItem, rank int) statusItem {
+	item := statusItem{long: c.Long, short: c.Short, rank: rank}
 	if c.Condition != network.RuleOff {
 		return item
 	}
 
 	item.action = "rule" // a click opens the card that explains the rules
 
-	// The list of disabled rules can be long. It is shortened to leave room for the step number or a system's name.
-	item.yields = f.hasStepInStatusLine()
+	// The list outranks the step number, and could otherwise push it off the line.
+	item.shortensForStepNumber = f.hasStepInStatusLine()
+
+	// A real system's name, such as "etcd", takes room too. Beside it, a long list is always reduced to "2 rules off".
 	if f.showsSystemName() && c.Long.Width() > maxRuleListWidth {
 		item.long = c.Short
 	}

@@ -97,22 +97,32 @@ func (s *Screen) Back() tea.Cmd {
 	return s.Notify(s.run.Back())
 }
 
-// goHome returns to the followed lecture, to the run that this one was found or varied from, or to the script.
+// goHome handles the Home key, which returns from the user's detour. Where it leads depends on the kind of run.
 func (s *Screen) goHome() tea.Cmd {
-	switch {
-	case s.config.Follower.HasStarted():
-		s.restoreSuspended()
+	const sameScenario = 0 // an offset in the playlist
+	r := s.run
+	if isInAudience := s.config.Follower.HasStarted(); isInAudience {
+		s.returnToOwnRun() // in case a counterexample is shown
 		return s.config.Follower.CatchUp()
-	case s.suspended != nil:
-		return s.leaveFoundRun()
-	case s.run.Unscripted && s.playlist.Current() != nil, s.isLecturing() && s.run.Demonstration == nil && !s.run.CanGoHome():
-		return s.moveInPlaylist(0)
-	case s.run.Unscripted:
-		return s.seekStep(0)
-	case s.run.Origin != "":
-		return s.reopenOriginal(s.run.Origin, run.MsgBackAtScript)
 	}
-	return s.Notify(s.run.Home())
+	if showsModelCheckersRun := s.suspended != nil; showsModelCheckersRun {
+		return s.leaveFoundRun()
+	}
+
+	switch {
+	case r.Unscripted && s.playlist.Current() != nil:
+		// A free-running cluster has no script to return to, so reopen the playlist's scenario.
+		return s.moveInPlaylist(sameScenario)
+	case s.isLecturing() && r.Demonstration == nil && !r.CanGoHome():
+		// The lecturer is on an ordinary script and has made no detour, so start that script again.
+		return s.moveInPlaylist(sameScenario)
+	case r.Unscripted:
+		return s.seekStep(0)
+	case r.Origin != "":
+		// The user has changed the settings, and Origin names the point at which the original run was left.
+		return s.reopenOriginal(r.Origin, run.MsgBackAtScript)
+	}
+	return s.Notify(r.Home()) // moves to the step that the script played last
 }
 
 // toggleFreePlay leaves the script for free play, or returns to it.

@@ -16,9 +16,9 @@ import (
 // This file finds the steps of a written scenario at which a clicker stops: where the author speaks,
 // where something is decided, and after a question. The arrow keys still reach every step.
 
-// clicksByNotes reports whether a clicker jumps from one note of the script to the next, instead of taking single
+// clickerSkipsToNotes reports whether a clicker jumps from one note of the script to the next, instead of taking single
 // steps. It does while a narrated script is presented, unless the view or a quiz needs every step.
-func (s *Screen) clicksByNotes() bool {
+func (s *Screen) clickerSkipsToNotes() bool {
 	isComparing := s.mode != nil
 	hidesOutcomes := s.presenter.covering
 	needsEveryStep := isComparing || s.local || hidesOutcomes || s.run.Quizzing

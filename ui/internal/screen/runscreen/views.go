@@ -78,7 +78,7 @@ func (s *Screen) toggleGrid() tea.Cmd {
 	s.setGrid(s.run, !showsGrid)
 
 	s.mainView = pictureView
-	s.inOwnPane = false // the focus returns to the main pane
+	s.isSideViewFocused = false
 	return s.announceView()
 }
 
@@ -109,15 +109,16 @@ func rotateDiagram(o *pane.Space) { o.Right = !o.Right }
 func zoomIn(o *pane.Space)        { o.Zoom = max(0, o.Zoom-1) }
 func zoomOut(o *pane.Space)       { o.Zoom = min(pane.Farthest, o.Zoom+1) }
 
-// countPages returns the number of pages of the text at the cursor, which may not have been drawn yet.
+// countPages returns the number of pages of the text at the cursor. That text may not have been drawn yet, so a
+// paused screen is planned again to measure it. While the picture moves, the last frame's count is used.
 func (s *Screen) countPages() int {
 	if s.run.Running || s.host.IsAnimating() {
 		return s.plan.pages
 	}
 	in := s.refreshSituation()
-	in.statusRows = 0
-	s.run.View.Cache.Changed()
-	return decide(in).pages
+	in.statusRows = 0          // a status message could hide the text, which would then have no pages
+	s.run.View.Cache.Changed() // discards the cached text
+	return planScreen(in).pages
 }
 
 // turnPage shows the next or the previous page of the text, and reports whether there was one.

@@ -64,11 +64,14 @@ func (s *Screen) showsOtherRun() bool {
 // lecture's scenario. Lessons and exercises do not count.
 func (s *Screen) hasInjectedFaultInLecture() bool {
 	lesson := &s.run.Script.Head.Lesson
-	isLesson := lesson.ID != "" || lesson.Goal != ""
-	if s.playlist.Current() == nil || isLesson {
+	isLesson := lesson.ID != ""
+	isExercise := lesson.Goal != ""            // it sets the student a goal to reach
+	isInLecture := s.playlist.Current() != nil // a lecture is a playlist of scenarios
+	if !isInLecture || isLesson || isExercise {
 		return false
 	}
 
+	// Delaying a message adds no step, so that fault can have the same step number as the last scripted step.
 	fault := s.run.LastIntervention().Fault
 	lastScripted := s.run.LastScriptedUpToCursor()
 	return fault != nil && fault.Step >= lastScripted.Step
