@@ -1,6 +1,8 @@
 package runscreen
 
 import (
+	"slices"
+
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
@@ -67,26 +69,25 @@ const (
 
 // baseBindings returns the keys of the run screen, in the order of the menu.
 //
-// Each binding has a menu section, an action ID, default keys, a menu title and a handler. Users' settings refer to
-// the IDs, so even odd ones such as "say it" cannot change. The handler keymap.Global leaves the action to the
-// application, which implements it for all screens.
-//
 // Mark a key that is added after a release as Yielding, so that it gives way if a user has already bound that key.
 // Mark a key as ChangesRun if it can take or remove steps, set the simulation or replace the run. The editor
 // disables those keys.
 func (s *Screen) baseBindings() keymap.Table {
-	// These conditions decide when the footer shows a key.
-	canCrash := s.offersFault((*run.Session).OffersCrash)
-	canDrop := s.offersFault((*run.Session).OffersDrop)
-	allowsAnyFault := func() bool { return !s.run.RestrictsFaults() }
-	lessonOffersCut := func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }
-	clusterHasCutLinks := func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }
-	lessonAwaitsCheck := func() bool { return s.run.Trial() != nil }
-	hasOpenQuestion := func() bool { return s.run.Asks() }
-	isInExercise := func() bool { return s.run.Exercising() }
-	hasHiddenParts := func() bool { return s.run.IsCovered() }
-	isEditorOffered := func() bool { return offersEditor(s.run) }
+	return slices.Concat(
+		s.playbackBindings(),
+		s.faultBindings(),
+		s.viewBindings(),
+		s.checkerBindings(),
+		s.teachingBindings(),
+		s.sharingBindings(),
+		s.generalBindings(),
+	)
+}
 
+// playbackBindings returns the keys that play the run and move through its steps.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) playbackBindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Run, "play", "space", "Run or pause", s.togglePlaying).
 			InFooter(slotPlay).WithFooterText(s.playFooterText).ChangesRun(),
@@ -114,7 +115,20 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Run, "say it", ":", "Type a command…", s.commands.promptCommand).ChangesRun(),
 		keymap.New(keymap.Run, "node before", "{", "This node's previous step", keymap.With(s.seekNodeStep, -1)),
 		keymap.New(keymap.Run, "node next", "}", "This node's next step", keymap.With(s.seekNodeStep, 1)).ChangesRun(),
+	}
+}
 
+// faultBindings returns the keys that inject faults and repair them.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) faultBindings() keymap.Table {
+	canCrash := s.offersFault((*run.Session).OffersCrash)
+	canDrop := s.offersFault((*run.Session).OffersDrop)
+	allowsAnyFault := func() bool { return !s.run.RestrictsFaults() }
+	lessonOffersCut := func() bool { return s.run.RestrictsFaults() && s.run.OffersCut() }
+	clusterHasCutLinks := func() bool { return s.run.Timed() && len(s.run.View.World.Cuts()) > 0 }
+
+	return keymap.Table{
 		keymap.New(keymap.Faults, "crash/restart", "x", "Crash or restart a node…", s.interventionHandler(intervene.Situation.CrashOrRestart)).
 			InFooterIf(slotCrash, canCrash).WithFooterWord("crash").ChangesRun(),
 		keymap.New(keymap.Faults, "drop", "d", "Drop a message…", s.interventionHandler(intervene.Situation.Drop)).
@@ -131,7 +145,14 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Faults, "lose disk", "", "Crash a node and lose its disk…", s.interventionHandler(intervene.Situation.LoseDisk)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "Undo your last fault or request", s.undo).Yielding().ChangesRun(),
+	}
+}
 
+// viewBindings returns the keys that choose how the run is shown.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) viewBindings() keymap.Table {
+	return keymap.Table{
 		keymap.New(keymap.View, "grid", "F", "History, or the network", s.toggleGrid).Yielding(),
 		keymap.New(keymap.View, "space-time", "v", "Sequence diagram", keymap.With(s.toggleView, diagramView)),
 		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.showNextView, 1)).
@@ -156,7 +177,16 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.View, "turn", "o", "Diagram: rotate", keymap.With(s.changeDiagram, rotateDiagram)),
 		keymap.New(keymap.View, "nearer", "+ =", "Diagram: zoom in", keymap.With(s.changeDiagram, zoomIn)),
 		keymap.New(keymap.View, "further", "-", "Diagram: zoom out", keymap.With(s.changeDiagram, zoomOut)),
+	}
+}
 
+// checkerBindings returns the keys that query the model checker or show the model's limits.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) checkerBindings() keymap.Table {
+	lessonAwaitsCheck := func() bool { return s.run.Trial() != nil }
+
+	return keymap.Table{
 		keymap.New(keymap.Check, "check", "w", "Model-check from here", s.searches.checkInvariant).
 			InFooterIf(slotSuggested, lessonAwaitsCheck).ChangesRun(),
 		keymap.New(keymap.Check, "every run", "D", "Check liveness…", s.searches.promptLiveness).Yielding().ChangesRun(),
@@ -164,9 +194,22 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Check, "know", "K", "What can this node not know?", s.searches.promptKnowledge).ChangesRun(),
 		keymap.New(keymap.Check, "differs", "S", "Where the real system differs", s.setup.showSystemDifferences).
 			InFooterIf(slotSuggested, s.setup.offersSystemDifferences).WithFooterWord("caveats"),
+	}
+}
 
+// teachingBindings returns the keys that are used in lessons and lectures.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// The handler keymap.Global leaves the action to the application, which implements it for all screens.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) teachingBindings() keymap.Table {
+	const maxAnswers = 9 // one for each digit key
+	hasOpenQuestion := func() bool { return s.run.Asks() }
+	isInExercise := func() bool { return s.run.Exercising() }
+	hasHiddenParts := func() bool { return s.run.IsCovered() }
+
+	return keymap.Table{
 		keymap.New(keymap.Teach, "try", "!", "Things to try…", s.challenges.openChallenges).Yielding().ChangesRun(),
-		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer the question", s.course.answerQuestion).
+		keymap.NewNumbered(keymap.Teach, "answer", maxAnswers, "Answer the question", s.course.answerQuestion).
 			InFooterIf(slotUrgent, hasOpenQuestion).ChangesRun(),
 		keymap.New(keymap.Teach, "hint", "H", "Hint", s.course.showHints).
 			InFooterIf(slotSuggested, isInExercise).ChangesRun(),
@@ -181,7 +224,17 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Teach, "previous", "(", "Previous scenario", keymap.With(s.moveInPlaylist, -1)).ChangesRun(),
 		keymap.New(keymap.Teach, "next", ")", "Next scenario", keymap.With(s.moveInPlaylist, 1)).ChangesRun(),
 		keymap.New(keymap.Teach, "live", "J", "Invite the audience", keymap.Global),
+	}
+}
 
+// sharingBindings returns the keys that save, annotate and export the run.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// The handler keymap.Global leaves the action to the application, which implements it for all screens.
+// A Yielding key gives way if the user has bound it to another action.
+func (s *Screen) sharingBindings() keymap.Table {
+	isEditorOffered := func() bool { return offersEditor(s.run) }
+
+	return keymap.Table{
 		keymap.New(keymap.Share, "record", "r", "Save…", s.promptSave).
 			InFooterIf(slotSuggested, isEditorOffered).WithFooterWord("save"),
 		keymap.New(keymap.Share, "export", "ctrl+x", "Export a GIF, page or link…", keymap.Global).Yielding(),
@@ -190,7 +243,16 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.Share, "note", "\"", "Add or change a note…", s.editor.promptNote).Yielding(),
 		keymap.New(keymap.Share, "mark", "m", "Name this point…", s.commands.promptMark),
 		keymap.New(keymap.Share, "copy", "Y", "Copy the screen or a picture…", keymap.Global),
+	}
+}
 
+// generalBindings returns the keys that open help, scroll, resize panes and quit.
+// Each has a menu section, a fixed ID for users' settings, default keys, a title and a handler.
+// The handler keymap.Global leaves the action to the application, which implements it for all screens.
+func (s *Screen) generalBindings() keymap.Table {
+	const pageRows, resizeColumns, resizeRows = 10, 2, 1
+
+	return keymap.Table{
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "words", "E", "Glossary", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
@@ -198,12 +260,12 @@ func (s *Screen) baseBindings() keymap.Table {
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
 		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).
 			InFooterIf(slotUrgent, s.isOutsideViews).WithFooterWord("back"),
-		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -10)),
+		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -pageRows)),
 		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", s.pageDown),
-		keymap.New(keymap.More, "wider", "shift+right", "Make the picture wider", keymap.With(s.widenPicture, 2)),
-		keymap.New(keymap.More, "narrower", "shift+left", "Make the picture narrower", keymap.With(s.widenPicture, -2)),
-		keymap.New(keymap.More, "taller", "shift+up", "Make this pane taller", keymap.With(s.growPane, 1)),
-		keymap.New(keymap.More, "lower", "shift+down", "Make this pane shorter", keymap.With(s.growPane, -1)),
+		keymap.New(keymap.More, "wider", "shift+right", "Make the picture wider", keymap.With(s.widenPicture, resizeColumns)),
+		keymap.New(keymap.More, "narrower", "shift+left", "Make the picture narrower", keymap.With(s.widenPicture, -resizeColumns)),
+		keymap.New(keymap.More, "taller", "shift+up", "Make this pane taller", keymap.With(s.growPane, resizeRows)),
+		keymap.New(keymap.More, "lower", "shift+down", "Make this pane shorter", keymap.With(s.growPane, -resizeRows)),
 		keymap.New(keymap.More, "tidy", "Z", "Reset panes and nodes", s.resetArrangement),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
 		keymap.New(keymap.More, "leave", "q", "Quit this run", s.leave),
