@@ -97,9 +97,11 @@ func (t cardTable) addNode(row int, w *engine.World, id engine.NodeID) {
 	t.addValues(row, w, card.Rows, numbers)
 }
 
-// addValues writes the items on a node's card into a row of the table: a column for each value and each log entry.
-func (t cardTable) addValues(row int, w *engine.World, items []engine.Row, numbers subject.Numbered) {
-	terms := w.Protocol().LabelSet(w.System().Labels()).Words
+// addValues writes the items on a node's card into a row of the table. Each log entry gets a column, and so does each
+// value that there is room for. entryNumbering supplies the headings of the log entries; if it is nil, their indexes
+// are used.
+func (t cardTable) addValues(row int, w *engine.World, items []engine.Row, entryNumbering subject.Numbered) {
+	userVocabulary := w.Protocol().LabelSet(w.System().Labels()).Words
 	hasLog := slices.ContainsFunc(items, func(item engine.Row) bool {
 		_, isLog := item.Value.(engine.Log)
 		return isLog
@@ -107,15 +109,20 @@ func (t cardTable) addValues(row int, w *engine.World, items []engine.Row, numbe
 
 	for i, item := range items {
 		if log, isLog := item.Value.(engine.Log); isLog {
-			t.addLog(row, log, numbers)
+			t.addLog(row, log, entryNumbering)
 			continue
 		}
 
 		// Beside a log there is room only for the first value, which is the term or the ballot.
-		if !hasLog || i == 0 {
-			value := chart.Say(chart.Plain, show.OnScreenIn(w, formatCardValue(item)))
-			t.setCell(row, valueKeyPrefix+item.Label, w.Reword(item.Label, terms), middleRank, value)
+		if hasLog && i > 0 {
+			continue
 		}
+
+		const priority = middleRank                        // a narrow window hides the log entries before this column
+		value := show.OnScreenIn(w, formatCardValue(item)) // replaces node IDs with display names
+		plainText := chart.Say(chart.Plain, value)
+		heading := w.Reword(item.Label, userVocabulary)
+		t.setCell(row, valueKeyPrefix+item.Label, heading, priority, plainText)
 	}
 }
 

@@ -57,20 +57,23 @@ func (p *Picture) alignTables(left, right *chart.Table) bool {
 }
 
 // emphasizeDifferences fades the cells of own that other has too. The tables must have the same columns. A column
-// that differs gets a higher rank, so that it stays visible longer when the width runs out.
+// that differs gets a higher rank (priority), so that it stays visible longer when the width runs out.
+//
+// Only own is changed. The other run's picture makes the same call with the tables swapped.
 func emphasizeDifferences(own, other *chart.Table) {
 	for i := range own.Columns {
-		a, b := &own.Columns[i], &other.Columns[i]
+		column := &own.Columns[i]
+		counterpart := &other.Columns[i]
 
 		// To stay lined up, both tables must hide the same columns, and show the same count of omitted ones.
-		a.Rank = max(a.Rank, b.Rank)
-		a.Omitted = max(a.Omitted, b.Omitted)
+		column.Rank = max(column.Rank, counterpart.Rank)
+		column.Omitted = max(column.Omitted, counterpart.Omitted)
 
-		if describeColumn(own, a) != describeColumn(other, b) {
-			a.Rank = max(a.Rank, middleRank)
+		if describeColumn(own, column) != describeColumn(other, counterpart) {
+			column.Rank = max(column.Rank, middleRank)
 		}
-		for detail := range a.Forms {
-			fadeCommon(&a.Forms[detail], &b.Forms[detail])
+		for detail := range column.Forms { // one rendering for each level of detail, from full to abbreviated
+			fadeCommon(&column.Forms[detail], &counterpart.Forms[detail])
 		}
 	}
 }
@@ -87,28 +90,32 @@ func chooseCommonHistory(a, b *chart.Chart) string {
 	return b.Name
 }
 
-// addMissingRows adds to t an empty row for each node that only the other table has.
+// addMissingRows adds to t an empty row for each node that only the other table has, in the order of the hosts. The
+// tables belong to two compared runs, and either may be the table that p draws.
 func (p *Picture) addMissingRows(t, other *chart.Table) {
-	position := func(r chart.Row) int { return p.sys.HostIndex(engine.NodeID(r.Node)) }
+	hostIndex := func(r chart.Row) int { return p.sys.HostIndex(engine.NodeID(r.Node)) }
 	for _, row := range other.Rows {
 		if slices.ContainsFunc(t.Rows, func(r chart.Row) bool { return r.Node == row.Node }) {
 			continue
 		}
 
-		insertAt := slices.IndexFunc(t.Rows, func(r chart.Row) bool { return position(r) > position(row) })
+		insertAt := slices.IndexFunc(t.Rows, func(r chart.Row) bool { return hostIndex(r) > hostIndex(row) })
 		if insertAt < 0 {
 			insertAt = len(t.Rows)
 		}
 
-		// The node may be down in only one of the runs. This picture shows the run at p.At, so use that state.
-		w, id := p.At.State(), engine.NodeID(row.Node)
-		row.Down = w.Node(id) != nil && !w.Up(id)
-		insertRow(t, insertAt, row)
+		// The node may be down in only one of the runs. p draws only its own run's table, so that run decides.
+		ownState := p.At.State()
+		id := engine.NodeID(row.Node)
+		isDown := ownState.Node(id) != nil && !ownState.Up(id)
+		insertEmptyRow(t, insertAt, chart.Row{Node: row.Node, Name: row.Name, Down: isDown})
 	}
 }
 
-// insertRow inserts a row of empty cells at index k, in every form of every column.
-func insertRow(t *chart.Table, k int, row chart.Row) {
+// insertEmptyRow inserts a row of empty cells at index k, and moves the arrows of the later rows down. The cells are
+// stored in the columns: each column has a form for each level of detail, and each form has lanes (sub-columns) with
+// a cell for each row.
+func insertEmptyRow(t *chart.Table, k int, row chart.Row) {
 	t.Rows = slices.Insert(t.Rows, k, row)
 	for i := range t.Columns {
 		for detail := range t.Columns[i].Forms {

@@ -78,14 +78,18 @@ func (p *Picture) adaptToComparison(c *whatif.Comparison, step, run int) {
 	}
 }
 
-// shareLayout makes the aligned tables of a comparison hide the same columns and use the same widths. citedRequests
-// has the IDs of the requests that the comparison's verdict is about.
+// shareLayout makes the two tables of a comparison line up when they are drawn. left is the run without the user's
+// faults, and right is the run with them. citedRequests has the IDs of the requests that the verdict is about.
 func shareLayout(left, right *Picture, citedRequests []string) {
-	// So far, each picture has had a private copy of the other's table, which would miss later changes.
+	// Equal widths: a picture makes each column wide enough for its counterpart in otherTable. Until now that was
+	// a private copy, which would miss later changes.
 	left.otherTable = right.chart.Table
 	right.otherTable = left.chart.Table
 
-	rankColumns(left.chart.Table, right.chart.Table, citedRequests, right.IsViolation())
+	// Equal hidden columns: a narrow window hides columns by rank, and then by their distance from the focus. The
+	// comparison is about the effect of the faults, so the evidence of a violation in that run keeps its rank.
+	isViolatedWithFaults := right.IsViolation()
+	rankColumns(left.chart.Table, right.chart.Table, citedRequests, isViolatedWithFaults)
 
 	focus := chooseFocus(left.chart, right.chart)
 	left.setFocus(focus)
@@ -102,16 +106,17 @@ func (p *Picture) numberFaults(faults []whatif.Fault) {
 	}
 }
 
-// chooseFocus returns the index of the most interesting column of two aligned tables. That is the last column that
-// the verdict cites, or else the first in which the runs differ.
+// chooseFocus returns the index of the column to keep in view in two aligned tables. That is the last column that the
+// comparison's verdict is about, or else the first in which the runs differ.
 func chooseFocus(left, right *chart.Chart) int {
-	// The chart of node cards has fixed ranks, so the rank Cited does not refer to the verdict there.
+	// A verdict is about requests or ballots. The cards chart lists the servers' state, and has no such columns.
 	if right.Name == cardsChart {
 		return findFirstDifference(left.Table, right.Table)
 	}
 
-	for i, column := range slices.Backward(right.Table.Columns) { // both tables have the same ranks
-		if column.Rank == chart.Cited {
+	// rankColumns has given the verdict's columns the highest priority in both tables, so one table is enough.
+	for i, column := range slices.Backward(right.Table.Columns) {
+		if column.Rank == highestRank {
 			return i
 		}
 	}
@@ -319,13 +324,15 @@ func (p *Picture) markRow(id engine.NodeID, number chart.Span) bool {
 	return true
 }
 
-// markMessage puts a fault's number into the cell that shows its message, and reports whether there is such a cell.
+// markMessage puts a fault's number into a cell that shows its message, and reports whether it could. If several
+// cells show the message, it takes the first whose column is still in the table. It also raises that column's rank,
+// so that a narrow window hides other columns first.
 func (p *Picture) markMessage(fault whatif.Fault, number chart.Span) (isMarked bool) {
 	for _, cell := range findMessageCells(fault, p.chart.Name) {
 		// The picture is of a later step than the fault, so it may no longer have the cell's column.
 		column := slices.IndexFunc(p.chart.Table.Columns, func(c chart.Column) bool { return c.Key == cell.columnKey })
 		if column >= 0 {
-			p.raiseFaultColumn(column)
+			p.raiseFaultColumnRank(column)
 			return p.markCell(&p.chart.Table.Columns[column], cell, number)
 		}
 	}
@@ -362,9 +369,9 @@ func findMessageCells(fault whatif.Fault, chartName string) (cells []cellAddress
 	return cells
 }
 
-// raiseFaultColumn raises the rank of a column that shows a fault, in the tables of both compared runs. When the width
-// runs out, the column then stays visible longer than those that merely differ.
-func (p *Picture) raiseFaultColumn(column int) {
+// raiseFaultColumnRank raises the rank (priority) of a column that shows a fault, in the tables of both compared
+// runs. When the width runs out, the column then stays visible longer than those that merely differ.
+func (p *Picture) raiseFaultColumnRank(column int) {
 	rank := max(p.chart.Table.Columns[column].Rank, highRank)
 	p.chart.Table.Columns[column].Rank = rank
 	p.otherTable.Columns[column].Rank = rank

@@ -30,6 +30,9 @@ func (s *sheet) spanWidth(span chart.Span) int {
 	return s.r.Say(text)
 }
 
+// textWidth returns the width of plain text in the renderer's unit: cells or pixels.
+func (s *sheet) textWidth(text string) int { return s.r.Say(text) }
+
 func (s *sheet) width(t chart.Text) (w int) {
 	for _, span := range t {
 		w += s.spanWidth(span) + s.r.Say(" ")

@@ -31,16 +31,19 @@ const (
 	highestRank = chart.Cited
 )
 
-// slot is the place of a column, or of several that are folded into one.
+// slot is the place of a column, or of a placeholder such as "3 earlier" for hidden columns.
 type slot struct {
-	column int      // or foldedColumns
-	label  []string // if folded: the lines that count its columns
+	column int      // noColumn in a placeholder
+	label  []string // the lines of a placeholder
 	detail int
 	x, w   int
 }
 
-// foldedColumns is the slot.column of a slot that counts hidden columns.
-const foldedColumns = -1
+// noColumn is the slot.column of a placeholder.
+const noColumn = -1
+
+// isPlaceholder reports whether the slot shows a count of hidden columns, such as "3 earlier", instead of a column.
+func (sl slot) isPlaceholder() bool { return sl.column == noColumn }
 
 // outsideCells is the Col of a row's name, and the Row of a column's heading, in a scene.Placed.
 const outsideCells = -1
@@ -49,21 +52,21 @@ const outsideCells = -1
 type detailLevels struct{ old, important int }
 
 // detailSteps are tried in order.
-var detailSteps = []detailLevels{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {bare, 3}, {bare, bare}}
+var detailSteps = []detailLevels{{0, 0}, {1, 1}, {2, 1}, {2, 2}, {3, 2}, {3, 3}, {strippedDetail, 3}, {strippedDetail, strippedDetail}}
 
-// bare is the least level of detail without its optional spans.
-const bare = chart.Details
+// strippedDetail is the least level of detail without its optional spans.
+const strippedDetail = chart.Details
 
-// briefest is the least level of detail that a column stores.
-const briefest = bare - 1
+// abbreviatedDetail is the least level of detail that a column stores.
+const abbreviatedDetail = strippedDetail - 1
 
-// formAt returns a column at a level of detail, where 0 is the fullest. The column stores the levels up to briefest.
-// One further level is derived from that, for very narrow windows.
+// formAt returns a column at a level of detail, where 0 is the fullest. The column stores the levels up to
+// abbreviatedDetail. One further level is derived from that, for very narrow windows.
 func formAt(c *chart.Column, detail int) chart.ColumnForm {
-	if detail <= briefest {
+	if detail <= abbreviatedDetail {
 		return c.Forms[detail]
 	}
-	return stripOptionalText(c.Forms[briefest])
+	return stripOptionalText(c.Forms[abbreviatedDetail])
 }
 
 // stripOptionalText returns a copy of a column without the optional text in its cells. The text about a lost message
@@ -98,7 +101,8 @@ func withoutOptional(text chart.Text) (kept chart.Text) {
 	return kept
 }
 
-// placeTable fits the table into the sheet, and places its rows' names, columns, arrows and notes.
+// placeTable lays out the chart's table to fit the sheet, and places the row names, the columns, the arrows and the
+// notes. A table without columns shows the chart's text for that case instead.
 func (s *sheet) placeTable() {
 	l := &tableLayout{sheet: s, Table: s.chart.Table}
 	l.occupied = make([][][2]int, len(l.Rows)) // the extents of each row's texts, which the arrows must avoid
@@ -107,15 +111,17 @@ func (s *sheet) placeTable() {
 
 	l.placeRowNames()
 	if len(l.Columns) == 0 {
-		s.write(l.left(), l.headY, chart.Say(chart.Faint, s.chart.Empty), nowhere)
+		emptyNotice := chart.Say(chart.Faint, l.chart.Empty)
+		l.write(l.left(), l.headY, emptyNotice, nowhere) // it belongs to no row or column
 	}
-	for _, sl := range l.slots {
+	for _, sl := range l.slots { // a slot is a visible column, or a placeholder for hidden columns
 		l.placeSlot(sl)
 	}
 	l.placeArrows()
 
 	notes := append(slices.Clip(l.visibleNotes()), chart.Forms{l.legend()})
-	s.placeNotes(notes, l.footY+s.r.Line)
+	lineHeight := l.r.Line
+	l.placeNotes(notes, l.footY+lineHeight)
 }
 
 // placeArrows places the table's arrows, so that the more important ones are on top where they cross.
@@ -145,16 +151,16 @@ func (l *tableLayout) placeRowNames() {
 	}
 }
 
-// visibleNotes returns the notes below the table. It leaves out those that refer to columns which are folded away.
+// visibleNotes returns the notes below the table. It leaves out those that refer to columns which are hidden.
 func (l *tableLayout) visibleNotes() []chart.Forms {
 	notes := l.chart.Notes
 	if l.allowsVerdict() {
-		notes = l.sheet.argument() // the same notes, after the verdict if that is worth showing
+		notes = l.sheet.argument() // puts the verdict before the notes, if it is worth showing
 	}
 
 	// The last note draws a conclusion from certain columns, and would mislead without them.
 	supportingColumns := l.Argued
-	if len(notes) > 0 && slices.ContainsFunc(supportingColumns, l.isFolded) {
+	if len(notes) > 0 && slices.ContainsFunc(supportingColumns, l.isHidden) {
 		return notes[:len(notes)-1]
 	}
 	return notes
@@ -163,14 +169,15 @@ func (l *tableLayout) visibleNotes() []chart.Forms {
 // allowsVerdict reports whether the chart's verdict may appear below the table. A comparison that hides columns leaves
 // the verdict out, because it may be about one of them. A violation is too important for that.
 func (l *tableLayout) allowsVerdict() bool {
-	hidesColumns := slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == foldedColumns })
+	hidesColumns := slices.ContainsFunc(l.slots, slot.isPlaceholder)
 	if l.isCompared && hidesColumns {
 		return l.IsViolation()
 	}
 	return true
 }
 
-func (l *tableLayout) isFolded(column int) bool {
+// isHidden reports whether a column has been left out of the layout for lack of width.
+func (l *tableLayout) isHidden(column int) bool {
 	return !slices.ContainsFunc(l.slots, func(sl slot) bool { return sl.column == column })
 }
 
@@ -209,10 +216,10 @@ func (l *tableLayout) left() int {
 	return l.r.Margin + nameWidth + charWidth
 }
 
-// fitColumns fits the table into the width. It folds away (hides) one column after another, the least important first,
+// fitColumns fits the table into the width. It hides one column after another, the least important first,
 // until the others fit. One column always remains, even if it is too wide.
 func (l *tableLayout) fitColumns() {
-	order := l.foldingOrder()
+	order := l.hidingOrder()
 	maxHidden := max(0, len(order)-1)
 	for hiddenCount := 0; hiddenCount <= maxHidden; hiddenCount++ {
 		if fits := l.shortenToFit(order[:hiddenCount], order[hiddenCount:]); fits {
@@ -221,24 +228,26 @@ func (l *tableLayout) fitColumns() {
 	}
 }
 
-// shortenToFit arranges the visible columns with less and less detail, and reports whether they fit into the width.
-// It gives up early if hiding another column is better than shortening further. The arguments are column indexes.
+// shortenToFit lays out the table with shorter and shorter text until it fits into the width, and reports whether it
+// succeeded. It gives up early if hiding another column is better than shortening further. hidden and visible
+// together hold the indexes of all columns.
 func (l *tableLayout) shortenToFit(hidden, visible []int) bool {
 	for _, details := range detailSteps {
-		if l.prefersFolding(hidden, visible, details.important) {
+		// Each step has one level of detail for old columns and one for important columns. Only the text of the
+		// important columns is worth saving at the cost of another column.
+		if l.prefersHiding(hidden, visible, details.important) {
 			return false
 		}
-		if fits := l.arrange(hidden, details); fits {
+		if fits := l.arrangeColumnsExcept(hidden, details); fits {
 			return true
 		}
 	}
 	return false
 }
 
-// prefersFolding reports whether a table that is too wide should hide one more column, rather than shorten its text
+// prefersHiding reports whether a table that is too wide should hide one more column, rather than shorten its text
 // to the given level of detail. hidden and visible are indexes of columns, and visible[0] would be hidden next.
-func (l *tableLayout) prefersFolding(hidden, visible []int, detail int) bool {
-	const abbreviated, strippedOfWords = briefest, bare // the two lowest levels of detail
+func (l *tableLayout) prefersHiding(hidden, visible []int, detail int) bool {
 	isSmallTable := len(l.Columns) <= 2
 	if isSmallTable {
 		return false
@@ -246,26 +255,31 @@ func (l *tableLayout) prefersFolding(hidden, visible []int, detail int) bool {
 	isNextUnimportant := l.rank(visible[0]) == lowestRank
 
 	switch detail {
-	case abbreviated:
-		// Hidden columns need a placeholder such as "1 earlier", so hiding pays only once that is there.
+	case abbreviatedDetail:
+		// Abbreviations lose little, so hiding must save real width to be better. The first hidden column saves
+		// little, because a placeholder such as "1 earlier" takes its place.
 		hasPlaceholder := len(hidden) > 0
 		return isNextUnimportant && hasPlaceholder
-	case strippedOfWords:
-		// A comparison is hard to read without words, so it gives up even important columns to keep them.
+	case strippedDetail:
+		// This level drops words from the cells, which is worse than hiding an unimportant column. A comparison
+		// is hard to read without those words, so it gives up even important columns to keep them.
 		const minComparedColumns = 2
 		return isNextUnimportant || (l.isCompared && len(visible) > minComparedColumns)
 	}
 	return false
 }
 
-// foldingOrder returns the indexes of the columns, the least important first.
-func (l *tableLayout) foldingOrder() []int {
+// hidingOrder returns the indexes of the columns in the order in which a narrow window hides them: the lowest rank
+// (priority) first.
+func (l *tableLayout) hidingOrder() []int {
 	order := make([]int, len(l.Columns))
 	for i := range order {
 		order[i] = i
 	}
 
-	if l.isCompared { // within a rank, the columns farthest from where the runs diverge go first
+	// A comparison of two runs centres on the column l.focus. Among columns of equal rank, the farthest from it goes
+	// first. The sort by rank is stable, so it keeps this order.
+	if l.isCompared {
 		distance := func(i int) int { return max(i-l.focus, l.focus-i) }
 		slices.SortStableFunc(order, func(a, b int) int { return distance(b) - distance(a) })
 	}
@@ -284,28 +298,28 @@ func (l *tableLayout) rank(column int) chart.Rank {
 // The least and the greatest space between two columns, in cells.
 const minGap, maxGap = 2, 5
 
-// arrange lays out the columns at the given levels of detail, and reports whether they fit into the width. folded
-// has the indexes of the columns to hide. Hidden columns that are neighbours share one placeholder.
-func (l *tableLayout) arrange(folded []int, details detailLevels) bool {
+// arrangeColumnsExcept lays out all but the hidden columns in l.slots, at the given levels of detail, and reports
+// whether they fit into the width. Adjacent hidden columns share one placeholder, such as "3 earlier".
+func (l *tableLayout) arrangeColumnsExcept(hidden []int, details detailLevels) bool {
 	l.slots = l.slots[:0]
-	hidden := 0 // the number of columns since the last visible one
-	flushHidden := func() {
-		if hidden > 0 {
-			l.slots = append(l.slots, l.foldedSlot(hidden, details.important))
+	skipped := 0 // the number of columns since the last visible one
+	flushSkipped := func() {
+		if skipped > 0 {
+			l.slots = append(l.slots, l.placeholderSlot(skipped, details.important))
 		}
-		hidden = 0
+		skipped = 0
 	}
 
 	for i := range l.Columns {
-		hidden += l.Columns[i].Omitted // the chart itself has left these out before column i
-		if slices.Contains(folded, i) {
-			hidden++
+		skipped += l.Columns[i].Omitted // the chart itself has left these out before column i
+		if slices.Contains(hidden, i) {
+			skipped++
 			continue
 		}
-		flushHidden()
+		flushSkipped()
 		l.slots = append(l.slots, l.columnSlot(i, details))
 	}
-	flushHidden()
+	flushSkipped()
 
 	return l.spreadSlots()
 }
@@ -348,19 +362,21 @@ func (l *tableLayout) spreadSlots() bool {
 	return spare >= 0 && hasRoomForGaps
 }
 
-// foldedSlot returns the placeholder for a number of hidden columns. It is as wide as its label.
-func (l *tableLayout) foldedSlot(columns, detail int) slot {
-	textWidth := l.r.Say
-	placeholder := slot{column: foldedColumns, label: l.foldedLabel(columns, detail)}
-	for _, line := range placeholder.label {
-		placeholder.w = max(placeholder.w, textWidth(line))
+// placeholderSlot returns the slot that replaces hiddenCount columns with a label such as "3 earlier". The slot is as
+// wide as the label, which is narrower when the table's detailLevel calls for abbreviations.
+func (l *tableLayout) placeholderSlot(hiddenCount, detailLevel int) slot {
+	label := l.placeholderLabel(hiddenCount, detailLevel)
+	width := 0
+	for _, line := range label {
+		width = max(width, l.textWidth(line))
 	}
-	return placeholder
+	return slot{column: noColumn, label: label, w: width}
 }
 
-// foldedLabel returns the lines of the label for a number of hidden columns, such as "3 earlier" or "3 more".
-func (l *tableLayout) foldedLabel(columns, detail int) []string {
-	count := strconv.Itoa(columns)
+// placeholderLabel returns the lines of the label that replaces hiddenCount columns. The label reads "3 earlier" at
+// the left end of the table and "3 more" elsewhere. A comparison of two runs has only "+3" or "…".
+func (l *tableLayout) placeholderLabel(hiddenCount, detail int) []string {
+	count := strconv.Itoa(hiddenCount)
 	if l.isCompared { // each table has only half the window, so words would displace a column
 		if l.chart.Name == cardsChart { // its columns are numbered log entries, so the count is evident
 			return []string{"…"}
@@ -369,11 +385,11 @@ func (l *tableLayout) foldedLabel(columns, detail int) []string {
 	}
 
 	word := "more"
-	if isAtStart := len(l.slots) == 0; isAtStart {
+	if isAtStart := len(l.slots) == 0; isAtStart { // the slots are added from left to right
 		word = "earlier"
 	}
-	if isShortOfWidth := detail >= briefest; isShortOfWidth {
-		return []string{count, word}
+	if isShortOfWidth := detail >= abbreviatedDetail; isShortOfWidth {
+		return []string{count, word} // two lines are narrower than one
 	}
 	return []string{count + " " + word}
 }
@@ -477,7 +493,7 @@ func (sp spacing) footLine(rowCount int) int {
 // placeSlot writes a column, or the placeholder for hidden ones. A column is a heading above one or more lanes,
 // which are sub-columns such as a ballot's promises and its votes.
 func (l *tableLayout) placeSlot(sl slot) {
-	if sl.column == foldedColumns {
+	if sl.isPlaceholder() {
 		for i, line := range sl.label {
 			l.write(sl.x, l.headY+i*l.r.Line, chart.Say(chart.Faint, line), nowhere)
 		}
