@@ -461,22 +461,30 @@ func (f momentFinder) findRule() (Moment, bool) {
 	return Moment{}, false
 }
 
-// describeRule returns the moment in which a node applies a rule. A headline with alternatives, such as
-// "{node} {refuses|refuse}", also gets a plural form, so that the moments of several nodes can merge.
+// describeRule returns the key moment in which a node applies a rule. Its texts are the rule's templates, filled in
+// from applied, which records the node and its arguments.
+//
+// A headline with alternatives, such as "{node} {refuses|refuse}", also gets a plural form, so that the moments of
+// several nodes can merge.
 func (f momentFinder) describeRule(rule *engine.Rule, applied engine.Why) Moment {
-	fill := func(template string, args engine.Why, number int) string {
-		return show.Clean(show.Fill(f.step, args, chooseAlternative(template, number)))
+	fill := func(template string, args engine.Why, singularOrPlural int) string {
+		return show.Clean(show.Fill(f.step, args, chooseAlternative(template, singularOrPlural)))
 	}
 
-	reason := cmp.Or(rule.Reason, rule.Why)
-	m := Moment{
-		Kind: Declared, ID: rule.ID, Nodes: []engine.NodeID{applied.Node}, IsDeclared: true,
-		Headline: fill(rule.Headline, applied, singular),
-		Reason:   fill(reason, applied, singular),
-		Mark:     fill(rule.Mark, applied, singular),
+	kind := Declared // the general kind for a rule with a headline
+	if refusesMessage := rule.Refusal != ""; refusesMessage {
+		kind = Refusal
 	}
-	if rule.Refusal != "" {
-		m.Kind = Refusal
+
+	reasonTemplate := cmp.Or(rule.Reason, rule.Why) // the reason written for the headline, or else the rule's usual one
+	m := Moment{
+		Kind:       kind,
+		ID:         rule.ID,
+		Nodes:      []engine.NodeID{applied.Node},
+		IsDeclared: true, // the protocol wrote the headline, whichever the kind
+		Headline:   fill(rule.Headline, applied, singular),
+		Reason:     fill(reasonTemplate, applied, singular),
+		Mark:       fill(rule.Mark, applied, singular),
 	}
 
 	if hasPluralForm(rule.Headline) {
@@ -484,7 +492,7 @@ func (f momentFinder) describeRule(rule *engine.Rule, applied engine.Why) Moment
 		unnamed.Node = nodesPlaceholder // Merge replaces it with a list such as "A1 and A2"
 		m.plural = &pluralForm{
 			headline: fill(rule.Headline, unnamed, plural),
-			reason:   fill(reason, unnamed, plural),
+			reason:   fill(reasonTemplate, unnamed, plural),
 			names:    []string{nameNode(f.sys, applied.Node)},
 		}
 	}

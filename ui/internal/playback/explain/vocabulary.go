@@ -17,10 +17,11 @@ func Vocabulary(sys *engine.System) subject.Vocabulary {
 	return subject.Vocabulary{}
 }
 
-// TitleWithSystem returns a title that begins with the name of the real system that the run shows, if any.
+// TitleWithSystem puts the name of the real system that the run models before a title, as in "Kafka · Lost write".
+// The title is unchanged if there is no such system, or if the title is empty or starts with that name.
 func TitleWithSystem(sys *engine.System, title string) string {
 	name := Vocabulary(sys).System
-	if title == "" || strings.HasPrefix(title, name) {
+	if name == "" || title == "" || strings.HasPrefix(title, name) {
 		return title
 	}
 	return name + " · " + title

@@ -12,16 +12,19 @@ func (x *Index) AfterDelays(p *timeline.Point, delayed delay.Set) *Moment {
 	return x.locate(p).addDelays(p, delayed).latest
 }
 
-// addDelays appends a key moment for each message that the user delayed while the run was at p, and returns the
-// new end of the list. Messages in delayed that were held back before p have their moments already.
-func (at position) addDelays(p *timeline.Point, delayed delay.Set) position {
-	earlier := delay.Set(p.Timing.Delayed)
-	for _, delivery := range delayed.AddedAt(p) {
-		m := at.linkAfterLatest(explain.DelayMoment(p.State(), earlier, delivery), p.Step)
-		m.isOfMessage = true
+// addDelays returns the list with a key moment added for each message that the user delayed while the run was at p.
+// allDelayed also has the messages that were delayed before the run reached p, which have their moments already.
+func (list momentList) addDelays(p *timeline.Point, allDelayed delay.Set) momentList {
+	// Each caption describes the effect of one more delay, so it needs to know the delays before it.
+	delayedSoFar := delay.Set(p.Timing.Delayed)
+	newlyDelayed := allDelayed.AddedAt(p)
 
-		at.latest = m
-		earlier = earlier.With(delivery)
+	for _, delivery := range newlyDelayed {
+		m := list.newListEntry(explain.DelayMoment(p.State(), delayedSoFar, delivery), p.Step)
+		m.isMessageFault = true
+
+		list.latest = m
+		delayedSoFar = delayedSoFar.With(delivery)
 	}
-	return at
+	return list
 }

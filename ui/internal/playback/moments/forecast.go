@@ -8,18 +8,19 @@ import (
 // Forecast finds the key moments in the part of a script that has not been played yet. It plays that
 // part aside, a few steps at a time, and keeps no states.
 type Forecast struct {
-	entries  []script.Entry // still to be played
-	point    *timeline.Point
-	position position
-	list     []*Moment // see updateList
-	notes    []*Moment
-	text     []*script.Entry // at point, so far
-	isAside  bool            // point is not on the timeline
+	entries   []script.Entry // still to be played
+	point     *timeline.Point
+	found     momentList // up to point
+	list      []*Moment  // see updateList
+	notes     []*Moment
+	text      []*script.Entry // at point, so far
+	ownsPoint bool            // point is not on the timeline
 }
 
-// NewForecast returns the forecast for the entries that follow a point. It ends where they go back.
+// NewForecast returns a forecast of the key moments in the script entries that follow the point from. Extend plays
+// those entries. The forecast ends at the first entry that rewinds the run.
 func (x *Index) NewForecast(from *timeline.Point, entries []script.Entry) *Forecast {
-	return &Forecast{entries: entries, point: from, position: x.locate(from)}
+	return &Forecast{entries: entries, point: from, found: x.locate(from)}
 }
 
 // IsDone reports whether Extend has nothing left to do.
@@ -43,9 +44,11 @@ func (f *Forecast) Extend(entries int) {
 	}
 }
 
-// applyEntry takes the step of an entry, and reports whether it could.
+// applyEntry takes the step of a script entry without adding it to the timeline, and records the step's key moment,
+// if any. It reports whether the step was possible.
 func (f *Forecast) applyEntry(e *script.Entry) bool {
-	f.flushText()
+	f.flushText() // the narration so far belongs to the point before this step
+
 	choice, err := f.point.State().Resolve(e.Choice)
 	if err != nil {
 		return false
@@ -55,26 +58,31 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 		return false
 	}
 	next.Timing = e.Timing(f.point)
-	f.position = f.position.advanceTo(next)
-	if f.isAside {
-		f.point.Parent = nil // lets go of the earlier states
+	f.found = f.found.advanceTo(next)
+
+	// Let the garbage collector free the earlier states. The first point belongs to the timeline and must stay intact.
+	if f.ownsPoint {
+		f.point.Parent = nil
 	}
-	f.point, f.isAside = next, true
+	f.point = next
+	f.ownsPoint = true
 	return true
 }
 
+// flushText turns the narration and chapter titles collected at the current point into one note, and empties f.text.
 func (f *Forecast) flushText() {
 	if m := newNote(f.point, f.text); m != nil {
-		m.Time = f.position.time
+		m.Time = f.found.time
 		f.notes = append(f.notes, m)
 	}
 	f.text = nil
 }
 
-// After returns the moments found so far that begin after a step, in order.
+// After returns the moments and notes found so far that begin after a step, in order.
 func (f *Forecast) After(step int) []*Moment {
-	f.list = updateList(f.list, f.position.latest)
+	f.list = updateList(f.list, f.found.latest) // copies the linked list into a reused slice
 	all := withNotes(f.list, f.notes)
+
 	first := len(all)
 	for first > 0 && all[first-1].First > step {
 		first--

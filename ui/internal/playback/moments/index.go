@@ -29,12 +29,12 @@ type Moment struct {
 	Routine           bool          // its like has just been seen several times
 	Note              *script.Entry // the narration, chapter or mark that it stands for, or nil
 
-	isOfMessage bool    // it is a dropped or duplicated message, the one fault that can become routine
-	isOfLinks   bool    // it is a partition or a cut link
-	repeats     int     // the like moments before it, without a pause or a fault in between
-	index       int     // in the list of its run's moments
-	previous    *Moment // nil for the first
-	unread      *Moment // the earlier moment whose caption it must not replace yet, or nil
+	isMessageFault bool    // it is a dropped, duplicated or delayed message, the one fault that can become routine
+	isLinkFault    bool    // it is a partition or a cut link
+	repeats        int     // the like moments before it, without a pause or a fault in between
+	index          int     // in the list of its run's moments
+	previous       *Moment // nil for the first
+	unread         *Moment // the earlier moment whose caption it must not replace yet, or nil
 }
 
 const (
@@ -52,22 +52,23 @@ const (
 
 // Index holds the key moments of a tree of runs. Each step is examined once, when it is first needed.
 type Index struct {
-	positions map[*timeline.Point]position
-	notes     map[*timeline.Point][]*script.Entry
-	line      []*Moment // the list that Line returned last, without notes
-	labels    string    // the label set that the texts were made with
+	lists  map[*timeline.Point]momentList
+	notes  map[*timeline.Point][]*script.Entry
+	line   []*Moment // the list that Line returned last, without notes
+	labels string    // the label set that the texts were made with
 }
 
-// position is what is known about the run up to a point.
-type position struct {
+// momentList is the key moments of a run up to a point, with the run's time at that point. The moments are linked
+// from the latest back to the first, so branches share their common past.
+type momentList struct {
 	latest *Moment
 	time   time.Duration
 }
 
-// NewIndex returns an empty index. notes, which may be nil, has the script's text at each point; the
-// caller may go on changing it.
+// NewIndex returns an empty index of key moments. notes has the script's text at each point, and may be nil. The
+// index does not copy notes, so it sees the caller's later changes.
 func NewIndex(notes map[*timeline.Point][]*script.Entry) *Index {
-	return &Index{positions: map[*timeline.Point]position{}, notes: notes}
+	return &Index{lists: map[*timeline.Point]momentList{}, notes: notes}
 }
 
 // Of returns the key moments of a run that is given from its start.
@@ -163,76 +164,92 @@ func isAncestor(p, tip *timeline.Point) bool {
 	return tip != nil && p.Step <= tip.Step
 }
 
-// locate returns the position at p, after examining the steps to it that are new.
-func (x *Index) locate(p *timeline.Point) position {
+// locate returns the key moments and the time of the run up to p. It examines only the steps that are not cached yet,
+// and caches the result for each.
+func (x *Index) locate(p *timeline.Point) momentList {
+	// The cached texts are out of date if the user has chosen another terminology (label set).
 	if p.World != nil && p.World.System().Labels() != x.labels {
 		x.labels = p.World.System().Labels()
 		x.forgetNear(p)
 	}
+
+	// Walk back to a cached point or to the start, and then forward again.
 	var path []*timeline.Point
-	at, known := x.positions[p]
-	for !known && p.Parent != nil {
+	list, isCached := x.lists[p]
+	for !isCached && p.Parent != nil {
 		path = append(path, p)
 		p = p.Parent
-		at, known = x.positions[p]
+		list, isCached = x.lists[p]
 	}
 	for _, p := range slices.Backward(path) {
-		at = at.advanceTo(p)
-		x.positions[p] = at
+		list = list.advanceTo(p)
+		x.lists[p] = list
 	}
-	return at
+	return list
 }
 
-// forgetNear has the steps near p examined again, for other names. Those of a long run that are far
-// away keep their words, since examining them would take seconds.
+// forgetNear drops the cached moments of the steps near p, so that they are worded again after a change of
+// terminology. Distant steps keep their old wording, because examining a whole long run would take seconds.
 func (x *Index) forgetNear(p *timeline.Point) {
-	maps.DeleteFunc(x.positions, func(other *timeline.Point, _ position) bool {
+	maps.DeleteFunc(x.lists, func(other *timeline.Point, _ momentList) bool {
 		return max(other.Step-p.Step, p.Step-other.Step) < timeline.Window
 	})
 }
 
-// advanceTo moves on by one step, from p's parent to p. It advances the clock and adds the step's key moment, if
-// there is one. A moment of the same kind as the latest may merge with it, as in "A1 and A2 refuse pear".
-func (at position) advanceTo(p *timeline.Point) position {
+// advanceTo returns the list extended by one step, from p's parent to p. It advances the clock and adds the step's
+// key moment, if there is one. A moment of the same kind as the latest may merge with it, as in "A1 and A2 refuse
+// pear".
+func (list momentList) advanceTo(p *timeline.Point) momentList {
 	// A step also records the messages that the user held back just before it.
-	at = at.addDelays(p.Parent, delay.Set(p.Timing.Delayed))
+	list = list.addDelays(p.Parent, delay.Set(p.Timing.Delayed))
 
-	if p.Timing.Timed() {
-		at.time += time.Duration(p.Timing.Delay) * time.Millisecond
+	if p.Timing.Timed() { // the step was taken in simulated time
+		list.time += time.Duration(p.Timing.Delay) * time.Millisecond
 	} else {
-		at.time += untimedStep
+		list.time += untimedStep
 	}
 
 	found, ok := explain.MomentAt(p)
 	if !ok {
-		return at
+		return list
 	}
-	if merged := at.latest.merge(found, p.Step, at.time); merged != nil {
-		at.latest = merged
-		return at
+	if merged := list.latest.merge(found, p.Step, list.time); merged != nil {
+		list.latest = merged
+		return list
 	}
-	at.latest = at.newMoment(found, p)
-	return at
+	list.latest = list.newMoment(found, p)
+	return list
 }
 
-// newMoment returns the index entry for a key moment that was found in the step to p.
-// The receiver has the run's clock and its earlier moments.
-func (at position) newMoment(found explain.Moment, p *timeline.Point) *Moment {
-	m := at.linkAfterLatest(found, p.Step)
-	m.isOfMessage = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
-	m.isOfLinks = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
-	m.countRepeats()
+// newMoment returns the list's next entry, for a key moment that was found in the step to p. The caller appends it.
+func (list momentList) newMoment(found explain.Moment, p *timeline.Point) *Moment {
+	m := list.newListEntry(found, p.Step)
+
+	// The timeline draws these two kinds of faults differently from a crash.
+	m.isMessageFault = p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.DupMsg
+	m.isLinkFault = p.Choice.Verb == engine.PartitionHosts || p.Choice.Verb == engine.CutLink
+
+	m.markIfRoutine() // playback does not stop at a moment that keeps repeating
 
 	// A minor moment must not replace the previous moment's caption before the user has had time to read it.
 	if isMinor := !m.IsStop(); isMinor {
-		m.unread = at.unreadCaption()
+		m.unread = list.unreadCaption()
 	}
 	return m
 }
 
-// linkAfterLatest returns a moment that covers a single step, linked into the list after the latest moment.
-func (at position) linkAfterLatest(found explain.Moment, step int) *Moment {
-	m := &Moment{Moment: found, First: step, Stop: step, Step: step, Time: at.time, previous: at.latest}
+// newListEntry returns an entry for a key moment at the given step, which points back to the list's latest entry. The
+// list is unchanged until the caller stores the result in list.latest.
+func (list momentList) newListEntry(found explain.Moment, step int) *Moment {
+	// The entry covers one step for now. Merging may extend it to a range of steps.
+	m := &Moment{
+		Moment:   found,
+		First:    step, // the start of the range
+		Stop:     step, // where playback pauses
+		Step:     step, // the end of the range
+		Time:     list.time,
+		previous: list.latest,
+	}
 	if m.previous != nil {
 		m.index = m.previous.index + 1
 	}
@@ -240,13 +257,13 @@ func (at position) linkAfterLatest(found explain.Moment, step int) *Moment {
 }
 
 // unreadCaption returns the moment whose caption is on the screen, if the user has not had time to read it, or nil.
-func (at position) unreadCaption() *Moment {
-	if at.latest == nil {
+func (list momentList) unreadCaption() *Moment {
+	if list.latest == nil {
 		return nil
 	}
 
-	shown := cmp.Or(at.latest.unread, at.latest) // the latest moment may itself have left an older caption in place
-	if at.time-shown.Time >= minCaptionTime {
+	shown := cmp.Or(list.latest.unread, list.latest) // the latest moment may itself have left an older caption in place
+	if list.time-shown.Time >= minCaptionTime {
 		return nil
 	}
 	return shown
@@ -270,14 +287,21 @@ func (m *Moment) merge(later explain.Moment, step int, now time.Duration) *Momen
 	return &merged
 }
 
-// countRepeats sets repeats and Routine from the moments before m. A straggler, which would have
-// merged but for another moment in between, is routine at once.
-func (m *Moment) countRepeats() {
+// markIfRoutine counts in m.repeats how often the same kind of moment has just occurred, and sets m.Routine if m is
+// no longer news. An incident, such as a crash or a violation, restarts the count, and so does a long pause.
+func (m *Moment) markIfRoutine() {
 	if m.isIncident() {
 		return
 	}
-	for before := m.previous; before != nil && !before.isIncident() && m.Time-before.Time <= repeatWindow; before = before.previous {
+
+	for before := m.previous; before != nil; before = before.previous {
+		if before.isIncident() || m.Time-before.Time > repeatWindow {
+			return
+		}
+
 		if before.Kind == m.Kind && before.ID == m.ID {
+			// A straggler, such as a third node's late refusal, would have merged with the earlier moment if nothing
+			// had come between them. It is routine at once.
 			_, isStraggler := explain.Merge(before.Moment, m.Moment)
 			m.repeats = before.repeats + 1
 			m.Routine = isStraggler || m.repeats >= routineRepeats
@@ -304,9 +328,10 @@ func (m *Moment) HasPrecedent() bool {
 	return false
 }
 
-// isIncident reports whether m is a violation, a fault or a recovery, after which nothing is routine.
+// isIncident reports whether m is a violation, a fault or a recovery, after which familiar moments are news again. An
+// author's note is no incident. Nor is the fault of a single message, which can itself become routine.
 func (m *Moment) isIncident() bool {
-	return m.Note == nil && !m.isOfMessage && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)
+	return m.Note == nil && !m.isMessageFault && (m.Kind == explain.Violation || m.Kind == explain.Fault || m.Kind == explain.Recovery)
 }
 
 // IsStop reports whether m is worth stopping at: it is neither routine, nor only a request or its

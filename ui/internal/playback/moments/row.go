@@ -103,7 +103,9 @@ var symbols = [unlabelled]string{Violation: "✗", Fault: "▼", Fork: "┳", No
 // cutSymbol tells a partition or a cut link from a crash.
 const cutSymbol = "✂"
 
-// Class returns the class of the moment's label.
+// Class returns the kind of label that m can get on the timeline. Violations, recoveries and decisions always
+// qualify. Other moments need a Mark, which is the label's text. The class Refusal covers all minor setbacks,
+// including a failed request and a lost message.
 func (m *Moment) Class() Class {
 	switch {
 	case m.Note != nil && m.Mark != "":
@@ -112,7 +114,7 @@ func (m *Moment) Class() Class {
 		return unlabelled
 	case m.Kind == explain.Violation:
 		return Violation
-	case m.Kind == explain.Fault && !m.isOfMessage && m.Mark != "":
+	case m.Kind == explain.Fault && !m.isMessageFault && m.Mark != "":
 		return Fault
 	case m.Kind == explain.Recovery:
 		return Recovery
@@ -122,7 +124,7 @@ func (m *Moment) Class() Class {
 		return Repetition
 	case m.Mark == "" || m.Routine:
 		return unlabelled
-	case m.Kind == explain.Refusal || m.Kind == explain.Failure || m.isOfMessage:
+	case m.Kind == explain.Refusal || m.Kind == explain.Failure || m.isMessageFault:
 		return Refusal
 	}
 	return Event
@@ -253,8 +255,9 @@ func (r *Row) inWords(l Label) Label {
 	return l
 }
 
-// collectLabels returns the labels that need a cell, in order, and for each column the best of the others.
-// All are symbols so far.
+// collectLabels returns the timeline's labels, each as a symbol of one cell. essential has those that need a cell of
+// their own, such as faults and forks, in step order. optional has the most important of the others for each column.
+// A lower Class is more important.
 func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 	optional = slices.Repeat([]Label{{Class: unlabelled}}, r.Width)
 	for _, m := range o.Moments {
@@ -262,22 +265,30 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 		if class == unlabelled {
 			continue
 		}
+
 		l := Label{Width: 1, Text: symbols[class], Class: class, Step: m.Stop, Moment: m}
-		if class == Fault && m.isOfLinks {
+		if class == Fault && m.isLinkFault {
 			l.Text = cutSymbol
 		}
-		if best := &optional[r.evenColumn(l.Step)]; class <= Recovery {
+
+		best := &optional[r.evenColumn(l.Step)] // in the step's column if all steps were evenly spaced
+		if isEssential := class <= Recovery; isEssential {
 			essential = append(essential, l)
 		} else if class <= best.Class {
 			*best = l
 		}
 	}
 	demoteMiddleDecisions(optional)
+
 	for _, step := range o.Forks {
 		essential = append(essential, Label{Width: 1, Text: symbols[Fork], Class: Fork, Step: step})
 	}
 	slices.SortStableFunc(essential, func(a, b Label) int { return cmp.Compare(a.Step, b.Step) })
-	for class := Recovery; class > Fault && len(essential) > r.Width*3/4; class-- {
+
+	// In a crowded row, drop whole classes, the least important first, but never the faults. If the labels still
+	// outnumber the cells, keep only the first in each column.
+	maxUncrowded := r.Width * 3 / 4
+	for class := Recovery; class > Fault && len(essential) > maxUncrowded; class-- {
 		essential = slices.DeleteFunc(essential, func(l Label) bool { return l.Class == class })
 	}
 	if len(essential) > r.Width {

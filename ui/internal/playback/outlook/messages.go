@@ -21,7 +21,8 @@ func findDeliverable(w *engine.World, c engine.Choice) *engine.Message {
 
 // describeDrop explains who needed a dropped message: a node that waits for a quorum, a client, or nobody.
 func (ch *change) describeDrop() Consequence {
-	attemptBefore, attempt := ch.findMostAffected()
+	// An attempt is a node's wait for replies, such as a proposer's for promises. It is nil if the drop affects none.
+	attemptBefore, attempt := ch.findMostAffectedAttempt()
 	affectsAttempt := attempt != nil
 	hasCopyInFlight := slices.ContainsFunc(ch.after.Flight(), func(e engine.Envelope) bool { return e.Same(ch.message) })
 
@@ -36,6 +37,8 @@ func (ch *change) describeDrop() Consequence {
 	if hasCopyInFlight { // the copy makes up for the loss
 		return Consequence{}
 	}
+
+	// Explain what the receiver misses. Failing that, point out if it would have rejected the message anyway.
 	remark := cmp.Or(ch.describeMissedContent(), describeRejection(ch.before, ch.message))
 	return ch.describeDropOutsideQuorum(remark)
 }
@@ -59,23 +62,27 @@ func (ch *change) describeLostReply(old, attempt *progress.Wait) string {
 	return text
 }
 
-// describeDropOutsideQuorum describes the loss of a message that no quorum depends on. Such a loss matters only if
-// the message is to or from a client. remark is an optional sentence such as "A1 would have ignored it."
+// describeDropOutsideQuorum describes the loss of a message that no quorum depends on. Between servers, such a loss
+// is harmless. For a message to or from a client, the text explains what becomes of the client's request. remark is
+// an optional sentence such as "A1 would have ignored it."
 func (ch *change) describeDropOutsideQuorum(remark string) Consequence {
 	m := ch.message
 	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
 	if !isClient(m.From) && !isClient(m.To) {
 		harmless := "No " + ch.report.Subject + " depends on it." // "No election or commit depends on it."
-		return Consequence{Text: join(harmless, remark, ch.report.Decided)}
+		decidedText := ch.report.Decided                          // such as "fig stays chosen.", or ""
+		return Consequence{Text: join(harmless, remark, decidedText)}
 	}
 
-	// If the protocol reports on the client's request, use that report. Otherwise the client will time out.
+	// The protocol may list the client's wait for its response, and then knows whether the response can still come.
 	requestID := m.Key
-	for _, attempt := range ch.report.Waits {
-		if attempt.ID == requestID && isClient(engine.NodeID(attempt.Node)) {
-			return Consequence{Text: join(remark, ch.describeUnaffected(&attempt)), Wait: &attempt}
+	for _, wait := range ch.report.Waits {
+		if wait.ID == requestID && isClient(engine.NodeID(wait.Node)) {
+			return Consequence{Text: join(remark, ch.describeCurrentProspects(&wait)), Wait: &wait}
 		}
 	}
+
+	// Otherwise the client will time out.
 	return Consequence{Text: join(ch.describeClientLoss(), remark)}
 }
 
@@ -145,7 +152,7 @@ func describeRejection(w *engine.World, m *engine.Message) string {
 // describeDuplicate explains the effect of a duplicated message.
 func (ch *change) describeDuplicate() Consequence {
 	// A copy can affect a node's attempt to collect replies only by counting as an extra reply.
-	if attemptBefore, attempt := ch.findMostAffected(); attempt != nil {
+	if attemptBefore, attempt := ch.findMostAffectedAttempt(); attempt != nil {
 		return Consequence{Text: join("Both copies can count.", ch.describeProspects(attemptBefore, attempt)), Wait: attempt}
 	}
 	return ch.describeSecondDelivery()

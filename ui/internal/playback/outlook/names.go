@@ -6,16 +6,16 @@ import (
 	"synod/engine"
 )
 
-// Name returns the display name of a node or a host. The picture labels hosts, so a node has the name of its
-// host, unless the user has renamed the node.
-//
-// An ID that may be an ordinary word is kept too. HostWords substitutes these names in finished sentences, and
-// would otherwise replace every "a" or "leader" there.
+// Name returns the display name of a node or a host. The picture labels hosts, so a node normally has the name of its
+// host. A node keeps its own name if the user has renamed it, or if the name has no digit.
 func Name(sys *engine.System, id engine.NodeID) string {
 	name := sys.Protocol().NodeName(id)
 	host := sys.HostOf(id)
 	isRenamed := name != string(id)
-	mayBeWord := !strings.ContainsAny(name, "0123456789") // such as "a" or "leader"
+
+	// Host names get into captions by search and replace. For a node called "a", that would also replace the article
+	// in "a quorum". A name with a digit cannot be mistaken for a word.
+	mayBeWord := !strings.ContainsAny(name, "0123456789")
 	if host == "" || isRenamed || mayBeWord {
 		return name
 	}
@@ -24,19 +24,20 @@ func Name(sys *engine.System, id engine.NodeID) string {
 
 // HostWords finds the nodes in text that are displayed under the name of their host. For each, it returns a
 // replacement of the node's ID by that name, for use with engine.Reword.
-func HostWords(sys *engine.System, text string) (hosts []engine.OwnWord) {
+func HostWords(sys *engine.System, text string) (replacements []engine.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		if id == string(n.Host) || !strings.Contains(text, id) {
 			continue
 		}
 
-		name := Name(sys, n.ID)
-		if goesByHost := name != sys.Protocol().NodeName(n.ID); goesByHost {
-			hosts = append(hosts, engine.OwnWord{Plain: id, Own: name})
+		ownName := sys.Protocol().NodeName(n.ID)
+		displayName := Name(sys, n.ID) // either ownName or the host's name
+		if displayName != ownName {
+			replacements = append(replacements, engine.OwnWord{Plain: id, Own: displayName}) // Reword replaces Plain with Own
 		}
 	}
-	return hosts
+	return replacements
 }
 
 func (ch *change) name(id string) string { return Name(ch.after.System(), engine.NodeID(id)) }

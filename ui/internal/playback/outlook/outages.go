@@ -85,39 +85,47 @@ func (ch *change) isAttemptMainNews() bool {
 	return !isQuorumMainNews && isActive(attempt)
 }
 
-// describeWorkingCluster describes a change after which some request can finish. It combines quorumText, which
-// explains who can get a quorum, with the prospects of an attempt in progress.
+// describeWorkingCluster describes a fault or a repair after which some request can finish. It combines quorumText,
+// such as "P1 can reach a quorum, but P2 cannot.", with the prospects of one node's attempt to collect replies. The
+// cases differ in which of the two is the main news.
 func (ch *change) describeWorkingCluster(quorumText string) Consequence {
 	attemptBefore, attempt := ch.chooseAttempt() // nil if the change affects none
-	isQuorumMainNews := ch.report.CapacityFirst  // as when only one side of a partition has a quorum
+	isQuorumMainNews := ch.report.CapacityFirst  // the protocol sets this if, say, only one side of a partition has a quorum
 
 	switch {
 	case isQuorumMainNews:
 		return ch.describeQuorumChange(quorumText, attemptBefore, attempt)
-	case attempt != nil:
+	case attempt != nil: // the attempt is the main news, and quorumText is added only if something is wrong
 		return ch.describeAffectedAttempt(quorumText, attemptBefore, attempt)
 	case quorumText == "": // the protocol does not report on its quorums
 		return Consequence{}
 	}
-	return ch.addQuorumText(quorumText, ch.describeRemainingAttempts())
+
+	// No attempt has gained or lost a reply, but one may still deserve a mention, such as that of a crashed node.
+	mention := ch.describeNotableAttempt()
+	return ch.addQuorumText(quorumText, mention)
 }
 
-// isActive reports whether a node is actively collecting replies. A passive node, such as a learner, only listens.
+// isActive reports whether an attempt to collect replies exists and can drive the cluster forward. That excludes a
+// passive node, such as a learner, which only listens. It also excludes a node with an obstacle, such as an
+// unreachable quorum, which would defeat even a retry.
 func isActive(attempt *progress.Wait) bool {
 	return attempt != nil && !attempt.IsPassive && !hasObstacle(attempt)
 }
 
 // describeQuorumChange describes a change whose main news is quorumText, such as "P1 can reach a quorum, but P2
-// cannot." old and attempt are the affected attempt before and after the change, and may both be nil.
-func (ch *change) describeQuorumChange(quorumText string, old, attempt *progress.Wait) Consequence {
-	decidedText := ch.report.Decided // about a value that is already chosen, or ""
-
+// cannot." before and after are the two states of the attempt to collect replies that the change affects. Either both
+// are nil or neither is.
+func (ch *change) describeQuorumChange(quorumText string, before, after *progress.Wait) Consequence {
 	// An attempt that had no chance before the change, and has none now, is no news.
-	isWorthDescribing := isActive(attempt) && (old.CanWin() || attempt.CanWin())
-	if isWorthDescribing {
-		return Consequence{Text: join(decidedText, quorumText, ch.describeProspects(old, attempt)), Wait: attempt}
+	isAttemptNews := after != nil && isActive(after) && (before.CanWin() || after.CanWin())
+	if !isAttemptNews {
+		// With no single attempt to follow, survey them all: who can still win, and whose request fails.
+		return ch.describeWinnersAndLosers(quorumText)
 	}
-	return ch.describeWinnersAndLosers(quorumText)
+
+	decidedText := ch.report.Decided // such as "fig stays chosen.", or ""
+	return Consequence{Text: join(decidedText, quorumText, ch.describeProspects(before, after)), Wait: after}
 }
 
 // describeWinnersAndLosers puts quorumText, which explains who can get a quorum, between the past and the future. The
@@ -179,9 +187,11 @@ func (ch *change) describeDoomedRequest() Consequence {
 	return Consequence{}
 }
 
-// describeRemainingAttempts finds something to say about the attempts in progress when none has gained or lost a
-// reply. It prefers the attempt of a node that has itself just crashed or restarted.
-func (ch *change) describeRemainingAttempts() Consequence {
+// describeNotableAttempt describes one node's attempt to collect replies, after a change that neither adds nor
+// removes a reply. It prefers the attempt of a node that has itself just crashed or restarted. Otherwise it recalls
+// the decided value or, after an outage (a crash or a cut link), names an attempt that carries on.
+func (ch *change) describeNotableAttempt() Consequence {
+	// Setting Wait lets the screen count the missing replies. A crashed node no longer waits for any.
 	if attempt := ch.findCrashedAttempt(); attempt != nil {
 		return Consequence{Text: ch.describeCrashedAttempt(attempt)}
 	}
@@ -189,7 +199,7 @@ func (ch *change) describeRemainingAttempts() Consequence {
 		return Consequence{Text: ch.describeRestartedAttempt(attempt), Wait: attempt}
 	}
 
-	decidedText := ch.report.Decided
+	decidedText := ch.report.Decided      // such as "fig stays chosen.", or ""
 	if ch.isOutage && decidedText == "" { // the result is still open, so the user may wonder who carries on
 		return ch.describeSurvivingAttempt()
 	}
@@ -243,7 +253,7 @@ func (ch *change) describeSurvivingAttempt() Consequence {
 		return Consequence{}
 	}
 
-	text := join(ch.describeLostListener(), ch.describeUnaffected(attempt), ch.describeReplyFromCrashed(attempt))
+	text := join(ch.describeLostListener(), ch.describeCurrentProspects(attempt), ch.describeReplyFromCrashed(attempt))
 	return Consequence{Text: text, Wait: attempt}
 }
 
@@ -291,14 +301,16 @@ func (ch *change) describeLostCandidate() string {
 	return ""
 }
 
-// describeLostListener returns a sentence if the crashed node only listens, as a learner does, and else "". The node
-// must have a host of its own, since a quorum may depend on the other nodes of a shared host.
+// describeLostListener reassures the user that no quorum depends on a node that has just crashed, if that node only
+// listens, as a learner does. Otherwise it returns "". The node must have a host of its own, since a quorum may
+// depend on the other nodes of a shared host.
 func (ch *change) describeLostListener() string {
-	for _, attempt := range ch.oldReport.Waits {
-		id := engine.NodeID(attempt.Node)
+	for _, wait := range ch.oldReport.Waits {
+		id := engine.NodeID(wait.Node)
 		hasOwnHost := ch.after.System().HostOf(id) == engine.HostID(id)
-		if attempt.IsPassive && hasOwnHost && !ch.after.Up(id) {
-			return "No quorum depends on " + ch.name(attempt.Node) + ", which only listens."
+		hasJustCrashed := !ch.after.Up(id) // it was up before the change, or it would not have been waiting
+		if wait.IsPassive && hasOwnHost && hasJustCrashed {
+			return "No quorum depends on " + ch.name(wait.Node) + ", which only listens."
 		}
 	}
 	return ""

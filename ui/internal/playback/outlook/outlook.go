@@ -190,18 +190,19 @@ func (ch *change) clearUnrelatedHindrances() {
 	}
 }
 
-// describeBlocking describes a fault that blocks the whole cluster. blockage is the text that announces this. If the
-// fault hits a message, the description starts with the attempt that needed the message.
+// describeBlocking describes a fault that blocks the whole cluster. blockage is the text that announces this. If a
+// node was waiting for the message that the fault hits, the description starts with that node's prospects.
 func (ch *change) describeBlocking(blockage string) Consequence {
-	old, attempt := ch.findMostAffected()
-	attemptNeededMessage := ch.message != nil && attempt != nil
+	waitBefore, wait := ch.findMostAffectedAttempt()
+	wasMessageAwaited := ch.message != nil && wait != nil
 
-	// An attempt with an obstacle, such as an unreachable quorum, is explained by that and not by one message.
-	isMessageToBlame := attemptNeededMessage && !hasObstacle(attempt)
+	// A node that faces an obstacle, such as an unreachable quorum, would be stuck even with the message.
+	isMessageToBlame := wasMessageAwaited && !hasObstacle(wait)
 	if isMessageToBlame {
-		return Consequence{Text: join(ch.describeProspects(old, attempt), blockage), Blocks: true, Wait: attempt}
+		return Consequence{Text: join(ch.describeProspects(waitBefore, wait), blockage), Blocks: true, Wait: wait}
 	}
 
+	// No single message explains the blockage, so describe the cluster: what stays decided, and who stops leading.
 	decidedText := ch.report.Decided // about a value that is already chosen, or ""
 	return Consequence{Text: join(decidedText, blockage, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
 }
@@ -277,15 +278,16 @@ func (ch *change) describeNewlyBlockingStatus() string {
 }
 
 // DescribeLostLeader returns a sentence such as "S1 is no longer the leader." if a node stops leading between two
-// states, and else "".
+// states, and else "". A protocol opts in to such generated sentences by providing progress reports.
 func DescribeLostLeader(before, after *engine.World) string {
-	if !hasProgressReports(after) { // such a protocol is left to describe its own changes of leader
+	if !hasProgressReports(after) {
 		return ""
 	}
 
 	for _, node := range after.System().Nodes() {
 		if Leads(before, node.ID) && !Leads(after, node.ID) {
-			return Name(after.System(), node.ID) + relabel(after, " is no longer the leader.")
+			inUserTerms := relabel(after, " is no longer the leader.") // the user's terminology may rename "leader"
+			return Name(after.System(), node.ID) + inUserTerms
 		}
 	}
 	return ""

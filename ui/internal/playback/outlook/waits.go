@@ -12,9 +12,10 @@ import (
 
 // This file picks the attempt that a consequence is about, and words its prospects.
 
-// findMostAffected returns the attempt that the change affects most, as it was and as it is now. That is the first
-// attempt whose outcome changes, or else the first that gains or loses a reply. Both are nil if there is none.
-func (ch *change) findMostAffected() (old, attempt *progress.Wait) {
+// findMostAffectedAttempt returns the attempt to collect replies that the change affects most, as it was and as it is
+// now. That is the first attempt whose outcome changes, or else the first that gains or loses a reply. Both results
+// are nil if there is none.
+func (ch *change) findMostAffectedAttempt() (old, attempt *progress.Wait) {
 	for i := range ch.report.Waits {
 		after := &ch.report.Waits[i]
 		before := findSameAttempt(ch.oldReport, after)
@@ -22,11 +23,14 @@ func (ch *change) findMostAffected() (old, attempt *progress.Wait) {
 			continue
 		}
 
+		// An obstacle, such as an unreachable quorum, also stops any retry, so it counts as a different outcome.
 		changesOutcome := before.CanFinish != after.CanFinish || hasObstacle(before) != hasObstacle(after)
 		if changesOutcome {
 			return before, after
 		}
-		if attempt == nil && len(before.Coming) != len(after.Coming) {
+
+		gainsOrLosesReply := len(before.Coming) != len(after.Coming)
+		if attempt == nil && gainsOrLosesReply {
 			old, attempt = before, after
 		}
 	}
@@ -39,7 +43,7 @@ func hasObstacle(attempt *progress.Wait) bool { return attempt.Obstacle != "" }
 // chooseAttempt returns the attempt to tell the user about, as it was and as it is now. Usually that is the most
 // affected attempt. But if P1's ballot is lost while P2's can still win, P2's matters more.
 func (ch *change) chooseAttempt() (old, attempt *progress.Wait) {
-	old, attempt = ch.findMostAffected()
+	old, attempt = ch.findMostAffectedAttempt()
 	if attempt == nil || !isLosingRival(attempt) {
 		return old, attempt
 	}
@@ -52,8 +56,10 @@ func (ch *change) chooseAttempt() (old, attempt *progress.Wait) {
 	return oldRival, rival
 }
 
-// isLosingRival reports whether an attempt competes with others, as a ballot does, and cannot win.
+// isLosingRival reports whether an attempt competes with others, as a ballot does, and is bound to lose.
 func isLosingRival(attempt *progress.Wait) bool {
+	// CanWin covers only the replies that the node awaits now. A proposer may get the promises that are in flight and
+	// still face an obstacle, such as having no quorum left for its Accepts.
 	return attempt.IsRival && (!attempt.CanWin() || hasObstacle(attempt))
 }
 
@@ -180,8 +186,9 @@ func (ch *change) describeReplies(old, attempt *progress.Wait) string {
 	return join(node, "was already unable to", goal, count, attempt.Otherwise)
 }
 
-// describeUnaffected describes the prospects of an attempt that is the same before and after the change.
-func (ch *change) describeUnaffected(attempt *progress.Wait) string {
+// describeCurrentProspects tells the user whether an attempt to collect replies can finish, without contrasting it
+// with an earlier state. It passes the attempt as both the old and the new state.
+func (ch *change) describeCurrentProspects(attempt *progress.Wait) string {
 	return ch.describeProspects(attempt, attempt)
 }
 
