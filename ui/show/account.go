@@ -48,9 +48,9 @@ func (e *Event) Broke() string {
 	return "violates: " + e.Name
 }
 
-// isOwn reports whether e is a conclusion that a node has reached itself, such as learning a value, and is not a
-// decision. The step's sentence states such a conclusion already.
-func (e *Event) isOwn() bool { return e.Kind == Concluded && e.Node != "" && !e.IsDecision }
+// isLocalMilestone reports whether e is a milestone of a single node, such as a learner learning a value. A milestone
+// that decides a value for the whole cluster, such as a commit, does not count.
+func (e *Event) isLocalMilestone() bool { return e.Kind == Concluded && e.Node != "" && !e.IsDecision }
 
 // EventKind classifies an Event.
 type EventKind uint8
@@ -85,10 +85,14 @@ func (e Event) Words() string {
 // "agreement".
 func (e Event) What() string { return cmp.Or(e.Breach, e.Name) }
 
-// Climax reports whether the step that led to at decided a value or violated an invariant.
+// Climax reports whether the step that led to at decided a value or violated a promised invariant. The violation of a
+// lemma, or of a property that the configuration does not promise, is only an aside and does not count.
 func Climax(at *timeline.Point) bool {
-	a := Tell(at)
-	return slices.ContainsFunc(a.Events, func(e Event) bool { return (e.Kind == Violated && !e.IsAside) || e.IsDecision })
+	outcomes := Tell(at).Events
+	return slices.ContainsFunc(outcomes, func(e Event) bool {
+		violatesPromise := e.Kind == Violated && !e.IsAside
+		return violatesPromise || e.IsDecision
+	})
 }
 
 // IsNotable reports whether the step that led to at deserves a sentence while a cluster runs, whatever
@@ -148,30 +152,32 @@ func (a *Account) addEvent(e Event) { a.Events = append(a.Events, e) }
 
 // Happened returns the account of the step that led to at as plain sentences, for screen readers.
 func Happened(at *timeline.Point) (sentences []string) {
-	a := Tell(at)
-	if a.Step == nil {
+	account := Tell(at)
+	if account.Step == nil {
 		return []string{"The start of the run."}
 	}
-	sentences = append(sentences, "Step "+strconv.Itoa(at.Step)+": "+a.Did)
-	if a.Consequence != "" {
-		sentences = append(sentences, a.Consequence)
+
+	sentences = append(sentences, "Step "+strconv.Itoa(at.Step)+": "+account.Did)
+	if account.Consequence != "" {
+		sentences = append(sentences, account.Consequence)
 	}
-	if comparison := Refusal(a.Step); comparison != "" {
+	if comparison := Refusal(account.Step); comparison != "" { // the values that the receiver compared
 		sentences = append(sentences, "Refused: "+comparison+".")
 	}
-	for _, e := range a.Events {
+
+	for _, e := range account.Events {
 		switch e.Kind {
 		case Concluded:
-			if !e.isOwn() {
+			if !e.isLocalMilestone() { // the first sentence already states what the node itself concluded
 				sentences = append(sentences, "Observer: "+e.Text+".")
 			}
 		case Violated:
-			if e.Breach != "" {
+			if e.Breach != "" { // the name of the anomaly, such as "a stale read"
 				sentences = append(sentences, "There is "+e.Breach+": "+e.Text+".")
 			} else {
 				sentences = append(sentences, "Violated: "+e.Name+": "+e.Text+".")
 			}
-		case Blocked:
+		case Blocked: // its text has a full stop already
 			sentences = append(sentences, e.Text)
 		default:
 			sentences = append(sentences, e.Text+".")

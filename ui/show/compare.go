@@ -252,13 +252,12 @@ func (s *Side) displayName(value string) string {
 	return toCommonName(inProtocolNotation)
 }
 
-// gistOfDecision returns the value that a decision settles, as one word, with the cell of w's picture to highlight.
+// gistOfDecision returns the summary (gist) by which a comparison highlights a decision, such as "chosen: pear in
+// 1.P1". The summary names no node, because a decision holds for the whole cluster.
 func gistOfDecision(w *engine.World, decision Milestone) Gist {
-	noStep := &Account{} // the decision is read from the state, so there is no step to describe
-	finder := gistFinder{Account: noStep, now: w, sys: w.System()}
-
-	gist := finder.milestoneGist(Settles, decision)
-	gist.Node = "" // a decision holds for the whole cluster
+	const kind = Settles // a value is decided
+	gist := milestoneGist(w.System(), kind, decision)
+	gist.Node = ""
 	return gist
 }
 

@@ -123,7 +123,7 @@ func (f *gistFinder) findDecision() (g Gist, ok bool) {
 			continue
 		}
 
-		next := f.milestoneGist(Settles, m)
+		next := milestoneGist(f.sys, Settles, m)
 		wouldHideValue := ok && !isNoOp(g) && isNoOp(next)
 		if !wouldHideValue {
 			g, ok = next, true
@@ -132,12 +132,15 @@ func (f *gistFinder) findDecision() (g Gist, ok bool) {
 	return g, ok
 }
 
-// milestoneGist returns a gist of the given kind for milestone m.
-func (f *gistFinder) milestoneGist(kind GistKind, m Milestone) Gist {
+// milestoneGist summarizes a milestone, such as "chosen: pear in 1.P1", for highlighting. The summary has a single
+// word ("pear"), the whole text and, if the picture shows the milestone, its cell.
+func milestoneGist(sys *engine.System, kind GistKind, m Milestone) Gist {
 	g := Gist{Kind: kind, Word: cmp.Or(m.Fact.Value, m.Fact.Key), Text: m.String(), Node: m.Fact.Node, Value: m.Fact.Value}
-	if s := f.primaryStrip(); s != nil {
-		if c, on := s.At(m.Fact); on {
-			return g.withCell(s, c)
+
+	// A strip is a node's row of cells in the picture, with a column for each ballot or log index.
+	if strip := primaryStrip(sys); strip != nil {
+		if cell, isShown := strip.At(m.Fact); isShown {
+			return g.withCell(strip, cell)
 		}
 	}
 	return g
@@ -150,14 +153,22 @@ func (g Gist) withCell(s *engine.Strip, c engine.Cell) Gist {
 	return g
 }
 
-// primaryStrip returns the strip that defines the axis of the picture, or nil.
-func (f *gistFinder) primaryStrip() (s *engine.Strip) {
-	for _, n := range f.sys.Nodes() {
-		if r := f.sys.Role(n.ID); r.Strip != nil && !r.Strip.Apart && (s == nil || len(r.Strip.Known) > 0) {
-			s = r.Strip
+// primaryStrip returns the strip that defines the columns of the picture, or nil. A strip describes how a role's
+// state is drawn as a row of cells, such as a log. The result is the last strip that shows facts, such as "chosen",
+// below its columns, or else the first strip.
+func primaryStrip(sys *engine.System) (primary *engine.Strip) {
+	for _, n := range sys.Nodes() {
+		strip := sys.Role(n.ID).Strip
+		if strip == nil || strip.Apart { // Apart marks a role that takes no part in agreement, such as a disk
+			continue
+		}
+
+		showsFacts := len(strip.Known) > 0
+		if primary == nil || showsFacts {
+			primary = strip
 		}
 	}
-	return s
+	return primary
 }
 
 // eachChangedStrip calls visit with the cells of each changed node before and after the step, until
@@ -295,12 +306,14 @@ func (f *gistFinder) findFault() (Gist, bool) {
 	return Gist{}, false
 }
 
+// findMilestone summarizes the step by its first milestone, such as a node learning a value. It reports whether the
+// step has a milestone.
 func (f *gistFinder) findMilestone() (Gist, bool) {
 	all := Milestones(f.Step)
 	if len(all) == 0 {
 		return Gist{}, false
 	}
-	return f.milestoneGist(Learns, all[0]), true
+	return milestoneGist(f.sys, Learns, all[0]), true
 }
 
 func (f *gistFinder) findMovedBound() (Gist, bool) {
