@@ -100,14 +100,20 @@ type stepText struct {
 	consequence string
 }
 
+// setCaption replaces the two texts that the screen shows for the step: the headline, and the reason below it.
+func (t *stepText) setCaption(headline, reason string) {
+	t.Did = headline
+	t.Why = reason
+}
+
 // event is an outcome of a step that gets its own line: a milestone, a response or a violation.
 type event struct {
-	glyph string
-	text  string
-	node  engine.NodeID // where it happened
-	style canvas.Style
-	kind  show.EventKind
-	isOwn bool // it is a node's own conclusion, which the step's sentence tells too
+	glyph            string
+	text             string
+	node             engine.NodeID // where it happened
+	style            canvas.Style
+	kind             show.EventKind
+	isLocalMilestone bool // it is a node's own conclusion, which the step's sentence tells too
 
 	isOwnDecision bool // it is a decision that a node has reached, and not only an observer
 }
@@ -250,17 +256,18 @@ func newStepText(p *timeline.Point) stepText {
 
 // formatEvent chooses the symbol, text and style for an outcome of the step that led to p.
 func formatEvent(e show.Event, p *timeline.Point) event {
-	// A node's own conclusions are flagged, so that a caption can omit those that its sentence states already.
+	// Two flags let a caption omit an outcome that its headline states already. The headline always states a node's
+	// own milestone, such as learning a value, but only some protocols state a node's decision there.
 	// An event without a node, such as "chosen" in Paxos, is known only to an outside observer.
 	isKnownToNode := e.Node != ""
 	ev := event{
-		glyph:         e.Mark,
-		text:          e.Text,
-		node:          cmp.Or(e.Node, p.Choice.Actor()),
-		style:         canvas.Good.Bold(),
-		kind:          e.Kind,
-		isOwn:         isKnownToNode && e.Kind == show.Concluded && !e.IsDecision,
-		isOwnDecision: isKnownToNode && e.IsDecision,
+		glyph:            e.Mark,
+		text:             e.Text,
+		node:             cmp.Or(e.Node, p.Choice.Actor()),
+		style:            canvas.Good.Bold(),
+		kind:             e.Kind,
+		isLocalMilestone: isKnownToNode && e.Kind == show.Concluded && !e.IsDecision,
+		isOwnDecision:    isKnownToNode && e.IsDecision,
 	}
 
 	switch {
@@ -272,11 +279,17 @@ func formatEvent(e show.Event, p *timeline.Point) event {
 		ev.text = "‘" + e.Name + "’ no longer holds: " + e.Text
 		ev.style = canvas.Plain
 	case e.Kind == show.Violated:
-		property := engine.Property{Name: e.Name, Breach: e.Breach}
-		ev.text = property.Broke() + ": " + e.Text
+		ev.text = nameViolation(e) + ": " + e.Text
 		ev.style = canvas.Danger.Bold()
-	case show.Violations(p) != nil: // a decision after a violation is no success
+	case show.Violations(p) != nil: // a milestone, such as a decision, is no good news after a violation
 		ev.style = canvas.Plain.Bold()
 	}
 	return ev
+}
+
+// nameViolation returns a label such as "a stale read" or "agreement is violated". The event has only the names of
+// the property and of its anomaly, which are all that the engine needs to word the label.
+func nameViolation(e show.Event) string {
+	property := engine.Property{Name: e.Name, Breach: e.Breach}
+	return property.Broke()
 }

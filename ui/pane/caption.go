@@ -23,12 +23,15 @@ type caption struct {
 // isAtMoment reports whether the last step is part of v.Moment.
 func (v *View) isAtMoment() bool { return v.Moment != nil && v.Moment.Step == v.Point.Step }
 
-// captionText returns the caption at the cursor. It describes a key moment, such as a fault or a decision, if one
-// applies, and else the last step. With allActions, the headline lists everything that the node did in that step,
-// instead of only its main action.
-func (v *View) captionText(allActions bool) caption {
+// captionText returns the caption at the cursor: a headline, the reason below it, and the outcomes. It describes a
+// key moment, such as a fault or a decision, if one applies, and else the last step.
+//
+// A caller that may have no room for the reason sets headlineStandsAlone. The headline then lists all of the node's
+// actions, and a key moment is passed over if its headline would be incomplete without the reason.
+func (v *View) captionText(headlineStandsAlone bool) caption {
 	if v.Running { // single steps pass too quickly to read
-		return v.momentCaption(stepText{})
+		var noStepOutcomes stepText
+		return v.momentCaption(noStepOutcomes)
 	}
 
 	t := v.visibleStepText(v.Point)
@@ -36,12 +39,11 @@ func (v *View) captionText(allActions bool) caption {
 		t.events = v.dropRedundantEvents(t)
 	}
 
-	// Callers ask for all actions in the headline when they may have no room for the reason below it.
-	hasRoomForReason := !allActions
+	hasRoomForReason := !headlineStandsAlone
 	if v.showsMomentWhenPaused(hasRoomForReason) {
 		return v.momentCaption(t)
 	}
-	return v.stepCaption(t, allActions)
+	return v.stepCaption(t, headlineStandsAlone)
 }
 
 // stepCaption turns the text of an ordinary step into a caption. The headline gets the main action, and the other
@@ -54,7 +56,7 @@ func (v *View) stepCaption(t stepText, allActions bool) caption {
 	if v.showsReasons() && !allActions {
 		v.leadWithMainAction(&t)
 	}
-	v.addConsequence(&t)
+	v.rewriteForConsequence(&t)
 	return caption{stepText: t}
 }
 
@@ -68,33 +70,33 @@ func dropMilestonesIfViolated(events []event) []event {
 }
 
 // leadWithMainAction shortens the headline to the step's main action, if it has one, and moves the other actions to
-// the reason.
+// the reason below the headline.
 func (v *View) leadWithMainAction(t *stepText) {
-	headline, reason := t.Lead, t.Rest // the main action, and everything else
-	if headline == "" {
+	if hasMainAction := t.Lead != ""; !hasMainAction {
 		return
 	}
 
 	if v.isShortCaption() { // the headline keeps only its first sentence, and passes the others on to the reason
-		headline, reason = explain.SplitNarration(show.Sentence{Lead: headline, Rest: reason})
+		t.setCaption(explain.SplitNarration(show.Sentence{Lead: t.Lead, Rest: t.Rest}))
+		return
 	}
-	t.Did = headline
-	t.Why = reason
+	t.setCaption(t.Lead, t.Rest)
 }
 
-// addConsequence adds what a fault means for the cluster to the step's reason (Why). The consequence is left out
-// while the presenter hides it, or while it might answer a question.
-func (v *View) addConsequence(t *stepText) {
-	blocksCluster := t.blocked != "" // fillStep shows that consequence on a line of its own
+// rewriteForConsequence makes a fault's caption explain what the fault means for the cluster. A full pane appends
+// this consequence to the reason. A short caption replaces the reason with it, and gets a headline that describes the
+// fault alone. Nothing changes while the presenter hides the consequence, or while it might answer a question.
+func (v *View) rewriteForConsequence(t *stepText) {
+	// A fault that blocks the cluster has its text in t.blocked, which is drawn on a line of its own. t.consequence
+	// is then empty, so a short caption ends up with no reason, which makes room for that line.
+	blocksCluster := t.blocked != ""
 	hasConsequence := t.consequence != "" || blocksCluster
 	if !hasConsequence || v.hidesGlobalFacts() || v.awaitsAnswer() {
 		return
 	}
 
-	// A short caption drops the generic reason to make room, so its headline (Did) has to describe the fault alone.
 	if v.isShortCaption() {
-		t.Did = explain.FaultHeadline(t.Sentence)
-		t.Why = t.consequence
+		t.setCaption(explain.FaultHeadline(t.Sentence), t.consequence)
 		return
 	}
 	t.Why = strings.TrimSpace(t.Why + " " + t.consequence)
@@ -107,7 +109,7 @@ func (v *View) dropRedundantEvents(t stepText) []event {
 	statesDecision := v.sentenceStatesDecision(t)
 	statesResponse := v.sentenceStatesResponse(t)
 	return slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || (statesDecision && e.isOwnDecision) || (statesResponse && e.kind == show.Answered)
+		return e.isLocalMilestone || (statesDecision && e.isOwnDecision) || (statesResponse && e.kind == show.Answered)
 	})
 }
 
@@ -123,55 +125,73 @@ func rulesMentionDecisions(p *engine.Protocol) bool {
 	return slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Headline != "" })
 }
 
-// sentenceStatesResponse reports whether the last step's sentence mentions the result of a request that ends there.
+// sentenceStatesResponse reports whether the last step's sentence already states how a client's request ended, so
+// that the response needs no line of its own. The result matters only for a step that ends a request.
 func (v *View) sentenceStatesResponse(t stepText) bool {
 	switch step := v.Point.Choice; step.Verb {
-	case engine.DeliverMsg, engine.FireTimer: // a client's rule for a reply or a timeout describes the result
-		return v.World.System().Role(step.Actor()).Client && t.Rule != ""
-	case engine.CallOp: // the call returns at once, so its result is the node's own decision
+	case engine.DeliverMsg, engine.FireTimer: // a client's rule for a reply or a timeout describes the response
+		isClientStep := v.World.System().Role(step.Actor()).Client
+		isWordedByRule := t.Rule != "" // and not by the simulator's generic text
+		return isClientStep && isWordedByRule
+	case engine.CallOp: // a request that ends in the step that starts it returns what the node has just decided
 		return v.sentenceStatesDecision(t)
 	}
 	return false
 }
 
-// showsMomentWhenPaused reports whether a paused step gets the caption of its key moment, such as a decision,
-// instead of its ordinary description.
+// showsMomentWhenPaused reports whether a paused step is described as a key moment, such as a decision, instead of as
+// an ordinary step. Either description is a headline with a reason below it.
 func (v *View) showsMomentWhenPaused(hasRoomForReason bool) bool {
 	isMessageStillMoving := v.isAnimationTarget(v.Point) // the picture does not show the moment yet
 	if !v.isAtMoment() || v.mustAvoidSpoilers() || isMessageStillMoving {
 		return false
 	}
-	if hasOwnHeadline := v.Moment.IsDeclared; hasOwnHeadline {
+	if v.Moment.IsDeclared { // a headline was written specially for this moment
 		return true
 	}
 
-	// Of the other moments, only a violation adds to the ordinary description. Its explanation starts in the headline
-	// and continues in the reason, so both must be visible.
-	isReasonVisible := v.isShortCaption() && hasRoomForReason && v.showsReasons()
-	return v.Moment.Kind == explain.Violation && isReasonVisible
+	// Of the other moments, only a violation adds to the ordinary description. A full pane has room to list the
+	// violation below that description, so only the short caption under a picture has to lead with it.
+	if v.Moment.Kind != explain.Violation || !v.isShortCaption() {
+		return false
+	}
+
+	// The explanation of a violation starts in the headline and continues in the reason, so both must be visible.
+	return hasRoomForReason && v.showsReasons()
 }
 
-// momentCaption returns the caption of v.Moment, with those outcomes of t that it does not tell.
+// momentCaption returns the caption of the key moment v.Moment, or an empty caption if there is none. It takes the
+// headline and the reason from the moment, and keeps those outcomes of the step t that they do not cover. The
+// headline is coloured for a violation, and for a decision in a run without violations.
 func (v *View) momentCaption(t stepText) caption {
 	m := v.Moment
 	if m == nil {
 		return caption{}
 	}
-	t.Did, t.Why = m.Headline, m.Reason
-	if t.blocked != "" || slices.ContainsFunc(t.events, func(e event) bool { return e.kind == show.Blocked }) { // it has a line of its own
-		t.Why = strings.TrimSpace(strings.TrimPrefix(m.Reason, m.Blocked))
+
+	// A fault's reason starts with m.Blocked, the fault's effect on the requests in progress.
+	reason := m.Reason
+	hasBlockedLine := t.blocked != "" || slices.ContainsFunc(t.events, func(e event) bool { return e.kind == show.Blocked })
+	if hasBlockedLine { // that line states the effect already
+		reason = strings.TrimSpace(strings.TrimPrefix(reason, m.Blocked))
 	}
-	if m.Blocked != "" && t.Why != "" && m.Step < v.Point.Step { // the cards have moved on since the fault
-		t.Why = "At step " + strconv.Itoa(m.Step) + ": " + t.Why
+	isEarlierFault := m.Blocked != "" && m.Step < v.Point.Step
+	if isEarlierFault && reason != "" { // the picture has moved on, so the reason may no longer match it
+		reason = "At step " + strconv.Itoa(m.Step) + ": " + reason
 	}
+	t.setCaption(m.Headline, reason)
+
+	// Any headline covers the node's own milestones. The headline of a decision covers the other milestones too.
+	coversAllMilestones := m.Kind == explain.Decided || (v.isShortCaption() && m.IsDecision())
 	t.events = slices.DeleteFunc(slices.Clone(t.events), func(e event) bool {
-		return e.isOwn || (e.kind == show.Concluded && (m.Kind == explain.Decided || (v.Terse && m.IsDecision())))
+		return e.isLocalMilestone || (coversAllMilestones && e.kind == show.Concluded)
 	})
+
 	c := caption{stepText: t}
 	switch {
 	case m.Kind == explain.Violation:
 		first := slices.IndexFunc(t.events, func(e event) bool { return e.kind == show.Violated })
-		c.events = t.events[first+1:] // the verdict tells the outcomes before it
+		c.events = t.events[first+1:] // the moment explains that violation and the outcomes that led to it
 		c.ink = canvas.Danger
 	case m.IsDecision() && show.Violations(v.Point) == nil:
 		c.ink = canvas.Good
@@ -187,11 +207,20 @@ func (v *View) captionIndent() int {
 	return max(4, len(strconv.Itoa(v.Point.Step))+2)
 }
 
-// formatHeadline returns the first line of a caption, unwrapped.
+// formatHeadline returns the headline of a caption in bold, unwrapped.
 func (v *View) formatHeadline(c caption) line {
-	l := line{x: v.captionIndent(), text: c.Did, ink: c.ink.Bold()}
-	if l.x > 0 {
-		l.mark, l.style = " "+strconv.Itoa(v.Point.Step), canvas.Select.Bold()
+	headline := c.Did
+	return v.formatHeadlineInStyle(headline, c.ink.Bold())
+}
+
+// formatHeadlineInStyle returns a headline as an unwrapped line. If captions are indented, the step's number goes
+// into the margin.
+func (v *View) formatHeadlineInStyle(headline string, style canvas.Style) line {
+	indent := v.captionIndent()
+	l := line{x: indent, text: headline, ink: style}
+	if indent > 0 {
+		l.mark = " " + strconv.Itoa(v.Point.Step)
+		l.style = canvas.Select.Bold() // of the mark only
 	}
 	return l
 }

@@ -329,38 +329,47 @@ func (b *Beside) answerLines(i, w int, large bool) (out []stageLine) {
 	return out
 }
 
-// addStep adds the last step of run i as a single run describes it: the sentence, the outcomes and
-// the reason. Without allActions, the sentence has only the step's main action.
+// addStep adds the last step of run i (0 or 1) of a comparison to area, at width w: the headline, the outcomes and
+// the reason. Without allActions, the headline has only the step's main action. If the second run did not follow the
+// first run's step, it gets a sentence on why instead. Parts that the presenter covers are left out.
 func (b *Beside) addStep(area *textArea, i, w int, allActions bool) {
 	v := &b.View[i]
 	if text := b.describeIdleSecond(); i == 1 && text != "" && v.Covered == 0 {
-		area.add(stepRank, wrapLine(line{x: v.captionIndent(), text: text, ink: canvas.Plain.Bold()}, w, false))
+		area.add(stepRank, line{x: v.captionIndent(), text: text, ink: canvas.Plain.Bold()}.wrap(w))
 		return
 	}
-	if v.Point.Parent == nil {
+	if v.isBeforeFirstStep() {
 		return
 	}
-	t, x := v.captionText(allActions), v.captionIndent()
-	area.add(stepRank, wrapLine(v.formatHeadline(t), w, false))
+
+	t := v.captionText(allActions)
+	indent := v.captionIndent()
+	area.add(stepRank, v.formatHeadline(t).wrap(w))
 	if v.isCovered(CoverObserver) {
 		return
 	}
+
+	// Leave out the outcomes that are on the screen already: a violation that answers the comparison's question, and
+	// the node's own milestones, which the headline states.
 	isAnswer := func(e event) bool {
 		return e.kind == show.Violated && b.showsAnswers() && b.Asks.Answers[i].Kind == show.Breach
 	}
-	told := slices.IndexFunc(t.events, isAnswer)
+	answerIndex := slices.IndexFunc(t.events, isAnswer)
 	var outcomes []line
 	for k, e := range t.events {
-		if k != told && !e.isOwn {
-			outcomes = append(outcomes, wrapLine(line{x: x, text: e.glyph + " " + e.text, ink: e.style}, w, false)...)
+		if k != answerIndex && !e.isLocalMilestone {
+			outcomes = append(outcomes, line{x: indent, text: e.glyph + " " + e.text, ink: e.style}.wrap(w)...)
 		}
 	}
-	area.add(outcomeRank, append(outcomes, wrapLine(line{x: x, text: t.blocked, ink: canvas.Danger}, w, false)...))
+	blockage := line{x: indent, text: t.blocked, ink: canvas.Danger}.wrap(w)
+	area.add(outcomeRank, append(outcomes, blockage...))
+
+	// If one text serves both runs but their reasons differ, make clear that this reason holds for only one.
 	if other := &b.View[1]; b.sharesText() && t.Why != "" && t.Why != other.captionText(allActions).Why {
 		t.Why = "In this run: " + t.Why
 	}
-	if b.Question == nil && !b.View[0].AsksLater {
-		area.add(reasonRank, wrapLine(line{x: x, text: t.Why}, w, false))
+	if b.Question == nil && !b.View[0].AsksLater { // the reason might answer an open or deferred question
+		area.add(reasonRank, line{x: indent, text: t.Why}.wrap(w))
 	}
 }
 

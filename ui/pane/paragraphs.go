@@ -12,7 +12,7 @@ func Paragraphs(v *View) (paragraphs []string) {
 	const unlimitedWidth = 1 << 20 // each paragraph then takes one line
 
 	filtered := *v
-	filtered.Script = v.unreadEntries()
+	filtered.Script = v.entriesSinceLastAnswer()
 	filtered.Cache = nil // it holds the text of the unfiltered view
 	blocks := &cachedWhatContent(&filtered, unlimitedWidth).blocks
 
@@ -36,11 +36,12 @@ func Paragraphs(v *View) (paragraphs []string) {
 	return paragraphs
 }
 
-// unreadEntries returns the script's entries at the cursor that follow the last answered question, without
-// chapter titles and evidence.
-func (v *View) unreadEntries() (entries []*script.Entry) {
-	for _, e := range v.Script {
-		isAnswered := e.Kind == script.Ask && v.Answers[e] != 0
+// entriesSinceLastAnswer returns the script's entries for the current step that follow the last answered question.
+// The user has read the earlier entries before answering. Chapter titles and evidence lines, such as "@ assumed", are
+// left out because they annotate the run and are not part of the narration.
+func (v *View) entriesSinceLastAnswer() (entries []*script.Entry) {
+	for _, e := range v.Script { // holds only the current step's entries
+		isAnswered := e.Kind == script.Ask && v.Answers[e] != 0 // answers count from 1
 		switch {
 		case isAnswered:
 			entries = nil

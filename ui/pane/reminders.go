@@ -33,13 +33,18 @@ func (v *View) allowsReminders() bool {
 // recallViolation returns a reminder of a violation at an earlier step. It returns "" if there is none, or if the
 // current step has a violation of its own.
 func (v *View) recallViolation() string {
-	violations := show.Violations(v.Point)
-	if violations == nil || show.NewViolation(v.Point) >= 0 {
+	violatedIndexes := show.Violations(v.Point) // into Score, which has a result for each property
+	if violatedIndexes == nil {
+		return ""
+	}
+	if isViolatedByThisStep := show.NewViolation(v.Point) >= 0; isViolatedByThisStep {
 		return ""
 	}
 
-	tally := v.Point.Score[violations[0]]
-	return fmt.Sprintf("Violation at step %d: %s.", tally.At, show.Clean(show.OnScreenIn(v.World, tally.Broken)))
+	result := v.Point.Score[violatedIndexes[0]] // the most relevant property comes first
+	message := result.Broken
+	withDisplayNames := show.OnScreenIn(v.World, message)
+	return fmt.Sprintf("Violation at step %d: %s.", result.At, show.Clean(withDisplayNames))
 }
 
 // shortenedPageWithReminder returns a caption of w by h cells that ends with a reminder of an earlier violation. The
@@ -68,13 +73,14 @@ func (wc *whatContent) shortenedPageWithReminder(v *View, w, h int) []line {
 	return append(p.page, reminder...)
 }
 
-// prefersReminderToReason reports whether a reminder of an earlier violation may displace the last step's reason.
-// After a violation, a script's ordinary steps only play out its effects, so the reminder matters more. A live
-// cluster may run on for hours, so it keeps its reasons.
+// prefersReminderToReason reports whether the explanation (reason) of the last step may be shortened to make room for
+// a reminder of an earlier violation. After a violation, a script's ordinary steps only play out its effects, so the
+// reminder matters more. A live cluster may run on for hours, so it keeps its explanations.
 func (v *View) prefersReminderToReason() bool {
-	isLive := v.Point.Timing.Timed()
-	isOrdinaryStep := !v.isAtMoment()
-	return !isLive && isOrdinaryStep && v.showsReasons() && v.allowsReminders()
+	isLive := v.Point.Timing.Timed()  // a live cluster takes its steps in simulated time
+	isOrdinaryStep := !v.isAtMoment() // and not a key moment, such as a fault or a decision
+	hasReasonToShorten := v.showsReasons()
+	return !isLive && isOrdinaryStep && hasReasonToShorten && v.allowsReminders()
 }
 
 // describeRulesOff returns a warning for each rule that is switched off in a model of a real system, such as etcd.

@@ -62,37 +62,43 @@ const maxQuestionLines = 9
 // stageMargins is the width of the Stage pane's left and right margins together.
 const stageMargins = 2
 
-// stageLines returns the presenter's text for a pane of w by h cells: the chapter title, the step's sentence,
-// and then either the open question or the step's outcomes.
+// stageLines returns the text of the Stage pane, which a presenter shows on a projector, for w by h cells. It has the
+// chapter title, the step's headline, and then either the open question or the step's outcomes.
 func stageLines(v *View, w, h int) []stageLine {
 	textWidth := w - stageMargins
-	content := cachedWhatContent(v, textWidth)
-	author := v.stageAuthorLines(content, textWidth)
+	content := cachedWhatContent(v, textWidth) // the wrapped text of the ordinary "What" pane, which Stage rearranges
+	scriptText := v.stageAuthorLines(content, textWidth)
 
-	noteRows := len(author.note)
-	questionRows := len(author.question) + len(author.solution) // open or answered
-	opening := v.stageOpening(content, noteRows, questionRows, textWidth)
+	// The headline is left out if a question and its note need the rows.
+	noteRows := len(scriptText.note)
+	questionRows := len(scriptText.question) + len(scriptText.solution) // open or answered
+	headline := v.stageHeadline(content, noteRows, questionRows, textWidth)
 
-	out := appendLines(titleLines(v, w), opening)
-	if author.isAsking {
-		return appendLines(out, author.note, author.question)
+	out := appendLines(titleLines(v, w), headline)
+	if scriptText.isAsking {
+		return appendLines(out, scriptText.note, scriptText.question)
 	}
-	return v.appendOutcomes(out, content, author, w, h)
+	return v.appendOutcomes(out, content, scriptText, w, h)
 }
 
-// stageOpening returns the text above the author's note and question in the presenter's pane. That is usually the
-// step's sentence, but a long question displaces it.
-func (v *View) stageOpening(content *whatContent, noteRows, questionRows, w int) []line {
-	if v.showsOnlyAuthorText() && !v.Running { // a run that plays for an audience shows the author's narration instead
-		return content.blocks[narrationBlock].lines
+// stageHeadline returns the first text in the presenter's pane, at width w. That is usually the step's generated
+// headline. noteRows and questionRows are the heights of the author's note and question below it. If there is a
+// question and the three together are too tall, the result is nil.
+func (v *View) stageHeadline(content *whatContent, noteRows, questionRows, w int) []line {
+	// The viewer of a replay gets the author's note in place of the headline, but only during a pause. While the
+	// run moves, content has no note.
+	isPaused := !v.Running
+	if v.showsOnlyAuthorText() && isPaused {
+		note := content.blocks[narrationBlock].lines
+		return note
 	}
 
 	isBold := noteRows == 0 // otherwise the note is the main text
-	sentence := sentenceLines(v, w, isBold)
-	if questionRows > 0 && len(sentence)+noteRows+questionRows > maxQuestionLines {
+	headline := headlineLines(v, w, isBold)
+	if questionRows > 0 && len(headline)+noteRows+questionRows > maxQuestionLines {
 		return nil
 	}
-	return sentence
+	return headline
 }
 
 // authorLines is the script's text for a step.
@@ -191,20 +197,22 @@ func stageNoteLines(v *View, w int) (out []line) {
 	return out
 }
 
-// stageAuthorLines returns the script's text for the presenter's pane at width w: the note, and either the open
-// question or the solution of the last one.
+// stageAuthorLines returns the script's text for the presenter's pane at width w. That is the author's note, followed
+// either by the open question, or by the last question's solution and any instructions for an exercise.
 func (v *View) stageAuthorLines(content *whatContent, w int) authorLines {
 	note := stageNoteLines(v, min(w, maxNoteWidth))
-	if isQuestionSkipped := v.Leaves; isQuestionSkipped {
+	if v.isQuestionSkipped() {
 		return authorLines{note: note}
 	}
 
-	task := content.blocks[questionBlock].lines // the open question, or else an exercise's instructions
+	// This block holds whatever the audience is asked to do next: answer a question, or work on an exercise.
+	task := content.blocks[questionBlock].lines
 	if !v.hasOpenQuestion() {
 		return authorLines{note: note, solution: solutionLines(v, w), instructions: task}
 	}
 
-	// Normally the audience reads the note together with the step's outcome, before the question opens.
+	// Normally the step's outcome and the note get a screen of their own before the question opens, so the note is
+	// not repeated. If the outcome is withheld because it might answer the question, there was no such screen.
 	if isNoteRead := !v.withholdsOutcome(); isNoteRead {
 		note = nil
 	}
@@ -219,21 +227,24 @@ func titleLines(v *View, w int) (out []stageLine) {
 	return out
 }
 
-// sentenceLines renders the description of the last step at width w. Before the first step, it renders the title.
-func sentenceLines(v *View, w int, isBold bool) []line {
-	const allActions = true // and not only the step's main action
-	var text caption
-	if v.Point.Parent == nil {
-		text.Did = show.Clean(v.Title)
+// headlineLines renders the headline of the last step at width w. Before the first step, the run's title is the
+// headline.
+func headlineLines(v *View, w int, isBold bool) []line {
+	var headline string
+	var style canvas.Style
+	if v.isBeforeFirstStep() {
+		headline = show.Clean(v.Title)
 	} else {
-		text = v.captionText(allActions)
+		const headlineStandsAlone = true // it lists every action of the step, and not only the main one
+		c := v.captionText(headlineStandsAlone)
+		headline = c.Did
+		style = c.ink
 	}
 
-	sentence := v.formatHeadline(text)
-	if !isBold {
-		sentence.ink = text.ink // formatHeadline has made it bold
+	if isBold {
+		style = style.Bold()
 	}
-	return sentence.wrap(w)
+	return v.formatHeadlineInStyle(headline, style).wrap(w)
 }
 
 func bandLines(l line, w int) []stageLine {
@@ -293,17 +304,21 @@ func (v *View) headlineWord(w int) *bigWord {
 	return out
 }
 
-// withCaption returns the lines of a word in large letters, with the step's outcomes to its right. withReason
-// adds the step's reason if it fits. The text has at most maxLines, or the height of the letters if that is more.
-// Only whole sentences are shown. If not even the first fits, the result is nil.
+// withCaption returns the lines of a word in large letters, with the step's outcomes to its right. withReason adds
+// the step's reason if it fits. Only whole sentences are shown. If not even the first fits, the result is nil.
+//
+// The text may always be as tall as the letters. Beyond that, it is limited by the caller's maxLines and by the fixed
+// maxCaptionLines.
 func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stageLine {
 	const spaceAroundWord = 5
 	indent := bw.width + spaceAroundWord
 	textRows := max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
 
-	const allActionsInHeadline = true // as in the sentence above the word, so that the reason does not repeat them
-	step := v.captionText(allActionsInHeadline)
-	text, ok := fitSentences(step.outcomesByImportance(indent), w, textRows)
+	// The pane already lists all of the step's actions in a headline above these lines. Ask for the caption in that
+	// same form, so that its reason does not repeat any action.
+	const headlineStandsAlone = true
+	step := v.captionText(headlineStandsAlone)
+	text, ok := fitSentences(step.outcomeParagraphs(indent), w, textRows)
 	if !ok {
 		return nil
 	}
@@ -315,8 +330,9 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stag
 	return bw.beside(text)
 }
 
-// fitSentences wraps paragraphs onto a single page of w by h cells, and drops the sentences that do not fit. ok is
-// false if not even the first sentence fits.
+// fitSentences wraps paragraphs onto a single page of w by h cells. Each paragraph is cut before its first sentence
+// that does not fit, and a later, shorter paragraph may still use the remaining rows. ok is false if not even the
+// very first sentence fits.
 func fitSentences(paragraphs []line, w, h int) (lines []line, ok bool) {
 	p := paginator{w: w, h: h}
 	for _, paragraph := range paragraphs {
@@ -338,18 +354,18 @@ func (bw *bigWord) beside(text []line) []stageLine {
 	return out
 }
 
-// outcomesByImportance returns a paragraph at column x for each outcome of a step, the most important first.
-// What blocks progress comes last.
-func (t *stepText) outcomesByImportance(x int) (paragraphs []line) {
-	importance := func(e event) int { return strings.Index(gistMarks, e.glyph) } // gistMarks is in ascending order
+// outcomeParagraphs returns an indented paragraph for each outcome of a step: violations first, then decisions, then
+// the rest. If the step blocks the cluster, a last paragraph explains that.
+func (t *stepText) outcomeParagraphs(indent int) (paragraphs []line) {
+	importance := func(e event) int { return strings.Index(gistMarks, e.glyph) } // ✗ above ★; -1 for any other symbol
 	events := slices.Clone(t.events)
 	slices.SortStableFunc(events, func(a, b event) int { return importance(b) - importance(a) })
 
 	for _, e := range events {
-		paragraphs = append(paragraphs, line{x: x, text: e.glyph + " " + e.text, ink: e.style})
+		paragraphs = append(paragraphs, line{x: indent, text: e.glyph + " " + e.text, ink: e.style})
 	}
 	if t.blocked != "" {
-		paragraphs = append(paragraphs, line{x: x, text: t.blocked, ink: canvas.Danger})
+		paragraphs = append(paragraphs, line{x: indent, text: t.blocked, ink: canvas.Danger})
 	}
 	return paragraphs
 }

@@ -14,6 +14,9 @@ func (v *View) showsOnlyAuthorText() bool { return v.ForViewer }
 // isBeforeFirstStep reports whether the cursor is at the start of the run.
 func (v *View) isBeforeFirstStep() bool { return v.Point.Parent == nil }
 
+// isQuestionSkipped reports whether the user has skipped the open question to see the step's outcome.
+func (v *View) isQuestionSkipped() bool { return v.Leaves }
+
 // withholdsOutcome reports whether the step's outcome is held back, because it might answer the open question.
 func (v *View) withholdsOutcome() bool { return v.Held }
 
