@@ -53,13 +53,16 @@ func (s Set) With(c engine.Choice) Set {
 	return Set(strings.Join(append(s.names(), identify(c)), ","))
 }
 
-// Without returns the set without the message that c delivers or drops, if it does either.
+// Without returns the messages that stay delayed after the step c. Delivering or dropping a message ends its delay.
+// Any other step leaves the set unchanged. That includes duplicating a message, since the original stays in flight.
 func (s Set) Without(c engine.Choice) Set {
-	if !s.Has(c) || c.Verb == engine.DupMsg {
+	removesMessage := c.Verb == engine.DeliverMsg || c.Verb == engine.DropMsg
+	if !removesMessage || !s.Has(c) {
 		return s
 	}
-	taken := identify(c)
-	rest := slices.DeleteFunc(s.names(), func(name string) bool { return name == taken })
+
+	removed := identify(c)
+	rest := slices.DeleteFunc(s.names(), func(name string) bool { return name == removed })
 	return Set(strings.Join(rest, ","))
 }
 

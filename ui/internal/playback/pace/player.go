@@ -37,21 +37,29 @@ func (p *Player) IsAtEnd() bool {
 	return !on
 }
 
-// FindCursor moves the player to the session's cursor, unless it is there. It reports false if the
-// schedule does not pass through that point.
+// FindCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
+// It returns false if the schedule has no such step.
+//
+// A script that rewinds can visit a point several times. The first visit is used, unless the script continues
+// from the cursor. Then the latest visit that the session has played is used.
 func (p *Player) FindCursor() bool {
 	cursor := p.session.Time.Cursor()
-	if st := p.Step(); st != nil && p.find(st.Point) == cursor {
+	if current := p.Step(); current != nil && p.toSessionPoint(current.Point) == cursor {
 		return true
 	}
+
 	found := false
 	for i := 0; p.Schedule.Step(i) != nil; i++ {
-		point := p.find(p.Schedule.Step(i).Point)
+		point := p.toSessionPoint(p.Schedule.Step(i).Point)
 		if point == cursor {
-			p.at, p.ending, found = Position{Step: i}, action.Result{}, true
+			p.at = Position{Step: i}
+			p.ending = action.Result{} // forget how an earlier playback has ended
+			found = true
 		}
-		// Of several visits to a point, a script that is under way has made the last one so far.
-		if (found && !p.session.AtScript()) || (point == nil && p.session.Coming() != nil) {
+
+		keepsFirstVisit := found && !p.session.AtScript()
+		isNotPlayedYet := point == nil && p.session.Coming() != nil
+		if keepsFirstVisit || isNotPlayedYet {
 			break
 		}
 	}
@@ -135,60 +143,66 @@ func (p *Player) takeStep() (result action.Result, goesOn bool) {
 // either repeat a step that is already on the session's timeline, or play a new step from the script.
 func (p *Player) canAutoplayTo(target *timeline.Point) bool {
 	canPlayFromScript := p.session.AtScript()
-	canRepeatStep := p.canRepeatStepTo(target)
-	return p.session.Replay && (canRepeatStep || canPlayFromScript)
+	canRedoStep := p.canRedoStepTo(target)
+	return p.session.Replay && (canRedoStep || canPlayFromScript)
 }
 
-// canRepeatStepTo reports whether autoplay can reach target by repeating the next step on the session's timeline.
-// target is on the schedule's own timeline, so it has to be translated to the session's.
-func (p *Player) canRepeatStepTo(target *timeline.Point) bool {
-	next := p.session.Time.Next()
-	reachesTarget := next != nil && next == p.find(target)
-	return reachesTarget && !p.wouldStopEarlyAt(next)
-}
-
-// wouldStopEarlyAt reports whether autoplay would stop at a point of the session although the schedule goes on.
-// Autoplay stops at the script's final point, but a script that rewinds may also pass through that point earlier.
-func (p *Player) wouldStopEarlyAt(point *timeline.Point) bool {
-	isScriptOver := p.session.Coming() == nil
-	scriptPosition := p.session.Player.At()
-	isFinalPoint := isScriptOver && point == scriptPosition
-	if !isFinalPoint {
+// canRedoStepTo reports whether autoplay can reach target, the next point to show, by redoing a step that the
+// session has taken before. Such a step exists after the user has rewound.
+func (p *Player) canRedoStepTo(target *timeline.Point) bool {
+	afterRedo := p.session.Time.Next()
+	if afterRedo == nil || afterRedo != p.toSessionPoint(target) {
 		return false
 	}
 
-	hasMoreScheduledSteps := p.Schedule.Step(p.at.Step+1) != nil
-	return hasMoreScheduledSteps
+	// Autoplay stops at the script's final point. A script that rewinds may also pass through that point earlier,
+	// as in "1, 2, 3, back to 2". Using autoplay for the first visit to 2 would end the playback too soon.
+	wouldStopEarly := p.isFinalPointOfScript(afterRedo) && p.Schedule.Step(p.at.Step+1) != nil
+	return !wouldStopEarly
 }
 
-// jumpTo moves the session to a point of the schedule, and plays the script until it has that point.
-func (p *Player) jumpTo(want *timeline.Point) {
+// isFinalPointOfScript reports whether the session has played its script to the end, and the script ended at point.
+func (p *Player) isFinalPointOfScript(point *timeline.Point) bool {
+	nextEntry := p.session.Coming()
+	scriptPlayer := p.session.Player
+	return nextEntry == nil && point == scriptPlayer.At()
+}
+
+// jumpTo moves the session's cursor to target, a point of the schedule. If the session has not got that far yet,
+// jumpTo first plays more of the session's script.
+func (p *Player) jumpTo(target *timeline.Point) {
 	s := p.session
-	for p.find(want) == nil && s.Coming() != nil {
-		s.Follow()
+	for p.toSessionPoint(target) == nil && s.Coming() != nil {
+		s.Follow() // plays the script's next move
 	}
-	if point := p.find(want); point != nil && point != s.Time.Cursor() {
+
+	if point := p.toSessionPoint(target); point != nil && point != s.Time.Cursor() {
 		s.Jump(point)
 	}
 }
 
-// find returns the session's point for one of the schedule, or nil if the session has not taken that
-// step or has removed its branch.
-func (p *Player) find(want *timeline.Point) *timeline.Point {
-	var path []*timeline.Point
-	for ; p.points[want] == nil && want.Parent != nil; want = want.Parent {
-		path = append(path, want)
+// toSessionPoint translates a point from the schedule's private timeline to the session's timeline, and caches
+// the result in p.points. It returns nil if the session has not taken that step or has removed its branch.
+func (p *Player) toSessionPoint(scheduled *timeline.Point) *timeline.Point {
+	// Walk back to a point that is already translated, or else to the start.
+	var pathBack []*timeline.Point
+	ancestor := scheduled
+	for p.points[ancestor] == nil && ancestor.Parent != nil {
+		pathBack = append(pathBack, ancestor)
+		ancestor = ancestor.Parent
 	}
-	point := p.points[want]
-	if point == nil {
-		point = p.session.Time.Start()
+	inSession := p.points[ancestor]
+	if inSession == nil {
+		inSession = p.session.Time.Start()
 	}
-	for _, step := range slices.Backward(path) {
-		point = recfile.ChildLike(point, step)
-		if point == nil {
+
+	// Follow the same steps forward on the session's timeline.
+	for _, step := range slices.Backward(pathBack) {
+		inSession = recfile.ChildLike(inSession, step)
+		if inSession == nil {
 			return nil
 		}
-		p.points[step] = point
+		p.points[step] = inSession
 	}
-	return point
+	return inSession
 }

@@ -31,9 +31,9 @@ type Step struct {
 	// Travel is the time after that in which the cluster runs on to the next step.
 	Travel time.Duration
 
-	delay     time.Duration   // the simulated time that passes during Travel
-	isForward bool            // the move is a step, not a "back"
-	latest    *moments.Moment // the last key moment up to Point
+	delay        time.Duration   // the simulated time that passes during Travel
+	isForward    bool            // the move is a step, not a "back"
+	latestMoment *moments.Moment // the last key moment up to Point
 }
 
 // Length returns the time from this step to the next.
@@ -70,7 +70,8 @@ func newStepReader(s *script.Script, start *engine.World) *stepReader {
 	return r
 }
 
-// read returns a copy of the step after so many moves, or nil if the script ends before it.
+// read returns a copy of the step after the given number of moves, or nil if the script ends earlier. A move is
+// a step forward or a rewind. The script is played only as far as necessary, and the steps are cached in r.steps.
 func (r *stepReader) read(moves int) *Step {
 	for len(r.steps) <= moves {
 		before := r.player.At()
@@ -78,18 +79,22 @@ func (r *stepReader) read(moves int) *Step {
 		if !ok {
 			return nil
 		}
-		st := Step{Point: event.Point, isForward: event.Entry.Kind == script.Choose && event.Point != before}
-		if st.isForward {
-			st.latest, st.Action = r.index.At(st.Point), r.describeFault(st.Point)
+
+		isForward := event.Entry.Kind == script.Choose && event.Point != before
+		st := Step{Point: event.Point, isForward: isForward}
+		if isForward {
+			st.latestMoment = r.index.At(st.Point)
+			st.Action = r.describeFault(st.Point)
 		}
 		r.addStep(st)
 	}
+
 	st := r.steps[moves]
 	return &st
 }
 
-// delayKey is the key with which the user delays or releases a message.
-const delayKey = "#"
+// delayShortcut is the key with which the user delays or releases a message.
+const delayShortcut = "#"
 
 // addStep appends a step, together with the narration and the user's message delays that follow it in the script.
 func (r *stepReader) addStep(st Step) {
@@ -116,8 +121,9 @@ func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry)
 	return ""
 }
 
-// showNewDelay announces a message that the user has delayed at the step st. The step gets a key moment and
-// a label such as "#  delay P1's Accept to A2". allDelayed also has older delays, which are not announced again.
+// showNewDelay announces the last message that the user has delayed at the step st, if there is one. It labels
+// the step with the keyboard shortcut and the action, as in "#  delay P1's Accept to A2", and makes the delay the
+// step's latest key moment. allDelayed also has the delays from earlier steps, which are not announced again.
 func (r *stepReader) showNewDelay(st *Step, allDelayed delay.Set) {
 	newDelays := allDelayed.AddedAt(st.Point)
 	if len(newDelays) == 0 {
@@ -126,10 +132,10 @@ func (r *stepReader) showNewDelay(st *Step, allDelayed delay.Set) {
 
 	newest := newDelays[len(newDelays)-1]
 	messageName := whatif.NameMessage(st.Point.State(), newest)
-	st.Action = delayKey + "  delay " + show.Clean(messageName)
+	st.Action = delayShortcut + "  delay " + show.Clean(messageName)
 
-	keyMoment := r.index.AfterDelays(st.Point, allDelayed)
-	st.latest = keyMoment
+	// The index picks out the new delays too, and returns the moment of the newest.
+	st.latestMoment = r.index.AfterDelays(st.Point, allDelayed)
 }
 
 // readAnnotations consumes and returns the script's entries up to its next move, such as narration and comments.
@@ -169,7 +175,7 @@ var faultKeys = map[engine.Verb]string{
 // cause the step to p. It returns "" unless the step is an injected fault or the release of a delayed message.
 func (r *stepReader) describeFault(p *timeline.Point) string {
 	if delay.IsRelease(p) {
-		return delayKey + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
+		return delayShortcut + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
 	}
 
 	// The faults of a hand-written script involve no key press. Only a recording has an encoding version.
@@ -205,19 +211,25 @@ func nameFault(p *timeline.Point) string {
 	return protocol.Named(c.Line())
 }
 
-// findMoment sets the key moment that is complete at a step, and the chapter that it begins in a script
-// without text. next is nil for the last step.
+// findMoment sets st.Moment if a key moment, which may span several steps, ends at st. In a script without
+// narration or chapters, an important moment also begins a chapter. next is the following step, or nil.
 func (r *stepReader) findMoment(st, next *Step) {
-	m := st.latest
-	if m == nil || m.Stop != st.Point.Step {
+	m := st.latestMoment
+	if reachesThisStep := m != nil && m.Stop == st.Point.Step; !reachesThisStep {
 		return
 	}
-	if next != nil && next.latest != nil && next.latest.First == m.First && next.latest.Stop > m.Stop {
-		return
+	if next != nil && next.latestMoment != nil {
+		continuesInNextStep := next.latestMoment.First == m.First && next.latestMoment.Stop > m.Stop
+		if continuesInNextStep {
+			return
+		}
 	}
 	st.Moment = m
-	isLandmark := m.Class() <= moments.Decision || m.Mark != ""
-	if m.IsStop() && isLandmark && !r.isNarrated && !r.hasChapters {
+
+	isDecisionOrHigher := m.Class() <= moments.Decision // the most important class has the lowest value
+	hasTimelineLabel := m.Mark != ""
+	isImportant := m.IsStop() && (isDecisionOrHigher || hasTimelineLabel)
+	if isImportant && !r.isNarrated && !r.hasChapters {
 		st.Chapters = []string{strings.TrimSuffix(m.Headline, ".")}
 	}
 }
