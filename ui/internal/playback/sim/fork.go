@@ -14,27 +14,35 @@ type Fork struct {
 	Instructions // for the next step
 	Point        *timeline.Point
 
-	slow     *engine.Menu
-	schedule *schedule
+	slowNetworkRules *engine.Menu
+	schedule         *schedule
 }
 
-// Fork returns a copy of the scheduler at p, which can play ahead without changing the timeline. p may also be
-// the start of another timeline.
+// Fork returns a copy of the scheduler at p, which can play ahead without changing the timeline. It has the current
+// settings, and keeps the messages delayed that are delayed at p. p is on s's timeline, or is the start of any timeline.
 func (s *Sim) Fork(p *timeline.Point) Fork {
-	f := Fork{Settings: s.Settings, Instructions: InstructionsAfter(p), Point: p, slow: s.Delays}
+	f := Fork{
+		Settings:         s.Settings,
+		Point:            p,
+		Instructions:     InstructionsAfter(p), // the user's delayed messages, and the table of random latencies
+		slowNetworkRules: s.Delays,             // the rules by which a slow network delays whole classes of steps
+	}
+
 	if p.Timing.Timed() {
 		f.schedule = s.scheduleAt(p)
 	} else {
-		f.schedule = startSchedule(p, s.timingAfter(0))
+		// p is outside simulated time, as is the start of a timeline or a step of a hand-written script.
+		// Its messages and timers have no due times yet, so simulated time starts here.
+		f.schedule = startSchedule(p, s.initialTiming())
 	}
 	return f
 }
 
-// SetConditions sets the conditions for the following steps.
+// SetConditions sets the automatic clients, the loss rate and the rules of a slow network for the following steps.
 func (f *Fork) SetConditions(c Conditions) {
 	f.Clients = c.Clients
 	f.Loss = c.Loss
-	f.slow = c.Slow
+	f.slowNetworkRules = c.Slow
 }
 
 // World returns the state at the fork's point.
@@ -43,24 +51,26 @@ func (f *Fork) World() *engine.World { return f.schedule.world }
 // Now returns the time of the last step.
 func (f *Fork) Now() time.Duration { return f.schedule.now }
 
-// effectiveSchedule returns the fork's schedule with the user's current message delays applied.
-func (f *Fork) effectiveSchedule() *schedule { return f.schedule.withDelays(f.Delayed) }
+// scheduleWithDelays returns the fork's schedule with the user's current message delays applied.
+func (f *Fork) scheduleWithDelays() *schedule { return f.schedule.withDelays(f.Delayed) }
 
 // IsNetworkIdle reports whether no message is scheduled to be delivered or dropped.
 func (f *Fork) IsNetworkIdle() bool {
-	const lossRate = 0
+	const lossRate = 0 // a message that may be lost at random still counts as on its way
 	isIdle := true
-	f.effectiveSchedule().offerMessages(lossRate, f.Now(), func(engine.Choice, time.Duration) { isIdle = false })
+	f.scheduleWithDelays().offerMessages(lossRate, f.Now(), func(engine.Choice, time.Duration) { isIdle = false })
 	return isIdle
 }
 
 // MoveTo moves the fork to p, a successor of its point, and updates the due times of messages and timers.
+// It also takes over the user's instructions that are in force at p, such as which messages stay delayed.
 func (f *Fork) MoveTo(p *timeline.Point) {
 	if p.Timing.Timed() {
-		var scratch engine.Step
-		f.schedule = f.scheduleBefore(p.Timing).after(p, &scratch)
+		var stepBuffer engine.Step // working memory for afterStep, which recomputes the step's effects
+		before := f.scheduleBefore(p.Timing)
+		f.schedule = before.afterStep(p, &stepBuffer)
 	} else {
-		f.schedule = startSchedule(p, f.timingAfter(0)) // an untimed step resets simulated time
+		f.schedule = startSchedule(p, f.initialTiming()) // an untimed step resets simulated time
 	}
 
 	f.Point = p
@@ -92,17 +102,17 @@ func (f *Fork) StepExcept(isExcluded func(engine.Choice) bool) bool {
 // stepTowards takes the choice c at the given time, and reports whether the fork has moved. If the hosts' clocks
 // have to advance first, it takes only that step, and leaves c for the next call.
 func (f *Fork) stepTowards(c engine.Choice, at time.Duration) bool {
-	if f.advanceClocks(c, at) {
+	if f.advanceClocksIfReadBy(c, at) {
 		return true
 	}
 	return f.takeAt(c, at)
 }
 
 // nextEvent returns the earliest scheduled event and its time. It skips the excluded events, and those that
-// a slow network (f.slow) bans for now.
+// a slow network bans for now.
 func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, at time.Duration, ok bool) {
-	return f.effectiveSchedule().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
-		return isExcluded(c) || (f.slow != nil && f.World().Bars(f.slow, c))
+	return f.scheduleWithDelays().nextEvent(f.Settings, f.Now(), func(c engine.Choice) bool {
+		return isExcluded(c) || (f.slowNetworkRules != nil && f.World().Bars(f.slowNetworkRules, c))
 	})
 }
 
@@ -110,7 +120,7 @@ func (f *Fork) nextEvent(isExcluded func(engine.Choice) bool) (c engine.Choice, 
 // whether there was one. Using the send order keeps runs with and without a fault comparable.
 func (f *Fork) DeliverOldestExcept(isExcluded func(engine.Choice) bool) bool {
 	var untimed timeline.Timing
-	for _, m := range f.effectiveSchedule().messages { // oldest first
+	for _, m := range f.scheduleWithDelays().messages { // oldest first
 		delivery := m.Choice(engine.DeliverMsg)
 		if m.isBlockedByDelay || isExcluded(delivery) {
 			continue
@@ -126,13 +136,13 @@ func (f *Fork) DeliverOldestExcept(isExcluded func(engine.Choice) bool) bool {
 // puts it off for now.
 func (f *Fork) HasScheduledEvents() bool {
 	skipNothing := func(engine.Choice) bool { return false }
-	_, _, found := f.effectiveSchedule().nextEvent(f.Settings, f.Now(), skipNothing)
+	_, _, found := f.scheduleWithDelays().nextEvent(f.Settings, f.Now(), skipNothing)
 	return found
 }
 
-// advanceClocks takes a Wait step that brings the hosts' clocks up to the time at, if c acts on a host that reads
-// its clock. It reports whether it took that step.
-func (f *Fork) advanceClocks(c engine.Choice, at time.Duration) bool {
+// advanceClocksIfReadBy prepares for the choice c at the time at. If c acts on a host that reads its clock, for
+// example to check a lease, it takes a Wait step that brings the clocks up to date. It reports whether it did.
+func (f *Fork) advanceClocksIfReadBy(c engine.Choice, at time.Duration) bool {
 	wait, needed := f.schedule.clockWait(c, at)
 	return needed && f.take(wait, f.timingAfter(at-f.Now()))
 }
@@ -142,14 +152,16 @@ func (f *Fork) takeAt(c engine.Choice, at time.Duration) bool {
 	return f.take(c, f.timingAfter(max(0, at-f.Now())))
 }
 
-// InjectAt takes the user's choice c at the given time, or now if that time has passed. It reports whether c was possible.
+// InjectAt takes the user's choice c at the given time, or now if that time has passed. It reports whether c was
+// possible. If c acts on a host that reads its clock, an extra step first brings the clocks up to that time.
 func (f *Fork) InjectAt(c engine.Choice, at time.Duration) bool {
 	if f.World().Legal(c) != nil {
 		return false
 	}
 
-	f.advanceClocks(c, max(at, f.Now()))
-	f.Delayed = f.Delayed.Without(c) // taking a delayed message releases it
+	at = max(at, f.Now())
+	f.advanceClocksIfReadBy(c, at)
+	f.Delayed = f.Delayed.Without(c) // delivering or dropping a message ends its delay
 	return f.takeAt(c, at)
 }
 

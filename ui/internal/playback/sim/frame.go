@@ -43,7 +43,7 @@ const lossDisplay = 8 * Tick
 // Frame returns the data for one frame of the animation: how far each message has travelled, how much of each
 // timer is left, and which messages have just been lost.
 func (s *Sim) Frame() Frame {
-	sc := s.effectiveSchedule()
+	sc := s.scheduleWithDelays()
 	lastStepAt := sc.now
 	f := Frame{Now: lastStepAt + s.elapsed, Elapsed: s.elapsed}
 
@@ -74,7 +74,7 @@ func (s *Sim) locateMessage(sc *schedule, m transit, now time.Duration) Message 
 
 	// While a slow network puts off the delivery, the message stays just short of its receiver.
 	// That is only a long latency, so the message is not Waiting.
-	if progress >= progressNearReceiver && s.isPutOff(m.Choice(engine.DeliverMsg)) {
+	if progress >= progressNearReceiver && s.isPutOffBySlowNetwork(m.Choice(engine.DeliverMsg)) {
 		return Message{Envelope: m.Envelope, Progress: progressNearReceiver}
 	}
 

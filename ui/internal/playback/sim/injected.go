@@ -10,13 +10,12 @@ import (
 // IsInjected reports whether the event e, taken at the cursor, is a fault or a repair from outside the scheduler,
 // such as a crash or an early timeout. A drop counts only if the network would not cause it at any loss rate.
 func (s *Sim) IsInjected(e Event) bool {
-	getCurrentSchedule := s.sync
-	return isInjected(e, getCurrentSchedule)
+	return isInjected(e, s.scheduleAtCursor)
 }
 
 // IsInjected is like Sim.IsInjected for the step from the fork to its successor p.
 func (f *Fork) IsInjected(p *timeline.Point) bool {
-	return isInjected(Event{p.Choice, p.Timing}, f.effectiveSchedule)
+	return isInjected(Event{Choice: p.Choice, Timing: p.Timing}, f.scheduleWithDelays)
 }
 
 // isInjected reports whether an event is a fault or a repair that the scheduler would not have chosen.

@@ -42,8 +42,10 @@ func (s *Sim) Instructions() Instructions {
 	return s.instructions
 }
 
-// effectiveSchedule returns the schedule at the cursor with the user's current message delays applied.
-func (s *Sim) effectiveSchedule() *schedule { return s.sync().withDelays(s.Instructions().Delayed) }
+// scheduleWithDelays returns the schedule at the cursor with the user's current message delays applied.
+func (s *Sim) scheduleWithDelays() *schedule {
+	return s.scheduleAtCursor().withDelays(s.Instructions().Delayed)
+}
 
 // withDelays returns a schedule like sc in which exactly the given messages are marked as delayed. On a FIFO
 // link, a delayed message also blocks the messages behind it. sc is not changed.

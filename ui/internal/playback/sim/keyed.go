@@ -40,15 +40,15 @@ type eventID struct {
 // drawTable has the state of the random source for each event of the undisturbed run. It is filled on
 // demand, and shared by all runs that part from that one at the same point.
 type drawTable struct {
-	timing      timeline.Timing // the seed, the latency and the conditions that it is for
-	draws       map[eventID]rand.PCG
-	indexes     map[eventSeries]int // into randomPosition.counts
-	undisturbed Fork
-	stepsLeft   int
+	timing        timeline.Timing // the seed, the latency and the conditions that it is for
+	draws         map[eventID]rand.PCG
+	seriesIndexes map[eventSeries]int // into tablePosition.counts
+	undisturbed   Fork
+	stepsLeft     int
 }
 
-// randomPosition is a schedule's position in each series of events. It is zero unless draws are keyed.
-type randomPosition struct {
+// tablePosition is a schedule's position in each series of events. It is zero unless draws are keyed.
+type tablePosition struct {
 	table      *drawTable
 	counts     []uint32
 	fillsTable bool // this is the undisturbed run
@@ -62,17 +62,20 @@ func usesDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != "" }
 // That step sets Timing.Keyed, and later steps inherit the value.
 func startsDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != p.Parent.Timing.Keyed }
 
-// randomPositionFor returns where the step from sc to p starts to read in the table of random draws.
-// The table holds the draws of the run without faults. A run switches to the table at the user's first fault,
-// so that the fault does not change the latencies of unrelated messages.
-func (sc *schedule) randomPositionFor(p *timeline.Point) randomPosition {
-	if usesDrawTable(p) && sc.randomPosition.table == nil {
-		return randomPosition{table: sc.sharedDrawTable(p)}
+// tablePositionFor returns the position in the draw table at which the step from sc to p starts. The table has
+// the random numbers for each event, such as "the third Accept from P1 to A2", so a position counts the events
+// of each kind so far. A run uses the table from the user's first fault on, to keep unrelated latencies unchanged.
+func (sc *schedule) tablePositionFor(p *timeline.Point) tablePosition {
+	if isAlreadyUsingTable := sc.tablePosition.table != nil; isAlreadyUsingTable {
+		position := sc.tablePosition
+		position.counts = slices.Clone(position.counts) // the step changes them, and sc is immutable
+		return position
 	}
 
-	position := sc.randomPosition
-	position.counts = slices.Clone(position.counts) // the step changes them, and sc is immutable
-	return position
+	if isFirstFault := usesDrawTable(p); isFirstFault {
+		return tablePosition{table: sc.sharedDrawTable(p)} // all counts start at zero
+	}
+	return tablePosition{} // no table is needed yet
 }
 
 // sharedDrawTable returns the table of random draws for a run whose first fault is the step from sc to p. Filling
@@ -86,37 +89,45 @@ func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
 	return sc.cachedTable
 }
 
-// newDrawTable returns an empty table for the random draws of the undisturbed run, which goes on from p without
-// the user's faults. Runs with faults reuse these draws, and so get the same latencies. start is the schedule at p.
+// newDrawTable returns an empty table for the random numbers of the undisturbed run, which goes on from p without
+// the user's faults. Runs with faults reuse these numbers, and so get the same latencies. start is the schedule at p,
+// and timing has the run's seed, latency and conditions.
 func newDrawTable(start schedule, p *timeline.Point, timing timeline.Timing) *drawTable {
 	table := &drawTable{
-		timing:    timing,
-		draws:     map[eventID]rand.PCG{},
-		indexes:   map[eventSeries]int{},
-		stepsLeft: tableSteps,
+		timing:        timing,
+		draws:         map[eventID]rand.PCG{},
+		seriesIndexes: map[eventSeries]int{}, // numbers each series of events, such as "Accepts from P1 to A2"
+		stepsLeft:     tableSteps,            // limits the undisturbed run, which may never end
 	}
 
-	// The undisturbed run is played later, on demand, and writes each of its draws into the table.
-	start.randomPosition = randomPosition{table: table, fillsTable: true}
+	// The table owns the undisturbed run, and plays it further whenever a lookup misses. The run points back
+	// to the table in order to write its random numbers there.
+	start.tablePosition = tablePosition{table: table, fillsTable: true}
 	table.undisturbed = Fork{Point: p, schedule: &start}
-	table.undisturbed.Adopt(timing) // the seed and the latency
-
-	encodedConditions := timing.Keyed // such as "clients=true&loss=0.1"
-	table.undisturbed.SetConditions(ParseConditions(encodedConditions, start.world.System()))
+	table.undisturbed.Adopt(timing) // copies the seed and the latency
+	table.undisturbed.SetConditions(ConditionsAtFirstFault(timing, start.world.System()))
 	return table
 }
 
+// ConditionsAtFirstFault returns the conditions, such as the loss rate, under which the user injected a run's first
+// fault. The timing of that step and of every later step has them as text, such as "clients=true&loss=0.1".
+func ConditionsAtFirstFault(timing timeline.Timing, sys *engine.System) Conditions {
+	return ParseConditions(timing.Keyed, sys)
+}
+
 // seedNext prepares sc.random for the next event of a series, such as the third Accept from P1 to A2, so that
-// the event takes equally long with and without the user's faults. The run without faults stores the state of
-// its random source in a table, and the other runs load it from there.
+// the event takes equally long with and without the user's faults.
+//
+// The user's first fault creates a table, and a hidden second run that goes on without the fault. The hidden run
+// saves its random source in the table before each event. The user's run loads the source for the same event.
 func (sc *schedule) seedNext(series eventSeries) {
-	position := &sc.randomPosition
-	if position.table == nil { // there has been no fault yet
+	position := &sc.tablePosition
+	if isBeforeFirstFault := position.table == nil; isBeforeFirstFault {
 		return
 	}
 
 	id := position.countEvent(series)
-	if position.fillsTable {
+	if isHiddenRun := position.fillsTable; isHiddenRun {
 		position.table.draws[id] = sc.random
 	} else {
 		sc.random = position.table.lookUp(id)
@@ -124,12 +135,12 @@ func (sc *schedule) seedNext(series eventSeries) {
 }
 
 // countEvent counts one more event of a series, and returns an ID that means "the n-th event of this series".
-func (c *randomPosition) countEvent(series eventSeries) eventID {
+func (c *tablePosition) countEvent(series eventSeries) eventID {
 	// Every step copies the counts, so they are a slice. The shared table assigns each series its index.
-	i, isKnown := c.table.indexes[series]
+	i, isKnown := c.table.seriesIndexes[series]
 	if !isKnown {
-		i = len(c.table.indexes)
-		c.table.indexes[series] = i
+		i = len(c.table.seriesIndexes)
+		c.table.seriesIndexes[series] = i
 	}
 	for len(c.counts) <= i {
 		c.counts = append(c.counts, 0)

@@ -45,19 +45,23 @@ func (r *Replay) CatchUp(before, after *Fork, isReserved func(engine.Choice) boo
 
 // Repeat replays one step of the original run, and reports whether that was possible. before and after are the
 // original's states around the step. If the hosts' clocks have to advance first, Repeat takes two steps.
+//
+// A message that the original delays or releases at this step is delayed or released in the replay too.
+// The replay's other delays stay in force.
 func (r *Replay) Repeat(before, after *Fork) bool {
 	step := after.Point
 
-	// The messages that were delayed just before the step are delayed here too, even if the step is impossible.
-	r.copyDelays(before.World(), delay.Before(step))
+	// New delays precede the step, so they apply even if the step is impossible.
+	newlyDelayed := delay.Before(step)
+	r.addMatchingDelays(before.World(), newlyDelayed)
 
 	c, found := r.findCounterpart(before, after)
 	if !found {
 		return false
 	}
 
-	releasesMessage := before.Delayed.Has(step.Choice) && !after.Delayed.Has(step.Choice)
-	if releasesMessage {
+	isReleasedInOriginal := before.Delayed.Has(step.Choice) && !after.Delayed.Has(step.Choice)
+	if isReleasedInOriginal {
 		r.Delayed = r.Delayed.Without(c)
 	}
 	if r.isHeldBack(c) { // the user has delayed this message, but only in the replay
@@ -66,8 +70,9 @@ func (r *Replay) Repeat(before, after *Fork) bool {
 	return r.takeAtTimeOf(c, after)
 }
 
-// takeAtTimeOf takes c at the time of the original run's last step, plus the replay's lag, and with that step's
-// seed and latency. It reports whether c was possible.
+// takeAtTimeOf takes c with the time, the seed and the latency of the original run's last step, and reports whether
+// c was possible. If the replay has fallen behind the original, as by waiting for a timeout, c is later by that
+// amount (r.Lag).
 func (r *Replay) takeAtTimeOf(c engine.Choice, original *Fork) bool {
 	timing := original.Point.Timing
 	if !timing.Timed() {
@@ -75,14 +80,14 @@ func (r *Replay) takeAtTimeOf(c engine.Choice, original *Fork) bool {
 		return r.take(c, timing)
 	}
 
-	r.Adopt(timing)
+	r.Adopt(timing) // copies the seed and the latency
 	at := max(r.Now(), original.Now()+r.Lag)
-	r.advanceClocks(c, at)
+	r.advanceClocksIfReadBy(c, at) // a host that checks a lease while handling c must see the new time
 	return r.takeAt(c, at)
 }
 
-// copyDelays delays the replay's messages that match the given deliveries of the original run.
-func (r *Replay) copyDelays(original *engine.World, deliveries []engine.Choice) {
+// addMatchingDelays delays the replay's messages that match the given deliveries of the original run.
+func (r *Replay) addMatchingDelays(original *engine.World, deliveries []engine.Choice) {
 	for _, delivery := range deliveries {
 		if match, err := r.World().Match(original, delivery); err == nil {
 			r.Delayed = r.Delayed.With(match)
@@ -130,7 +135,7 @@ func (f *Fork) isHeldBack(c engine.Choice) bool {
 		return false
 	}
 
-	hasFreeCopy := slices.ContainsFunc(f.effectiveSchedule().messages, func(m transit) bool {
+	hasFreeCopy := slices.ContainsFunc(f.scheduleWithDelays().messages, func(m transit) bool {
 		isCopy := m.Choice(c.Verb) == c
 		return isCopy && !m.isBlockedByDelay
 	})
@@ -147,7 +152,7 @@ func (f *Fork) IsOverdue(c engine.Choice) bool {
 func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	call, w := original.Point.Choice, r.World()
 	args, server := engine.SplitVia(call.Args())
-	needsRedirect := server != "" && !isLeader(w, server) && r.isMeantForLeader(call.From, server, original)
+	needsRedirect := server != "" && !isLeader(w, server) && r.shouldFollowLeader(call.From, server, original)
 	if !needsRedirect {
 		return call
 	}
@@ -161,12 +166,16 @@ func (r *Replay) RedirectCall(original *Fork) engine.Choice {
 	return call
 }
 
-// isMeantForLeader reports whether a client in the original run has called server in order to reach the leader.
-func (r *Replay) isMeantForLeader(client, server engine.NodeID, original *Fork) bool {
-	// After a failed request, a client tries other servers to find the leader. If the request has failed
-	// in the replay too, the client has to repeat that search, so this case does not count.
-	searchesOnlyInOriginal := original.hasFailed(client) && !r.hasFailed(client)
-	return isLeader(original.World(), server) || searchesOnlyInOriginal
+// shouldFollowLeader reports whether a client's call, which went to server in the original run, should be redirected
+// to the replay's leader.
+func (r *Replay) shouldFollowLeader(client, server engine.NodeID, original *Fork) bool {
+	if isLeader(original.World(), server) {
+		return true
+	}
+
+	// After a failed request, a client tries other servers in search of the leader. If the request has failed
+	// only in the original, the replay's client has no reason to search, and calls the leader directly.
+	return original.hasFailed(client) && !r.hasFailed(client)
 }
 
 // hasFailed reports whether a client's last finished request did not succeed.

@@ -14,18 +14,18 @@ import (
 // schedule is a state with the due times of its messages, timers and requests. It is immutable once
 // it is built. Times count from the last untimed step, and are whole milliseconds.
 type schedule struct {
-	world          *engine.World
-	timing         timeline.Timing // of the step that led here
-	now            time.Duration   // when that step was taken
-	clockAt        time.Duration   // the time up to which the hosts' clocks have been advanced
-	messages       []transit       // in send order
-	losses         []loss          // those of the last lossDisplay
-	timers         []countdown
-	requests       []request
-	lastOps        map[engine.NodeID]*engine.Op // each client's latest returned operation
-	random         rand.PCG
-	randomPosition randomPosition
-	err            error
+	world         *engine.World
+	timing        timeline.Timing // of the step that led here
+	now           time.Duration   // when that step was taken
+	clockAt       time.Duration   // the time up to which the hosts' clocks have been advanced
+	messages      []transit       // in send order
+	losses        []loss          // those of the last lossDisplay
+	timers        []countdown
+	requests      []request
+	lastOps       map[engine.NodeID]*engine.Op // each client's latest returned operation
+	random        rand.PCG
+	tablePosition tablePosition
+	err           error
 
 	cachedTable *drawTable // a cache, for the runs whose draws become keyed with the next step
 }
@@ -45,20 +45,17 @@ func startSchedule(p *timeline.Point, timing timeline.Timing) (sc *schedule) {
 	return sc
 }
 
-// after returns the schedule that follows from sc by the step to p. It keeps the due times of the messages, timers
-// and requests that are still pending, and draws times for the new ones. step is a scratch buffer.
-func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule) {
+// afterStep returns the schedule that follows from sc by the step to p. It keeps the due times of the messages, timers
+// and requests that are still pending, and draws times for the new ones. step is a buffer that it overwrites.
+func (sc *schedule) afterStep(p *timeline.Point, step *engine.Step) (next *schedule) {
 	next = &schedule{
 		world:   p.State(),
 		timing:  p.Timing,
 		now:     sc.now + delayOf(p.Timing),
-		clockAt: sc.clockAt,
-		lastOps: sc.lastOps,
+		clockAt: sc.clockAt, // the time on the hosts' clocks
+		lastOps: sc.lastOps, // each client's last finished operation
 	}
 	defer next.recoverPanic() // a panic in the protocol's code becomes next.err
-
-	// Every step seeds its own random source, so that a replay draws the same durations.
-	next.random.Seed(p.Timing.Seed, uint64(p.Step))
 
 	// A point has only the resulting state. Repeating its choice fills step with the messages sent and timers armed.
 	next.err = sc.world.Try(p.Choice, step)
@@ -66,7 +63,11 @@ func (sc *schedule) after(p *timeline.Point, step *engine.Step) (next *schedule)
 		return next
 	}
 	next.updateHostClocks(p.Choice)
-	next.randomPosition = sc.randomPositionFor(p)
+
+	// The step's number seeds the random durations, so that a replay draws the same ones. A fault shifts all later
+	// step numbers, so after the user's first fault the durations come from a table of the run without faults.
+	next.random.Seed(p.Timing.Seed, uint64(p.Step))
+	next.tablePosition = sc.tablePositionFor(p)
 
 	delayedByUser := delay.Set(p.Timing.Delayed)
 	next.updateMessages(sc.withDelays(delayedByUser), step)

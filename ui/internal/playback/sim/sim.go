@@ -74,63 +74,69 @@ type Event struct {
 	Timing timeline.Timing
 }
 
-// Next returns the earliest event after the cursor, or false if nothing is scheduled. The error
-// reports a panic in the protocol's declarations.
+// Next returns the earliest event after the cursor, or false if nothing is scheduled. It passes over the messages
+// that the user has delayed and the events that a slow network puts off. The error reports a panic in the
+// protocol's declarations.
 func (s *Sim) Next() (e Event, ok bool, err error) {
-	sc := s.effectiveSchedule()
-	lastStepAt := sc.now
-	now := lastStepAt + s.elapsed
-	c, due, ok := sc.nextEvent(s.Settings, now, s.isPutOff)
+	atLastStep := s.scheduleWithDelays() // a snapshot; s.elapsed has passed since
+	c, due, ok := atLastStep.nextEvent(s.Settings, atLastStep.now+s.elapsed, s.isPutOffBySlowNetwork)
 	if !ok {
-		return Event{}, false, sc.err
+		return Event{}, false, atLastStep.err
 	}
 
 	// If the event needs the hosts' clocks to catch up, that is a step of its own, and comes first.
-	if wait, needed := sc.clockWait(c, due); needed {
+	if wait, needed := atLastStep.clockWait(c, due); needed {
 		c = wait
 	}
 
-	timing := s.timingAfter(due - lastStepAt)
-	return Event{Choice: c, Timing: s.Instructions().Apply(timing)}, true, sc.err
+	// Every step records the user's instructions, such as the delayed messages, so that rewinding restores them.
+	timing := s.timingAfter(due - atLastStep.now)
+	timing = s.Instructions().Apply(timing)
+	return Event{Choice: c, Timing: timing}, true, atLastStep.err
 }
 
 // PutsOffStep reports whether a slow network (s.Delays) is putting off a scheduled step. A run that looks stuck
 // may then only be waiting for that step.
 func (s *Sim) PutsOffStep() bool {
-	sc := s.effectiveSchedule()
+	sc := s.scheduleWithDelays()
 	if s.Delays == nil || sc.err != nil {
 		return false
 	}
 
-	skipUnlessPutOff := func(c engine.Choice) bool { return !s.isPutOff(c) }
+	skipUnlessPutOff := func(c engine.Choice) bool { return !s.isPutOffBySlowNetwork(c) }
 	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, skipUnlessPutOff)
 	return found
 }
 
-// isPutOff reports whether the rules of a slow network (s.Delays) ban c in the state at the cursor.
-func (s *Sim) isPutOff(c engine.Choice) bool {
+// isPutOffBySlowNetwork reports whether the rules of a slow network (s.Delays) ban c in the state at the cursor.
+func (s *Sim) isPutOffBySlowNetwork(c engine.Choice) bool {
 	return s.Delays != nil && s.current.world.Bars(s.Delays, c)
 }
 
 // Inject returns the events that take the user's choice c now: c itself, preceded by a Wait step if the hosts'
-// clocks have to catch up first. If c takes a delayed message, that ends the delay.
+// clocks have to catch up first. The caller takes the events on the timeline.
+//
+// The timing of each event records the user's instructions that stay in force after it, such as which messages
+// are delayed. If c delivers or drops a delayed message, its event omits that message, which ends the delay.
 func (s *Sim) Inject(c engine.Choice) (events []Event) {
-	sc := s.sync()
+	atLastStep := s.scheduleAtCursor()
 	instructions := s.Instructions()
 	sinceLastStep := s.elapsed
 
-	if wait, needed := sc.clockWait(c, sc.now+sinceLastStep); needed {
-		events = append(events, Event{Choice: wait, Timing: instructions.Apply(s.timingAfter(sinceLastStep))})
+	if wait, needed := atLastStep.clockWait(c, atLastStep.now+sinceLastStep); needed {
+		waitTiming := instructions.Apply(s.timingAfter(sinceLastStep))
+		events = append(events, Event{Choice: wait, Timing: waitTiming})
 		sinceLastStep = 0 // c follows the wait at once
 	}
 
 	instructions.Delayed = instructions.Delayed.Without(c)
-	return append(events, Event{Choice: c, Timing: instructions.Apply(s.timingAfter(sinceLastStep))})
+	timing := instructions.Apply(s.timingAfter(sinceLastStep))
+	return append(events, Event{Choice: c, Timing: timing})
 }
 
 // Request returns the request that a node's workload would issue now, or false if it has none.
 func (s *Sim) Request(node engine.NodeID) (engine.Choice, bool) {
-	for _, r := range s.sync().requests {
+	for _, r := range s.scheduleAtCursor().requests {
 		if r.choice.From == node {
 			return r.choice, true
 		}
@@ -140,13 +146,13 @@ func (s *Sim) Request(node engine.NodeID) (engine.Choice, bool) {
 
 // Until returns the time from now until a step with the given timing is due after the cursor.
 func (s *Sim) Until(t timeline.Timing) time.Duration {
-	s.sync()
+	s.refreshSchedule()
 	return max(0, delayOf(t)-s.elapsed)
 }
 
 // Pass lets time pass without an event. d must not exceed the time until the next step.
 func (s *Sim) Pass(d time.Duration) {
-	s.sync()
+	s.refreshSchedule()
 	s.elapsed += max(0, d)
 }
 
@@ -158,8 +164,17 @@ func (s *Sim) NoteMove() {
 	}
 }
 
-// Adopt takes the seed and the latency from a timed step, such as the next one of a recording.
-func (s *Settings) Adopt(t timeline.Timing) { s.Seed, s.Latency = t.Seed, latencyOf(t) }
+// Adopt copies the seed and the nominal latency from a timed step, such as the next one of a recording.
+func (s *Settings) Adopt(t timeline.Timing) {
+	s.Seed = t.Seed
+	s.Latency = latencyOf(t)
+}
+
+// initialTiming returns the timing with which simulated time starts: the current seed and latency, and no delay.
+func (s *Settings) initialTiming() timeline.Timing {
+	const noDelay = 0
+	return s.timingAfter(noDelay)
+}
 
 // timingAfter returns the timing of a step that follows the cursor after delay. The delay is rounded
 // down, so a step at the present moment never overtakes an event that is still due.
@@ -174,25 +189,35 @@ func latencyOf(t timeline.Timing) time.Duration {
 	return min(time.Duration(t.Latency)*time.Millisecond, MaxLatency)
 }
 
-// sync returns the schedule at the cursor.
-func (s *Sim) sync() *schedule {
-	p := s.timeline.Cursor()
-	switch {
-	case p == s.at && p.Timing.Timed():
-		return s.current
-	case p.Timing.Timed():
-		s.current = s.scheduleAt(p)
-	default:
-		timing := s.timingAfter(0)
-		if next := s.timeline.Next(); next != nil && next.Timing.Timed() {
-			timing.Seed, timing.Latency = next.Timing.Seed, next.Timing.Latency
-		}
-		if p != s.at || s.current.timing != timing {
-			s.current = startSchedule(p, timing)
-		}
-	}
-	s.at = p
+// scheduleAtCursor returns the due times of the messages, timers and requests at the timeline's cursor.
+func (s *Sim) scheduleAtCursor() *schedule {
+	s.refreshSchedule()
 	return s.current
+}
+
+// refreshSchedule recomputes the cached schedule (s.current, for the point s.at) if it does not match the cursor.
+func (s *Sim) refreshSchedule() {
+	cursor := s.timeline.Cursor()
+	hasMoved := cursor != s.at
+	if cursor.Timing.Timed() {
+		if hasMoved {
+			s.current = s.scheduleAt(cursor)
+			s.at = cursor
+		}
+		return
+	}
+
+	// Simulated time starts at the cursor, with the current seed and latency. If a timed step already follows,
+	// as after a rewind, its values apply instead, so that the due times agree with that step.
+	timing := s.initialTiming()
+	if next := s.timeline.Next(); next != nil && next.Timing.Timed() {
+		timing.Seed = next.Timing.Seed
+		timing.Latency = next.Timing.Latency
+	}
+	if hasMoved || s.current.timing != timing {
+		s.current = startSchedule(cursor, timing)
+		s.at = cursor
+	}
 }
 
 // scheduleAt computes the schedule at the timed point p by replaying the steps since the nearest known schedule.
@@ -202,7 +227,7 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 
 	var scratch engine.Step
 	for _, next := range slices.Backward(pathBack) {
-		sc = sc.after(next, &scratch)
+		sc = sc.afterStep(next, &scratch)
 
 		// The user's first fault starts a table of random draws, which is costly to fill again.
 		if next.Step%checkpointInterval == 0 || startsDrawTable(next) {

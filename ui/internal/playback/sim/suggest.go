@@ -13,40 +13,63 @@ const suggestTries = 12
 // Suggest returns a call of an operation with plausible arguments, for the user to edit. It is what
 // the node's workload would send, if that ever calls the operation. It need not be legal. Its
 // value and, if there is a choice, its server differ from those of the queued and the pending calls.
-func (s *Sim) Suggest(node engine.NodeID, spec *engine.CallSpec, queued ...engine.Choice) (c engine.Choice) {
-	sc := s.sync()
+func (s *Sim) Suggest(node engine.NodeID, spec *engine.CallSpec, queued ...engine.Choice) (suggestion engine.Choice) {
+	sc := s.scheduleAtCursor()
 	w, sys := sc.world, sc.world.System()
-	key, value := "x", suggestedValue(w, node, queued)
+	key, value := defaultArguments(w, node, spec, queued)
+	suggestion = toCall(node, fillArgs(spec, key, value))
+
+	defer sc.recoverPanic() // if the workload panics, the suggestion so far is returned
+	nextCall := sys.Role(node).Workload.Next
+	if nextCall == nil {
+		return suggestion
+	}
+
+	// Sample the workload's calls, in search of a free server and of a call of the wanted operation.
+	var server engine.NodeID
+	hasWantedCall := false
+	for seed := range suggestTries {
+		turn := engine.Turn{World: w, Node: node, Last: sc.lastOps[node], Value: value, Random: seed, Suggested: true}
+		sample := toCall(node, nextCall(turn))
+
+		_, sampleServer := sample.SplitVia()
+		if server == "" || (isTaken(w, queued, node, server) && !isTaken(w, queued, node, sampleServer)) {
+			server = sampleServer
+		}
+		if hasWantedCall {
+			continue
+		}
+
+		if sample.Kind == spec.Name {
+			suggestion = sample
+			hasWantedCall = true
+		} else if args := sample.Args(); len(args) > 0 && takesKey(sys, node, sample.Kind) {
+			sampleKey := args[0] // another operation at least shows which keys the workload uses
+			suggestion = toCall(node, fillArgs(spec, sampleKey, value))
+		}
+	}
+
+	// The Key field holds all arguments of a call, as in "x tea via S2".
+	if spec.Via != nil && server != "" {
+		args, _ := engine.SplitVia(suggestion.Args())
+		suggestion.Key = strings.Join(append(args, "via", string(server)), " ")
+	}
+	return suggestion
+}
+
+// defaultArguments returns a key and a value for a suggested call. The key is that of the last finished operation,
+// or else "x". The value is an unused word, or "1" if the operation takes a number.
+func defaultArguments(w *engine.World, node engine.NodeID, spec *engine.CallSpec, queued []engine.Choice) (key, value string) {
+	value = suggestedValue(w, node, queued)
 	if slices.ContainsFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Name == "number" }) {
 		value = "1"
 	}
-	if last := w.History().Last(); last != nil && len(last.Args) > 0 && takesKey(sys, last.Client, last.Name) {
+
+	key = "x"
+	if last := w.History().Last(); last != nil && len(last.Args) > 0 && takesKey(w.System(), last.Client, last.Name) {
 		key = last.Args[0]
 	}
-	c = toCall(node, fillArgs(spec, key, value))
-	defer sc.recoverPanic()
-	next := sys.Role(node).Workload.Next
-	var server engine.NodeID
-	isFound := false
-	for random := 0; next != nil && random < suggestTries; random++ {
-		call := toCall(node, next(engine.Turn{World: w, Node: node, Last: sc.lastOps[node], Value: value, Random: random, Suggested: true}))
-		_, via := call.SplitVia()
-		if server == "" || (isTaken(w, queued, node, server) && !isTaken(w, queued, node, via)) {
-			server = via
-		}
-		switch args := call.Args(); {
-		case isFound:
-		case call.Kind == spec.Name:
-			c, isFound = call, true
-		case len(args) > 0 && takesKey(sys, node, call.Kind):
-			c = toCall(node, fillArgs(spec, args[0], value))
-		}
-	}
-	if spec.Via != nil && server != "" {
-		args, _ := engine.SplitVia(c.Args())
-		c.Key = strings.Join(append(args, "via", string(server)), " ")
-	}
-	return c
+	return key, value
 }
 
 // suggestedValue returns a value that no call has used and that no queued call has. The workload takes

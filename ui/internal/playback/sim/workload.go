@@ -54,7 +54,7 @@ func (sc *schedule) scheduleRequests(previous []request) {
 			continue
 		}
 
-		r := sc.keepOrDrawThinkTime(n.ID, workload, previous)
+		r := sc.planNextRequest(n.ID, workload, previous)
 		const callsAhead = 0 // the value to write is chosen as if this client were the next to call
 		r.choice = sc.nextCall(n.ID, r.random, callsAhead)
 		if hasCall := r.choice.Kind != ""; hasCall && w.Legal(r.choice) == nil {
@@ -63,24 +63,25 @@ func (sc *schedule) scheduleRequests(previous []request) {
 	}
 }
 
-// keepOrDrawThinkTime returns a client's next request with its due time; the caller fills in the call. The request
-// is due after a random pause, the think time. A pause in previous keeps running, unless the client has finished
-// another operation or its readiness has changed, as when a leader is elected.
-func (sc *schedule) keepOrDrawThinkTime(client engine.NodeID, workload engine.Workload, previous []request) request {
+// planNextRequest returns an idle client's next request, which is due after a random think time. The caller fills in
+// the operation and its arguments. previous are the requests that were planned before the last step.
+func (sc *schedule) planNextRequest(client engine.NodeID, workload engine.Workload, previous []request) request {
 	lastOp := sc.lastOps[client]
-	isReady := sc.isReady(client, workload)
-	for _, r := range previous {
-		if r.choice.From == client && r.last == lastOp && r.ready == isReady {
-			return r
+	isReady := sc.isReady(client, workload) // false while the client waits for its turn or for a leader
+
+	// Keep the client's earlier plan if its situation is the same. Otherwise every step would restart the think time.
+	for _, planned := range previous {
+		if planned.choice.From == client && planned.last == lastOp && planned.ready == isReady {
+			return planned
 		}
 	}
 
 	sc.seedNext(eventSeries{verb: engine.CallOp, from: client})
 	thinkTime := sc.drawTicks(cmp.Or(workload.Think, defaultThinkTicks))
 
-	// The workload chooses the call with this number. Its 31 bits fit an int on every platform.
+	// The workload chooses the operation with this number. Its 31 bits fit an int on every platform.
 	callSeed := int(sc.random.Uint64() >> (64 - 31))
-	return request{last: lastOp, ready: isReady, due: sc.now + thinkTime, random: callSeed}
+	return request{choice: engine.Choice{From: client}, last: lastOp, ready: isReady, due: sc.now + thinkTime, random: callSeed}
 }
 
 // isReady reports whether an idle node may issue its request without the user.
@@ -132,11 +133,13 @@ func (sc *schedule) nextCall(node engine.NodeID, random, ahead int) engine.Choic
 	return toCall(node, workloadOf(sys.Protocol(), sys.Role(node)).Next(turn))
 }
 
-// Requests returns the next request of each idle client, with a different value in each.
+// Requests returns the next request of each idle client. Each is built as if the requests before it in the list
+// had been made, so that no two write the same value.
 func (s *Sim) Requests() (calls []engine.Choice) {
-	sc := s.sync()
-	for i, r := range sc.requests {
-		calls = append(calls, sc.nextCall(r.choice.From, r.random, i))
+	sc := s.scheduleAtCursor()
+	for callsAhead, r := range sc.requests {
+		client := r.choice.From
+		calls = append(calls, sc.nextCall(client, r.random, callsAhead))
 	}
 	return calls
 }
