@@ -37,7 +37,7 @@ type Account struct {
 // stepRecord is the account's entry for the step to a point. It is zero for a step of the scheduler.
 type stepRecord struct {
 	author        Author
-	isScripted    bool            // the open file has the step; in a recording, its author may still be the user
+	isInOpenFile  bool            // the open file has the step; in a recording, its author may still be the user
 	userDelays    []engine.Choice // the deliveries that the user has delayed just before the step
 	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
 	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
@@ -69,7 +69,7 @@ type forecast struct {
 func NewAccount(start *timeline.Point) *Account {
 	return &Account{
 		Follows: true,
-		steps:   map[*timeline.Point]stepRecord{start: {isScripted: true}},
+		steps:   map[*timeline.Point]stepRecord{start: {isInOpenFile: true}},
 		pending: map[*timeline.Point]Pending{},
 	}
 }
@@ -84,8 +84,8 @@ func (a *Account) SetAuthor(p *timeline.Point, author Author) {
 	a.store(p, s)
 }
 
-// IsScripted reports whether the open file has taken the step to p.
-func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isScripted }
+// IsScripted reports whether the step to p has been played from the open scenario or recording.
+func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
 
 // NoteScripted records that the open scenario has taken the step to p. The step consumes the user's pending
 // actions at its parent, unless they belong to another branch.
@@ -93,25 +93,24 @@ func (a *Account) NoteScripted(p *timeline.Point) {
 	if !a.isPendingForOtherBranch(p) {
 		delete(a.pending, p.Parent)
 	}
-	a.store(p, stepRecord{author: Script, isScripted: true})
+	a.store(p, stepRecord{author: Script, isInOpenFile: true})
 }
 
-// NoteRecorded is like Note for a step that is replayed from a recording. Recordings do not name the author of
-// every step, so the caller supplies a guess.
+// NoteRecorded records the author of the step to p, which is replayed from a recording, and marks the step as part
+// of the open file. Recordings do not name the author of every step, so the caller supplies a guess.
 func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
-	// Note clears the actions that are pending before the step, such as a message's delay. If they belong to
-	// another branch of the recording, they are still needed, so set them aside until Note is done.
+	// Noting a step clears the user's pending actions before it, such as a message's delay. But a recording may
+	// take this step without the delay, and later rewind to branch off with it. The actions must survive for that branch.
 	if a.isPendingForOtherBranch(p) {
-		setAside := a.takePending(p.Parent)
+		setAside := a.removePending(p.Parent)
 		defer a.SetPending(p.Parent, setAside)
 	}
 
-	const staysInWhatIf = true // only a step in the sandbox leaves a what-if
+	const staysInWhatIf = true // if a script has gone on after the user's fault, replaying a step does not abandon it
 	a.Note(p, guess, staysInWhatIf)
 
-	// The recording is the open script, so its steps count as scripted, regardless of their author.
 	record := a.steps[p]
-	record.isScripted = true
+	record.isInOpenFile = true
 	a.store(p, record)
 }
 
@@ -135,23 +134,28 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 	return true
 }
 
-// Note records who has taken the step to p, for undo and for comparisons. If staysInWhatIf is set, it also
-// advances the current what-if (a script that goes on after the user's fault). Otherwise the step leaves the what-if.
+// Note records who has taken the step to p and which messages the user has delayed just before it, for undo and for
+// comparisons. The record replaces the user's actions that were pending before the step.
+//
+// A what-if is a script that goes on after the user's fault. If staysInWhatIf is set, the record also stores how far
+// that script has got, so that the next step can continue it. Otherwise the script is abandoned.
 func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
-	// Every step, even a scripted one, consumes the user's pending actions. Those may have started a what-if.
-	newWhatIf := a.takePending(p.Parent).Start
-	if a.IsScripted(p) { // the step was recorded when the file took it
+	pending := a.removePending(p.Parent)
+
+	// After a rewind, a step may be taken again. A step of the file keeps its record, and a step of the user its author.
+	oldRecord := a.steps[p]
+	if oldRecord.isInOpenFile {
 		return
+	}
+	if oldRecord.author == User {
+		author = User
 	}
 
 	record := stepRecord{author: author, userDelays: delay.Before(p)}
-	if a.AuthorOf(p) == User { // the user's step stays theirs when it is taken again
-		record.author = User
-	}
 	if staysInWhatIf {
-		record.startedWhatIf = newWhatIf
+		record.startedWhatIf = pending.Start // nil unless a what-if begins with this step
 		ongoingWhatIf := a.steps[p.Parent].whatIfAfter
-		record.advanceWhatIf(cmp.Or(newWhatIf, ongoingWhatIf), p)
+		record.advanceWhatIf(cmp.Or(record.startedWhatIf, ongoingWhatIf), p)
 	}
 	a.store(p, record)
 }
@@ -165,27 +169,31 @@ func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
 	a.store(p, record)
 }
 
-// advanceWhatIf records the state of a what-if (a script that goes on after the user's fault) after the step to p.
-// If the what-if's script has caused the step or its delays, the record no longer attributes them to the user.
-func (record *stepRecord) advanceWhatIf(before *Run, p *timeline.Point) {
-	if !before.isScriptActive() { // there is no what-if, or it has ended
-		record.whatIfAfter = before
+// advanceWhatIf moves a copy of whatIf (a script that goes on after the user's fault) over the step to p, and saves
+// the copy in the step's record. It also corrects the record if the script has caused the step or its delays.
+func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
+	if !whatIf.isScriptActive() { // it is nil, or has ended
+		record.whatIfAfter = whatIf
 		return
 	}
 
-	// p includes its delays. So if the script reaches p unaided, the script has delayed those messages.
-	if record.userDelays != nil && before.wouldStepTo(p) {
+	// So far, the record blames the user for every message that was delayed just before the step. But scripts
+	// delay messages too. If the script would take the same step with the same delays, none is the user's.
+	areDelaysScripted := record.userDelays != nil && whatIf.wouldStepTo(p)
+	if areDelaysScripted {
 		record.userDelays = nil
 	}
 
-	after := *before
-	after.delayAll(record.userDelays)
-	if after.moveIfScripted(p) {
+	// With the user's delays applied, the step is either the script's next step or an input from outside.
+	advanced := *whatIf
+	advanced.delayAll(record.userDelays)
+	isScriptedStep := advanced.moveIfScripted(p)
+	if isScriptedStep {
 		record.author = Script
 	} else {
-		after.moveByInput(p)
+		advanced.moveByInput(p)
 	}
-	record.whatIfAfter = &after
+	record.whatIfAfter = &advanced
 }
 
 // store saves the record of the step to p, and lists the step in a.userSteps if the user has had a part in it.
@@ -196,7 +204,7 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 	}
 
 	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
-	needsEntry := involvesUser || record.author == Script || record.isScripted || record.whatIfAfter != nil
+	needsEntry := involvesUser || record.author == Script || record.isInOpenFile || record.whatIfAfter != nil
 	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
 		a.steps[p] = record
 	}
@@ -228,8 +236,8 @@ func (a *Account) SetPending(p *timeline.Point, pending Pending) {
 	a.forecast = forecast{} // the cached next step may no longer be right
 }
 
-// takePending removes and returns the user's actions at p that no step has recorded yet.
-func (a *Account) takePending(p *timeline.Point) Pending {
+// removePending removes and returns the user's actions at p that no step has recorded yet.
+func (a *Account) removePending(p *timeline.Point) Pending {
 	pending := a.pending[p]
 	delete(a.pending, p)
 	a.forecast = forecast{} // the cached next step may no longer be right
@@ -276,7 +284,7 @@ func (a *Account) forecastFrom(p *timeline.Point) *forecast {
 	if f.from != p {
 		*f = forecast{from: p, whatIf: *a.whatIfAt(p)}
 		f.whatIf.Instructions = a.InstructionsAt(p)
-		f.hasStep = f.whatIf.stepWhatIf()
+		f.hasStep = f.whatIf.stepAlongScript()
 	}
 	return f
 }
@@ -284,7 +292,7 @@ func (a *Account) forecastFrom(p *timeline.Point) *forecast {
 // DescribeSkipped returns a sentence about the script's requests, faults and repairs that the user's faults have made
 // impossible up to p, or "". If onlyLatest is set, it omits those that were skipped before the step to p.
 func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
-	skipped := a.skippedUpTo(p) // oldest first
+	skipped := a.skippedInputsAt(p) // oldest first
 	if !onlyLatest {
 		return describeSkipped(skipped)
 	}
@@ -296,17 +304,20 @@ func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 	return describeSkipped(skipped[olderCount:])
 }
 
-// skippedUpTo returns all of the script's inputs that a what-if has skipped on its way to p, oldest first.
-// It returns nil if p is not in a what-if.
-func (a *Account) skippedUpTo(p *timeline.Point) []*timeline.Point {
+// skippedInputsAt returns the script's requests, faults and repairs that the screen lists as skipped at p, oldest
+// first. A what-if (a script that goes on after the user's fault) skips those that the fault has made impossible.
+//
+// Normally the list ends at p. If every remaining step of the script is impossible, p is the what-if's last point,
+// so the list covers the rest of the script too.
+func (a *Account) skippedInputsAt(p *timeline.Point) []*timeline.Point {
 	whatIf := a.steps[p].whatIfAfter
 	if whatIf == nil {
 		return nil
 	}
 
-	// If the whole rest of the script is impossible, no later step could report it, so it is included now.
 	if whatIf.isScriptActive() {
-		if ahead := a.forecastFrom(p); !ahead.hasStep {
+		ahead := a.forecastFrom(p) // skips forward to the next possible step
+		if isRestImpossible := !ahead.hasStep; isRestImpossible {
 			return ahead.whatIf.skipped
 		}
 	}

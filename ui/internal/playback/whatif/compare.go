@@ -82,17 +82,19 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 // WithSettings replays the user's run, from its start to end, on a cluster with other settings, and compares the
 // outcomes. otherStart is the initial point of that cluster. change names the difference, such as "r=2".
 func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *Comparison {
-	w := windowFromStart(end)
+	// The user's steps become a script, which is played once on each cluster.
+	comparedPart := windowFromStart(end)
+	script := comparedPart.steps()
+	onOwnCluster := newScriptedRun(s.Fork(comparedPart.first()), script)
+	onOtherCluster := onOwnCluster.onCluster(s.Fork(otherStart))
 
-	// The user's run serves as the script of both sides.
-	script := w.steps()
-	origin := *NewRun(s.Fork(w.first()), script)
-	otherOrigin := origin.onCluster(s.Fork(otherStart))
+	// The experiment holds the data that the two sides of the comparison share.
+	x := &experiment{window: comparedPart, origin: onOwnCluster, currentSettings: s.Settings}
+	runs := &runPair{baseline: x.newSide(onOwnCluster), changed: x.newSide(onOtherCluster)}
+	x.userSide = runs.baseline // the run that the user has seen
 
-	x := &experiment{window: w, origin: origin, currentSettings: s.Settings}
-	x.userSide = x.newSide(origin)
-	runs := &runPair{baseline: x.userSide, changed: x.newSide(otherOrigin)}
-	runs.playTo(horizon{scriptSteps: len(script), runsScheduler: true})
+	// Play the whole script, and then go on until the open requests have ended.
+	runs.playTo(horizon{scriptSteps: len(script), goesBeyondScript: true})
 
 	c := runs.newComparison(wording{cause: change, pronoun: "it", baselineTitle: "This run"})
 	c.Scope = x.describeScope()
@@ -103,20 +105,20 @@ func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *C
 func (x *experiment) initialHorizon() horizon {
 	// Every comparison covers the requests so far, and a bounded part of the remaining script.
 	user := x.userSide
-	h := horizon{requests: len(user.requests), scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps}
+	h := horizon{requestCount: len(user.requests), scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps}
 	if user.isScriptActive() {
 		return h
 	}
 
 	// There is no script to follow, so the scheduler has to bring out the effects.
-	h.runsScheduler = true
+	h.goesBeyondScript = true
 	h.idleUntil = x.userEndTime.elapsed // even with idle clients, play for as long as the user has
 	h.minElapsed = x.electionDeadline() // the loss of a leader shows only after an election
 
 	// A fault shows only in a request, so wait for one more if necessary.
 	hasAutomaticClients := x.currentConditions.Clients
 	if hasAutomaticClients && !x.hasRequestAfterLastFault() {
-		h.requests++
+		h.requestCount++
 	}
 	return h
 }
@@ -161,7 +163,7 @@ func (p *runPair) playTo(h horizon) {
 // playToExposeDamage extends both runs by one automatic request at a time, to expose damage that has not changed
 // any outcome yet. For example, a stale replica shows only when a client reads from it.
 func (p *runPair) playToExposeDamage() {
-	userSteps := len(p.changed.experiment.window.points)
+	userSteps := p.changed.experiment.countUserPoints()
 	for range maxFurtherRequests {
 		hasAutomaticClients := p.changed.Clients
 		hasStepsLeft := len(p.changed.path) < userSteps+maxFurtherSteps
@@ -170,7 +172,7 @@ func (p *runPair) playToExposeDamage() {
 		}
 
 		extended := p.horizon
-		extended.requests++
+		extended.requestCount++
 		p.playTo(extended)
 	}
 }
@@ -184,11 +186,12 @@ func (p *runPair) hasHiddenDamage() bool {
 // describeScriptedOutage returns a sentence about the first crash or cut in the part of the script that the user
 // has not played yet, or "". Without it, the user would blame the outage on their own faults.
 func (x *experiment) describeScriptedOutage() string {
-	unseen := x.userSide.path[len(x.window.points):]
-	for _, v := range unseen {
-		switch c := v.point.Choice; c.Verb {
+	// The path begins with the points that the user has played. The comparison has then extended it along the script.
+	unseen := x.userSide.path[x.countUserPoints():]
+	for _, visit := range unseen {
+		switch c := visit.point.Choice; c.Verb {
 		case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
-			return show.Clean("On both sides, the script adds " + Describe(v.point.Parent.State(), c))
+			return show.Clean("On both sides, the script adds " + Describe(visit.point.Parent.State(), c))
 		}
 	}
 	return ""
@@ -207,7 +210,7 @@ func (x *experiment) describeScope() string {
 	if x.window.isTruncated {
 		sentences = append(sentences, fmt.Sprintf("This covers the requests up to step %d", x.window.last().Step))
 	} else if user.phase == followingScript {
-		sentences = append(sentences, fmt.Sprintf("This covers the script up to step %d", user.scriptState().Point.Step))
+		sentences = append(sentences, fmt.Sprintf("This covers the script up to step %d", user.undisturbedState().Point.Step))
 	}
 	if x.hasHandPickedDeliveries {
 		sentences = append(sentences, "Both sides have the deliveries that you picked")
@@ -223,7 +226,7 @@ func (p *runPair) describeOverrun() string {
 		return ""
 	}
 
-	scriptEnd := baseline.scriptState()
+	scriptEnd := baseline.undisturbedState()
 	hasSameDecision := slices.Equal(chosenValues(scriptEnd.World()), chosenValues(baseline.World()))
 	hasSameViolations := slices.Equal(violatedAt(scriptEnd.Point), violatedAt(baseline.Point))
 	if hasSameDecision && hasSameViolations {

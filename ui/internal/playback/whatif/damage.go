@@ -20,10 +20,10 @@ type damage struct {
 func (s *side) settledState() *engine.World {
 	trial := s.Run
 	trial.Clients = false          // switches the automatic clients off
-	trial.lastBusyAt = trial.Now() // isSettling allows a few latencies from this time
+	trial.lastBusyAt = trial.Now() // areLastMessagesArriving allows a few latencies from this time
 
 	for range maxWaitSteps {
-		if !trial.isSettling() || !trial.Step() {
+		if !trial.areLastMessagesArriving() || !trial.Step() {
 			break
 		}
 	}
@@ -37,7 +37,7 @@ func (p *runPair) findDamage(words wording) damage {
 	changedOutlook, baselineOutlook := outlook.Of(changed), outlook.Of(baseline)
 
 	if changedOutlook.IsBlocked && !baselineOutlook.IsBlocked {
-		description := words.withCause("the cluster is blocked. " + changedOutlook.Capacity)
+		description := words.aboutChangedRun("the cluster is blocked. " + changedOutlook.Capacity)
 		return damage{description: description, canAffectRequests: true}
 	}
 	if warning, found := findNewWarning(changed, baseline); found {
@@ -53,16 +53,17 @@ func (p *runPair) findDamage(words wording) damage {
 	return damage{}
 }
 
-// damageOfStuckWait describes a node that waits in vain for replies. That can affect later requests only if a retry
-// would fail too, and the node is not a passive listener such as a learner.
+// damageOfStuckWait describes a node that waits in vain for replies. The first sentence is about the current attempt,
+// in the form "With the faults, P1 still waits to <goal>: A1 is down". If every retry would fail too, a second
+// sentence explains why. Only then can later requests be affected, and only if the node is not passive like a learner.
 func damageOfStuckWait(w *engine.World, wait progress.Wait, words wording) damage {
 	node := nameNode(w, engine.NodeID(wait.Node))
-	reason := wait.Hindrance // such as ": A is down"
-	stillWaits := words.withCause(node + " still waits to " + wait.Goal + reason)
+	whyAttemptIsStuck := wait.Hindrance // includes the colon, or is empty
+	currentAttempt := words.aboutChangedRun(node + " still waits to " + wait.Goal + whyAttemptIsStuck)
 
 	whyRetriesFail := wait.Obstacle
 	return damage{
-		description:       joinSentences(stillWaits, whyRetriesFail),
+		description:       joinSentences(currentAttempt, whyRetriesFail),
 		canAffectRequests: whyRetriesFail != "" && !wait.IsPassive,
 	}
 }

@@ -42,7 +42,10 @@ func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
 	case isInBoth:
 		results.trackedRequest = inChanged
 		results.hasDifferentCalls = !isSameRequest(inBaseline.choice, inChanged.choice)
-		results.hadTimeToFinish = p.haveBothWaitedFor(i, inChanged)
+
+		// A request of the user or the script is always awaited.
+		indexInChanged := slices.Index(p.changed.requests, inChanged)
+		results.hadTimeToFinish = !inChanged.isAutomatic() || p.isAwaitedInBothRuns(i, indexInChanged)
 	case p.wereClientsStuckBefore(i):
 		results.trackedRequest = inBaseline
 		results.hadTimeToFinish = true // the changed run has waited for it in vain
@@ -55,22 +58,17 @@ func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
 	return results, true
 }
 
-// haveBothWaitedFor reports whether both runs have given a request time to finish. They wait for every request of
-// the user or the script. Automatic clients never stop, so their requests are awaited only up to a limit.
-func (p *runPair) haveBothWaitedFor(indexInBaseline int, inChanged trackedRequest) bool {
-	if !inChanged.isAutomatic() {
-		return true
-	}
-
-	indexInChanged := slices.Index(p.changed.requests, inChanged)
-	limit := p.horizon.requests
-	return indexInBaseline < limit && indexInChanged < limit
+// isAwaitedInBothRuns reports whether both runs have given an automatic client's request time to finish. Such
+// clients never stop, so each run waits only for its first requestCount requests. The arguments are the request's
+// positions in the two runs' lists of requests.
+func (p *runPair) isAwaitedInBothRuns(indexInBaseline, indexInChanged int) bool {
+	return indexInBaseline < p.horizon.requestCount && indexInChanged < p.horizon.requestCount
 }
 
 // wereClientsStuckBefore reports whether the changed run lacks the baseline's i-th request because its automatic
 // clients got stuck. Both runs are played for the same number of requests, so a run that has made fewer is stuck.
 func (p *runPair) wereClientsStuckBefore(i int) bool {
-	wantedCount := p.horizon.requests
+	wantedCount := p.horizon.requestCount
 	wasExpected := p.baseline.requests[i].isAutomatic() && i < wantedCount
 	return wasExpected && len(p.changed.requests) < wantedCount
 }
@@ -133,12 +131,16 @@ func (p *runPair) firstRequest(matches func(requestResults) bool) *requestResult
 }
 
 // findUnfinished returns a request that leaves the comparison undecided because it is still in progress, or nil.
-// A request that the script itself leaves open in both runs does not count.
 func (p *runPair) findUnfinished() *requestResults {
-	stopsWithScript := !p.horizon.runsScheduler
 	return p.firstRequest(func(r requestResults) bool {
-		isLeftOpenByScript := stopsWithScript && r.baseline == r.changed
-		return !r.isFinished() && !isLeftOpenByScript
+		isOpenInBaseline := r.baseline.state == inProgress
+		isOpenInChanged := r.changed.state == inProgress
+		if isOpenInBaseline && isOpenInChanged {
+			// A script may stop in the middle of a request. If both runs stop there too, they agree.
+			// The request counts only if they were played further in order to finish it.
+			return p.horizon.goesBeyondScript
+		}
+		return isOpenInBaseline || isOpenInChanged
 	})
 }
 
@@ -200,41 +202,54 @@ func (p *runPair) findViolatingRequest(property *engine.Property) *requestResult
 	stepsSinceViolation := end.Step - p.changed.tallyOf(property).At
 	violation := end.Up(stepsSinceViolation)
 
-	op := opAnsweredAt(violation)
+	// If the violating step delivers a response, that response has ended the operation to blame.
+	op := finishedOpOfReceiver(violation)
 	if op == nil {
 		return nil
 	}
 	return p.firstRequest(func(r requestResults) bool { return r.opID == op.ID && r.endsDifferently() })
 }
 
-// opAnsweredAt returns the operation whose response reaches its client in the step to p, or nil.
-func opAnsweredAt(p *timeline.Point) *engine.Op {
+// finishedOpOfReceiver returns the most recently finished operation at p, if the step to p is addressed to that
+// operation's client and the client is now idle. Otherwise it returns nil. The step is typically the response that
+// has finished the operation, but a late or duplicate response passes the test too.
+func finishedOpOfReceiver(p *timeline.Point) *engine.Op {
 	history := p.State().History()
-	lastEnded := history.Last()
-	if lastEnded == nil || p.Parent == nil {
+	lastFinished := history.Last()
+	if lastFinished == nil || p.Parent == nil {
 		return nil
 	}
 
-	isResponse := p.Choice.To == lastEnded.Client && history.Pending(lastEnded.Client) == nil
-	if !isResponse {
+	client := lastFinished.Client
+	isAddressedToIdleClient := p.Choice.To == client && history.Pending(client) == nil
+	if !isAddressedToIdleClient {
 		return nil
 	}
-	return lastEnded
+	return lastFinished
 }
 
-// appearsIn reports whether s, a replay with only some of the user's faults, also shows the difference d.
-func (d difference) appearsIn(s *side) bool {
-	switch {
-	case d.kind == causedViolation:
-		return slices.Contains(violatedAt(s.Point), d.property.ID)
-	case d.kind == otherDecision:
-		return slices.Equal(chosenValues(s.World()), d.chosenInChanged)
-	case d.request != nil: // the headline names the request, even if a violation is avoided too
-		return s.resultOf(d.request.key) == d.request.changed
-	case d.kind == avoidedViolation:
-		return !slices.Contains(violatedAt(s.Point), d.property.ID)
+// appearsIn reports whether replay, a run with only some of the user's faults, reproduces the difference d.
+// It does if it ends like the changed run, which has all the faults, in the respect that d is about.
+func (d difference) appearsIn(replay *side) bool {
+	violatesProperty := func() bool { return slices.Contains(violatedAt(replay.Point), d.property.ID) }
+	hasResultOfChangedRun := func() bool { return replay.resultOf(d.request.key) == d.request.changed }
+
+	switch d.kind {
+	case causedViolation:
+		return violatesProperty()
+	case otherDecision:
+		return slices.Equal(chosenValues(replay.World()), d.chosenInChanged)
+	case otherResult:
+		return hasResultOfChangedRun()
+	case avoidedViolation:
+		// If a request ends differently too, as when a stale read fails instead, the user is shown that result
+		// as the effect of the faults. So the replay has to reproduce the result.
+		if d.request != nil {
+			return hasResultOfChangedRun()
+		}
+		return !violatesProperty()
 	}
-	return true // there is no difference to show
+	return true // there is no difference to reproduce
 }
 
 // RequestRow is a request with its result in each run of a comparison.

@@ -66,7 +66,7 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 // and reports whether it has succeeded. Under other conditions, a comparison would show differences that no fault has caused.
 func (x *experiment) fitPastConditions() bool {
 	// The current conditions are preferred, because the run would go on with them after an undo.
-	atFirstFault := x.conditionsAtFirstFault()
+	atFirstFault := sim.ConditionsAtFirstFault(x.window.last().Timing, x.origin.World().System())
 	for _, candidate := range []sim.Conditions{x.currentConditions, atFirstFault} {
 		x.pastConditions = candidate
 		if x.reproducesUserRun() {
@@ -82,12 +82,8 @@ func (x *experiment) fitPastConditions() bool {
 	return x.reproducesUserRun()
 }
 
-// conditionsAtFirstFault returns the conditions (loss rate, automatic clients) at the user's first fault. That fault
-// stores them in Timing.Keyed, and every later step inherits the value, so they can be read from the last step.
-func (x *experiment) conditionsAtFirstFault() sim.Conditions {
-	encoded := x.window.last().Timing.Keyed
-	return sim.ParseConditions(encoded, x.origin.World().System())
-}
+// countUserPoints returns the length of the compared part of the user's run, including its starting point.
+func (x *experiment) countUserPoints() int { return len(x.window.points) }
 
 // collectInputs walks through the compared part of the user's run, and lists the actions that a replay has to
 // repeat (x.inputs) and the faults among them (x.faults). It discards the results of an earlier call.
@@ -106,43 +102,51 @@ func (x *experiment) collectInputs() {
 	x.userSide.isBeyondUserRun = true
 
 	if coversEndOfRun := !x.window.isTruncated; coversEndOfRun {
-		x.addPendingInputs() // the user's actions since the last step
+		x.addPendingDelays()
+		x.addQueuedRequests()
 	}
 }
 
-// retraceStep moves the user's side of the comparison to p, the next point of the user's run. If neither the
-// script nor the scheduler accounts for the step, it becomes an input that the other sides repeat.
+// retraceStep moves x.userSide, the comparison's copy of the user's run, to that run's next point p. The run will
+// later be replayed with fewer faults. Those replays take the steps of the script and the scheduler by themselves.
+// Any other step, such as a crash by the user, is saved as an input for them to repeat.
 func (x *experiment) retraceStep(p *timeline.Point) {
 	user := x.userSide
-	before := user.Fork
+	snapshotBefore := user.Fork // a copy, which stays behind when user moves
 
-	switch {
-	case user.moveIfScripted(p):
-		// The other sides follow the same script.
-	case x.isInput(&before, p):
+	hasMovedByScript := user.moveIfScripted(p)
+	if hasMovedByScript {
+		user.appendPointToPath()
+		return
+	}
+
+	if x.isInput(&snapshotBefore, p) {
 		user.moveByInput(p)
 		advancesClocks := p.Choice.Verb == engine.Wait && p.Timing.Timed()
-		if !advancesClocks { // every side advances its own clocks
-			after := user.Fork
-			x.addStepInput(input{at: user.logicalTime, choice: p.Choice, before: &before, after: &after})
+		if !advancesClocks { // every replay advances its own clocks
+			snapshotAfter := user.Fork
+			x.addStepInput(input{at: user.logicalTime, choice: p.Choice, userRunBefore: &snapshotBefore, userRunAfter: &snapshotAfter})
 		}
-	default:
+	} else {
 		user.moveByScheduler(p)
 	}
-	user.extendPath()
+	user.appendPointToPath()
 }
 
-// addPendingInputs adds the inputs that the user has given since the last step: delayed messages, and requests
-// that are queued for a busy client.
-func (x *experiment) addPendingInputs() {
+// addPendingDelays adds the messages that the user has delayed since the last step to the comparison's faults.
+//
+// It also selects the table of random latencies for x.userSide, the copy of the user's run. A run switches to that
+// table at its first fault, and the copy normally learns of the switch from the fault's step. A delay takes no step,
+// so the copy would otherwise play on with other latencies than the real run.
+func (x *experiment) addPendingDelays() {
 	end := x.window.last()
-
-	// The user's first fault selects a table of random latencies. That fault may be one of these delays.
-	latencyTableKey := x.account.InstructionsAt(end).Keyed
-	x.userSide.Keyed = latencyTableKey
+	x.userSide.Keyed = x.account.InstructionsAt(end).Keyed
 	x.addDelays(x.account.PendingAt(end).Delays)
+}
 
-	// No run has made a queued request yet, so the replays and the user's own run all get it as an input.
+// addQueuedRequests adds the requests that the user has queued for busy clients to the comparison. No run has made
+// them yet, so they become inputs both for the replays with fewer faults (x.inputs) and for the user's own side.
+func (x *experiment) addQueuedRequests() {
 	for i, request := range x.account.Queued {
 		queued := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
 		x.inputs = append(x.inputs, queued)
@@ -173,7 +177,7 @@ func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
 func (x *experiment) addDelays(deliveries []engine.Choice) {
 	before := x.userSide.Fork
 	for _, c := range deliveries {
-		in := input{at: x.userSide.logicalTime, choice: c, kind: delayInput, before: &before}
+		in := input{at: x.userSide.logicalTime, choice: c, kind: delayInput, userRunBefore: &before}
 		x.addFault(in, DescribeDelay(before.World(), c))
 	}
 	x.userSide.delayAll(deliveries)
@@ -183,30 +187,34 @@ func (x *experiment) addDelays(deliveries []engine.Choice) {
 // without the fault omits the input.
 func (x *experiment) addFault(in input, name string) {
 	faultIndex := len(x.faults)
-	x.faults = append(x.faults, Fault{Name: show.Clean(name), Choice: in.choice, Before: in.before.Point})
+	x.faults = append(x.faults, Fault{Name: show.Clean(name), Choice: in.choice, Before: in.userRunBefore.Point})
 
 	in.tiedFaults = []int{faultIndex}
 	x.inputs = append(x.inputs, in)
 }
 
-// addStepInput classifies a step of the user's run as a repair, a fault or a plain step, and adds it to the inputs
-// that replays repeat.
+// addStepInput adds a step of the user's run to the inputs that replays repeat. The step is one of three kinds:
+//
+//   - It ends one of the user's own faults. A replay without that fault omits the step too.
+//   - It is a new disturbance by the user, and is listed as a fault. Examples are a crash, and the restart of a host
+//     that the script wanted down.
+//   - It is an ordinary step, such as a request, which every replay repeats.
 func (x *experiment) addStepInput(in input) {
-	p := in.after.Point
+	p := in.userRunAfter.Point
 
-	// The user's faults from before the compared part of the run are not listed, so any repair may be for one of them.
+	// A comparison tracks only recent faults. If there are older ones, a restart or a heal is assumed to end one of those.
 	repairedFaults := x.findRepairedFaults(p)
-	mayRepairUnlistedFault := isRepair(p.Choice) && x.window.hasOlderFaults
-	if repairedFaults != nil || mayRepairUnlistedFault {
+	mayEndOlderFault := isRepair(p.Choice) && x.window.hasOlderFaults
+	if repairedFaults != nil || mayEndOlderFault {
 		x.addRepair(in, repairedFaults)
 		return
 	}
 
-	// IsFault also accepts the remaining repairs: restarting a host that the script has crashed disturbs the script too.
 	isByUser := x.account.AuthorOf(p) == User
-	if isByUser && IsFault(p.Choice, p.Timing.Timed()) {
+	hasDueTimes := p.Timing.Timed() // only then can the user fire a timer too early
+	if isByUser && IsFault(p.Choice, hasDueTimes) {
 		in.kind = faultInput
-		x.addFault(in, Describe(in.before.World(), p.Choice))
+		x.addFault(in, Describe(in.userRunBefore.World(), p.Choice))
 		return
 	}
 
@@ -264,7 +272,7 @@ func (x *experiment) newSideWith(includesFault func(index int) bool) *side {
 func (x *experiment) reproducesUserRun() bool {
 	allFaults := func(int) bool { return true }
 	replay := x.newSideWith(allFaults)
-	endless := horizon{scriptSteps: math.MaxInt, requests: math.MaxInt, runsScheduler: true, idleUntil: math.MaxInt64}
+	endless := horizon{scriptSteps: math.MaxInt, requestCount: math.MaxInt, goesBeyondScript: true, idleUntil: math.MaxInt64}
 
 	want := x.window.points
 	for replay.Point.Step < x.window.last().Step {

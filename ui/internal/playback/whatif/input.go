@@ -13,7 +13,8 @@ type input struct {
 	at            logicalTime
 	choice        engine.Choice
 	kind          inputKind
-	before, after *sim.Fork // the user's run around it; a delay has only before, and a queued request has neither
+	userRunBefore *sim.Fork // nil for a queued request
+	userRunAfter  *sim.Fork // nil for a queued request and for a delay, which take no step
 	queuePosition int       // of a queued request, from 1
 	// tiedFaults are the indexes of the fault that it injects, or of those that it repairs. A side that has
 	// none of them omits the input. Every side repeats an input that is tied to no fault.
@@ -62,23 +63,24 @@ func (s *side) mustPostpone(in *input) bool {
 	if in.kind == queuedInput { // a queued request waits only for its own client
 		return s.World().History().Pending(in.choice.From) != nil
 	}
-	return s.lagsBehind(in.before)
+	return s.lagsBehind(in.userRunBefore)
 }
 
-// deliverExtraMessageBefore delivers a message that is in flight on this side but not in the user's run, for
-// example because the user has dropped it. It reports whether it did. It acts only where the user was stepping
-// by hand, since elsewhere the script or the scheduler delivers such messages.
+// deliverExtraMessageBefore delivers one message that is in flight on this side of a comparison, but was not in
+// the user's run before the input, for example because the user had dropped it. It reports whether it did.
+// It acts only where the user was stepping by hand, since elsewhere the script or the scheduler delivers such messages.
 func (s *side) deliverExtraMessageBefore(in *input) bool {
-	isUntimedStep := in.after != nil && !in.after.Point.Timing.Timed()
-	isSteppedByHand := s.script == nil && isUntimedStep
+	isStep := in.userRunAfter != nil // a delay or a queued request is not a step
+	isSteppedByHand := s.script == nil && isStep && !in.userRunAfter.Point.Timing.Timed()
 	if !isSteppedByHand {
 		return false
 	}
 
+	// Outside simulated time, CatchUp delivers the oldest message that the user's run lacks.
 	excludeNothing := func(engine.Choice) bool { return false }
-	isDelivered := s.CatchUp(in.before, in.after, excludeNothing)
+	isDelivered := s.CatchUp(in.userRunBefore, in.userRunAfter, excludeNothing)
 	if isDelivered {
-		s.extendPath()
+		s.appendPointToPath() // the side-by-side playback shows every step
 	}
 	return isDelivered
 }
@@ -120,13 +122,14 @@ func (s *side) repeatInput(in *input) {
 
 	if isTaken {
 		s.recordInput(in.choice)
-		s.extendPath()
+		s.appendPointToPath()
 	} else if in.kind == faultInput {
 		s.hasSkippedFault = true
 	}
 }
 
-// repeatDelay delays the message on this side that corresponds to a message that the user has delayed.
+// repeatDelay delays the message on this side of a comparison that corresponds to a message that the user has
+// delayed. If there is no such message, it records that the side has skipped a fault.
 func (s *side) repeatDelay(in *input) {
 	// The identical message is tried first, because Match rejects a message whose receiver is down.
 	if isInFlight := s.World().SentAt(in.choice) >= 0; isInFlight {
@@ -134,7 +137,7 @@ func (s *side) repeatDelay(in *input) {
 		return
 	}
 
-	match, err := s.World().Match(in.before.World(), in.choice)
+	match, err := s.World().Match(in.userRunBefore.World(), in.choice)
 	if err != nil {
 		s.hasSkippedFault = true
 		return
@@ -143,41 +146,43 @@ func (s *side) repeatDelay(in *input) {
 }
 
 // repeatStep repeats a step of the user on this side of a comparison, and reports whether that was possible.
+// If the step is a client's request, it is also tracked, so that its results on both sides can be compared.
 func (s *side) repeatStep(in *input) bool {
-	original := in.after.Point
-	s.matchRandomDraws(original.Timing)
+	userStep := in.userRunAfter.Point
+	s.matchRandomDraws(userStep.Timing)
 
 	if in.choice.Verb != engine.CallOp {
-		return s.injectCounterpart(in.choice, in)
+		return s.injectMatchingChoice(in.choice, in)
 	}
 
-	call := s.RedirectCall(in.after) // this side may have another leader
-	isMade := s.injectCounterpart(call, in)
-	s.trackRequest(requestKey{userStep: original.Step}, call, isMade)
+	// This side may have another leader. RedirectCall reads both the call and the old leader from the user's run.
+	call := s.RedirectCall(in.userRunAfter)
+	isMade := s.injectMatchingChoice(call, in)
+	s.trackRequest(requestKey{userStep: userStep.Step}, call, isMade)
 	return isMade
 }
 
-// matchRandomDraws makes this side's next step draw the same random latencies as the user's step with the given timing.
-func (s *side) matchRandomDraws(original timeline.Timing) {
-	// Adopt the step's seed and nominal latency, unless a script supplies its own.
-	if original.Timed() && !s.isScriptActive() {
-		s.Adopt(original)
+// matchRandomDraws makes the next step on this side of a comparison draw the same random latencies as a step of the user.
+func (s *side) matchRandomDraws(userStep timeline.Timing) {
+	if userStep.Timed() && !s.isScriptActive() { // a script supplies its own seed and latency
+		s.Adopt(userStep) // copies only the seed and the nominal latency
 	}
 
-	// From the user's first fault on, all sides take their draws from one table, which Keyed identifies.
+	// The user's first fault selects a table of random numbers, with or without a script, and later steps carry
+	// the table's key. A run never changes tables, so the key is copied only once.
 	if s.Keyed == "" {
-		s.Keyed = original.Keyed
+		s.Keyed = userStep.Keyed
 	}
 }
 
-// injectCounterpart translates the choice c from the user's run to this side, and takes it at the time of the
+// injectMatchingChoice translates the choice c from the user's run to this side, and takes it at the time of the
 // user's input. It reports whether that was possible.
-func (s *side) injectCounterpart(c engine.Choice, in *input) bool {
-	counterpart, err := s.World().Match(in.before.World(), c)
+func (s *side) injectMatchingChoice(c engine.Choice, in *input) bool {
+	counterpart, err := s.World().Match(in.userRunBefore.World(), c)
 	if err != nil {
 		return false
 	}
-	if !in.after.Point.Timing.Timed() {
+	if !in.userRunAfter.Point.Timing.Timed() {
 		return s.InjectUntimed(counterpart)
 	}
 	return s.InjectAt(counterpart, s.dueTimeOf(in))

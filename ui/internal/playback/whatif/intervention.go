@@ -43,9 +43,9 @@ func IsFault(c engine.Choice, isTimed bool) bool {
 
 func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }
 
-// stepsInvolvingUser returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
+// userStepsSinceWhatIfStart returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
 // line, the list begins with the latest start, because a what-if takes all earlier steps as given.
-func (a *Account) stepsInvolvingUser(line []*timeline.Point) (steps []*timeline.Point) {
+func (a *Account) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*timeline.Point) {
 	for _, p := range a.userSteps {
 		if p.On(line) {
 			steps = append(steps, p)
@@ -90,31 +90,34 @@ func (i Intervention) followedBy(c engine.Choice) Intervention {
 	return Intervention{Noun: Noun(c), Fault: i.Fault, FaultCount: i.FaultCount}
 }
 
-// lastApplied returns the user's last intervention (a fault, a repair or a request) up to the cursor, apart from
-// requests that are still queued.
+// lastApplied returns the user's last intervention up to the cursor: a fault, a repair, a request that has been
+// sent, or the delay of a message. It returns the zero Intervention if there is none.
 func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
-	// Delaying a message takes no step, so the most recent interventions may lie between the cursor and the next step.
 	cursor, next := t.Cursor(), t.Next()
-	sinceCursor := a.actionsBetween(cursor, next)
+	upToCursor := t.Line()[:cursor.Step+1]
 
-	// If such a delay starts a new experiment (a what-if), the earlier steps are its setup and do not count.
-	var earlier Intervention
-	delayStartsWhatIf := len(sinceCursor.Delays) > 0 && sinceCursor.Start != nil
-	if !delayStartsWhatIf {
-		upToCursor := t.Line()[:cursor.Step+1]
-		earlier = a.lastOnLine(upToCursor)
+	// Delaying a message takes no step, so the latest delays lie between the cursor and the next step.
+	atCursor := a.actionsBetween(cursor, next)
+	if len(atCursor.Delays) == 0 {
+		return a.lastOnLine(upToCursor)
 	}
 
-	return earlier.afterDelaysBetween(cursor, next, sinceCursor.Delays)
+	// The result also counts the earlier faults. But if the delays start a new experiment (a what-if), the earlier
+	// steps are only its setup, and the count starts at zero.
+	var earlier Intervention
+	if atCursor.Start == nil {
+		earlier = a.lastOnLine(upToCursor)
+	}
+	return earlier.followedByDelays(cursor, next, atCursor.Delays)
 }
 
 // lastOnLine returns the user's last intervention on a line of steps. It goes through all interventions in order,
 // because the result also counts the faults.
 func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
-	for _, p := range a.stepsInvolvingUser(line) {
+	for _, p := range a.userStepsSinceWhatIfStart(line) {
 		// The user has delayed messages just before the step, or has taken the step, or both.
 		record := a.steps[p]
-		last = last.afterDelaysBetween(p.Parent, p, record.userDelays)
+		last = last.followedByDelays(p.Parent, p, record.userDelays)
 		if record.author == User {
 			last = last.afterStep(p)
 		}
@@ -122,18 +125,19 @@ func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
 	return last
 }
 
-// afterDelaysBetween returns the user's last intervention after some deliveries have been delayed between the point
-// p and its successor next, which may be nil. i is the previous intervention. Each delay counts as a fault.
-func (i Intervention) afterDelaysBetween(p, next *timeline.Point, deliveries []engine.Choice) Intervention {
+// followedByDelays returns the intervention that replaces i as the user's latest when the user delays some
+// deliveries at the point p. It describes the last of the delays, and counts each as a fault. next is the step
+// after p, or nil. Without deliveries, the result is i.
+func (i Intervention) followedByDelays(p, next *timeline.Point, deliveries []engine.Choice) Intervention {
 	if len(deliveries) == 0 {
 		return i
 	}
 
 	return Intervention{
-		Noun:       delayNoun,
+		Noun:       delayNoun, // for hints such as "undo the delay"
 		Delay:      deliveries[len(deliveries)-1],
-		Carrier:    next, // a delay is stored with the following step
-		Fault:      p,    // the point of the latest fault
+		Carrier:    next, // undo needs this step, because the delay is stored with it
+		Fault:      p,    // where the latest fault has happened; a comparison covers the steps around it
 		FaultCount: i.FaultCount + len(deliveries),
 	}
 }

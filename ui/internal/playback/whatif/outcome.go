@@ -110,12 +110,17 @@ func opsSince(earlier, w *engine.World) (ops []*engine.Op) {
 	return ops
 }
 
-// findOp returns the history entry of a request in w, a state of this side. It returns nil if the request has
-// not been made by then.
+// findOp returns the history entry of a request in w, a state on this side of a comparison. It returns nil if the
+// request has not been made by then.
 func (s *side) findOp(key requestKey, w *engine.World) *engine.Op {
-	c, _ := s.findRequest(key)
-	for _, op := range opsSince(s.experiment.origin.World(), w) {
-		if op.ID == c.opID {
+	request, found := s.findRequest(key)
+	if !found {
+		return nil
+	}
+
+	comparisonStart := s.experiment.origin.World()
+	for _, op := range opsSince(comparisonStart, w) {
+		if op.ID == request.opID {
 			return op
 		}
 	}

@@ -74,10 +74,10 @@ func newUnscriptedRun(from sim.Fork) Run {
 // isScriptActive reports whether the run is still following a script or finishing its requests. r may be nil.
 func (r *Run) isScriptActive() bool { return r != nil && r.phase != unscripted }
 
-// stepWhatIf takes the next step of a what-if (a script that goes on after the user's fault), and reports
+// stepAlongScript takes the next step of a what-if (a script that goes on after the user's fault), and reports
 // whether there was one. The run first follows the script to its end. If the outcome then differs from the
 // script's, the run also finishes its open requests, since their results may only be late.
-func (r *Run) stepWhatIf() bool {
+func (r *Run) stepAlongScript() bool {
 	if r.phase == followingScript {
 		if r.followScript() {
 			r.tickLogicalTime()
@@ -106,31 +106,33 @@ func (r *Run) beginFinishingRequests() {
 }
 
 // stepToFinishRequests lets the scheduler take a step after the end of the script, and reports whether it did.
-// It takes none once the requests have ended and their last messages have arrived, or after too many steps.
+// It takes none once the requests have ended and their last messages have arrived. A request may never end, so
+// each call also uses up one of a limited number of steps.
 func (r *Run) stepToFinishRequests() bool {
-	if !r.mayWait() {
+	if !r.hasWaitStepsLeft() {
 		return false
 	}
 	r.stepsWaited++
 
-	isBusy := slices.ContainsFunc(r.World().History().AllPending(), r.canProgress)
-	if !isBusy && !r.isSettling() {
+	hasOpenRequests := slices.ContainsFunc(r.World().History().AllPending(), r.canProgress)
+	if !hasOpenRequests && !r.areLastMessagesArriving() {
 		return false
 	}
-	return r.stepScheduler(isBusy)
+
+	hasMoved := r.stepScheduler()
+	if hasMoved && hasOpenRequests {
+		r.lastBusyAt = r.Now() // the time allowed for the last messages counts from here
+	}
+	return hasMoved
 }
 
-// stepScheduler takes the scheduler's next step, and reports whether there was one. The caller sets isBusy
-// if a request is in progress before the step.
-func (r *Run) stepScheduler(isBusy bool) bool {
+// stepScheduler takes and records the scheduler's next step, and reports whether there was one.
+func (r *Run) stepScheduler() bool {
 	if !r.Step() {
 		return false
 	}
 
 	r.recordSchedulerStep()
-	if isBusy {
-		r.lastBusyAt = r.Now()
-	}
 	return true
 }
 
@@ -142,24 +144,31 @@ func (r *Run) wouldStepTo(p *timeline.Point) bool {
 
 // moveIfScripted moves the run to p, the next point on the user's timeline, if the run's script would take the
 // same step. It reports whether the run has moved.
+//
+// Even a run that does not move is changed in two ways. It switches to p's table of random latencies, since steps
+// from different tables are never equal. And if the script has no possible step left, it is marked as over.
 func (r *Run) moveIfScripted(p *timeline.Point) bool {
-	// The run always follows p's table of random latencies. With another table, the steps could never be equal.
-	latencyTableKey := p.Timing.Keyed
-	r.Keyed = latencyTableKey
+	r.Keyed = p.Timing.Keyed
 
-	trial := *r
-	hasStep := trial.stepWhatIf()
-	switch {
-	case !hasStep:
-		*r = trial // it is at the same point, but has marked the script as over
-		return false
-	case isSameStep(trial.Point, p):
-		*r = trial
-		r.Point = p // the trial's point is equal, but not part of the timeline
-		return true
-	default:
+	afterStep, hasStep := r.previewOrEndScript()
+	if !hasStep || !isSameStep(afterStep.Point, p) {
 		return false
 	}
+
+	*r = afterStep
+	r.Point = p // the preview's point is equal, but not part of the timeline
+	return true
+}
+
+// previewOrEndScript returns a copy of the run that has taken the script's next possible step, and leaves r unchanged.
+// If no such step is left, it returns false, and marks the script as over in r.
+func (r *Run) previewOrEndScript() (afterStep Run, hasStep bool) {
+	trial := *r
+	hasStep = trial.stepAlongScript()
+	if !hasStep {
+		*r = trial // the copy has not moved, but has skipped the impossible steps and ended the script
+	}
+	return trial, hasStep
 }
 
 func isSameStep(a, b *timeline.Point) bool { return a.Choice == b.Choice && a.Timing == b.Timing }
@@ -235,9 +244,9 @@ func (r *Run) recordInput(c engine.Choice) {
 	}
 }
 
-// mayWait reports whether the run has steps left in which to wait for a request. A blocked cluster gets
+// hasWaitStepsLeft reports whether the run has steps left in which to wait for a request. A blocked cluster gets
 // fewer, since it would only retry in vain.
-func (r *Run) mayWait() bool {
+func (r *Run) hasWaitStepsLeft() bool {
 	return r.stepsWaited < maxBlockedSteps || (r.stepsWaited < maxWaitSteps && !isClusterBlocked(r.World()))
 }
 
@@ -255,7 +264,7 @@ func (r *Run) canProgress(op *engine.Op) bool {
 	return !r.IsNetworkIdle() || !isRequestBlocked(r.World(), op)
 }
 
-// isSettling reports whether messages are still on their way shortly after the last request has ended.
-func (r *Run) isSettling() bool {
+// areLastMessagesArriving reports whether messages are still on their way shortly after the last request has ended.
+func (r *Run) areLastMessagesArriving() bool {
 	return !r.IsNetworkIdle() && r.Now() < r.lastBusyAt+settleLatencies*r.Latency
 }

@@ -21,8 +21,8 @@ type scriptRun struct {
 
 // scriptStep is a step of a scriptRun, with the states around it.
 type scriptStep struct {
-	before, after *sim.Fork
-	isInput       bool // it is a request, a fault or a repair
+	before, after    *sim.Fork
+	isRequestOrFault bool // a repair, such as a restart, counts as a fault
 }
 
 // stateAfter returns the state after the first n steps of the script, or nil if the script is shorter.
@@ -54,7 +54,7 @@ func (s *scriptRun) step(i int) (scriptStep, bool) {
 	before := s.stateAfter(i)
 	isRequest := after.Point.Choice.Verb == engine.CallOp
 	isFaultOrRepair := before.IsInjected(after.Point)
-	return scriptStep{before: before, after: after, isInput: isRequest || isFaultOrRepair}, true
+	return scriptStep{before: before, after: after, isRequestOrFault: isRequest || isFaultOrRepair}, true
 }
 
 // savesForLater reports whether the script, after stepsDone steps, deliberately leaves the message of c in flight,
@@ -90,13 +90,19 @@ func usesSameMessage(c, other engine.Choice) bool {
 	return c.Verb.OfMessage() && c == other
 }
 
-// NewRun returns a run that starts at from and follows the given steps as its script.
+// NewRun returns a new run that starts at from and follows the given steps as its script.
 func NewRun(from sim.Fork, steps []sim.Event) *Run {
+	r := newScriptedRun(from, steps)
+	return &r
+}
+
+// newScriptedRun returns a run that starts at from and follows the given steps as its script.
+func newScriptedRun(from sim.Fork, steps []sim.Event) Run {
 	r := newUnscriptedRun(from)
 	r.SetConditions(sim.Conditions{}) // no automatic clients or random losses: the script has its own
 	r.script = &scriptRun{steps: steps, states: []*sim.Fork{&from}}
 	r.phase = followingScript
-	return &r
+	return r
 }
 
 // onCluster returns a copy of an unplayed run that follows the same script on another cluster, beginning at start.
@@ -110,38 +116,39 @@ func (r *Run) onCluster(start sim.Fork) Run {
 // StepsLeft returns the number of steps of its script that a run has yet to take or skip.
 func (r *Run) StepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
 
-// scriptState returns the state that the script reaches without the user's faults, when it has got as far as this run.
-func (r *Run) scriptState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
+// undisturbedState returns the state that the script reaches without the user's faults, when it has got as far as this run.
+func (r *Run) undisturbedState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
 
-// followScript takes one step along the script, and reports whether there was one. It skips the scripted steps
-// that the user's faults have made impossible.
-func (r *Run) followScript() bool {
-	for {
-		next, ok := r.script.step(r.logicalTime.scriptSteps)
-		if !ok {
-			// The script has no steps left, but requests that it had finished may still be open here.
-			return r.stepLaggingRequests(r.scriptState())
+// followScript takes one step along the script, and reports whether there was one. The user's faults may require
+// an extra step first, such as a retry. They may also have made scripted steps impossible, and those are skipped.
+func (r *Run) followScript() (hasMoved bool) {
+	for !hasMoved { // each further round follows a skipped step
+		next, hasNext := r.script.step(r.logicalTime.scriptSteps)
+		if !hasNext {
+			// Requests that are finished at the end of the undisturbed script may still be open here.
+			return r.stepLaggingRequests(r.undisturbedState())
 		}
 
-		// The user's faults may have caused messages or timeouts that are due first.
-		if r.takeExtraStepBefore(next) {
+		tookExtraStep := r.takeExtraStepBefore(next)
+		if tookExtraStep {
 			return true
 		}
 
-		// A scripted request or fault waits for the earlier requests. The rest of the script is then equally late.
-		if next.isInput {
-			if r.stepLaggingRequests(next.before) {
+		if next.isRequestOrFault {
+			// Such a step waits for all requests that the undisturbed script had finished before it.
+			tookWaitingStep := r.stepLaggingRequests(next.before)
+			if tookWaitingStep {
 				return true
 			}
-			lateness := r.Now() - next.after.Now()
-			r.Lag = max(r.Lag, lateness)
+
+			// If waiting has made the step late, the rest of the script is postponed by the same time.
+			plannedTime := next.after.Now()
+			r.Lag = max(r.Lag, r.Now()-plannedTime)
 		}
 
-		// A skip also advances the position in the script, so the loop then tries the following step.
-		if hasMoved := r.takeOrSkip(next); hasMoved {
-			return true
-		}
+		hasMoved = r.takeOrSkip(next)
 	}
+	return true
 }
 
 // isReservedForScript reports whether c would take the only copy of a message that the script needs later. If there
@@ -163,50 +170,53 @@ const maxStepsAtInstant = 12
 // takeExtraStepBefore takes a step that the script lacks and that is due before the script's next step, such as
 // the delivery of a refusal that the user's fault has caused. It reports whether it took one.
 func (r *Run) takeExtraStepBefore(next scriptStep) bool {
-	// In an untimed script, an extra step is untimed too. It would leave simulated time, which resets all timers,
-	// and so would put off the timeout.
-	if r.isAwaitingTimeoutInUntimedScript(next) {
+	// A hand-written script has no times. If its next request or fault has to wait for a stuck request, the run
+	// switches simulated time on, so that the stuck request can time out. An extra step would be untimed like the
+	// script, and an untimed step restarts all timers. So no extra step may interrupt that wait.
+	isScriptUntimed := !next.after.Point.Timing.Timed()
+	hasSwitchedTimeOn := isScriptUntimed && r.Point.Timing.Timed()
+	if next.isRequestOrFault && hasSwitchedTimeOn {
 		return false
 	}
+
 	if r.logicalTime.stepsAtInstant >= maxStepsAtInstant { // two nodes may answer each other for ever
 		return false
 	}
 	return r.CatchUp(next.before, next.after, r.isReservedForScript)
 }
 
-// isAwaitingTimeoutInUntimedScript reports whether the next step of an untimed script is waiting for an earlier
-// request to time out. Only inputs (requests, faults and repairs) wait like that. The run enters simulated time
-// for the wait, so that its timers run down.
-func (r *Run) isAwaitingTimeoutInUntimedScript(next scriptStep) bool {
-	isScriptUntimed := !next.after.Point.Timing.Timed()
-	isInSimulatedTime := r.Point.Timing.Timed()
-	return next.isInput && isScriptUntimed && isInSimulatedTime
-}
-
-// stepLaggingRequests takes one step if a request is still open in this run but finished in scriptState. It
-// reports whether it took one. Without these steps, a scripted read would overtake a write that a fault has slowed down.
-func (r *Run) stepLaggingRequests(scriptState *sim.Fork) bool {
-	if !r.mayWait() || !r.lagsBehind(scriptState) {
+// stepLaggingRequests takes one step if a request is still open in this run but finished in undisturbed, the state
+// at the same place in the script without the user's faults. It reports whether it took one. Without these steps,
+// a scripted read would overtake a write that a fault has slowed down.
+//
+// The step never uses a message that is reserved for a later step of the script.
+func (r *Run) stepLaggingRequests(undisturbed *sim.Fork) bool {
+	if !r.hasWaitStepsLeft() || !r.lagsBehind(undisturbed) {
 		return false
 	}
 	r.stepsWaited++
 
-	// An untimed script may leave spare messages in flight. They are slow, not lost, so they arrive before any timeout.
-	if !r.Point.Timing.Timed() && r.DeliverOldestExcept(r.isReservedForScript) {
-		return true
+	// An untimed script may never deliver some messages, such as a third reply when two make a quorum.
+	// They are slow, not lost, so they arrive before any timeout.
+	if !r.Point.Timing.Timed() {
+		isDelivered := r.DeliverOldestExcept(r.isReservedForScript)
+		if isDelivered {
+			return true
+		}
 	}
 
-	// Otherwise the scheduler takes the event that is due next.
+	// Otherwise take the event that is due next. If that is a timeout for lack of a reserved message, the user
+	// should learn that the script has caused it.
 	hasMoved := r.StepExcept(r.isReservedForScript)
 	if hasMoved {
-		r.recordTimeoutCause()
+		r.recordCauseIfTimeout()
 	}
 	return hasMoved
 }
 
-// recordTimeoutCause checks whether the last step was the timeout of a node whose message the script withholds.
+// recordCauseIfTimeout checks whether the last step was the timeout of a node whose message the script withholds.
 // It records the first such message, so that the comparison can explain the timeout to the user.
-func (r *Run) recordTimeoutCause() {
+func (r *Run) recordCauseIfTimeout() {
 	lastStep := r.Point.Choice
 	if lastStep.Verb == engine.FireTimer && r.withheldMessage == "" {
 		r.withheldMessage = r.nameWithheld(lastStep.From)
@@ -226,25 +236,27 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 }
 
 // takeOrSkip takes the script's next step, or skips it if it is impossible or would undo a crash by the user.
-// It reports whether the run has moved. The run never moves by more than one step.
+// Either way, the position in the script advances. It reports whether the run has moved.
+//
+// The run moves by at most one step per call. So if the hosts' clocks have to advance first, takeOrSkip takes
+// only that step, and leaves the scripted step for the next call.
 func (r *Run) takeOrSkip(next scriptStep) (hasMoved bool) {
-	trial := r.Replay // an independent copy of the run's position
+	snapshot := r.Replay
 	isTaken := false
 	if !r.undoesUsersCrash(next.after.Point.Choice) {
-		isTaken = trial.Repeat(next.before, next.after)
+		isTaken = r.Repeat(next.before, next.after)
 	}
 
-	// Repeat may insert a step that advances the clocks. Then take only that step, and leave next for the next call.
-	tookTwoSteps := isTaken && trial.Point.Parent != r.Point
-	if tookTwoSteps {
-		clockStep := trial.Point.Parent
-		r.MoveTo(clockStep)
+	// If Repeat has taken a clock step and then the scripted step, roll back and take only the first.
+	stepsTaken := r.Point.Step - snapshot.Point.Step
+	if isTaken && stepsTaken > 1 {
+		afterClockStep := r.Point.Parent
+		r.Replay = snapshot
+		r.MoveTo(afterClockStep)
 		return true
 	}
 
-	// Keep the copy even if Repeat has failed: it has still delayed the messages that the script delays here.
-	r.Replay = trial
-	if next.isInput {
+	if next.isRequestOrFault {
 		r.recordScriptedInput(next.after.Point, isTaken)
 	}
 	r.advanceScriptPosition()
@@ -299,7 +311,7 @@ func (r *Run) isRedundant(c engine.Choice) bool {
 // hasOutcomeOfScript reports whether the run ends as its script does without the user's faults: with the same
 // results of requests, chosen values and violations, and with no more stuck attempts.
 func (r *Run) hasOutcomeOfScript() bool {
-	start, scriptEnd := r.script.stateAfter(0), r.scriptState()
+	start, scriptEnd := r.script.stateAfter(0), r.undisturbedState()
 	return haveSameResults(start.World(), &r.Fork, scriptEnd) &&
 		slices.Equal(chosenValues(r.World()), chosenValues(scriptEnd.World())) &&
 		slices.Equal(violatedAt(r.Point), violatedAt(scriptEnd.Point)) &&

@@ -29,24 +29,24 @@ type visit struct {
 
 // horizon is how far all sides of an experiment are played.
 type horizon struct {
-	scriptSteps   int  // the script is followed up to this step
-	runsScheduler bool // the scheduler goes on after the script, as far as the other fields demand
+	scriptSteps      int  // the script is followed up to this step
+	goesBeyondScript bool // the scheduler goes on after the script, as far as the other fields demand
 
-	requests   int           // until so many requests have ended or are blocked
-	idleUntil  time.Duration // until this logical time, unless a further request would begin first
-	minElapsed time.Duration // until this logical time, whatever the clients do
+	requestCount int           // until so many requests have ended or are blocked
+	idleUntil    time.Duration // until this logical time, unless a further request would begin first
+	minElapsed   time.Duration // until this logical time, whatever the clients do
 }
 
 // newSide returns a run for one side of the comparison. It starts as a copy of origin, and has no inputs yet.
 func (x *experiment) newSide(origin Run) *side {
 	s := &side{Run: origin, experiment: x}
 	s.requests = pendingRequests(s.World())
-	s.extendPath()
+	s.appendPointToPath()
 	return s
 }
 
-// extendPath appends the current point to the side's path. It must be called after each step.
-func (s *side) extendPath() { s.path = append(s.path, visit{point: s.Point, at: s.logicalTime}) }
+// appendPointToPath appends the current point to the side's path. It must be called after each step.
+func (s *side) appendPointToPath() { s.path = append(s.path, visit{point: s.Point, at: s.logicalTime}) }
 
 // start returns the side's first point, where the comparison begins.
 func (s *side) start() *timeline.Point { return s.path[0].point }
@@ -54,11 +54,15 @@ func (s *side) start() *timeline.Point { return s.path[0].point }
 // isWithinBudget reports whether this side of a comparison may take another step. The budget stops a run that
 // would never finish its requests.
 func (s *side) isWithinBudget() bool {
-	userSteps := len(s.experiment.window.points)
-	scriptSteps := s.logicalTime.scriptSteps - s.path[0].at.scriptSteps
+	// The side has to cover the user's run, and may follow the script beyond the point where the user has stopped.
+	scriptStepsAtStart := s.path[0].at.scriptSteps
+	scriptStepsPlayed := s.logicalTime.scriptSteps - scriptStepsAtStart
+	stepsToCover := max(s.experiment.countUserPoints(), scriptStepsPlayed)
 
-	budget := 2 * max(userSteps, scriptSteps) // a run without a crash sends more messages in the same time
-	budget += MaxRequestSteps                 // to finish the last requests
+	// The same period can take more steps here. For example, a host that the user has crashed may be up on
+	// this side, and keep sending messages.
+	budget := 2 * stepsToCover
+	budget += MaxRequestSteps // to finish the last requests
 	if s.script != nil {
 		budget += MaxRequestSteps // for scripted steps to wait for earlier requests
 	}
@@ -80,11 +84,11 @@ func (s *side) reachedHorizon(planned horizon) horizon {
 
 	// The script may have made further requests.
 	reached := planned
-	reached.requests = max(planned.requests, len(s.requests))
+	reached.requestCount = max(planned.requestCount, len(s.requests))
 
 	// If the faults have changed the script's outcome, the scheduler has played on to finish the open requests.
 	if s.endsUnlikeScript {
-		reached.runsScheduler = true
+		reached.goesBeyondScript = true
 	}
 
 	if stoppedMidScript := s.phase == followingScript; stoppedMidScript {
@@ -109,12 +113,12 @@ func (p *stepPreview) comesAfter(t logicalTime) bool {
 // It merges the user's inputs, in order of time, with the steps of the script or the scheduler. It returns false
 // at the horizon h, or if nothing is left to happen.
 func (s *side) advance(h horizon) bool {
-	next := s.previewStep(h)
+	next := s.prepareNextStep(h)
 	if s.playInputDueBefore(&next) {
 		return true
 	}
 
-	// Beyond the user's run, previewStep uses the current scheduler settings instead of the recorded ones.
+	// Beyond the user's run, prepareNextStep uses the current scheduler settings instead of the recorded ones.
 	// That makes this preview outdated, so leave the step to the next call.
 	crossesEndOfUserRun := !s.isBeyondUserRun && next.comesAfter(s.experiment.userEndTime)
 	if crossesEndOfUserRun {
@@ -127,20 +131,20 @@ func (s *side) advance(h horizon) bool {
 		return false
 	}
 	s.Run = next.after
-	s.extendPath()
+	s.appendPointToPath()
 	return true
 }
 
-// previewStep tries the next step of this side of a comparison on a copy of its run. The step comes from the script.
-// If the script is over, previewStep switches the side to the scheduler, and tries the scheduler's step instead.
-func (s *side) previewStep(h horizon) stepPreview {
-	trial := s.Run
-	if hasScriptedStep := trial.stepWhatIf(); hasScriptedStep {
-		isWithinHorizon := trial.logicalTime.scriptSteps <= h.scriptSteps
-		return stepPreview{exists: true, after: trial, isWithinHorizon: isWithinHorizon}
+// prepareNextStep returns a preview of the next step on this side of a comparison, which stops at the horizon h.
+// The step comes from the script if that has one left. Otherwise prepareNextStep ends the side's script, configures
+// its scheduler, and previews the scheduler's step. The side stays at its point in both cases.
+func (s *side) prepareNextStep(h horizon) stepPreview {
+	afterStep, hasScriptedStep := s.previewOrEndScript()
+	if hasScriptedStep {
+		isWithinHorizon := afterStep.logicalTime.scriptSteps <= h.scriptSteps
+		return stepPreview{exists: true, after: afterStep, isWithinHorizon: isWithinHorizon}
 	}
 
-	s.Run = trial // it is at the same point, but has marked the script as over
 	s.configureScheduler()
 	return s.previewSchedulerStep(h)
 }
@@ -155,15 +159,20 @@ func (s *side) configureScheduler() {
 	}
 }
 
-// previewSchedulerStep tries the scheduler's next step on a copy of the run, and decides whether the step is
-// within the horizon h, where the comparison stops.
+// previewSchedulerStep tries the scheduler's next step on a copy of the run. The horizon h defines where the
+// comparison stops. The step is within h if h allows steps beyond the script, and the run still has work to do:
+// finishing its first h.requestCount requests, or their aftermath, such as delivering the last messages.
 func (s *side) previewSchedulerStep(h horizon) stepPreview {
-	hasOpenRequests := s.hasUnfinishedRequests(h.requests)
-	trial := s.Run
-	exists := trial.stepScheduler(hasOpenRequests) // the run tracks when it last had open requests
+	hasOpenRequests := s.hasUnfinishedRequests(h.requestCount)
 
-	isNeeded := hasOpenRequests || s.needsStepAfterRequests(&trial, h)
-	return stepPreview{exists: exists, after: trial, isWithinHorizon: h.runsScheduler && isNeeded}
+	trial := s.Run
+	hasStep := trial.stepScheduler()
+	if hasStep && hasOpenRequests {
+		trial.lastBusyAt = trial.Now() // the time allowed for the last messages counts from here
+	}
+
+	hasWorkToDo := hasOpenRequests || s.needsStepAfterRequests(&trial, h)
+	return stepPreview{exists: hasStep, after: trial, isWithinHorizon: h.goesBeyondScript && hasWorkToDo}
 }
 
 // needsStepAfterRequests reports whether this side of a comparison has to take another step although the compared
@@ -178,18 +187,21 @@ func (s *side) needsStepAfterRequests(trial *Run, h horizon) bool {
 	case stepTime <= h.idleUntil: // the user's own run has lasted this long
 		return true
 	}
-	return s.isSettling() // the last request's messages may still be arriving
+	return s.areLastMessagesArriving()
 }
 
-// useCurrentSettings gives this side's scheduler the settings that the user has now. They apply to the steps
-// after the end of the user's run.
+// useCurrentSettings configures the scheduler on this side of a comparison as the user has configured it now.
+// It is called before each step beyond the end of the user's run.
 func (s *side) useCurrentSettings() {
 	x := s.experiment
-	s.Settings = x.currentSettings
-	s.SetConditions(x.currentConditions)
+	s.Settings = x.currentSettings       // for the seed and the latency
+	s.SetConditions(x.currentConditions) // for the loss rate, the slow network and the automatic clients
 
-	// Even if the user has since switched the automatic clients off, this side gets as many requests as the user's.
-	if x.pastConditions.Clients && len(s.requests) < len(x.userSide.requests) {
+	// The user may have run with automatic clients, and then switched them off. They stay on here, one step at
+	// a time, until this side has made as many requests as the user's run.
+	userRunHadAutomaticClients := x.pastConditions.Clients
+	hasFewerRequests := len(s.requests) < len(x.userSide.requests)
+	if userRunHadAutomaticClients && hasFewerRequests {
 		s.Clients = true
 	}
 }

@@ -39,11 +39,11 @@ func (w wording) causeHas() string {
 	return w.cause + " has"
 }
 
-// withCause returns a sentence about the changed run, such as "With the faults, fig is chosen".
-func (w wording) withCause(clause string) string { return "With " + w.pronoun + ", " + clause }
+// aboutChangedRun returns a sentence about the changed run, such as "With the faults, fig is chosen".
+func (w wording) aboutChangedRun(clause string) string { return "With " + w.pronoun + ", " + clause }
 
-// withoutCause returns a sentence about the baseline run, such as "Without the faults, pear is chosen".
-func (w wording) withoutCause(clause string) string { return "Without " + w.pronoun + ", " + clause }
+// aboutBaseline returns a sentence about the baseline run, such as "Without the faults, pear is chosen".
+func (w wording) aboutBaseline(clause string) string { return "Without " + w.pronoun + ", " + clause }
 
 // newComparison judges two runs that have been played, and returns the verdict with its text for the screen.
 func (p *runPair) newComparison(words wording) *Comparison {
@@ -79,7 +79,7 @@ func (p *runPair) newComparison(words wording) *Comparison {
 func (p *runPair) describeUnfinished(request *requestResults, words wording, damage damage) (headline, detail string) {
 	name := nameRequest(p.baseline.World(), request.choice)
 	headline = "with " + words.cause + ", " + name + " " + p.changed.describeResult(request.changed)
-	without := words.withoutCause("that request " + p.baseline.describeResult(request.baseline))
+	without := words.aboutBaseline("that request " + p.baseline.describeResult(request.baseline))
 	return headline, joinSentences(without, damage.description)
 }
 
@@ -156,11 +156,11 @@ func (p *runPair) describeCausedViolation(d difference, words wording) (effect, 
 	effect = d.property.Broke()
 	if d.request == nil {
 		explanation := p.changed.tallyOf(d.property).Broken
-		return effect, words.withCause(explanation)
+		return effect, words.aboutChangedRun(explanation)
 	}
 
 	changedResult, baselineResult := p.describeBothResults(d.request, words)
-	return effect, joinSentences(words.withCause(changedResult), baselineResult)
+	return effect, joinSentences(words.aboutChangedRun(changedResult), baselineResult)
 }
 
 // describeAvoidedViolation describes a violation that only the baseline has. If a request ends differently too,
@@ -182,7 +182,7 @@ func (p *runPair) describeOtherDecision(d difference, words wording) (effect, de
 	if chosenInBaseline != nil && d.chosenInChanged != nil {
 		return describeChoice(d.chosenInChanged) + " instead of " + prose.List(chosenInBaseline), ""
 	}
-	return describeChoice(d.chosenInChanged), words.withoutCause(describeChoice(chosenInBaseline))
+	return describeChoice(d.chosenInChanged), words.aboutBaseline(describeChoice(chosenInBaseline))
 }
 
 // describeOtherResult describes a request that ends differently in the two runs. The detail adds one piece of
@@ -203,7 +203,7 @@ func (p *runPair) describeOtherResult(d difference, words wording) (effect, deta
 // describeBothResults returns texts such as "c1's get(k) fails" and "Without it, that request returns fig".
 func (p *runPair) describeBothResults(request *requestResults, words wording) (changedResult, baselineResult string) {
 	changedResult = nameRequest(p.changed.World(), request.choice) + " " + request.changed.String()
-	baselineResult = words.withoutCause("that request " + request.baseline.String())
+	baselineResult = words.aboutBaseline("that request " + request.baseline.String())
 	return changedResult, baselineResult
 }
 
@@ -318,7 +318,7 @@ func (p *runPair) describeNewLeader(words wording) string {
 	}
 
 	verb := prose.Plural(len(leaders), " leads", " each claim to lead")
-	return words.withCause(prose.List(leaders) + verb + " at the end")
+	return words.aboutChangedRun(prose.List(leaders) + verb + " at the end")
 }
 
 // isLiveLeader reports whether a node exists in w, is up, and considers itself the leader.
@@ -348,17 +348,24 @@ func (p *runPair) describeSlowdown(words wording) string {
 			extraTimeouts = slices.Delete(extraTimeouts, i, i+1)
 		}
 	}
-	return words.withCause(nameNode(p.changed.World(), extraTimeouts[0]) + " times out more often")
+	return words.aboutChangedRun(nameNode(p.changed.World(), extraTimeouts[0]) + " times out more often")
 }
 
-// listTimeouts returns the nodes that have given up an attempt after a timeout on this side, once for each timeout.
+// listTimeouts returns the nodes that have timed out on this side of a comparison, once for each timeout.
+// It counts only the timers that the user sees running down as bars, such as an election timeout. Routine timers,
+// such as a heartbeat, have no bar, and their firing is no sign of a slowdown.
 func (s *side) listTimeouts() (nodes []engine.NodeID) {
 	sys := s.World().System()
-	for _, v := range s.path[1:] {
-		c := v.point.Choice
-		endsAttempt := c.Verb == engine.FireTimer && sys.Role(c.From).Timer(c.Kind).Bar // only such timers are drawn as bars
-		if endsAttempt {
-			nodes = append(nodes, c.From)
+	comparedSteps := s.path[1:] // the step to the first point precedes the comparison
+	for _, step := range comparedSteps {
+		c := step.point.Choice
+		if c.Verb != engine.FireTimer {
+			continue
+		}
+
+		node, timerName := c.From, c.Kind
+		if sys.Role(node).Timer(timerName).Bar {
+			nodes = append(nodes, node)
 		}
 	}
 	return nodes

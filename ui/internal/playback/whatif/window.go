@@ -55,14 +55,17 @@ func (a *Account) selectWindow(t *timeline.Timeline) window {
 	return window{points: slices.Clone(line[start : end+1]), hasOlderFaults: hasOlderFaults, isTruncated: end < lastStep}
 }
 
-// listDisturbances returns the steps on a line with which the user has disturbed the run. Only steps since the
-// start of the latest what-if count, because a what-if takes all earlier steps as given.
+// listDisturbances returns the steps on a line with which the user has disturbed the run, such as crashes, oldest first.
+// If the user has started a new experiment (a what-if) on the line, the steps before it are its setup, and are omitted.
 func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
-	end := line[len(line)-1]
-	if whatIfStartsAtEnd := a.pending[end].Start != nil; whatIfStartsAtEnd {
+	// Delaying a message after the last step can start a what-if. The whole line is then its setup.
+	afterLastStep := a.PendingAt(line[len(line)-1])
+	if afterLastStep.Start != nil {
 		return nil
 	}
-	return slices.DeleteFunc(a.stepsInvolvingUser(line), func(p *timeline.Point) bool { return !a.isDisturbance(p) })
+
+	userSteps := a.userStepsSinceWhatIfStart(line)
+	return slices.DeleteFunc(userSteps, func(p *timeline.Point) bool { return !a.isDisturbance(p) })
 }
 
 // isDisturbance reports whether the step to p departs from the undisturbed run: it is a fault of the user,
@@ -90,17 +93,20 @@ func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 	return origin
 }
 
-// whatIfToFollow returns the what-if (a script that goes on after the user's fault) at the start of a window, or nil.
-// It also returns nil if the user has left the what-if within the window, because following its script would
-// then not reproduce the user's run.
-func (a *Account) whatIfToFollow(w window) *Run {
-	if hasLeftWhatIf := !a.IsWhatIf(w.last()); hasLeftWhatIf {
+// whatIfToFollow returns the what-if (a script that goes on after the user's fault) that drives the compared part
+// of the user's run, in its state at the start of that part. It returns nil if there is none, or if the user has
+// abandoned it on the way, because following its script would then not reproduce the user's run.
+func (a *Account) whatIfToFollow(compared window) *Run {
+	if endsInWhatIf := a.IsWhatIf(compared.last()); !endsInWhatIf {
 		return nil
 	}
-	if newWhatIf := a.actionsAtStart(w).Start; newWhatIf != nil {
+	if newWhatIf := a.actionsAtStart(compared).Start; newWhatIf != nil {
 		return newWhatIf
 	}
-	return a.steps[w.first()].whatIfAfter // it has begun before the window
+
+	// No what-if starts here, but an older one may be under way. Each step's record has its state after that step.
+	stepBeforeComparison := a.steps[compared.first()]
+	return stepBeforeComparison.whatIfAfter
 }
 
 // actionsAtStart returns the user's actions at the first point of a window, such as delaying a message.
