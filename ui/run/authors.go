@@ -45,7 +45,7 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author, looksInjec
 // recordWhatIfStart adds a comment to the recording if the step to p begins a what-if: a run in which the rest of
 // the script plays on after the user's fault.
 func (s *Session) recordWhatIfStart(p *timeline.Point) {
-	if begunWhatIf := s.Inputs.PendingBefore(p).Start; begunWhatIf != nil {
+	if begunWhatIf := s.Inputs.PendingBefore(p).NewWhatIf; begunWhatIf != nil {
 		s.Record.addEntry(recfile.WhatIf(begunWhatIf.StepsLeft()))
 	}
 }
@@ -195,7 +195,7 @@ func (s *Session) applyInputComment(e script.Entry, source commentSource) (isNew
 // It reports whether the what-if is new to the session. A caller that resumes a run then copies the comment to the new
 // recording. The result is the same if the remaining steps cannot be found, so that the comment is not lost.
 func (s *Session) restoreWhatIf(p *timeline.Point, stepsLeft int, source commentSource) (isNew bool) {
-	knownWhatIf := s.Inputs.PendingBefore(p).Start // set if the session has already started one with this step
+	knownWhatIf := s.Inputs.PendingBefore(p).NewWhatIf // set if the session has already started one with this step
 	if whatIf := s.findWhatIf(p.Parent, stepsLeft, source); whatIf != nil {
 		s.Inputs.RestoreWhatIf(p, whatIf)
 	}
@@ -236,7 +236,7 @@ func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 
 	// The open script expects its own delays, but not those that the user added in an earlier run of it.
 	isAddedByUser := source == fromResumedRun
-	s.Inputs.SetPending(at, whatif.Pending{Delays: newDelays, Start: whatIf, LeavesScript: isAddedByUser})
+	s.Inputs.SetPending(at, whatif.Pending{Delays: newDelays, NewWhatIf: whatIf, LeavesScript: isAddedByUser})
 	s.instructScheduler()
 }
 

@@ -183,7 +183,7 @@ func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg 
 func (s *Session) timingOfUntimedStep(c engine.Choice) timeline.Timing {
 	instructions := s.Sim.Instructions()
 	instructions.Delayed = instructions.Delayed.Without(c) // taking a delayed message releases it
-	return instructions.Apply(timeline.Timing{})
+	return instructions.RecordIn(timeline.Timing{})
 }
 
 // isLegal reports whether the step c is possible at the cursor.

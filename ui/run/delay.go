@@ -52,7 +52,7 @@ func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
 	// point finds the run off the script already, and keeps the first one's what-if.
 	whatIf := s.newWhatIf()
 	if whatIf == nil {
-		whatIf = s.Inputs.PendingAt(s.Time.Cursor()).Start
+		whatIf = s.Inputs.PendingAt(s.Time.Cursor()).NewWhatIf
 	}
 
 	// With this key, the other messages get the same random latencies as in the run without the delay.
@@ -60,7 +60,7 @@ func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
 	if s.Timed() {
 		latencyKey = s.latencyKeyFor(delivery)
 	}
-	return whatif.Pending{Delays: delays, Start: whatIf, Keyed: latencyKey, LeavesScript: true}
+	return whatif.Pending{Delays: delays, NewWhatIf: whatIf, LatencyKey: latencyKey, LeavesScript: true}
 }
 
 // delaysAddedAtCursor returns the deliveries that the user has delayed at the cursor, rather than at an earlier
@@ -162,7 +162,7 @@ func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
 		delayed = delayed.With(c)
 	}
 	stepsLeft := recfile.NoWhatIf
-	if whatIf := pending.Start; whatIf != nil { // the delay has started a what-if
+	if whatIf := pending.NewWhatIf; whatIf != nil { // the delay has started a what-if
 		stepsLeft = whatIf.StepsLeft()
 	}
 

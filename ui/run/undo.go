@@ -38,9 +38,8 @@ func (s *Session) Undo() string {
 	case last.IsDelay():
 		// A delay takes no step of its own. It happens at one point, and is stored in the next step, if any.
 		delayedAt := last.Fault
-		stepAfterDelay := last.Carrier
 		description = whatif.DescribeDelay(delayedAt.State(), last.Delay)
-		isBackOnScript = s.undoDelay(stepAfterDelay)
+		isBackOnScript = s.undoDelay(last.StepAfterDelay)
 	case last.Point != nil: // a fault or a request that has taken a step
 		description = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		isBackOnScript = s.undoStep(last.Point)
@@ -130,7 +129,7 @@ func (s *Session) keepRemainingActions(remaining whatif.Pending) {
 	}
 
 	// No action is left. Only the key that selects the random latencies is kept, so that the undo does not change them.
-	s.setPending(at, whatif.Pending{Keyed: remaining.Keyed})
+	s.setPending(at, whatif.Pending{LatencyKey: remaining.LatencyKey})
 }
 
 // needsSchedulerAfterUndo reports whether the scheduler must choose the next step, now that the cursor is back before

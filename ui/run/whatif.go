@@ -95,7 +95,7 @@ func (s *Session) newWhatIf() *whatif.Run {
 func (s *Session) prepareWhatIf() {
 	if start := s.newWhatIf(); start != nil {
 		pending := s.Inputs.PendingAt(s.Time.Cursor())
-		pending.Start = start
+		pending.NewWhatIf = start
 		s.Inputs.SetPending(s.Time.Cursor(), pending)
 	}
 }
@@ -194,7 +194,7 @@ func (s *Session) unplayedEntries() []script.Entry {
 // the scheduler's settings at the first fault, such as "clients=true&loss=0.1". With those settings and the seed, the
 // scheduler can simulate the fault-free run and reuse its latencies.
 func (s *Session) latencyKeyFor(fault engine.Choice) string {
-	if keyOfEarlierFault := s.Sim.Instructions().Keyed; keyOfEarlierFault != "" {
+	if keyOfEarlierFault := s.Sim.Instructions().LatencyKey; keyOfEarlierFault != "" {
 		return keyOfEarlierFault
 	}
 

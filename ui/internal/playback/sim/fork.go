@@ -177,7 +177,7 @@ func (f *Fork) InjectUntimed(c engine.Choice) bool {
 
 // take is like Take, but first adds the user's instructions, such as the delayed messages, to the step's timing.
 func (f *Fork) take(c engine.Choice, timing timeline.Timing) bool {
-	return f.Take(Event{Choice: c, Timing: f.Instructions.Apply(timing)})
+	return f.Take(Event{Choice: c, Timing: f.Instructions.RecordIn(timing)})
 }
 
 // Take takes a step exactly as it is given, and reports whether it could.

@@ -10,19 +10,21 @@ import (
 
 // Instructions are the user's standing instructions to the scheduler; see timeline.Timing.
 type Instructions struct {
-	Keyed   string // the Conditions under which draws became keyed, or ""
-	Delayed delay.Set
+	// LatencyKey selects the table of random latencies that a run uses from the user's first fault on.
+	// It is the Conditions at that fault as text, or "" before it.
+	LatencyKey string
+	Delayed    delay.Set
 }
 
 // InstructionsAfter returns the user's instructions to the scheduler that remain in force after the step to p:
 // how to draw random durations, and which messages to delay.
 func InstructionsAfter(p *timeline.Point) Instructions {
-	return Instructions{p.Timing.Keyed, delay.After(p)}
+	return Instructions{LatencyKey: p.Timing.Keyed, Delayed: delay.After(p)}
 }
 
-// Apply copies the instructions into a step's timing, where the timeline stores them, and returns the result.
-func (in Instructions) Apply(t timeline.Timing) timeline.Timing {
-	t.Keyed = in.Keyed
+// RecordIn copies the instructions into a step's timing, where the timeline stores them, and returns the result.
+func (in Instructions) RecordIn(t timeline.Timing) timeline.Timing {
+	t.Keyed = in.LatencyKey
 	t.Delayed = string(in.Delayed)
 	return t
 }

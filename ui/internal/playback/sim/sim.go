@@ -91,7 +91,7 @@ func (s *Sim) Next() (e Event, ok bool, err error) {
 
 	// Every step records the user's instructions, such as the delayed messages, so that rewinding restores them.
 	timing := s.timingAfter(due - atLastStep.now)
-	timing = s.Instructions().Apply(timing)
+	timing = s.Instructions().RecordIn(timing)
 	return Event{Choice: c, Timing: timing}, true, atLastStep.err
 }
 
@@ -124,13 +124,13 @@ func (s *Sim) Inject(c engine.Choice) (events []Event) {
 	sinceLastStep := s.elapsed
 
 	if wait, needed := atLastStep.clockWait(c, atLastStep.now+sinceLastStep); needed {
-		waitTiming := instructions.Apply(s.timingAfter(sinceLastStep))
+		waitTiming := instructions.RecordIn(s.timingAfter(sinceLastStep))
 		events = append(events, Event{Choice: wait, Timing: waitTiming})
 		sinceLastStep = 0 // c follows the wait at once
 	}
 
 	instructions.Delayed = instructions.Delayed.Without(c)
-	timing := instructions.Apply(s.timingAfter(sinceLastStep))
+	timing := instructions.RecordIn(s.timingAfter(sinceLastStep))
 	return append(events, Event{Choice: c, Timing: timing})
 }
 

@@ -51,9 +51,9 @@ type Request struct {
 
 // Pending is what the user has done at a point that the next step has yet to record.
 type Pending struct {
-	Keyed  string
-	Delays []engine.Choice
-	Start  *Run // the what-if that begins here, or nil
+	LatencyKey string // see sim.Instructions
+	Delays     []engine.Choice
+	NewWhatIf  *Run // the what-if that begins here, or nil
 	// LeavesScript is set unless it comes from the open file, whose next step then records it.
 	LeavesScript bool
 }
@@ -153,7 +153,7 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
 
 	record := stepRecord{author: author, userDelays: delay.Before(p)}
 	if staysInWhatIf {
-		record.startedWhatIf = pending.Start // nil unless a what-if begins with this step
+		record.startedWhatIf = pending.NewWhatIf // nil unless a what-if begins with this step
 		ongoingWhatIf := a.steps[p.Parent].whatIfAfter
 		record.advanceWhatIf(cmp.Or(record.startedWhatIf, ongoingWhatIf), p)
 	}
@@ -218,7 +218,7 @@ func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 // a message. It rebuilds them from the step's record.
 func (a *Account) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
-	return Pending{Keyed: p.Timing.Keyed, Delays: s.userDelays, Start: s.startedWhatIf}
+	return Pending{LatencyKey: p.Timing.Keyed, Delays: s.userDelays, NewWhatIf: s.startedWhatIf}
 }
 
 // actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
@@ -250,8 +250,8 @@ func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 	instructions := sim.InstructionsAfter(p)
 	pending := a.pending[p]
 
-	// Keyed selects the run's table of random latencies. The first fault sets it, and later faults keep it.
-	instructions.Keyed = cmp.Or(instructions.Keyed, pending.Keyed)
+	// LatencyKey selects the run's table of random latencies. The first fault sets it, and later faults keep it.
+	instructions.LatencyKey = cmp.Or(instructions.LatencyKey, pending.LatencyKey)
 	for _, delivery := range pending.Delays {
 		instructions.Delayed = instructions.Delayed.With(delivery)
 	}
@@ -260,7 +260,7 @@ func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 
 // whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.
 func (a *Account) whatIfAt(p *timeline.Point) *Run {
-	return cmp.Or(a.pending[p].Start, a.steps[p].whatIfAfter)
+	return cmp.Or(a.pending[p].NewWhatIf, a.steps[p].whatIfAfter)
 }
 
 // IsWhatIf reports whether p is in a what-if (a script that goes on after the user's fault), or after its end.

@@ -140,7 +140,7 @@ func (x *experiment) retraceStep(p *timeline.Point) {
 // so the copy would otherwise play on with other latencies than the real run.
 func (x *experiment) addPendingDelays() {
 	end := x.window.last()
-	x.userSide.Keyed = x.account.InstructionsAt(end).Keyed
+	x.userSide.LatencyKey = x.account.InstructionsAt(end).LatencyKey
 	x.addDelays(x.account.PendingAt(end).Delays)
 }
 

@@ -170,8 +170,8 @@ func (s *side) matchRandomDraws(userStep timeline.Timing) {
 
 	// The user's first fault selects a table of random numbers, with or without a script, and later steps carry
 	// the table's key. A run never changes tables, so the key is copied only once.
-	if s.Keyed == "" {
-		s.Keyed = userStep.Keyed
+	if s.LatencyKey == "" {
+		s.LatencyKey = userStep.Keyed
 	}
 }
 

@@ -18,9 +18,9 @@ type Intervention struct {
 	Point *timeline.Point // the step that it took; nil for a request that is still queued, and for a delay
 	Fault *timeline.Point // the step of the last fault, or at which a message was delayed; or nil
 
-	Delay      engine.Choice   // if it is a delay, the delivery that waits
-	Carrier    *timeline.Point // and the first step after it, if there is one
-	FaultCount int             // how many faults lead to the point, without their repairs
+	Delay          engine.Choice   // if it is a delay, the delivery that waits
+	StepAfterDelay *timeline.Point // and the first step after it, if there is one
+	FaultCount     int             // how many faults lead to the point, without their repairs
 }
 
 // IsDelay reports whether the intervention has delayed a message. i.Delay is then that message's delivery, and otherwise zero.
@@ -105,7 +105,7 @@ func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
 	// The result also counts the earlier faults. But if the delays start a new experiment (a what-if), the earlier
 	// steps are only its setup, and the count starts at zero.
 	var earlier Intervention
-	if atCursor.Start == nil {
+	if atCursor.NewWhatIf == nil {
 		earlier = a.lastOnLine(upToCursor)
 	}
 	return earlier.followedByDelays(cursor, next, atCursor.Delays)
@@ -134,11 +134,11 @@ func (i Intervention) followedByDelays(p, next *timeline.Point, deliveries []eng
 	}
 
 	return Intervention{
-		Noun:       delayNoun, // for hints such as "undo the delay"
-		Delay:      deliveries[len(deliveries)-1],
-		Carrier:    next, // undo needs this step, because the delay is stored with it
-		Fault:      p,    // where the latest fault has happened; a comparison covers the steps around it
-		FaultCount: i.FaultCount + len(deliveries),
+		Noun:           delayNoun, // for hints such as "undo the delay"
+		Delay:          deliveries[len(deliveries)-1],
+		StepAfterDelay: next, // undo needs this step, because the delay is stored with it
+		Fault:          p,    // where the latest fault has happened; a comparison covers the steps around it
+		FaultCount:     i.FaultCount + len(deliveries),
 	}
 }
 

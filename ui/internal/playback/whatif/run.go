@@ -148,7 +148,7 @@ func (r *Run) wouldStepTo(p *timeline.Point) bool {
 // Even a run that does not move is changed in two ways. It switches to p's table of random latencies, since steps
 // from different tables are never equal. And if the script has no possible step left, it is marked as over.
 func (r *Run) moveIfScripted(p *timeline.Point) bool {
-	r.Keyed = p.Timing.Keyed
+	r.LatencyKey = p.Timing.Keyed
 
 	afterStep, hasStep := r.previewOrEndScript()
 	if !hasStep || !isSameStep(afterStep.Point, p) {

@@ -60,7 +60,7 @@ func (a *Account) selectWindow(t *timeline.Timeline) window {
 func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 	// Delaying a message after the last step can start a what-if. The whole line is then its setup.
 	afterLastStep := a.PendingAt(line[len(line)-1])
-	if afterLastStep.Start != nil {
+	if afterLastStep.NewWhatIf != nil {
 		return nil
 	}
 
@@ -86,9 +86,9 @@ func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 		origin = newUnscriptedRun(s.Fork(w.first()))
 	}
 
-	// All sides must use the same table of random latencies as the user's run. Keyed identifies that table.
-	if origin.Keyed == "" {
-		origin.Keyed = a.actionsAtStart(w).Keyed
+	// All sides must use the same table of random latencies as the user's run.
+	if origin.LatencyKey == "" {
+		origin.LatencyKey = a.actionsAtStart(w).LatencyKey
 	}
 	return origin
 }
@@ -100,7 +100,7 @@ func (a *Account) whatIfToFollow(compared window) *Run {
 	if endsInWhatIf := a.IsWhatIf(compared.last()); !endsInWhatIf {
 		return nil
 	}
-	if newWhatIf := a.actionsAtStart(compared).Start; newWhatIf != nil {
+	if newWhatIf := a.actionsAtStart(compared).NewWhatIf; newWhatIf != nil {
 		return newWhatIf
 	}
 
