@@ -88,7 +88,7 @@ type About struct {
 	Menu       *engine.Menu    // has the calls of the fault model, including those already made; may be nil
 	Exercise   bool            // Goal is asked in an exercise; see About.Reach
 
-	grown modelSizes // set by Case.Grow
+	modelSizes modelSizes // set by Case.Grow
 }
 
 // AboutInvariant returns the query whether an expression can be false.
@@ -112,7 +112,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		More:      reportNotes(r, w, a),
 		Cost:      a.describeCost(r),
 	}
-	return a.grown.reword(answer, r, w)
+	return a.modelSizes.addToAnswer(answer, r, w)
 }
 
 // Reaching reports whether the query is about reachability rather than an invariant.
@@ -343,17 +343,21 @@ func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 // If the file lists reachability properties, such as "a value is chosen", the search must reach those too.
 func (a About) Passed(r *explore.Report, w *engine.World) bool {
 	isSafe := r.Exhausted && r.Broken == nil && !r.Vacuous()
-
-	listsProperties := w.System().Config().Promised != nil
-	asksOwnInvariant := a.Invariant != ""
-	isSizedAutomatically := a.grown.checkedSize != "" // such a model may be too small to reach everything
-	if listsProperties && !asksOwnInvariant && !isSizedAutomatically {
-		hasReachedAll := len(r.Never) == 0
-		return isSafe && hasReachedAll
+	if !isSafe {
+		return false
 	}
 
-	// The user's own invariant is checked by a search for its negation, so a find is a violation.
-	return isSafe && !r.Found
+	// Reachability is not required if the user asks only about an invariant of their own, or if Grow has chosen
+	// the model, which may be too small to reach everything.
+	listedProperties := w.System().Config().Promised
+	isSizedByGrow := a.modelSizes.reportedSize != ""
+	if listedProperties != nil && a.Invariant == "" && !isSizedByGrow {
+		unreachedProperties := r.Never
+		return len(unreachedProperties) == 0
+	}
+
+	// If the search had a goal, such as the negation of the user's invariant, finding that goal fails the check.
+	return !r.Found
 }
 
 // unreachedNotes names the reachability properties that a check of invariants did not reach.

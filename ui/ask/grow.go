@@ -17,7 +17,7 @@ const growthProbe = 30_000
 
 // modelSizes has the phrases, such as "2 requests and no crash", for an answer about a model that Grow has chosen.
 type modelSizes struct {
-	checkedSize    string // the model that the report is about; empty if the answer need not name it
+	reportedSize   string // the model that the report is about; empty if the answer need not name it
 	unfinishedSize string // a larger model whose search ran out of budget; may be empty
 }
 
@@ -42,25 +42,33 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err er
 		models = []model{g.largest}
 	}
 
-	var lastUseful *attempt // the latest completed search that exercised the invariant
+	var result *attempt
+	var lastUseful *attempt // the latest completed search of a smaller model that exercised the invariant
 	for i, current := range models {
-		result, err := g.searchModel(ctx, current)
+		result, err = g.searchModel(ctx, current) // reduces g.statesLeft
 		switch {
 		case err != nil:
 			return false, err
 		case result.report.Broken != nil:
-			g.setCounterexample(result)
+			c.setCounterexample(result)
 			return true, nil
 		case !result.report.Exhausted:
-			g.setPartialResult(current, result, lastUseful)
+			c.setPartialResult(current, result, lastUseful)
 			return false, nil
-		case i == len(models)-1:
-			g.setFinalResult(ctx, result, lastUseful, addCalls)
-		case g.isUseful(ctx, result):
+		}
+
+		if hasLarger := i+1 < len(models); hasLarger && g.isUseful(ctx, result) {
 			lastUseful = result
 			g.announce(result)
 		}
 	}
+
+	// Even the largest model has no violation. That is no proof if Grow's own choice of calls has not exercised
+	// the invariant in any model.
+	if addCalls && lastUseful == nil && !g.isUseful(ctx, result) {
+		result.report.MarkUnjudged(phrase("too-small"))
+	}
+	c.setFinalResult(result, addCalls)
 	return true, nil
 }
 
@@ -70,36 +78,30 @@ func (c *Case) setCounterexample(violation *attempt) {
 	c.setResult(violation, modelSizes{})
 }
 
-// setPartialResult chooses what to report when the search of model q did not finish. It prefers the completed
+// setPartialResult chooses what to report when the search of model m did not finish. It prefers the completed
 // search of a smaller model, unless that would hide that the property could not be judged. smaller may be nil.
-func (c *Case) setPartialResult(q model, unfinished, smaller *attempt) {
+func (c *Case) setPartialResult(m model, unfinished, smaller *attempt) {
 	start := c.At.World
 	couldNotJudge := unfinished.report.Unjudged != ""
 	if smaller == nil || couldNotJudge {
-		c.setResult(unfinished, modelSizes{checkedSize: unfinished.describe(start)})
+		c.setResult(unfinished, modelSizes{reportedSize: unfinished.describe(start)})
 		return
 	}
 
 	c.setResult(smaller, modelSizes{
-		checkedSize:    smaller.describe(start),
-		unfinishedSize: c.describeLarger(q, smaller.model),
+		reportedSize:   smaller.describe(start),
+		unfinishedSize: c.describeLarger(m, smaller.model),
 	})
 }
 
-// setFinalResult reports the completed search of the largest model, which found no violation. usefulSmaller is
-// an earlier search that exercised the invariant, or nil.
-func (g *grower) setFinalResult(ctx context.Context, largest, usefulSmaller *attempt, hasAddedCalls bool) {
-	if !hasAddedCalls {
-		g.setResult(largest, modelSizes{})
-		return
+// setFinalResult makes the completed search of the largest model c's result. If Grow has added client calls, the
+// model is not the one that the user asked about, so the answer names its size, such as "2 requests and no crash".
+func (c *Case) setFinalResult(largest *attempt, hasAddedCalls bool) {
+	var sizesToName modelSizes
+	if hasAddedCalls {
+		sizesToName.reportedSize = largest.describe(c.At.World)
 	}
-
-	// The user did not choose the client calls. The answer has to name them, and must not claim a proof if they
-	// never exercised the invariant.
-	if usefulSmaller == nil && !g.isUseful(ctx, largest) {
-		largest.report.MarkUnjudged(phrase("too-small"))
-	}
-	g.setResult(largest, modelSizes{checkedSize: largest.describe(g.At.World)})
+	c.setResult(largest, sizesToName)
 }
 
 // describeLarger returns a phrase that tells a larger model from a smaller one. Usually its size does, as in
@@ -117,27 +119,31 @@ func (c *Case) describeLarger(larger, smaller model) string {
 }
 
 // setResult replaces c's model and report with those of an attempt, so that the answer and any follow-up search
-// are about the model that was really searched.
+// are about the model that was really searched. sizes has the phrases with which the answer describes that model.
 func (c *Case) setResult(a *attempt, sizes modelSizes) {
+	// The answer is worded from these fields.
 	c.Report = a.report
-	c.World = a.world
-	c.Menu = a.menuFrom(c.At.World)
 	c.About.Property = a.property
-	c.About.grown = sizes
-	c.Options.Budget = 0 // the budget applies only to Grow
-	if a.property != nil {
+	c.About.modelSizes = sizes
+
+	// A follow-up search gets the attempt's start state, fault model and property.
+	usersState := c.At.World
+	c.World = a.world
+	c.Menu = a.faultModelWithPastCalls(usersState)
+	if checksOneProperty := a.property != nil; checksOneProperty {
 		c.Options.Property = a.property.ID
 	}
+	c.Options.Budget = 0 // no limit: the budget applies only to Grow
 }
 
-// menuFrom returns q's fault model for a search that starts in w.
+// faultModelWithPastCalls returns m's fault model for a search that starts in w.
 //
-// q lists only future client calls, but a search crosses off every listed call that w's history already has. The
+// m lists only future client calls, but a search crosses off every listed call that w's history already has. The
 // past calls are therefore added to the list. Otherwise an earlier put(x) would cancel a planned put(x).
-func (q model) menuFrom(w *engine.World) engine.Menu {
-	m := q.menu
-	m.Calls = slices.Concat(matchingPastCalls(w, m.Calls), m.Calls)
-	return m
+func (m model) faultModelWithPastCalls(w *engine.World) engine.Menu {
+	result := m.faultModel
+	result.Calls = slices.Concat(matchingPastCalls(w, result.Calls), result.Calls)
+	return result
 }
 
 // grower is the state of Grow.
@@ -148,28 +154,30 @@ type grower struct {
 	hasTriedRandomRuns bool
 }
 
-// searchModel searches q, the next in a series of ever larger models, with the rest of the series' budget of states.
+// searchModel searches model m for a violation, within the states that are left of Grow's budget.
 //
-// Once in the series, when a model proves too large for a short search, it also tries random runs of the last and
-// largest model. If those find a violation, the result is about that model instead of q.
-func (g *grower) searchModel(ctx context.Context, q model) (*attempt, error) {
+// A large model may use up that budget. So the first time that a short search cannot finish m, searchModel also
+// tries random runs of Grow's largest model. If they find a violation, it returns that model's result instead.
+func (g *grower) searchModel(ctx context.Context, m model) (*attempt, error) {
 	const unlimited = 0
 	switch {
 	case g.Options.Budget == unlimited:
-		// Without a budget, q is the only model, so its preliminary results go straight to the caller.
+		// Grow has skipped the smaller models, which only guard against running out of budget. The preliminary
+		// results are thus about the caller's own model, and are passed on.
 		onPreliminaryResult := g.Options.Early
-		return g.searchUpTo(ctx, q, unlimited, onPreliminaryResult)
+		return g.searchUpTo(ctx, m, unlimited, onPreliminaryResult)
 	case g.hasTriedRandomRuns:
-		return g.searchExhaustively(ctx, q, g.statesLeft)
+		return g.searchWithoutRandomRuns(ctx, m, g.statesLeft)
 	}
 
 	// A small model is finished by a short search, so random runs would only waste time.
-	probe, err := g.searchExhaustively(ctx, q, min(growthProbe, g.statesLeft))
+	probe, err := g.searchWithoutRandomRuns(ctx, m, min(growthProbe, g.statesLeft))
 	if err != nil {
 		return nil, err
 	}
-	isLarge := probe.report.Broken == nil && probe.report.Stop == explore.StopStates
-	if !isLarge {
+	hasViolation := probe.report.Broken != nil
+	hasHitStateLimit := probe.report.Stop == explore.StopStates
+	if hasViolation || !hasHitStateLimit {
 		return probe, nil
 	}
 	return g.searchWithRandomRuns(ctx, probe)
@@ -189,7 +197,7 @@ func (g *grower) searchWithRandomRuns(ctx context.Context, probe *attempt) (*att
 	case g.statesLeft <= probe.report.States: // the rest of the budget would get no further than the probe
 		return probe, nil
 	}
-	return g.searchExhaustively(ctx, probe.model, g.statesLeft)
+	return g.searchWithoutRandomRuns(ctx, probe.model, g.statesLeft)
 }
 
 // randomRunsFindViolation reports whether random runs of the largest model violate the invariant.
@@ -210,18 +218,19 @@ func (g *grower) findShortCounterexample(ctx context.Context) (*attempt, error) 
 	return g.searchUpTo(ctx, g.largest, growthProbe, g.notify)
 }
 
-// searchExhaustively searches at most budget states of q, without random runs.
-func (g *grower) searchExhaustively(ctx context.Context, q model, budget int) (*attempt, error) {
-	return g.searchUpTo(ctx, q, budget, nil)
+// searchWithoutRandomRuns searches at most budget states of m, without random runs.
+func (g *grower) searchWithoutRandomRuns(ctx context.Context, m model, budget int) (*attempt, error) {
+	return g.searchUpTo(ctx, m, budget, nil)
 }
 
-// searchUpTo searches at most budget states of q, and subtracts them from the states that are left. If
-// onEarly is set, the search also tries random runs, and passes it their preliminary results.
-func (g *grower) searchUpTo(ctx context.Context, q model, budget int, onEarly func(explore.Early)) (*attempt, error) {
-	// Every model starts in the same state and on the same network, but has its own fault model.
-	faultModel := q.menuFrom(g.At.World)
-	network := g.World.System().Config().Network
-	start, err := From(g.At.World, faultModel, network)
+// searchUpTo searches at most budget states of model m for a violation, and subtracts them from the states that
+// are left. If onEarly is set, the search also tries random runs, and passes their preliminary results to onEarly.
+func (g *grower) searchUpTo(ctx context.Context, m model, budget int, onEarly func(explore.Early)) (*attempt, error) {
+	// The search starts from the state of the user's run, with m's fault model. The network is the one that the
+	// caller of Grow has chosen for checking, which may differ from that of the run.
+	usersState := g.At.World
+	checkedNetwork := g.World.System().Config().Network
+	start, err := From(usersState, m.faultModelWithPastCalls(usersState), checkedNetwork)
 	if err != nil {
 		return nil, err
 	}
@@ -229,29 +238,31 @@ func (g *grower) searchUpTo(ctx context.Context, q model, budget int, onEarly fu
 	options := g.Options
 	options.Budget = budget
 	options.Early = onEarly
-	if q.property != nil {
-		options.Property = q.property.ID
+	if m.property != nil {
+		options.Property = m.property.ID
 	}
-	report, err := Break(ctx, g.At, q.property, start, options) // searches for a violation
+
+	// Break looks for a violation, first in the user's run up to g.At and then in the states reachable from start.
+	report, err := Break(ctx, g.At, m.property, start, options)
 	if err != nil {
 		return nil, err
 	}
 
 	statesUsed := min(report.States, budget)
 	g.statesLeft = max(1, g.statesLeft-statesUsed) // a budget of 0 would mean no limit
-	return &attempt{model: q, world: start, report: report}, nil
+	return &attempt{model: m, world: start, report: report}, nil
 }
 
 // isUseful reports whether a completed search is worth reporting: it has exercised the invariant, its model has
 // enough client calls, and some run makes all of them.
 func (g *grower) isUseful(ctx context.Context, a *attempt) bool {
-	return !a.report.Vacuous() && workload.Suffices(a.world, a.menu.Calls) && g.canMakeAllCalls(ctx, a)
+	return !a.report.Vacuous() && workload.Suffices(a.world, a.faultModel.Calls) && g.canMakeAllCalls(ctx, a)
 }
 
 // canMakeAllCalls searches an attempt's model again, and reports whether some run makes all its client calls.
 // Under low limits, a client may wait for ever and never get to its second call.
 func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
-	totalCalls := a.world.History().Len() + len(a.menu.Calls) // past and planned
+	totalCalls := a.world.History().Len() + len(a.faultModel.Calls) // past and planned
 	hasMadeAllCalls := func(w *engine.World) (bool, error) { return w.History().Len() >= totalCalls, nil }
 
 	r, err := explore.Search(ctx, a.world, explore.Options{
@@ -265,7 +276,7 @@ func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
 }
 
 // announce reports a completed model as an interim result.
-func (g *grower) announce(a *attempt) { g.notify(explore.Early{Report: a.report, Menu: a.menu}) }
+func (g *grower) announce(a *attempt) { g.notify(explore.Early{Report: a.report, Menu: a.faultModel}) }
 
 func (g *grower) notify(e explore.Early) {
 	if g.Options.Early != nil {
@@ -273,20 +284,25 @@ func (g *grower) notify(e explore.Early) {
 	}
 }
 
-// reword adapts a "no violation" answer to a model that Grow has chosen. The new verdict names the size of that
-// model, as in "No: it holds in all 900 states with 2 requests and no crash." Notes are added for the details.
-// Other answers are returned unchanged.
-func (s modelSizes) reword(answer Answer, r *explore.Report, w *engine.World) Answer {
-	isVacuous := r.Exhausted && r.Vacuous()
-	isSizedByGrow := s.checkedSize != ""
-	hasSpecialVerdict := r.Broken != nil || r.Unjudged != "" || isVacuous
-	if !isSizedByGrow || hasSpecialVerdict {
+// addToAnswer returns answer with the size of the model that Grow has chosen, as in "No: it holds in all 900 states
+// with 2 requests and no crash." If the search of that model did not finish, the verdict is "undecided" with the
+// size. The exact bounds, the client calls and any larger, unfinished model are listed in notes.
+func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.World) Answer {
+	if hasSizeToName := s.reportedSize != ""; !hasSizeToName {
 		return answer
 	}
 
-	answer.Short = phrase("undecided-at-size", s.checkedSize, show.Count(r.States))
+	// These outcomes have verdicts of their own, which must not be replaced.
+	hasViolation := r.Broken != nil
+	couldNotEvaluate := r.Unjudged != ""
+	neverExercisedInvariant := r.Exhausted && r.Vacuous()
+	if hasViolation || couldNotEvaluate || neverExercisedInvariant {
+		return answer
+	}
+
+	answer.Short = phrase("undecided-at-size", s.reportedSize, show.Count(r.States))
 	if r.Exhausted {
-		answer.Short = phrase("holds-at-size", formatAllStates(r.States), s.checkedSize)
+		answer.Short = phrase("holds-at-size", formatAllStates(r.States), s.reportedSize)
 	}
 
 	notes := []string{phrase("list-of-bounds", answer.Bounds)}

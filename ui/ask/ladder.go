@@ -11,56 +11,61 @@ import (
 
 // model is one of the configurations that Grow checks in turn: a fault model and the property to check in it.
 type model struct {
-	menu        engine.Menu // has only the calls that are still to be made
-	property    *engine.Property
-	candidates  []engine.NodeID // if set, no other node starts an election
-	rivals      []engine.NodeID // the candidates and the leader
-	isSeparated bool            // the rivals cannot reach each other
+	faultModel         engine.Menu // has only the calls that are still to be made
+	property           *engine.Property
+	candidates         []engine.NodeID // if set, no other node starts an election
+	rivals             []engine.NodeID // the candidates and the leader
+	areRivalsSeparated bool            // the rivals cannot reach each other
 }
 
-// modelsBySize returns the models that Grow checks, from the smallest to c's own. With addCalls, it adds the client
-// calls that are needed to exercise an invariant.
-func (c *Case) modelsBySize(addCalls bool) []model {
+// modelsBySize returns the models that Grow checks, from the smallest to c's own. With mayChooseCalls, the user has
+// left the client calls to Grow. The largest model then gets any calls that it lacks to exercise an invariant, and
+// the smaller models may make fewer calls.
+func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 	w := c.At.World
-	largest := model{menu: c.Menu, property: c.About.Property}
-	largest.menu.Calls, _ = splitCalls(w, c.Menu.Calls) // only those that are still to be made
-	missingCalls := workload.Missing(w, largest.menu.Calls)
-	if len(missingCalls) > 0 && !addCalls {
+	futureCalls, _ := splitCalls(w, c.Menu.Calls) // the second result has the calls that were already made
+	missingCalls := workload.Missing(w, futureCalls)
+
+	largest := model{faultModel: c.Menu, property: c.About.Property}
+	largest.faultModel.Calls = futureCalls
+	if mayChooseCalls {
+		largest.faultModel.Calls = slices.Concat(futureCalls, missingCalls)
+	} else if len(missingCalls) > 0 {
 		return []model{largest} // it has too few calls already, so a smaller model would show nothing
 	}
 
-	if addCalls {
-		largest.menu.Calls = slices.Concat(largest.menu.Calls, missingCalls)
-	}
-
-	// If the choice of calls is left to Grow, the smaller models may also make fewer calls, or make them in order.
-	mayChooseCalls := addCalls
 	models := largest.withSmallerModels(w, mayChooseCalls)
 	return removeDuplicateModels(w, models)
 }
 
-// withSmallerModels returns q and ever smaller versions of it, the smallest first. Each adds one restriction to the
+// withSmallerModels returns m and ever smaller versions of it, the smallest first. Each adds one restriction to the
 // next larger one. Only with mayChooseCalls does it restrict the client calls and their order.
-func (q model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
-	oneInvariant := q
-	if q.property == nil {
+func (m model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
+	oneInvariant := m
+	if m.property == nil {
 		oneInvariant.property = mainInvariant(w.System())
 	}
 
 	lowBounds := oneInvariant
-	lowBounds.menu.Bounds = lowestUsefulBounds(w, q.menu.Bounds)
+	lowBounds.faultModel.Bounds = lowestUsefulBounds(w, m.faultModel.Bounds)
 	if mayChooseCalls {
-		lowBounds.menu.Calls = workload.Missing(w, nil) // only the necessary ones
+		// The calls that are missing from an empty list are the fewest that can cause a violation.
+		var noCalls []engine.Choice
+		lowBounds.faultModel.Calls = workload.Missing(w, noCalls)
 	}
+
+	// Only two servers, the rivals, compete for the leadership.
 	twoRivals := lowBounds.withTwoRivals(w)
 
 	sequential := twoRivals
-	if mayChooseCalls && len(sequential.menu.Calls) > 1 && !needsConcurrentCalls(w.System().Protocol()) {
-		sequential.menu.InOrder = true
+	if mayChooseCalls && len(sequential.faultModel.Calls) > 1 && !needsConcurrentCalls(w.System().Protocol()) {
+		sequential.faultModel.InOrder = true
 	}
+
+	// The rivals cannot send each other messages.
 	separated := sequential.withRivalsSeparated(w)
 
-	return []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, q}
+	return []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, m}
 }
 
 // needsConcurrentCalls reports whether a protocol's ballots compete only if client calls overlap, as those of
@@ -69,13 +74,13 @@ func needsConcurrentCalls(p *engine.Protocol) bool {
 	return workload.HasBallots(p) && !workload.HasLeaders(p)
 }
 
-// withoutFaults returns q with a budget of zero for every kind of fault.
-func (q model) withoutFaults() model {
+// withoutFaults returns m with a budget of zero for every kind of fault.
+func (m model) withoutFaults() model {
 	for _, fault := range menuFaults {
-		budget := fault.n(&q.menu)
+		budget := fault.n(&m.faultModel) // points to a field, such as Crashes
 		*budget = 0
 	}
-	return q
+	return m
 }
 
 // removeDuplicateModels removes consecutive duplicates from models, which are sorted by size. A restriction that changes
@@ -84,7 +89,7 @@ func removeDuplicateModels(w *engine.World, models []model) []model {
 	slices.Reverse(models) // CompactFunc keeps the first
 	models = slices.CompactFunc(models, func(a, b model) bool {
 		return a.property == b.property && a.describe(w) == b.describe(w) &&
-			slices.Equal(a.menu.Calls, b.menu.Calls) && slices.Equal(a.menu.Bounds, b.menu.Bounds)
+			slices.Equal(a.faultModel.Calls, b.faultModel.Calls) && slices.Equal(a.faultModel.Bounds, b.faultModel.Bounds)
 	})
 	slices.Reverse(models)
 	return models
@@ -141,9 +146,9 @@ func currentLeader(w *engine.World) engine.NodeID {
 	return ""
 }
 
-// withTwoRivals returns q restricted so that only two servers compete for the leadership. The current leader,
-// if there is one, is one of them. If there are no two such servers, it returns q.
-func (q model) withTwoRivals(w *engine.World) model {
+// withTwoRivals returns m restricted so that only two servers compete for the leadership. The current leader,
+// if there is one, is one of them. If there are no two such servers, it returns m.
+func (m model) withTwoRivals(w *engine.World) model {
 	const rivalCount = 2
 	elections := electionTimers(w)
 
@@ -159,7 +164,7 @@ func (q model) withTwoRivals(w *engine.World) model {
 		}
 	}
 	if len(rivals) < rivalCount {
-		return q
+		return m
 	}
 
 	// All servers run the same code, so any election timer shows their role and the kind of that timer.
@@ -167,11 +172,11 @@ func (q model) withTwoRivals(w *engine.World) model {
 	electionTimerKind := elections[0].Kind
 
 	// Only the candidates may start an election, and clients talk only to the rivals.
-	q.candidates = candidates
-	q.rivals = rivals
-	q.menu.Never = slices.Concat(q.menu.Never, banTimerExcept(w.System(), serverRole, electionTimerKind, candidates))
-	q.menu.Calls = routeInTurn(w.System(), q.menu.Calls, rivals)
-	return q
+	m.candidates = candidates
+	m.rivals = rivals
+	m.faultModel.Never = slices.Concat(m.faultModel.Never, banTimerExcept(w.System(), serverRole, electionTimerKind, candidates))
+	m.faultModel.Calls = routeInTurn(w.System(), m.faultModel.Calls, rivals)
+	return m
 }
 
 // banTimerExcept forbids a kind of timer on all nodes with the given role, except on the allowed ones.
@@ -200,23 +205,23 @@ func routeInTurn(sys *engine.System, calls []engine.Choice, servers []engine.Nod
 	return routed
 }
 
-// withRivalsSeparated returns q without messages between the two rivals for the leadership. They then compete
-// only through the other servers, where their quorums overlap. Without rivals or a third server, it returns q.
-func (q model) withRivalsSeparated(w *engine.World) model {
-	if q.rivals == nil {
-		return q
+// withRivalsSeparated returns m without messages between the two rivals for the leadership. They then compete
+// only through the other servers, where their quorums overlap. Without rivals or a third server, it returns m.
+func (m model) withRivalsSeparated(w *engine.World) model {
+	if m.rivals == nil {
+		return m
 	}
 
 	sys := w.System()
-	serverRole := sys.Role(q.rivals[0]).ID
-	isThirdServer := func(n engine.NodeSpec) bool { return n.Role == serverRole && !slices.Contains(q.rivals, n.ID) }
+	serverRole := sys.Role(m.rivals[0]).ID
+	isThirdServer := func(n engine.NodeSpec) bool { return n.Role == serverRole && !slices.Contains(m.rivals, n.ID) }
 	if !slices.ContainsFunc(sys.Nodes(), isThirdServer) {
-		return q
+		return m
 	}
 
-	q.isSeparated = true
-	q.menu.Never = slices.Concat(q.menu.Never, banMessagesBetweenHosts(sys, q.rivals[0], q.rivals[1]))
-	return q
+	m.areRivalsSeparated = true
+	m.faultModel.Never = slices.Concat(m.faultModel.Never, banMessagesBetweenHosts(sys, m.rivals[0], m.rivals[1]))
+	return m
 }
 
 // banMessagesBetweenHosts forbids all deliveries between the hosts of two nodes, in both directions. A host may
@@ -234,50 +239,63 @@ func banMessagesBetweenHosts(sys *engine.System, first, second engine.NodeID) (b
 
 // electionTimers returns the armed timers with which nodes try to become the leader. Protocols do not mark
 // these timers, but each starts a ballot, so they are the ones that a limit of zero ballots disables.
-func electionTimers(w *engine.World) []engine.Choice {
+func electionTimers(w *engine.World) (timers []engine.Choice) {
 	p := w.System().Protocol()
 	if !workload.HasBallots(p) {
 		return nil
 	}
 
-	zeroBallots := engine.Bound{Limit: p.Limits[0].Name, N: 0} // by convention, the first limit is on ballots
-	enabledWithoutBallots := w.Enabled(&engine.Menu{Bounds: []engine.Bound{zeroBallots}}, nil)
+	ballotLimit := p.Limits[0].Name // by convention, a protocol declares that limit first
+	zeroBallots := &engine.Menu{Bounds: []engine.Bound{{Limit: ballotLimit, N: 0}}}
+	enabledWithoutBallots := w.Enabled(zeroBallots, nil)
 
-	return slices.DeleteFunc(w.Enabled(&engine.Menu{}, nil), func(c engine.Choice) bool {
+	noLimits := &engine.Menu{} // every armed timer may fire
+	for _, c := range w.Enabled(noLimits, nil) {
 		isTimerOfPossibleLeader := c.Verb == engine.FireTimer && w.System().Role(c.From).Leads != nil
-		return !isTimerOfPossibleLeader || slices.Contains(enabledWithoutBallots, c)
-	})
+		startsBallot := !slices.Contains(enabledWithoutBallots, c)
+		if isTimerOfPossibleLeader && startsBallot {
+			timers = append(timers, c)
+		}
+	}
+	return timers
 }
 
-// describe returns the size of the model in words, such as "2 requests (put, get) and no crash".
-func (q model) describe(w *engine.World) string {
-	parts := []string{q.describeRequests(w)}
+// describe returns the size of the model in words, such as "2 requests (put, get) and no crash". The phrase is part
+// of a one-line verdict, so the only limit that it names is that on ballots. The answer's notes list the others.
+func (m model) describe(w *engine.World) string {
+	parts := []string{m.describeRequests(w)}
 
 	p := w.System().Protocol()
-	for _, b := range q.menu.Bounds {
-		if limitsBallots := b.Limit == p.Limits[0].Name; limitsBallots {
+	for _, b := range m.faultModel.Bounds {
+		ballotLimit := p.Limits[0].Name // by convention, a protocol declares that limit first
+		if b.Limit == ballotLimit {
 			parts = append(parts, formatLimit(b.Limit, b.N))
 		}
 	}
-	if q.candidates != nil {
-		parts = append(parts, phrase("only-candidates", prose.JoinFunc(q.candidates, " or ", p.NodeName)))
+
+	// A small model restricts the competition for the leadership: "elections only by B", "A cut off from B".
+	if m.candidates != nil {
+		parts = append(parts, phrase("only-candidates", prose.JoinFunc(m.candidates, " or ", p.NodeName)))
 	}
-	if q.isSeparated {
-		parts = append(parts, phrase("separated", p.NodeName(q.rivals[0]), p.NodeName(q.rivals[1])))
+	if m.areRivalsSeparated {
+		parts = append(parts, phrase("separated", p.NodeName(m.rivals[0]), p.NodeName(m.rivals[1])))
 	}
-	if q.menu.Crashes == 0 {
+
+	// faultWords lists only the faults that may happen, so "no crash" has to be added here.
+	if m.faultModel.Crashes == 0 {
 		parts = append(parts, formatBudget(0, "crash"))
 	}
-	return prose.List(append(parts, faultWords(q.menu, Network(w))...))
+	parts = append(parts, faultWords(m.faultModel, Network(w))...)
+	return prose.List(parts)
 }
 
 // describeRequests counts the requests that are pending in w or still to be made, as in "2 requests (put, get)".
-func (q model) describeRequests(w *engine.World) string {
+func (m model) describeRequests(w *engine.World) string {
 	var names []string
 	for _, op := range w.History().AllPending() {
 		names = append(names, op.Name)
 	}
-	for _, call := range q.menu.Calls {
+	for _, call := range m.faultModel.Calls {
 		names = append(names, call.Kind)
 	}
 
@@ -285,11 +303,11 @@ func (q model) describeRequests(w *engine.World) string {
 	if len(names) > 0 {
 		text = prose.Count(len(names), "request", "requests")
 	}
-	hasRoomForNames := q.candidates == nil // a verdict that also lists candidates would not fit a small window
+	hasRoomForNames := m.candidates == nil // a verdict that also lists candidates would not fit a small window
 	if len(names) > 0 && hasRoomForNames {
 		text = phrase("requests", text, strings.Join(slices.Compact(names), ", "))
 	}
-	if q.menu.InOrder {
+	if m.faultModel.InOrder {
 		text = phrase("in-turn", text)
 	}
 	return text
