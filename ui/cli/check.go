@@ -83,21 +83,21 @@ func (a *app) dispatchCheck(cmd *cobra.Command, arg string, sf *searchFlags) err
 
 // searchPlan is a configured search that is ready to run.
 type searchPlan struct {
-	world        *engine.World   // the start state, under the search's fault model and network
-	at           *timeline.Point // the point of the run that the query is about
-	menu         engine.Menu     // the fault model
-	options      explore.Options
-	about        ask.About
-	search       func(context.Context, *engine.World, explore.Options) (*explore.Report, error)
-	from         *engine.World                // the state from which the resulting run replays
-	before       []engine.Choice              // the steps from the script's start to from
-	expect       func(*explore.Report) string // returns the expectation that ends the trace file
-	script       *script.Script               // the file; nil for a liveness check
-	isAtMark     bool                         // see searchStart.isAtMark
-	skippedSteps int                          // see searchStart.skippedSteps
-	scriptCalls  []engine.Choice              // see searchStart.scriptCalls
-	isGrown      bool                         // the question grew within a budget, which follow-up searches would exceed
-	hasLarger    bool                         // it did not reach its full size
+	world            *engine.World   // the start state, under the search's fault model and network
+	at               *timeline.Point // the point of the run that the query is about
+	menu             engine.Menu     // the fault model
+	options          explore.Options
+	query            ask.About
+	search           func(context.Context, *engine.World, explore.Options) (*explore.Report, error)
+	from             *engine.World                // the state from which the resulting run replays
+	before           []engine.Choice              // the steps from the script's start to from
+	finalExpectation func(*explore.Report) string // returns the expectation that ends the trace file
+	script           *script.Script               // the file; nil for a liveness check
+	isAtMark         bool                         // see searchStart.isAtMark
+	skippedSteps     int                          // see searchStart.skippedSteps
+	scriptCalls      []engine.Choice              // see searchStart.scriptCalls
+	isGrown          bool                         // the question grew within a budget, which follow-up searches would exceed
+	hasLarger        bool                         // it did not reach its full size
 }
 
 // searchGCPercent makes collections rare, since a search keeps most of what it allocates. Garbage
@@ -110,18 +110,24 @@ func (a *app) runCheck(arg string, sf *searchFlags) error {
 		return err
 	}
 
+	// Loading and planning depend on these two facts about the command line. A protocol's name, as in
+	// "synod check raft", has no file to load, and only a property check may start at a mark in the script.
 	sf.checksProperty = sf.goal == "" && sf.invariant == "" && sf.unknown == ""
-	sf.namesProtocol = a.namesCluster(arg)
+	sf.namesProtocol = a.namesProtocol(arg)
+
 	ss, err := a.loadSearchStart(arg, sf)
 	if err != nil {
 		return err
 	}
-	ss.supplyCalls(sf)
+	ss.addDefaultCalls(sf)
 	plan, err := a.planSearch(ss, sf)
 	if err != nil {
 		return err
 	}
-	if err := a.checkWritable(&sf.trace, made.Trace("check")); err != nil {
+
+	// The file for --trace is checked before the long search. An earlier trace of synod check may be overwritten.
+	fileKind := made.Trace("check")
+	if err := a.checkWritable(&sf.trace, fileKind); err != nil {
 		return usageErrorf("%w", err)
 	}
 
@@ -157,8 +163,8 @@ func (a *app) runMeasuredSearch(ctx context.Context, plan *searchPlan) (*explore
 	}
 
 	heapAfter := heapBytes()
-	plan.about.Took = time.Since(began)
-	plan.about.Bytes = heapAfter - min(heapBefore, heapAfter) // the heap may have shrunk
+	plan.query.Took = time.Since(began)
+	plan.query.Bytes = heapAfter - min(heapBefore, heapAfter) // the heap may have shrunk
 	return r, nil
 }
 
@@ -191,7 +197,7 @@ func (p *searchPlan) fallBackOnSmallerModels(ctx context.Context, r *explore.Rep
 	}
 
 	merged = searches.Into(r)
-	p.about.Smaller = len(searches.Tried) > 0 // for the wording of the answer
+	p.query.Smaller = len(searches.Tried) > 0 // for the wording of the answer
 	return merged, searches
 }
 
@@ -199,39 +205,39 @@ func (p *searchPlan) fallBackOnSmallerModels(ctx context.Context, r *explore.Rep
 // steps that the search has found.
 func (p *searchPlan) buildTrace(start *searchStart, r *explore.Report, found []engine.Choice) *script.Script {
 	steps := append(slices.Clone(p.before), found...)
-	question := ask.Say(r, p.world, p.about).Question
-	property := cmp.Or(r.Broken, p.about.Property)
-	return start.traceScript(question, p.expect(r), property, steps)
+	question := ask.Say(r, p.world, p.query).Question
+	property := cmp.Or(r.Broken, p.query.Property)
+	return start.traceScript(question, p.finalExpectation(r), property, steps)
 }
 
-// planSearch builds the start state and options of a search from the flags.
+// planSearch turns the flags of synod check into a search that is ready to run. ss is the user's script, played to
+// the point that the query is about.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
-	// A search usually continues the user's run. But --unknown asks what a node can know, so it has to consider
-	// every run from the initial state.
-	searchFrom := ss.world
-	stepsBefore := ss.before
-	if sf.asksWhatNodeKnows() {
-		searchFrom = ss.start // the initial state
-		stepsBefore = nil
-	}
-
 	plan := &searchPlan{
-		about:        sf.query(ss),
-		at:           ss.at, // the question is about this point of the run, wherever the search starts
-		from:         searchFrom,
-		before:       stepsBefore,
+		query:        sf.query(ss),
+		at:           ss.at,
 		script:       ss.script,
 		isAtMark:     ss.isAtMark,
 		skippedSteps: ss.skippedSteps,
 		scriptCalls:  ss.scriptCalls,
 	}
-	plan.expect = func(r *explore.Report) string { return plan.formatExpectation(r, sf) }
+	plan.finalExpectation = func(r *explore.Report) string { return plan.formatExpectation(r, sf) }
+
+	if sf.asksWhatNodeKnows() {
+		// What a node can know depends on every run from the initial state.
+		plan.from = ss.initial
+	} else {
+		// The search continues from the state that the script has reached. A saved trace needs the steps before it.
+		plan.from = ss.world
+		plan.before = ss.before
+	}
 
 	var err error
-	if plan.options, err = a.buildSearchOptions(plan.about, sf); err != nil {
+	if plan.options, err = a.buildSearchOptions(plan.query, sf); err != nil {
 		return nil, err
 	}
-	if err := plan.setModel(ss.menu, sf); err != nil {
+	faultModel := ss.menu
+	if err := plan.setModel(faultModel, sf); err != nil {
 		return nil, err
 	}
 	return plan, plan.selectSearch(ss, sf)
@@ -241,14 +247,16 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 // end of a counterexample, so that the file fails when it is run, and true at the end of a run to a goal.
 func (p *searchPlan) formatExpectation(r *explore.Report, sf *searchFlags) string {
 	switch {
-	case r.Broken != nil:
+	case r.Broken != nil: // a counterexample to one of the protocol's invariants
 		return `!broken("` + r.Broken.ID + `")`
 	case sf.invariant != "":
 		return sf.invariant
 	case sf.goal != "":
 		return sf.goal
 	}
-	return `held("` + p.about.Property.ID + `")`
+
+	// The run has reached one of the protocol's reachability properties, such as "a value is chosen".
+	return `held("` + p.query.Property.ID + `")`
 }
 
 // buildSearchOptions returns the model checker's limits and reductions for a query.
@@ -273,15 +281,14 @@ func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Op
 	return o, err
 }
 
-// setModel sets the plan's fault model, and prepares its start state with that fault model and a network.
-//
-// Each kind of query has a default network, and may adapt the given fault model to it, for example by allowing lost
-// messages. A user who passes --net or --drops has made that choice, so the given fault model is then used unchanged.
-func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
-	query := p.about
-	faultModel, network := query.Place(p.from, given) // the query's defaults
-	if sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops") {
-		faultModel = given
+// setModel sets the plan's fault model (p.menu), and its start state under that fault model and a network (p.world).
+func (p *searchPlan) setModel(faultModel engine.Menu, sf *searchFlags) (err error) {
+	// Place returns the defaults that suit the query. For example, a query about messages in flight gets an
+	// unordered network, and a fault model with lost messages. The flags --net and --drops have priority.
+	adaptedFaultModel, network := p.query.Place(p.from, faultModel)
+	hasUserChosen := sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops")
+	if !hasUserChosen {
+		faultModel = adaptedFaultModel
 	}
 	p.menu = faultModel
 
@@ -294,6 +301,7 @@ func (p *searchPlan) setModel(given engine.Menu, sf *searchFlags) (err error) {
 		return err
 	}
 
+	// From converts a state of the user's run into a start state for the model checker.
 	if p.world, err = ask.From(p.from, faultModel, network); err != nil {
 		return usageErrorf("%w", err)
 	}
@@ -324,28 +332,38 @@ func (a *app) onEarlyResult(e explore.Early, sf *searchFlags) {
 	}
 }
 
-// query returns the question that the flags ask at ss.
-func (sf *searchFlags) query(ss *searchStart) (about ask.About) {
-	switch node := engine.NodeID(sf.node); {
+// query returns the question that the flags ask at ss, with the context that is needed to word the answer.
+func (sf *searchFlags) query(ss *searchStart) (query ask.About) {
+	switch {
 	case sf.isLiveness():
-		about = ask.About{Goal: cmp.Or(sf.eventually, sf.eventuallyAlways), Fair: &explore.Fairness{Hasty: sf.timers, Ends: sf.eventuallyAlways != ""}}
-	case sf.unknown != "":
-		about = ask.About{Goal: sf.unknown, Node: node, Called: ss.start.System().Protocol().NodeName(node)}
+		query.Goal = cmp.Or(sf.eventually, sf.eventuallyAlways)
+		mustStayTrue := sf.eventuallyAlways != ""
+		timersMayFireEarly := sf.timers
+		query.Fair = &explore.Fairness{Hasty: timersMayFireEarly, Ends: mustStayTrue}
+	case sf.asksWhatNodeKnows(): // --unknown EXPR --node A1
+		query.Goal = sf.unknown
+		query.Node = engine.NodeID(sf.node)
+		query.Called = ss.initial.System().Protocol().NodeName(query.Node)
 	case sf.invariant != "":
-		about = ask.AboutInvariant(sf.invariant)
+		query = ask.AboutInvariant(sf.invariant)
 	case sf.goal != "":
-		about.Goal, about.Exercise = sf.goal, ss.script.Head.Lesson.Goal != ""
+		query.Goal = sf.goal
+		query.Exercise = ss.script.Head.Lesson.Goal != "" // only an exercise has a goal in its header
 	default:
-		about.Property = ask.Property(ss.world.System(), sf.property)
+		query.Property = ask.Property(ss.world.System(), sf.property)
 	}
+
+	query.At = ss.at
 	if !sf.first {
-		about.First = "--first"
+		query.First = "--first" // the answer may suggest this flag
 	}
-	about.At = ss.at
-	if about.Node == "" {
-		about.Menu = &engine.Menu{Calls: ss.menu.Calls}
+
+	// The answer names the client calls that the run has already used up. That does not apply to a query about
+	// what a node knows, whose search begins in the initial state.
+	if query.Node == "" {
+		query.Menu = &engine.Menu{Calls: ss.menu.Calls}
 	}
-	return about
+	return query
 }
 
 // asksWhatNodeKnows reports whether the command has --unknown, which asks if a node can know an expression's value.
@@ -357,7 +375,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 	case sf.asksWhatNodeKnows(): // synod check FILE --unknown EXPR --node A1
 		return p.selectKnowledgeSearch(ss.world, sf.unknown)
 
-	case p.about.Goal != "": // synod check FILE --goal EXPR, or --invariant EXPR
+	case p.query.Goal != "": // synod check FILE --goal EXPR, or --invariant EXPR
 		return p.selectGoalSearch(sf.invariant)
 
 	case p.shouldGrowModel(ss, sf): // synod check raft
@@ -365,7 +383,7 @@ func (p *searchPlan) selectSearch(ss *searchStart, sf *searchFlags) error {
 
 	default: // synod check FILE, which checks the protocol's own properties
 		p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-			return ask.Break(ctx, ss.at, p.about.Property, w, o)
+			return ask.Break(ctx, ss.at, p.query.Property, w, o)
 		}
 	}
 	return nil
@@ -380,11 +398,11 @@ func (p *searchPlan) shouldGrowModel(ss *searchStart, sf *searchFlags) bool {
 	}
 
 	// If --property names no single property, the ordinary search handles it: it accepts "all" and rejects a typo.
-	if sf.property != "" && p.about.Property == nil {
+	if sf.property != "" && p.query.Property == nil {
 		return false
 	}
 
-	asksReachability := p.about.Reaching()
+	asksReachability := p.query.Reaching()
 	return sf.checksProperty && !asksReachability
 }
 
@@ -399,19 +417,19 @@ func (p *searchPlan) selectKnowledgeSearch(actual *engine.World, expression stri
 	p.options.Goal = x.Holds
 	p.options.Reads = x.Reads()
 	p.search = func(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-		return explore.Unknown(ctx, w, actual, p.about.Node, x.Eval, o)
+		return explore.Unknown(ctx, w, actual, p.query.Node, x.Eval, o)
 	}
 
 	// A saved trace leads to the state that was found, and asserts the expression's value there.
-	p.expect = func(r *explore.Report) string {
+	p.finalExpectation = func(r *explore.Report) string {
 		otherValue := r.There
 		return script.Is(expression, otherValue)
 	}
 	return nil
 }
 
-// selectGoalSearch sets up the search for a state in which the expression p.about.Goal holds. With --invariant X,
-// the parameter invariant is X, and p.about.Goal is already "not (X)". With --goal, invariant is empty.
+// selectGoalSearch sets up the search for a state in which the expression p.query.Goal holds. With --invariant X,
+// the parameter invariant is X, and p.query.Goal is already "not (X)". With --goal, invariant is empty.
 func (p *searchPlan) selectGoalSearch(invariant string) error {
 	// The invariant is compiled by itself first, so that an error has the column in the user's own text.
 	if invariant != "" {
@@ -419,7 +437,7 @@ func (p *searchPlan) selectGoalSearch(invariant string) error {
 			return usageErrorf("--invariant: %w", err)
 		}
 	}
-	goal, err := compileCondition(p.about.Goal, p.world)
+	goal, err := compileCondition(p.query.Goal, p.world)
 	if err != nil {
 		return usageErrorf("--goal: %w", err)
 	}
@@ -439,13 +457,17 @@ func compileCondition(text string, w *engine.World) (*script.Expr, error) {
 	return x, x.CheckKeys(w)
 }
 
-// searchGoal searches for a state in which the query's goal holds. For the answer's notes, it records in p.about
-// the result of a search without restarts and heals, and any comparison in the goal that was never true.
+// searchGoal searches for a state in which the query's goal holds. It also stores two diagnoses in p.query, from
+// which the answer is worded later.
 func (p *searchPlan) searchGoal(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-	r, withoutRepairs, err := p.about.Reach(ctx, w, o)
-	p.about.Unrepaired = withoutRepairs
+	// If the run to the goal restarts a node or heals a link, Reach searches again without such repairs. The answer
+	// can then say that the goal needs one.
+	r, withoutRepairs, err := p.query.Reach(ctx, w, o)
+	p.query.Unrepaired = withoutRepairs
+
+	// An unreached goal may have a misspelt value, so the answer lists the comparisons in it that were never true.
 	if err == nil && !r.Found {
-		p.about.Unmet = ask.Unmet(w, p.about.Goal)
+		p.query.Unmet = ask.Unmet(w, p.query.Goal)
 	}
 
 	var problem *script.Error
@@ -455,18 +477,23 @@ func (p *searchPlan) searchGoal(ctx context.Context, w *engine.World, o explore.
 	return r, err
 }
 
-// checkExitStatus maps a search report to the command's result.
+// checkExitStatus returns the error that carries the exit status of synod check. It returns nil if the search has
+// reached the user's goal, or has shown that the invariants hold.
 func checkExitStatus(ctx context.Context, r *explore.Report, plan *searchPlan) error {
-	switch goal := plan.about.Reaching(); {
+	asksReachability := plan.query.Reaching()
+	isUndecided := !r.Exhausted || r.Unmatched // Unmatched: --unknown found no state that matches the node's own
+	switch {
 	case signalError(ctx) != nil:
 		return signalError(ctx)
-	case goal && r.Found:
+	case asksReachability && r.Found:
 		return nil
-	case r.Broken != nil, r.Found:
+	case r.Broken != nil, r.Found: // a counterexample to the protocol's invariant, or to the user's
 		return silentExit(exitFailure)
-	case !r.Exhausted, r.Unmatched:
+	case isUndecided:
 		return silentExit(exitUnfinished)
-	case goal, !plan.about.Passed(r, plan.world):
+	case asksReachability: // the goal is unreachable
+		return silentExit(exitFailure)
+	case !plan.query.Passed(r, plan.world): // for example, no step has exercised the invariant
 		return silentExit(exitFailure)
 	}
 	return nil

@@ -16,9 +16,9 @@ import (
 // This file completes the questions that lack calls: that about a protocol's name, and that about a file
 // whose header lists none.
 
-// namesCluster reports whether arg is the name of a protocol, as in "synod check raft", and so stands for that
+// namesProtocol reports whether arg is the name of a protocol, as in "synod check raft", and so stands for that
 // protocol's default cluster. A file of the same name has priority.
-func (a *app) namesCluster(arg string) bool {
+func (a *app) namesProtocol(arg string) bool {
 	// "synod own" builds a scenario from its flags, and arg is then the name of that scenario.
 	hasGeneratedScenario := a.generated != nil
 	if hasGeneratedScenario || !namesOnlyProtocol(arg) {
@@ -70,19 +70,20 @@ func (ss *searchStart) maxScriptCalls(sf *searchFlags) int {
 	return withViolation
 }
 
-// supplyCalls adds client calls to a search from the initial state that has none, since nothing would happen in it.
-func (ss *searchStart) supplyCalls(sf *searchFlags) {
+// addDefaultCalls adds client calls to a search from the initial state that has none, since nothing would happen in it.
+func (ss *searchStart) addDefaultCalls(sf *searchFlags) {
 	head := &ss.script.Head
 	hasCalls := len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0
 	startsLater := len(ss.before) > 0
 	fileChoosesModel := head.Check != nil
-	isAboutActualRun := sf.unknown != ""
+	isAboutActualRun := sf.asksWhatNodeKnows()
 	if hasCalls || startsLater || fileChoosesModel || isAboutActualRun {
 		return
 	}
 
 	if sf.namesProtocol { // there is no script, so use the calls that exercise the protocol's invariants
-		ss.menu.Calls = workload.Missing(ss.world, nil)
+		var noCallsYet []engine.Choice
+		ss.menu.Calls = workload.Missing(ss.world, noCallsYet)
 		return
 	}
 	ss.scriptCalls = ss.firstScriptCalls(ss.maxScriptCalls(sf))
@@ -125,7 +126,7 @@ func (p *searchPlan) searchGrowingModels(ctx context.Context, _ *engine.World, o
 	const addCalls = true
 	isFinished, err := c.Grow(ctx, addCalls)
 
-	p.about = c.About
+	p.query = c.About
 	p.world = c.World
 	p.menu = c.Menu
 	p.isGrown = true

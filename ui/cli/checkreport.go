@@ -92,7 +92,7 @@ type searchOutcome struct {
 // printAnswer prints the result of a search. It prints the verdict first, because the sensitivity
 // analysis after it takes a while.
 func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
-	answer := ask.Say(r, plan.world, plan.about)
+	answer := ask.Say(r, plan.world, plan.query)
 	if sf.asJSON {
 		return a.printAnswerJSON(ctx, answer, r, plan, outcome, sf)
 	}
@@ -103,7 +103,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	}
 
 	sensitivity := plan.findSensitivity(ctx, r, sf)
-	resultsOfSmallerModels := outcome.smaller.Say(plan.about, formatFlags)
+	resultsOfSmallerModels := outcome.smaller.Say(plan.query, formatFlags)
 	details := slices.Concat(
 		resultsOfSmallerModels,
 		plan.describeSensitivity(sensitivity, sf),
@@ -122,7 +122,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
 func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore.Report, plan *searchPlan, outcome *searchOutcome, sf *searchFlags) error {
-	doc := newChecked(r, answer, plan.about, outcome.run)
+	doc := newChecked(r, answer, plan.query, outcome.run)
 	doc.addAssumptions(plan.world)
 	doc.Changes = plan.changesOf(outcome.run)
 	doc.Notes = append(doc.Notes, plan.scriptNotes(r, sf)...)
@@ -164,13 +164,16 @@ func (c *Checked) addSmallerSearches(searches []*ask.Other, sf *searchFlags) {
 	}
 }
 
-// describeSensitivity names the assumptions that the verdict depends on, with a command that relaxes each.
-func (p *searchPlan) describeSensitivity(depends ask.Hanging, sf *searchFlags) (lines []string) {
-	if summary := depends.Say(p.about); summary != "" {
+// describeSensitivity formats a sensitivity analysis, which has repeated the search with one assumption relaxed at
+// a time, such as one more crash. It returns a summary, and a command for each relaxation that changes the verdict.
+func (p *searchPlan) describeSensitivity(analysis ask.Hanging, sf *searchFlags) (lines []string) {
+	if summary := analysis.Say(p.query); summary != "" {
 		lines = append(lines, summary)
 	}
-	for _, assumption := range depends.On {
-		if command := sf.rerunCommand(assumption.Flags); command != "" {
+
+	decisiveRelaxations := analysis.On
+	for _, relaxation := range decisiveRelaxations {
+		if command := sf.rerunCommand(relaxation.Flags); command != "" {
 			lines = append(lines, "To see it: "+command)
 		}
 	}
@@ -194,7 +197,7 @@ func adviseOnFlags(r *explore.Report, plan *searchPlan, sf *searchFlags) (lines 
 
 // nextSteps returns the suggested commands and the notes that are printed directly below the verdict.
 func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []string) {
-	if next := nextFlags(r, p.about.Goal); next != "" {
+	if next := nextFlags(r, p.query.Goal); next != "" {
 		lines = append(lines, "Next: "+next)
 	}
 	if command := p.suggestCalls(r, sf); command != "" {

@@ -116,9 +116,13 @@ func (a *app) expandForCompletion(root, play *cobra.Command, args []string) []st
 	finished := a.expandShorthand(root, args[1:last])
 	unfinished := args[last:] // the word under the cursor, if any
 
-	positions := findWords(play, finished)
-	if len(positions) > 0 && finished[positions[0]] == play.Name() {
-		offerParameters(play, presets.Protocols().Find(protocolToPlay(finished, positions)))
+	// The first positional argument is the subcommand. The flags of play are needed to skip the values of flags.
+	positions := findPositionalArgs(play, finished)
+	isPlayCommand := len(positions) > 0 && finished[positions[0]] == play.Name()
+	if isPlayCommand {
+		name := protocolToPlay(finished, positions)
+		protocol := presets.Protocols().Find(name)
+		offerParameters(play, protocol)
 	}
 	return slices.Concat(request, finished, unfinished)
 }

@@ -121,36 +121,42 @@ func (a *app) runExport(arg string, e *exportFlags) error {
 	return a.exportClip(arg, fm, e)
 }
 
-// exportClip plays the script that arg names, and writes the selected steps in a format.
-func (a *app) exportClip(arg string, fm *clip.Format, e *exportFlags) error {
+// exportClip plays the script that arg names, and writes the selected steps in a format. It warns of anything that
+// the output lacks.
+func (a *app) exportClip(arg string, format *clip.Format, flags *exportFlags) error {
 	source, name, err := a.loadLabelled(arg)
 	if err != nil {
 		return err
 	}
-	kind := made.Export(fm.Name)
-	if err := a.checkWritable(&e.to, kind); err != nil { // before the slow part
+
+	// The output file is checked before the slow part. An earlier export of the same kind may be overwritten.
+	output := &flags.to
+	fileKind := made.Export(format.Name)
+	if err := a.checkWritable(output, fileKind); err != nil {
 		return err
 	}
 
-	c, err := a.playClip(source, fm, e)
+	selection, err := a.playClip(source, format, flags)
 	if err != nil {
 		return err
 	}
 
-	defer a.warnOfMissingCharacters(e.fonts) // they are known only after drawing
-	if e.layout == figureLayout {
-		return a.exportFigure(fm, kind, e, c.Run)
-	}
-	if err := e.rejectFlags("it is for --layout "+figureLayout, "bare", "view"); err != nil {
-		return err
+	defer a.warnOfMissingCharacters(flags.fonts) // they are known only after drawing
+	if flags.layout == figureLayout {
+		return a.exportFigure(format, fileKind, flags, selection.Run)
 	}
 
-	if err := a.writeClip(fm, kind, e, c); err != nil {
+	figureOnlyFlags := []string{"bare", "view"}
+	reason := "it is for --layout " + figureLayout
+	if err := flags.rejectFlags(reason, figureOnlyFlags...); err != nil {
+		return err
+	}
+	if err := a.writeClip(format, fileKind, flags, selection); err != nil {
 		return err
 	}
 
 	// Only a user's own run gets a warning about what the format leaves out, such as its notes.
-	if omitted := c.Omitted(fm); omitted != "" && !isUnchangedPreset(name, source) {
+	if omitted := selection.Omitted(format); omitted != "" && !isUnchangedPreset(name, source) {
 		a.warnf("%s", omitted)
 	}
 	return nil
@@ -192,14 +198,15 @@ func (e *exportFlags) adaptScript(source *script.Script, fm *clip.Format) {
 		source.Head.Config.Labels = engine.Plain
 	}
 
-	savesPicture := fm.WriteFilm != nil && e.to.isFile()
-	if savesPicture {
-		usePlayNames(source) // as the screen does
+	// A saved picture names the nodes as the screen of synod play does: A, B and C instead of their IDs.
+	isPictureFormat := fm.WriteFilm != nil // only such formats have a writer for frames
+	if isPictureFormat && e.to.isFile() {
+		usePlayNames(source)
 	}
 
-	// A format with all branches has to match synod run, which plays the file as it is.
+	// A format that shows a single branch shows it to its end, even if the user rewound before quitting.
 	if !fm.AllBranches {
-		const tipOfLastBranch = "" // even if the user rewound before quitting
+		const tipOfLastBranch = ""
 		recfile.EndAt(source, tipOfLastBranch)
 	}
 }
@@ -224,24 +231,25 @@ func (a *app) warnOfMissingCharacters(fonts *raster.Fonts) {
 
 var pointName = regexp.MustCompile(`\b[a-z]{1,2}\d+\b`)
 
-// selectClip returns the part of r to export. steps is the value of --steps; if it is empty, the run's own trim
-// applies. A figure picks its panels from --steps later, so its clip has no range.
-func selectClip(fm *clip.Format, r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
+// selectClip returns the part of run r to export. steps is the value of --steps, such as "3..12".
+func selectClip(format *clip.Format, r *plain.Run, steps string, isFigure bool) (*clip.Clip, error) {
 	if steps == "" {
-		return fm.ClipOf(r)
+		return format.ClipOf(r) // the whole run, or the range that the file's header selects
 	}
 
-	if !fm.AllBranches {
-		r = dropUndoneBranches(r, steps)
+	if !format.AllBranches {
+		r = dropUndoneBranches(r, steps) // keeps them if steps may name a point on one
 	}
 	if isFigure {
+		// For a figure, --steps selects panels. The figure's exporter parses it later, and needs the whole run.
 		return &clip.Clip{Run: r}, nil
 	}
-	s, err := export.Find(r, steps)
+
+	stepRange, err := export.Find(r, steps)
 	if err != nil {
 		return nil, usageErrorf("--steps %s: %w", steps, err)
 	}
-	return &clip.Clip{Run: r, Stretch: s}, nil
+	return &clip.Clip{Run: r, Stretch: stepRange}, nil
 }
 
 // dropUndoneBranches returns r without its undone and removed branches, unless the value of --steps needs them.
@@ -295,7 +303,7 @@ func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 
 	hasWebLayout := fm.Cards
 	switch {
-	case exportsSteps(fm, c):
+	case listsSteps(fm, c):
 		return a.runWriter(fm, c.Run, c.Stretch, clip.RunOptions{ASCII: a.ascii, Messages: e.messages}), nil
 	case hasWebLayout && !e.asksForScreen():
 		return a.pageWriter(ctx, e, c)
@@ -303,9 +311,9 @@ func (a *app) exportWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 	return a.screenWriter(ctx, fm, e, c)
 }
 
-// exportsSteps reports whether a format writes a clip's steps, as text or a diagram, rather than pictures of its
+// listsSteps reports whether a format writes a clip's steps, as text or a diagram, rather than pictures of its
 // states. A format that can do both, such as svg, writes a picture if the user has selected a single step.
-func exportsSteps(fm *clip.Format, c *clip.Clip) bool {
+func listsSteps(fm *clip.Format, c *clip.Clip) bool {
 	canWritePictures := fm.WriteFilm != nil
 	canWriteSteps := fm.WriteRun != nil
 	isSingleStep := c.Stretch.One
@@ -313,8 +321,10 @@ func exportsSteps(fm *clip.Format, c *clip.Clip) bool {
 }
 
 // validateForFormat returns a usage error if a flag does not apply to the export of a clip in the given format.
+// Figures do not get here, because exportFigure checks their flags.
 func (e *exportFlags) validateForFormat(fm *clip.Format, c *clip.Clip) error {
-	isSequenceDiagram := exportsSteps(fm, c) && fm.Name == "svg"
+	// An export either lists the steps or shows pictures of the screen. In svg, the list is a sequence diagram.
+	isSequenceDiagram := listsSteps(fm, c) && fm.Name == "svg"
 	if !isSequenceDiagram {
 		if err := e.rejectFlags("it is for figures and sequence diagrams in svg", "messages"); err != nil {
 			return err
@@ -322,17 +332,17 @@ func (e *exportFlags) validateForFormat(fm *clip.Format, c *clip.Clip) error {
 	}
 
 	switch {
-	case exportsSteps(fm, c):
-		return e.validateForRun(fm, c)
+	case listsSteps(fm, c):
+		return e.validateForStepList(fm, c)
 	case !fm.Timed:
 		return e.rejectFlags(fm.Name+" is not animated", "speed", "no-hold")
 	}
 	return nil
 }
 
-// validateForRun checks the flags of an export that lists a run's steps, as text or a diagram. It rejects the
+// validateForStepList checks the flags of an export that lists a run's steps, as text or a diagram. It rejects the
 // flags for pictures of the screen, and a range of steps that cannot be listed.
-func (e *exportFlags) validateForRun(fm *clip.Format, c *clip.Clip) error {
+func (e *exportFlags) validateForStepList(fm *clip.Format, c *clip.Clip) error {
 	why := fm.Name + " shows no screen"
 	if canWritePictures := fm.WriteFilm != nil; canWritePictures {
 		why += " unless --steps names one step"

@@ -118,16 +118,27 @@ func (p *searchPlan) callFlags(name string) (flags []ask.Flag) {
 // noteScriptedViolation returns a remark if the invariant holds in the search, although the file's own
 // run violates it. Otherwise it returns "".
 func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) string {
-	if p.script == nil || p.about.Property == nil || sf.at != "" || p.isAtMark || !r.Exhausted || r.Broken != nil || p.script.Changed() || len(sf.off) > 0 {
+	invariantHolds := p.query.Property != nil && r.Exhausted && r.Broken == nil
+	if p.script == nil || !invariantHolds {
 		return ""
 	}
+
+	// With another start or other settings, the search is not expected to cover the file's run.
+	hasChosenStart := sf.at != "" || p.isAtMark
+	rulesSwitchedOff := sf.off
+	if hasChosenStart || p.script.Changed() || len(rulesSwitchedOff) > 0 {
+		return ""
+	}
+
 	played, err := playScript(p.script)
 	if err != nil {
 		return ""
 	}
-	if broken, _ := ask.Violated(played.End, p.about.Property); broken == nil {
+	if broken, _ := ask.Violated(played.End, p.query.Property); broken == nil {
 		return ""
 	}
+
+	// An assume step sets a state by hand. The search takes no such steps, but it can start after them.
 	note := "The file's own run violates it, with steps that are outside these bounds."
 	for _, at := range slices.Backward(played.Line()) {
 		if at.Choice.Verb == engine.Assume {
@@ -140,7 +151,8 @@ func (p *searchPlan) noteScriptedViolation(r *explore.Report, sf *searchFlags) s
 // noteScriptedGoal returns a remark if the search does not reach its goal, although the file's own run
 // does so from the same state. Otherwise it returns "".
 func (p *searchPlan) noteScriptedGoal(r *explore.Report, sf *searchFlags) string {
-	isGoalSearch := p.options.Goal != nil && sf.unknown == ""
+	// A query about what a node knows also sets Goal, but does not ask whether that expression can become true.
+	isGoalSearch := p.options.Goal != nil && !sf.asksWhatNodeKnows()
 	if p.script == nil || !isGoalSearch || r.Found {
 		return ""
 	}
@@ -185,7 +197,7 @@ func (p *searchPlan) findGoalInScript() (step int, found bool) {
 
 // baseCase returns the original search, for follow-up searches to vary.
 func (p *searchPlan) baseCase() *ask.Case {
-	return &ask.Case{About: p.about, At: p.at, Menu: p.menu, World: p.world, Options: p.options}
+	return &ask.Case{About: p.query, At: p.at, Menu: p.menu, World: p.world, Options: p.options}
 }
 
 // searchControlFlags affect how a search runs or reports, not what it checks.

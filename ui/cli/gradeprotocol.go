@@ -102,45 +102,68 @@ func formatCounterexample(worst *scenarioResult, trace *outputFile) (lines []str
 // maxGradedStates bounds each search, since a faulty role may have infinitely many states.
 const maxGradedStates = 200_000
 
-// gradeScenario model-checks one scenario and then plays it.
+// gradeScenario model-checks the student's protocol on one scenario, plays the scenario's script, and compares the
+// number of states. A failure of the protocol is reported in the result's Problem, not as an error.
 func (a *app) gradeScenario(ctx context.Context, p presets.Preset) (scenarioResult, error) {
-	j, sf := scenarioResult{Scenario: p.Name}, &searchFlags{maxStates: maxGradedStates}
+	result := scenarioResult{Scenario: p.Name}
+	sf := &searchFlags{maxStates: maxGradedStates}
 	ss, err := a.loadSearchStart(p.Name, sf)
 	if err != nil {
-		return j, err
+		return result, err
 	}
-	properties := []string{""}
-	if ss.start.System().Protocol().Rule(presets.OwnPart) != nil {
+
+	// If the student has written a part of a known protocol, that part must also behave as the paper specifies.
+	const mainProperty = ""
+	properties := []string{mainProperty}
+	hasOwnPart := ss.initial.System().Protocol().Rule(presets.OwnPart) != nil
+	if hasOwnPart {
 		properties = append(properties, presets.AsThePaper)
 	}
-	for _, sf.property = range properties {
+
+	for i, property := range properties {
+		sf.property = property
 		plan, r, err := a.searchQuietly(ctx, ss, sf)
+		isLastSearch := i == len(properties)-1
 		switch {
 		case err != nil:
-			j.Problem = err.Error()
-			return j, nil
+			result.Problem = err.Error()
+			return result, nil
 		case ctx.Err() != nil:
-			return j, signalError(ctx)
+			return result, signalError(ctx)
 		case r.Broken != nil:
-			run, err := ask.Run(plan.from, r.Trace)
-			if err != nil {
-				return j, err
-			}
-			j.Problem, j.Trace, j.unsafe = r.Why, choiceLines(run), r.Broken.ID != presets.AsThePaper
-			j.run = ss.traceScript(ask.Say(r, plan.world, plan.about).Question, plan.expect(r), r.Broken, run)
-			return j, nil
-		case !r.Exhausted && sf.property == properties[len(properties)-1]:
-			j.Problem = "no counterexample, but the search stopped early: " + r.Stopped
-			return j, nil
+			err := result.setCounterexample(ss, plan, r)
+			return result, err
+		case !r.Exhausted && isLastSearch: // otherwise the next search may still find a counterexample
+			result.Problem = "no counterexample, but the search stopped early: " + r.Stopped
+			return result, nil
 		}
-		j.Worlds = r.States
+		result.Worlds = r.States
 	}
+
 	if _, err := playScript(p.Script); err != nil {
-		j.Problem = err.Error()
-		return j, nil
+		result.Problem = err.Error()
+		return result, nil
 	}
-	j.OK = true
-	return j, a.compareStateCount(ctx, p.Name, &j, len(properties) > 1)
+	result.OK = true
+	err = a.compareStateCount(ctx, p.Name, &result, hasOwnPart)
+	return result, err
+}
+
+// setCounterexample records the violation in report r: its reason, its steps, and a script that replays them.
+func (result *scenarioResult) setCounterexample(ss *searchStart, plan *searchPlan, r *explore.Report) error {
+	steps, err := ask.Run(plan.from, r.Trace) // the trace, as steps that can be replayed
+	if err != nil {
+		return err
+	}
+
+	violated := r.Broken
+	result.Problem = r.Why
+	result.Trace = choiceLines(steps)
+	result.unsafe = violated.ID != presets.AsThePaper // a protocol may differ from the paper and still be safe
+
+	title := ask.Say(r, plan.world, plan.query).Question
+	result.run = ss.traceScript(title, plan.finalExpectation(r), violated, steps)
+	return nil
 }
 
 // compareStateCount fails a lab's result if its number of states differs from that of the paper's

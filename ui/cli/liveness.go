@@ -73,33 +73,51 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 	if err := a.checkWritable(&sf.trace, made.Trace("check")); err != nil {
 		return usageErrorf("%w", err)
 	}
+
 	o := explore.Options{Depth: sf.depth, MaxStates: sf.maxStates, Progress: a.searchProgress()}
 	if o.MaxMemory, err = parseMemoryLimit(sf.memory); err != nil {
 		return err
 	}
+
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, about: sf.query(ss), skippedSteps: ss.skippedSteps}
-	began, before := time.Now(), heapBytes()
-	r, err := ask.Ever(ctx, w, plan.about.Goal, o, *plan.about.Fair)
+	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.query(ss), skippedSteps: ss.skippedSteps}
+
+	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
+	began := time.Now()
+	heapBefore := heapBytes()
+	r, err := ask.Ever(ctx, w, plan.query.Goal, o, *plan.query.Fair)
 	if scriptErr := (*script.Error)(nil); errors.As(err, &scriptErr) {
 		return usageErrorf("--%s: %w", flag, err)
 	} else if err != nil {
 		return usageErrorf("%w", err)
 	}
-	plan.about.Took, plan.about.Bytes = time.Since(began), heapBytes()-min(before, heapBytes())
+	plan.query.Took = time.Since(began)
+	heapAfter := heapBytes()
+	plan.query.Bytes = heapAfter - min(heapBefore, heapAfter) // the heap may have shrunk
+
 	a.clearProgress()
-	f, writeErr := &searchOutcome{}, error(nil)
-	if r.Stop != 0 && signalError(ctx) == nil {
-		f.smaller = plan.trySmallerModels(r, sf)
-		r = f.smaller.Into(r)
+	return a.concludeLiveness(ctx, r, ss, plan, sf)
+}
+
+// concludeLiveness prints the answer of a liveness check, and saves its counterexample, if any. If the search has
+// stopped at a limit, it first tries smaller models. The error that it returns carries the exit status.
+func (a *app) concludeLiveness(ctx context.Context, r *explore.Report, ss *searchStart, plan *searchPlan, sf *searchFlags) error {
+	outcome := &searchOutcome{}
+	if hasStoppedEarly := r.Stop != 0; hasStoppedEarly && signalError(ctx) == nil {
+		outcome.smaller = plan.trySmallerModels(r, sf)
+		r = outcome.smaller.Into(r) // takes over a counterexample from a smaller model
 	}
-	f.run = r.Trace
+	outcome.run = r.Trace
+
+	// The answer is printed even if the counterexample cannot be saved.
+	var writeErr error
 	if r.Refuted() {
-		plan.about.Unmet = ask.Unmet(w, plan.about.Goal)
-		f.written, writeErr = a.writeTrace(sf, "check", ss.livenessTrace(ask.Question(plan.about), plan.about.Goal, r))
+		plan.query.Unmet = ask.Unmet(plan.world, plan.query.Goal) // a note on comparisons that were never true
+		trace := ss.livenessTrace(ask.Question(plan.query), plan.query.Goal, r)
+		outcome.written, writeErr = a.writeTrace(sf, "check", trace)
 	}
-	if err := a.printAnswer(ctx, r, plan, f, sf); err != nil {
+	if err := a.printAnswer(ctx, r, plan, outcome, sf); err != nil {
 		return err
 	}
 	return cmp.Or(writeErr, livenessExitStatus(ctx, r))

@@ -102,22 +102,31 @@ func describeUnexercised(id string) string {
 	return id + " was never exercised; check that the programs serve requests"
 }
 
-// runSearch runs a planned search. For the user's programs, it also ends promptly, and is undecided if
-// it never exercised the property that the workload is about.
+// runSearch runs a planned search. If the nodes are the user's own programs, two more outcomes count as undecided:
+// an error after the search was cancelled, and a complete search that never exercised the main property.
 func (a *app) runSearch(ctx context.Context, plan *searchPlan) (*explore.Report, error) {
 	if a.programs == nil {
 		return plan.search(ctx, plan.world, plan.options)
 	}
+
 	ctx, stop := a.programs.limitSearch(ctx)
 	defer stop()
 	r, err := plan.search(ctx, plan.world, plan.options)
-	if err != nil && ctx.Err() != nil {
-		return &explore.Report{Stopped: context.Cause(ctx).Error(), Network: plan.world.System().Config().Network}, nil
+	sys := plan.world.System()
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return &explore.Report{Stopped: context.Cause(ctx).Error(), Network: sys.Config().Network}, nil
+	case err != nil:
+		return r, err
 	}
-	if main := plan.world.System().AllProperties()[0].ID; err == nil && r.Exhausted && r.Broken == nil && plan.about.Goal == "" && slices.Contains(r.Idle, main) {
-		r.MarkUnjudged(describeUnexercised(main))
+
+	mainProperty := sys.AllProperties()[0].ID
+	unexercised := r.Idle
+	claimsSafety := plan.query.Goal == "" && r.Exhausted && r.Broken == nil
+	if claimsSafety && slices.Contains(unexercised, mainProperty) {
+		r.MarkUnjudged(describeUnexercised(mainProperty))
 	}
-	return r, err
+	return r, nil
 }
 
 // runWalks is runSearch for random runs.

@@ -18,10 +18,10 @@ import (
 // searchStart is the state a search begins in, with the steps that led there.
 type searchStart struct {
 	script       *script.Script
-	start        *engine.World   // the script's initial state
+	initial      *engine.World   // the script's initial state
 	world        *engine.World   // the state to search from
 	at           *timeline.Point // the point of that state in the run
-	before       []engine.Choice // the steps from start to world
+	before       []engine.Choice // the steps from initial to world
 	menu         engine.Menu
 	scriptCalls  []engine.Choice // the calls of menu, if they were taken from the script's steps
 	hasBounds    bool            // --with sets bounds of the search
@@ -47,7 +47,7 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	}
 
 	ss := &searchStart{hasBounds: len(bounds) > 0}
-	if ss.start, err = s.World(presets.Protocols()); err != nil {
+	if ss.initial, err = s.World(presets.Protocols()); err != nil {
 		return nil, err
 	}
 	_, isBuiltIn := presets.Find(arg)
@@ -81,40 +81,43 @@ func (a *app) overrideSettings(s *script.Script, rulesOff []string) (_ *script.S
 
 // buildFaultModel returns the fault model of a search. It starts from the script's header, and applies first the
 // bounds from --with and then flags such as --crashes.
-func (ss *searchStart) buildFaultModel(head script.Head, bounds []string, sf *searchFlags) (engine.Menu, error) {
-	menu := ask.MenuAt(head, ss.world)
+func (ss *searchStart) buildFaultModel(header script.Head, bounds []string, sf *searchFlags) (engine.Menu, error) {
+	reachedState := ss.world // the state to which the script has been played
+	faultModel := ask.MenuAt(header, reachedState)
 	if sf.isLiveness() {
-		menu = ask.Fairly(menu)
+		faultModel = ask.Fairly(faultModel) // lets timers fire, since progress depends on them
 	}
-	menu, err := script.Bounded(menu, head.Config.Menu.Calls, bounds)
+
+	headerCalls := header.Config.Menu.Calls // the client calls that the bound "calls=menu" selects
+	faultModel, err := script.Bounded(faultModel, headerCalls, bounds)
 	if err != nil {
 		return engine.Menu{}, err
 	}
 
-	from := ss.world
-	if sf.unknown != "" { // what a node can know depends on all runs from the initial state
-		from = ss.start
+	searchFrom := reachedState
+	if sf.asksWhatNodeKnows() { // that depends on all runs from the initial state
+		searchFrom = ss.initial
 	}
-	return sf.overrideFaultModel(from, menu)
+	return sf.overrideFaultModel(searchFrom, faultModel)
 }
 
 // playToStart plays s to the point at which the search starts. That is the first of these that applies:
 //   - the point that --at names;
-//   - the end, for --unknown and for a recording whose rules are unchanged;
-//   - the script's check mark, if a property is checked;
+//   - the end, if the user asks what a node knows, or if s is a recording and no flag switches a rule off;
+//   - the mark "check-start", if a property is checked and s is not a recording;
 //   - the initial state.
 func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn bool) error {
-	ss.script = script.NewPlayer(s, ss.start).Script() // expands multi-step lines
+	ss.script = script.NewPlayer(s, ss.initial).Script() // expands multi-step lines
 
-	isRecording := s.Head.Encoding != 0
-	areRulesUnchanged := len(sf.off) == 0
+	isRecording := s.Head.Encoding != 0 // only a recording names the encoding of its states
+	rulesSwitchedOff := sf.off
 	isCheckMark := func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == checkMark }
 	hasCheckMark := slices.ContainsFunc(s.Entries, isCheckMark)
 
 	switch {
 	case sf.at != "":
 		return ss.moveTo(sf.at)
-	case sf.asksWhatNodeKnows() || (isRecording && areRulesUnchanged):
+	case sf.asksWhatNodeKnows() || (isRecording && len(rulesSwitchedOff) == 0):
 		return ss.moveTo(ui.AtEnd)
 	case hasCheckMark && sf.checksProperty && !isRecording:
 		// Under other settings, the script may not get to its mark. The search then starts in the initial state.
@@ -126,18 +129,21 @@ func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn 
 
 	// The author of a file may expect its steps to count, so the answer will say how many were skipped.
 	if !isBuiltIn {
-		ss.skippedSteps = ss.script.Choices()
+		ss.skippedSteps = ss.script.Choices() // the number of steps in the script
 	}
 	const initialState = ""
 	return ss.moveTo(initialState)
 }
 
-// moveTo plays the script and moves to the point that at names. An empty at means the start.
+// moveTo plays the script, and makes the point that at names the start of the search. It records that point, its
+// state and the steps before it. An empty at means the initial state.
 func (ss *searchStart) moveTo(at string) error {
-	ss.world, ss.at = ss.start, timeline.New(ss.start).Start()
+	ss.world = ss.initial
+	ss.at = timeline.New(ss.initial).Start()
 	if at == "" {
 		return nil
 	}
+
 	r, err := playToShow(ss.script)
 	if err != nil {
 		return err
@@ -146,24 +152,30 @@ func (ss *searchStart) moveTo(at string) error {
 	if p == nil {
 		return usageErrorf("--at %s is not a point of the run; expected a step from 0 to %d, a mark, a point such as b7, or %s", at, r.End.Step, ui.AtEnd)
 	}
-	ss.world, ss.at = p.World, p
-	for _, p := range p.Line()[1:] {
-		ss.before = append(ss.before, p.Choice)
+
+	ss.world = p.World
+	ss.at = p
+	for _, step := range p.Line()[1:] { // the path to p, without the initial point
+		ss.before = append(ss.before, step.Choice)
 	}
 	return nil
 }
 
-// applyAssumptions takes an assume step for each --assume value.
+// applyAssumptions appends an assume step to the run for each value of --assume, and moves the start of the search
+// to the state after those steps. A value may leave out the leading word "assume".
 func (ss *searchStart) applyAssumptions(lines []string) error {
 	if len(lines) == 0 {
 		return nil
 	}
-	t := timeline.New(ss.start)
+
+	// Replay the steps so far, to get a timeline that can be extended.
+	t := timeline.New(ss.initial)
 	for _, c := range ss.before {
 		if _, err := t.Take(c); err != nil {
 			return err
 		}
 	}
+
 	for _, line := range lines {
 		verb := engine.Assume.String() + " "
 		c, err := engine.ParseChoice(verb + strings.TrimPrefix(strings.TrimSpace(line), verb))
@@ -175,7 +187,9 @@ func (ss *searchStart) applyAssumptions(lines []string) error {
 		}
 		ss.before = append(ss.before, t.Cursor().Choice)
 	}
-	ss.at, ss.world = t.Cursor(), t.Cursor().World
+
+	ss.at = t.Cursor()
+	ss.world = ss.at.World
 	return nil
 }
 

@@ -35,7 +35,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	// Find the indexes of the words, which are the arguments other than flags and their values. The command is not
 	// known yet, so the play command decides which flags take a value.
 	play, _, _ := root.Find([]string{"play"})
-	positions := findWords(play, args)
+	positions := findPositionalArgs(play, args)
 	if len(positions) == 0 {
 		return args
 	}
@@ -150,18 +150,20 @@ func protocolOfAlias(word string) string {
 	return ""
 }
 
-// findWords returns the indexes of the arguments that are neither flags nor their values.
-func findWords(play *cobra.Command, args []string) (words []int) {
+// findPositionalArgs returns the indexes of the arguments before "--" that are neither flags nor their values.
+// The flags of the play command determine which flags take a value.
+func findPositionalArgs(play *cobra.Command, args []string) (indexes []int) {
 	for i := 0; i < len(args) && args[i] != "--"; i++ {
 		name := strings.TrimLeft(args[i], "-")
+		isFlag := name != args[i] && name != "" // a lone "-" is standard input
 		switch {
-		case name == args[i] || name == "":
-			words = append(words, i)
+		case !isFlag:
+			indexes = append(indexes, i)
 		case !strings.Contains(name, "=") && !isSwitch(play, name):
-			i++
+			i++ // the next argument is the flag's value
 		}
 	}
-	return words
+	return indexes
 }
 
 // isSwitch reports whether a flag of synod play, or a parameter of any protocol, takes no value.

@@ -51,7 +51,7 @@ func (a *app) shrinkCommand() *cobra.Command {
 }
 
 // shrinkRun removes the steps that are not needed to make the expression keep true, and writes the
-// result.
+// result. An empty keep means that the run must still violate its property.
 func (a *app) shrinkRun(ss *searchStart, keep string, to *outputFile, sf *searchFlags) error {
 	if id := ss.violatedProperty(); keep == "" && id != "" {
 		keep = `broken("` + id + `")`
@@ -59,34 +59,44 @@ func (a *app) shrinkRun(ss *searchStart, keep string, to *outputFile, sf *search
 	if keep == "" {
 		return usageErrorf(`missing condition; add for example --keep 'chosen() == "pear"'`)
 	}
-	x, err := script.Compile(keep, ss.start.System())
+	condition, err := script.Compile(keep, ss.initial.System())
 	if err != nil {
 		return usageErrorf("--keep: %w", err)
 	}
-	if held, err := replayUntilTrue(ss.start, ss.before, x); err != nil || held == nil {
-		if err != nil {
-			return usageErrorf("--keep: %w", err)
-		}
-		return usageErrorf("--keep %s is never true up to step %d, so there is nothing to keep", keep, len(ss.before))
+
+	original := ss.before // the steps of the user's run
+	stepsUntilTrue, err := replayUntilTrue(ss.initial, original, condition)
+	if err != nil {
+		return usageErrorf("--keep: %w", err)
+	}
+	if stepsUntilTrue == nil {
+		return usageErrorf("--keep %s is never true up to step %d, so there is nothing to keep", keep, len(original))
 	}
 	if err := a.checkScriptWritable(to); err != nil {
 		return err
 	}
+
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	run := explore.Shorten(ctx, ss.before, func(run []engine.Choice) []engine.Choice {
-		kept, _ := replayUntilTrue(ss.start, run, x)
+	shrunk := explore.Shorten(ctx, original, func(candidate []engine.Choice) []engine.Choice {
+		kept, _ := replayUntilTrue(ss.initial, candidate, condition) // nil rejects the candidate
 		return kept
 	})
 	stopped := context.Cause(ctx)
-	entries, expect := ss.script.Entries, keep
+
+	// The new file ends by expecting keep. But a counterexample expects the opposite, so that it fails when it is
+	// run. That expectation moves to the new file.
+	entries := ss.script.Entries
+	expect := keep
 	if i := indexFinalExpectation(entries); i >= 0 && entries[i].Text == "!"+keep {
-		entries, expect = entries[:i], entries[i].Text // a counterexample still fails when it is run
+		expect = entries[i].Text
+		entries = entries[:i]
 	}
-	s := ss.traceScript(ss.script.Head.Title, expect, nil, run)
+	s := ss.traceScript(ss.script.Head.Title, expect, nil, shrunk) // nil keeps the main property
 	s.Entries = restoreEvidence(s.Entries, entries)
-	a.reportShrinking(len(ss.before), len(run), stopped, droppedTextNotice(entries))
-	if ss.start.System().Protocol().Outside {
+
+	a.reportShrinking(len(original), len(shrunk), stopped, droppedTextNotice(entries))
+	if isUsersProgram := ss.initial.System().Protocol().Outside; isUsersProgram {
 		a.warnf("only recorded responses were tried; to remove more, add the program's command: synod shrink FILE -- COMMAND")
 	}
 	return cmp.Or(a.writeScript(to, s), signalError(ctx))
@@ -107,50 +117,63 @@ func indexFinalExpectation(entries []script.Entry) int {
 
 // shrinkWithPrograms shrinks a counterexample of the user's programs by running them again.
 func (a *app) shrinkWithPrograms(ss *searchStart, keep string, to *outputFile, sf *searchFlags) error {
-	sys, property := ss.start.System(), ss.violatedProperty()
+	sys := ss.initial.System()
+	property := ss.violatedProperty()
 	if sys.Protocol().Name != maelstrom.Name {
 		return usageErrorf("the run is of the built-in protocol %s; expected a recording of synod own, or no command", sys.Protocol().Name)
 	}
-	if _, covered := stress.OptionsCovering(sys, ss.before); !covered || keep != "" || property == "" {
+	_, hasOnlySupportedFaults := stress.OptionsCovering(sys, ss.before)
+	if !hasOnlySupportedFaults || keep != "" || property == "" {
 		return usageErrorf("with a command, shrink takes a violation without crashes, cuts or duplicates, and no --keep; leave out the command")
 	}
 	if err := a.checkScriptWritable(to); err != nil {
 		return err
 	}
-	programs, err := own.New(a.programCommand, "", func(line string) { a.warnf("%s", line) })
+
+	const currentDir = ""
+	programs, err := own.New(a.programCommand, currentDir, func(line string) { a.warnf("%s", line) })
 	if err != nil {
 		return usageErrorf("%w", err)
 	}
 	defer programs.Close()
+
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	interruptAfter(ctx, programs)() // the violation has been seen
-	f, err := stress.Shrink(ctx, forkPrograms(programs), sys.Config(), ss.before, property)
+
+	// The programs are interrupted soon after ctx ends. The violation is known, so they get time to confirm it.
+	allowTimeToConfirm := interruptAfter(ctx, programs)
+	allowTimeToConfirm()
+
+	finding, err := stress.Shrink(ctx, forkPrograms(programs), sys.Config(), ss.before, property)
 	switch {
-	case f == nil && ctx.Err() != nil:
+	case finding == nil && ctx.Err() != nil:
 		a.warnf("not shrunk: %v stopped the replay of the run", context.Cause(ctx))
 		return cmp.Or(signalError(ctx), error(silentExit(exitUnfinished)))
 	case err != nil:
 		return usageErrorf("%s", trimStartContext(err.Error()))
-	case f == nil:
+	case finding == nil:
 		return usageErrorf("this program does not violate %s in the run; expected the program that it was recorded with", property)
 	}
-	a.reportShrinking(len(ss.before), len(f.Run), f.Stopped, "")
-	return cmp.Or(a.writeScript(to, findingScript(ss.script.Head.Title, f).Hear(f.Start)), signalError(ctx))
+
+	const noNotice = ""
+	a.reportShrinking(len(ss.before), len(finding.Run), finding.Stopped, noNotice)
+	shrunk := findingScript(ss.script.Head.Title, finding).Hear(finding.Start) // Hear adds the programs' responses
+	return cmp.Or(a.writeScript(to, shrunk), signalError(ctx))
 }
 
 // violatedProperty returns the ID of the property whose violation shrinking keeps: the file's main
 // property, unless the run violates only another. It returns "" if there is neither.
 func (ss *searchStart) violatedProperty() string {
-	about := ss.script.Head.Config.About
 	var violated []string
-	for i, tally := range ss.at.Score {
+	for i, tally := range ss.at.Score { // one tally for each of the system's properties
 		if tally.Broken != "" {
-			violated = append(violated, ss.start.System().Properties()[i].ID)
+			violated = append(violated, ss.initial.System().Properties()[i].ID)
 		}
 	}
-	if len(violated) == 0 || slices.Contains(violated, about) {
-		return about
+
+	mainProperty := ss.script.Head.Config.About
+	if len(violated) == 0 || slices.Contains(violated, mainProperty) {
+		return mainProperty
 	}
 	return violated[0]
 }
