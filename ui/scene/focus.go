@@ -21,9 +21,9 @@ func (sb *builder) addRejectedOrLost(x *Row) {
 	}
 }
 
-// isFocus reports whether element t of the grid should be emphasized, because the last step is about it.
-// A wall is the line in a node's row that marks a threshold, such as an acceptor's promise.
-func (s *Scene) isFocus(t *Placed) bool {
+// shouldEmphasize reports whether element t of the grid shows the focus: the node or value that the last step is
+// about. A wall is the line in a node's row that marks a threshold, such as an acceptor's promise.
+func (s *Scene) shouldEmphasize(t *Placed) bool {
 	focus := &s.focus
 	rejectedColumn := focus.From // the column of a value that the step has rejected, or ""
 
@@ -34,10 +34,11 @@ func (s *Scene) isFocus(t *Placed) bool {
 		return s.isInFocusRow(t) && t.isWall() && t.New
 	case rejectedColumn != "": // emphasize the value, and the wall that has stopped it
 		return s.isInFocusRow(t) && (t.isWall() || t.isValueInColumn(rejectedColumn))
-	case s.focusHasColumn(focus):
-		return s.isFocusOfValueStep(t)
+	case s.focusHasColumn(focus): // the step is about a value in the grid, such as one that was accepted
+		return s.shouldEmphasizeForValue(t)
+	default: // the step is only about a node, so emphasize its name and frame
+		return s.showsFocusNode(t)
 	}
-	return s.showsFocusNode(t)
 }
 
 // isWall reports whether t draws a Wall, such as an acceptor's promise. Such elements have the kind Edge.
@@ -49,21 +50,27 @@ func (t *Placed) isValueInColumn(key string) bool {
 	return t.What == Value && hasColumn && t.Key == key
 }
 
-// isFocusOfValueStep reports whether element t should be emphasized after a step that is about a value. A decision
-// emphasizes all copies of the value. A step of one node emphasizes that node's copy, or the node if it has none.
-func (s *Scene) isFocusOfValueStep(t *Placed) bool {
+// shouldEmphasizeForValue reports whether an element of the grid should be emphasized after a step that is about
+// a value. The grid has a row for each node, and s.focus names the step's node and the value's column.
+func (s *Scene) shouldEmphasizeForValue(element *Placed) bool {
 	focus := &s.focus
-	isInColumn := t.Key == focus.Key
+	isInFocusColumn := element.Key == focus.Key
+
+	// A decision, or any other step that belongs to no single node, emphasizes the value in all rows.
 	isDecision := focus.Kind == show.Settles
 	if isDecision || focus.Node == "" {
-		return isInColumn && s.showsFocusValue(t)
+		return isInFocusColumn && s.isPartOfFocusValue(element)
 	}
 
-	nodeHasCopy := s.Rows[s.rowOf(focus.Node)].occupiesColumn(s.columnIndex(focus.Key))
-	if nodeHasCopy {
-		return s.isInFocusRow(t) && isInColumn && t.What == Value
+	// A step of one node emphasizes the value where the node's row crosses the column.
+	focusRow := &s.Rows[s.rowOf(focus.Node)]
+	if focusRow.occupiesColumn(s.columnIndex(focus.Key)) {
+		isValue := element.What == Value
+		return s.isInFocusRow(element) && isInFocusColumn && isValue
 	}
-	return s.showsFocusNode(t)
+
+	// That cell is empty, so the node's name and frame are emphasized instead.
+	return s.showsFocusNode(element)
 }
 
 // showsFocusNode reports whether element t stands for the node that the last step is about: its frame, background
@@ -83,15 +90,17 @@ func (s *Scene) isInFocusRow(t *Placed) bool {
 	return t.Row >= 0 && slices.Contains(s.Rows[t.Row].Nodes, s.focus.Node)
 }
 
-// showsFocusValue reports whether t is a stored copy of the value in focus, its star, or a line that joins copies.
-func (s *Scene) showsFocusValue(t *Placed) bool {
-	switch t.What {
-	case Join:
+// isPartOfFocusValue reports whether an element of the grid helps to show the value that the last step is about.
+// The caller has checked that the element is in that value's column.
+func (s *Scene) isPartOfFocusValue(element *Placed) bool {
+	switch element.What {
+	case Value: // a node's copy, which counts only once the node has stored it
+		isInFlight := element.Held.Coming
+		return !isInFlight && element.Text == s.focusValue
+	case Star: // the label below the column, which names the decided value
+		return element.Text == s.focusValue
+	case Join: // a line between the copies of the column's decided value; it has no text to compare
 		return true
-	case Value:
-		return !t.Held.Coming && t.Text == s.focusValue
-	case Star:
-		return t.Text == s.focusValue
 	}
 	return false
 }

@@ -76,42 +76,60 @@ type slot struct{ from, to, x, w int }
 
 func (sl *slot) isFolded() bool { return sl.to-sl.from > 1 }
 
-// layOut lays the scene out at width w and size n, whatever height results.
-func (s *Scene) layOut(r *Ruler, w int, n Size, on Stage) *layout {
-	p := &layout{Plan: &Plan{Size: n, W: w, Scene: s}, r: r, s: s, size: sizes[n], w: w}
+// layOut lays the scene out at the given width and size, whatever height results. From the top, it has the rows of
+// text, the grid of nodes, and a description of any partition. stage has lower bounds for the grid's position and
+// for the heights of its rows.
+func (s *Scene) layOut(r *Ruler, width int, size Size, stage Stage) *layout {
+	l := &layout{Plan: &Plan{Size: size, W: width, Scene: s}, r: r, s: s, size: sizes[size], w: width}
+	l.divideWidth()
+
+	l.texts = make([]textBlock, len(s.Rows)) // filled by measureRow
+	l.Tall = make([]int, len(s.Rows))        // the height of each row
 	for i := range s.Rows {
-		p.gridX = max(p.gridX, r.Text(s.Rows[i].Name))
-	}
-	p.gridX += r.Margin + r.Gap - 1
-	p.placeColumns()
-	p.inboxX = p.gridX + p.gridWidth + r.Margin
-	p.inboxBelow = w-r.Margin-p.inboxX < r.Door
-	if p.inboxBelow {
-		p.inboxX = p.gridX + r.Margin
-	}
-	y := 0
-	p.texts = make([]textBlock, len(s.Rows))
-	p.Tall = make([]int, len(s.Rows))
-	for i := range s.Rows {
-		p.Tall[i] = p.measureRow(i)
-		if i < len(on.Tall) && s.Rows[i].Lies {
-			p.Tall[i] = max(p.Tall[i], on.Tall[i])
+		l.Tall[i] = l.measureRow(i)
+		if isInGrid := s.Rows[i].Lies; isInGrid && i < len(stage.Tall) {
+			l.Tall[i] = max(l.Tall[i], stage.Tall[i])
 		}
 	}
-	y = p.placeTextRows(y)
-	p.Top = y
-	y = p.placeGrid(max(y, on.Top))
-	if s.Parts != "" {
-		for _, text := range Wrap(r.Say, s.Parts, w-2*r.Margin) {
-			p.add(Placed{What: Saying, X: r.Margin, Y: y, W: r.Say(text), H: r.Line, Text: text, Row: -1, Col: -1})
+
+	l.Top = l.placeTextRows(0)
+	y := l.placeGrid(max(l.Top, stage.Top))
+	if partitionText := s.Parts; partitionText != "" {
+		const outsideGrid = -1
+		textWidth := r.Say
+		for _, line := range Wrap(textWidth, partitionText, width-2*r.Margin) {
+			l.add(Placed{What: Saying, X: r.Margin, Y: y, W: textWidth(line), H: r.Line, Text: line, Row: outsideGrid, Col: outsideGrid})
 			y += r.Line
 		}
 	}
-	p.H = y
-	for i := range p.Placed {
-		p.Placed[i].Point, p.Placed[i].Named = s.isFocus(&p.Placed[i]), s.isNamed(&p.Placed[i])
+	l.H = y
+
+	// Mark the elements that the last step is about, and those that the narration mentions.
+	for i := range l.Placed {
+		element := &l.Placed[i]
+		element.Point = s.shouldEmphasize(element)
+		element.Named = s.isNamed(element)
 	}
-	return p
+	return l
+}
+
+// divideWidth places, from left to right, the names of the rows, the grid's columns, and the inboxes with each
+// node's incoming messages. If too little room is left for the inboxes, each goes below its row.
+func (l *layout) divideWidth() {
+	ruler := l.r
+	nameWidth := 0
+	for i := range l.s.Rows {
+		nameWidth = max(nameWidth, ruler.Text(l.s.Rows[i].Name))
+	}
+	l.gridX = ruler.Margin + nameWidth + ruler.Gap - 1
+	l.placeColumns()
+
+	minInboxWidth := ruler.Door
+	l.inboxX = l.gridX + l.gridWidth + ruler.Margin
+	l.inboxBelow = l.w-ruler.Margin-l.inboxX < minInboxWidth
+	if l.inboxBelow {
+		l.inboxX = l.gridX + ruler.Margin
+	}
 }
 
 // placeTextRows places the rows above the grid, starting at y, and returns the y below them.

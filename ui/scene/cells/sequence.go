@@ -27,16 +27,16 @@ type Diagram struct {
 	Write func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
 	Goes  func(c *canvas.Canvas, y, from, to int)                                  // is told where the arrow of Next is drawn; may be nil
 
-	c         *canvas.Canvas
-	edge      int // width of the left margin, for lane names or step numbers
-	pitch     int // distance between lanes, if time runs right
-	maxLanes  int // number of lanes that fit
-	lane      []int
-	start     []int            // where each moment begins, followed by the end of the last
-	targets   []*canvas.Canvas // the canvas, with its click target, for each position in time
-	cursor    int              // position of the current step, or -1 if it is not visible
-	allFuture bool             // all visible steps come after the current one
-	taken     []bool           // columns occupied by a step number or its padding
+	c             *canvas.Canvas
+	edge          int // width of the left margin, for lane names or step numbers
+	pitch         int // distance between lanes, if time runs right
+	maxLanes      int // number of lanes that fit
+	lane          []int
+	stepOffsets   []int            // where each moment begins, followed by the end of the last
+	canvasAt      []*canvas.Canvas // the canvas, with its click target, for each position in time
+	cursor        int              // position of the current step, or -1 if it is not visible
+	allFuture     bool             // all visible steps come after the current one
+	isColumnTaken []bool           // columns occupied by a step number or its padding
 }
 
 // Look is the style of a moment or a lane.
@@ -119,26 +119,25 @@ func (d *Diagram) Now() int { return d.cursorAndPreviewLength() }
 const cursorWidth = 3
 
 // cursorAndPreviewLength returns the number of cells on the time axis for the line that marks the cursor and for
-// the preview of the next step. A terse diagram has no such line, and a zoomed-out one has neither.
+// the preview of the next step. A zoomed-out diagram has neither.
 func (d *Diagram) cursorAndPreviewLength() int {
-	isZoomedOut := d.Cell > 0
-	if isZoomedOut || (d.Terse && d.Next == nil) {
+	if d.isZoomedOut() {
 		return 0
 	}
 
-	previewLength := 1 // a blank, if no next step is selected
+	previewLength := 0
 	if d.Next != nil {
 		previewLength = d.Long(d.Next)
 	}
-
-	const cursorHeight = 1
-	switch timeRunsRight := d.Right; {
-	case d.Terse:
+	if d.Terse { // a terse diagram has no cursor line
 		return previewLength
-	case timeRunsRight:
-		return cursorWidth + previewLength
 	}
-	return cursorHeight + previewLength
+
+	cursorLength := 1 // one row, if time runs down
+	if timeRunsRight := d.Right; timeRunsRight {
+		cursorLength = cursorWidth
+	}
+	return cursorLength + max(1, previewLength) // without a preview, one blank follows the line
 }
 
 // labelWidth returns the smallest step width at which text fits below its lane, capped at limit and
@@ -158,85 +157,115 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 	return limit
 }
 
-// Draw draws the sequence diagram: its lanes, step numbers, steps and cursor. The method On must have set the
-// canvas.
+// Draw draws the sequence diagram: its lanes, step numbers, steps and cursor. The caller must first set the canvas
+// with [Diagram.On].
 func (d *Diagram) Draw() {
 	d.layOut()
 	d.drawLanes()
 	d.drawStepNumbers()
 
-	if isZoomedOut := d.Cell != 0; isZoomedOut {
+	// A fixed number of cells per step selects the zoomed-out view.
+	if cellsPerStep := d.Cell; cellsPerStep != 0 {
 		d.drawZoomedOut()
 		return
 	}
 
-	const isNext = false // drawCursor previews the next step
+	const isPreview = false // these steps have been taken
 	for i := range d.Moments {
-		m := &d.Moments[i]
-		d.drawMoment(m, d.start[i], isNext, d.Look(m))
+		step := &d.Moments[i]
+		d.drawMoment(step, d.stepOffsets[i], isPreview, d.Look(step))
 	}
 	if isCursorVisible := d.cursor >= 0; isCursorVisible {
 		d.drawCursor()
 	}
 }
 
+// isZoomedOut reports whether the diagram is an overview without labels, in which every step takes d.Cell cells.
+func (d *Diagram) isZoomedOut() bool { return d.Cell > 0 }
+
 // drawZoomedOut draws the messages as slanted lines, and then the symbols of events, so that no line covers one.
 func (d *Diagram) drawZoomedOut() {
 	for i := range d.Moments {
-		m := &d.Moments[i]
-		d.drawSlanted(i, m, d.Look(m))
+		step := &d.Moments[i]
+		d.drawSlanted(i, step, d.Look(step))
 	}
 
+	findEventSymbol := d.Mark // a callback of the diagram's owner
 	for i := range d.Moments {
 		for k := range d.Lanes {
-			if look, ok := d.Mark(i, &d.Lanes[k]); ok {
-				x, y := d.xy(d.start[i], d.lane[k])
-				d.c.Aim(look.Aim).Put(x, y, look.Mark, look.Ink)
+			symbol, hasEvent := findEventSymbol(i, &d.Lanes[k])
+			if !hasEvent {
+				continue
 			}
+
+			laneOffset := d.lane[k]
+			x, y := d.xy(d.stepOffsets[i], laneOffset)
+			glyph := symbol.Mark
+			clickable := d.c.Aim(symbol.Aim) // a view of the canvas whose cells get the symbol's click target
+			clickable.Put(x, y, glyph, symbol.Ink)
 		}
 	}
 }
 
-// layOut computes the positions of the lanes, the moments and the cursor.
+// layOut computes the positions of the lanes, the steps and the cursor. It hides the lanes that do not fit.
 func (d *Diagram) layOut() {
-	w, _ := d.c.Size()
+	width, _ := d.c.Size()
 	if len(d.Lanes) > d.maxLanes {
-		if !d.Right {
-			w -= moreWidth
-			d.maxLanes = max(1, 1+(w-d.edge-2-margin)/minLaneGap)
+		if timeRunsDown := !d.Right; timeRunsDown {
+			// The note "… 3 more" takes room beside the lanes, so even fewer may fit.
+			width -= moreWidth
+			firstLaneX := d.edge + 2 // just after the step numbers
+			lastLaneX := width - margin
+			d.maxLanes = max(1, 1+(lastLaneX-firstLaneX)/minLaneGap)
 		}
 		d.Keep(d.maxLanes)
 	}
-	d.placeLanes(w)
-	at := 0
-	take := func(long int, aim canvas.Target) {
-		on := d.c
-		if aim != nil {
-			on = d.c.Aim(aim)
+
+	d.placeLanes(width)
+	d.placeStepsAndCursor()
+}
+
+// placeStepsAndCursor divides the time axis among the visible steps and the cursor, which follows the current step.
+// For each cell of the axis, it records the canvas through which that cell gets its step's click target.
+func (d *Diagram) placeStepsAndCursor() {
+	offset := 0
+	reserve := func(length int, c *canvas.Canvas) {
+		for range length {
+			d.canvasAt = append(d.canvasAt, c)
 		}
-		for range long {
-			d.targets = append(d.targets, on)
-		}
-		at += long
+		offset += length
 	}
-	d.cursor = -1
+	placeCursor := func() {
+		d.cursor = offset
+		reserve(d.cursorAndPreviewLength(), d.c)
+	}
+
+	const notVisible = -1
+	d.cursor = notVisible
+	currentStep := d.Here
+	if len(d.Moments) > 0 && d.Moments[0].Step > currentStep+1 {
+		d.allFuture = true // the view is scrolled past the cursor
+	}
+
 	for i := range d.Moments {
 		m := &d.Moments[i]
-		if m.Step > d.Here && d.cursor < 0 && !d.allFuture {
-			d.allFuture = i == 0 && m.Step > d.Here+1
-			if !d.allFuture {
-				d.cursor = at
-				take(d.Now(), nil)
-			}
+		if m.Step > currentStep && d.cursor == notVisible && !d.allFuture {
+			placeCursor() // before the first future step
 		}
-		d.start = append(d.start, at)
-		take(d.Long(m), d.Look(m).Aim)
+
+		length := d.Long(m)
+		stepCanvas := d.c
+		if clickTarget := d.Look(m).Aim; clickTarget != nil {
+			stepCanvas = d.c.Aim(clickTarget)
+		}
+		d.stepOffsets = append(d.stepOffsets, offset)
+		reserve(length, stepCanvas)
 	}
-	if n := len(d.Moments); n == 0 || d.Moments[n-1].Step == d.Here {
-		d.cursor = at
-		take(d.Now(), nil)
+
+	if n := len(d.Moments); n == 0 || d.Moments[n-1].Step == currentStep {
+		placeCursor() // after all steps
 	}
-	d.start = append(d.start, at)
+	d.stepOffsets = append(d.stepOffsets, offset) // an extra entry marks the end
 }
 
 // placeLanes spreads the lanes over a width. If time runs down and labels would not fit between all
@@ -288,58 +317,85 @@ func (d *Diagram) xy(at, across int) (x, y int) {
 	return across, 1 + at
 }
 
-// putGlyph draws a line glyph at a position on the time axis, transposed if time runs right.
-func (d *Diagram) putGlyph(at, across int, glyph string, st canvas.Style) {
-	on := d.c
-	if at >= 0 && at < len(d.targets) {
-		on = d.targets[at]
+// putGlyph draws a line glyph at an offset along the time axis and an offset across the lanes. The caller passes
+// the glyph for time running down; if time runs right, "│" becomes "─", and so on.
+func (d *Diagram) putGlyph(timeOffset, laneOffset int, glyph string, st canvas.Style) {
+	c := d.c
+	if timeOffset >= 0 && timeOffset < len(d.canvasAt) {
+		c = d.canvasAt[timeOffset] // the glyph gets the click target of the step at that offset
 	}
-	x, y := d.xy(at, across)
+
 	if t := transposed[glyph]; d.Right && t != "" {
 		glyph = t
 	}
-	on.Put(x, y, glyph, st)
+	x, y := d.xy(timeOffset, laneOffset)
+	c.Put(x, y, glyph, st)
 }
 
-// drawLanes draws the lanes with their names and bars.
+// drawLanes draws each node's lane with its name, the bars that show lasting conditions such as a crash, and the
+// number of lanes that do not fit.
 func (d *Diagram) drawLanes() {
 	w, h := d.c.Size()
-	end := h - 1
-	if d.Right {
-		end = w - d.edge
+	endOfSteps := d.stepOffsets[len(d.Moments)]
+
+	// A lane runs from its name to the edge of the canvas. In a terse diagram, it stops just after the last step.
+	laneLength := h - 1
+	if timeRunsRight := d.Right; timeRunsRight {
+		nameWidth := d.edge
+		laneLength = w - nameWidth
 	} else if d.Terse {
-		end = min(end, d.start[len(d.Moments)]+1)
+		laneLength = min(laneLength, endOfSteps+1)
 	}
 	for i := range d.Lanes {
-		l := &d.Lanes[i]
-		look := d.Lane(l)
-		on := d.c.Aim(look.Aim)
-		if d.Right {
-			on.TextMax(0, d.lane[i], d.edge-1, l.Name, look.Name)
-		} else {
-			space := w - d.lane[i]
-			if i+1 < len(d.lane) {
-				space = d.lane[i+1] - d.lane[i] - 1
-			}
-			on.TextMax(max(0, d.lane[i]-(min(canvas.Width(l.Name), space)-1)/2), 0, space, l.Name, look.Name)
-		}
-		d.drawLaneSegment(0, end, d.lane[i], "│")
+		laneOffset := d.lane[i]
+		d.drawLaneName(i)
+		d.drawLaneSegment(0, laneLength, laneOffset, "│")
 	}
+
+	// A bar that begins or ends outside the visible steps extends to that end of the lane.
 	for i := range d.Bars {
 		b := &d.Bars[i]
-		from, to := 0, end
+		from := 0
 		if b.From >= 0 {
-			from = d.start[b.From]
+			from = d.stepOffsets[b.From]
 		}
+		to := laneLength
 		if b.To < len(d.Moments) {
-			to = d.start[b.To]
+			to = d.stepOffsets[b.To]
 		}
-		d.drawBar(b, from, to, min(to, d.start[len(d.Moments)]))
+		d.drawBar(b, from, to, min(to, endOfSteps))
 	}
+
 	if d.Hidden > 0 {
 		text := " … " + strconv.Itoa(d.Hidden) + " more"
 		d.c.Text(w-canvas.Width(text), 0, text, canvas.Frame)
 	}
+}
+
+// drawLaneName draws the clickable name of lane i: in the left margin if time runs right, and otherwise centred
+// above the lane. A name that is too long is truncated.
+func (d *Diagram) drawLaneName(i int) {
+	name := d.Lanes[i].Name
+	look := d.Lane(&d.Lanes[i])
+	nameStyle := look.Name
+	clickable := d.c.Aim(look.Aim)
+
+	if timeRunsRight := d.Right; timeRunsRight {
+		laneY := d.lane[i]
+		marginWidth := d.edge
+		clickable.TextMax(0, laneY, marginWidth-1, name, nameStyle)
+		return
+	}
+
+	laneX := d.lane[i]
+	limitX, _ := d.c.Size()
+	if i+1 < len(d.lane) {
+		limitX = d.lane[i+1] - 1 // one cell before the next lane
+	}
+	maxWidth := limitX - laneX
+	nameWidth := min(canvas.Width(name), maxWidth)
+	nameX := max(0, laneX-(nameWidth-1)/2)
+	clickable.TextMax(nameX, 0, maxWidth, name, nameStyle)
 }
 
 // drawLaneSegment draws part of a lane, dimmed after the cursor.
@@ -392,7 +448,7 @@ func (d *Diagram) drawBar(b *scene.Bar, from, to, known int) {
 // the room that is left.
 func (d *Diagram) drawStepNumbers() {
 	width, _ := d.c.Size()
-	d.taken = make([]bool, width) // the columns that the numbers occupy so far
+	d.isColumnTaken = make([]bool, width) // the columns that the numbers occupy so far
 
 	drawNumber := d.drawNumberInMargin
 	if timeRunsRight := d.Right; timeRunsRight {
@@ -417,47 +473,61 @@ func (l *Look) highlightsNumber() bool {
 	return numberStyle != canvas.Frame
 }
 
-// drawNumberInMargin draws the number of the i'th visible step, right-aligned in the left margin. The look may add
-// a symbol before the number (Lead) and one after it (Mark). Time must run down.
+// drawNumberInMargin draws the number of the i'th visible step, right-aligned in the left margin, between the look's
+// optional prefix and suffix. It is for diagrams in which time runs down.
 func (d *Diagram) drawNumberInMargin(i int, look Look) {
 	number := strconv.Itoa(d.Moments[i].Step)
-	markX := d.edge - 1 // the last column of the margin
-	numberX := markX - len(number)
-	_, y := d.xy(d.start[i], 0)
+	numberStyle := look.Name
+	prefix := look.Lead
+	suffix := look.Mark
 
-	clickable := d.targets[d.start[i]]
-	clickable.Text(max(0, numberX-1), y, look.Lead, canvas.Select.Bold())
-	clickable.Text(numberX, y, number, look.Name)
-	clickable.Text(markX, y, look.Mark, canvas.Plain.Bold())
+	marginWidth := d.edge
+	suffixX := marginWidth - 1
+	numberX := suffixX - len(number)
+	timeOffset := d.stepOffsets[i]
+	_, y := d.xy(timeOffset, 0)
+
+	clickable := d.canvasAt[timeOffset] // text on this canvas gets the step's click target
+	clickable.Text(max(0, numberX-1), y, prefix, canvas.Select.Bold())
+	clickable.Text(numberX, y, number, numberStyle)
+	clickable.Text(suffixX, y, suffix, canvas.Plain.Bold())
 }
 
 // drawNumberOnTop draws the number of the i'th visible step in the top row, and marks its columns as taken. A number
-// that would overlap another is left out, unless it is highlighted. Time must run to the right.
+// that would overlap another is left out, unless it is highlighted. It is for diagrams in which time runs right.
 func (d *Diagram) drawNumberOnTop(i int, look Look) {
+	const topRow = 0
 	number := strconv.Itoa(d.Moments[i].Step)
-	x, y := d.xy(d.start[i], 0)
+	timeOffset := d.stepOffsets[i]
+	x, y := d.xy(timeOffset, topRow)
 
 	const padding = 1
 	width, _ := d.c.Size()
-	isTaken := d.taken[min(x, width):min(x+len(number)+padding, width)]
-	if slices.Contains(isTaken, true) && !look.highlightsNumber() {
+	left := min(x, width)
+	right := min(x+len(number)+padding, width)
+	overlaps := slices.Contains(d.isColumnTaken[left:right], true)
+	if overlaps && !look.highlightsNumber() {
 		return
 	}
-	for column := range isTaken {
-		isTaken[column] = true
+	for column := left; column < right; column++ {
+		d.isColumnTaken[column] = true
 	}
 
-	clickable := d.targets[d.start[i]]
-	afterNumber := clickable.Text(x, y, number, look.Name)
-	clickable.Text(afterNumber, y, look.Mark, canvas.Plain.Bold())
+	numberStyle := look.Name
+	suffix := look.Mark
+	clickable := d.canvasAt[timeOffset] // text on this canvas gets the step's click target
+	afterNumber := clickable.Text(x, y, number, numberStyle)
+	clickable.Text(afterNumber, y, suffix, canvas.Plain.Bold())
 }
 
-// drawCursor draws a line across the lanes at the current step, and a preview of the selected next step.
+// drawCursor draws a line across the lanes at the current step, and a preview of the selected next step. A terse
+// diagram, in which time always runs down, gets only the preview.
 func (d *Diagram) drawCursor() {
 	w, h := d.c.Size()
 	switch {
 	case d.Right: // time runs to the right, so the line is vertical
-		x, _ := d.xy(d.cursor+1, 0)
+		const padding = 1 // a vertical line has a blank column on each side
+		x, _ := d.xy(d.cursor+padding, 0)
 		d.c.VLine(x, 0, h, "┃", canvas.Select.Bold())
 		d.c.Put(x, 0, "◉", canvas.Select.Bold())
 	case !d.Terse:
@@ -472,24 +542,27 @@ func (d *Diagram) drawCursor() {
 	}
 }
 
-// drawPreview draws the selected next step after the cursor's line, with ">" in place of a step number. A click
-// anywhere on the preview goes to that step's target.
+// drawPreview draws the selected next step after the cursor's line, with ">" in place of a step number, and makes it
+// clickable. If time runs down, it also tells the screen where to animate the step's message.
 func (d *Diagram) drawPreview() {
-	start, end := d.previewSpan()
+	start, end := d.previewSpan() // offsets on the time axis
 	look := d.Look(d.Next)
-	d.setClickTarget(start, end, look.Aim)
+	clickTarget := look.Aim
+	d.setClickTarget(start, end, clickTarget)
 
+	// Step numbers are in the top row if time runs right, and in the left margin if time runs down.
 	timeRunsDown := !d.Right
 	x, y := d.xy(start, 0)
 	if timeRunsDown {
-		x = d.edge - len("> ") // in the left margin
+		marginWidth := d.edge
+		x = marginWidth - len("> ")
 	}
 	d.c.Text(x, y, ">", look.Ink)
 
-	const isNext = true
-	d.drawMoment(d.Next, start, isNext, look)
+	const isPreview = true
+	d.drawMoment(d.Next, start, isPreview, look)
 
-	// The screen can animate a message along its arrow, but only within one row.
+	// The screen can animate only a horizontal arrow. If time runs right, the arrows are vertical.
 	if timeRunsDown {
 		d.reportArrowForAnimation(y)
 	}
@@ -498,8 +571,8 @@ func (d *Diagram) drawPreview() {
 // setClickTarget makes everything that is later drawn from start up to end on the time axis a link to target.
 func (d *Diagram) setClickTarget(start, end int, target canvas.Target) {
 	// Each position on the axis is drawn through its own view of the canvas, which tags the cells with a target.
-	for i := start; i < min(end, len(d.targets)); i++ {
-		d.targets[i] = d.c.Aim(target)
+	for i := start; i < min(end, len(d.canvasAt)); i++ {
+		d.canvasAt[i] = d.c.Aim(target)
 	}
 }
 

@@ -196,49 +196,84 @@ func (d *Diagram) sentLabel(m *scene.Moment) string {
 	return "(" + strconv.Itoa(m.Arrow.Sent) + ")"
 }
 
-// labelArrow writes the sending step beside the sender and the message's label on the arrow. If the
+// labelArrow writes the sending step beside the sender and the message's label on its horizontal arrow. If the
 // label does not fit, it goes beyond the sender, or beyond the receiver, or is shortened. With
-// atReceiver, beyond the receiver is tried first. A refusal is written beyond the receiver.
-func (d *Diagram) labelArrow(m *scene.Moment, at int, st canvas.Style, atReceiver bool) {
-	from, to, y := d.lane[m.Arrow.From], d.lane[m.Arrow.To], at+1
-	on := d.targets[at]
-	tail, n := d.sentLabel(m), canvas.Width(m.Text)
-	left, right := min(from, to)+1, max(from, to)-1 // the shaft, without the head
-	if to < from {
-		left, right = left+1, right+1
-	}
-	if len(tail) < right-left {
-		x := from + 1
-		if to < from {
-			x = from - len(tail)
-		}
-		end := on.Text(x, y, tail, cmp.Or(st, canvas.Frame))
-		if to < from {
-			right = x
-		} else {
-			left = end
-		}
-	}
-	write := func(x int, text string, most int) {
-		on.Put(x, y, " ", canvas.Plain)
-		on.Put(d.Write(on, x+1, y, most, text, st), y, " ", canvas.Plain)
-	}
-	by := direction(from, to)
-	space := right - left - 2
+// atReceiver, beyond the receiver is tried first. Otherwise a refusal is written there.
+func (d *Diagram) labelArrow(m *scene.Moment, timeOffset int, st canvas.Style, atReceiver bool) {
+	senderX := d.lane[m.Arrow.From]
+	receiverX := d.lane[m.Arrow.To]
+	forward := direction(senderX, receiverX)
+
+	const padding = 2 // a blank on each side of the label
+	freeLeft, freeRight := d.writeSendingStep(m, timeOffset, st)
+	room := freeRight - freeLeft - padding
+
 	if m.Refusal != "" && !atReceiver { // a label that has no other place overwrites it
-		d.writeBeyond(at, to, by, m.Refusal, canvas.Danger)
+		d.writeBeyond(timeOffset, receiverX, forward, m.Refusal, canvas.Danger)
 	}
+
+	// The first place that fits is used. writeBeyond writes the label only if it returns true.
+	const minTruncatedWidth = 4
+	width := canvas.Width(m.Text)
 	switch {
-	case atReceiver && d.writeBeyond(at, to, by, m.Text, st):
-	case n <= space:
-		write(d.findClearest(left, right-n-2, n+2), m.Text, n)
-	case d.writeBeyond(at, from, -by, m.Text, st):
-	case d.writeBeyond(at, to, by, d.setOff(m.Text, to, by), st):
-	case canvas.Width(m.Short) <= space:
-		write(left, m.Short, space)
-	case space > 3:
-		write(left, m.Text, space)
+	case atReceiver && d.writeBeyond(timeOffset, receiverX, forward, m.Text, st):
+	case width <= room:
+		x := d.findClearest(freeLeft, freeRight-width-padding, width+padding)
+		d.writePadded(timeOffset, x, width, m.Text, st)
+	case d.writeBeyond(timeOffset, senderX, -forward, m.Text, st):
+	case d.writeBeyond(timeOffset, receiverX, forward, d.setOff(m.Text, receiverX, forward), st):
+	case canvas.Width(m.Short) <= room:
+		d.writePadded(timeOffset, freeLeft, room, m.Short, st)
+	case room >= minTruncatedWidth:
+		d.writePadded(timeOffset, freeLeft, room, m.Text, st)
 	}
+}
+
+// writeSendingStep writes the number of the step that sent m's message at the tail of its horizontal arrow, if the
+// number fits. It returns the columns [left, right) of the arrow's shaft that are still free.
+func (d *Diagram) writeSendingStep(m *scene.Moment, timeOffset int, st canvas.Style) (left, right int) {
+	senderX := d.lane[m.Arrow.From]
+	receiverX := d.lane[m.Arrow.To]
+	pointsLeft := receiverX < senderX
+
+	// The shaft is the space between the lanes, without the cell of the arrowhead.
+	left = min(senderX, receiverX) + 1
+	right = max(senderX, receiverX)
+	if pointsLeft {
+		left++
+	} else {
+		right--
+	}
+
+	label := d.sentLabel(m)
+	if len(label) >= right-left {
+		return left, right
+	}
+
+	c := d.canvasAt[timeOffset]
+	y := timeOffset + 1 // the top row has the lanes' names
+	style := cmp.Or(st, canvas.Frame)
+	if pointsLeft {
+		labelX := right - len(label)
+		c.Text(labelX, y, label, style)
+		return left, labelX
+	}
+	afterLabel := c.Text(left, y, label, style)
+	return afterLabel, right
+}
+
+// writePadded writes a blank at column x, then at most maxWidth cells of text, then another blank. It is for diagrams
+// in which time runs down, so timeOffset selects the row.
+func (d *Diagram) writePadded(timeOffset, x, maxWidth int, text string, st canvas.Style) {
+	c := d.c
+	if timeOffset < len(d.canvasAt) {
+		c = d.canvasAt[timeOffset] // the text gets the click target of the step in that row
+	}
+
+	y := timeOffset + 1 // the top row has the lanes' names
+	c.Put(x, y, " ", canvas.Plain)
+	afterText := d.Write(c, x+1, y, maxWidth, text, st)
+	c.Put(afterText, y, " ", canvas.Plain)
 }
 
 // findClearest returns the column from first to last at which a label of some width hides the fewest
@@ -255,20 +290,24 @@ func (d *Diagram) findClearest(first, last, width int) (best int) {
 	return best
 }
 
-// writeBeyond writes text next to a lane on the side by, and reports whether it fits there.
-func (d *Diagram) writeBeyond(at, lane, by int, text string, st canvas.Style) bool {
-	w, _ := d.c.Size()
-	n := canvas.Width(text)
-	x := lane + 1
-	if by < 0 {
-		x = lane - 2 - n
+// writeBeyond writes text next to the lane in column laneX: on the left if side is negative, and otherwise on the
+// right. If the text does not fit there, it writes nothing and returns false.
+func (d *Diagram) writeBeyond(timeOffset, laneX, side int, text string, st canvas.Style) bool {
+	const padding = 1 // on each side of the text
+	width := canvas.Width(text)
+	x := laneX + 1
+	if side < 0 {
+		x = laneX - width - 2*padding
 	}
-	if x < d.edge || x+1+n > w {
+
+	marginWidth := d.edge
+	canvasWidth, _ := d.c.Size()
+	textEnd := x + padding + width
+	if x < marginWidth || textEnd > canvasWidth {
 		return false
 	}
-	on := d.targets[at]
-	on.Put(x, at+1, " ", canvas.Plain)
-	on.Put(d.Write(on, x+1, at+1, n, text, st), at+1, " ", canvas.Plain)
+
+	d.writePadded(timeOffset, x, width, text, st)
 	return true
 }
 
@@ -281,31 +320,33 @@ func (d *Diagram) setOff(label string, lane, by int) string {
 	return label
 }
 
-// writeBeside writes text beside a lane, or below it if time runs right. It returns the position
-// across the lanes for the text's symbol: the lane itself, unless the text had to be moved.
-func (d *Diagram) writeBeside(at, long, lane int, text string, st canvas.Style) (sign int) {
-	if d.Right {
-		d.writeBelow(at, long, lane, text, st)
-		return lane
+// writeBeside writes text beside a lane. If time runs right, it writes the text below the lane instead, within
+// stepWidth. It returns the offset across the lanes at which the caller should draw the symbol that goes with the
+// text: on the lane itself, unless the text had to be moved.
+func (d *Diagram) writeBeside(timeOffset, stepWidth, laneOffset int, text string, st canvas.Style) (symbolOffset int) {
+	if timeRunsRight := d.Right; timeRunsRight {
+		d.writeBelow(timeOffset, stepWidth, laneOffset, text, st)
+		return laneOffset
 	}
-	w, _ := d.c.Size()
-	n := canvas.Width(text) + 2
-	x := lane + 1
+
+	marginWidth := d.edge
+	canvasWidth, _ := d.c.Size()
+	paddedWidth := canvas.Width(text) + 2
+
+	symbolOffset = laneOffset
+	var x int
 	switch {
-	case lane+n <= w:
-	case n <= lane-d.edge:
-		x = lane - n
-	default:
-		lane = max(d.edge, w-n)
-		x = lane + 1
+	case laneOffset+paddedWidth <= canvasWidth: // it fits on the right
+		x = laneOffset + 1
+	case laneOffset-paddedWidth >= marginWidth: // it fits on the left
+		x = laneOffset - paddedWidth
+	default: // the symbol and the text are right-aligned, and cover the lane
+		symbolOffset = max(marginWidth, canvasWidth-paddedWidth)
+		x = symbolOffset + 1
 	}
-	on := d.c
-	if at < len(d.targets) {
-		on = d.targets[at]
-	}
-	on.Put(x, at+1, " ", canvas.Plain)
-	on.Put(d.Write(on, x+1, at+1, w-x-1, text, st), at+1, " ", canvas.Plain)
-	return lane
+
+	d.writePadded(timeOffset, x, canvasWidth-x-1, text, st)
+	return symbolOffset
 }
 
 // writeBelow wraps text below a lane, in long columns. Text that does not fit ends in an ellipsis.
@@ -323,33 +364,64 @@ func (d *Diagram) writeBelow(at, long, lane int, text string, st canvas.Style) {
 	}
 }
 
-// drawSlanted draws the message of moment i in the zoomed-out view, as a line from the step that
-// sent it (or the edge of the canvas). The line starts one cell later, so that it does not cover
-// the message that the sender has just received.
+// drawSlanted draws the message of m, the i'th visible step, in the zoomed-out view: as a line from the step that
+// sent the message to m.
 func (d *Diagram) drawSlanted(i int, m *scene.Moment, look Look) {
-	if m.Arrow == nil || m.Arrow.End == scene.Links || m.Arrow.Sent < 0 {
+	if !isMessageArrow(m.Arrow) {
 		return
 	}
-	st := look.inkOr(canvas.Hue(m.Hue - 1))
+	sendingStep := m.Arrow.Sent
+	if isUnknown := sendingStep < 0; isUnknown {
+		return
+	}
+
+	style := look.inkOr(canvas.Hue(m.Hue - 1)) // m.Hue counts from 1
 	if m.Arrow.End == scene.Lost {
-		st = look.inkOr(canvas.Danger)
+		style = look.inkOr(canvas.Danger)
 	}
-	from, to := d.lane[m.Arrow.From], d.lane[m.Arrow.To]
-	begin := (m.Arrow.Sent - d.Moments[0].Step) * d.Long(m)
-	at, across := begin+1, from+direction(from, to)
-	if n := d.start[i] - begin - 1; at < 0 {
-		across, at = interpolate(across, to, -at, max(1, n)), 0
+
+	// The line starts one cell off on both axes, so as not to cover the message that the sender has just received.
+	senderLane := d.lane[m.Arrow.From]
+	receiverLane := d.lane[m.Arrow.To]
+	cellsPerStep := d.Long(m)
+	startTime := (sendingStep-d.Moments[0].Step)*cellsPerStep + 1
+	startAcross := senderLane + direction(senderLane, receiverLane)
+	endTime := d.stepOffsets[i]
+
+	// If the message was sent before the first visible step, the line is clipped at the edge of the diagram.
+	if startTime < 0 {
+		hiddenLength := -startTime
+		fullLength := max(1, endTime-startTime)
+		startAcross = interpolate(startAcross, receiverLane, hiddenLength, fullLength)
+		startTime = 0
 	}
-	x0, y0 := d.xy(at, across)
-	x1, y1 := d.xy(d.start[i], to)
-	n := max(x1-x0, x0-x1, y1-y0, y0-y1)
-	for i := range n {
-		x, y := interpolate(x0, x1, i, n), interpolate(y0, y1, i, n)
-		glyph := lineGlyph(interpolate(x0, x1, i+1, n)-x, interpolate(y0, y1, i+1, n)-y, i == n-1)
-		if across := x; (glyph == "─" || glyph == "│") && ((!d.Right && slices.Contains(d.lane, across)) || (d.Right && slices.Contains(d.lane, y))) {
+
+	x0, y0 := d.xy(startTime, startAcross)
+	x1, y1 := d.xy(endTime, receiverLane)
+	d.drawSlantedArrow(x0, y0, x1, y1, style)
+}
+
+// drawSlantedArrow draws an arrow from (x0, y0) to the cell before (x1, y1). Where a horizontal or vertical piece
+// of it falls on a lane, it draws a crossing.
+func (d *Diagram) drawSlantedArrow(x0, y0, x1, y1 int, style canvas.Style) {
+	length := max(x1-x0, x0-x1, y1-y0, y0-y1) // in cells, along the longer axis
+	for i := range length {
+		x := interpolate(x0, x1, i, length)
+		y := interpolate(y0, y1, i, length)
+		nextX := interpolate(x0, x1, i+1, length)
+		nextY := interpolate(y0, y1, i+1, length)
+		isHead := i == length-1
+		glyph := lineGlyph(nextX-x, nextY-y, isHead)
+
+		offsetAcrossLanes := x
+		if timeRunsRight := d.Right; timeRunsRight {
+			offsetAcrossLanes = y
+		}
+		isStraight := glyph == "─" || glyph == "│"
+		if isStraight && slices.Contains(d.lane, offsetAcrossLanes) {
 			glyph = "┼"
 		}
-		d.c.Put(x, y, glyph, st)
+		d.c.Put(x, y, glyph, style)
 	}
 }
 
