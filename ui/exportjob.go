@@ -100,14 +100,16 @@ func clampExportSize(windowW, windowH int) (w, h int) {
 // isLink reports whether the job writes a URL, the only export without a clip.Format.
 func (j *exportJob) isLink() bool { return j.format == nil }
 
-// setTarget sets the file to write, and the format that its extension names. For a link, the format stays nil.
-// It fails if the file must not be replaced.
+// setTarget sets the file to write, and derives two things from its extension. j.format encodes the content, and
+// stays nil for a link. j.kind recognizes files that synod has exported in that format, which may be overwritten.
+// setTarget fails if the file must not be replaced.
 func (j *exportJob) setTarget(file string) error {
 	if extension := clip.Extension(file); extension == clip.LinkFormat {
 		const noScenarioName = "" // the link carries the run itself
 		j.kind = clip.LinkKind(noScenarioName)
 	} else {
-		format, err := clip.FindFormat("", extension)
+		const noFormatName = "" // the extension decides
+		format, err := clip.FindFormat(noFormatName, extension)
 		if err != nil {
 			return fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
 		}
@@ -115,8 +117,9 @@ func (j *exportJob) setTarget(file string) error {
 		j.kind = made.Export(format.Name)
 	}
 
-	// kind.Own recognizes an earlier export of the same kind, which may be replaced.
-	j.target = &store.Target{Path: store.Typed(file), Own: j.kind.Own}
+	path := store.Typed(file) // expands a leading ~
+	isEarlierExport := j.kind.Own
+	j.target = &store.Target{Path: path, Own: isEarlierExport}
 	return j.target.Check()
 }
 

@@ -90,7 +90,12 @@ func (a *app) preserveEdits(r *runview.Run) string {
 	if recordingHasEdits(r) {
 		return message + ". They are in " + r.Record.Path()
 	}
-	return message + rescueEdits(r)
+
+	path, err := rescueEdits(r)
+	if err != nil {
+		return message + ", and could not be kept elsewhere."
+	}
+	return message + ". They are in " + path
 }
 
 // recordingHasEdits reports whether a run's recording is sure to contain all its edits. A recording has the script
@@ -107,18 +112,14 @@ func storeDraft(r *runview.Run) error {
 	return draft.Store()
 }
 
-// rescueEdits writes a run to the temporary folder, and returns the end of the message about its edits.
-func rescueEdits(r *runview.Run) string {
-	text := r.Record.Whole()
-	if snapshot, err := r.Snapshot(); err == nil {
-		text = snapshot.Print()
-	}
-
-	path, err := store.Rescue(text)
+// rescueEdits writes a run with its unsaved edits to a file in the temporary folder, and returns the file's path.
+func rescueEdits(r *runview.Run) (path string, err error) {
+	snapshot, err := r.Snapshot()
 	if err != nil {
-		return ", and could not be kept elsewhere."
+		// The recording is second best: unlike a snapshot, it lacks the part of the script that is not yet played.
+		return store.Rescue(r.Record.Whole())
 	}
-	return ". They are in " + path
+	return store.Rescue(snapshot.Print())
 }
 
 // takeStorageNews returns the next unreported message that saving has failed or works again, or "".

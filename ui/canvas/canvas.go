@@ -251,8 +251,8 @@ func (c *Canvas) Encode() string {
 // active.
 func (g *grid) encodeRow(row []cell) {
 	style := Plain
-	activeSGR := ""     // different styles may have the same sequence
-	keepStyleUntil := 0 // the index of the first cell at which the style may change
+	activeSGR := "" // different styles may have the same sequence
+	gapEnd := 0     // the index after the latest gap of blanks that keeps the current style
 
 	for i := range row {
 		cl := &row[i]
@@ -260,12 +260,17 @@ func (g *grid) encodeRow(row []cell) {
 			continue
 		}
 
-		// The blanks between two words of one style keep that style, which saves two escape sequences.
-		if cl.style == Plain && style != Plain && i >= keepStyleUntil {
-			keepStyleUntil = i + styledGapLen(row[i:min(len(row), i+maxGap)], style)
+		needsSwitch := cl.style != style && i >= gapEnd
+		if needsSwitch && cl.style == Plain {
+			// A gap of blanks between two words of one style keeps that style, which saves two escape sequences.
+			lookAhead := row[i:min(len(row), i+maxGap)]
+			if gap := countBlanksKeepingStyle(lookAhead, style); gap > 0 {
+				gapEnd = i + gap
+				needsSwitch = false
+			}
 		}
 
-		if cl.style != style && i >= keepStyleUntil {
+		if needsSwitch {
 			style = cl.style
 			sgr := g.cachedSGR(style)
 			g.switchSGR(activeSGR, sgr)
@@ -293,12 +298,13 @@ func (g *grid) switchSGR(from, to string) {
 	g.out.WriteString(to)
 }
 
-// maxGap limits how far styledGapLen looks ahead.
+// maxGap limits how far countBlanksKeepingStyle looks ahead.
 const maxGap = 8
 
-// styledGapLen returns the number of leading blanks in row that can keep style, because the text
-// after them has it too and it is invisible on a blank. That saves two style changes.
-func styledGapLen(row []cell, style Style) int {
+// countBlanksKeepingStyle returns the number of plain blanks at the start of row, if the text after them has the
+// given style. Such blanks can be written in that style too. It returns 0 if no such text follows, or if the style
+// would be visible on a blank.
+func countBlanksKeepingStyle(row []cell, style Style) int {
 	if style&(reverseBit|underlineBit) != 0 {
 		return 0
 	}

@@ -51,9 +51,14 @@ func withoutHeading(text, heading string) string {
 	return strings.TrimSpace(strings.TrimPrefix(text, heading+"."))
 }
 
-// statesViolation reports whether the caption of card i is the verdict on a violation.
-func (sc *Scenario) statesViolation(i int) bool {
-	return !sc.isAuthored(&sc.cards[i]) && sc.isKeyMoment(i) && sc.timings[i].step.Moment.Kind == explain.Violation
+// hasViolationCaption reports whether card i has the automatic caption that announces a violated invariant.
+func (sc *Scenario) hasViolationCaption(i int) bool {
+	if sc.isAuthored(&sc.cards[i]) {
+		return false // the card shows the author's narration or question instead of an automatic caption
+	}
+
+	step := sc.timings[i].step // the card's step in the playback schedule, which marks the key moments
+	return sc.isKeyMoment(i) && step.Moment.Kind == explain.Violation
 }
 
 // isKeyMoment reports whether card i is at a key moment that is worth a caption. In narrated steps

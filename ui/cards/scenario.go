@@ -176,7 +176,7 @@ func (sc *Scenario) illustrate(out *Card, i int, hidesAnswer bool) {
 func (sc *Scenario) outcomesOfCard(i int) (outcomes []Remark, why string) {
 	outcomes, why = describeOutcomes(sc.cards[i].Point)
 	violation := slices.IndexFunc(outcomes, func(r Remark) bool { return r.Tone == toneBad })
-	if violation >= 0 && sc.statesViolation(i) {
+	if violation >= 0 && sc.hasViolationCaption(i) {
 		outcomes = slices.Delete(outcomes, violation, violation+1)
 	}
 	return outcomes, why
@@ -189,14 +189,16 @@ func (sc *Scenario) revealsStep(i int) bool {
 	return isFirstCardOfStep || sc.precedesQuestion(i-1)
 }
 
-// viewOfCard returns the input for the network picture of card i. With hidesAnswer, the picture leaves out
-// everything that would answer an upcoming question.
+// viewOfCard returns the input for the network picture of card i. With hidesAnswer, the picture leaves out three
+// clues to an upcoming question: the quorum counts, the outcome, and the mark on the next step.
 func (sc *Scenario) viewOfCard(i int, hidesAnswer bool) *network.View {
 	c := sc.cards[i]
 	v := NetworkView(c, stateView(c))
-	v.Asks = hidesAnswer
-	v.Covers = hidesAnswer
-	v.Awaited = sc.comingChoices(i) // their messages keep a label, because the text is about to mention them
+	v.Asks = hidesAnswer   // a question is open, so counts such as "2 of 3" are not spelled out
+	v.Covers = hidesAnswer // hides what no node knows, such as that a value is chosen
+
+	// The messages of the next few steps always keep their labels, because the text is about to mention them.
+	v.Awaited = sc.comingChoices(i)
 
 	// The next step is marked, for the reader to tap.
 	isStepNext := i+1 < len(sc.cards) && sc.cards[i+1].Point.Parent == c.Point

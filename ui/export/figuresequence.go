@@ -48,10 +48,11 @@ func relabelSequence(t *scene.Time) {
 	}
 
 	last := t.Moments[len(t.Moments)-1].Point.State() // it knows every key and value
+	protocol := last.Protocol()
 	net := network.New(t.Moments[0].Point.State())
 	for i := range t.Moments {
 		relabelMessage(&t.Moments[i], net, last)
-		relabelOutcome(&t.Moments[i], last)
+		relabelOutcome(&t.Moments[i], protocol)
 	}
 
 	for i := range t.Bars {
@@ -87,20 +88,27 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 }
 
 // relabelOutcome rewrites the texts about a step's outcome, so that a sequence diagram uses the same words as the
-// network view. These texts are the violated invariant (m.Wrong), the decided value (m.Star) and the notes. last is
-// the final state of the diagram.
-func relabelOutcome(m *scene.Moment, last *engine.World) {
-	if m.Wrong != "" {
+// network view.
+func relabelOutcome(m *scene.Moment, protocol *engine.Protocol) {
+	if violatesInvariant := m.Wrong != ""; violatesInvariant {
 		m.Wrong = listViolations(m.Point, m.Point.Parent)
 	}
-	if m.Star == "" && m.Notes == nil {
+
+	decidesValue := m.Star != "" // the diagram draws a star, labelled with the decided value
+	if !decidesValue && m.Notes == nil {
 		return
 	}
 
 	words := newVocabulary(m.Point)
-	for _, s := range show.Milestones(m.Point.Explain()) {
-		if outlook.IsDecision(last.Protocol().Fact(s.Fact.Kind)) && m.Star != "" {
-			m.Star = words.reword(s.Fact.Value)
+	if decidesValue {
+		// A step has only one star. If it decides several values, the star shows the last.
+		for _, milestone := range show.Milestones(m.Point.Explain()) {
+			if outlook.IsDecision(protocol.Fact(milestone.Fact.Kind)) {
+				m.Star = words.reword(milestone.Fact.Value)
+			}
+			if m.Star == "" {
+				break // an empty value removes the star
+			}
 		}
 	}
 

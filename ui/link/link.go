@@ -119,15 +119,16 @@ func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 }
 
 // shortenEntry returns e without its fingerprint, a hash of the state that would not compress. Unless keepTiming is
-// set, the step's timing is left out too.
+// set, the step's timing will not be written either.
 func shortenEntry(e script.Entry, keepTiming bool) script.Entry {
-	// A timing is written only after a fingerprint, so a step that keeps its timing needs a placeholder. That does
-	// no harm: fingerprints are checked only if the header names an encoding.
-	const placeholderFingerprint = 0
-	writesFingerprint := keepTiming && hasTiming(e)
+	// A step's line may end with a suffix: the fingerprint (e.Print), followed by the timing. e.Printed switches
+	// that whole suffix on or off.
+	needsSuffix := keepTiming && hasTiming(e)
+	e.Printed = needsSuffix
 
+	// Any fingerprint will do in that suffix, because the fingerprints in a link are not checked.
+	const placeholderFingerprint = 0
 	e.Print = placeholderFingerprint
-	e.Printed = writesFingerprint
 	return e
 }
 

@@ -96,15 +96,19 @@ func (r *repl) simulateFor(limit time.Duration) (passed time.Duration, msg strin
 	return passed, msg, isRunning
 }
 
-// printWhyIdle says that the cluster is idle, and gives the reason if messages are delayed or a wait cannot end.
+// printWhyIdle prints that the cluster is idle. It adds the reason if the user is holding messages back with the
+// command "delay", or if a node waits for something that cannot happen.
 func (r *repl) printWhyIdle() {
 	s := r.session
 	r.printf("The cluster is idle.")
-	if s.Sim.Instructions().Delayed != "" {
+	if heldByUser := s.Sim.Instructions().Delayed; heldByUser != "" {
 		r.printf("Only delayed messages are left: delay releases one.")
 		return
 	}
-	if reason, _ := explain.EndlessWait(s.Time.Cursor()); reason != "" && !s.Sim.PutsOffStep() {
+
+	// If a slow network is putting off a step, the wait may only look endless: that step is still to come.
+	reason, _ := explain.EndlessWait(s.Time.Cursor())
+	if reason != "" && !s.Sim.PutsOffStep() {
 		r.printf("%s.", reason)
 	}
 }

@@ -17,33 +17,39 @@ import (
 	"synod/ui/store"
 )
 
-// openLesson opens a script card by card, at the student's saved place, and reports whether it is a
-// scene of a built-in lesson.
-func (r *repl) openLesson(s *script.Script, name, at string) bool {
-	l, scene, ok := run.SceneOf(s, name)
+// tryOpenLesson replaces the current run with the built-in lesson that script s belongs to. It prints the lesson's
+// introduction and the card at the student's saved place. It returns false if s is part of no lesson, or if the
+// lesson cannot be opened.
+func (r *repl) tryOpenLesson(s *script.Script, name, at string) bool {
+	lesson, scene, ok := run.SceneOf(s, name)
 	if !ok {
 		return false
 	}
-	var was store.Place
-	var kept *script.Script
+
+	var savedPlace store.Place
+	var savedRun *script.Script
 	if !r.opts.NoRecord {
-		was, kept = run.Was(l.ID)
+		savedPlace, savedRun = run.Was(lesson.ID)
 	}
-	reader, msg, err := run.Enter(l, scene, at, was, kept, r.openRecorded)
+	reader, msg, err := run.Enter(lesson, scene, at, savedPlace, savedRun, r.openRecorded)
 	if err != nil {
 		return false
 	}
+
 	r.closeRun()
-	r.reader, r.session = reader, reader.Run
+	r.reader = reader
+	r.session = reader.Run
 	if !r.opts.NoRecord {
-		reader.Seed, _ = store.Seed() // on error, answers have the shared order
+		// The student's own seed shuffles the answers to questions. Without it, they have the default order.
+		reader.Seed, _ = store.Seed()
 	}
-	r.printf("Lesson %s: %s", l.ID, endSentence(l.Title()))
-	if len(r.printed) == 0 {
+
+	r.printf("Lesson %s: %s", lesson.ID, endSentence(lesson.Title()))
+	if needsInstructions := len(r.printed) == 0; needsInstructions {
 		r.printf("%s", msgHowLesson)
-		r.printed[nil] = true
+		r.printed[nil] = true // a dummy entry, so that the instructions are printed only once
 	}
-	if aim := l.Aim(); reader.At() == 0 && aim != "" {
+	if aim := lesson.Aim(); reader.At() == 0 && aim != "" {
 		r.printf("Aim: %s", aim)
 	}
 	r.printMessage(msg)
@@ -111,14 +117,17 @@ func showsNewHistory(c, previous run.Card) bool {
 }
 
 // printStepsTo prints the steps between the previous card of a lesson and c. If c shows a textbook diagram, it
-// describes that diagram instead.
+// describes that diagram instead. c must be the current card, because the steps are read up to the session's cursor.
 func (r *repl) printStepsTo(c run.Card) {
 	previous := r.last
 	isUnchanged := c.Point == previous.Point && c.Diagram == previous.Diagram
 	isAtStart := c.Point.Parent == nil
 	isRecap := c.Kind == run.Closing
-	isAboutModelCheck := c.Kind == run.Trying && c.Text != ""
-	if isUnchanged || isAtStart || isRecap || isAboutModelCheck {
+
+	// A Trying card invites the student to run the model checker. It has a text only after an exercise, where it
+	// goes back to the start of that exercise, so no new steps lead to it.
+	isRewound := c.Kind == run.Trying && c.Text != ""
+	if isUnchanged || isAtStart || isRecap || isRewound {
 		return
 	}
 

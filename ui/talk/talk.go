@@ -102,14 +102,13 @@ func (r *repl) sourceAndRecording(s *script.Script) (source, recording *script.S
 	return s, nil
 }
 
-// openScript closes the current run and starts script s at position at. A recording is resumed by opening the
-// script that it was made from, and taking its steps again.
+// openScript closes the current run, starts script s at position at, and prints an introduction. Outside free play,
+// a script of a built-in lesson opens that lesson. A recording is resumed by opening the script that it was made
+// from, and taking its steps again.
 func (r *repl) openScript(s *script.Script, name, at string) error {
-	if isFreePlay := r.opts.Play != nil; !isFreePlay {
-		isLesson := r.openLesson(s, name, at)
-		if isLesson {
-			return nil
-		}
+	isFreePlay := r.opts.Play != nil
+	if !isFreePlay && r.tryOpenLesson(s, name, at) {
+		return nil
 	}
 
 	source, recording := r.sourceAndRecording(s)
@@ -123,7 +122,10 @@ func (r *repl) openScript(s *script.Script, name, at string) error {
 	session.Inputs.ContinuesScripts = r.isInteractive
 	r.startRecording(session, name)
 
-	r.printIntro(playToOpeningPoint(session, recording, at))
+	message := playToOpeningPoint(session, recording, at)
+	r.printIntro(message)
+
+	// document.Open plays a user's file to its end, and warns if a step fails. The session may not be that far yet.
 	if warning := document.Open(source, session.Time.Start().State()).Warning; warning != "" {
 		r.printf("%s", warning)
 	}

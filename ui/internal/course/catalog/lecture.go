@@ -258,26 +258,28 @@ func (r *rehearsal) findStops(predictStep, decidingStep int) []int {
 }
 
 // narrate returns the narration of a demonstration, keyed by step. Each step at which the lecture stops gets its
-// hint, if the hint is new. The question for the class and the final recap replace the hints at their steps.
+// hint, if that differs from the hint at the previous stop. The question for the class and the final recap replace
+// the hints at their steps. decidingStep is the step that answers the question.
 func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[int]script.Entry, error) {
 	notes := map[int]script.Entry{}
 	previousHint := ""
 	for _, step := range d.Stops {
-		// Narration replaces a step's automatic explanation. The deciding step keeps that explanation, because it
-		// answers the question, unless the hint is needed to announce the lecturer's next move.
-		announcesMove := slices.Contains(r.moves, step)
-		keepsExplanation := step == decidingStep && !announcesMove
-
-		hint := r.hints[step]
-		if hint != previousHint && !keepsExplanation {
+		if hint := r.hints[step]; hint != previousHint {
 			notes[step] = script.Entry{Kind: script.Narrate, Text: hint}
+			previousHint = hint
 		}
-		previousHint = hint
+	}
+
+	// A hint at the deciding step would hide the automatic explanation, which gives the answer. Such a hint stays
+	// only if it announces the lecturer's next move.
+	if announcesMove := slices.Contains(r.moves, decidingStep); !announcesMove {
+		delete(notes, decidingStep)
 	}
 
 	end := r.Time.Cursor()
 	protocol := end.World.System().Protocol()
-	notes[end.Step] = script.Entry{Kind: script.Narrate, Text: protocol.Named(d.Recap)}
+	recap := protocol.Named(d.Recap) // replaces node IDs with the names on the screen
+	notes[end.Step] = script.Entry{Kind: script.Narrate, Text: recap}
 
 	question, err := d.Predict.Entry(protocol)
 	notes[d.PredictStep] = question

@@ -183,29 +183,31 @@ type Finding struct {
 }
 
 // Search prepares a model check that finds out whether the user's wrong decision can do harm. The returned function
-// runs the check, and may be called on another goroutine. It looks for the shortest violation after the user's
-// step, with every node correct from then on. The check calls rest, if set, every few states, so that a browser
-// stays responsive.
+// runs the check, and may be called on another goroutine. The check calls rest, if set, every few states, so that
+// a browser stays responsive.
 func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 	// Everything is read from d now, because the user may take the decision back during the check.
 	usersStep := d.Taken
-	state := usersStep.World
-	faultModel := ask.MenuAt(d.Run.Script.Head, state)
 
 	const mainProperty = ""
-	query := ask.About{Property: ask.Property(state.System(), mainProperty)}
-	start, err := query.Begin(state, faultModel)
+	query := ask.About{Property: ask.Property(usersStep.World.System(), mainProperty)}
+
+	// The search begins in the state after the user's step, put under the scenario's default fault model. The user
+	// has broken a rule in that step only, so all later steps follow the protocol.
+	faultModel := ask.MenuAt(d.Run.Script.Head, usersStep.World)
+	start, err := query.Begin(usersStep.World, faultModel)
 	if err != nil {
 		return func() Finding { return undecidedFinding(usersStep, err.Error()) }
 	}
 	options := explore.Options{MaxStates: maxStates, Reduce: query.Reductions(), Rest: rest}
 
 	return func() Finding {
+		// Break reports a violation in the run up to the user's step, or else searches for the shortest one.
 		report, err := ask.Break(ctx, usersStep, query.Property, start, options)
 		if err != nil {
 			return undecidedFinding(usersStep, err.Error())
 		}
-		return judgeHarm(report, usersStep, state)
+		return judgeHarm(report, usersStep, usersStep.World)
 	}
 }
 

@@ -47,7 +47,7 @@ type Lecture struct {
 	polls     map[*script.Entry]int   // the number of each question's poll
 	counts    map[*script.Entry][]int // votes per answer, once they are shown
 	revealed  map[*script.Entry]bool  // the right answer was sent
-	cards     *cards.Shown
+	cardMaker *cards.Shown
 }
 
 // New returns a lecture that has published nothing yet.
@@ -226,7 +226,7 @@ func (l *Lecture) suppressRepeatedFailure(err error) error {
 func (l *Lecture) startRun(r *runview.Run) {
 	l.recording = r.Record
 	l.sent = 0
-	l.cards = nil
+	l.cardMaker = nil
 	l.polls = map[*script.Entry]int{}
 	l.counts = map[*script.Entry][]int{}
 	l.revealed = map[*script.Entry]bool{}

@@ -12,17 +12,26 @@ import (
 	"synod/ui/live"
 )
 
-// publishCard sends the projector's view as a self-contained card, for pages that do not run the program.
-func (l *Lecture) publishCard(r *runview.Run, shown *exhibit.Exhibit, pair *runview.Pairing, poll int) {
-	if l.config.Cards == nil {
+// publishCard sends the projector's view as a self-contained card, for pages that do not run the program, and
+// remembers it in l.lastCard. openPollID identifies the question that is open for voting, or is 0.
+func (l *Lecture) publishCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing, openPollID int) {
+	feed := l.config.Cards
+	if feed == nil {
 		return
 	}
-	if l.cards == nil {
-		l.cards = cards.Show(r.Session)
-	}
 
-	l.lastCard = live.Event{Run: cmp.Or(r.Name, "run"), At: l.lastEvent.At, Ask: poll, Card: encodeCard(l.buildCard(r, shown, pair))}
-	_ = l.config.Cards.Put(l.lastCard) // this feed is in memory and cannot fail
+	if l.cardMaker == nil { // buildCard needs it; it is created once for each run
+		l.cardMaker = cards.Show(r.Session)
+	}
+	card := l.buildCard(r, projected, pair)
+
+	l.lastCard = live.Event{
+		Run:  cmp.Or(r.Name, "run"),
+		At:   l.lastEvent.At,
+		Ask:  openPollID,
+		Card: encodeCard(card),
+	}
+	_ = feed.Put(l.lastCard) // this feed is in memory and cannot fail
 }
 
 func encodeCard(card any) json.RawMessage {
@@ -33,22 +42,25 @@ func encodeCard(card any) json.RawMessage {
 	return encoded
 }
 
-// buildCard returns what the audience's pages show: a cards.Card for one run, or a cards.Compared for two.
-// It starts from the script's card, which has the poll, and puts in the text and pictures of the projector.
-func (l *Lecture) buildCard(r *runview.Run, shown *exhibit.Exhibit, pair *runview.Pairing) any {
-	scriptCard := l.cards.Card(r.Session, l.counts)
-	if shown == nil {
+// buildCard returns the content of the audience's pages, to be encoded as JSON: a cards.Card for one run, or a
+// cards.Compared for two. It starts from the script's card, which has the poll, and puts in the text and pictures
+// that are on the projector. projected is nil if the presenter's screen supplies none.
+func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) any {
+	scriptCard := l.cardMaker.Card(r.Session, l.counts)
+	if projected == nil {
 		return scriptCard
 	}
 
-	portrait, landscape := choosePictureSizes(scriptCard, r, shown)
-	card := withProjectorText(scriptCard, shown)
-	if isComparison := len(shown.Panels) > 1; isComparison {
-		return l.buildComparedCard(card, r, shown, pair, portrait)
+	portrait, landscape := choosePictureSizes(scriptCard, r, projected)
+	card := withProjectorText(scriptCard, projected)
+	if isComparison := len(projected.Panels) > 1; isComparison {
+		return l.buildComparedCard(card, r, projected, pair, portrait)
 	}
 
-	illustrate(&card, &shown.Panels[0], portrait)
-	card.Landscape = paint(&shown.Panels[0], landscape)
+	// The card's main picture is for an upright phone. A second version is for a phone that is held sideways.
+	panel := &projected.Panels[0]
+	setPicture(&card, panel, portrait)
+	card.Landscape = renderPanel(panel, landscape)
 	return card
 }
 
@@ -78,22 +90,33 @@ func withProjectorText(card cards.Card, shown *exhibit.Exhibit) cards.Card {
 	return card
 }
 
-// buildComparedCard returns the audience's card for two runs that the projector shows side by side. card is that of
-// the first run. While two scripts play as a pair, each side has its own narration and questions. Otherwise, and at
-// the conclusion, the card has only the projector's text.
-func (l *Lecture) buildComparedCard(card cards.Card, r *runview.Run, shown *exhibit.Exhibit, pair *runview.Pairing, size cellSize) cards.Compared {
-	compared := cards.Compared{Card: cards.Card{At: card.At, Title: shown.Headline, Says: shown.Text}}
-	if pair != nil && !shown.IsConclusion {
-		compared = l.cards.Compare(card, r.Session, cards.Pair{Second: pair.Second, At: pair.Right, Asks: pair.Question != nil, Contrast: pair.Contrast})
+// buildComparedCard returns the audience's card for two runs that the projector shows side by side. first is the
+// card of the left run, r. pair is set while the scripts of both runs play in step.
+func (l *Lecture) buildComparedCard(first cards.Card, r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing, size cellSize) cards.Compared {
+	var result cards.Compared
+	if pair == nil || projected.IsConclusion {
+		// The projector's text covers both runs.
+		result.Card = cards.Card{At: first.At, Title: projected.Headline, Says: projected.Text}
+	} else {
+		// Each side has the narration and the questions of its own script.
+		rightRun := cards.Pair{
+			Second:   pair.Second,
+			At:       pair.Right, // the current point of the right run
+			Asks:     pair.Question != nil,
+			Contrast: pair.Contrast,
+		}
+		result = l.cardMaker.Compare(first, r.Session, rightRun)
 	}
-	compared.Status = card.Status
+	result.Status = first.Status
 
-	for i := range compared.Sides {
-		side := &compared.Sides[i].Card
-		side.Title = cmp.Or(side.Title, shown.Panels[i].Title)
-		illustrate(side, &shown.Panels[i], size)
+	// The card always has two sides, which show the projector's left and right panel.
+	for i := range result.Sides {
+		side := &result.Sides[i].Card
+		panel := &projected.Panels[i]
+		side.Title = cmp.Or(side.Title, panel.Title)
+		setPicture(side, panel, size)
 	}
-	return compared
+	return result
 }
 
 type cellSize struct{ columns, rows int }
@@ -106,17 +129,17 @@ func toCells(width, height int) cellSize {
 	return cellSize{width / svg.CellWidth, height / svg.CellHeight}
 }
 
-// illustrate sets a card's picture, and its description for screen readers, from a panel of the projector.
-func illustrate(card *cards.Card, panel *exhibit.Panel, size cellSize) {
-	d := paint(panel, size)
+// setPicture sets a card's picture, and its description for screen readers, from a panel of the projector.
+func setPicture(card *cards.Card, panel *exhibit.Panel, size cellSize) {
+	d := renderPanel(panel, size)
 	card.Shapes = d.Shapes
 	card.Wide = d.Wide
 	card.High = d.High
 	card.Description = panel.Describe()
 }
 
-// paint draws a panel of the projector as SVG, with one shape for each line of the markup.
-func paint(panel *exhibit.Panel, size cellSize) *cards.Drawing {
+// renderPanel draws a panel of the projector as SVG, with one shape for each line of the markup.
+func renderPanel(panel *exhibit.Panel, size cellSize) *cards.Drawing {
 	d := panel.Paint(exhibit.PagePalette, size.columns, size.rows)
 	return &cards.Drawing{Shapes: strings.Split(strings.TrimSpace(d.Elements), "\n"), Wide: d.W, High: d.H}
 }

@@ -21,46 +21,52 @@ type option struct {
 	text  string
 }
 
-// options returns what can be done on the current card.
+// options returns the footer's entries for the current card: first the way forward, then the other keys. Each entry
+// has a key, the label of that key, and a description.
 func (s *Screen) options() (options []option) {
-	c, back := s.reader.Card(), "back"
+	c := s.reader.Card()
+	backText := "back"
 	addEnter := func(text string) { options = append(options, option{"enter", "enter", text}) }
+
 	switch {
 	case s.glide.isPlayingRoutine():
 		addEnter("skip")
 		return options
-	case s.isOpenQuestion(c) && s.card.marked > 0:
+	case s.isOpenQuestion(c) && s.card.marked > 0: // the number of the highlighted answer, from 1
 		addEnter("answer " + keymap.Digits[s.card.marked-1])
 	case s.isOpenQuestion(c):
 		options = append(options, option{"", numberRange(len(c.Entry.Answers)), "answer"})
-	case s.reader.ToTry() != nil:
+	case s.reader.ToTry() != nil: // the card offers a run of the model checker
 		addEnter("try it")
 	case c.Crash != "":
 		options = append(options, option{"x", "x", "crash " + string(c.Crash)})
 	case c.Kind == run.YourTurn:
 		options = s.exerciseOptions()
 		if s.reader.Restarts() {
-			back = "take back"
+			backText = "take back"
 		}
 	case c.Kind != run.Closing:
 		addEnter("next")
+
+		// On the closing card, Enter leads to the next activity.
 	case len(s.course.missedIn(s.reader.Lesson.ID)) > 0:
 		addEnter("try again")
-	case s.nextRole() != "":
+	case s.isRolePlayNext():
 		addEnter("Decide")
 	case lessonAfter(s.reader.Lesson.ID) != nil:
 		addEnter("next lesson")
 	}
+
 	if c.Kind == run.Closing {
 		options = append(options, option{"esc", "esc", "all lessons"})
 	}
 	if s.reader.HasBack() {
-		options = append(options, option{"left", s.host.Legible("←"), back})
+		options = append(options, option{"left", s.host.Legible("←"), backText})
 	}
 	if s.reader.Restarts() {
 		options = append(options, option{"home", "home", "start again"})
 	}
-	if c.Kind == run.YourTurn && s.reader.Run.OutOfReach() == "" {
+	if c.Kind == run.YourTurn && s.reader.Run.OutOfReach() == "" { // the exercise can still be solved
 		options = append(options, option{"H", "H", "hint"})
 	}
 	return options

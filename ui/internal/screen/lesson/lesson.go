@@ -29,19 +29,19 @@ import (
 )
 
 const (
-	msgSearching     = "The model checker is trying every order …"
-	msgOptions       = "Here:" // followed by what the keys do
-	msgAllPanes      = "The full run screen, at the same step. {begin} returns to the card."
-	msgOutOfReach    = "The goal is out of reach from here. {back} goes back to where it was not."
-	msgCrashFirst    = "Your turn: press {crash/restart}, or click on %s, to crash it."
-	msgLastLesson    = "That was the last lesson of this track."
-	msgCoreDone      = "That was the last lesson of the core course. {close} lists further tracks."
-	msgLastMissed    = "That was the last of your missed questions."
-	msgNothingMissed = "You have no missed questions to repeat."
-	noteMissed       = "You missed %s in this lesson. Press {on} to try again."
-	noteRound        = "%s starts a Decide exercise, in which you are the %s."
-	noteNextRound    = "Next: Decide, an exercise in which you are the %s."
-	noteNextLesson   = "Next: lesson %s, %s"
+	msgSearching         = "The model checker is trying every order …"
+	msgOptions           = "Here:" // followed by what the keys do
+	msgAllPanes          = "The full run screen, at the same step. {begin} returns to the card."
+	msgOutOfReach        = "The goal is out of reach from here. {back} goes back to where it was not."
+	msgCrashFirst        = "Your turn: press {crash/restart}, or click on %s, to crash it."
+	msgLastLesson        = "That was the last lesson of this track."
+	msgCoreDone          = "That was the last lesson of the core course. {close} lists further tracks."
+	msgLastMissed        = "That was the last of your missed questions."
+	msgNothingMissed     = "You have no missed questions to repeat."
+	noteMissed           = "You missed %s in this lesson. Press {on} to try again."
+	noteOptionalRolePlay = "%s starts a Decide exercise, in which you are the %s."
+	noteNextRound        = "Next: Decide, an exercise in which you are the %s."
+	noteNextLesson       = "Next: lesson %s, %s"
 )
 
 // Screen is an open lesson. A Course creates it.
@@ -56,11 +56,11 @@ type Screen struct {
 	networks   map[networkKey]*network.Network
 	geometries map[*run.Session]*geometry
 
-	card       cardState
-	glide      glide
-	searching  bool
-	hasDecided bool     // the user has started the Decide round that follows the lesson
-	panesFrom  run.Card // the card at which the run screen was opened
+	card               cardState
+	glide              glide
+	searching          bool
+	hasStartedRolePlay bool     // the user has started the Decide round that follows the lesson
+	panesFrom          run.Card // the card at which the run screen was opened
 }
 
 // cardState is what the user has done on the current card.
@@ -226,7 +226,8 @@ func (s *Screen) showNextCard() tea.Cmd {
 func (s *Screen) IsAtEnd() bool { return s.reader.Card().Kind == run.Closing }
 
 // ContinueAfterEnd goes on from the last card. The questions that the student has missed are asked again first.
-// Then comes the lesson's Decide round, if it has one, and then the next lesson.
+// Then comes the lesson's role play, if one is due, and then the next lesson. After the last lesson, it only shows
+// a message.
 func (s *Screen) ContinueAfterEnd() tea.Cmd {
 	if s.review != nil {
 		return s.continueReview()
@@ -237,8 +238,8 @@ func (s *Screen) ContinueAfterEnd() tea.Cmd {
 		const allLessons = false
 		return s.course.askAgain(missed, allLessons)
 	}
-	if s.nextRole() != "" {
-		return s.playRole()
+	if s.isRolePlayNext() {
+		return s.startRolePlay()
 	}
 	if next := lessonAfter(id); next != nil {
 		return s.course.notifyError(s.course.Open(next.ID))
@@ -247,7 +248,8 @@ func (s *Screen) ContinueAfterEnd() tea.Cmd {
 }
 
 // continueReview asks the next missed question again. After the last one, a review of the whole course returns to
-// the list, and the review of one lesson goes on with the course.
+// the list. The review of one lesson opens the next lesson, or returns to the last card if a role play comes first
+// or no lesson follows.
 func (s *Screen) continueReview() tea.Cmd {
 	if len(s.review.remaining) > 0 {
 		return s.course.askAgain(s.review.remaining, s.review.allLessons)
@@ -260,9 +262,8 @@ func (s *Screen) continueReview() tea.Cmd {
 	}
 
 	next := lessonAfter(id)
-	hasDecideRound := s.nextRole() != ""
-	if hasDecideRound || next == nil {
-		// The lesson's last card is shown again, because it announces the round or the end of the track.
+	if s.isRolePlayNext() || next == nil {
+		// The lesson's last card is shown again, because it announces the role play or the end of the track.
 		return s.course.returnFromReview(id)
 	}
 	return s.course.notifyError(s.course.Open(next.ID))
@@ -282,27 +283,33 @@ func (s *Screen) restart() tea.Cmd {
 	return s.course.notifyError(s.reader.Again())
 }
 
-// startRound starts the Decide round that the last card offers.
+// startRound starts the role play that a lesson's last card offers. On any other card, or in a lesson without a
+// role play, it reminds the student of the options.
 func (s *Screen) startRound() tea.Cmd {
 	role := tracks.RoleAfter(s.reader.Lesson.ID)
 	if role == "" || s.reader.Card().Kind != run.Closing {
 		return s.remindOfOptions()
 	}
-	return s.playRole()
+	return s.startRolePlay()
 }
 
-func (s *Screen) playRole() tea.Cmd {
-	s.hasDecided = true
+// startRolePlay opens the lesson's Decide exercise, in which the student acts as a node, such as an acceptor.
+func (s *Screen) startRolePlay() tea.Cmd {
+	s.hasStartedRolePlay = true
 	return s.host.PlayRole(tracks.RoleAfter(s.reader.Lesson.ID))
 }
 
-// nextRole returns the role of the Decide round that comes before the next lesson, or "".
-func (s *Screen) nextRole() string {
-	if s.hasDecided {
+// roleToPlayNext returns the role, such as "acceptor", that the student plays in an exercise before the next lesson.
+// It returns "" if there is none. Only the lessons of the core track lead into their role play, and only once.
+func (s *Screen) roleToPlayNext() string {
+	if s.hasStartedRolePlay {
 		return ""
 	}
 	return tracks.CoreRoleAfter(s.reader.Lesson.ID)
 }
+
+// isRolePlayNext reports whether an exercise in which the student acts as a node comes before the next lesson.
+func (s *Screen) isRolePlayNext() bool { return s.roleToPlayNext() != "" }
 
 // pickNumber takes the numbered step in an exercise, and elsewhere gives the numbered answer.
 func (s *Screen) pickNumber(n int) tea.Cmd {

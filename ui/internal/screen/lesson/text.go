@@ -99,15 +99,16 @@ func (s *Screen) addChoiceKeys(b *textBlock, c run.Card) {
 	}
 }
 
-// addClosing adds the end of a lesson's last card: its sources, an optional Decide round, and what comes next.
+// addClosing adds the end of a lesson's last card: its sources, an optional role play, and what comes next.
 func (s *Screen) addClosing(b *textBlock) {
 	if sources := s.reader.Lesson.Exercise().Head.Lesson.Sources; len(sources) > 0 {
 		b.addParagraph("", show.Clean("Sources: "+strings.Join(sources, " · ")), canvas.Frame)
 	}
 
-	roundFollowsAnyway := s.nextRole() != ""
-	if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && !roundFollowsAnyway {
-		b.addParagraph("", fmt.Sprintf(noteRound, s.host.KeyFor("try"), role), canvas.Plain.Bold())
+	// Some lessons have a role play, in which the student acts as a node, such as an acceptor. Unless it comes next
+	// anyway, the card names the key that starts it.
+	if role := tracks.RoleAfter(s.reader.Lesson.ID); role != "" && !s.isRolePlayNext() {
+		b.addParagraph("", fmt.Sprintf(noteOptionalRolePlay, s.host.KeyFor("try"), role), canvas.Plain.Bold())
 	}
 	b.addParagraph("", s.DescribeWhatFollows(), canvas.Plain.Bold())
 }
@@ -168,13 +169,14 @@ func (s *Screen) addGoal(b *textBlock) {
 	b.addParagraph("  ", strings.Join(parts, "  "), canvas.Plain)
 }
 
-// DescribeWhatFollows announces the missed questions or the next lesson, for the last card.
+// DescribeWhatFollows returns the announcement on a lesson's last card: of the missed questions, a role play, the
+// next lesson, or the end of the track.
 func (s *Screen) DescribeWhatFollows() string {
 	id := s.reader.Lesson.ID
 	if n := len(s.course.missedIn(id)); n > 0 {
 		return s.expandKeys(fmt.Sprintf(noteMissed, prose.Count(n, "question", "questions")))
 	}
-	if role := s.nextRole(); role != "" {
+	if role := s.roleToPlayNext(); role != "" {
 		return fmt.Sprintf(noteNextRound, role)
 	}
 	if next := lessonAfter(id); next != nil {

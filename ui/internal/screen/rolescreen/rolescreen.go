@@ -118,6 +118,8 @@ func (s *Screen) Run() *runview.Run { return s.run }
 
 func (s *Screen) isDecided() bool { return s.isOver || s.round.Current.Outcome != roleplay.Open }
 
+// canTakeBack reports whether the student can undo their answer to the current question. That is possible from the
+// moment they have decided on an answer until the whole round of questions is over.
 func (s *Screen) canTakeBack() bool { return !s.isOver && s.isDecided() }
 
 func (s *Screen) hasHistory() bool { return !s.isOver && s.round.Current.HasHistory() }
@@ -186,7 +188,7 @@ func (s *Screen) advance() tea.Cmd {
 		return s.openSequel()
 	case !s.isDecided():
 		return s.host.Notify(msgDecideFirst)
-	case s.round.Current.Outcome == roleplay.Searching:
+	case s.round.Current.Outcome == roleplay.Searching: // the model checker is still looking for the consequence
 		return s.host.Notify(msgSearching)
 	case s.isUnfolding():
 		s.pause()
@@ -198,7 +200,7 @@ func (s *Screen) advance() tea.Cmd {
 	if err := s.round.Next(); err != nil {
 		return s.host.Notify(show.Clean(err.Error()))
 	}
-	s.Close()
+	s.finishDecision()
 	s.showDecision()
 	return nil
 }
@@ -234,12 +236,19 @@ func (s *Screen) describeSwap() string {
 }
 
 // Close cancels the search, and finishes the recording of the current decision.
-func (s *Screen) Close() {
+func (s *Screen) Close() { s.finishDecision() }
+
+// finishDecision stops the model checker and the playback of the decision on the screen, and finishes its recording.
+func (s *Screen) finishDecision() {
 	s.stopSearch()
 	s.pause()
-	if s.isOpen {
+
+	if s.isOpen { // the run is finished only once
 		s.isOpen = false
-		s.run.SavedEdits = s.run.Edits() // the note on a refusal is not the user's edit
+
+		// The exercise itself adds a note to the run if the student refuses a message. Marking it as saved avoids a
+		// warning about unsaved edits.
+		s.run.SavedEdits = s.run.Edits()
 		s.host.FinishRun(s.run)
 	}
 }
