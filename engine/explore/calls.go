@@ -8,14 +8,13 @@ import (
 
 // Two reductions of the clients' calls, which a protocol declares in its engine.Setup.
 
-// reduceCalls lets a search from w skip client calls that cannot lead to a new verdict. The protocol declares
-// which calls those are.
+// reduceCalls turns on two ways to skip client calls in a search from w, if the protocol declares them to be sound.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
 	nodesServeAlike, settledFunc := w.CallReductions()
 
-	// If all nodes serve requests alike, "put x 1 via B" only mirrors "put x 1 via A" and can be skipped. This is
-	// the fallback for a search that asks for symmetry but cannot rename nodes, as when the history names them.
-	// The two cannot be combined, because a renamed state may need the call via B.
+	// If all nodes serve requests alike, a run that starts with "put x 1 via B" is a mirror image of a run that
+	// starts with "put x 1 via A", and can be skipped. A search that renames nodes must not skip it: that search
+	// already keeps only one state of each mirrored pair, and the state that it keeps may need the call via B.
 	renamesNodes := p.renamings != nil
 	if nodesServeAlike && o.Reduce.Symmetry && !renamesNodes {
 		p.mirrored = p.mirroredRoutes()

@@ -16,11 +16,23 @@ import (
 // Those that are left out remain ordinary steps.
 const maxEchoes = 256
 
-// mayEcho reports whether the search from w may take echoes eagerly: nothing observes or prevents them.
-func mayEcho(p *pool, w *engine.World) bool {
-	bansDelivery := func(b engine.Ban) bool { return b.Choice.Verb == engine.DeliverMsg || b.Holds != nil }
-	return p.omit.messages && p.net == engine.SentSet && !p.reduce.RPC &&
-		p.menu.Cuts == 0 && len(w.Cuts()) == 0 && !slices.ContainsFunc(p.menu.Never, bansDelivery)
+// mayOmitEchoStates reports whether a search from w may take all echoes at once, and omit the states between them.
+// An echo is a step that only sends, such as a heartbeat. Nothing must be able to observe or prevent such a step.
+func mayOmitEchoStates(p *pool, w *engine.World) bool {
+	isNetworkUnobserved := p.omit.messages            // messages are omitted only if the query cannot see them
+	keepsDeliveredMessages := p.net == engine.SentSet // so an echo does not use up the message that it answers
+	deliversRepliesAtOnce := p.reduce.RPC             // an echo would then change the receiver of its reply
+	if !isNetworkUnobserved || !keepsDeliveredMessages || deliversRepliesAtOnce {
+		return false
+	}
+
+	faultModel := &p.menu
+	mayCutLinks := faultModel.Cuts != 0 || len(w.Cuts()) > 0
+	mayBanEcho := slices.ContainsFunc(faultModel.Never, func(ban engine.Ban) bool {
+		isConditional := ban.Holds != nil
+		return ban.Choice.Verb == engine.DeliverMsg || isConditional
+	})
+	return !mayCutLinks && !mayBanEcho
 }
 
 // needsShortestRun reports whether the search must visit states in the order of their distance from the start.

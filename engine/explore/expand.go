@@ -90,31 +90,36 @@ type worker struct {
 // on.
 type stepFunc func(r row, mv *move, at int, s *stepResult)
 
-// newWorker returns a worker with empty caches for the search s, which starts in w.
+// newWorker returns a worker for the search s, which starts in w. Each worker expands states in its own goroutine.
 func newWorker(s *search, w *engine.World, o *Options) *worker {
 	p := s.pool
 	wk := &worker{
+		// All workers share these.
 		pool:    p,
 		control: &s.control,
 		visited: s.visited,
-		lab:     engine.NewLab(w),
-		checker: o.checker,
 
-		symmetry:         newSymmetry(p),
+		// The query, and the steps that the user has banned.
 		goal:             newGoal(p, o),
-		sight:            o.Sight,
+		sight:            o.Sight, // if set, the goal counts only while a given node is in a given state
 		bans:             newBanStates(p),
 		conditionalBans:  hasConditionalBans(&p.menu),
 		hasStateProperty: slices.ContainsFunc(p.props, isStateProperty),
 		ignoresNetwork:   !slices.ContainsFunc(p.props, mayReadNetwork),
 
-		factStops:    map[[2]uint32]uint64{},
+		// Each worker has its own caches and scratch space, so that they need no lock.
+		lab:          engine.NewLab(w), // runs the protocol's handlers
+		checker:      o.checker,        // verifies that the handlers are deterministic
+		symmetry:     newSymmetry(p),
+		factStops:    map[[2]uint32]uint64{}, // which new facts stop the search
 		verdictCache: map[string]uint64{},
 		hashedFacts:  map[engine.Fact]*hashedFact{},
-		silent:       silentSearch{outcomes: map[outcome]bool{}},
+		silent:       silentSearch{outcomes: map[outcome]bool{}}, // for merging steps that have no output
 	}
-
 	wk.commute = wk.mayCommuteSteps()
+
+	// States omit facts, such as past votes, that seem to be unused. These hooks notice if a check looks one up after
+	// all. onNeed is for properties that declare which facts they need, and onRead for all other checks.
 	wk.factReads = factReads{onRead: wk.noteFactRead, onNeed: wk.noteFactNeed}
 	return wk
 }
@@ -126,16 +131,28 @@ func isStateProperty(prop *engine.Property) bool { return prop.OnWorld != nil }
 // property can see them, and it sets AtRest to declare that it ignores them.
 func mayReadNetwork(prop *engine.Property) bool { return isStateProperty(prop) && !prop.AtRest }
 
-// mayCommuteSteps reports whether it is enough to explore two independent steps in one of their two orders.
+// mayCommuteSteps reports whether the search may use partial-order reduction. If the steps a and b of two hosts lead
+// to the same state in either order, it then explores "a, b" and skips "b, a".
 func (wk *worker) mayCommuteSteps() bool {
 	p := wk.pool
-	queryReadsOrder := len(p.reads.SendOrders) > 0
-	orderMatters := p.net == engine.Fifo || wk.conditionalBans || queryReadsOrder
-
-	// Each of these reductions could skip the remaining order too, and the state would never be reached.
-	usesSymmetry := wk.symmetry != nil
-	discardsMessages := p.omit.messages
-	return !orderMatters && !usesSymmetry && !discardsMessages && !p.delay.mergesCrashWithRestart()
+	switch {
+	case p.net == engine.Fifo, p.omit.messages:
+		// Step b may discard a message that a has sent: in a crash on a FIFO link, or because it is obsolete.
+		return false
+	case wk.conditionalBans:
+		// The user has forbidden some steps while a condition holds, so taking a may forbid b.
+		return false
+	case len(p.reads.SendOrders) > 0:
+		// The query asks which message was sent first.
+		return false
+	case wk.symmetry != nil:
+		// The search may visit only a renamed copy of the state between a and b, and so skip both orders.
+		return false
+	case p.delay.mergesCrashWithRestart():
+		// The reduction assumes that a and b are single steps.
+		return false
+	}
+	return true
 }
 
 // expandRow takes every enabled choice in the state r.

@@ -148,28 +148,34 @@ type livenessSearch struct {
 // newLivenessSearch prepares a search for a fair run from w that never satisfies o.Goal. It wraps an ordinary search
 // without properties, and records each step of that search as an edge of the state graph.
 func newLivenessSearch(w *engine.World, o Options, fairness Fairness) *livenessSearch {
-	ls := &livenessSearch{
-		search:         newSearchFor(w, o, checkedProperties{}),
-		withheld:       map[string]withheld{},
-		blocked:        map[uint32][]blockedChoice{},
-		waits:          map[uint32]*Wait{},
-		nextCycleCheck: firstCycleCheck,
-	}
-	ls.report.Course = &Course{Fairness: fairness}
-	ls.rules = fairRules{menu: ls.pool.menu, course: ls.report.Course}
-	ls.worker = ls.workers[0]
-	ls.worker.onStep = ls.collectEdge
+	base := newSearchFor(w, o, checkedProperties{})
+	livenessResult := &Course{Fairness: fairness}
+	base.report.Course = livenessResult
 
 	// On an unordered network, a resent message replaces its copy in flight, so that retries can form a cycle.
-	ls.pool.dedupe = ls.pool.net == engine.Bag
+	base.pool.dedupe = base.pool.net == engine.Bag
 
-	// A copy of the fault model without bounds, such as the highest ballot, reveals the steps that they block.
-	ls.unboundedMenu = ls.pool.menu
-	ls.unboundedMenu.Bounds = nil
+	// A copy of the fault model without bounds, such as the highest ballot, reveals which steps the bounds block.
+	faultModel := base.pool.menu
+	unbounded := faultModel
+	unbounded.Bounds = nil
 
-	ls.queue.width = ls.pool.rowWidth()
-	ls.stateGraph = newStateGraph(fairness, exactObligation)
-	ls.hasClocks = slices.ContainsFunc(w.System().Protocol().Roles, func(r engine.Role) bool { return r.Clock })
+	ls := &livenessSearch{
+		search:         base,
+		worker:         base.workers[0],                          // a liveness search has only one
+		queue:          rowQueue{width: base.pool.rowWidth()},    // the states to expand, each packed into a row of integers
+		stateGraph:     newStateGraph(fairness, exactObligation), // an obligation is a step that a fair run must take
+		rules:          fairRules{menu: faultModel, course: livenessResult},
+		unboundedMenu:  unbounded,
+		hasClocks:      usesClocks(w),
+		nextCycleCheck: firstCycleCheck,
+
+		// The search fills these with the steps that fairness rules out, and the steps that bounds block.
+		withheld: map[string]withheld{},
+		blocked:  map[uint32][]blockedChoice{},
+		waits:    map[uint32]*Wait{},
+	}
+	ls.worker.onStep = ls.collectEdge
 	return ls
 }
 

@@ -16,7 +16,7 @@ import (
 const (
 	firstStageStates, firstStageDepth = 1 << 15, 100
 	unboundedStates, unboundedDepth   = 1 << 17, 400
-	wholeDepth                        = 2_000
+	secondStageDepth                  = 2_000
 	abstractStates                    = 10_000
 )
 
@@ -38,32 +38,33 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 // hasLivenessVerdict reports whether a liveness search has either proved the property or found a counterexample.
 func (r *Report) hasLivenessVerdict() bool { return r.Exhausted }
 
-// retryExactly follows up a small liveness search that had no verdict, and whose report is first. It uses only exact
-// searches, which explore real states and not abstractions of them.
-func retryExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness, first *Report) (*Report, error) {
+// retryExactly repeats a liveness search whose small first stage has ended without a verdict. It raises the limits on
+// the search's size, and then lifts the model's bounds. It explores only real states, and no abstractions of them.
+func retryExactly(ctx context.Context, w *engine.World, o Options, fairness Fairness, firstStage *Report) (*Report, error) {
 	maxStates := cmp.Or(o.MaxStates, defaultLivenessStates)
-	wasCutShort := first.Stop != 0
-	wouldStopAgain := first.Stop == StopStates && maxStates <= firstStageStates
+	allowsMoreStates := maxStates > firstStageStates
+	wasCutShort := firstStage.Stop != notStopped
+	wouldStopAgain := firstStage.Stop == StopStates && !allowsMoreStates
 
-	// Allow more states and longer runs, if that can help.
-	latest := first
+	// The second stage allows more states and longer runs.
+	latest := firstStage
 	if wasCutShort && !wouldStopAgain {
-		larger, err := searchExactly(ctx, w, withLimits(o, maxStates, wholeDepth), fairness)
-		if err != nil || larger.hasLivenessVerdict() {
-			return larger, err
+		secondStage, err := searchExactly(ctx, w, withLimits(o, maxStates, secondStageDepth), fairness)
+		if err != nil || secondStage.hasLivenessVerdict() {
+			return secondStage, err
 		}
-		latest = larger
+		latest = secondStage
 	}
 
-	// The obstacle may be the model itself, as when it allows no ballot above 3.
+	// No larger search helps if the obstacle is a bound of the model, such as "no ballot above 3".
 	if latest.isBlockedByBounds() {
 		return retryWithoutBounds(ctx, w, o, fairness, latest)
 	}
 	return latest, nil
 }
 
-// retryWithoutBounds repeats a liveness search without the model's bounds, such as the highest ballot. bounded is
-// the report of the search that they have blocked.
+// retryWithoutBounds repeats a liveness search without the model's bounds, such as the highest ballot, and returns
+// the new report if it has a verdict. Otherwise it updates and returns bounded, the report of the earlier search.
 func retryWithoutBounds(ctx context.Context, w *engine.World, o Options, fairness Fairness, bounded *Report) (*Report, error) {
 	// The state space may now be infinite, so the search must give up at some point.
 	o.MaxStates = cmp.Or(o.MaxStates, unboundedStates)
@@ -74,40 +75,44 @@ func retryWithoutBounds(ctx context.Context, w *engine.World, o Options, fairnes
 		return unbounded, err
 	}
 
-	// There is still no verdict, so report how far both searches got, and whether either has seen the goal.
-	liveness := bounded.Course
-	liveness.Unbounded = unbounded
-	liveness.Reachable = liveness.Reachable || unbounded.Course.Reachable
+	// Course is the liveness part of a report. Add how far the new search got, and whether it has seen the goal.
+	bounded.Course.Unbounded = unbounded
+	if unbounded.Course.Reachable {
+		bounded.Course.Reachable = true
+	}
 	return bounded, nil
 }
 
-// retryWithAbstraction follows up a small liveness search that had no verdict, and whose report is first. It tries
-// three stages, and returns the first verdict. An abstract search compares ballots only by their order, so it can
-// find a livelock in which they rise forever.
-//
-// An exact search weakens the requested fairness if timers could otherwise never fire. An abstract search starts
-// from the fairness that the exact search before it has ended with.
-func retryWithAbstraction(ctx context.Context, w *engine.World, o Options, requested Fairness, first *Report) (*Report, error) {
+// retryWithAbstraction repeats a liveness search whose small first stage has ended without a verdict. It makes up to
+// three attempts, and stops at a verdict. An abstract search compares ballots only by their order, so it can find a
+// livelock in which they rise forever.
+func retryWithAbstraction(ctx context.Context, w *engine.World, o Options, fairness Fairness, firstStage *Report) (*Report, error) {
+	unbounded := withoutBounds(w)
+	searchAbstractlyAfter := func(previous *Report, withGraph bool) (*Report, error) {
+		// Course, the liveness part of a report, has the fairness that the search ended with. That is weaker than
+		// requested if timers could otherwise never fire.
+		return searchAbstractly(ctx, unbounded, &o, previous.Course.Fairness, withGraph) // only reads o
+	}
+
 	// 1. An abstract search. Its full state graph is slow to build, so it only tries a few schedules unless
 	// rising ballots are likely.
-	unbounded := withoutBounds(w)
-	withGraph := ballotsMayRiseForever(w.System(), first)
-	abstract, err := searchAbstractly(ctx, unbounded, &o, first.Course.Fairness, withGraph)
+	withGraph := ballotsMayRiseForever(w.System(), firstStage)
+	abstract, err := searchAbstractlyAfter(firstStage, withGraph)
 	if err != nil || abstract.hasLivenessVerdict() {
 		return abstract, err
 	}
 
 	// 2. Larger searches of the real states.
-	exact, err := retryExactly(ctx, w, o, requested, first)
+	exact, err := retryExactly(ctx, w, o, fairness, firstStage)
 	if err != nil || exact.hasLivenessVerdict() {
 		return exact, err
 	}
 
-	// 3. The full abstract graph, if stage 1 has skipped it.
+	// 3. The full abstract graph, if attempt 1 has skipped it.
 	mayHaveEndlessRun := exact.isBlockedByBounds() || exact.Stop == StopDepth
 	if !withGraph && ctx.Err() == nil && mayHaveEndlessRun {
 		withGraph = true
-		abstract, err = searchAbstractly(ctx, unbounded, &o, exact.Course.Fairness, withGraph)
+		abstract, err = searchAbstractlyAfter(exact, withGraph)
 		if err != nil || abstract.hasLivenessVerdict() {
 			return abstract, err
 		}

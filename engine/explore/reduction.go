@@ -44,7 +44,7 @@ type reductionUse struct {
 	messages, merged, facts atomic.Bool
 	echoes, settled         atomic.Bool
 	omittedFacts            sync.Map      // the kinds of facts, as keys
-	compared                atomic.Uint64 // bit set of the properties that may need more sinks to be reached
+	mayNeedAllSinks         atomic.Uint64 // bit set of the properties that may need more sinks to be reached
 }
 
 // Descriptions of the reductions, as they appear in reports.
@@ -212,33 +212,43 @@ func (s *sinkReduction) mayCompareSinks(p *engine.Property, recorded, fresh []en
 		slices.ContainsFunc(fresh, func(f engine.Fact) bool { return slices.Contains(p.Reads, f.Kind) })
 }
 
-// noteSinkComparison handles a property that may compare several sinks: nodes that only listen, such as learners.
-// The search has omitted some of them, so it could get that property's verdict wrong.
+// noteSinkComparison handles a property that may compare several sinks, as in "all learners agree". A sink, also
+// called a listener, is a node that only receives. The search has omitted some sinks, so its verdict could be wrong.
 func (wk *worker) noteSinkComparison(propertyIndex int) {
 	propertyBit := uint64(1) << propertyIndex
-	if isInvariant := wk.pool.stopOnBreak&propertyBit != 0; isInvariant {
-		wk.err = errNeedsListeners(allListeners) // restarts the search, so that no violation is missed
+	invariants := wk.pool.stopOnBreak // the properties whose violation stops the search
+	if invariants&propertyBit != 0 {
+		wk.err = errNeedsListeners(allListeners) // restarts the search with all sinks, so that no violation is missed
 		return
 	}
 
-	// A reachability property may be reached anyway. Mark it, so that the search restarts only if it is not.
-	wk.pool.reduced.compared.Or(propertyBit)
+	// For a reachability property, only the verdict "never reached" would be in doubt. The decision to restart can
+	// therefore wait until the search ends.
+	wk.pool.reduced.mayNeedAllSinks.Or(propertyBit) // sets the bit atomically
 }
 
-// listenersForUnreached returns how many sinks the unreached properties need, or 0 if no omitted
-// sink can be the reason that they were not reached.
+// listenersForUnreached returns how many sinks (nodes that only listen, such as learners) a repeated search must keep.
+// A property such as "two learners have learned" is never reached if the search keeps only one. The result is 0 if
+// more sinks cannot help. reached has a bit for each of p.props that the search has reached.
 func (p *pool) listenersForUnreached(reached uint64) (needed int) {
-	for i, prop := range p.props {
-		n := listenersNeeded(prop)
-		if p.reduced.compared.Load()>>i&1 != 0 {
-			n = allListeners
-		}
-		if prop.Sometimes && reached>>i&1 == 0 && n > p.sinks.keep {
-			needed = max(needed, n)
-		}
-	}
 	if len(p.sinks.omitted) == 0 {
 		return 0
+	}
+
+	for i, prop := range p.props {
+		propertyBit := uint64(1) << i
+		isReachability := prop.Sometimes
+		if !isReachability || reached&propertyBit != 0 {
+			continue
+		}
+
+		count := listenersNeeded(prop)
+		if p.reduced.mayNeedAllSinks.Load()&propertyBit != 0 { // it has read the sinks without declaring a count
+			count = allListeners
+		}
+		if count > p.sinks.keep {
+			needed = max(needed, count)
+		}
 	}
 	return needed
 }
@@ -435,14 +445,16 @@ func (s *search) mayHaveNeedlessSteps() bool {
 		return true
 	}
 
-	// A search that does not need the shortest run counts merged steps as one, and may find a longer run first.
-	mergesSteps := used.merged.Load() || p.delay.mergesCrashWithRestart()
-	if mergesSteps && !p.needsShortestRun() {
+	// If a crash and its restart are merged, properties of whole states are checked only after the restart. Even
+	// the shortest run then has one step too many if the crash alone violates such a property.
+	mergesRestarts := p.delay.mergesCrashWithRestart()
+	if mergesRestarts && slices.ContainsFunc(p.props, isStateProperty) {
 		return true
 	}
 
-	// The run may end with a restart, although the state after the crash already violates the property.
-	return p.delay.mergesCrashWithRestart() && slices.ContainsFunc(p.props, isStateProperty)
+	// A search that does not need the shortest run counts any merged steps as one, and may find a longer run first.
+	mergesAnySteps := mergesRestarts || used.merged.Load()
+	return mergesAnySteps && !p.needsShortestRun()
 }
 
 // errNeedsListeners returns an error that restarts the search with at least n of each kind of node that only

@@ -131,21 +131,29 @@ func withDefaults(o Options) Options {
 
 // newSearchFor prepares a search from w that evaluates the given properties.
 func newSearchFor(w *engine.World, o Options, checked checkedProperties) *search {
-	o = withDefaults(o) // read-only from here on
+	o = withDefaults(o)
 
-	// If this search is a restart, earlier attempts may have finished with some of the properties.
-	earlierAttempts := o.Reduce.needs
-	checked.props = earlierAttempts.withoutRetired(checked.props)
+	// A search restarts if it needs something that a reduction has omitted. The record of those needs also lists the
+	// properties that are retired, which means that they are no longer checked.
+	checked.props = o.Reduce.needs.withoutRetired(checked.props)
 
 	// If no property can tell a lost message from a slow one, losses need not be explored.
 	faultsAsDelay := newDelayReduction(w.System(), checked.props, &o)
 	start := faultsAsDelay.withoutOmittedFaults(w)
 
-	s := &search{opts: o, original: w, start: start, visited: newVisitedSet(o.Workers)}
-	s.pool = newPool(start, checked.props, checked.stopOnBreak, checked.stopOnReach, o.Reduce)
-	s.pool.delay = faultsAsDelay
-	s.pool.chooseReductions(start, &o)
-	s.report = newReport(start, &o, checked)
+	// The pool holds everything that the workers share: the parts of states, the properties and the reductions.
+	shared := newPool(start, checked.props, checked.stopOnBreak, checked.stopOnReach, o.Reduce)
+	shared.delay = faultsAsDelay
+	shared.chooseReductions(start, &o)
+
+	s := &search{
+		opts:     o,
+		original: w,
+		start:    start,
+		pool:     shared,
+		visited:  newVisitedSet(o.Workers),
+		report:   newReport(start, &o, checked),
+	}
 
 	for range o.Workers {
 		s.workers = append(s.workers, newWorker(s, start, &o))
@@ -178,21 +186,25 @@ func newReport(start *engine.World, o *Options, checked checkedProperties) *Repo
 	}
 }
 
-// chooseReductions turns on the state-space reductions that are sound for a search from w.
+// chooseReductions turns on the state-space reductions that are sound for a search from w. It stores them in p, which
+// all workers of the search share.
 func (p *pool) chooseReductions(w *engine.World, o *Options) {
-	// States omit what the properties and the goal do not read.
-	p.reads = declaredReads(&p.menu, o)
+	// States omit whatever the properties, the goal and the fault model do not read.
+	faultModel := &p.menu
+	p.reads = declaredReads(faultModel, o)
 	p.omit = newOmissions(p, o)
 
 	// A large search omits more, at the price that its counterexample may not be the shortest.
 	if o.Reduce.large {
-		p.omit.echoes = mayEcho(p, w) // the states between steps that only send, such as heartbeats
-		p.omit.history = mayOmitHistory(p, w, o)
-		p.omitUnreadSinks() // nodes that only receive, such as learners
+		p.omit.echoes = mayOmitEchoStates(p, w)  // an echo is a step that only sends, such as a heartbeat
+		p.omit.history = mayOmitHistory(p, w, o) // the record of the clients' calls and results
+		p.omitUnreadSinks()                      // nodes that only receive, such as learners
 	}
 
-	// The order matters: symmetry depends on what is omitted, and the reduction of calls depends on symmetry.
+	// Symmetry reduction renames interchangeable nodes. Servers can be renamed only if the history was omitted above.
 	p.renamings = p.soundRenamings(w)
+
+	// Skip redundant client calls. This comes last, because it reads p.renamings.
 	if o.Reduce.large {
 		p.reduceCalls(w, o)
 	}

@@ -102,8 +102,12 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 // searchForAnyRun looks for a counterexample that need not be the shortest, which allows stronger reductions. If
 // the search reaches its limit of states and tryRandom is set, it tries random runs too.
 func searchForAnyRun(ctx context.Context, w *engine.World, o Options, tryRandom bool) (*Report, error) {
+	// The reductions for large searches omit more of what the query cannot observe, such as unread learners. They
+	// are switched on only if the caller allows omissions of that kind.
+	mayOmitUnobserved := o.Reduce.Unobserved
 	stronger := o
-	stronger.Reduce.large = o.Reduce.Unobserved // the reductions for large searches build on this one
+	stronger.Reduce.large = mayOmitUnobserved
+
 	r, err := Search(ctx, w, stronger)
 	if err != nil {
 		return nil, err

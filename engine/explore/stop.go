@@ -17,6 +17,9 @@ const (
 	StopUnjudged                 // every state was visited, but the result cannot be relied on
 )
 
+// notStopped is the zero Stop.
+const notStopped Stop = 0
+
 // stopReason is a Stop with its description for Report.Stopped.
 type stopReason struct {
 	cause Stop

@@ -225,32 +225,43 @@ func (wk *worker) isRedundantMove(r row, mv *move, result *stepResult) bool {
 	return changesNothing || wk.isReachedInOtherOrder(r, mv, result)
 }
 
-// recordInvolvedHosts adds the hosts that take part in mv to result.stepInfo, so that the next step can tell whether
-// it commutes with mv. r is the state before the move.
+// recordInvolvedHosts completes result.stepInfo, whose only use is to tell whether the next step commutes with mv.
+// Its low bits already hold flags, and its high bits get the hosts that take part in mv. r is the state before mv.
 func (wk *worker) recordInvolvedHosts(r row, mv *move, result *stepResult) {
-	// The environment holds the cut links and the fault budgets, so a change to it may affect any host.
+	// The environment holds the cut links and the fault budgets, so a change to it may affect any host. No step
+	// commutes with such a move, whatever the flags are.
 	oldEnvironment := r[rowEnv]
 	if mv.nextEnvironment() != oldEnvironment {
 		result.stepInfo = neverCommutes
 		return
 	}
 
-	flags := result.stepInfo // so far only flags, such as whether the move has recorded facts
-	result.stepInfo = wk.packStepInfo(flags, mv.host, mv.followUpHost, mv.from)
+	flags := result.stepInfo
+	sender := mv.from             // if mv delivers a message
+	secondHost := mv.followUpHost // if mv includes a second step, such as the receipt of a reply
+	result.stepInfo = wk.packStepInfo(flags, mv.host, secondHost, sender)
 }
 
-// queueMove adds the state after mv to the batch that awaits a look-up in the visited set. That state is given as
-// its differences from the state r: result and wk.changes[firstChange:].
+// queueMove adds the state after mv to the batch that awaits a look-up in the visited set. Most such states turn out
+// to be known, so the batch holds only their differences from the state r, as computeMove has left them: the hosts'
+// new states in wk.changes[firstChange:], and everything else in result.
 func (wk *worker) queueMove(r row, mv *move, firstChange int, result *stepResult) {
-	succ := &wk.pending[wk.numPending] // the next free slot is filled in place, to avoid a copy
-	succ.setFrom(r, firstChange, len(wk.changes), mv.nextEnvironment(), result)
+	// Fill the next free slot in place, to avoid a copy.
+	succ := &wk.pending[wk.numPending]
+	environment := mv.nextEnvironment() // cut links and fault budgets
+	succ.setFrom(r, firstChange, len(wk.changes), environment, result)
 	succ.parent = wk.parent
+
+	// A move that merges several steps leads to a later level of the breadth-first search.
 	succ.delay = mv.levelsToPostpone(wk.pool)
-	wk.queueSuccessor(r, succ, result.stopMask)
+
+	propertiesThatEndSearch := result.stopMask          // such as an invariant that mv violates
+	wk.queueSuccessor(r, succ, propertiesThatEndSearch) // advances wk.numPending
 }
 
-// computeMove works out how mv changes the state r, without modifying r. The new fingerprint, facts and client
-// history go into result. The new states of the hosts are appended to wk.changes, from index firstChange on.
+// computeMove works out how mv changes the state r, without modifying or copying r. It stores the new fingerprint,
+// facts and client history in result. The number of hosts that change varies, so to avoid an allocation their new
+// states are appended to the buffer wk.changes. firstChange is the length of that buffer before the call.
 func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResult) {
 	// A fingerprint is a sum over the parts of a state, so each part that changes adds a delta.
 	actingHostDelta := mv.delta
@@ -273,25 +284,31 @@ func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResu
 		wk.sendMessages(r, firstChange, result, mv.effect.reply)
 	}
 
-	// The move's other messages may come after the follow-up's, since order matters only among those of one sender.
+	// Send the first step's remaining messages. Order matters only among the messages of one sender, so it is safe
+	// that the follow-up has sent first: either another host took it, or the first step was a crash and sent nothing.
 	wk.sendMessages(r, firstChange, result, mv.effect.sent)
 }
 
-// applyFollowUp applies the second step of a merged move: a restart, or the delivery of a reply. It adds to result and
-// wk.changes[firstChange:], which hold the differences from the state r after the first step.
+// applyFollowUp applies the second step of a move that merges two: a host restarts after its crash, or a requester
+// receives its reply at once.
+//
+// For speed, the state r before the move is not copied. Both steps collect their differences from r: the hosts' new
+// states in wk.changes[firstChange:], and everything else in result.
 func (wk *worker) applyFollowUp(r row, mv *move, firstChange int, result *stepResult) {
-	followUp := mv.followUp
-	wk.addEffect(result, followUp)
+	hostIndex := mv.followUpHost
+	newHostState := mv.followUp.host
+	wk.addEffect(result, mv.followUp)
 
-	// A local state is a host's own state and its inbox. The inbox stays the same, since the reply has bypassed it.
-	oldLocal := wk.currentLocal(r, firstChange, mv.followUpHost)
+	// A local state is a host's own state and its inbox. Neither kind of follow-up takes a message from the inbox.
+	oldLocal := wk.currentLocal(r, firstChange, hostIndex)
 	inbox := wk.pool.locals.at(oldLocal).inbox
-	newHostState := followUp.host
 	transition := wk.transitionTo(oldLocal, newHostState, inbox)
-	wk.setLocal(firstChange, result, mv.followUpHost, transition)
+	wk.setLocal(firstChange, result, hostIndex, transition)
 
-	wk.sendMessages(r, firstChange, result, followUp.sent)
-	wk.sendMessages(r, firstChange, result, followUp.reply)
+	// A step lists its own replies apart from its other messages, so that their delivery can be merged with it.
+	// A move has no third step, so here both lists enter the network.
+	wk.sendMessages(r, firstChange, result, mv.followUp.sent)
+	wk.sendMessages(r, firstChange, result, mv.followUp.reply)
 }
 
 // isReachedInOtherOrder reports whether mv can be skipped in the state r. If mv commutes with the previous step, two
@@ -304,10 +321,13 @@ func (wk *worker) isReachedInOtherOrder(r row, mv *move, result *stepResult) boo
 		return false
 	}
 
-	// Of r and its sibling, the state with the smaller fingerprint goes on. Both steps may have recorded the same
-	// fact, so the sibling's fingerprint is derived from one without mv's facts.
+	// A fingerprint is the sum of one hash (term) for each part of a state, so the sibling's fingerprint is the
+	// parent's plus the change that mv makes. The set of facts is the exception: if both steps record the same fact,
+	// mv adds it to the parent but not to r. Take that part out, for hasSmallerSibling to compute again.
 	factsDelta := wk.factsTerm(result.facts) - wk.factsTerm(r[rowFacts])
 	fpWithoutNewFacts := result.fp - factsDelta
+
+	// Of the two paths, the search takes the one whose middle state has the smaller fingerprint.
 	return wk.hasSmallerSibling(r, result.recorded, result.facts, fpWithoutNewFacts, result.fp)
 }
 
@@ -461,7 +481,7 @@ func (wk *worker) packStepInfo(flags uint32, host, requester, from int32) uint32
 // commutesWith reports whether the move mv, with the given result, could also have been taken before the step p.
 // r is the state between the two.
 func (p *previousStep) commutesWith(r row, mv *move, result *stepResult) bool {
-	if p.info == neverCommutes {
+	if p.info == neverCommutes { // any other value has the flags of the step
 		return false
 	}
 
@@ -476,11 +496,14 @@ func (p *previousStep) commutesWith(r row, mv *move, result *stepResult) bool {
 		return false
 	}
 
-	// The client history records the order of events. The order of facts can matter too: the caller checks that,
-	// but can do so only for one list of facts per move.
-	bothHaveClientEvents := p.info&stepClientEvents != 0 && result.stepInfo&stepClientEvents != 0
-	recordsTwoFactLists := result.stepInfo&stepRecordedTwice != 0
-	return !bothHaveClientEvents && !recordsTwoFactLists
+	// The client history records the order of calls and results.
+	if p.info&stepClientEvents != 0 && result.stepInfo&stepClientEvents != 0 {
+		return false
+	}
+
+	// A move may merge two steps that each record facts, such as "A1 voted" and "P1 decided". result keeps only the
+	// second step's facts, which is too little to replay the move in the other order.
+	return result.stepInfo&stepRecordedTwice == 0
 }
 
 // hasSmallerSibling reports whether a sibling with a smaller fingerprint reaches the successor of

@@ -85,12 +85,14 @@ func (p *pool) serverRenamings(w *engine.World) []engine.Renaming {
 		return nil
 	}
 
-	// The menu lists the calls that are still to come, and Renamings excludes all servers that those can name. That
-	// is too strict for a call that is tried via every server alike, so such calls are hidden from Renamings.
-	menu := p.menu
-	menu.Calls = slices.DeleteFunc(slices.Clone(menu.Calls), p.isSymmetricCall)
-	withoutSymmetricCalls := w.Offering(menu).System()
-	return withoutSymmetricCalls.Renamings()
+	// The fault model lists the calls that are still to come. A call such as "put x 1 via S1" breaks the symmetry,
+	// but "put x 1" does not if it is tried via every server. Renamings would reject both, so keep only the first kind.
+	faultModel := p.menu
+	faultModel.Calls = slices.DeleteFunc(slices.Clone(faultModel.Calls), p.isSymmetricCall)
+
+	// Renamings reads the fault model of its system, so it needs a copy of w that has the new one.
+	withoutSymmetricCalls := w.Offering(faultModel)
+	return withoutSymmetricCalls.System().Renamings()
 }
 
 // isSymmetricCall reports whether a client call favours none of the interchangeable nodes. For example, "put x 1"

@@ -88,23 +88,27 @@ func newRandomWalker(w *engine.World, o WalkOptions, checked checkedProperties) 
 	const defaultRuns, defaultSteps = 1000, 200
 	o.Runs = cmp.Or(o.Runs, defaultRuns)
 	o.Steps = cmp.Or(o.Steps, defaultSteps)
-	o.Times = cmp.Or(o.Times, Usual)
+	o.Times = cmp.Or(o.Times, Usual) // the ranges of message delays and timeouts
 
+	// Runs in simulated time also measure how long it takes to reach each milestone, such as "a value is chosen".
 	props := checked.props
-	if o.Timed { // runs in simulated time also measure properties that the configuration does not promise
-		props = withMeters(w, props)
+	if o.Timed {
+		props = appendReachabilityProperties(w, props)
 	}
+
+	// The score has a verdict for each property that the system promises, even if the user asks about only one.
+	score := make(engine.Score, len(w.System().Properties()))
 
 	const secondSeed = 0x73796e6f64 // "synod" in ASCII
 	return &randomWalker{
 		opts:        o,
 		start:       w,
 		props:       props,
-		promised:    len(checked.props),
+		numChecked:  len(checked.props), // the rest of props are only measured
 		stopOnBreak: checked.stopOnBreak,
 		rng:         rand.New(rand.NewPCG(o.Seed, secondSeed)),
 		began:       time.Now(),
-		report:      &WalkReport{Seed: o.Seed, Score: make(engine.Score, len(w.System().Properties()))},
+		report:      &WalkReport{Seed: o.Seed, Score: score},
 	}
 }
 
@@ -114,7 +118,7 @@ type randomWalker struct {
 	start        *engine.World
 	props        []*engine.Property
 	stopOnBreak  uint64
-	promised     int // props[:promised] are promised; the rest are only timed
+	numChecked   int // props[:numChecked] get a verdict; the rest are only timed
 	rng          *rand.Rand
 	report       *WalkReport
 	reached      uint64
@@ -246,6 +250,8 @@ func (rw *randomWalker) drawWeighted() engine.Choice {
 	return rw.choices[0]
 }
 
+// finishReport completes the report after the last random run. It sorts the measurements, lists which reachability
+// properties were reached, and shrinks the run that has violated an invariant or met the goal.
 func (rw *randomWalker) finishReport(ctx context.Context) *WalkReport {
 	r := rw.report
 	for i := range r.Meters {
@@ -254,20 +260,28 @@ func (rw *randomWalker) finishReport(ctx context.Context) *WalkReport {
 	for i := range r.Gauges {
 		slices.Sort(r.Gauges[i].Values)
 	}
-	for i, p := range rw.props[:rw.promised] {
+
+	for i, p := range rw.props[:rw.numChecked] {
+		if isReachability := p.Sometimes; !isReachability {
+			continue
+		}
+		reachedInRuns := rw.reached>>i&1 != 0
+		reachedBeforeStart := slices.Contains(rw.opts.Exercised, p.ID)
 		switch {
-		case !p.Sometimes:
-		case rw.reached>>i&1 != 0 || slices.Contains(rw.opts.Exercised, p.ID):
+		case reachedInRuns || reachedBeforeStart:
 			r.Reached = append(r.Reached, p.ID)
-		case rw.start.System().Awaits(p.ID):
+		case rw.start.System().Awaits(p.ID): // the configuration expects it to be reached
 			r.Never = append(r.Never, p.ID)
 		}
 	}
+
+	foundRun := r.Found
 	if r.Broken != nil {
-		r.Trace = Shrink(ctx, rw.start, r.Found, r.Broken)
+		r.Trace = Shrink(ctx, rw.start, foundRun, r.Broken)
 	}
-	if r.Met {
-		r.Trace = Shorten(ctx, r.Found, func(run []engine.Choice) []engine.Choice { return prefixToGoal(rw.start, run, rw.opts.Goal) })
+	if hasMetGoal := r.Met; hasMetGoal {
+		cutAtGoal := func(run []engine.Choice) []engine.Choice { return prefixToGoal(rw.start, run, rw.opts.Goal) }
+		r.Trace = Shorten(ctx, foundRun, cutAtGoal)
 	}
 	return r
 }
@@ -430,13 +444,15 @@ func (rw *randomWalker) updateMeters(t *timedRun, reached uint64) {
 	}
 }
 
-// withMeters appends the reachability properties that are not promised, up to 64 properties in
-// total.
-func withMeters(w *engine.World, props []*engine.Property) []*engine.Property {
+// appendReachabilityProperties appends the protocol's reachability properties, such as "a value is chosen", unless
+// props has them already. The total is limited, because a set of properties is stored in the bits of one integer.
+func appendReachabilityProperties(w *engine.World, props []*engine.Property) []*engine.Property {
 	all := w.System().AllProperties()
 	for i := range all {
 		p := &all[i]
-		if p.Sometimes && len(props) < 64 && !slices.ContainsFunc(props, func(q *engine.Property) bool { return q.ID == p.ID }) {
+		isReachability := p.Sometimes
+		isListed := slices.ContainsFunc(props, func(q *engine.Property) bool { return q.ID == p.ID })
+		if isReachability && !isListed && len(props) < maxCheckedProperties {
 			props = append(props, p)
 		}
 	}
