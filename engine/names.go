@@ -187,8 +187,9 @@ func Unnamed(text string, names []Name) string {
 // compareLongerFirst sorts db.eu before db, because both match at the start of db.eu.
 func compareLongerFirst(a, b OwnWord) int { return len(b.Plain) - len(a.Plain) }
 
-// Nearest is like the function [Nearest] for node or host IDs, and also considers their display
-// names.
+// Nearest returns a suggestion for a mistyped node or host, to follow "expected" in an error message. As with the
+// function [Nearest], that is either a single guess, such as "'A1'?", or a list, such as "one of A1, A2". The
+// candidates are the given IDs and their display names.
 func (sys *System) Nearest(word string, ids []string) string {
 	if len(sys.protocol.displayNames) == 0 {
 		return Nearest(word, ids)
@@ -198,11 +199,13 @@ func (sys *System) Nearest(word string, ids []string) string {
 		names[i] = sys.protocol.NodeName(NodeID(id))
 	}
 
-	// A single guess, such as "'A1'?", may be a name or an ID. A list of alternatives has only the names.
-	near := Nearest(word, slices.Concat(names, ids))
-	if isSingleGuess := strings.HasSuffix(near, "?"); isSingleGuess {
-		return near
+	// The user may have meant either a name or an ID.
+	suggestion := Nearest(word, slices.Concat(names, ids))
+	if isSingleGuess := strings.HasSuffix(suggestion, "?"); isSingleGuess {
+		return suggestion
 	}
+
+	// The suggestion is a list. Make it again without the IDs, so that no node is listed twice.
 	return Nearest(word, names)
 }
 

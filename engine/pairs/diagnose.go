@@ -88,14 +88,15 @@ func (d delimiter) describeUnmatched() string {
 func findUnmatchedDelimiter(lines []string) (position, string) {
 	var open []delimiter // a stack
 	for _, d := range scanDelimiters(lines) {
-		mayClose := d.char != '[' && d.char != '{'
+		isClosingBracket := d.char == ']' || d.char == '}'
+		isQuote := d.char == '"' || d.char == '\'' // the same character opens and closes a string
 		matchesInnermost := len(open) > 0 && open[len(open)-1].char == matchingDelimiter[d.char]
 		switch {
-		case mayClose && matchesInnermost:
+		case (isClosingBracket || isQuote) && matchesInnermost:
 			open = open[:len(open)-1]
-		case d.char == ']' || d.char == '}':
+		case isClosingBracket:
 			return d.at, d.describeUnmatched()
-		default:
+		default: // an opening bracket or an opening quote
 			open = append(open, d)
 		}
 	}

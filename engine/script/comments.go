@@ -53,6 +53,14 @@ func cutComment(line string, isExpression, inRecording bool) (code, comment stri
 	return line, ""
 }
 
+// cutExpressionComment splits an expression from the text of its trailing comment. A # within brackets, as in
+// any(list, # == "x"), is part of the expression.
+func cutExpressionComment(line string) (expression, comment string) {
+	const isExpression = true
+	const inRecording = false // makes no difference: only steps have another syntax in recorded files
+	return cutComment(line, isExpression, inRecording)
+}
+
 // commentSignLength returns the length of the comment sign (#, // or --) at the start of rest, or 0 if no comment
 // starts there. The line is before+rest. It holds an expression, a recorded step or a hand-written step.
 func commentSignLength(before, rest string, isExpression, inRecording bool) int {
@@ -80,24 +88,23 @@ func commentSignLength(before, rest string, isExpression, inRecording bool) int 
 func endsInSpace(s string) bool { return strings.HasSuffix(s, " ") || strings.HasSuffix(s, "\t") }
 
 // isHashPartOfStep reports whether the # at the start of rest may be part of a step, and so does not start a
-// comment. The line is before+rest. A step can have a # in three places:
-//
-//	deliver A>B put x (item#1)     in the text of a message
-//	crash A #0123456789abcdef      before the fingerprint
-//	deliver A>B put #1 (item)      in the key of a message
+// comment. The line is before+rest.
 func isHashPartOfStep(before, rest string) bool {
-	if fingerprintLike.MatchString(rest) || keyBeforeText.MatchString(rest) {
+	startsFingerprint := fingerprintLike.MatchString(rest) // crash A #0123456789abcdef
+	if startsFingerprint {
+		return true
+	}
+	startsMessageKey := keyBeforeText.MatchString(rest) // deliver A>B put #1 (item)
+	if startsMessageKey {
 		return true
 	}
 
-	// The formatter would rewrite "assume A x;#y" as "assume A x; #y". Both must mean the same, so the test below,
-	// which depends on that space, cannot be used.
-	if startsWithWord(before, "assume") {
-		return false
-	}
+	// A # may also be inside a word of a message's text, which is in parentheses: deliver A>B put x (item#1).
+	isInsideWord := !endsInSpace(before)
+	mayBeInMessageText := isInsideWord && strings.Contains(rest, ")")
 
-	// A message's text is in parentheses, so a # within one of its words has a ")" somewhere after it.
-	return !endsInSpace(before) && strings.Contains(rest, ")")
+	// In an "assume" step, a missing space must not matter, because the formatter turns "x;#y" into "x; #y".
+	return mayBeInMessageText && !startsWithWord(before, "assume")
 }
 
 // startsForeignComment reports whether rest starts a comment in the style of another language: // or --.
@@ -113,11 +120,12 @@ func startsForeignComment(before, rest string) bool {
 	return strings.HasPrefix(rest, "//") && rest != "//" && !startsWithWord(before, "call", "assume")
 }
 
-// touchesValue reports whether a # comment directly follows an argument of a call, as in "propose
-// C#" or "put item#1". The user may have meant it as part of the value.
-func touchesValue(code, comment string) bool {
+// isHashAttachedToValue reports whether a # directly follows an argument of a call, as in "call P1 propose C#". The
+// user may have meant it as part of the value, and not as the start of a comment. The line is code+afterCode.
+func isHashAttachedToValue(code, afterCode string) bool {
 	last, _ := utf8.DecodeLastRuneInString(code)
-	return strings.HasPrefix(comment, "#") && startsWithWord(code, "call") && (unicode.IsLetter(last) || unicode.IsDigit(last))
+	endsInWord := unicode.IsLetter(last) || unicode.IsDigit(last)
+	return strings.HasPrefix(afterCode, "#") && startsWithWord(code, "call") && endsInWord
 }
 
 // isValueOfCall reports whether the // or -- that starts rest is a word of the step, as it is before

@@ -170,15 +170,19 @@ const dynamicArg = "\x00"
 // displayed as phone, then "phone" becomes "c1", and its second operation "phone.2" becomes "c1.2".
 func resolveName(sys *engine.System, kind argKind, word string) string {
 	if kind == argNode || kind == argHost {
-		return sys.ID(word) // also accepts the protocol's default names, if the file declares none
+		return sys.ID(word)
 	}
 
-	// Any other word may be a user's key or value that resembles a default name, so only declared names count.
-	declaredNames := sys.Config().Names
-	if client, number, isOperation := strings.Cut(word, "."); isOperation {
-		return engine.ID(declaredNames, client) + "." + number
+	// Any other argument can contain a name only if it refers to an operation, as in "phone.2".
+	client, number, mayBeOperation := strings.Cut(word, ".")
+	if !mayBeOperation {
+		return word
 	}
-	return word
+
+	// The word could still be a user's value, so look up only the names in the file's header. sys.ID would also
+	// replace the protocol's built-in names, which a value may match by accident.
+	namesInHeader := sys.Config().Names
+	return engine.ID(namesInHeader, client) + "." + number
 }
 
 // checkArgument returns an error if word names nothing of the given kind in sys.

@@ -19,15 +19,18 @@ import (
 
 // The names of the conversions. They contain a space, so users cannot write them.
 const (
-	firstNumberName  = "first number"
-	asNumberName     = "as number"
-	asOrderedName    = "as ordered number"
-	compareRanksName = "compare ranks"
+	firstNumberName   = "first number"
+	numberOrNaNName   = "as number"
+	numberOrErrorName = "as ordered number"
+	compareRanksName  = "compare ranks"
 )
 
-// bindConversions adds the conversions to an environment.
+// bindConversions adds the functions that treat strings as numbers to the environment of an expression. The user
+// does not call them: operandRewriter inserts the calls, for example where a string is compared with 3.
 func bindConversions(env map[string]any) {
-	env[firstNumberName], env[asNumberName], env[asOrderedName] = firstNumber, asNumber, asOrderedNumber
+	env[firstNumberName] = firstNumber
+	env[numberOrNaNName] = asNumber
+	env[numberOrErrorName] = asOrderedNumber
 	env[compareRanksName] = compareRanks
 }
 
@@ -75,43 +78,50 @@ type operandRewriter struct {
 	err *Error
 }
 
-// Visit rewrites one node of an expression, after its children, so that its operands can be compared: texts
-// become numbers where necessary, and a display name that is compared with leader() becomes an ID.
+// Visit rewrites one node of an expression's syntax tree, after its children, so that its operands have the form that
+// the function or operator needs. Functions such as chosen and field take strings, and many return strings.
 func (r *operandRewriter) Visit(node *ast.Node) {
 	switch n := (*node).(type) {
 	case *ast.CallNode:
-		quoteNumberArguments(n)
+		quoteNumberArguments(n) // chosen(1) becomes chosen("1")
 
 	case *ast.BinaryNode:
+		// leader() returns an ID, so a display name on the other side must become an ID too.
 		r.resolveLeader(n.Left, n.Right)
 		r.resolveLeader(n.Right, n.Left)
 
 		switch n.Operator {
 		case "==", "!=", "in":
-			r.convertOperands(n, asNumberName)
+			r.convertOperands(n, numberOrNaNName) // a value such as "fig" is simply unequal to 3
 		case "<", ">", "<=", ">=", "+", "-", "*", "/":
-			if r.ordersRanks(n) { // such as the ballot "10.P1"
+			if r.ordersRanks(n) { // a rank is ordered but is no number, like the ballots "9.P2" < "10.P1"
 				rewriteRankComparison(n)
 			} else {
-				r.convertOperands(n, asOrderedName)
+				r.convertOperands(n, numberOrErrorName) // it is a mistake to ask whether "fig" is less than 3
 			}
 		}
 	}
 }
 
-// convertOperands wraps each operand of n that is used as a number in a call of the named conversion. All fields
-// of a node are strings, so without it a field could not be compared with 3, and "10" would be less than "9".
+// convertOperands wraps each operand of n that is used as a number in a call of the named conversion. An expression
+// reads every field as a string, even a numeric one such as a Raft term. Without the conversion, a term could not be
+// compared with 3, and "10" would be less than "9".
 func (r *operandRewriter) convertOperands(n *ast.BinaryNode, conversion string) {
 	worksOnStrings := n.Operator == "==" || n.Operator == "!=" || n.Operator == "+"
 	bothNeedNumbers := r.hasTwoNumericFields(n) && !worksOnStrings // field < field
 
-	if bothNeedNumbers || isNumber(n.Right) { // field == 3, or field in [1, 2]
+	// An operand also needs to be a number if the opposite operand is a number, or a list of numbers.
+	leftNeedsNumber := bothNeedNumbers || isNumber(n.Right) // field == 3, or field in [1, 2]
+	if leftNeedsNumber {
 		r.convert(&n.Left, conversion)
 	}
 
 	if n.Operator == "in" { // 3 in list: the list itself cannot become a number
 		convertListElements(n)
-	} else if bothNeedNumbers || isNumber(n.Left) { // 3 == field
+		return
+	}
+	rightNeedsNumber := bothNeedNumbers || isNumber(n.Left) // 3 == field
+	if rightNeedsNumber {
 		r.convert(&n.Right, conversion)
 	}
 }
@@ -144,7 +154,7 @@ func (r *operandRewriter) ordersRanks(n *ast.BinaryNode) bool {
 // never equal a number.
 func convertListElements(in *ast.BinaryNode) {
 	if isNumber(in.Left) && in.Right.Type() == reflect.TypeFor[[]string]() {
-		convertElement := &ast.PredicateNode{Node: callOf(asNumberName, &ast.PointerNode{})}
+		convertElement := &ast.PredicateNode{Node: callOf(numberOrNaNName, &ast.PointerNode{})}
 		in.Right = &ast.BuiltinNode{Name: "map", Arguments: []ast.Node{in.Right, convertElement}}
 	}
 }

@@ -41,32 +41,36 @@ func findComparedTexts(root ast.Node, sys *engine.System) (found []comparedText)
 	return found
 }
 
-// comparedTexts returns the string literals in other that are compared with the function call operand, such as
-// "a, b" in result("c1.1") == "a, b". The user may have copied a literal from the screen, which punctuates some
-// values differently than expressions do. The literals are kept so that evaluation can point out that mistake.
-func (c *referenceChecker) comparedTexts(operand ast.Node, operator string, other ast.Node) (found []comparedText) {
-	// In any(list, # == "x"), the operand # refers to the call that returns the list.
-	if element, ok := operand.(*ast.PointerNode); ok {
-		operand = c.elements[element]
+// comparedTexts returns the string literals that a comparison tests a function's result against. In
+// result("c1.1") == "a, b", callSide is the call of result, and literalSide is "a, b".
+//
+// The screen punctuates some values differently than expressions do, so a literal that was copied from the screen may
+// never match. The literals are collected so that evaluation can point out that mistake.
+func (c *referenceChecker) comparedTexts(callSide ast.Node, operator string, literalSide ast.Node) (found []comparedText) {
+	// In any(list, # == "x"), the # refers to the call that returns the list.
+	if element, ok := callSide.(*ast.PointerNode); ok {
+		callSide = c.elements[element]
 	}
 
-	call, isCall := operand.(*ast.CallNode)
+	call, isCall := callSide.(*ast.CallNode)
 	if !isCall {
 		return nil
 	}
+	if c.isCheckedBySchema(call) {
+		return nil // the result has a declared format, so wrong punctuation is already a compile error
+	}
 	function := findFunction(exprFunctions(), calleeName(call))
-	if c.isCheckedBySchema(call) || function == nil {
+	if function == nil {
 		return nil
 	}
 	args := c.resolveArguments(call, function.args)
 
 	_, isSubstringTest := textOperators[operator] // contains, startsWith or endsWith
-	for _, literal := range c.literalsOf(other) {
-		// A substring test for plain words, such as contains "pear", may be looking for a user's value.
-		isWordSearch := isSubstringTest && !hasPunctuation(literal.Value)
-		if !isWordSearch {
-			found = append(found, comparedText{function: function.name, args: args, operator: operator, text: literal.Value})
+	for _, literal := range c.literalsOf(literalSide) {
+		if isSubstringTest && !hasPunctuation(literal.Value) {
+			continue // a search such as contains "pear" has no punctuation to get wrong
 		}
+		found = append(found, comparedText{function: function.name, args: args, operator: operator, text: literal.Value})
 	}
 	return found
 }

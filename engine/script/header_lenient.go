@@ -168,17 +168,17 @@ var expressionKeys = []string{"goal", "compare", "never"}
 // hasHashInPredicate reports whether YAML would mistake the # of a predicate, as in any(list, # == "x"), for the
 // start of a comment in a header value.
 func hasHashInPredicate(value string) bool {
-	yamlCommentStart := text.Remark(value)
+	yamlCommentStart := text.Remark(value) // the index of the first " # ", even within brackets
 	isQuoted := strings.HasPrefix(value, `"`) || strings.HasPrefix(value, "'")
 	if yamlCommentStart < 0 || isQuoted {
 		return false
 	}
 
-	const isExpression, inRecording = true, false
-	expression, _ := cutComment(value, isExpression, inRecording)
 	keptByYAML := value[:yamlCommentStart]
-
+	expression, _ := cutExpressionComment(value) // cuts only outside brackets and quotes
 	isCutShort := len(keptByYAML) < len(expression)
+
+	// A predicate is an argument of a call such as any(...), so its # comes after a parenthesis that is still open.
 	hasOpenParenthesis := strings.Count(keptByYAML, "(") > strings.Count(keptByYAML, ")")
 	return isCutShort && hasOpenParenthesis
 }

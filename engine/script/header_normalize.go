@@ -169,15 +169,15 @@ func leadingSpace(line string) string {
 }
 
 // joinValueLines rewrites a header value as a single line of valid YAML, unless it spans several lines that YAML
-// can join by itself. parts has the value's text in each line, from index first on, and prefix is the key or
-// indentation before it.
-func (h *headerNormalizer) joinValueLines(first int, prefix string, parts []string) {
-	joined := h.normalizePunctuation(strings.Join(parts, " "))
+// can join by itself. The value starts in h.lines[firstLine], after prefix, which is its key or indentation. parts has
+// the value's text, line by line. If the value cannot be quoted, an error is added to the parser h.p.
+func (h *headerNormalizer) joinValueLines(firstLine int, prefix string, parts []string) {
+	joined := h.normalizePunctuation(strings.Join(parts, " ")) // also turns "paxos // note" into "paxos # note"
 	quoted, err := h.quoteText(joined)
 	if err != nil {
 		column := utf8.RuneCountInString(prefix) + 1
-		h.p.addGarbled(h.p.errorf(first+1, column, "%s", err))
-		quoted = "x" // a placeholder, so that the rest of the header can be checked
+		h.p.addGarbled(h.p.errorf(firstLine+1, column, "%s", err)) // suppresses further errors in this line
+		quoted = "x"                                               // a placeholder, so that the rest of the header can be checked
 	}
 
 	isMultiline := len(parts) > 1
@@ -188,19 +188,22 @@ func (h *headerNormalizer) joinValueLines(first int, prefix string, parts []stri
 	}
 
 	// The continuation lines become blank, so that later errors keep their line numbers.
-	h.lines[first] = prefix + quoted
-	clear(h.lines[first+1 : first+len(parts)])
+	h.lines[firstLine] = prefix + quoted
+	clear(h.lines[firstLine+1 : firstLine+len(parts)])
 }
 
-// collectValueLines returns the value in line i, followed by its trimmed continuation lines. A comment ends it.
+// collectValueLines returns the text of a header value, with one part for each line. The first part is value, from
+// line i. The following lines continue it if they are indented by more than margin columns, until a comment ends it.
 func (h *headerNormalizer) collectValueLines(i int, value string, margin int) []string {
+	isSpaceOrInvisible := text.Unseen
+
 	parts := []string{value}
 	for next := i + 1; next < len(h.lines); next++ {
-		endsInComment := text.Remark(parts[len(parts)-1]) >= 0
-		if endsInComment || !h.isContinuation(next, margin) {
+		commentIndex := text.Remark(parts[len(parts)-1]) // -1 if the previous line has no comment
+		if commentIndex >= 0 || !h.isContinuation(next, margin) {
 			break
 		}
-		parts = append(parts, strings.TrimFunc(h.lines[next], text.Unseen))
+		parts = append(parts, strings.TrimFunc(h.lines[next], isSpaceOrInvisible))
 	}
 	return parts
 }
@@ -224,24 +227,28 @@ func (h *headerNormalizer) normalizePunctuation(value string) string {
 // quoteText quotes the value of the header key h.key if YAML would otherwise misread it. It returns an error for
 // unbalanced quotes or an invalid escape.
 func (h *headerNormalizer) quoteText(value string) (string, error) {
-	quotedIfNeeded, err := text.Whole(value) // adds quotes unless YAML reads the whole value as one string
+	// By default, everything from " # " on stays a comment, and the text before it is quoted if necessary.
+	byDefault, err := text.Whole(value)
 	if err != nil {
 		return "", err
 	}
-
-	// text.Whole takes every " # " for the start of a comment, which is wrong in two cases.
 	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
-	isUnquoted := quotedIfNeeded == value
-	switch {
-	case slices.Contains(expressionKeys, h.key) && hasHashInPredicate(value): // goal: any(list, # == "x")
-		const isExpression, inRecording = true, false
-		code, comment := cutComment(value, isExpression, inRecording)
-		return quote(code) + formatComment(comment), nil
 
-	case slices.Contains(proseKeys, h.key) && isUnquoted && hashBeforeNumber.MatchString(value): // title: Exercise # 3
+	// The # is no comment in `goal: any(list, # == "x")`.
+	if slices.Contains(expressionKeys, h.key) && hasHashInPredicate(value) {
+		expression, comment := cutExpressionComment(value)
+		return quote(expression) + formatComment(comment), nil
+	}
+
+	if hasAddedQuotes := byDefault != value; hasAddedQuotes {
+		return byDefault, nil
+	}
+
+	// YAML accepts the value as it is, but would cut "title: Exercise # 3" short.
+	if slices.Contains(proseKeys, h.key) && hashBeforeNumber.MatchString(value) {
 		return quote(value), nil
 	}
-	return quotedIfNeeded, nil
+	return value, nil
 }
 
 // hashBeforeNumber matches text such as "Exercise # 3", whose # does not start a comment.

@@ -103,11 +103,15 @@ const maxSuggestedLines = 3
 
 // suggestFix adds a suggested correction to the error about a line of a script, if rewriting the line can help.
 func (e *Error) suggestFix(sys *engine.System, line string) {
+	line = strings.TrimSpace(blankListMarker(line)) // "1. crash A1" becomes "crash A1"
+
+	// Set the comment aside. Where it starts depends on the kind of line: "--" is arithmetic in an expression, and
+	// a recorded file has only "# " comments. Suggestions assume a hand-written file.
 	const inRecording = false
-	line = strings.TrimSpace(blankListMarker(line))
 	isExpression := strings.Contains(line, "(") && !startsWithWord(line, engine.Verbs()...)
 	code, comment := cutComment(line, isExpression, inRecording)
-	if touchesValue(code, line[len(code):]) {
+	commentWithSign := line[len(code):]
+	if isHashAttachedToValue(code, commentWithSign) {
 		return // in "propose C#", only the author knows whether the # starts a comment
 	}
 

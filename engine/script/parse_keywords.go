@@ -31,10 +31,11 @@ func (l *lineParser) errorf(col int, format string, args ...any) error {
 func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
 	line := e.timing.cutSchedulerComment(p.lines[i])
 	isExpression := startsWithWord(line, "expect", "until")
-	isRecording := p.s.Head.Encoding > 0
+	isRecording := p.s.Head.Encoding > 0 // only a recorded file has an encoding version
 
 	code, comment := cutComment(line, isExpression, isRecording)
-	if touchesValue(code, line[len(code):]) {
+	commentWithSign := line[len(code):]
+	if isHashAttachedToValue(code, commentWithSign) {
 		return "", p.errorf(i+1, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
@@ -52,7 +53,8 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 		return err
 	}
 
-	l := p.newLineParser(e, i+1, code)
+	lineNumber := i + 1
+	l := p.newLineParser(e, lineNumber, code)
 	if err := l.checkSingleEntry(); err != nil {
 		return err
 	}
@@ -80,9 +82,12 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 		return l.parseAnswer()
 	}
 
-	indent := len(code) - len(l.text)
+	// Any other line must be a step, such as "crash A1". Errors need the indentation to point at the right column.
+	unindented := l.text
+	indent := len(code) - len(unindented)
 	if !slices.Contains(engine.Verbs(), l.word) {
-		return l.unknownWordError(indent + 1)
+		wordColumn := indent + 1 // columns count from 1
+		return l.unknownWordError(wordColumn)
 	}
 	return l.parseChoice(indent)
 }

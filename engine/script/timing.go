@@ -21,7 +21,7 @@ import (
 //	# scheduler: keyed[clients=on&loss=0] delayed[P1>A2:accept:3f2a91c0]
 type stepTiming struct {
 	timeline.Timing
-	hasDelay            bool
+	hasTimeOffset       bool // the line has a time such as +0.35s
 	hasSchedulerComment bool // the line sets Keyed and Delayed
 }
 
@@ -69,7 +69,7 @@ func (t *stepTiming) parse(text string) bool {
 	}
 	delaySeconds, delayFraction, seedDigits, latencySeconds, latencyFraction := m[1], m[2], m[3], m[4], m[5]
 
-	t.hasDelay = true
+	t.hasTimeOffset = true
 	t.Delay = toMilliseconds(delaySeconds, delayFraction)
 	if seedDigits == "" {
 		return true
@@ -92,34 +92,37 @@ func formatSeconds(milliseconds int64) string {
 	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".") + "s"
 }
 
-// String formats the timing with a leading space, or returns "" if there is none.
+// String formats the timing for the end of a step's line: " +0.35s seed=7 latency=1s", or "" for a step that is
+// outside simulated time.
 func (t stepTiming) String() string {
 	switch {
-	case !t.hasDelay:
+	case !t.hasTimeOffset:
 		return ""
-	case t.Latency == 0:
+	case t.Latency == 0: // the seed and the latency are the same as in the previous step
 		return " +" + formatSeconds(t.Delay)
 	}
 	return fmt.Sprintf(" +%s seed=%d latency=%s", formatSeconds(t.Delay), t.Seed, formatSeconds(t.Latency))
 }
 
-// timingOf returns the timing to record for the step that led to p. A recording leaves out the settings that are
-// the same as in the previous step.
+// timingOf returns the timing to write in a recording after the step that led to p. It has up to three parts:
+//
+//	+0.35s                                  the time offset, for every step in simulated time
+//	seed=7 latency=1s                       only if either differs from the previous step's
+//	# scheduler: keyed[loss=0] delayed[]    likewise
 func timingOf(p *timeline.Point) stepTiming {
 	current := p.Timing
 	previous := p.Parent.Timing
 
-	// The delay since the previous step is written for every step in simulated time.
-	recorded := stepTiming{Timing: current, hasDelay: current.Timed()}
-
-	// The seed and the latency are written as a pair. Zero means that the pair is left out.
+	recorded := stepTiming{
+		Timing:              current,
+		hasTimeOffset:       current.Timed(),
+		hasSchedulerComment: !haveSameSchedulerSettings(current, previous),
+	}
 	if current.Seed == previous.Seed && current.Latency == previous.Latency {
+		// A real latency is positive, so zero can mean that this part is left out.
 		recorded.Seed = 0
 		recorded.Latency = 0
 	}
-
-	// The scheduler's settings need a flag instead, because a change to "" must be written too.
-	recorded.hasSchedulerComment = !haveSameSchedulerSettings(current, previous)
 	return recorded
 }
 
@@ -133,26 +136,27 @@ func haveSameSchedulerSettings(a, b timeline.Timing) bool {
 // only where it changes, so the others are inherited from the previous step. The result is zero for a run that uses
 // neither simulated time nor scheduler settings.
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
-	t := e.timing.Timing
+	written := e.timing // as far as the entry's line states it
 	previous := from.Timing
+	complete := written.Timing
 
-	// Keyed and Delayed are the scheduler's settings, which apply with or without simulated time.
-	if !e.timing.hasSchedulerComment {
-		t.Keyed = previous.Keyed
-		t.Delayed = previous.Delayed
+	// The scheduler's settings apply with or without simulated time.
+	if !written.hasSchedulerComment {
+		complete.Keyed = previous.Keyed     // how it draws random durations
+		complete.Delayed = previous.Delayed // which messages it holds back
 	}
 
-	// A step without a time such as "+0.35s" is outside simulated time, and so has no seed or latency.
-	if !e.timing.hasDelay {
-		return t
+	// A step without a time offset such as "+0.35s" is outside simulated time, and so has no seed or latency.
+	if !written.hasTimeOffset {
+		return complete
 	}
 
-	if omitsSeedAndLatency := t.Latency <= 0; omitsSeedAndLatency {
-		t.Seed = previous.Seed
-		t.Latency = previous.Latency
+	if omitsSeedAndLatency := written.Latency <= 0; omitsSeedAndLatency {
+		complete.Seed = previous.Seed
+		complete.Latency = previous.Latency
 		if !previous.Timed() {
-			t.Latency = defaultLatency
+			complete.Latency = defaultLatency
 		}
 	}
-	return t
+	return complete
 }

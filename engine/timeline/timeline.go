@@ -216,21 +216,26 @@ func (t *Timeline) Jump(p *Point) {
 	t.moveCursor(p)
 }
 
-// switchRun makes t.line, the current run, list the points from the root to tip, indexed by step number. It reuses
-// the prefix that the old and the new run share.
+// switchRun makes the run that ends at tip the current one. It updates t.line, which lists the current run's points
+// by step number. The update is in place, so the prefix that the old and the new run share is not copied.
 func (t *Timeline) switchRun(tip *Point) {
-	oldRun := t.line
-	length := tip.Step + 1
-	newRun := slices.Grow(oldRun, max(0, length-len(oldRun)))[:length]
+	oldLine := t.line
+	newLength := tip.Step + 1
+	if newLength > len(oldLine) {
+		t.line = slices.Grow(t.line, newLength-len(oldLine))
+	}
+	t.line = t.line[:newLength] // extends or truncates
 
 	// Go up the tree one branch at a time, until a branch forks from the old run. Copying a branch's slice is much
 	// faster than following the Parent of each point.
-	for last := tip; last != nil && !last.On(oldRun); last = last.Branch.Fork {
+	//
+	// The copies may overwrite oldLine, but they go from the end backwards. On reads only oldLine[last.Step], which
+	// they have not reached yet.
+	for last := tip; last != nil && !last.On(oldLine); last = last.Branch.Fork {
 		points := last.Branch.Points
 		first := points[0]
-		copy(newRun[first.Step:last.Step+1], points) // the branch may go on beyond last
+		copy(t.line[first.Step:last.Step+1], points) // the branch may go on beyond last
 	}
-	t.line = newRun
 }
 
 func (b *Branch) pointsAfter(p *Point) []*Point {
