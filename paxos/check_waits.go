@@ -127,16 +127,21 @@ func (c *cluster) previewBallot(w *engine.World, id engine.NodeID, n Ballot) (en
 // countPhaseReplies counts the promises or votes that proposer p still needs in its current phase, and lists
 // the senders of those among the arriving messages. The caller fills in the rest of the Wait.
 func (c *cluster) countPhaseReplies(id engine.NodeID, p proposer, arriving []*engine.Message) progress.Wait {
+	// The proposer's own count decides how many are missing. With the rule count-once off, it includes duplicates.
+	counted := p.counted()
+
 	if p.phase != accepting {
-		coming := c.listNewReplies(arriving, id, kindPromise, p.replies)
-		return progress.Wait{Reply: promiseNoun, Coming: coming, Missing: countMissing(p.counted(), c.quorum1)}
+		alreadyPromised := p.replies
+		coming := c.listNewReplies(arriving, id, kindPromise, alreadyPromised)
+		return progress.Wait{Reply: promiseNoun, Coming: coming, Missing: countMissing(counted, c.quorum1)}
 	}
 
-	missing := 1 // with quorum-of-votes switched off, the first vote is enough
+	missing := 1 // with quorum-of-votes off, the first vote is enough
 	if c.quorumOfVotes {
-		missing = countMissing(p.counted(), c.quorum2)
+		missing = countMissing(counted, c.quorum2)
 	}
-	coming := c.listNewReplies(arriving, id, kindAccepted, p.knownVoters())
+	alreadyVoted := p.knownVoters() // p.replies, plus the voters of earlier ballots if count-per-ballot is off
+	coming := c.listNewReplies(arriving, id, kindAccepted, alreadyVoted)
 	return progress.Wait{Reply: voteNoun, Coming: coming, Missing: missing}
 }
 
@@ -359,7 +364,8 @@ func (c *cluster) harderQuorum(available set) (quorum sets.System, name string) 
 	return c.quorum2, "Phase 2 quorum"
 }
 
-// describeCapacity sets r.Capacity to a sentence on which proposers can get quorums for a new ballot.
+// describeCapacity sets r.Capacity to a sentence on which of the proposers that are up can get quorums for a new
+// ballot. It also flags in r if no quorum can be reached, or if the sentence should be shown first.
 func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	up := c.runningAcceptors(w)
 	if lack := c.shortfallAmong(w, up); lack != nil {
@@ -382,17 +388,17 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	case able == nil && unable == nil:
 		r.Capacity = "No proposer is up to start a ballot."
 	case able == nil:
-		// One proposer serves as the example, if possible one that is running a ballot.
-		waitingFirst := append(c.activeProposers(w), unable...)
-		r.Capacity = c.findShortfall(w, waitingFirst[0]).ForCluster()
+		// One proposer serves as the example, if possible an active one, which has a ballot in progress.
+		activeFirst := append(c.activeProposers(w), unable...)
+		r.Capacity = c.findShortfall(w, activeFirst[0]).ForCluster()
 		r.LacksQuorum = true
 	case unable != nil:
 		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
 		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
-	case len(w.Cuts()) > 0 || up == c.acceptors.All(): // every proposer is able, despite any cut links
-		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
-	default: // the only faults are crashes, so name the surviving acceptors
+	case len(w.Cuts()) == 0 && up != c.acceptors.All(): // the only faults are crashes, so name the surviving acceptors
 		r.Capacity = fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
+	default:
+		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
 	}
 }
 

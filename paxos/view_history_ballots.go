@@ -166,12 +166,13 @@ func (t *ballotTable) legend(a *attempt, form int) (sentences []string) {
 	return sentences
 }
 
-// hasNumberedCell reports whether a ballot's column marks a vote with an ordinal, such as "2nd". While the
-// ballot is in Phase 1, the column shows promises, so those are checked too.
+// hasNumberedCell reports whether the legend of a ballot's column has to explain ordinals. Marks such as "2nd"
+// show in which order an acceptor has promised and voted. form selects how wide the column is.
 func (t *ballotTable) hasNumberedCell(a *attempt, form int) bool {
-	isInPhase1 := a.value == ""
+	isInPhase1 := a.value == "" // the column has no votes yet, so its promises decide
 	for row, r := range a.responses {
-		isVoteNumbered := r.vote.outcome == granted && t.ordinal(row, r.vote, form) != ""
+		hasVoted := r.vote.outcome == granted // r.vote also tracks an Accept that is in flight, lost or refused
+		isVoteNumbered := hasVoted && t.ordinal(row, r.vote, form) != ""
 		isPromiseNumbered := isInPhase1 && t.ordinal(row, r.promise, form) != ""
 		if isVoteNumbered || isPromiseNumbered {
 			return true
@@ -246,11 +247,13 @@ func (t *ballotTable) columnTitle(a *attempt, form int) (title chart.Text) {
 	return title
 }
 
-// describeProposedValue returns at most two lines on a ballot's value and its origin, such as "adopts fig" and
-// "wanted pear". form selects how wide the column is.
+// describeProposedValue returns at most two lines for the heading of a ballot's column: its proposal, such as
+// "adopts fig", and a remark, such as "wanted pear". form selects how wide the column is.
 func (t *ballotTable) describeProposedValue(a *attempt, form int) []chart.Text {
 	verb, remark := a.explainValue(form)
-	if breaksRules := t.isDeviation(a.proposedAt, a.proposer); breaksRules {
+
+	// In a deviation, the proposer was made to act against the protocol. That is marked at every width.
+	if t.isDeviation(a.proposedAt, a.proposer) {
 		proposal := chart.Say(chart.Bad, "proposes "+a.value)
 		return []chart.Text{t.markDeviation(proposal, a.proposedAt, a.proposer, form), remark}
 	}
@@ -262,13 +265,10 @@ func (t *ballotTable) describeProposedValue(a *attempt, form int) []chart.Text {
 		tone = chart.Lit
 	}
 
-	// The narrowest form drops the remark, unless the remark points out a mistake.
-	isMistake := remark != nil && remark[0].Tone() == chart.Bad
-	if form == narrowestForm && !isMistake {
-		if a.hasCrashed { // the second line is needed for "P1 crashed"
-			return []chart.Text{chart.Say(tone, verb+" "+a.value)}
-		}
-		return []chart.Text{chart.Say(tone, verb), chart.Say(tone, a.value)}
+	// The narrowest form drops the remark, unless it is a warning such as "no Phase 1".
+	isWarning := remark != nil && remark[0].Tone() == chart.Bad
+	if form == narrowestForm && !isWarning {
+		return a.wrapProposal(verb, tone)
 	}
 
 	proposal := chart.Span{Text: verb + " " + a.value, Style: tone}
@@ -276,6 +276,15 @@ func (t *ballotTable) describeProposedValue(a *attempt, form int) []chart.Text {
 		proposal.Style |= chart.Filled
 	}
 	return []chart.Text{{proposal}, remark}
+}
+
+// wrapProposal spreads a proposal such as "adopts fig" over two lines, to keep its column narrow. If the proposer has
+// crashed, it uses only one, because the column's heading needs the second line for "P1 crashed".
+func (a *attempt) wrapProposal(verb string, tone chart.Tone) []chart.Text {
+	if a.hasCrashed {
+		return []chart.Text{chart.Say(tone, verb+" "+a.value)}
+	}
+	return []chart.Text{chart.Say(tone, verb), chart.Say(tone, a.value)}
 }
 
 // explainValue returns the verb for a proposal, and a remark on where its value comes from, which may be nil.

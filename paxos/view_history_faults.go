@@ -125,7 +125,7 @@ func (t *ballotTable) transitOf(e engine.Envelope) chart.Transit {
 
 // lookUpMessage reports whether the message of the given kind to or from the k-th acceptor is recorded as on
 // its way, or as dropped. Both results are false if the message has arrived, or was never sent.
-func (a *attempt) lookUpMessage(k int, kind string) (isSent, isDropped bool) {
+func (a *attempt) lookUpMessage(k int, kind string) (isInFlight, isDropped bool) {
 	roundTrip := a.responses[k].promise
 	if isPhase2 := kind == kindAccept || kind == kindAccepted; isPhase2 {
 		roundTrip = a.responses[k].vote
@@ -134,7 +134,11 @@ func (a *attempt) lookUpMessage(k int, kind string) (isSent, isDropped bool) {
 	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
 		return roundTrip.reply == replySent, roundTrip.reply == replyDropped
 	}
-	return roundTrip.outcome == sent, roundTrip.outcome == dropped || roundTrip.outcome == missed
+
+	// The message is a request: Prepare or Accept.
+	requestState := roundTrip.outcome
+	isDroppedWhileAcceptorDown := requestState == missed
+	return requestState == sent, requestState == dropped || isDroppedWhileAcceptorDown
 }
 
 // hasFault reports whether a message of one of the kinds, between a's proposer and the k-th acceptor, is lost,

@@ -181,33 +181,38 @@ func describeSilence(chosen, later *attempt, k int) string {
 }
 
 // noteLaterQuorums returns the notes below the history table that answer the question "Can the Phase 1 quorum
-// of a later ballot miss the chosen value?".
+// of a later ballot miss the chosen value?". Each note is a chart.Forms: a list of wordings for different widths.
 func (t *ballotTable) noteLaterQuorums(chosen *attempt) []chart.Forms {
 	contradictsChosen := func(a *attempt) bool {
 		proposesOtherValue := a.value != "" && a.value != chosen.value
 		return proposesOtherValue && !a.ballot.Less(chosen.ballot)
 	}
-	if i := t.find(contradictsChosen); i >= 0 { // a quorum has missed the value already
-		rival := t.attempts[i]
-		danger := chart.Say(chart.Bad, chosen.value+" is chosen, but ballot "+t.ballotName(rival.ballot)+" proposes "+rival.value+".")
-		return append([]chart.Forms{{danger}}, t.noteMiss(chosen, rival)...)
+
+	// A quorum has missed the value already.
+	if attemptIndex := t.find(contradictsChosen); attemptIndex >= 0 {
+		rival := t.attempts[attemptIndex]
+		conflict := chosen.value + " is chosen, but ballot " + t.ballotName(rival.ballot) + " proposes " + rival.value + "."
+		warning := chart.Forms{chart.Say(chart.Bad, conflict)}
+		whyRivalMissedIt := t.noteMiss(chosen, rival)
+		return append([]chart.Forms{warning}, whyRivalMissedIt...)
 	}
 
-	// Look for a quorum that can avoid the acceptors that still hold a vote for the value.
+	// A quorum can miss the value if it avoids all acceptors that still hold a vote for it.
 	holders := t.holders(chosen)
 	if blind := t.blindQuorum(chosen, holders); blind.Size() > 0 {
-		return []chart.Forms{answerCanMiss(chosen, chart.Bad, "Yes:", "the quorum "+t.formatSet(blind)+" need not report it.")}
+		reason := "the quorum " + t.formatSet(blind) + " need not report it."
+		return []chart.Forms{formatQuestionAndAnswer(chosen, chart.Bad, "Yes:", reason)}
 	}
 
 	if t.Violations != nil { // a reassurance would seem to contradict the verdict
 		return nil
 	}
-	return t.noteOverlap(chosen, holders)
+	return t.explainWhyNoQuorumMisses(chosen, holders)
 }
 
-// answerCanMiss returns a note such as "Can a later quorum miss fig? No: each contains A1 or A2." The reasons
-// are alternative wordings, longest first, so that the view can pick one that fits.
-func answerCanMiss(chosen *attempt, tone chart.Tone, answer string, reasons ...string) (forms chart.Forms) {
+// formatQuestionAndAnswer returns a note such as "Can a later quorum miss fig? No: each contains A1 or A2." The
+// reasons are alternative wordings, longest first, so that the view can pick one that fits.
+func formatQuestionAndAnswer(chosen *attempt, tone chart.Tone, answer string, reasons ...string) (forms chart.Forms) {
 	question := chart.Say(chart.Plain, "Can a later quorum miss "+chosen.value+"?")
 	for _, reason := range reasons {
 		forms = append(forms, question.And(tone, answer).And(chart.Plain, reason))
@@ -215,34 +220,47 @@ func answerCanMiss(chosen *attempt, tone chart.Tone, answer string, reasons ...s
 	return forms
 }
 
-// noteOverlap explains why no later quorum can miss a chosen value. holders are the acceptors that still store
-// a vote for the value. They may differ from the choosers, whose votes formed the original quorum.
-func (t *ballotTable) noteOverlap(chosen *attempt, holders set) []chart.Forms {
-	choosers := chosen.chosenBy
-	chose := "chose it"
-	isChosenTwice := t.find(func(a *attempt) bool { return a != chosen && a.chosenBy != 0 }) >= 0
-	if isChosenTwice {
-		chose += " in " + t.ballotName(chosen.ballot)
-	}
-
-	hasLostVote := !holders.Holds(choosers)
-	overlapsByLuck := hasLostVote || t.w.System().Lacks(meetingQuorums)
-	reason := "each contains " + prose.ListWith(t.names(choosers), "or") + ", which " + chose + "."
-	if overlapsByLuck {
-		reason = "each happens to contain " + prose.ListWith(t.names(holders), "or") + "."
-	}
+// explainWhyNoQuorumMisses returns notes such as "Can a later quorum miss fig? No: each contains A1 or A2, which
+// chose it." winner is the ballot in which the value was chosen, and holders are the acceptors that still store a
+// vote for the value.
+func (t *ballotTable) explainWhyNoQuorumMisses(winner *attempt, holders set) []chart.Forms {
+	reason, shortReason := t.describeOverlap(winner, holders)
 
 	// If the proof of Paxos does not cover the run, qualify the answer, as in "But a disk was lost."
 	if doubt := t.describeDoubt(); doubt != "" {
-		return []chart.Forms{answerCanMiss(chosen, chart.Strong, "Not as it is:", reason+" "+doubt, reason)}
+		return []chart.Forms{formatQuestionAndAnswer(winner, chart.Strong, "Not as it is:", reason+" "+doubt, reason)}
 	}
 
-	shortReason := fmt.Sprintf("each overlaps the %d that %s.", choosers.Size(), chose)
-	notes := []chart.Forms{answerCanMiss(chosen, chart.Good, "No:", reason, shortReason)}
+	notes := []chart.Forms{formatQuestionAndAnswer(winner, chart.Good, "No:", reason, shortReason)}
 	if hasFewQuorums := len(t.c.acceptors) <= 3; hasFewQuorums {
-		notes = append(notes, chart.Forms{t.listQuorums(choosers)})
+		notes = append(notes, chart.Forms{t.listQuorums(winner.chosenBy)})
 	}
-	return append(notes, chart.Forms{chart.Say(chart.Faint, "By induction, every later ballot adopts "+chosen.value+", the highest reported vote.")})
+	conclusion := "By induction, every later ballot adopts " + winner.value + ", the highest reported vote."
+	return append(notes, chart.Forms{chart.Say(chart.Faint, conclusion)})
+}
+
+// describeOverlap returns a long and a short ending for "Can a later quorum miss fig? No: ...". winner is the ballot
+// in which the value was chosen, and holders are the acceptors that still store a vote for the value.
+func (t *ballotTable) describeOverlap(winner *attempt, holders set) (long, short string) {
+	voters := winner.chosenBy
+
+	// Name the ballot if several have reached a quorum of votes.
+	inBallot := ""
+	isOtherWinner := func(a *attempt) bool { return a != winner && a.chosenBy.Size() > 0 }
+	if slices.ContainsFunc(t.attempts, isOtherWinner) {
+		inBallot = " in " + t.ballotName(winner.ballot)
+	}
+	short = fmt.Sprintf("each overlaps the %d that chose it%s.", voters.Size(), inBallot)
+
+	// The overlap is mere luck if a voter has lost its vote, or if the configured quorums need not intersect.
+	hasLostVote := voters&^holders != 0
+	quorumsMayBeDisjoint := t.w.System().Lacks(meetingQuorums)
+	if hasLostVote || quorumsMayBeDisjoint {
+		long = fmt.Sprintf("each happens to contain %s.", prose.ListWith(t.names(holders), "or"))
+	} else {
+		long = fmt.Sprintf("each contains %s, which chose it%s.", prose.ListWith(t.names(voters), "or"), inBallot)
+	}
+	return long, short
 }
 
 // unneededForAgreement lists the rules that only liveness or learning depends on.

@@ -39,14 +39,18 @@ func (co coordinator) recordPromise(from engine.NodeID, m Promise, fx *engine.Ef
 		co.haveLatest |= sender
 	}
 
-	// Keep the newest write that bypassed Paxos, and the highest unfinished proposal.
-	co = co.noteOrdinaryWrite(sender, m.Plain)
+	// Keep the newest ordinary write, which is a write that did not use Paxos.
+	ordinaryWrite := m.Plain
+	co = co.noteOrdinaryWrite(sender, ordinaryWrite)
+
+	// Keep the highest proposal that is in progress: accepted, but not yet committed.
 	co.accepted = co.mergeInProgress(m.Accepted, fx)
 
-	// Cassandra's Paxos v2 also reports whether another update may be under way, and whether this promise
-	// permits only a read.
+	// In Cassandra's Paxos v2, a replica also reports the last ballot that it has promised to a writer. That promise
+	// is incomplete if no proposal has followed it, so the write may still come. Keep the highest such ballot.
 	co.writePromise = ballot.Higher(co.writePromise, co.incompletePromise(m))
-	if m.ReadOnly {
+
+	if m.ReadOnly { // the replica lets this coordinator read, but not propose
 		co.readOnly |= sender
 	}
 	return co

@@ -14,7 +14,8 @@ func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
 	namesServers := c.reconfigurable || c.mutations != nil || len(cfg.Start) > 0
 	hasWitness := c.witnesses != 0
 
-	// The clients of these services may favour a server. A lease's client, for example, falls back on the first.
+	// The clients of the key-value store and of the queue may favour a server. For example, the store has leases,
+	// and an idle client always sends the keep-alives for its lease to S1.
 	hasStoreOrQueue := c.machine == machineKeys || c.machine == machineQueue
 
 	if namesServers || hasWitness || hasStoreOrQueue {

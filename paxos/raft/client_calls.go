@@ -111,10 +111,12 @@ func (c client) parseCall(name string, args []string) (words []string, via engin
 	return words, via, cmp.Or(problem, c.unmetPrecondition(name, words))
 }
 
-// unmetPrecondition returns why the client cannot call the operation now, or "" if it can.
+// unmetPrecondition returns why the client cannot call the named operation now, or "" if it can. words are the
+// operation's arguments.
 func (c client) unmetPrecondition(name string, words []string) string {
 	changesMembers := slices.Contains(membershipOps, name)
 	if changesMembers && !c.reconfigurable {
+		// The parameter "members" sets how many servers vote at the start. Setting it also allows later changes.
 		return "membership changes are disabled; set members: 3"
 	}
 
@@ -123,27 +125,43 @@ func (c client) unmetPrecondition(name string, words []string) string {
 		return "there is no server " + words[0] + "; expected " + engine.Nearest(words[0], c.servers.Words(c.servers.All()))
 	}
 
-	isGuardedPut := name == opPut && len(words) > 2 // a word after the key and value makes it depend on the lock
-	settlesMessage := name == opAck || name == opNack
+	switch name {
+	case opAck, opNack:
+		if c.message == "" { // the queue has delivered nothing to acknowledge
+			return "it has no message"
+		}
+	case opWrite: // to a resource outside the cluster
+		if !c.resource {
+			return "there is nothing to write to; set resource: true"
+		}
+		if hasFencingToken := c.token() != 0; !hasFencingToken { // a token comes with a lock or a queue message
+			return "it has no lock and no message"
+		}
+	default:
+		return c.unmetLockPrecondition(name, words)
+	}
+	return ""
+}
+
+// unmetLockPrecondition returns why an operation with the arguments words is out of turn in etcd's locking protocol,
+// or "" if it is not. A client first gets a lease. It then queues for the lock by creating a key, and holds the lock
+// once that key is the oldest.
+func (c client) unmetLockPrecondition(name string, words []string) string {
+	hasLease := c.lease != ""
+	hasKey := c.key != ""
+	isGuardedPut := name == opPut && len(words) > 2 // "put x 1 owner" writes only if the client holds the lock
+
 	switch {
-	case name == opGrant && c.lease != "":
+	case name == opGrant && hasLease:
 		return "it already has a lease"
-	case name == opLock && c.lease == "":
+	case name == opLock && !hasLease:
 		return "it has no lease; grant it one first"
-	case name == opLock && c.key != "":
+	case name == opLock && hasKey:
 		return "it already has a key for a lock"
-	case name == opUnlock && c.key == "":
+	case name == opUnlock && !hasKey:
 		return "it has no key for a lock"
 	case isGuardedPut && !c.locked:
 		return "it has no lock"
-
-	case settlesMessage && c.message == "":
-		return "it has no message"
-
-	case name == opWrite && !c.resource:
-		return "there is nothing to write to; set resource: true"
-	case name == opWrite && c.token() == 0:
-		return "it has no lock and no message"
 	}
 	return ""
 }

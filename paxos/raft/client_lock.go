@@ -35,22 +35,28 @@ func (c client) onLockReply(value string, fx *engine.Effects) client {
 	return c.acquireAsOldest(fx)
 }
 
-// onLockKeyCreated takes the lock if the client's key is the oldest, and otherwise watches the
-// older keys.
-func (c client) onLockKeyCreated(value string, fx *engine.Effects) client {
-	if value == resultNoLease {
-		fx.Why("told", value, string(c.pending.via), c.pending.name, explainResult(c.pending.name, value))
-		return c.failExpired(value, fx)
+// onLockKeyCreated handles the result of creating the key with which the client queues for a lock. The client takes
+// the lock if its key is the oldest, and otherwise watches the older keys. The call fails if its lease has expired.
+func (c client) onLockKeyCreated(result string, fx *engine.Effects) client {
+	if result == resultNoLease {
+		server := string(c.pending.via)
+		operation := c.pending.name
+		fx.Why("told", result, server, operation, explainResult(operation, result)) // narrates the server's answer
+		return c.failExpired(result, fx)
 	}
 
-	mine, oldest, _ := parseLockResult(value)
-	c.key = lockKey(lockPrefix(c.pending.args), c.lease)
-	c.createRevision, _ = strconv.Atoi(mine)
-	if mine == oldest {
+	// Any other result has the revisions at which the client's key and the oldest key were created. The state
+	// machine has formatted both numbers, so parsing them cannot fail.
+	ownRevision, oldestRevision, _ := parseLockResult(result)
+	c.createRevision, _ = strconv.Atoi(ownRevision)
+	prefix := lockPrefix(c.pending.args) // shared by all keys of this lock
+	c.key = lockKey(prefix, c.lease)
+
+	if ownRevision == oldestRevision {
 		return c.acquireAsOldest(fx)
 	}
-	fx.Why("wait-for-older", c.key, mine, oldest)
-	return c.sendFollowUp(opWatch, lockPrefix(c.pending.args)+" "+mine, fx)
+	fx.Why("wait-for-older", c.key, ownRevision, oldestRevision)
+	return c.sendFollowUp(opWatch, prefix+" "+ownRevision, fx)
 }
 
 // sendFollowUp sends the next request of the pending operation.

@@ -107,20 +107,23 @@ func (c *cluster) serverListRow(field string, listed sets.Set) engine.Row {
 	return card.Ranked(card.SecondaryRank, card.Text(field, field, names))
 }
 
-// acksRow returns a row that counts a leader's acks for its first uncommitted entry of this term, or nil if
-// there is no such entry. Entries of earlier terms are not committed by counting.
+// acksRow returns a row that counts a leader's acks for the oldest entry that awaits them, or nil if none does.
+// It runs for every frame, so it looks back at most maxCountedBack entries from the end of the log.
 func (s server) acksRow() []engine.Row {
-	index := len(s.log)
-	if index <= s.commitIndex || s.log.termAt(index) != s.term {
+	// Entries of earlier terms are not committed by counting acks.
+	awaitsAcks := func(index int) bool { return index > s.commitIndex && s.log.termAt(index) == s.term }
+	lastIndex := len(s.log)
+	if !awaitsAcks(lastIndex) {
 		return nil
 	}
 
-	// Walk back to the first such entry. The walk is bounded, because it runs for every frame.
-	for index-1 > s.commitIndex && s.log.termAt(index-1) == s.term && len(s.log)-index < maxCountedBack {
+	index := lastIndex
+	for index > lastIndex-maxCountedBack && awaitsAcks(index-1) {
 		index--
 	}
+	oldest := s.log[index-1] // Raft's indexes start at 1
 
-	label := commandLabel(s.log[index-1].value) + " acks"
+	label := commandLabel(oldest.value) + " acks"
 	acks := card.Tally(s.servers, s.replicasOf(index), s.config)
 	return []engine.Row{{Label: label, Value: acks, Tint: engine.Tint{Round: s.term}, Inline: true}}
 }

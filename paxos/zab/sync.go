@@ -136,6 +136,8 @@ func (p peer) onNewLeader(from engine.NodeID, m newLeader, fx *engine.Effects) p
 // A quorum of these acks establishes a new leader.
 func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effects) peer {
 	follower := p.peers.Index(from)
+
+	// A leader tracks the phase of each follower in p.phases.
 	isExpected := p.isLeader() && m.epoch == p.epoch && p.phases[follower] == phaseSync
 	if !isExpected {
 		fx.Why("not-mine", "ackleader", string(from), p.describeRole())
@@ -144,14 +146,14 @@ func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effe
 
 	p = p.setPeerPhase(follower, phaseBroadcast)
 	syncedLength := p.sent[follower]
-	p.logged = slices.Clone(p.logged)
+	p.logged = slices.Clone(p.logged) // earlier states of the run share the slice
 	p.logged[follower] = syncedLength
 
-	// Count only synchronized peers. If the history is empty, every peer's log is long enough.
-	holders := p.peersWithLog(syncedLength) & p.peersInPhase(phaseBroadcast)
-	fx.Why("count-newleader", string(from), itoa(syncedLength), itoa(holders.Size()), itoa(len(p.peers)))
+	// For the narration only, count the peers that have finished synchronizing and store this much of the history.
+	syncedPeers := p.peersInPhase(phaseBroadcast) & p.peersWithLog(syncedLength)
+	fx.Why("count-newleader", string(from), itoa(syncedLength), itoa(syncedPeers.Size()), itoa(len(p.peers)))
 
-	if p.phase != phaseBroadcast {
+	if isEstablished := p.phase == phaseBroadcast; !isEstablished {
 		return p.maybeEstablish(fx)
 	}
 

@@ -12,12 +12,8 @@ import (
 
 // Card shows the peer's state, its epoch, what it is waiting for, and its history.
 func (p peer) Card() engine.Card {
-	current := engine.Row{Label: "epoch", Text: itoa(p.currentEpoch), Tint: engine.Tint{Round: p.currentEpoch}}
-	c := engine.Card{State: p.stateWord(), Width: 22, Lines: 2, Rows: []engine.Row{current}}
-	if p.hasPendingEpoch() {
-		tint := engine.Tint{Round: p.acceptedEpoch}
-		c.Rows = append(c.Rows, engine.Row{Label: "accepted", Field: "accepted", Text: itoa(p.acceptedEpoch), Tint: tint, Inline: true})
-	}
+	const usualColumns, usualLines = 22, 2 // the room that the view reserves for the rows
+	c := engine.Card{State: p.stateWord(), Width: usualColumns, Lines: usualLines, Rows: p.epochRows()}
 
 	isJoining := p.leader != "" && p.phase != phaseBroadcast
 	switch {
@@ -26,12 +22,30 @@ func (p peer) Card() engine.Card {
 	case p.isLeader():
 		c.Tint = engine.Tint{Round: p.epoch} // the epoch that it leads
 		c.Rows = append(c.Rows, p.acksRow(c.Tint)...)
-	case isJoining && !p.hasPendingEpoch(): // the row "accepted" would already identify the leader
+	case isJoining && !p.hasPendingEpoch(): // otherwise epochRows already shows that it is joining a new epoch
 		c.Rows = append(c.Rows, engine.Row{Label: "joins", Text: string(p.leader), Inline: true, Rank: card.SecondaryRank})
 	}
 
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: p.cardLog()})
 	return c
+}
+
+// epochRows returns the rows of a card such as "epoch 1" and "accepted 2", each in its epoch's colour. The second
+// appears only while the peer has accepted a new leader's epoch, but has not yet adopted that leader's history.
+func (p peer) epochRows() []engine.Row {
+	current := engine.Row{Label: "epoch", Text: itoa(p.currentEpoch), Tint: engine.Tint{Round: p.currentEpoch}}
+	if !p.hasPendingEpoch() {
+		return []engine.Row{current}
+	}
+
+	accepted := engine.Row{
+		Label:  "accepted",
+		Field:  "accepted", // lets the user's choice of terminology replace the label
+		Text:   itoa(p.acceptedEpoch),
+		Tint:   engine.Tint{Round: p.acceptedEpoch},
+		Inline: true,
+	}
+	return []engine.Row{current, accepted}
 }
 
 // hasPendingEpoch reports whether the peer has accepted a new leader's epoch, but has not adopted that leader's

@@ -165,6 +165,7 @@ func ChosenStatus(w *engine.World) []engine.Status {
 // ChosenValues returns the distinct values that have been chosen. It runs for every frame, so it reads only
 // the most recent facts of a long run.
 func ChosenValues(w *engine.World) (values []string) {
+	// Facts come newest first. This runs for every frame, so it stops before the old facts of a long run.
 	scanned := 0
 	for f := range w.Facts().Of(votes.Chosen) {
 		if !slices.Contains(values, f.Value) {
@@ -203,9 +204,10 @@ func LatestChosen(w *engine.World) ballot.Vote {
 	return LatestChosenExcept(w, skipNothing)
 }
 
-// LatestChosenExcept returns the highest ballot in which a value other than skip was chosen, with that value.
-// It runs for every frame, so it reads only the most recent facts of a long run.
+// LatestChosenExcept returns the highest ballot in which a value other than skip was chosen, with that value. For
+// example, Cassandra's view skips the empty proposal, which changes no data.
 func LatestChosenExcept(w *engine.World, skip string) (latest ballot.Vote) {
+	// Facts come newest first. This runs for every frame, so it stops before the old facts of a long run.
 	scanned := 0
 	for f := range w.Facts().Of(votes.Chosen) {
 		if b := ballot.Parse(f.Key); f.Value != skip && latest.Ballot.Less(b) {

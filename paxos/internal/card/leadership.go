@@ -37,8 +37,10 @@ type Leadership struct {
 	Epoch      string // "term" or "ballot"
 }
 
-// Describe adds sentences to r on who can commit or be elected, and who is cut off. r.Waits must be filled in already.
+// Describe fills in r.Capacity, the text that tells the user whether the cluster can serve a new request, and the
+// related fields of r. r.Waits, the elections and commits in progress, must be filled in already.
 func (l Leadership) Describe(r *progress.Report) {
+	// Without a majority, nothing new can commit, but acks in flight may still complete an earlier entry.
 	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
 		r.Capacity = l.describeNoMajority()
 		r.LacksQuorum = true
@@ -51,21 +53,26 @@ func (l Leadership) Describe(r *progress.Report) {
 		return // a majority is connected but can elect no one, which only the protocol can explain
 	}
 
-	// A stale leader is either cut off from the majority, or connected and about to hear of a higher term.
-	staleLeaders := l.describeStaleLeaders()
-	hasCutOffLeader := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads && !c.hasMajority() })
-	hasWorkingLeader := slices.ContainsFunc(l.Contenders, Contender.CanCommit)
-	r.IsLeaderStuck = staleLeaders != nil && !hasWorkingLeader
+	r.Capacity = l.addStaleLeaders(whoCanLead)
+	r.CapacityFirst = true                  // show it before r.Waits: who can lead matters more than any one request
+	r.Stranded = l.describeStranded(viable) // such as "S3 is cut off from the leader."
 
-	// What still works comes first, unless a leader has lost its majority and has no successor yet.
-	sentences := append([]string{whoCanLead}, staleLeaders...)
-	if hasCutOffLeader && !hasWorkingLeader {
-		sentences = append(staleLeaders, whoCanLead)
+	hasLeader := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads })
+	r.IsLeaderStuck = hasLeader && !slices.ContainsFunc(l.Contenders, Contender.CanCommit)
+}
+
+// addStaleLeaders extends a sentence such as "S2 and S3 are a majority, and can elect a leader." with a warning for
+// each stale leader, such as "S1 still acts as leader, but cannot commit new entries."
+func (l Leadership) addStaleLeaders(whoCanLead string) string {
+	warnings := l.describeStaleLeaders()
+
+	// The warnings are the main news if a leader has lost its majority and has no successor yet.
+	hasLostMajority := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads && !c.hasMajority() })
+	hasSuccessor := slices.ContainsFunc(l.Contenders, Contender.CanCommit)
+	if hasLostMajority && !hasSuccessor {
+		return strings.Join(append(warnings, whoCanLead), " ")
 	}
-
-	r.Stranded = l.describeStranded(viable)
-	r.Capacity = strings.Join(sentences, " ")
-	r.CapacityFirst = true
+	return strings.Join(append([]string{whoCanLead}, warnings...), " ")
 }
 
 // canStillCommit reports whether wait is for the acks of a log entry, and enough of them can still arrive.
