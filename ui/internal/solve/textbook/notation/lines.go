@@ -397,25 +397,38 @@ func isUnnamedProse(l line, rows []line) bool {
 // isNamedProse reports whether a line with a label is prose, as in "Task 2: what is chosen?", and not a node's
 // data, as in "A1: promised 3". rows are the lines that are known to be data.
 func isNamedProse(l line, rows []line) bool {
-	isListItem := !label().MatchString(l.text) && bracketLabel().MatchString(l.text)
-	switch {
-	case isListItem: // "(a)" may label a question or a log
-		return isSentence(l.body)
-	case mayBeMistypedRow(l, rows): // it must get an error, and not be skipped
-		return false
-	case usesProtocolWords(l.body): // data, unless it asks something
-		return strings.HasSuffix(l.body, "?")
+	afterLabel := l.body
+
+	// A label such as "(a)" may start a question or a log, so only the text after it can decide.
+	hasColonLabel := label().MatchString(l.text)
+	if !hasColonLabel && bracketLabel().MatchString(l.text) {
+		return isSentence(afterLabel)
 	}
 
-	isHeading := strings.TrimSpace(l.body) == ""
-	isPlainSentence := isSentence(l.body) && !strings.ContainsAny(l.body, "0123456789")
+	// A line such as "S3: ..." below "S1: ..." and "S2: ..." must get an error, and not be skipped.
+	if mayBeMistypedRow(l, rows) {
+		return false
+	}
+	return isProseAfterLabel(afterLabel, rows)
+}
+
+// isProseAfterLabel reports whether the text after a label such as "Note:" is prose, and not a node's data. rows are
+// the lines that are known to be data. The caller has found that the label does not resemble theirs.
+func isProseAfterLabel(afterLabel string, rows []line) bool {
+	if usesProtocolWords(afterLabel) { // "promised 3" is data, but "who promised 3?" is not
+		return strings.HasSuffix(afterLabel, "?")
+	}
+
+	isHeading := strings.TrimSpace(afterLabel) == ""
+	isPlainSentence := isSentence(afterLabel) && !strings.ContainsAny(afterLabel, "0123456789")
 	if isHeading || isPlainSentence {
 		return true
 	}
 
-	// If the nodes are named in a series, such as S1 and S2, any other label is prose unless numbers follow it.
+	// If the nodes are named in a series, such as S1 and S2, this label is unlikely to be a node, unless numbers
+	// follow it, as in "Leader: 1 1 2".
 	nodesFormSeries := len(rows) > 1 && rows[0].hasSiblingIn(rows[1:])
-	return nodesFormSeries && !startsWithDigit().MatchString(l.body)
+	return nodesFormSeries && !startsWithDigit().MatchString(afterLabel)
 }
 
 // mayBeMistypedRow reports whether a labelled line that could not be parsed was probably meant as a node's data.

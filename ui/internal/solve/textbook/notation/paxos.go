@@ -140,9 +140,12 @@ func (row *paxosRow) readFields(tokens []string) error {
 		return errUnreadable("one vote", strings.Join(words.ofVote(), " "))
 	}
 
-	if err := row.readLabelledVote(words.withoutFalseBallot()); err != nil {
+	words = words.unlabelInvalidBallot() // in "proposal x 3", x follows a ballot's label but is the value
+	if err := row.readLabelledVote(words); err != nil {
 		return err
 	}
+
+	// The promise is optional, and independent of the vote.
 	if len(words.promise) == 0 {
 		return nil
 	}
@@ -151,21 +154,21 @@ func (row *paxosRow) readFields(tokens []string) error {
 
 // readLabelledVote sets the row's accepted ballot and value, and checks them against the labels that the user wrote.
 func (row *paxosRow) readLabelledVote(words fieldWords) error {
+	hasBallotLabel := len(words.ballot) > 0
+	hasValueLabel := len(words.value) > 0
+
+	// readVote ignores the labels. It takes the first word that looks like a ballot, and the other one as the value.
 	if err := row.readVote(words.ofVote()); err != nil {
 		return err
 	}
 
-	// readVote ignores labels, and swaps the two words if only the second is a valid ballot. For "ballot x value 3",
-	// it takes x as the value. The user has called x the ballot, so the error is that x is not a valid one.
-	hasValueLabel := len(words.value) == 1
-	wasSwapped := hasValueLabel && row.value != "" && row.value != words.value[0]
-	if wasSwapped {
-		intendedBallot := row.value
-		return errUnreadable("a ballot", intendedBallot)
+	// That guess contradicts the labels in "ballot x value 3". The user's mistake is that x is not a ballot.
+	guessedValue := row.value // x in the example; empty if the acceptor has not voted
+	if hasValueLabel && guessedValue != "" && guessedValue != words.value[0] {
+		return errUnreadable("a ballot", guessedValue)
 	}
 
 	// In "accepted 3 7", only the position tells the ballot from the value. One label removes that doubt.
-	hasBallotLabel := len(words.ballot) == 1
 	if hasBallotLabel || hasValueLabel {
 		row.isByPosition = false
 	}
@@ -181,9 +184,11 @@ type fieldWords struct {
 // ofVote returns the words that describe the accepted proposal, with its ballot first and its value last.
 func (w fieldWords) ofVote() []string { return slices.Concat(w.ballot, w.unlabelled, w.value) }
 
-// withoutFalseBallot corrects the grouping of a vote such as "proposal x 3". The word after "proposal" is usually
-// the ballot, but here only the other word can be, so x is moved to the unlabelled words.
-func (w fieldWords) withoutFalseBallot() fieldWords {
+// unlabelInvalidBallot corrects the grouping of a vote such as "proposal x 3". The word after "proposal" is usually
+// the ballot, but here only the other word can be. It moves x to the unlabelled words, so that readVote can later
+// tell the ballot from the value by their form.
+func (w fieldWords) unlabelInvalidBallot() fieldWords {
+	// A vote has two words. The other one may have a label too, which readLabelledVote checks later.
 	others := slices.Concat(w.unlabelled, w.value)
 	if len(w.ballot) != 1 || len(others) != 1 {
 		return w

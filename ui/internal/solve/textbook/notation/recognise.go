@@ -56,24 +56,36 @@ func preferVectors(lines []line, rival *Problem, rivalErr error) (*Problem, erro
 
 	r := &vectorReader{}
 	vectors := &Problem{Kind: Vectors}
-	if err := r.read(lines, vectors); err != nil {
-		// An error about vectors helps only a user who meant to write some.
-		meantVectors := (textMentionsVectors && len(r.rows) > 0) || (rivalFailed && r.hasNamedComponents())
-		if meantVectors {
-			return nil, err
+	if vectorErr := r.read(lines, vectors); vectorErr != nil {
+		if r.isErrorRelevant(textMentionsVectors, rivalFailed) {
+			return nil, vectorErr
 		}
 		return rival, rivalErr
 	}
 
+	// The lines are valid vectors.
 	switch {
 	case textMentionsVectors:
 		return vectors, nil
-	case !rivalFailed:
+	case !rivalFailed: // both readings are valid
 		return r.chooseLikelier(lines, vectors, rival), nil
 	case r.mayBeMistypedLogs(lines): // reading them as vectors would hide the mistake
 		return nil, rivalErr
 	}
 	return vectors, nil
+}
+
+// isErrorRelevant reports whether the user probably meant to write version vectors, and so should see why r has
+// failed to read them. The evidence is the part that r had read before the error. rivalFailed is set if the text is
+// not valid as another kind of problem either.
+func (r *vectorReader) isErrorRelevant(textMentionsVectors, rivalFailed bool) bool {
+	hasReadVector := len(r.rows) > 0
+	if textMentionsVectors && hasReadVector {
+		return true
+	}
+
+	// "[1, 2]" could be a Raft log, but named components, as in "[A:1, B:2]", suggest a vector.
+	return rivalFailed && r.hasNamedComponents()
 }
 
 func mentionsConsensus(lines []line) bool { return hasKeyword(lines, Raft) || hasKeyword(lines, Paxos) }

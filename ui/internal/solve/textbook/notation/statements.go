@@ -227,12 +227,16 @@ func (p *Problem) findUnknownNode(s skipped) string {
 	return ""
 }
 
-// findNamedNodes returns the indices of the nodes that a sentence is about.
+// findNamedNodes returns the indices of the nodes that a sentence is about. The sentence is from the prose of an
+// exercise, which the parser has skipped while it read the nodes' data.
 func (p *Problem) findNamedNodes(s skipped) (named []int) {
+	// In the row "S1: 1 1 2  # has crashed", the comment is about S1 without naming it.
+	isCommentOnRow := s.isRow
+	rowLabel := s.line.name
+
 	for i, name := range p.nodeNames() {
 		isNamedAsLeader := p.Kind == Raft && p.Raft[i].Leads && leaderWord().MatchString(s.words)
-		isCommentOnItsRow := s.isRow && s.name == name
-		if mentions(s.words, name) || isNamedAsLeader || isCommentOnItsRow {
+		if mentions(s.words, name) || isNamedAsLeader || (isCommentOnRow && rowLabel == name) {
 			named = append(named, i)
 		}
 	}

@@ -210,12 +210,13 @@ func (t table) hasColumnTitles() bool {
 // hasDataInHeader reports whether the first line of a table, t.header, contains data, and so cannot be the titles
 // of the columns.
 func (t table) hasDataInHeader() bool {
-	if strings.Contains(t.text, ":") { // "A1: 3 | x"
+	headerLine := t.line.text
+	if hasRowLabel := strings.Contains(headerLine, ":"); hasRowLabel { // "A1: 3 | x"
 		return true
 	}
 
 	for _, cell := range t.header {
-		if strings.ContainsAny(cell, "=:?") { // "n=3", or "?" for an unknown value
+		if strings.ContainsAny(cell, "=:?") { // a field with its value, such as "n=3", or "?" for an unknown value
 			return true
 		}
 		mixesDigitsAndText := strings.ContainsAny(cell, "0123456789") && !isNumber(cell)
@@ -224,9 +225,10 @@ func (t table) hasDataInHeader() bool {
 		}
 	}
 
-	// A cell such as "-" or "none" is an empty value, unless it is beside a title such as "term".
-	afterFirst := t.header[1:]
-	return slices.ContainsFunc(afterFirst, isNone) && !slices.ContainsFunc(afterFirst, isField)
+	// A cell such as "-" or "none" is an empty value, unless it is beside a title such as "term". The first column
+	// is left out, because it holds the names of the rows and no values.
+	valueCells := t.header[1:]
+	return slices.ContainsFunc(valueCells, isNone) && !slices.ContainsFunc(valueCells, isField)
 }
 
 // hasCornerTitle reports whether the top left cell of a table is a title for the first column, such as "node",
@@ -424,9 +426,9 @@ func parseLegend(sentence string) []string {
 	return fields
 }
 
-// labelTuple puts the names of the fields into a row that is a tuple, by treating it as a table of one row. With the
-// fields value and ballot, "A1: (7, 3)" becomes "A1: accepted 3  value 7". It reports false unless the row is a
-// name and a tuple with one value for each field.
+// labelTuple rewrites a row that is a tuple in the standard notation, in which each value follows its label. With
+// the fields promised and accepted, "A1: (5, 3)" becomes "A1: promised 5  accepted 3". It reports false unless the
+// row is a name and a tuple with one value for each field.
 func labelTuple(row string, fields []string) (string, bool) {
 	m := tupleRow().FindStringSubmatch(row)
 	if m == nil {
@@ -438,8 +440,10 @@ func labelTuple(row string, fields []string) (string, bool) {
 		return "", false
 	}
 
+	// Treat the tuple as a table of one row. classifyColumns finds the standard label and position of each field,
+	// and joinCells writes the values with those labels, in that order.
 	t := table{header: append([]string{""}, fields...)} // the column of names has no title
-	meanings, _, _ := t.classifyColumns()               // all fields are known
+	columns, _, _ := t.classifyColumns()                // cannot fail: the caller passes only known fields
 	cells := splitCells(line{raw: name + "," + values}, ",")
-	return joinCells(meanings, cells), true
+	return joinCells(columns, cells), true
 }

@@ -88,43 +88,50 @@ func (r *vectorReader) readVector(s string, row *vectorRow) (ok bool, err error)
 	return true, nil
 }
 
-// readLine appends the version vectors of a line to r.rows, and returns the text around them.
+// readLine appends the version vectors of a line to r.rows, and returns the text around them. A vector is named by
+// the word directly before it, as in "a = [1, 0]", or else by the line's label, as in "a: now at [1, 0]".
 func (r *vectorReader) readLine(l line) (rest string, err error) {
-	oldCount := len(r.rows)
+	first := len(r.rows) // the index of this line's first vector
 	rest, err = r.readBracketed(l)
-	if err != nil || l.name == "" {
+	lineLabel := l.name
+	if err != nil || lineLabel == "" {
 		return rest, err
 	}
+	count := len(r.rows) - first
 
-	// The line has a label, such as "a:". readBracketed has used it as a name only if a vector follows directly.
-	switch added := r.rows[oldCount:]; {
-	case len(added) == 1 && added[0].name == "": // "a: now at [1, 0]"
-		added[0].name = l.name
-		return strings.Replace(rest, l.name, "", 1), nil
-
-	case len(added) > 1 && added[0].name == l.name && added[1].name == "": // "a: [1, 0] [2, 0]"
-		return "", l.errorf("%s has several vectors; give each its own name", l.name)
-
-	case len(added) == 0: // perhaps "a: 1 0 2"
-		if isVector, err := r.readUnbracketed(l); isVector {
-			return "", err
+	if count == 0 { // perhaps "a: 1 0 2"
+		isVector, vectorErr := r.readUnbracketed(l)
+		if isVector {
+			rest = "" // the vector takes up the whole line
 		}
+		return rest, vectorErr
 	}
 
-	// The label is already in use, as in "a: [1, 0]", or names no vector, as in "Task: compare a = [1, 0] with b".
+	if count == 1 && r.rows[first].name == "" { // "a: now at [1, 0]"
+		r.rows[first].name = lineLabel
+		return strings.Replace(rest, lineLabel, "", 1), nil
+	}
+
+	sharesLabel := count > 1 && r.rows[first].name == lineLabel && r.rows[first+1].name == "" // "a: [1, 0] [2, 0]"
+	if sharesLabel {
+		return "", l.errorf("%s has several vectors; give each its own name", lineLabel)
+	}
 	return rest, nil
 }
 
 // readUnbracketed reports whether a line is a vector without brackets, such as "a: 1 0 2", and if so appends it to
 // r.rows. A vector with a mistake is appended too, because it shows that the problem is about vectors.
 func (r *vectorReader) readUnbracketed(l line) (isVector bool, err error) {
-	if word().MatchString(l.remark) { // "S1 (leader): 1 1 2"
+	// A remark after the name, as in "S1 (leader): 1 1 2", suggests that the numbers are a Raft log.
+	if word().MatchString(l.remark) {
 		return false, nil
 	}
 
 	row := vectorRow{line: l}
-	isValid, err := r.readVector(arrowsToColons.Replace(l.body), &row)
-	isVector = err != nil || (isValid && len(row.counts) > 0)
+	counters := arrowsToColons.Replace(l.body) // "A->1" is another way to write "A: 1"
+	isValid, err := r.readVector(counters, &row)
+	isVectorWithMistake := err != nil // such as "A:1 A:2"; text that is no vector at all gives no error
+	isVector = isVectorWithMistake || (isValid && len(row.counts) > 0)
 	if isVector {
 		r.rows = append(r.rows, row)
 	}
@@ -149,13 +156,11 @@ func cutVectorName(lead string, isFirst bool) (rest, name string) {
 // readBracketed appends each version vector that a line has in brackets to r.rows, and returns the remaining text.
 // From "Compare a = [1, 0] with b = [0, 1]" it reads the vectors a and b, and leaves "Compare" and "with".
 func (r *vectorReader) readBracketed(l line) (rest string, err error) {
-	s := arrowsToColons.Replace(l.text)
-	if isTableRow := strings.Contains(s, "|") && l.name != ""; isTableRow { // "| a | [1, 0] |" is read as "a: [1, 0]"
-		s = l.name + ": " + strings.TrimRight(arrowsToColons.Replace(l.body), " ,")
-	}
+	s := l.normalizeVectorSyntax()
 
-	previousEnd := 0
+	previousEnd := 0 // where the last vector ends
 	for _, brackets := range findGroups(s) {
+		// A bare letter, as in "a [1, 0]", counts as a name only before the first vector of the line.
 		isFirst := previousEnd == 0
 		textBefore, name := cutVectorName(s[previousEnd:brackets.start], isFirst)
 		candidate := s[brackets.start:brackets.end]
@@ -172,9 +177,24 @@ func (r *vectorReader) readBracketed(l line) (rest string, err error) {
 			previousEnd = brackets.end
 		case isMeantAsVector(candidate):
 			return "", l.errorf("'%s' is not a vector; expected a line such as %s", text.Short(candidate), examples[Vectors])
+		default:
+			// A remark such as "(5 points)" stays in the remaining text.
 		}
 	}
 	return rest + s[previousEnd:], nil
+}
+
+// normalizeVectorSyntax returns the text of the line with colons in place of other notations: "{A->1}" becomes
+// "{A: 1}", and the table row "| a | [1, 0] |" becomes "a: [1, 0]".
+func (l line) normalizeVectorSyntax() string {
+	isTableRow := strings.Contains(l.text, "|") && l.name != ""
+	if !isTableRow {
+		return arrowsToColons.Replace(l.text)
+	}
+
+	// The row is already split: name is its first cell, and body is the rest with a comma for each bar, even the last.
+	otherCells := strings.TrimRight(arrowsToColons.Replace(l.body), " ,")
+	return l.name + ": " + otherCells
 }
 
 // isMeantAsVector reports whether text in brackets is probably a mistyped vector, such as "[1, x, 2]", and not a
