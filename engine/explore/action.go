@@ -361,7 +361,8 @@ func (wk *worker) internEffect(before uint32, requester int, local engine.Local)
 }
 
 // internSent adds sent messages to e. It drops those that a reduction omits, and under the RPC
-// reduction keeps replies to the requester separately.
+// reduction keeps replies to the requester separately. Those are sent first, so a reply that has to
+// wait behind another message of the step stays an ordinary message.
 func (wk *worker) internSent(e *effect, requester int, sent []*engine.Message) {
 	p := wk.pool
 	for _, m := range sent {
@@ -371,13 +372,21 @@ func (wk *worker) internSent(e *effect, requester int, sent []*engine.Message) {
 		var out outgoing
 		out.id, wk.scratch = p.internPacket([]*engine.Message{m}, wk.scratch)
 		out.to = int32(p.packets.at(out.id).to)
-		if _, to := p.sys.Ends(m); p.reduce.RPC && to == requester && p.kindOf(m).Reply {
+
+		isRPCReply := p.reduce.RPC && int(out.to) == requester && p.kindOf(m).Reply
+		if isRPCReply && !p.sharesFIFOLink(m, e.sent) {
 			p.reduced.rpc.Store(true)
 			e.reply = append(e.reply, out)
 		} else {
 			e.sent = append(e.sent, out)
 		}
 	}
+}
+
+// sharesFIFOLink reports whether m travels on the same FIFO link as one of the other messages.
+func (p *pool) sharesFIFOLink(m *engine.Message, others []outgoing) bool {
+	isOnLink := func(other outgoing) bool { return p.packets.at(other.id).queue[0].Link() == m.Link() }
+	return p.net == engine.Fifo && slices.ContainsFunc(others, isOnLink)
 }
 
 // addFacts returns the fact set that results from adding the recorded facts to a set, and the

@@ -284,8 +284,9 @@ func (wk *worker) computeMove(r row, mv *move, firstChange int, result *stepResu
 		wk.sendMessages(r, firstChange, result, mv.effect.reply)
 	}
 
-	// Send the first step's remaining messages. Order matters only among the messages of one sender, so it is safe
-	// that the follow-up has sent first: either another host took it, or the first step was a crash and sent nothing.
+	// Send the first step's remaining messages. Sending them last keeps each FIFO link in order. No reply has overtaken
+	// them, because internSent sets a reply apart only if none of them precedes it on its link. Nor has a message of
+	// the follow-up: either another host sent it, or the first step was a crash and sent nothing.
 	wk.sendMessages(r, firstChange, result, mv.effect.sent)
 }
 
@@ -306,9 +307,9 @@ func (wk *worker) applyFollowUp(r row, mv *move, firstChange int, result *stepRe
 	wk.setLocal(firstChange, result, hostIndex, transition)
 
 	// A step lists its own replies apart from its other messages, so that their delivery can be merged with it.
-	// A move has no third step, so here both lists enter the network.
-	wk.sendMessages(r, firstChange, result, mv.followUp.sent)
+	// A move has no third step, so here both lists enter the network. The replies go first, as in computeMove.
 	wk.sendMessages(r, firstChange, result, mv.followUp.reply)
+	wk.sendMessages(r, firstChange, result, mv.followUp.sent)
 }
 
 // isReachedInOtherOrder reports whether mv can be skipped in the state r. If mv commutes with the previous step, two
