@@ -214,8 +214,8 @@ func describeConcurrency(a, b comparedVersion, sightOfA sight) string {
 	return reason + "."
 }
 
-// skipsWrite reports whether the chart puts a star on a counter of v. For example, [2* 0] is a coordinator's second
-// write, from a client that had not seen the first.
+// skipsWrite reports whether v's causal history has a gap, which the chart marks with a star. For example, [2* 0]
+// includes a coordinator's second write but skips the first, which the client had not seen.
 func (v comparedVersion) skipsWrite() bool { return len(v.stars) > 0 }
 
 // describeDecision returns the caption for a replica's choice between the version that it held and a version that

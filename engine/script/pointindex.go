@@ -32,7 +32,7 @@ func (ix *pointIndex) contains(p *timeline.Point) bool {
 }
 
 // add puts the point p into the index, which must already contain its parent. If the parent is the last point of
-// a branch, p extends that branch. Otherwise p starts a new branch.
+// a branch, p extends that branch. Otherwise p replaces an older copy of the same step, or starts a new branch.
 func (ix *pointIndex) add(p *timeline.Point) {
 	if ix.contains(p) {
 		return
@@ -46,6 +46,7 @@ func (ix *pointIndex) add(p *timeline.Point) {
 	}
 
 	// A step that was pruned from the timeline and is taken again has a new point. It takes the old one's place.
+	// The old point stays in branchOf, so that its descendants can be matched and replaced in the same way.
 	if branch, found := ix.findSameStep(p); found {
 		b := &ix.branches[branch]
 		b.points[p.Step-b.first] = p

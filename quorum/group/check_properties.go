@@ -26,6 +26,10 @@ const (
 )
 
 // factKinds declares the events that nodes record for the properties to check, with the text that shows each.
+//
+// Says describes one event, and Done completes "nothing was ...". Headline, Reason and Mark present a key moment.
+// Decision labels the step's quorum in the network view, so "committed" appears there when a write is acknowledged,
+// and not each time that another node learns of the commit.
 func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factElected, Glyph: "♛", Milestone: true, Says: "epoch {key} is led by {value}"},
