@@ -283,8 +283,9 @@ func (a *app) buildSearchOptions(query ask.About, sf *searchFlags) (o explore.Op
 
 // setModel sets the plan's fault model (p.menu), and its start state under that fault model and a network (p.world).
 func (p *searchPlan) setModel(faultModel engine.Menu, sf *searchFlags) (err error) {
-	// Place returns the defaults that suit the query. For example, a query about messages in flight gets an
-	// unordered network, and a fault model with lost messages. The flags --net and --drops have priority.
+	// Place returns a network that suits the query, and adapts the fault model to that network. For example, a query
+	// about messages in flight gets an unordered network with lost messages. --net discards both, since the adaptation
+	// was for the default network. --drops concerns only faults, so the default network stays.
 	adaptedFaultModel, network := p.query.Place(p.from, faultModel)
 	hasUserChosen := sf.net != "" || slices.Contains(sf.givenFaultFlags(), "drops")
 	if !hasUserChosen {

@@ -130,7 +130,7 @@ func withoutPrivateText(s *script.Script) *script.Script {
 	public := *s
 	public.Head.Comments = nil
 	public.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
-		isAuthorsComment := e.Kind == script.Comment && !recfile.IsOfInputs(e) // the others record the run's inputs
+		isAuthorsComment := e.Kind == script.Comment && !recfile.IsInputComment(e) // the others record the run's inputs
 		return e.Kind == script.Note || isAuthorsComment
 	})
 	for i := range public.Entries {

@@ -94,7 +94,7 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 
 	out := script.Script{Head: c.reduceHeader(s.Head, include)}
 	for _, e := range s.Entries {
-		isDelayComment := recfile.IsPending(e) // lists the messages that the user is holding back
+		isDelayComment := recfile.IsDelayComment(e) // lists the messages that the user is holding back
 		if slices.Contains(keptKinds, e.Kind) || isDelayComment {
 			out.Entries = append(out.Entries, shortenEntry(e, include.timing))
 		}

@@ -314,16 +314,16 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stag
 	indent := bw.width + spaceAroundWord
 	textRows := max(canvas.LettersHigh, min(maxLines, maxCaptionLines))
 
-	// The pane already lists all of the step's actions in a headline above these lines. Ask for the caption in that
-	// same form, so that its reason does not repeat any action.
+	// A caption has a headline (what the node did), a reason (why) and outcomes (what came of it). The pane draws the
+	// headline separately. This flag puts all of the node's actions in the headline, so that the reason repeats none.
 	const headlineStandsAlone = true
-	step := v.captionText(headlineStandsAlone)
-	text, ok := fitSentences(step.outcomeParagraphs(indent), w, textRows)
+	parts := v.captionText(headlineStandsAlone)
+	text, ok := fitSentences(parts.outcomeParagraphs(indent), w, textRows)
 	if !ok {
 		return nil
 	}
 
-	reason := line{x: indent, text: step.Why}.wrap(w)
+	reason := line{x: indent, text: parts.Why}.wrap(w)
 	if withReason && len(text)+len(reason) <= textRows {
 		text = append(text, reason...)
 	}

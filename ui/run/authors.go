@@ -123,9 +123,9 @@ func (s *Session) notePlayedStep(e *script.Entry, p *timeline.Point, isFault boo
 	}
 }
 
-// restoreInput repeats an action of the user that the entry e stores, if any. The script language has no lines for
-// undoing a step or delaying a message, so files store those actions as comments. e has just been played, and has
-// taken no step.
+// restoreInput repeats the user's undo or delay after the entry e has been played without taking a step. The script
+// language has no lines for those actions, so files store them as comments. e is either such a comment, or a jump
+// (Back) that may return to a delay. Other entries have no effect.
 func (s *Session) restoreInput(e *script.Entry) {
 	isRecording := s.isScriptARecording()
 
@@ -133,22 +133,19 @@ func (s *Session) restoreInput(e *script.Entry) {
 	case isRecording && recfile.IsUndo(*e):
 		// The preceding entry has jumped back. Detaching the steps after the cursor completes the undo.
 		s.Time.EndAtCursor()
-	case e.Kind == script.Back && s.hasJustDelayedMessage():
+	case e.Kind == script.Back && s.hasDelayAtCursor():
 		// The jump has led to a point where a message is being held back. The old steps after that point were
 		// taken without the delay, so the run must not follow them.
 		s.Time.EndAtCursor()
-	case isRecording || isDelayComment(e): // any other comment of a hand-written script is mere text
+	case isRecording || recfile.IsDelayComment(*e): // any other comment of a hand-written script is mere text
 		s.applyInputComment(*e, fromOpenScript)
 	}
 }
 
-// hasJustDelayedMessage reports whether a message has been delayed at the cursor, and no step has recorded that yet.
-func (s *Session) hasJustDelayedMessage() bool {
+// hasDelayAtCursor reports whether a message has been delayed at the cursor, and no step has recorded that yet.
+func (s *Session) hasDelayAtCursor() bool {
 	return s.Inputs.PendingAt(s.Time.Cursor()).Delays != nil
 }
-
-// isDelayComment reports whether e is a comment that lists the messages that the user has just delayed.
-func isDelayComment(e *script.Entry) bool { return recfile.IsPending(*e) }
 
 // guessAuthor returns who has caused the recorded step to p, unless a later comment says otherwise.
 func (s *Session) guessAuthor(p *timeline.Point, isFault bool) whatif.Author {
@@ -172,7 +169,7 @@ const (
 // applyInputComment applies a recorded comment about the user's input at the cursor, and ignores any other entry.
 // It reports whether the comment had new information.
 func (s *Session) applyInputComment(e script.Entry, source commentSource) (isNew bool) {
-	if isDelayComment(&e) {
+	if recfile.IsDelayComment(e) {
 		s.restorePendingDelays(e, source)
 		return true
 	}
@@ -220,7 +217,7 @@ func (s *Session) restoreAuthor(p *timeline.Point, comment string) (changed bool
 // file that has the comment.
 func (s *Session) restorePendingDelays(e script.Entry, source commentSource) {
 	at := s.Time.Cursor()
-	listed, scriptStepsLeft := recfile.ParsePending(e)
+	listed, scriptStepsLeft := recfile.ParseDelayComment(e)
 	newDelays := delay.Set(listed).AddedAt(at) // omits the messages that were delayed at earlier steps
 
 	if newDelays == nil {

@@ -168,7 +168,7 @@ func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
 
 	s.Record.ensureFile()
 	s.Record.Move(p)
-	s.Record.addEntry(recfile.Pending(string(delayed), stepsLeft))
+	s.Record.addEntry(recfile.DelayComment(string(delayed), stepsLeft))
 }
 
 // cancelRecordedDelays records an empty list of delayed messages at the cursor, which overrides any earlier list there.

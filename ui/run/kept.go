@@ -57,12 +57,17 @@ func (s *Session) visibleLineEnd() *timeline.Point {
 	return end
 }
 
-// avoidHiddenSteps switches to a visible branch if stepping forward would lead into undone or removed steps. The
+// avoidHiddenSteps selects a visible line of steps if stepping forward would lead into undone or removed steps. The
 // cursor stays where it is. If the cursor itself is on a hidden step, nothing changes.
 func (s *Session) avoidHiddenSteps() {
-	if at := s.Time.Cursor(); !s.branches().IsHidden(at) && s.visibleLineEnd() != s.lineEnd() {
+	cursor := s.Time.Cursor()
+	if s.branches().IsHidden(cursor) {
+		return
+	}
+
+	if hasHiddenStepsAhead := s.visibleLineEnd() != s.lineEnd(); hasHiddenStepsAhead {
 		s.selectLine(s.visibleLineEnd())
-		s.Time.Jump(at)
+		s.Time.Jump(cursor) // selectLine has moved the cursor
 	}
 }
 

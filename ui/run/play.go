@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
@@ -124,7 +125,7 @@ func (s *Session) belongsInRecording(event script.Event) bool {
 			return false // the new recording writes its own
 		}
 		// A recording's comments store the user's actions. In a hand-written script, only delays affect the run.
-		return s.isScriptARecording() || isDelayComment(e)
+		return s.isScriptARecording() || recfile.IsDelayComment(*e)
 
 	case script.Mark, script.Expect, script.Note, script.Unlock:
 		failsUnderNewSettings := event.Err != nil && s.Script.Changed()

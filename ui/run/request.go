@@ -116,8 +116,8 @@ func (s *Session) dueRequest() (engine.Choice, bool) {
 	return engine.Choice{}, false
 }
 
-// issueQueued takes the queued calls whose clients have become idle. It returns a violation, or why
-// a call was not possible.
+// issueQueued issues every queued call whose client has become idle, even if an earlier call fails. It returns only
+// the first problem for display: a violation, or why a call was not possible.
 func (s *Session) issueQueued() (msg string) {
 	queued := s.Inputs.Queued
 	s.Inputs.Queued = nil
@@ -125,7 +125,8 @@ func (s *Session) issueQueued() (msg string) {
 		if s.isBusy(q.Choice.From) {
 			s.Inputs.Queued = append(s.Inputs.Queued, q)
 		} else {
-			msg = cmp.Or(msg, s.Choose(q.Choice))
+			problem := s.Choose(q.Choice)
+			msg = cmp.Or(msg, problem)
 		}
 	}
 	return msg

@@ -135,17 +135,17 @@ func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Opt
 	case c.hasFixedModel:
 		return ask.Break(ctx, c.askedAt, c.property, w, o) // a single search for a violation
 	case c.isAskedAgain:
-		return c.searchWithoutStateLimit(ctx, w, o)
+		return c.searchThenAddCalls(ctx, w, o)
 	}
 
 	o.Budget = workload.StateBudget
 	return c.searchGrowingModels(ctx, o)
 }
 
-// searchWithoutStateLimit searches for a violation of the invariant from w, however many states that takes. The
-// invariant may hold only because w's model has too few competing client calls. If the check may add calls, a search
-// that finds nothing is thus repeated with the missing ones.
-func (c *safetyCheck) searchWithoutStateLimit(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
+// searchThenAddCalls searches for a violation of the invariant from w. The options o must set no limit on states.
+// The invariant may hold only because w's model has too few competing client calls. If the check may add calls, a
+// search that exhausts all states without a violation is thus repeated with the missing calls.
+func (c *safetyCheck) searchThenAddCalls(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
 	// Break looks for a violation, both in the steps that led to the question and in all states reachable from w.
 	report, err := ask.Break(ctx, c.askedAt, c.property, w, o)
 	if err != nil || !report.Exhausted || !c.mayAddCalls {
@@ -153,11 +153,11 @@ func (c *safetyCheck) searchWithoutStateLimit(ctx context.Context, w *engine.Wor
 	}
 
 	modelledCalls := w.System().Config().Menu.Calls
-	if missingCalls := workload.Missing(w, modelledCalls); len(missingCalls) == 0 {
+	if hasAllCalls := len(workload.Missing(w, modelledCalls)) == 0; hasAllCalls {
 		return report, nil
 	}
 
-	// searchGrowingModels adds the missing calls. As o sets no limit on states, it skips its smaller trial models.
+	// searchGrowingModels builds its own model, with the missing calls. Without a limit, it skips the smaller trials.
 	return c.searchGrowingModels(ctx, o)
 }
 

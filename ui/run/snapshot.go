@@ -212,13 +212,14 @@ func (s *Session) copyAtScript() (*Session, error) {
 		return nil, err
 	}
 
+	// Retake replays the recording from step 0.
 	scratch := s.newScratchSession()
 	if isCopied := scratch.Retake(recording); !isCopied {
 		// A script that has been played to its end can be saved without a copy, hence the advice.
 		return nil, errors.New("the rest of the script cannot be added to the recording; play it to its end first")
 	}
 
-	// Moving the cursor records nothing, so the copy's recording has to be moved separately.
+	// The cursor and the recording each have their own position. Move both to where the script's player has stopped.
 	scratch.Jump(scratch.Player.At())
 	scratch.Record.Move(scratch.Player.At())
 	return scratch, nil

@@ -17,8 +17,8 @@ const (
 	msgUndoneScript  = "Undone: %s. You are back on the script."
 )
 
-// LastIntervention returns the user's last fault or request on the way to the cursor. A repair, such as a restart,
-// appears in the result's Fault field only if the user has injected no real fault.
+// LastIntervention returns the user's last fault, repair or request on the way to the cursor. After a crash and a
+// restart, for example, it returns the restart.
 func (s *Session) LastIntervention() whatif.Intervention { return s.Inputs.Last(s.Time) }
 
 // Undo takes back the user's last intervention, and returns a message that describes it. There are three kinds: a

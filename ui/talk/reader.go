@@ -124,8 +124,8 @@ func (r *repl) printStepsTo(c run.Card) {
 	isAtStart := c.Point.Parent == nil
 	isRecap := c.Kind == run.Closing
 
-	// A Trying card invites the student to run the model checker. It has a text only after an exercise, where it
-	// goes back to the start of that exercise, so no new steps lead to it.
+	// A Trying card invites the student to run the model checker. After an exercise, the card rewinds the run to the
+	// exercise's start, so there are no new steps to print. Only in that case does a Trying card have a text.
 	isRewound := c.Kind == run.Trying && c.Text != ""
 	if isUnchanged || isAtStart || isRecap || isRewound {
 		return
@@ -137,17 +137,18 @@ func (r *repl) printStepsTo(c run.Card) {
 			r.printf("%s", line)
 		}
 	case previous.Point != nil:
-		r.printRoutineSteps(previous.Point.Step)
-		r.printStep()
+		r.printRoutineSteps(previous.Point.Step) // the steps between the two cards
+		r.printStep()                            // c's own step
 	}
 }
 
-// printRoutineSteps prints the steps without narration that the lesson has passed over on its way to the current
-// card. In an exercise they begin with the student's own step, so those up to lastPrintedStep are left out.
+// printRoutineSteps prints a description of each routine step, which the lesson plays without stopping on its way to
+// the current card. In an exercise, the list begins with the student's own step, which was printed when it was taken.
+// lastPrintedStep keeps such steps from appearing twice.
 func (r *repl) printRoutineSteps(lastPrintedStep int) {
 	for _, routine := range r.reader.RoutineSteps() {
-		isInExercise := routine.Kind == run.YourTurn
-		if !isInExercise || routine.Point.Step > lastPrintedStep {
+		isAlreadyPrinted := routine.Kind == run.YourTurn && routine.Point.Step <= lastPrintedStep
+		if !isAlreadyPrinted {
 			r.printf("%s", routine.Text)
 		}
 	}

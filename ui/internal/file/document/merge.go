@@ -261,7 +261,7 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 func (m *merger) applyEntry(c recfile.Change, filePoint, previousInSession *timeline.Point) error {
 	// Delaying a message is recorded as a comment, but it alters the run as a step does. A hand-written file accepts
 	// no changes to its run, so a delay has to be saved to a second file.
-	listsDelayedMessages := recfile.IsPending(*c.Entry)
+	listsDelayedMessages := recfile.IsDelayComment(*c.Entry)
 	isUsersDelay := listsDelayedMessages && !isFromScript(c.Entry)
 
 	switch {
@@ -339,7 +339,7 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 // insertEntry adds an entry for the point p to the file. A user's note joins the text that is shown at p. Entries
 // of a script and comments about the user's inputs must be replayed in order, so they go to the end of the file.
 func (m *merger) insertEntry(p *timeline.Point, e *script.Entry) {
-	if isFromScript(e) || recfile.IsOfInputs(*e) {
+	if isFromScript(e) || recfile.IsInputComment(*e) {
 		m.appendEntry(p, e)
 		return
 	}

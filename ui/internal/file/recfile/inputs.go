@@ -39,9 +39,9 @@ func ParseWhatIf(e script.Entry) (stepsLeft int, ok bool) {
 	return stepsLeft, true
 }
 
-// Pending returns the comment that lists the messages that the user has delayed since the last step. If the delay
+// DelayComment returns the comment that lists the messages that the user has delayed since the last step. If the delay
 // departs from a script, stepsLeft is the number of steps that the script had left. Otherwise it is NoWhatIf.
-func Pending(delayed string, stepsLeft int) script.Entry {
+func DelayComment(delayed string, stepsLeft int) script.Entry {
 	text := "scheduler: delayed[" + delayed + "]"
 	if stepsLeft != NoWhatIf {
 		text += " " + WhatIf(stepsLeft).Text
@@ -49,13 +49,13 @@ func Pending(delayed string, stepsLeft int) script.Entry {
 	return script.Entry{Kind: script.Comment, Text: text}
 }
 
-// IsPending reports whether e is a comment that lists the messages that the user has delayed since the last step.
-func IsPending(e script.Entry) bool {
+// IsDelayComment reports whether e is a comment that lists the messages that the user has delayed since the last step.
+func IsDelayComment(e script.Entry) bool {
 	return e.Kind == script.Comment && pendingComment.MatchString(e.Text)
 }
 
-// ParsePending is the inverse of Pending, for an entry of which IsPending is true.
-func ParsePending(e script.Entry) (delayed string, stepsLeft int) {
+// ParseDelayComment is the inverse of DelayComment, for an entry of which IsDelayComment is true.
+func ParseDelayComment(e script.Entry) (delayed string, stepsLeft int) {
 	m := pendingComment.FindStringSubmatch(e.Text)
 	delayed, whatIf := m[1], m[2]
 
@@ -74,9 +74,9 @@ func IsAboutStep(e script.Entry) bool {
 	return isWhatIf(e) || isComment(&e, ScriptedFault) || isComment(&e, OwnStep)
 }
 
-// IsOfInputs reports whether e is a comment that records the user's input: who took a step, where a what-if
+// IsInputComment reports whether e is a comment that records the user's input: who took a step, where a what-if
 // begins, or which messages are delayed. Unlike an author's comment, it affects a replay.
-func IsOfInputs(e script.Entry) bool { return IsAboutStep(e) || IsPending(e) }
+func IsInputComment(e script.Entry) bool { return IsAboutStep(e) || IsDelayComment(e) }
 
 // findNeededDelays returns, by point, the "delayed[...]" comments that a copy of the script must keep. Such a comment
 // records that the user has delayed messages. It becomes obsolete once the user releases them, or once the next
@@ -85,19 +85,19 @@ func findNeededDelays(events []script.Event) map[*timeline.Point]*script.Entry {
 	needed := map[*timeline.Point]*script.Entry{}
 	for _, ev := range events {
 		p := ev.Point
-		isDelayComment := IsPending(*ev.Entry)
+		isDelayComment := IsDelayComment(*ev.Entry)
 		isStepAfterDelay := ev.Entry.Kind == script.Choose && needed[p.Parent] != nil
 
 		switch {
 		case isDelayComment:
-			if delayed, _ := ParsePending(*ev.Entry); delayed != "" {
+			if delayed, _ := ParseDelayComment(*ev.Entry); delayed != "" {
 				needed[p] = ev.Entry
 			} else { // an empty list releases the messages
 				delete(needed, p)
 			}
 
 		case isStepAfterDelay:
-			delayed, _ := ParsePending(*needed[p.Parent])
+			delayed, _ := ParseDelayComment(*needed[p.Parent])
 			if strings.HasSuffix(p.Timing.Delayed, delayed) { // the step's list may start with older delays
 				delete(needed, p.Parent)
 			}

@@ -68,7 +68,7 @@ func addEndMarker(s *script.Script) {
 func (w *scriptWriter) addVisible(events []script.Event, branches *Branches) {
 	neededDelays := findNeededDelays(events)
 	for _, ev := range events {
-		listsDelayedMessages := IsPending(*ev.Entry)
+		listsDelayedMessages := IsDelayComment(*ev.Entry)
 		if listsDelayedMessages && neededDelays[ev.Point] != ev.Entry {
 			continue // the messages were released, or the next step lists them too
 		}
@@ -91,7 +91,9 @@ func CutForReplay(played *script.Script, events []script.Event, path []*timeline
 
 	trimsOnlyBeginning := played.Head.End <= 0
 	if trimsOnlyBeginning && slices.ContainsFunc(played.Entries, isWhatIf) {
-		w := newScriptWriter(path[0]) // the setup must still be executed, even though it is not shown
+		// Rewrite the entries. addSubtree writes the steps up to begin, which must run although they are not shown,
+		// and then every branch from there.
+		w := newScriptWriter(path[0])
 		w.addSubtree(events, path, begin)
 		w.moveTo(path[end])
 

@@ -128,8 +128,9 @@ func (ch *change) describeQuorumChange(quorumText string, before, after *progres
 	return Consequence{Text: join(decidedText, quorumText, ch.describeProspects(before, after)), Wait: after}
 }
 
-// describeWinnersAndLosers puts quorumText, which explains who can get a quorum, between the past and the future. The
-// past is the decided value and the attempt that a crash has ended. The future is who can win, and which request fails.
+// describeWinnersAndLosers describes a change in three parts: what has already happened, who can get a quorum now
+// (quorumText), and what can still happen. "Candidate" and "rival" both mean a competing attempt, such as a ballot.
+// If a request is bound to fail, the result's Wait identifies that request as the subject of the text.
 func (ch *change) describeWinnersAndLosers(quorumText string) Consequence {
 	doomed := ch.describeDoomedRequest()
 	decidedText := ch.report.Decided     // about a value that is already chosen, or ""

@@ -113,8 +113,8 @@ func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry)
 	}
 
 	for _, e := range slices.Backward(annotations) {
-		if listsDelays := recfile.IsPending(*e); listsDelays {
-			delayed, _ := recfile.ParsePending(*e)
+		if listsDelays := recfile.IsDelayComment(*e); listsDelays {
+			delayed, _ := recfile.ParseDelayComment(*e)
 			return delay.Set(delayed)
 		}
 	}

@@ -103,8 +103,11 @@ func (s *Sim) PutsOffStep() bool {
 		return false
 	}
 
-	skipUnlessPutOff := func(c engine.Choice) bool { return !s.isPutOffBySlowNetwork(c) }
-	_, _, found := sc.nextEvent(s.Settings, sc.now+s.elapsed, skipUnlessPutOff)
+	now := sc.now + s.elapsed // the time of the last step, plus the time since
+
+	// nextEvent skips the steps that are on time, so any step that it finds is being put off.
+	isOnTime := func(c engine.Choice) bool { return !s.isPutOffBySlowNetwork(c) }
+	_, _, found := sc.nextEvent(s.Settings, now, isOnTime)
 	return found
 }
 
@@ -144,7 +147,8 @@ func (s *Sim) Request(node engine.NodeID) (engine.Choice, bool) {
 	return engine.Choice{}, false
 }
 
-// Until returns the time from now until a step with the given timing is due after the cursor.
+// Until returns how much longer to wait for the next step, whose timing is t. The step's delay and s.elapsed both
+// count from the step at the cursor: with a delay of 50 ms, of which 20 ms have elapsed, the result is 30 ms.
 func (s *Sim) Until(t timeline.Timing) time.Duration {
 	s.refreshSchedule()
 	return max(0, delayOf(t)-s.elapsed)

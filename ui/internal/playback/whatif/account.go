@@ -169,8 +169,9 @@ func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
 	a.store(p, record)
 }
 
-// advanceWhatIf moves a copy of whatIf (a script that goes on after the user's fault) over the step to p, and saves
-// the copy in the step's record. It also corrects the record if the script has caused the step or its delays.
+// advanceWhatIf moves a copy of whatIf over the step to p, and saves the copy in the step's record. whatIf is the run
+// that plays the rest of a script after the user's fault. Only that run knows what the script would do next, so this
+// is also where the record credits the step, or its delays, to the script.
 func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 	if !whatIf.isScriptActive() { // it is nil, or has ended
 		record.whatIfAfter = whatIf
@@ -178,7 +179,7 @@ func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 	}
 
 	// So far, the record blames the user for every message that was delayed just before the step. But scripts
-	// delay messages too. If the script would take the same step with the same delays, none is the user's.
+	// delay messages too. If the script reaches p before the user's delays are applied, the delays are its own.
 	areDelaysScripted := record.userDelays != nil && whatIf.wouldStepTo(p)
 	if areDelaysScripted {
 		record.userDelays = nil

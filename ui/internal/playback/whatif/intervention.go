@@ -76,9 +76,10 @@ func (a *Account) Last(t *timeline.Timeline) Intervention {
 	return last.followedBy(queued.Choice)
 }
 
-// appliedAt returns the point at which the intervention has taken effect, or nil if there is none.
+// appliedAt returns the point at which the intervention has taken effect, or nil if there is none. That is normally
+// i.Point, the result of the intervention's own step.
 func (i Intervention) appliedAt() *timeline.Point {
-	if i.IsDelay() { // a delay takes no step, so only the point of the fault is set
+	if i.IsDelay() { // a delay takes no step, and Fault is the point at which the message was held back
 		return i.Fault
 	}
 	return i.Point
@@ -111,8 +112,8 @@ func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
 	return earlier.followedByDelays(cursor, next, atCursor.Delays)
 }
 
-// lastOnLine returns the user's last intervention on a line of steps. It goes through all interventions in order,
-// because the result also counts the faults.
+// lastOnLine returns the user's last intervention on a line of steps, since the start of the what-if. It visits the
+// user's steps in order. Each intervention replaces the previous one, but carries over the running count of faults.
 func (a *Account) lastOnLine(line []*timeline.Point) (last Intervention) {
 	for _, p := range a.userStepsSinceWhatIfStart(line) {
 		// The user has delayed messages just before the step, or has taken the step, or both.

@@ -51,7 +51,7 @@ func (p *plan) newFrame(c *canvas.Canvas, w, h int, r *runview.Run) *runview.Fra
 func (s *Screen) Draw(c *canvas.Canvas) {
 	s.drawPlan(c)
 	bar := s.plan.Bar
-	if s.isAnimation {
+	if s.isExport {
 		bar.Keys.H = 0
 	}
 	s.host.DrawStatusBar(c, bar)
@@ -69,7 +69,7 @@ func (s *Screen) drawPlan(c *canvas.Canvas) {
 		lecture:         cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
 		isPlaying:       s.playing,
 		isMoving:        s.playing && !s.host.HasDialog(),
-		isExport:        s.isAnimation,
+		isExport:        s.isExport,
 		isFollower:      s.config.Follower != nil,
 	}
 	f.Expand = s.host.Expand

@@ -137,8 +137,8 @@ func (f *frame) hidesNothing(v *pane.View) bool {
 
 // Shoot captures the screen without its controls.
 func (s *Screen) Shoot(into *canvas.Shot) {
-	defer func(was bool) { s.isAnimation = was }(s.isAnimation)
-	s.isAnimation = true // the frames of an animation have no controls
+	defer func(was bool) { s.isExport = was }(s.isExport)
+	s.isExport = true // the frames of an animation have no controls
 	s.PrepareFrame()
 
 	w, h := s.host.Size()

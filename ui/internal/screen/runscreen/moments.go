@@ -86,10 +86,10 @@ func heldMoment(r *runview.Run) (m *moments.Moment, left float64) {
 	return r.Pace.Holding()
 }
 
-// showsMomentCaption reports whether the caption is that of a key moment, because the steps follow
+// isTooFastToRead reports whether the caption is that of a key moment, because the steps follow
 // each other too fast to be read. A note has its turn while the picture holds for it.
-func (s *shared) showsMomentCaption() bool {
-	if step := s.viewedStep(); step != nil {
+func (s *shared) isTooFastToRead() bool {
+	if step := s.currentReplayStep(); step != nil {
 		return step.Text == nil
 	}
 	held, _ := heldMoment(s.run)

@@ -19,7 +19,7 @@ type replay struct {
 }
 
 // HideControls leaves out the selection and the next step from now on, for the viewer of an export.
-func (s *shared) HideControls() { s.isAnimation = true }
+func (s *shared) HideControls() { s.isExport = true }
 
 // ShowFrame draws the run at a player's position, for an animation whose maker advances it.
 func (s *shared) ShowFrame(player *pace.Player) {
@@ -28,8 +28,8 @@ func (s *shared) ShowFrame(player *pace.Player) {
 	s.run.Gliding = player.Schedule.Glide(player.Position())
 }
 
-// viewedStep returns the step of the schedule that is being played, or nil.
-func (s *shared) viewedStep() *pace.Step {
+// currentReplayStep returns the step of the schedule that is being played, or nil.
+func (s *shared) currentReplayStep() *pace.Step {
 	if !s.playing || s.scheduled == nil {
 		return nil
 	}

@@ -87,14 +87,14 @@ type shared struct {
 	run       *runview.Run // nil while another screen is in front
 	suspended *runview.Run // waits while run is one that the model checker found; else nil
 
-	playing     bool
-	task        *task // the work that is under way, or nil
-	clock       runview.Clock
-	notice      string        // the status message at the last tick
-	noticeAge   time.Duration // for how long it has been shown
-	isAnimation bool          // the frames are exported; see ShowFrame
-	scheduled   *pace.Player  // what playing follows, or nil if the run sets its own pace
-	replay      replay
+	playing   bool
+	task      *task // the work that is under way, or nil
+	clock     runview.Clock
+	notice    string        // the status message at the last tick
+	noticeAge time.Duration // for how long it has been shown
+	isExport  bool          // the frames are exported; see ShowFrame
+	scheduled *pace.Player  // what playing follows, or nil if the run sets its own pace
+	replay    replay
 }
 
 // Screen is the run screen. It lives as long as the program, so that the user's view settings
@@ -175,33 +175,33 @@ func (s *Screen) refreshSituation() *situation {
 	s.closeStaleComparison()
 	s.refreshRunView()
 
-	in := &situation{
+	facts := &situation{
 		viewChoices:       s.viewChoices,
 		run:               s.run,
 		config:            &s.config,
 		editing:           s.editor.isOpen(),
 		onFoundRun:        s.suspended != nil, // the user's run is suspended while the model checker's is shown
 		brief:             s.course.wantsBriefNarration(),
-		replayStep:        s.viewedStep(),
-		isTooFastToRead:   s.showsMomentCaption(),
+		replayStep:        s.currentReplayStep(),
+		isTooFastToRead:   s.isTooFastToRead(),
 		banner:            s.challenges.currentBanner(),
 		hasNextScene:      s.playlist.Next() != nil,
-		isExport:          s.isAnimation,
+		isExport:          s.isExport,
 		keys:              s.baseKeys,
 		statusRows:        s.host.StatusRows(),
 		statusIsViolation: s.statusIsViolation(),
 		summarySlide:      s.currentSummary(),
 	}
-	in.w, in.h = s.host.Size()
+	facts.w, facts.h = s.host.Size()
 
 	if s.isPicking() {
-		in.pickerRows = s.picker.Rows(in.w)
-		in.showTargets() // switches to the picture in which the picker numbers its options
+		facts.pickerRows = s.picker.Rows(facts.w)
+		facts.showTargets() // switches to the picture in which the picker numbers its options
 	}
-	if in.editing { // the banner's keys change the run, which the editor does not allow
-		in.banner.keys = nil
+	if facts.editing { // the banner's keys change the run, which the editor does not allow
+		facts.banner.keys = nil
 	}
-	return in
+	return facts
 }
 
 // closeStaleComparison closes a comparison of two runs that no longer applies, and withdraws any question that
@@ -248,7 +248,7 @@ func (s *Screen) refreshRunView() {
 // Run returns the run on the screen, or nil while another screen is in front.
 func (s *shared) Run() *runview.Run { return s.run }
 
-// clearStatusAndPause removes the status message and pauses playing.
+// clearStatusAndPause removes the status message and pauses playing. Every notification pauses, even an empty one.
 func (s *shared) clearStatusAndPause() tea.Cmd { return s.Notify("") }
 
 // Notify shows a status message and pauses playing.

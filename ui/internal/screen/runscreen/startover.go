@@ -82,10 +82,11 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 }
 
 // editedOriginal returns the run's original script with the user's edits, such as notes, so that starting over can
-// keep them. It returns nil if there are no edits to keep.
+// keep them. It returns nil if there are no edits, and for a lesson, which always starts over from its saved script.
 func (s *shared) editedOriginal() (*document.Draft, error) {
 	r := s.run
-	if r.IsVariant() { // a replay under other settings, which has stored the draft of the run that it replaced
+	if r.IsVariant() {
+		// The run is a replay under other settings. The edited script was set aside when the settings changed.
 		return r.Original, nil
 	}
 

@@ -52,15 +52,15 @@ var (
 	codeSign  = compile(`^\s*(?://+|#+)`)
 	bars      = compile(`[|\[][-=]+ *\pL|[\pL\pN)] *[-=]+[|\]]|^ *\|(?i:[rw])[^|]*\|`)
 
-	label         = compile(`^\s*(` + namePattern + `)\s*((?:[(\[][^)\]]*[)\]]|,[^:]*|(?i:(?:for|in|at|of) term \d+))?)\s*[:=](.*)$`)
-	bracketLabel  = compile(`^\s*\(?(\pL)\)\s*((?:\([^)]*\)\s*:)?):?(.*)$`)
-	bareLabel     = compile(`^\s*(\pL{1,8} ?\d|(?i:leader)|\p{Lu})()(?:(?:\s*[,;]|\s)(.*))?$`)
-	innerLabel    = compile(`(?:^|[\s,;/])(?:(\pL+\d+)\s*(?:\([^():]*\))?\s*[:=]|(\pL+)\s*:)`)
-	titleWord     = compile(`(?i)^(?:title|problem|question|exercise|example|figure|fig\.?|table|task|quiz|exam|homework|lecture|part|case|scenario|note|hint|answer|solution|order|source|history|state|logs?|raft|paxos|assumptions?|date|page|year|course|week|chapter|section|points|marks|init|initial|initially)(?: .*|\d*)$|^(?:server|acceptor|node|client|process|name)s?$`)
-	adjacentCells = compile(`\d\s*\|\s*\d`)
-	narrative     = compile(`^\s*(?:starts|wants|sends|proposes|is|has|only|tries|picks)\b`)
-	plainWord     = compile(`\pL{2,}`)
-	word          = compile(wordPattern)
+	label            = compile(`^\s*(` + namePattern + `)\s*((?:[(\[][^)\]]*[)\]]|,[^:]*|(?i:(?:for|in|at|of) term \d+))?)\s*[:=](.*)$`)
+	bracketLabel     = compile(`^\s*\(?(\pL)\)\s*((?:\([^)]*\)\s*:)?):?(.*)$`)
+	bareLabel        = compile(`^\s*(\pL{1,8} ?\d|(?i:leader)|\p{Lu})()(?:(?:\s*[,;]|\s)(.*))?$`)
+	innerLabel       = compile(`(?:^|[\s,;/])(?:(\pL+\d+)\s*(?:\([^():]*\))?\s*[:=]|(\pL+)\s*:)`)
+	titleWord        = compile(`(?i)^(?:title|problem|question|exercise|example|figure|fig\.?|table|task|quiz|exam|homework|lecture|part|case|scenario|note|hint|answer|solution|order|source|history|state|logs?|raft|paxos|assumptions?|date|page|year|course|week|chapter|section|points|marks|init|initial|initially)(?: .*|\d*)$|^(?:server|acceptor|node|client|process|name)s?$`)
+	adjacentCells    = compile(`\d\s*\|\s*\d`)
+	narrative        = compile(`^\s*(?:starts|wants|sends|proposes|is|has|only|tries|picks)\b`)
+	twoOrMoreLetters = compile(`\pL{2,}`)
+	word             = compile(wordPattern)
 
 	startsWithDigit = compile(`^[\s(\[{<]*-?\d`)
 	none            = compile(`(?i)^[\s(\[{<,]*(?:-+|_|nil|null|none|nothing|empty|bottom|n/a)?[\s)\]}>,;.]*$`)
@@ -340,7 +340,7 @@ func (l line) hasSiblingIn(rows []line) bool {
 }
 
 func isSentence(s string) bool {
-	return len(plainWord().FindAllString(s, 3)) == 3 || (plainWord().MatchString(s) && strings.HasSuffix(s, "?"))
+	return len(twoOrMoreLetters().FindAllString(s, 3)) == 3 || (twoOrMoreLetters().MatchString(s) && strings.HasSuffix(s, "?"))
 }
 
 // isHeading reports whether a row without evidence only introduces the rows after it.
@@ -390,7 +390,9 @@ func isUnnamedProse(l line, rows []line) bool {
 		return false
 	}
 
-	isTitle := !l.liesBetween(rows) && !startsWithNodeName && plainWord().MatchString(l.text)
+	// A title, such as "Figure 7", is above or below the rows and contains a word.
+	mayBeRow := l.liesBetween(rows) || startsWithNodeName
+	isTitle := !mayBeRow && twoOrMoreLetters().MatchString(l.text)
 	return isTitle || isSentence(l.text)
 }
 

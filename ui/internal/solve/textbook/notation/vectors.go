@@ -216,7 +216,7 @@ func (r *vectorReader) read(lines []line, p *Problem) error {
 			p.noteProse(l)
 			skipped = append(skipped, l)
 			continue
-		case number().MatchString(rest) && !plainWord().MatchString(rest):
+		case number().MatchString(rest) && !twoOrMoreLetters().MatchString(rest):
 			return l.errorf("'%s' is outside the vector; expected a line such as %s", text.Short(strings.TrimSpace(rest)), examples[Vectors])
 		case word().MatchString(rest):
 			p.noteRemark(l, strings.Trim(rest, " :=,;"))
