@@ -126,6 +126,9 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 		r.countedResponses(op).sentenceList(), verb, mark, r.listRequirements(op))
 }
 
+// ValuesRead returns each sibling that a read quorum found. Quorum.Value has them only as one phrase.
+func (q *formedQuorum) ValuesRead() []string { return valueNames(q.object) }
+
 // markQuorum shows the counted responders of op as its write or read quorum. A read is compared with a write
 // that it found, or whose quorum it missed altogether; with any other it was concurrent.
 func (r replica) markQuorum(op *operation, fx *engine.Effects) {

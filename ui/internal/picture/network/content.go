@@ -63,8 +63,8 @@ type row struct {
 	empty   bool   // it has no value, or counts nothing
 }
 
-// isMain reports whether the row is essential. A card that is too small omits the rows with a positive rank first.
-func (r *row) isMain() bool { return r.rank <= 0 }
+// isEssential reports whether the row is kept longest. A card that is too small omits the rows with a positive rank first.
+func (r *row) isEssential() bool { return r.rank <= 0 }
 
 // optionalRank is the rank of a row that is shown only if there is room to spare.
 const optionalRank = subject.OptionalRank

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/ui/internal/playback/explain"
 )
 
@@ -37,9 +38,9 @@ func (note *cardNote) format(width int) Line {
 	return Line{{Text: text, Style: note.style}}
 }
 
-// readLastQuorums returns the last write quorum and the read quorum after it. It returns the zero value if the view
+// readQuorumOverlap returns the last write quorum and the read quorum after it. It returns the zero value if the view
 // has no history or hides quorums.
-func (f *frame) readLastQuorums() explain.Overlap {
+func (f *frame) readQuorumOverlap() explain.Overlap {
 	if f.At == nil || f.hidesOutcome() || f.hidden.has(quorumsName) {
 		return explain.Overlap{}
 	}
@@ -128,9 +129,17 @@ func (p *notePicker) highlightIfInBothQuorums(note cardNote, id engine.NodeID, s
 
 	note.style = Select | Filled | Bold
 	note.frame = Select
-	valuesRead := p.displayText(p.overlap.Read.Value) // a list, such as "eggs and ham", if the read found siblings
-	note.highlightedValues = strings.Fields(valuesRead)
+	note.highlightedValues = prose.FormatEach(valuesReadBy(p.overlap.Read), p.displayText)
 	return note
+}
+
+// valuesReadBy returns the values that a read quorum found. If a read can find several, such as the siblings in a
+// store, its evidence lists them.
+func valuesReadBy(read *engine.Quorum) []string {
+	if evidence, listsValues := read.Evidence.(interface{ ValuesRead() []string }); listsValues {
+		return evidence.ValuesRead()
+	}
+	return []string{read.Value}
 }
 
 // offer gives a note to a node's host, unless that has taken one already or is outside the local view.

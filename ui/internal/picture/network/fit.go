@@ -123,7 +123,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 		nextToDrop := leastImportant(out.rows)
 		if r := out.rows[nextToDrop]; r.countsIfHidden() {
 			out.hidden++
-			out.hidesMain = out.hidesMain || r.isMain()
+			out.hidesMain = out.hidesMain || r.isEssential()
 		}
 		out.rows = withoutRow(out.rows, nextToDrop)
 	}
@@ -152,7 +152,7 @@ func (ft *fitter) packWideCard(out *fitted) {
 		return
 	}
 
-	if nextToDrop := out.rows[leastImportant(out.rows)]; nextToDrop.isMain() {
+	if nextToDrop := out.rows[leastImportant(out.rows)]; nextToDrop.isEssential() {
 		dropVectors(out.rows)
 		ft.pack(out, joinAllRows)
 	}
@@ -172,7 +172,7 @@ func (ft *fitter) canDropRow(rows []*row) bool {
 
 	// A narrow card would be an empty box without its only row, so that row is truncated instead. On a wide card the
 	// rows share their room with the host's state or its log, so an inessential row can go.
-	return ft.isWideCard() && !rows[0].isMain()
+	return ft.isWideCard() && !rows[0].isEssential()
 }
 
 // truncateLines forces a card's lines into its size. It appends surplus lines to the last one that fits, and then
@@ -196,7 +196,8 @@ func (ft *fitter) truncateLines(out *fitted) {
 }
 
 // withoutRow removes the row at an index from a card that is too small. If the row is a version of a stored key, the
-// key's heading, notes and other versions go too, so that no heading is left without a value.
+// key's heading, notes and other versions go too, so that no heading is left without a value. The exception is an
+// essential row: it goes alone as long as its key has another version to show.
 func withoutRow(rows []*row, index int) []*row {
 	removed := rows[index]
 	rows = slices.Delete(rows, index, index+1)
@@ -204,9 +205,8 @@ func withoutRow(rows []*row, index int) []*row {
 		return rows
 	}
 
-	// An essential key loses its versions one at a time instead.
 	hasOtherVersion := slices.ContainsFunc(rows, func(r *row) bool { return r.key == removed.key && r.isVersion() })
-	if removed.isMain() && hasOtherVersion {
+	if removed.isEssential() && hasOtherVersion {
 		return rows
 	}
 	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == removed.key })

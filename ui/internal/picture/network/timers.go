@@ -60,8 +60,9 @@ func (t *shownTimer) format() Line {
 	return Line{{Text: " " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", Style: t.style()}}
 }
 
-// addTimer shows a host's timer in the free part of its card's bottom edge: a bar for the remaining time at the left,
-// and the timer's name at the right if it fits. It skips a host whose state the view hides.
+// addTimer shows a host's timer in its card's bottom edge. The timer's name goes at the right end of the free stretch,
+// if it fits. A bar for the remaining time runs from the card's left corner towards the name.
+// It skips a host whose state the view hides.
 func (f *frame) addTimer(card *Card, h *host, bottom freeStretch) {
 	timer := f.findTimer(h)
 	isStateHidden := card.Frame == Unknown
@@ -73,9 +74,10 @@ func (f *frame) addTimer(card *Card, h *host, bottom freeStretch) {
 	bottom.left += minTimerBar
 	bottom.add(card, Muted, " "+cmp.Or(timer.name, "timer")+" ", " "+timer.name, " timer")
 
-	afterCorner := card.X + 1
-	fullBarLength := max(0, bottom.right-afterCorner)
-	card.Timer = timer.share * float64(fullBarLength)
+	barStart := card.X + 1 // after the corner
+	barEnd := bottom.right // before the name, if that was written
+	fullBarLength := max(0, barEnd-barStart)
+	card.Timer = timer.share * float64(fullBarLength) // the bar's length in cells
 
 	card.TimerStyle = timer.style()
 	if card.TimerStyle == Muted { // no text gives the time here, so the bar must be easy to see

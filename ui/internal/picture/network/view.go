@@ -279,7 +279,8 @@ func (f *frame) build() {
 }
 
 // readState gathers what the picture will show: the status, the notes on recent steps, the cut links, the messages
-// and the contents of the cards. Later parts depend on earlier ones.
+// and the contents of the cards. The order matters: the notes need the recent steps and the quorums, and the cards
+// highlight the values that the notes name.
 func (f *frame) readState() {
 	if !f.NoStatus {
 		f.status = f.declaredStatus(f.View)
@@ -287,7 +288,7 @@ func (f *frame) readState() {
 
 	f.recent = f.readRecentSteps()
 	f.highlightsLastStep = f.shouldHighlightLastStep()
-	f.overlap = f.readLastQuorums()
+	f.overlap = f.readQuorumOverlap()
 	f.notes = f.readNotes()
 	f.noteLostData()
 	f.noteQueued()
@@ -302,7 +303,9 @@ func (f *frame) readState() {
 	}
 
 	f.traffic = f.sortTraffic(f.readTraffic())
-	f.contents = f.readContents(f.View, f)
+	f.contents = f.readContents(f.View, f) // the frame supplies the notes and the size of the picture
+
+	// A crowded picture only counts the messages that are unrelated to the last step.
 	f.setAsideTraffic()
 }
 
