@@ -229,7 +229,7 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 }
 
 // sizeColumnCard returns the size and the kind of the cards of a group that fills area as a column. If the text does
-// not fit into framed cards, ifTooShort says whether the cards should rather omit rows or their frames.
+// not fit into framed cards, ifTooShort determines whether the cards omit rows or their frames.
 func (a *arranger) sizeColumnCard(g *group, area Rect, ifTooShort cardStyle) slot {
 	needed, desired := a.countTextLines(g, area.W)
 
