@@ -85,6 +85,11 @@ func (s *Session) ScriptedHistory() string { return historyName(s.scriptedPictur
 // scriptedPicture returns the picture that the script asks for at its last step on the way to the cursor.
 // It returns "" once the run is in simulated time.
 func (s *Session) scriptedPicture() string {
+	// Every frame asks, so do not walk back through a long run if the script has selected no picture.
+	if len(s.stager.pictures) == 0 {
+		return ""
+	}
+
 	for p := s.Time.Cursor(); p != nil && !p.Timing.Timed(); p = p.Parent {
 		if s.IsScripted(p) {
 			return s.stager.pictures[p]
