@@ -32,10 +32,16 @@ func Linearizable(r Reading, h engine.History) engine.Verdict {
 
 // registers returns the specification of the keys as registers.
 func (r Reading) registers() keyedModel[registerState] {
-	return keyedModel[registerState]{r.interpret, func(h engine.History, key string) witness[registerState] {
-		initial := initialWrites(h, key)
-		return witness[registerState]{model: registerModel(initial), unknown: pointersTo(initial)}
-	}}
+	return keyedModel[registerState]{
+		interpret: r.interpret,
+		begin: func(h engine.History, key string) witness[registerState] {
+			initial := initialWrites(h, key)
+			return witness[registerState]{model: registerModel(initial), unknown: pointersTo(initial)}
+		},
+		writesValueOf: func(op, read *checkedOp) bool {
+			return op.Write && slices.Contains(read.Read, op.Wrote)
+		},
+	}
 }
 
 // checkLinearizable gives a verdict for a read, and for a failed write that had been read.
@@ -52,46 +58,18 @@ func (r Reading) checkLinearizable(fold *engine.HistoryFold[witnesses[registerSt
 		return engine.Verdict{}
 	}
 	return w.result.verdict(func() string {
-		failed := findFailedWrite(h, func(op *engine.Op) bool {
-			write := r.interpret(op)
-			return write != nil && write.Write && write.Key == last.Key && slices.Contains(w.culprit.Read, write.Wrote)
-		})
 		switch {
 		case len(w.culprit.Read) > 1:
 			return w.culprit.formatAccess() + ": a register holds one value, not siblings"
-		case failed != nil:
-			return w.culprit.formatAccess() + " cannot be ordered: " + describeFailedWrite(failed)
+		case w.evidence.failedWrite != nil:
+			return w.culprit.formatAccess() + " cannot be ordered: " + w.evidence.describeFailedWrite()
 		case h.Len() > shortHistory:
-			return r.registers().describeLongHistory(h, w.culprit, (*checkedOp).formatAccess)
+			return w.evidence.describeLongHistory(w.culprit, (*checkedOp).formatAccess)
 		}
 		ops := r.opsOnKey(h, last.Key)
 		markReadsOfDeletes(ops)
 		return describeViolation(ops, w.culprit)
 	})
-}
-
-// findFailedWrite returns the latest operation for which writesValue holds, provided that all of them
-// have failed and no initial value could explain the read. Otherwise it returns nil.
-func findFailedWrite(h engine.History, writesValue func(*engine.Op) bool) (failed *engine.Op) {
-	if len(h.First())+len(h.Open()) > 0 {
-		return nil
-	}
-	for op := range h.Recent() {
-		switch {
-		case !writesValue(op):
-		case op.Outcome != engine.Failed:
-			return nil
-		case failed == nil:
-			failed = op
-		}
-	}
-	return failed
-}
-
-// describeFailedWrite explains a read of a value whose write was reported to have no effect.
-func describeFailedWrite(write *engine.Op) string {
-	call := strings.Join(append([]string{write.ID, write.Name}, write.Args...), " ")
-	return call + " was reported as failed, so it must have no effect"
 }
 
 // wasRead reports whether some read returned the value.

@@ -280,3 +280,52 @@ func TestEmptyReadIsNotItsOwnSibling(t *testing.T) {
 		t.Errorf("got %s, want not exercised", got)
 	}
 }
+
+func TestCostOfAReadDoesNotGrowAfterAViolation(t *testing.T) {
+	visits := 0
+	reading := func(op *engine.Op) (history.Access, bool) {
+		visits++
+		return history.KeyValue(op)
+	}
+	object := anonymous(register)
+	object.Key = func(op *engine.Op) string {
+		visits++
+		return op.Args[0]
+	}
+
+	staleRead := []string{"c1 put x old", "c1 ok", "c1 put x new", "c1 ok", "c1 get x old", "c1 ok"}
+	lines := slices.Concat(staleRead, slices.Repeat([]string{"c2 get x new", "c2 ok"}, 200))
+	for name, property := range map[string]engine.Property{"register": history.LIN(reading), "object": object.LIN()} {
+		var costs []int
+		var verdict engine.Verdict
+		eachReturn(t, func(*engine.Setup) {}, lines, func(h engine.History) bool {
+			visits = 0
+			verdict = property.OnHistory(h)
+			costs = append(costs, visits)
+			return true
+		})
+
+		if costs[200] != costs[50] {
+			t.Errorf("%s: operation 200 visits %d operations, want %d like operation 50", name, costs[200], costs[50])
+		}
+		if !strings.HasPrefix(verdict.Why, "c1.3 get x") || !strings.Contains(verdict.Why, "c1.2 put x new") {
+			t.Errorf("%s: got %q, want the stale read and the write that it missed", name, verdict.Why)
+		}
+	}
+}
+
+func TestRetryDoesNotHideTheFailedWriteThatWasRead(t *testing.T) {
+	lines := []string{"c1 put x a", "c1 no", "c2 get x a", "c2 ok", "c1 put x a", "c1 ok", "c2 get x a", "c2 ok"}
+	property := history.LIN(history.KeyValue)
+
+	var got string
+	eachReturn(t, func(*engine.Setup) {}, lines, func(h engine.History) bool {
+		got = property.OnHistory(h).Why
+		return true
+	})
+
+	const want = "c2.1 get x → a cannot be ordered: c1.1 put x a was reported as failed, so it must have no effect"
+	if got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

@@ -56,15 +56,12 @@ func (o Object) checkLinearizable(fold *engine.HistoryFold[witnesses[string]], h
 		return engine.Verdict{}
 	}
 	return w.result.verdict(func() string {
-		failed := findFailedWrite(h, func(op *engine.Op) bool { // a guess: the last argument is what it writes
-			return op != w.culprit.Op && o.keyOf(op) == w.culprit.Key && len(op.Args) > 0 && op.Args[len(op.Args)-1] == w.culprit.Value
-		})
 		hint := ""
-		if failed != nil {
-			hint = "; " + describeFailedWrite(failed)
+		if w.evidence.failedWrite != nil {
+			hint = "; " + w.evidence.describeFailedWrite()
 		}
 		if h.Len() > shortHistory {
-			return o.parts().describeLongHistory(h, w.culprit, (*checkedOp).formatCall) + hint
+			return w.evidence.describeLongHistory(w.culprit, (*checkedOp).formatCall) + hint
 		}
 		return o.withInitialState(h).describeViolation(o.effectiveOps(h, w.culprit.Key), w.culprit.Op) + hint
 	})
@@ -73,7 +70,7 @@ func (o Object) checkLinearizable(fold *engine.HistoryFold[witnesses[string]], h
 // parts returns the specification of the parts of the object.
 func (o Object) parts() keyedModel[string] {
 	interpret := func(op *engine.Op) *checkedOp { return newCheckedOp(op, Access{Key: o.keyOf(op)}) }
-	return keyedModel[string]{interpret, func(h engine.History, key string) witness[string] {
+	begin := func(h engine.History, key string) witness[string] {
 		w := witness[string]{model: o.withInitialState(h).model()}
 		for i, open := range h.Open() {
 			open.ID, open.Outcome = "open "+strconv.Itoa(i), engine.Unknown // a witness needs distinct IDs
@@ -82,7 +79,13 @@ func (o Object) parts() keyedModel[string] {
 			}
 		}
 		return w
-	}}
+	}
+
+	// An object does not declare what its operations write, so guess that it is the last argument.
+	writesValueOf := func(op, read *checkedOp) bool {
+		return op.Op != read.Op && len(op.Args) > 0 && op.Args[len(op.Args)-1] == read.Value
+	}
+	return keyedModel[string]{interpret: interpret, begin: begin, writesValueOf: writesValueOf}
 }
 
 // keyOf returns the part of the state that op reads and writes.

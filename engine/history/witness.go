@@ -2,7 +2,6 @@ package history
 
 import (
 	"slices"
-	"strings"
 
 	"synod/engine"
 	"synod/internal/persistent"
@@ -32,6 +31,7 @@ type witness[S comparable] struct {
 	// If result is not linearizable, cause is the operation whose return made it so. culprit is an
 	// operation that could not be placed: cause itself, unless that failed.
 	cause, culprit *checkedOp
+	evidence       *evidence // nil unless result is notLinearizable
 }
 
 // placement is a linked list of the operations of a witness, last first.
@@ -161,6 +161,8 @@ type keyedModel[S comparable] struct {
 	interpret func(op *engine.Op) *checkedOp
 	// begin returns the empty witness of a key.
 	begin func(h engine.History, key string) witness[S]
+	// writesValueOf reports whether op writes a value that read returned. Both have the same key.
+	writesValueOf func(op, read *checkedOp) bool
 }
 
 // witnesses holds the witness of each key of a history.
@@ -192,6 +194,10 @@ func (k keyedModel[S]) addLast(all witnesses[S], h engine.History) witnesses[S] 
 		}
 		return pending
 	})
+	if w.result == notLinearizable && w.evidence == nil {
+		w.evidence = k.collectEvidence(h, w.culprit)
+	}
+
 	if w.result != linearizable && all.worst.result != notLinearizable && all.worst.result != w.result {
 		all.worst = w
 	}
@@ -211,26 +217,4 @@ func (r result) verdict(describe func() string) engine.Verdict {
 		return engine.CannotJudge(undecidedReason)
 	}
 	return engine.Holds()
-}
-
-// describeLongHistory names the operation that cannot be placed in a history that is too long to
-// list, and the last few that returned before it.
-func (k keyedModel[S]) describeLongHistory(h engine.History, culprit *checkedOp, format func(*checkedOp) string) string {
-	const named = 3
-	var latest []string
-	for o := range h.Recent() {
-		op := k.interpret(o)
-		if op == nil || op.Key != culprit.Key || op.returnIndex == 0 || op.returnIndex >= culprit.returnIndex {
-			continue
-		}
-		latest = append(latest, format(op))
-		if len(latest) == named {
-			break
-		}
-	}
-	if len(latest) == 0 {
-		return format(culprit) + " cannot be ordered"
-	}
-	slices.Reverse(latest)
-	return format(culprit) + " cannot be ordered consistently with the earlier operations, which end with " + strings.Join(latest, ", ")
 }
