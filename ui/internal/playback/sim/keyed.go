@@ -6,12 +6,12 @@ import (
 	"hash/fnv"
 	"math/rand/v2"
 	"net/url"
-	"slices"
 	"strconv"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/persistent"
 	"synod/internal/prose"
 )
 
@@ -42,7 +42,7 @@ type eventID struct {
 type drawTable struct {
 	timing        timeline.Timing // the seed, the latency and the conditions that it is for
 	draws         map[eventID]rand.PCG
-	seriesIndexes map[eventSeries]int // into tablePosition.counts
+	seriesIndexes map[eventSeries]int // the keys of tablePosition.counts
 	undisturbed   Fork
 	stepsLeft     int
 }
@@ -50,8 +50,11 @@ type drawTable struct {
 // tablePosition is a schedule's position in each series of events. It is zero unless draws are keyed.
 type tablePosition struct {
 	table      *drawTable
-	counts     []uint32
 	fillsTable bool // this is the undisturbed run
+
+	// counts has the number of events so far in each series. A timer that is named after a request starts a
+	// new series, so a long run has too many to copy at every step.
+	counts persistent.Map[int, uint32]
 }
 
 // usesDrawTable reports whether the step to p takes its random durations from a table. Steps do so from the
@@ -67,9 +70,7 @@ func startsDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != p.Parent
 // of each kind so far. A run uses the table from the user's first fault on, to keep unrelated latencies unchanged.
 func (sc *schedule) tablePositionFor(p *timeline.Point) tablePosition {
 	if isAlreadyUsingTable := sc.tablePosition.table != nil; isAlreadyUsingTable {
-		position := sc.tablePosition
-		position.counts = slices.Clone(position.counts) // the step changes them, and sc is immutable
-		return position
+		return sc.tablePosition
 	}
 
 	if isFirstFault := usesDrawTable(p); isFirstFault {
@@ -136,18 +137,16 @@ func (sc *schedule) seedNext(series eventSeries) {
 
 // countEvent counts one more event of a series, and returns an ID that means "the n-th event of this series".
 func (c *tablePosition) countEvent(series eventSeries) eventID {
-	// Every step copies the counts, so they are a slice. The shared table assigns each series its index.
+	// A persistent map cannot have a struct as its key, so the shared table numbers the series.
 	i, isKnown := c.table.seriesIndexes[series]
 	if !isKnown {
 		i = len(c.table.seriesIndexes)
 		c.table.seriesIndexes[series] = i
 	}
-	for len(c.counts) <= i {
-		c.counts = append(c.counts, 0)
-	}
 
-	c.counts[i]++
-	return eventID{series, c.counts[i]}
+	n := c.counts.Get(i) + 1
+	c.counts = c.counts.Set(i, n)
+	return eventID{series, n}
 }
 
 // lookUp returns the random source that an event has in the run without faults. If that run has no such event,

@@ -1,0 +1,29 @@
+package run
+
+import (
+	"runtime"
+	"testing"
+)
+
+// bytesPerStep plays n steps, and returns the memory that each allocates on average.
+func (c cluster) bytesPerStep(n int) uint64 {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	c.takeSteps(n)
+	runtime.ReadMemStats(&after)
+	return (after.TotalAlloc - before.TotalAlloc) / uint64(n)
+}
+
+// The store names its timers after requests, so the scheduler meets new ones as long as the run lasts.
+func TestCostOfAStepDoesNotGrowAfterFaults(t *testing.T) {
+	c := playLong(t, "quorum")
+	c.takeSteps(2000)
+	early := c.bytesPerStep(2000)
+
+	c.takeSteps(14_000)
+	late := c.bytesPerStep(2000)
+
+	if limit := early * 5 / 4; late > limit {
+		t.Errorf("a step allocates %d bytes early in the run and %d later, want at most %d", early, late, limit)
+	}
+}
