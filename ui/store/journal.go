@@ -15,8 +15,9 @@ import (
 // of the text, and the next write catches up.
 type Journal struct {
 	create  func() (*os.File, error)
-	file    *os.File // nil before the first write and after an error
-	path    string   // empty until the file is created
+	file    *os.File    // nil before the first write and after an error
+	opened  fs.FileInfo // identifies file, which another program may replace at path
+	path    string      // empty until the file is created
 	mode    fs.FileMode
 	written int // the number of bytes of the text that are in the file
 	// Put replaces f.Write if it is not nil. Tests use it to simulate a full disk.
@@ -68,8 +69,8 @@ func (j *Journal) Keep(text []byte) error {
 // isIntact reports whether the file is still at its path with the expected size. It may have been
 // removed, or modified by another program.
 func (j *Journal) isIntact() bool {
-	info, err := j.file.Stat()
-	return err == nil && info.Size() == int64(j.written) && isSameFile(j.file, j.path)
+	atPath, err := os.Stat(j.path)
+	return err == nil && atPath.Size() == int64(j.written) && os.SameFile(atPath, j.opened)
 }
 
 // reopen opens the journal's file if it holds a prefix of text, and otherwise creates a new one.
@@ -86,8 +87,7 @@ func (j *Journal) reopen(text []byte) error {
 		}
 		existing, err := io.ReadAll(f)
 		if err == nil && bytes.HasPrefix(text, existing) {
-			j.file, j.written = f, len(existing)
-			return nil
+			return j.adoptFile(f, len(existing))
 		}
 		f.Close() // another program modified it: leave it alone
 	}
@@ -95,8 +95,20 @@ func (j *Journal) reopen(text []byte) error {
 	if err != nil {
 		return unwrapPathError(err)
 	}
-	j.file, j.path, j.written = f, f.Name(), 0
-	return nil
+	j.path = f.Name()
+	return j.adoptFile(f, 0)
+}
+
+// adoptFile makes f the journal's file. It already holds the first written bytes of the text.
+func (j *Journal) adoptFile(f *os.File, written int) (err error) {
+	j.file = f
+	j.written = written
+
+	j.opened, err = f.Stat()
+	if err != nil {
+		j.closeFile()
+	}
+	return unwrapPathError(err)
 }
 
 // closeFile closes the file so that the next write reopens it.

@@ -112,6 +112,31 @@ func TestJournalSurvivesExternalChanges(t *testing.T) {
 	})
 }
 
+// An editor saves by renaming a new file over the old one, which may have the same size.
+func TestJournalFollowsAReplacedFile(t *testing.T) {
+	d := &fakeDisk{dir: t.TempDir(), free: 1 << 20}
+	j := d.newJournal()
+	if err := j.Keep([]byte("head\n")); err != nil {
+		t.Fatal(err)
+	}
+
+	replacement := j.Path() + ".new"
+	if err := os.WriteFile(replacement, []byte("head\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Rename(replacement, j.Path()); err != nil {
+		t.Fatal(err)
+	}
+
+	const want = "head\nstep\n"
+	if err := j.Close([]byte(want), 5); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := os.ReadFile(j.Path()); string(got) != want {
+		t.Errorf("file = %q, %v; want %q", got, err, want)
+	}
+}
+
 // Close removes a file that does not even hold the header.
 func TestJournalRemovesTruncatedHeader(t *testing.T) {
 	d := &fakeDisk{dir: t.TempDir(), free: 3}
