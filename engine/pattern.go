@@ -18,6 +18,10 @@ const keywordAll = "all"
 // *SyntaxError.
 func ParseAll(line string) (pattern Choice, ok bool, err error) {
 	line = normalizeScreenText(line)
+	if !strings.Contains(line, keywordAll) { // avoids splitting every step of a long recording
+		return pattern, false, nil
+	}
+
 	words := strings.Fields(line)
 	if len(words) < 2 || words[1] != keywordAll || !slices.Contains([]string{"deliver", "drop", "dup"}, words[0]) {
 		return pattern, false, nil

@@ -261,6 +261,10 @@ var listMarker = regexp.MustCompile(`^\s*(?:[-*+](?: \[[ xX]?\])?|\[[ xX]?\]|(?i
 
 // blankListMarker replaces a list marker before a keyword with spaces, which preserves columns.
 func blankListMarker(l string) string {
+	if startsWithWord(l, engine.Verbs()...) { // the usual case, which is cheaper to test than the pattern
+		return l
+	}
+
 	sign := listMarker.FindString(l)
 	word, _, _ := strings.Cut(l[len(sign):], " ")
 	if sign == "" || !slices.Contains(Words(), strings.ToLower(word)) {
