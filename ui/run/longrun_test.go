@@ -27,3 +27,15 @@ func TestCostOfAStepDoesNotGrowAfterFaults(t *testing.T) {
 		t.Errorf("a step allocates %d bytes early in the run and %d later, want at most %d", early, late, limit)
 	}
 }
+
+// A replay recomputes durations, so they are part of the file format. This run lasts well beyond the
+// scheduler's table of draws, after which they come from a hash of each event.
+func TestDurationsAfterFaultsArePinned(t *testing.T) {
+	c := playLong(t, "quorum")
+	c.takeSteps(3000)
+
+	const want = "40m50.421s"
+	if got := c.Sim.Frame().Now.String(); got != want {
+		t.Errorf("3,000 steps take %s of simulated time, want %s", got, want)
+	}
+}

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"hash/fnv"
 	"math/rand/v2"
 	"net/url"
@@ -35,6 +34,19 @@ type eventSeries struct {
 type eventID struct {
 	eventSeries
 	n uint32
+}
+
+// hash returns the FNV-1a hash of a text such as "3 deliver P1 A2 accept".
+func (id eventID) hash() uint64 {
+	text := strconv.AppendUint(make([]byte, 0, 64), uint64(id.n), 10)
+	for _, word := range []string{id.verb.String(), string(id.from), string(id.to), id.kind} {
+		text = append(text, ' ')
+		text = append(text, word...)
+	}
+
+	hash := fnv.New64a()
+	hash.Write(text)
+	return hash.Sum64()
 }
 
 // drawTable has the state of the random source for each event of the undisturbed run. It is filled on
@@ -159,9 +171,7 @@ func (t *drawTable) lookUp(id eventID) rand.PCG {
 	}
 
 	if !found {
-		hash := fnv.New64a()
-		fmt.Fprintf(hash, "%d %s %s %s %s", id.n, id.verb, id.from, id.to, id.kind)
-		random.Seed(t.timing.Seed, hash.Sum64())
+		random.Seed(t.timing.Seed, id.hash())
 	}
 	return random
 }

@@ -54,6 +54,7 @@ type Sim struct {
 	current     *schedule
 	elapsed     time.Duration // since the step to at
 	checkpoints map[*timeline.Point]*schedule
+	stepBuffer  engine.Step // reused for each step that is replayed
 
 	instructions Instructions
 	instructedAt *timeline.Point
@@ -229,9 +230,8 @@ func (s *Sim) refreshSchedule() {
 func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 	sc, pathBack := s.nearestKnownSchedule(p)
 
-	var scratch engine.Step
 	for _, next := range slices.Backward(pathBack) {
-		sc = sc.afterStep(next, &scratch)
+		sc = sc.afterStep(next, &s.stepBuffer)
 
 		// The user's first fault starts a table of random draws, which is costly to fill again.
 		if next.Step%checkpointInterval == 0 || startsDrawTable(next) {

@@ -28,9 +28,12 @@ const firstTimerTicks = 5
 func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 	w, sys := sc.world, sc.world.System()
 	sc.timers = make([]countdown, 0, len(before))
+	running := make([]countdown, 0, 8) // reused for each node
+
 	for _, n := range sys.Nodes() {
 		role := sys.Role(n.ID)
-		for _, timer := range runningTimers(w, n.ID) {
+		running = appendRunningTimers(running[:0], w, n.ID)
+		for _, timer := range running {
 			t := timer.Timer
 			if !w.Up(n.ID) || (role.Suspends != nil && role.Suspends(w, n.ID, t.Name)) {
 				continue
@@ -50,9 +53,9 @@ func (sc *schedule) scheduleTimers(before []countdown, step *engine.Step) {
 	}
 }
 
-// runningTimers returns a countdown without times for each armed and implied timer of a node. A timer
+// appendRunningTimers appends a countdown without times for each armed and implied timer of a node. A timer
 // that has parts is replaced by them. An only part fires as the whole, which does the same.
-func runningTimers(w *engine.World, id engine.NodeID) (timers []countdown) {
+func appendRunningTimers(timers []countdown, w *engine.World, id engine.NodeID) []countdown {
 	var implied []engine.ImpliedTimer
 	if role := w.System().Role(id); role.Implied != nil {
 		implied = role.Implied(w.Node(id))
