@@ -147,7 +147,7 @@ func (c client) onPutOK(from engine.NodeID, m putOK, fx *engine.Effects) client 
 		return c.finishDelete(m, fx)
 	}
 	fx.Return(m.id, engine.OK, m.object.Live(), c.Written(m.object, from).String())
-	return c.succeed(m.object, "put-done", fx)
+	return c.completeCall(m.object, "put-done", fx)
 }
 
 // finishDelete completes a delete. For the properties, the history records what was replaced: a
@@ -161,7 +161,7 @@ func (c client) finishDelete(m putOK, fx *engine.Effects) client {
 		detail = m.object.Clock.String()
 	}
 	fx.Return(m.id, engine.OK, version.Nothing, detail)
-	return c.succeed(m.object, "delete-done", fx)
+	return c.completeCall(m.object, "delete-done", fx)
 }
 
 func (c client) onGetOK(m getOK, fx *engine.Effects) client {
@@ -170,12 +170,12 @@ func (c client) onGetOK(m getOK, fx *engine.Effects) client {
 		return c
 	}
 	fx.Return(m.id, engine.OK, m.object.Live(), m.object.String())
-	return c.succeed(m.object, "get-done", fx)
+	return c.completeCall(m.object, "get-done", fx)
 }
 
-// succeed completes the client's pending call with the result from the coordinator. It saves the result for display,
+// completeCall ends the client's pending call with the result from the coordinator. It saves the result for display,
 // and its version vector as the causal context of the next write. captionID narrates the success, as "get-done" does.
-func (c client) succeed(result version.Object, captionID string, fx *engine.Effects) client {
+func (c client) completeCall(result version.Object, captionID string, fx *engine.Effects) client {
 	key := c.pending.key
 	values := result.Live() // without tombstones, such as "soup tea"
 	c.lastResult = c.pending.name + " " + key + ": " + values

@@ -214,7 +214,7 @@ func (p *searchPlan) buildTrace(start *searchStart, r *explore.Report, found []e
 // the point that the query is about.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
 	plan := &searchPlan{
-		query:        sf.query(ss),
+		query:        sf.buildQuery(ss),
 		at:           ss.at,
 		script:       ss.script,
 		isAtMark:     ss.isAtMark,
@@ -333,8 +333,8 @@ func (a *app) onEarlyResult(e explore.Early, sf *searchFlags) {
 	}
 }
 
-// query returns the question that the flags ask at ss, with the context that is needed to word the answer.
-func (sf *searchFlags) query(ss *searchStart) (query ask.About) {
+// buildQuery returns the question that the flags ask at ss, with the context that is needed to word the answer.
+func (sf *searchFlags) buildQuery(ss *searchStart) (query ask.About) {
 	switch {
 	case sf.isLiveness():
 		query.Goal = cmp.Or(sf.eventually, sf.eventuallyAlways)

@@ -81,7 +81,7 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.query(ss), skippedSteps: ss.skippedSteps}
+	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps}
 
 	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
 	began := time.Now()

@@ -30,7 +30,7 @@ func (c cell) centre() Point { return Point{float64(2*c.x + 1), float64(4*c.y + 
 func newSquareRoute(trunk string, corners ...cell) *Route {
 	r := &Route{Square: true, Trunk: trunk}
 	for i := 1; i < len(corners); i++ {
-		r.Path = append(r.Path, straight(corners[i-1].centre(), corners[i].centre())...)
+		r.Path = append(r.Path, straightPath(corners[i-1].centre(), corners[i].centre())...)
 	}
 	r.Path = slices.Compact(r.Path)
 	return r

@@ -81,8 +81,8 @@ func (p *plan) obstruction(path Path, left, right *host) (cost float64) {
 	return cost
 }
 
-// straight returns the points of a horizontal or vertical line, about one cell apart and including both ends.
-func straight(from, to Point) Path {
+// straightPath returns the points of a horizontal or vertical line, about one cell apart and including both ends.
+func straightPath(from, to Point) Path {
 	dx, dy := to.X-from.X, to.Y-from.Y
 	steps := math.Round(max(math.Abs(dx), math.Abs(dy)))
 

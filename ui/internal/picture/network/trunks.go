@@ -321,7 +321,7 @@ func (f *frame) lanePath(r *Route) Path {
 	if r.leftwards {
 		box, y = f.boxes[r.from.index], r.Path[0].Y
 	}
-	path := straight(Point{float64(2*f.firstLaneColumn() + 1), y}, Point{float64(2*box.X - 1), y})
+	path := straightPath(Point{float64(2*f.firstLaneColumn() + 1), y}, Point{float64(2*box.X - 1), y})
 	if r.leftwards {
 		slices.Reverse(path)
 	}
@@ -375,7 +375,7 @@ func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
 	exit := p.exitCell(link)
 	exitCorner := cell{trunkX, exit.y}
 	r := newSquareRoute(trunkName, exit, exitCorner, entryCorner, entry)
-	r.Port = straight(exitCorner.centre(), exit.centre())
+	r.Port = straightPath(exitCorner.centre(), exit.centre())
 
 	// All clients share one trunk, and so do all links of a replication chain. Such a trunk has no owner to show.
 	if isSharedTrunk := link.trunk == clientTrunk || link.chained; isSharedTrunk {
