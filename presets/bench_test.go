@@ -102,7 +102,7 @@ func recordingWithRetries(tb testing.TB, protocol, network string, steps int) []
 	rng, recent := rand.New(rand.NewSource(1)), []engine.Choice{}
 	for t.Cursor().Step < steps {
 		w := t.Cursor().World
-		choices := slices.DeleteFunc(slices.Clone(recent), func(c engine.Choice) bool { return w.Legal(c) != nil })
+		choices := slices.DeleteFunc(slices.Clone(recent), func(c engine.Choice) bool { return !isInFlight(w, c) })
 		if len(choices) == 0 || rng.Intn(4) == 0 {
 			choices = append(choices, timersAndCalls(w)...)
 		}
@@ -124,6 +124,14 @@ func recordingWithRetries(tb testing.TB, protocol, network string, steps int) []
 		}
 	}
 	return out.Bytes()
+}
+
+// isInFlight reports whether the message of a delivery is in flight. World.Legal would take far longer,
+// because its refusal searches all messages for the one that a user may have meant.
+func isInFlight(w *engine.World, delivery engine.Choice) bool {
+	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
+		return e.Key == delivery.Key && e.Choice(engine.DeliverMsg) == delivery
+	})
 }
 
 // timersAndCalls returns the timers that can fire and the calls that can be made.
