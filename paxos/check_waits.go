@@ -114,12 +114,13 @@ func (c *cluster) previewBallot(w *engine.World, id engine.NodeID, n Ballot) (en
 	// In this variant an acceptor answers every Prepare with its current promise, so even the Prepare of an
 	// earlier ballot can bring a promise for n.
 	answersEveryPrepare := c.acceptance.Answer == ballot.Always
+	ballotKey := n.String()
 
 	return w.Drain(func(m *engine.Message) bool {
 		if m.From != id && m.To != id {
 			return false
 		}
-		isInBallot := m.Key == n.String()
+		isInBallot := m.Key == ballotKey
 		return isInBallot || (answersEveryPrepare && m.Kind == kindPrepare)
 	})
 }

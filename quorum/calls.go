@@ -23,7 +23,6 @@ type callOptions struct {
 func (s *settings) parseCall(name string, args []string) (o callOptions, problem string) {
 	write := name != "get"
 	o.key, args = args[0], args[1:]
-	o.via = s.primarySeats(o.key, s.start)[0].Node
 	switch {
 	case name == "put":
 		o.value, args = args[0], args[1:]
@@ -33,10 +32,14 @@ func (s *settings) parseCall(name string, args []string) (o callOptions, problem
 	if name == "put" && (o.value == version.Nothing || o.value == version.Deleted) {
 		return o, "'" + o.value + "' is a reserved word of the store; write another value"
 	}
+
 	args, via := engine.SplitVia(args)
 	if via != "" {
 		o.via, problem = via, s.validateVia(via)
+	} else {
+		o.via = s.primarySeats(o.key, s.start)[0].Node
 	}
+
 	for len(args) > 0 && problem == "" {
 		switch {
 		case len(args) == 1 && args[0] == "via":
