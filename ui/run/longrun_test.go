@@ -39,3 +39,23 @@ func TestDurationsAfterFaultsArePinned(t *testing.T) {
 		t.Errorf("3,000 steps take %s of simulated time, want %s", got, want)
 	}
 }
+
+// Filling the table of draws plays 800 steps, which the user's run has already paid for.
+func TestComparisonReusesTheDrawsOfTheRun(t *testing.T) {
+	c := playLong(t, "quorum")
+	stepCost := c.bytesPerStep(301)
+	c.Crash("dev2")
+	c.takeSteps(20)
+
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	comparison := c.CompareWithoutFaults()
+	runtime.ReadMemStats(&after)
+
+	if comparison == nil {
+		t.Fatal("got no comparison after a crash")
+	}
+	if got := (after.TotalAlloc - before.TotalAlloc) / stepCost; got > 400 {
+		t.Errorf("a comparison allocates as much as %d steps, want at most 400", got)
+	}
+}

@@ -231,9 +231,13 @@ func (s *Sim) scheduleAt(p *timeline.Point) *schedule {
 	sc, pathBack := s.nearestKnownSchedule(p)
 
 	for _, next := range slices.Backward(pathBack) {
-		sc = sc.afterStep(next, &s.stepBuffer)
+		// The user's first fault starts a table of random draws, which is costly to fill again. Keep the schedules
+		// on both sides of it: a comparison forks before the fault, and the user's run goes on after it.
+		if startsDrawTable(next) {
+			s.checkpoints[next.Parent] = sc
+		}
 
-		// The user's first fault starts a table of random draws, which is costly to fill again.
+		sc = sc.afterStep(next, &s.stepBuffer)
 		if next.Step%checkpointInterval == 0 || startsDrawTable(next) {
 			s.checkpoints[next] = sc
 		}
