@@ -165,13 +165,12 @@ func (s *Session) Matches(p *timeline.Point) bool {
 
 // matchesStep reports whether the user's search text occurs in any text that describes the step to p, or in p's name.
 func (s *Session) matchesStep(p *timeline.Point) bool {
-	moment, _ := explain.MomentAt(p) // what makes the step notable, if anything does
-	story := moment.Story(p)         // the step's explanation
-	if story.Step == nil {           // as for the initial state
+	story := explain.StoryAt(p)
+	if story.Step == nil { // as for the initial state
 		return false
 	}
 
-	texts := []string{story.Caption(), story.Did, story.Why, story.Details, moment.Headline, moment.Mark, p.Choice.Line(), p.Name}
+	texts := []string{story.Caption(), story.Did, story.Why, story.Details, story.Moment.Headline, story.Moment.Mark, p.Choice.Line(), p.Name}
 	for _, e := range story.Events {
 		texts = append(texts, e.String())
 	}

@@ -54,8 +54,10 @@ type pluralForm struct {
 
 // MomentAt returns the most important event in the step that led to p, such as a violation or a fault. It returns
 // false if the step has nothing worth pointing out.
-func MomentAt(p *timeline.Point) (Moment, bool) {
-	s := p.Explain()
+func MomentAt(p *timeline.Point) (Moment, bool) { return findMoment(p, p.Explain()) }
+
+// findMoment is MomentAt for a caller that has already recomputed the step s. At the start of a run, s is nil.
+func findMoment(p *timeline.Point, s *engine.Step) (Moment, bool) {
 	if s == nil {
 		return Moment{}, false
 	}

@@ -12,20 +12,25 @@ import (
 // "why" in plain mode, --why and the text search all read it, so none of them can contradict the screen.
 type Story struct {
 	show.Account
+	Moment           Moment // zero for an ordinary step
 	Headline, Reason string // the caption
 	Details          string // the sentences of the step's rules that the caption does not have
 }
 
 // StoryAt returns the story of the step that led to p. Its Step is nil at the start of a run.
 func StoryAt(p *timeline.Point) Story {
-	m, _ := MomentAt(p)
-	return m.Story(p)
+	account := show.Tell(p)
+	moment, _ := findMoment(p, account.Step)
+	return buildStory(account, moment)
 }
 
 // Story returns the full explanation of the step that led to p: a headline, a reason, and the details that those two
 // leave out. m is the step's key moment, or zero for an ordinary step.
-func (m Moment) Story(p *timeline.Point) Story {
-	s := Story{Account: show.Tell(p)}
+func (m Moment) Story(p *timeline.Point) Story { return buildStory(show.Tell(p), m) }
+
+// buildStory picks the caption of a step from its account and its moment, and keeps the rest as details.
+func buildStory(account show.Account, m Moment) Story {
+	s := Story{Account: account, Moment: m}
 	if s.Step == nil {
 		return s
 	}
