@@ -52,11 +52,17 @@ func branchRenderer(v *View, w int) func(*timeline.Branch) []line {
 		outline = v.Outline()
 	}
 
+	rendered := map[*timeline.Branch][]line{} // a branch is measured several times before it is drawn
 	return func(b *timeline.Branch) []line {
+		if lines, found := rendered[b]; found {
+			return lines
+		}
+
 		lines := branchLines(v, b, w)
 		if outline.StatusOf != nil && outline.StatusOf(b) != "" {
 			lines[0].text += " · " + outline.StatusOf(b)
 		}
+		rendered[b] = lines
 		return lines
 	}
 }
