@@ -98,6 +98,9 @@ func (s *ptySession) interruptAndWait() {
 	_ = s.tty.Close()
 }
 
+// lastTextOfFrame ends the key bar, which is drawn last.
+const lastTextOfFrame = "menu"
+
 // BenchmarkFirstFrame measures the time from process start to the last line of the first frame,
 // over 20 starts.
 func BenchmarkFirstFrame(b *testing.B) {
@@ -113,7 +116,7 @@ func BenchmarkFirstFrame(b *testing.B) {
 				for range starts {
 					began := time.Now()
 					l := startOnPTY(b, 120, 40, c.args...)
-					l.readUntil(" help")
+					l.readUntil(lastTextOfFrame)
 					took = append(took, time.Since(began))
 					l.interruptAndWait()
 				}
@@ -139,7 +142,7 @@ func BenchmarkBytesOfAStep(b *testing.B) {
 			for b.Loop() {
 				worst, sum = 0, 0
 				l := startOnPTY(b, 120, 40, args...)
-				l.readUntil(" help")
+				l.readUntil(lastTextOfFrame)
 				l.drainUntilIdle()
 				for range steps {
 					l.typeText("l")
