@@ -29,7 +29,7 @@ func (s *Sim) Fork(p *timeline.Point) Fork {
 	}
 
 	if p.Timing.Timed() {
-		f.schedule = s.scheduleAt(p)
+		f.schedule = s.scheduleAt(p).withLabelsOf(p.State())
 	} else {
 		// p is outside simulated time, as is the start of a timeline or a step of a hand-written script.
 		// Its messages and timers have no due times yet, so simulated time starts here.

@@ -80,6 +80,18 @@ func (sc *schedule) afterStep(p *timeline.Point, step *engine.Step) (next *sched
 	return next
 }
 
+// withLabelsOf returns the schedule for w, which differs from sc.world at most in its labels. The user may
+// have switched those since sc was cached.
+func (sc *schedule) withLabelsOf(w *engine.World) *schedule {
+	if sc.world.System() == w.System() {
+		return sc
+	}
+
+	relabelled := *sc
+	relabelled.world = w
+	return &relabelled
+}
+
 // updateHostClocks records how far the step c has advanced the hosts' clocks. Those clocks (sc.clockAt) lag behind
 // simulated time (sc.now), because only a Wait step moves them. They may catch up with it, but not overtake it.
 func (sc *schedule) updateHostClocks(c engine.Choice) {

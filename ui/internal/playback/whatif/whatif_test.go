@@ -130,3 +130,21 @@ func TestUndoNamesTheMessageAsTheCaptionDoes(t *testing.T) {
 		}
 	}
 }
+
+// The scheduler keeps states from before the user chose other names.
+func TestForkBeforeAFaultHasTheCurrentLabels(t *testing.T) {
+	s := play(t, "paxos", 1)
+	do(t, s, "call P1 propose pear; 1400ms")
+	beforeFault := s.Time.Cursor()
+	do(t, s, "drop A1>P1; 2s")
+
+	want := beforeFault.State().Protocol().Labels[0].Name
+	if _, problem := s.Relabel(want); problem != "" {
+		t.Fatal(problem)
+	}
+
+	fork := s.Sim.Fork(beforeFault)
+	if got := fork.World().System().Labels(); got != want {
+		t.Errorf("got the labels %q, want %q", got, want)
+	}
+}
