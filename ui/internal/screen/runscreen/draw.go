@@ -10,7 +10,6 @@ import (
 	"synod/ui/internal/picture"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
@@ -162,7 +161,7 @@ func (f *frame) networkView(v *pane.View) *network.View {
 		f.picker.Mark(view)
 		view.IsSelection = true
 	} else if showsCurrentStep {
-		view.Tally = outlook.DescribeAt(at).Tally()
+		view.Tally = f.Run.TallyAt(at)
 	}
 	return view
 }

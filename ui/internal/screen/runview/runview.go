@@ -92,6 +92,7 @@ type Run struct {
 
 	turn  int // the Session.Turn that View reflects
 	panel cachedPanel
+	tally cachedTally
 
 	cover     pane.Cover      // what each new step hides at first
 	coveredAt *timeline.Point // the point that revealed applies to
