@@ -54,7 +54,7 @@ func (p *Protocol) fitNames(names []Name, nodes []NodeSpec) []Name {
 // and the texts of the rules allow for guarantees that are missing, such as a rule that is switched off.
 func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
 	names := cfg.Names
-	if usesDefaultNames := len(names) == 0 && cfg.PlayNames; usesDefaultNames {
+	if len(names) == 0 && cfg.PlayNames {
 		names = p.fitNames(p.Play.Names, setup.Nodes)
 	}
 
@@ -201,7 +201,8 @@ func (sys *System) Nearest(word string, ids []string) string {
 
 	// The user may have meant either a name or an ID.
 	suggestion := Nearest(word, slices.Concat(names, ids))
-	if isSingleGuess := strings.HasSuffix(suggestion, "?"); isSingleGuess {
+	isSingleGuess := strings.HasSuffix(suggestion, "?")
+	if isSingleGuess {
 		return suggestion
 	}
 

@@ -169,11 +169,10 @@ func (s Setup) withLabelWords(set LabelSet) Setup {
 		}
 	}
 
-	const includeValues = false // the cells of a panel hold data, not terminology
 	s.Status = rewordStatus(s.Status, words)
 	s.Needs = rewordNeeds(s.Needs, words)
 	s.Notes = rewordAll(s.Notes, words)
-	s.Panels = rewordPanels(s.Panels, words, includeValues)
+	s.Panels = rewordPanels(s.Panels, words, false)
 	return s
 }
 

@@ -67,13 +67,14 @@ func (c *cluster) findPreempting(w *engine.World, id engine.NodeID) (refusing se
 		if promised := w.Node(a).(acceptor).promised; !tried.Less(promised) {
 			continue
 		}
-		if hasVoted := votes.Of(w.Facts(), a, tried.String()) != nil; !hasVoted {
+		hasVoted := votes.Of(w.Facts(), a, tried.String()) != nil
+		if !hasVoted {
 			refusing |= c.acceptors.Bit(a)
 		}
 	}
 
 	others := c.acceptors.All() &^ refusing
-	if othersFormQuorum := c.quorum2.Has(others); othersFormQuorum {
+	if c.quorum2.Has(others) {
 		return 0
 	}
 	return refusing

@@ -225,10 +225,10 @@ func (t *ballotTable) head(a *attempt, detail int) []chart.Text {
 // "wanted pear". form selects how wide the column is.
 func (t *ballotTable) describeProposal(a *attempt, form int) []chart.Text {
 	lines := []chart.Text{t.columnTitle(a, form)}
-	if hasProposed := a.value != ""; hasProposed {
+	if a.value != "" {
 		return append(lines, t.describeProposedValue(a, form)...)
 	}
-	if isClientValueKnown := a.wanted != ""; isClientValueKnown {
+	if a.wanted != "" {
 		return append(lines, chart.Say(chart.Faint, "wants "+a.wanted))
 	}
 	return lines

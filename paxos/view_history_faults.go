@@ -71,7 +71,8 @@ func (h *history) isRunning(a *attempt, w *engine.World) bool {
 // findTransit looks for an undelivered message of the given kind between a's proposer and the k-th acceptor. It
 // returns why the message has not arrived, and its receiver. found is false if it has arrived or was never sent.
 func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.Transit, receiver string, found bool) {
-	if isLocalView := t.Viewer != ""; isLocalView { // a node cannot see the network
+	isLocalView := t.Viewer != ""
+	if isLocalView { // a node cannot see the network
 		return 0, "", false
 	}
 
@@ -82,7 +83,8 @@ func (t *ballotTable) findTransit(a *attempt, k int, kind string) (state chart.T
 
 	from := a.proposer
 	to := t.c.acceptors[k]
-	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
+	isReply := kind == kindPromise || kind == kindAccepted
+	if isReply {
 		from, to = to, from
 	}
 	receiver = t.name(to)
@@ -127,11 +129,13 @@ func (t *ballotTable) transitOf(e engine.Envelope) chart.Transit {
 // its way, or as dropped. Both results are false if the message has arrived, or was never sent.
 func (a *attempt) lookUpMessage(k int, kind string) (isInFlight, isDropped bool) {
 	roundTrip := a.responses[k].promise
-	if isPhase2 := kind == kindAccept || kind == kindAccepted; isPhase2 {
+	isPhase2 := kind == kindAccept || kind == kindAccepted
+	if isPhase2 {
 		roundTrip = a.responses[k].vote
 	}
 
-	if isReply := kind == kindPromise || kind == kindAccepted; isReply {
+	isReply := kind == kindPromise || kind == kindAccepted
+	if isReply {
 		return roundTrip.reply == replySent, roundTrip.reply == replyDropped
 	}
 

@@ -232,7 +232,8 @@ func (t *ballotTable) explainWhyNoQuorumMisses(winner *attempt, holders set) []c
 	}
 
 	notes := []chart.Forms{formatQuestionAndAnswer(winner, chart.Good, "No:", reason, shortReason)}
-	if hasFewQuorums := len(t.c.acceptors) <= 3; hasFewQuorums {
+	hasFewQuorums := len(t.c.acceptors) <= 3
+	if hasFewQuorums {
 		notes = append(notes, chart.Forms{t.listQuorums(winner.chosenBy)})
 	}
 	conclusion := "By induction, every later ballot adopts " + winner.value + ", the highest reported vote."

@@ -20,13 +20,14 @@ func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
 
 	newRisk := r.describeNewRisk(before, after, v, write, read)
 	lag := ""
-	if canRead := r.findShortfall(after, v, read) == nil; canRead {
+	canRead := r.findShortfall(after, v, read) == nil
+	if canRead {
 		lag = r.describeLag(after, v, write.key)
 	}
 
 	lostData := ""
 	for _, id := range r.shape.Nodes {
-		if hasCrashed := before.Up(id) && !after.Up(id); hasCrashed {
+		if before.Up(id) && !after.Up(id) {
 			lostData = cmp.Or(r.describeLostValues(before, after, id), lostData)
 		}
 	}

@@ -55,7 +55,8 @@ func (s *settings) findShortfall(w *engine.World, v view, op operation) (closest
 		}
 	}
 
-	if areClientsCutOff := closest == nil && len(s.clients) > 0; areClientsCutOff {
+	areClientsCutOff := closest == nil && len(s.clients) > 0
+	if areClientsCutOff {
 		return s.shortfallWithoutCoordinator(w, op)
 	}
 	return closest

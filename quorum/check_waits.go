@@ -110,7 +110,8 @@ func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Ki
 // turns the result into "A can still get its write quorum. It needs 1 more ack, and 2 can arrive."
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	wait := r.forecastQuorum(w, op)
-	if lacksResponses := !wait.CanFinish && wait.Missing > 0; !lacksResponses {
+	lacksResponses := !wait.CanFinish && wait.Missing > 0
+	if !lacksResponses {
 		return wait
 	}
 

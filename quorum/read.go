@@ -205,9 +205,8 @@ func (r replica) compareDigests(i int, op operation, lastResponder engine.NodeID
 	// A digest does not show which version is newer, so discard the digests and ask again.
 	op.responses = fullReplies
 	op.needsFull = true
-	const wantsDigest = false
 	for _, sender := range digestSenders {
-		r.sendGet(&op, sender, wantsDigest, fx)
+		r.sendGet(&op, sender, false, fx)
 	}
 	return r.updateOp(i, op)
 }

@@ -54,7 +54,7 @@ func (r replica) onRepairPut(coordinator engine.NodeID, m repairPut, now int64, 
 	// storeVersion has narrated the merge. Add that it was a read repair.
 	narrateRepair(m.key, coordinator, before, after, fx)
 
-	if isBlocking := r.repair == RepairBefore; isBlocking {
+	if r.repair == RepairBefore {
 		fx.Send(coordinator, repairAck{id: m.id, seat: m.seat})
 	}
 	return r
@@ -300,7 +300,8 @@ func (r replica) chooseMergeCaption(held, incoming, merged version.Object) strin
 		return r.lastWriterMergeRule(held, incoming, merged)
 	case r.decidedByTime(held, incoming):
 		// The vectors do not order the versions, and this store keeps only the sibling with the later timestamp.
-		if heldWon := slices.Equal(merged.Siblings, held.Siblings); heldWon {
+		heldWon := slices.Equal(merged.Siblings, held.Siblings)
+		if heldWon {
 			return "sibling-earlier"
 		}
 		return "sibling-later"

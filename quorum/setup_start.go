@@ -173,7 +173,7 @@ func (st *startState) parseLine(words []string, isLegacy bool) (problem string) 
 func (st *startState) resolveNode(name string) engine.NodeID {
 	// Look the name up among the scenario's own names and the default letters A, B, C and so on.
 	id := engine.ID(st.names, name)
-	if isReplica := slices.Contains(st.shape.Nodes, engine.NodeID(id)); isReplica {
+	if slices.Contains(st.shape.Nodes, engine.NodeID(id)) {
 		return engine.NodeID(id)
 	}
 	return engine.NodeID(name)
@@ -190,9 +190,8 @@ func (st *startState) addSuspects(r *replica, names []string) (problem string) {
 	}
 
 	// The initial state is not narrated, so there is no caption, and the effects are discarded.
-	const noCaption = ""
 	for _, id := range ids {
-		*r = r.suspect([]engine.NodeID{engine.NodeID(id)}, noCaption, &engine.Effects{})
+		*r = r.suspect([]engine.NodeID{engine.NodeID(id)}, "", &engine.Effects{})
 	}
 	return ""
 }

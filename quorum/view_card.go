@@ -82,7 +82,8 @@ func (r replica) edgeText(w *engine.World, stored []entry) string {
 	// The user would take "2 siblings" to be about the key in use. If the node stores only other keys,
 	// describe none of its entries.
 	entriesToDescribe := stored
-	if lacksKeyInUse := w != nil && r.store.ofKey(r.keyInUse(w)) == nil; lacksKeyInUse {
+	lacksKeyInUse := w != nil && r.store.ofKey(r.keyInUse(w)) == nil
+	if lacksKeyInUse {
 		entriesToDescribe = nil
 	}
 

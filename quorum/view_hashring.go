@@ -55,8 +55,7 @@ func (s *settings) describeJoin(v view) string {
 		return ""
 	}
 
-	const sampleKeys = 0 // only the fraction of the ring is needed, not a count of keys
-	fraction := s.shape.Shares(v.members, sampleKeys)[newest].Ring
+	fraction := s.shape.Shares(v.members, 0)[newest].Ring
 	return fmt.Sprintf("%.0f%% moved to %s", 100*fraction, v.members[newest])
 }
 

@@ -141,7 +141,7 @@ func (c *keyChart) describeFaultyVector(v comparedVersion) string {
 	if v.reusesDot {
 		return c.name(v.dot.Node) + "'s counter " + strconv.Itoa(v.dot.Count) + " was used twice: " + v.label + " got it again."
 	}
-	if truncatesVectors := c.truncate > 0; !truncatesVectors {
+	if c.truncate <= 0 {
 		return ""
 	}
 
@@ -165,8 +165,7 @@ func (c *keyChart) sentVector(v comparedVersion) version.Vector {
 
 // formatBareVector formats a vector without node names and without stars on its counters: "[2 0 1]".
 func (c *keyChart) formatBareVector(v version.Vector) string {
-	const withNames = false
-	return c.formatVector(v, nil, withNames)
+	return c.formatVector(v, nil, false)
 }
 
 // describeAncestry says that one version descends from the other, which means that the causal context of its put

@@ -80,7 +80,7 @@ func (t transmission) transitIn(w *engine.World) chart.Transit {
 // message of request r that has not arrived. It covers the messages to and from the replica id or, if id is "",
 // those to and from the client. A brevity above 0 gives fewer and shorter phrases, for a narrow column.
 func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, brevity int) (phrases chart.Text) {
-	if isNodeView := c.Viewer != ""; isNodeView { // a node cannot see the network
+	if c.Viewer != "" { // a node cannot see the network
 		return nil
 	}
 

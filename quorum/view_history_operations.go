@@ -124,7 +124,7 @@ func (c *keyChart) listOverlapArrows(rows []engine.NodeID, columns []*requestRec
 
 	for _, id := range overlap(write, read) {
 		reply := read.parts[c.index(id)].object
-		if includesWrite := c.finds(reply, write); includesWrite {
+		if c.finds(reply, write) {
 			arrows = append(arrows, chart.Arrow{Row: slices.Index(rows, id), From: writeColumn, To: readColumn, Tone: chart.Lit})
 		}
 	}

@@ -59,7 +59,8 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 		IsLit:  v == newest || c.replaces(newest, v), // highlight the newest version and its ancestors
 	}
 
-	if isInitial := v.op == ""; isInitial {
+	isInitial := v.op == ""
+	if isInitial {
 		node.Writer = chart.Say(chart.Faint, "at the start")
 	} else {
 		node.Writer = chart.Say(chart.Plain, c.name(v.client)+" via "+c.name(v.coordinator))
@@ -75,7 +76,7 @@ func (c *keyChart) describeNode(v *writtenVersion, shown []*writtenVersion) char
 	}
 
 	// A single node cannot know whether a version is lost or replaced elsewhere.
-	if seesAllReplicas := c.Observes(); seesAllReplicas {
+	if c.Observes() {
 		c.addFate(&node, v)
 	}
 	return node
@@ -141,8 +142,7 @@ func (c *keyChart) addFate(box *chart.Version, v *writtenVersion) {
 
 	// If the user has made a replica drop this version against the rules, point that out.
 	if deviation := c.deviated; deviation != nil && deviation.victim() == v {
-		const fullDetail = 0
-		box.Fate = box.Fate.With(c.DeviationMark(string(deviation.by), fullDetail))
+		box.Fate = box.Fate.With(c.DeviationMark(string(deviation.by), 0))
 	}
 }
 

@@ -166,7 +166,8 @@ func (a *app) encodeRunInURL(r *runview.Run, snapshot *script.Script) (url, omit
 	}
 
 	begin, end := r.Trim()
-	if isTrimmed := begin != 0 || end != 0; !isTrimmed {
+	isTrimmed := begin != 0 || end != 0
+	if !isTrimmed {
 		address = withOpeningPoint(address, kept, r.Time.Cursor())
 	}
 	return a.options.Site + "#" + address, omitted, nil

@@ -105,11 +105,9 @@ func (j *exportJob) isLink() bool { return j.format == nil }
 // setTarget fails if the file must not be replaced.
 func (j *exportJob) setTarget(file string) error {
 	if extension := clip.Extension(file); extension == clip.LinkFormat {
-		const noScenarioName = "" // the link carries the run itself
-		j.kind = clip.LinkKind(noScenarioName)
+		j.kind = clip.LinkKind("")
 	} else {
-		const noFormatName = "" // the extension decides
-		format, err := clip.FindFormat(noFormatName, extension)
+		format, err := clip.FindFormat("", extension)
 		if err != nil {
 			return fmt.Errorf("'%s' names no format; expected an extension such as .gif, .html, .cast, .link or .png", file)
 		}

@@ -158,9 +158,8 @@ func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
 		return a.Notify(show.Clean(err.Error()))
 	}
 
-	const withClients = true
-	a.PlayCluster(cluster.Script, nil, withClients)
-	if hasOpened := a.front == a.runScreen; !hasOpened {
+	a.PlayCluster(cluster.Script, nil, true)
+	if a.front != a.runScreen {
 		return nil
 	}
 	return a.runScreen.TryChallenge(index)

@@ -77,7 +77,8 @@ type shutdown struct {
 
 // requestQuit asks the program to quit. It may be called several times, and keeps the first cause.
 func (s *shutdown) requestQuit(cause Ended) {
-	if isFirst := s.cause.CompareAndSwap(nil, &cause); isFirst {
+	isFirst := s.cause.CompareAndSwap(nil, &cause)
+	if isFirst {
 		close(s.requested)
 	}
 

@@ -29,7 +29,7 @@ func searchPastBounds(ctx context.Context, w *engine.World, o Options, fairness 
 		return first, err
 	}
 
-	if goalAllowsAbstraction := o.Invariance != nil; goalAllowsAbstraction {
+	if o.Invariance != nil {
 		return retryWithAbstraction(ctx, w, o, fairness, first)
 	}
 	return retryExactly(ctx, w, o, fairness, first)

@@ -291,7 +291,7 @@ func (c *checkedProperties) add(p *engine.Property, endsSearch bool) {
 		return
 	}
 
-	if isReachability := p.Sometimes; isReachability {
+	if p.Sometimes {
 		c.stopOnReach |= 1 << index
 	} else {
 		c.stopOnBreak |= 1 << index
@@ -326,7 +326,7 @@ func classifyProperty(sys *engine.System, p *engine.Property, askedID string, ha
 	isPromised := slices.ContainsFunc(sys.Properties(), func(promised engine.Property) bool { return promised.ID == p.ID })
 
 	// An invariant is checked only to find a counterexample. "All" covers those that the configuration promises.
-	if isInvariant := !p.Sometimes; isInvariant {
+	if !p.Sometimes {
 		isRequested := isNamed || (meansAllProperties(askedID) && isPromised)
 		if isRequested && !hasGoal {
 			return true, true

@@ -85,7 +85,7 @@ func searchOnBudget(ctx context.Context, w *engine.World, o Options) (*Report, e
 	if err != nil {
 		return first, err
 	}
-	if mayHaveShorterRun := first.Longer; !mayHaveShorterRun {
+	if !first.Longer {
 		return first, nil
 	}
 

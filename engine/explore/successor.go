@@ -180,7 +180,8 @@ func (wk *worker) takeSimpleAction(r row, host int32, act *action, independent b
 // It is the inner loop of the search, so it copies no state: the hosts that change are appended to wk.changes,
 // and the rest accumulates in a stepResult.
 func (wk *worker) applyMove(r row, mv *move) {
-	if isLivenessCheck := wk.onStep != nil; isLivenessCheck {
+	isLivenessCheck := wk.onStep != nil
+	if isLivenessCheck {
 		wk.reportEdge(r, mv) // its graph needs every move, even a redundant one
 		return
 	}
@@ -195,7 +196,8 @@ func (wk *worker) applyMove(r row, mv *move) {
 	wk.recordInvolvedHosts(r, mv, &result)
 
 	// After the search, the states of a counterexample are expanded again, only to find the moves between them.
-	if isRebuildingTrace := wk.finder != nil; isRebuildingTrace {
+	isRebuildingTrace := wk.finder != nil
+	if isRebuildingTrace {
 		wk.finder.considerMove(wk, r, mv, firstChange, &result)
 		wk.discardChangesFrom(firstChange)
 		return
@@ -218,7 +220,8 @@ func (wk *worker) discardChangesFrom(firstChange int) { wk.changes = wk.changes[
 // isRedundantMove reports whether the search can skip the move mv from the state r without missing a state or a
 // verdict. result is the outcome of the move.
 func (wk *worker) isRedundantMove(r row, mv *move, result *stepResult) bool {
-	if endsSearch := result.stopMask != 0; endsSearch {
+	endsSearch := result.stopMask != 0
+	if endsSearch {
 		return false
 	}
 	changesNothing := result.fp == r.fingerprint() || wk.crashIsNoOp(r, mv, result)

@@ -262,7 +262,7 @@ func (rw *randomWalker) finishReport(ctx context.Context) *WalkReport {
 	}
 
 	for i, p := range rw.props[:rw.numChecked] {
-		if isReachability := p.Sometimes; !isReachability {
+		if !p.Sometimes {
 			continue
 		}
 		reachedInRuns := rw.reached>>i&1 != 0
@@ -279,7 +279,7 @@ func (rw *randomWalker) finishReport(ctx context.Context) *WalkReport {
 	if r.Broken != nil {
 		r.Trace = Shrink(ctx, rw.start, foundRun, r.Broken)
 	}
-	if hasMetGoal := r.Met; hasMetGoal {
+	if r.Met {
 		cutAtGoal := func(run []engine.Choice) []engine.Choice { return prefixToGoal(rw.start, run, rw.opts.Goal) }
 		r.Trace = Shorten(ctx, foundRun, cutAtGoal)
 	}

@@ -56,9 +56,7 @@ func cutComment(line string, isExpression, inRecording bool) (code, comment stri
 // cutExpressionComment splits an expression from the text of its trailing comment. A # within brackets, as in
 // any(list, # == "x"), is part of the expression.
 func cutExpressionComment(line string) (expression, comment string) {
-	const isExpression = true
-	const inRecording = false // makes no difference: only steps have another syntax in recorded files
-	return cutComment(line, isExpression, inRecording)
+	return cutComment(line, true, false)
 }
 
 // commentSignLength returns the length of the comment sign (#, // or --) at the start of rest, or 0 if no comment

@@ -183,7 +183,8 @@ func (h *headerNormalizer) joinValueLines(firstLine int, prefix string, parts []
 	isMultiline := len(parts) > 1
 	needsQuotes := quoted != joined
 	hasForeignComment := foreignComment.MatchString(parts[len(parts)-1]) // YAML would take "// note" for text
-	if yamlCanJoin := isMultiline && !needsQuotes && !hasForeignComment; yamlCanJoin {
+	yamlCanJoin := isMultiline && !needsQuotes && !hasForeignComment
+	if yamlCanJoin {
 		return // the lines stay as typed, punctuation included
 	}
 
@@ -240,7 +241,7 @@ func (h *headerNormalizer) quoteText(value string) (string, error) {
 		return quote(expression) + formatComment(comment), nil
 	}
 
-	if hasAddedQuotes := byDefault != value; hasAddedQuotes {
+	if byDefault != value {
 		return byDefault, nil
 	}
 

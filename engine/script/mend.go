@@ -107,9 +107,8 @@ func (e *Error) suggestFix(sys *engine.System, line string) {
 
 	// Set the comment aside. Where it starts depends on the kind of line: "--" is arithmetic in an expression, and
 	// a recorded file has only "# " comments. Suggestions assume a hand-written file.
-	const inRecording = false
 	isExpression := strings.Contains(line, "(") && !startsWithWord(line, engine.Verbs()...)
-	code, comment := cutComment(line, isExpression, inRecording)
+	code, comment := cutComment(line, isExpression, false)
 	commentWithSign := line[len(code):]
 	if isHashAttachedToValue(code, commentWithSign) {
 		return // in "propose C#", only the author knows whether the # starts a comment

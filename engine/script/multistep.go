@@ -55,7 +55,7 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 		if e.Kind == Expect {
 			continue // an expectation changes no state, and its failure must not end the expansion
 		}
-		if ok := player.appendAndPlay(replacement); !ok {
+		if !player.appendAndPlay(replacement) {
 			return s.withEntries(append(expanded, rest...))
 		}
 	}

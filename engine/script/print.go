@@ -100,7 +100,7 @@ func (e *Entry) printChoice(b *strings.Builder) {
 	}
 	b.WriteString(e.Choice.Line())
 
-	if hasFingerprint := e.Printed; hasFingerprint {
+	if e.Printed {
 		fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
 	}
 	b.WriteString(e.timing.formatSchedulerComment())

@@ -151,7 +151,7 @@ func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 		return complete
 	}
 
-	if omitsSeedAndLatency := written.Latency <= 0; omitsSeedAndLatency {
+	if written.Latency <= 0 {
 		complete.Seed = previous.Seed
 		complete.Latency = previous.Latency
 		if !previous.Timed() {

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -58,7 +59,8 @@ func isTable(f *ast.FuncDecl) bool {
 	return ok
 }
 
-// A reader skips the first half of "if s.Close(); !wasOpen". Tests follow this rule too.
+// A reader skips the first half of "if s.Close(); !wasOpen", and "if isOpen := s.open; isOpen" says one thing twice.
+// Tests follow this rule too.
 func TestConditionsHideNoEffects(t *testing.T) {
 	walk(t, func(name string, text []byte) {
 		if !strings.HasSuffix(name, ".go") {
@@ -70,6 +72,9 @@ func TestConditionsHideNoEffects(t *testing.T) {
 		}
 		for _, effect := range findHiddenEffects(f) {
 			t.Errorf("%s: put this statement on a line of its own", fset.Position(effect.Pos()))
+		}
+		for _, header := range findNamedConditions(f) {
+			t.Errorf("%s: inline this condition, or name it on a line of its own", fset.Position(header.Pos()))
 		}
 	})
 }
@@ -120,6 +125,39 @@ func TestHiddenEffectsAreDetected(t *testing.T) {
 		}
 		if got := len(findHiddenEffects(f)); got != want {
 			t.Errorf("%s: got %d hidden effects, want %d", statement, got, want)
+		}
+	}
+}
+
+// findNamedConditions returns the headers of the form "if x := condition; x" and "if x := condition; !x".
+func findNamedConditions(f *ast.File) (headers []ast.Stmt) {
+	ast.Inspect(f, func(n ast.Node) bool {
+		statement, ok := n.(*ast.IfStmt)
+		if !ok {
+			return true
+		}
+		header, ok := statement.Init.(*ast.AssignStmt)
+		if ok && len(header.Lhs) == 1 && strings.TrimPrefix(types.ExprString(statement.Cond), "!") == types.ExprString(header.Lhs[0]) {
+			headers = append(headers, header)
+		}
+		return true
+	})
+	return headers
+}
+
+func TestNamedConditionsAreDetected(t *testing.T) {
+	for statement, want := range map[string]int{
+		"if isOpen := s.open; isOpen {}":  1,
+		"if isOpen := s.open; !isOpen {}": 1,
+		"if _, ok := m[k]; ok {}":         0,
+		"if n := f(); n > 0 {}":           0,
+	} {
+		f, err := parser.ParseFile(fset, "example.go", "package p; func f() {"+statement+"}", 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := len(findNamedConditions(f)); got != want {
+			t.Errorf("%s: got %d named conditions, want %d", statement, got, want)
 		}
 	}
 }

@@ -24,9 +24,11 @@ func (n namenode) Card() engine.Card {
 	requestRow := engine.Row{Value: engine.Request{Format: formatResponse}, Rank: card.SecondaryRank}
 	c := engine.Card{State: n.stateWord(), Width: 26, Lines: 3, Rows: []engine.Row{requestRow}}
 
-	if hasChosenEpoch := n.epoch > 0 && n.phase != phaseGetState; hasChosenEpoch {
+	hasChosenEpoch := n.epoch > 0 && n.phase != phaseGetState
+	if hasChosenEpoch {
 		c.Rows = append(c.Rows, engine.Row{Label: "epoch", Field: "epoch", Text: itoa(n.epoch), Tint: epochTint(n.epoch)})
-		if isUsingEpoch := n.phase != phaseStopped && n.phase != phaseStandby; isUsingEpoch {
+		isUsingEpoch := n.phase != phaseStopped && n.phase != phaseStandby
+		if isUsingEpoch {
 			c.Tint = epochTint(n.epoch)
 		}
 	}

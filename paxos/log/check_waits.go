@@ -51,7 +51,8 @@ func (s server) listWaits(w *engine.World) (waits []progress.Wait) {
 		wait := card.MajorityWait(w, s.id, s.c.shownAcceptors(), p.voters, p.voted, comingVotes[p.slot])
 		wait.ID = strconv.Itoa(p.slot)
 		wait.Goal = "decide slot " + wait.ID + " in this round"
-		if isChosen := slices.Collect(w.Facts().With(factChosen, wait.ID)) != nil; isChosen {
+		isChosen := slices.Collect(w.Facts().With(factChosen, wait.ID)) != nil
+		if isChosen {
 			wait.Goal = "confirm slot " + wait.ID + ", which is already chosen, in this round"
 		}
 		wait.Reply = progress.Noun{One: "vote", Many: "votes"}

@@ -139,7 +139,7 @@ func (co coordinator) onRow(from engine.NodeID, m Row, fx *engine.Effects) coord
 	co.latestCommit = ballot.Highest(co.latestCommit, commit)
 	co = co.noteOrdinaryWrite(sender, ordinaryWrite)
 
-	if hasQuorum := co.c.quorum.Has(co.replies); !hasQuorum {
+	if !co.c.quorum.Has(co.replies) {
 		fx.Why("count-row", co.c.formatCount(co.replies), co.currentRow(), string(from), co.change)
 		return co
 	}

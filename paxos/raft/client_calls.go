@@ -134,7 +134,7 @@ func (c client) unmetPrecondition(name string, words []string) string {
 		if !c.resource {
 			return "there is nothing to write to; set resource: true"
 		}
-		if hasFencingToken := c.token() != 0; !hasFencingToken { // a token comes with a lock or a queue message
+		if c.token() == 0 { // a token comes with a lock or a queue message
 			return "it has no lock and no message"
 		}
 	default:

@@ -188,7 +188,8 @@ func (c operation) shortLabel() string {
 	name := c[0]
 	switch name {
 	case opPut:
-		if hasKeyAndValue := len(c) > 2; hasKeyAndValue {
+		hasKeyAndValue := len(c) > 2
+		if hasKeyAndValue {
 			return card.PutLabel(c.arg(0), c.arg(1))
 		}
 	case opLock:

@@ -173,7 +173,8 @@ func describeRequest(id string, fx *engine.Effects) string {
 
 // explainRequest returns a sentence, without its full stop, about what a request needs or does.
 func explainRequest(op, args string) string {
-	if isGuarded := op == opPut && len(strings.Fields(args)) > 2; isGuarded {
+	isGuarded := op == opPut && len(strings.Fields(args)) > 2
+	if isGuarded {
 		return "The put is conditional: it takes effect only if the client's key for the lock still exists"
 	}
 

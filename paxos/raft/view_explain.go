@@ -127,7 +127,8 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 	if !fx.Explaining() {
 		return
 	}
-	if isHeartbeat := len(m.entries) == 0; isHeartbeat {
+	isHeartbeat := len(m.entries) == 0
+	if isHeartbeat {
 		fx.Why("hear-leader", string(from), itoa(m.term))
 		return
 	}
@@ -215,7 +216,7 @@ func (s *server) explainAcknowledgement(from engine.NodeID, index int, fx *engin
 	if !s.isLearner(from) {
 		return
 	}
-	if countsOnlyVoters := s.countVoters; countsOnlyVoters {
+	if s.countVoters {
 		fx.Why("learner-ack", string(from))
 	} else {
 		// Citing a rule that is switched off narrates its breach: the learner is counted as a voter.

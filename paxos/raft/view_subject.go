@@ -126,7 +126,8 @@ func (kv kvStore) keyLine(total int) shown.Line {
 		if len(line.Items) == shown.MaxItems {
 			break
 		}
-		if isLockKey := p.lease != ""; !isLockKey {
+		isLockKey := p.lease != ""
+		if !isLockKey {
 			line.Add(p.key+" = "+p.value, "")
 		}
 	}

@@ -153,7 +153,7 @@ func (p peer) onAckNewLeader(from engine.NodeID, m ackNewLeader, fx *engine.Effe
 	syncedPeers := p.peersInPhase(phaseBroadcast) & p.peersWithLog(syncedLength)
 	fx.Why("count-newleader", string(from), itoa(syncedLength), itoa(syncedPeers.Size()), itoa(len(p.peers)))
 
-	if isEstablished := p.phase == phaseBroadcast; !isEstablished {
+	if p.phase != phaseBroadcast {
 		return p.maybeEstablish(fx)
 	}
 

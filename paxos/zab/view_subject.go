@@ -86,7 +86,8 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 		}
 
 		// The znodes are sorted by lock and sequence number, and the lowest of each lock holds it.
-		if isLowest := i == 0 || t.nodes[i-1].lock != n.lock; isLowest {
+		isLowest := i == 0 || t.nodes[i-1].lock != n.lock
+		if isLowest {
 			holders.Add(sessionOwner(n.session), "("+name+")")
 		} else {
 			waiters.Add(sessionOwner(n.session), "("+name+")"+c.describeWatch(w, n))
@@ -160,7 +161,8 @@ func (p peer) createdNames() map[int]string {
 	// An undelivered create has no name yet, so apply it to a copy of the tree to see which it will get.
 	for i := p.committed; i < min(len(p.history), p.committed+maxNamed); i++ {
 		after, result := tree.apply(p.history[i])
-		if createsZnode := len(after.nodes) > len(tree.nodes); createsZnode {
+		createsZnode := len(after.nodes) > len(tree.nodes)
+		if createsZnode {
 			names[i+1] = shortZnodeName(result)
 		}
 		tree = after

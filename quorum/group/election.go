@@ -55,7 +55,8 @@ func (a authority) onLeaseExpired(now int64, fx *engine.Effects) authority {
 func (a authority) electLeader(now int64, fx *engine.Effects) authority {
 	before := a.conf
 	leader, inSync, rule := a.pickLeader()
-	if staysLeaderless := leader == "" && before.leader == ""; staysLeaderless { // nothing changes, so no epoch starts
+	staysLeaderless := leader == "" && before.leader == ""
+	if staysLeaderless { // nothing changes, so no epoch starts
 		a.explainElection(rule, leader, before, fx)
 		return a
 	}

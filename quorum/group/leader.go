@@ -14,7 +14,7 @@ import (
 func (m member) becomeLeader(before config, fx *engine.Effects) member {
 	// The head of a chain resends its unacknowledged records in the new epoch, so it can still answer their clients.
 	var carriedOver []pendingAppend
-	if remainsChainHead := m.chain && before.leader == m.id; remainsChainHead {
+	if m.chain && before.leader == m.id {
 		carriedOver = m.pending
 	}
 	m = m.stepDown(fx) // clears the timers and the state of the previous role
@@ -213,7 +213,7 @@ func (m member) shrinkISR(follower engine.NodeID, fx *engine.Effects) member {
 	proposal := cmp.Or(m.proposedISR, m.conf.inSync)
 	proposal &^= m.setOf(follower)
 
-	if waitsForApproval := m.askAuthority; waitsForApproval {
+	if m.askAuthority {
 		m.explainLag(follower, proposal, fx)
 		return m.sendAlter(proposal, fx)
 	}

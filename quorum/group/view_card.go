@@ -68,7 +68,7 @@ func (m member) cardComparedTo(decided config) engine.Card {
 		c.Tint = engine.Tint{Round: m.epoch}
 	}
 
-	if hasCopy := m.epoch > 0; hasCopy {
+	if m.epoch > 0 {
 		c.Rows = append(c.Rows, epochRow(m.epoch))
 	}
 	if m.flushed < len(m.log) {

@@ -111,7 +111,7 @@ func (a authority) explainElection(rule string, leader engine.NodeID, before con
 // explainRestart narrates that the member restarts, and what its disk holds.
 func (m member) explainRestart(fx *engine.Effects) {
 	clause := ""
-	if hasNoCopy := m.epoch == 0 && len(m.log) == 0; hasNoCopy {
+	if m.epoch == 0 && len(m.log) == 0 {
 		clause = " with an empty disk"
 	}
 	fx.Why("member-back", strconv.Itoa(m.epoch), m.log.String(), clause)

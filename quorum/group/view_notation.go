@@ -60,7 +60,8 @@ func spellOutRecords(text, epochWord string) string {
 	parts := make([]string, len(log))
 	for i, r := range log {
 		parts[i] = r.value
-		if endsEpoch := i == len(log)-1 || log[i+1].epoch != r.epoch; endsEpoch {
+		endsEpoch := i == len(log)-1 || log[i+1].epoch != r.epoch
+		if endsEpoch {
 			parts[i] += " (" + epochWord + " " + strconv.Itoa(r.epoch) + ")"
 		}
 	}

@@ -245,7 +245,7 @@ func seriesFromTable(which string, rows []row, headings row, notes *parseNotes) 
 	rows = dropSummaryRows(rows, notes)
 	numeric := findNumericColumns(rows)
 
-	if coversAllMessages := which == allLegs; coversAllMessages {
+	if which == allLegs {
 		if all := seriesPerMessage(rows, headings, numeric); all != nil {
 			return all, nil
 		}

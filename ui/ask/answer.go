@@ -98,7 +98,8 @@ func AboutInvariant(expression string) About {
 
 // Say puts the report of a search from w into words.
 func Say(r *explore.Report, w *engine.World, a About) Answer {
-	if isLiveness := r.Course != nil; isLiveness {
+	isLiveness := r.Course != nil
+	if isLiveness {
 		return a.livenessAnswer(r, w)
 	}
 

@@ -130,7 +130,7 @@ func (c *Case) setResult(a *attempt, sizes modelSizes) {
 	usersState := c.At.World
 	c.World = a.world
 	c.Menu = a.faultModelWithPastCalls(usersState)
-	if checksOneProperty := a.property != nil; checksOneProperty {
+	if a.property != nil {
 		c.Options.Property = a.property.ID
 	}
 	c.Options.Budget = 0 // no limit: the budget applies only to Grow
@@ -288,7 +288,7 @@ func (g *grower) notify(e explore.Early) {
 // with 2 requests and no crash." If the search of that model did not finish, the verdict is "undecided" with the
 // size. The exact bounds, the client calls and any larger, unfinished model are listed in notes.
 func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.World) Answer {
-	if hasSizeToName := s.reportedSize != ""; !hasSizeToName {
+	if s.reportedSize == "" {
 		return answer
 	}
 

@@ -98,7 +98,7 @@ func removeDuplicateModels(w *engine.World, models []model) []model {
 // mainInvariant returns the first invariant that a system promises, or nil.
 func mainInvariant(sys *engine.System) *engine.Property {
 	for _, p := range sys.Properties() {
-		if isInvariant := !p.Sometimes; isInvariant {
+		if !p.Sometimes {
 			return Property(sys, p.ID)
 		}
 	}

@@ -180,7 +180,7 @@ func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchSt
 
 	// The answer is printed even if its run cannot be saved.
 	var writeErr error
-	if hasFoundRun := r.Broken != nil || r.Found; hasFoundRun {
+	if r.Broken != nil || r.Found {
 		outcome.written, writeErr = a.writeTrace(sf, "check", plan.buildTrace(ss, r, steps))
 	}
 	if err := a.printAnswer(ctx, r, plan, outcome, sf); err != nil {
@@ -192,7 +192,7 @@ func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchSt
 // fallBackOnSmallerModels tries smaller models if report r has no answer, unless the user has interrupted the
 // search. It returns r merged with any run that was found in a smaller model, and the searches that were tried.
 func (p *searchPlan) fallBackOnSmallerModels(ctx context.Context, r *explore.Report, sf *searchFlags) (merged *explore.Report, searches ask.Smaller) {
-	if isInterrupted := signalError(ctx) != nil; !isInterrupted {
+	if signalError(ctx) == nil {
 		searches = p.trySmallerModels(r, sf)
 	}
 

@@ -38,9 +38,7 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 		return s, err
 	}
 
-	const noOverrides = ""
-	const anySeed = 0 // only the session's configuration is used
-	session, err := run.Play(arg, noOverrides, anySeed, presets.Protocols())
+	session, err := run.Play(arg, "", 0, presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
@@ -123,8 +121,7 @@ func (p *searchPlan) searchGrowingModels(ctx context.Context, _ *engine.World, o
 	c := p.baseCase()
 	c.Options = o
 	c.Options.Budget = workload.StateBudget
-	const addCalls = true
-	isFinished, err := c.Grow(ctx, addCalls)
+	isFinished, err := c.Grow(ctx, true)
 
 	p.query = c.About
 	p.world = c.World

@@ -178,8 +178,7 @@ func (a *app) playClip(source *script.Script, fm *clip.Format, e *exportFlags) (
 
 // writeClip renders a clip in a format, and writes it to the output that -o names. A signal interrupts it.
 func (a *app) writeClip(fm *clip.Format, kind *made.Kind, e *exportFlags, c *clip.Clip) error {
-	const noTimeout = 0
-	ctx, stop := interruptibleContext(noTimeout)
+	ctx, stop := interruptibleContext(0)
 	defer stop()
 
 	write, err := a.exportWriter(ctx, fm, e, c)
@@ -206,8 +205,7 @@ func (e *exportFlags) adaptScript(source *script.Script, fm *clip.Format) {
 
 	// A format that shows a single branch shows it to its end, even if the user rewound before quitting.
 	if !fm.AllBranches {
-		const tipOfLastBranch = ""
-		recfile.EndAt(source, tipOfLastBranch)
+		recfile.EndAt(source, "")
 	}
 }
 
@@ -344,7 +342,7 @@ func (e *exportFlags) validateForFormat(fm *clip.Format, c *clip.Clip) error {
 // flags for pictures of the screen, and a range of steps that cannot be listed.
 func (e *exportFlags) validateForStepList(fm *clip.Format, c *clip.Clip) error {
 	why := fm.Name + " shows no screen"
-	if canWritePictures := fm.WriteFilm != nil; canWritePictures {
+	if fm.WriteFilm != nil {
 		why += " unless --steps names one step"
 	}
 	if err := e.rejectFlags(why, "size", "layout", "links", "theme", "speed", "no-hold", "beside"); err != nil {
@@ -386,7 +384,8 @@ func (a *app) screenWriter(ctx context.Context, fm *clip.Format, e *exportFlags,
 // for the format.
 func (e *exportFlags) selectFrames(fm *clip.Format, c *clip.Clip) (export.Stretch, error) {
 	frames := c.Stretch
-	if isWebPage := fm.Cards; isWebPage { // it holds a whole screen for each step
+	isWebPage := fm.Cards
+	if isWebPage { // it holds a whole screen for each step
 		if err := screenPageBudget.checkRange(c.Run, frames); err != nil {
 			return export.Stretch{}, err
 		}

@@ -221,7 +221,7 @@ func rerunCommand(cmd *cobra.Command, scenario string, changes []ask.Flag) strin
 	}
 
 	words := strings.Fields(cmd.CommandPath())
-	if isNamedByUser := scenario != generatedScenarioName; isNamedByUser {
+	if scenario != generatedScenarioName {
 		words = append(words, shellword.Quote(scenario))
 	}
 	if len(flags) > 0 {

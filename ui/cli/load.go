@@ -119,7 +119,8 @@ func readError(arg string, err error) error {
 func adviseOnUnknownScenario(name string) string {
 	// Nearest returns either a single guess, as "'NAME'?", or a list of alternatives.
 	nearest := engine.Nearest(name, presetNames())
-	if isSingleGuess := strings.HasSuffix(nearest, "?"); isSingleGuess {
+	isSingleGuess := strings.HasSuffix(nearest, "?")
+	if isSingleGuess {
 		return "expected " + nearest
 	}
 	return cmp.Or(suggestEntry(name), "synod list shows them")

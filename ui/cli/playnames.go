@@ -16,7 +16,8 @@ func usePlayNames(s *script.Script) {
 	if s == nil || s.BuiltIn {
 		return
 	}
-	if isRecording := s.Head.Encoding > 0; isRecording {
+	isRecording := s.Head.Encoding > 0
+	if isRecording {
 		return
 	}
 	protocol := presets.Protocols().Find(s.Head.Protocol)

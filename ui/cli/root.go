@@ -185,7 +185,8 @@ func unknownCommandError(root *cobra.Command, args []string) error {
 // adviseOnUnknownCommand guesses what the user meant by a command line whose first word is not a command.
 func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 	first := args[0]
-	if isFlagWithoutDashes := root.Flag(first) != nil; isFlagWithoutDashes {
+	isFlagWithoutDashes := root.Flag(first) != nil
+	if isFlagWithoutDashes {
 		return "write synod --" + first
 	}
 

@@ -131,8 +131,7 @@ func (ss *searchStart) playToStart(s *script.Script, sf *searchFlags, isBuiltIn 
 	if !isBuiltIn {
 		ss.skippedSteps = ss.script.Choices() // the number of steps in the script
 	}
-	const initialState = ""
-	return ss.moveTo(initialState)
+	return ss.moveTo("")
 }
 
 // moveTo plays the script, and makes the point that at names the start of the search. It records that point, its

@@ -96,7 +96,8 @@ func (a *app) shrinkRun(ss *searchStart, keep string, to *outputFile, sf *search
 	s.Entries = restoreEvidence(s.Entries, entries)
 
 	a.reportShrinking(len(original), len(shrunk), stopped, droppedTextNotice(entries))
-	if isUsersProgram := ss.initial.System().Protocol().Outside; isUsersProgram {
+	isUsersProgram := ss.initial.System().Protocol().Outside
+	if isUsersProgram {
 		a.warnf("only recorded responses were tried; to remove more, add the program's command: synod shrink FILE -- COMMAND")
 	}
 	return cmp.Or(a.writeScript(to, s), signalError(ctx))
@@ -130,8 +131,7 @@ func (a *app) shrinkWithPrograms(ss *searchStart, keep string, to *outputFile, s
 		return err
 	}
 
-	const currentDir = ""
-	programs, err := own.New(a.programCommand, currentDir, func(line string) { a.warnf("%s", line) })
+	programs, err := own.New(a.programCommand, "", func(line string) { a.warnf("%s", line) })
 	if err != nil {
 		return usageErrorf("%w", err)
 	}
@@ -155,8 +155,7 @@ func (a *app) shrinkWithPrograms(ss *searchStart, keep string, to *outputFile, s
 		return usageErrorf("this program does not violate %s in the run; expected the program that it was recorded with", property)
 	}
 
-	const noNotice = ""
-	a.reportShrinking(len(ss.before), len(finding.Run), finding.Stopped, noNotice)
+	a.reportShrinking(len(ss.before), len(finding.Run), finding.Stopped, "")
 	shrunk := findingScript(ss.script.Head.Title, finding).Hear(finding.Start) // Hear adds the programs' responses
 	return cmp.Or(a.writeScript(to, shrunk), signalError(ctx))
 }

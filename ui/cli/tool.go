@@ -191,8 +191,7 @@ func (a *app) runTool(t *engine.Tool, flags []*toolFlag, asJSON bool) error {
 		return err
 	}
 
-	const noTimeout = 0
-	ctx, stop := interruptibleContext(noTimeout)
+	ctx, stop := interruptibleContext(0)
 	defer stop()
 	answer, err := t.Ask(settings, a.progressCallback(ctx, t.Name))
 	a.clearProgress()

@@ -72,8 +72,7 @@ const (
 // SVG writes the figure as an SVG document.
 func (f *Figure) SVG(out io.Writer) error {
 	sys := f.Run.End.State().System()
-	const forPrintedPage = false
-	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), forPrintedPage)
+	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), false)
 }
 
 // PNG writes the figure as a PNG image with two pixels per SVG unit.

@@ -82,11 +82,9 @@ func (f *Figure) drawScreenPanel(p *Panel, ink *vector.Ink, key *legend) drawing
 	case shown.IsSequence && p.At.Step > 0:
 		firstStep := max(1, p.At.Step-vector.MostSteps+1) // only the latest steps fit
 		f.Time = scene.Over(p.At.Line(), firstStep, p.At.Step)
-		const timeRunsDown = false
-		return f.drawSequence(ink, key, timeRunsDown)
+		return f.drawSequence(ink, key, false)
 	}
 
-	const networkRows = 0 // unused, since this panel is not a network
-	d := p.fromScreen.Paint(svg.Light, exhibit.Columns, networkRows)
+	d := p.fromScreen.Paint(svg.Light, exhibit.Columns, 0)
 	return drawing{elements: d.Elements, width: d.W, height: d.H}
 }

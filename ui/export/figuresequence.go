@@ -90,7 +90,8 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 // relabelOutcome rewrites the texts about a step's outcome, so that a sequence diagram uses the same words as the
 // network view.
 func relabelOutcome(m *scene.Moment, protocol *engine.Protocol) {
-	if violatesInvariant := m.Wrong != ""; violatesInvariant {
+	violatesInvariant := m.Wrong != ""
+	if violatesInvariant {
 		m.Wrong = listViolations(m.Point, m.Point.Parent)
 	}
 

@@ -105,11 +105,12 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 // reduceHeader returns the fields of a script's header that a link carries.
 func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 	out := script.Head{Version: h.Version, Title: h.Title, Protocol: h.Protocol, Config: h.Config, Check: h.Check, Never: h.Never}
-	if isLesson := h.Lesson.ID != ""; !isLesson {
+	if h.Lesson.ID == "" {
 		out.Begin, out.End = h.Begin, h.End
 		out.Speed, out.NoPauses = h.Speed, h.NoPauses
 	}
-	if isComparison := c.Beside != ""; isComparison {
+	isComparison := c.Beside != ""
+	if isComparison {
 		out.Compare = h.Compare
 	}
 	if include.text {

@@ -150,7 +150,7 @@ func describeFork(b *timeline.Branch) string {
 	text := "takes " + describe(b.Points[0])
 	parent := b.Fork.Branch
 	oldestStep := b.Fork.Children()[0]
-	if parentContinues := oldestStep.Branch == parent; parentContinues {
+	if oldestStep.Branch == parent {
 		text += ", where " + parent.Name + " has " + describe(oldestStep)
 	}
 	return text

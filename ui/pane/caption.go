@@ -72,7 +72,7 @@ func dropMilestonesIfViolated(events []event) []event {
 // leadWithMainAction shortens the headline to the step's main action, if it has one, and moves the other actions to
 // the reason below the headline.
 func (v *View) leadWithMainAction(t *stepText) {
-	if hasMainAction := t.Lead != ""; !hasMainAction {
+	if t.Lead == "" {
 		return
 	}
 

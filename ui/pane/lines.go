@@ -53,8 +53,7 @@ func (l *line) draw(c *canvas.Canvas, p *palette, y int) int {
 
 // wrap breaks l into lines of width w. Only the first keeps l's mark, such as a bullet.
 func (l line) wrap(w int) []line {
-	const repeatMark = false
-	return wrapLine(l, w, repeatMark)
+	return wrapLine(l, w, false)
 }
 
 // withMark returns l with a mark, such as a bullet, in the margin, and with its text indented to clear the mark.

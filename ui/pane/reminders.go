@@ -37,7 +37,8 @@ func (v *View) recallViolation() string {
 	if violatedIndexes == nil {
 		return ""
 	}
-	if isViolatedByThisStep := show.NewViolation(v.Point) >= 0; isViolatedByThisStep {
+	isViolatedByThisStep := show.NewViolation(v.Point) >= 0
+	if isViolatedByThisStep {
 		return ""
 	}
 
@@ -67,8 +68,7 @@ func (wc *whatContent) shortenedPageWithReminder(v *View, w, h int) []line {
 		return nil
 	}
 
-	const allActionsInHeadline = false
-	reason := v.captionText(allActionsInHeadline).Why
+	reason := v.captionText(false).Why
 	p.fillPage(line{text: reason})
 	return append(p.page, reminder...)
 }

@@ -168,9 +168,8 @@ func quoteLines(text string, w int) []line {
 // boldQuoteLines renders narration that is the main text on the screen: in bold, with a thick bar down its left side.
 func boldQuoteLines(text string, w int) []line {
 	const indent = 2
-	const barOnEveryLine = true
 	quote := line{text: cleanParagraphs(text), ink: canvas.Plain.Bold()}
-	return wrapLine(quote.withMark("┃", canvas.Select.Bold(), indent), w, barOnEveryLine)
+	return wrapLine(quote.withMark("┃", canvas.Select.Bold(), indent), w, true)
 }
 
 // questionLines renders a question with its numbered answers and, once it is answered, the solution

@@ -24,7 +24,7 @@ func Selection(c *canvas.Canvas, v *View) {
 		lines = append(lines, selectionPreview(v, w)...)
 	}
 
-	if showsSelectedStep := v.Asked == nil && v.Row() != nil; showsSelectedStep {
+	if v.Asked == nil && v.Row() != nil {
 		c = c.Aim(RowTarget(v.Selected)) // make the text clickable
 	}
 	colors := v.captionPalette()
@@ -48,7 +48,7 @@ func selectionLines(v *View, w int) []line {
 	switch {
 	case v.Asked != nil:
 		answer := line{text: v.Asked.Question + " " + v.Asked.Answer, ink: canvas.Plain.Bold()}
-		if hasFoundRun := v.Asked.Run; hasFoundRun { // such as a counterexample
+		if v.Asked.Run { // such as a counterexample
 			answer.text += " · " + v.keyOf("take") + " steps through it"
 			answer.ink = canvas.Danger.Bold()
 		}

@@ -213,7 +213,7 @@ func (v *View) stageAuthorLines(content *whatContent, w int) authorLines {
 
 	// Normally the step's outcome and the note get a screen of their own before the question opens, so the note is
 	// not repeated. If the outcome is withheld because it might answer the question, there was no such screen.
-	if isNoteRead := !v.withholdsOutcome(); isNoteRead {
+	if !v.withholdsOutcome() {
 		note = nil
 	}
 	return authorLines{note: note, isAsking: true, question: task}
@@ -235,8 +235,7 @@ func headlineLines(v *View, w int, isBold bool) []line {
 	if v.isBeforeFirstStep() {
 		headline = show.Clean(v.Title)
 	} else {
-		const headlineStandsAlone = true // it lists every action of the step, and not only the main one
-		c := v.captionText(headlineStandsAlone)
+		c := v.captionText(true)
 		headline = c.Did
 		style = c.ink
 	}
@@ -316,8 +315,7 @@ func (bw *bigWord) withCaption(v *View, w, maxLines int, withReason bool) []stag
 
 	// A caption has a headline (what the node did), a reason (why) and outcomes (what came of it). The pane draws the
 	// headline separately. This flag puts all of the node's actions in the headline, so that the reason repeats none.
-	const headlineStandsAlone = true
-	parts := v.captionText(headlineStandsAlone)
+	parts := v.captionText(true)
 	text, ok := fitSentences(parts.outcomeParagraphs(indent), w, textRows)
 	if !ok {
 		return nil
@@ -337,7 +335,7 @@ func fitSentences(paragraphs []line, w, h int) (lines []line, ok bool) {
 	p := paginator{w: w, h: h}
 	for _, paragraph := range paragraphs {
 		dropped := p.fillPage(paragraph)
-		if nothingFits := dropped != "" && p.page == nil; nothingFits {
+		if dropped != "" && p.page == nil {
 			return nil, false
 		}
 	}

@@ -87,7 +87,8 @@ func (s *Session) advancePlayer() (event script.Event, ok bool) {
 	isFault := s.isFaultOfAmbiguousAuthor(e)
 
 	event, ok = s.Player.Next()
-	if tookStep := e.Kind == script.Choose && event.Point != before; tookStep {
+	tookStep := e.Kind == script.Choose && event.Point != before
+	if tookStep {
 		s.notePlayedStep(e, event.Point, isFault)
 	} else {
 		s.restoreInput(e) // applies a recorded undo, delay or author; ignores other entries, such as a failed step

@@ -148,7 +148,8 @@ func (s *Session) updateDelays() {
 // compileSlowdown returns the rules that match the steps which slow postpones, and caches the latest result.
 // A slowdown that names nodes outside the cluster does not compile, and postpones nothing.
 func (s *Session) compileSlowdown(slow *playbook.Slowdown) *engine.Menu {
-	if isCached := s.slowdown.of == slow; !isCached {
+	isCached := s.slowdown.of == slow
+	if !isCached {
 		delays, _ := sim.CompileBans(slow.Delay, s.Time.Start().World.System())
 		s.slowdown = slowdown{of: slow, delays: delays}
 	}

@@ -168,8 +168,7 @@ func (s *Session) isNextInScript(c engine.Choice) bool {
 func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	timing := s.timingOfUntimedStep(c)
 
-	const isTimed = false
-	isInjectedFault := author == whatif.User && whatif.IsFault(c, isTimed)
+	isInjectedFault := author == whatif.User && whatif.IsFault(c, false)
 	if isInjectedFault && s.isLegal(c) {
 		s.prepareWhatIf() // the rest of the script plays on after the fault
 	}

@@ -100,7 +100,7 @@ func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 		return "", err.Error()
 	}
 
-	if isDelayed := s.Sim.Instructions().Delayed.Has(delivery); isDelayed {
+	if s.Sim.Instructions().Delayed.Has(delivery) {
 		if err := w.Legal(delivery); err != nil {
 			return "", err.Error()
 		}

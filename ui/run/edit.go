@@ -127,7 +127,8 @@ func (s *Session) clearRecordedTrimIfExploring() {
 // to 9, and step 3 for a replay from 3 on. It returns nil if the script has yet to get there.
 func (s *Session) findTrimAnchor() *timeline.Point {
 	// The numbers refer to the script's final branch, which begins after its last "back" line.
-	if hasJumpAhead := s.Player.Turns(); hasJumpAhead {
+	hasJumpAhead := s.Player.Turns()
+	if hasJumpAhead {
 		return nil
 	}
 
@@ -158,7 +159,7 @@ func (s *Session) recordEdit(edit script.Entry) {
 
 	// Replays may be trimmed to a range of steps. The recording drops that range if the user merely explores another
 	// branch. An edit shows that the user is working on the trimmed run, so the range is recorded again.
-	if isFirstEdit := s.edits == 0; isFirstEdit {
+	if s.edits == 0 {
 		s.recordTrimBefore(edit)
 	}
 

@@ -132,7 +132,7 @@ func (s *Session) offerRun(query *Search, found *ask.Other) {
 	query.answer.Short = found.Brief(query.question)
 
 	// A run with other cluster settings cannot be a branch of this timeline, so it gets a script of its own.
-	if needsOtherConfig := found.Elsewhere(); needsOtherConfig {
+	if found.Elsewhere() {
 		query.otherConfigRun = s.scriptForFoundRun(found)
 	} else {
 		query.run = found.Run

@@ -268,7 +268,8 @@ func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg st
 	oldTiming, isNextStepKnown := s.knownStep()
 	next := s.Time.Next()
 
-	if isSameAsBefore := isNextStepKnown && next != nil && next.Choice == c; isSameAsBefore {
+	isSameAsBefore := isNextStepKnown && next != nil && next.Choice == c
+	if isSameAsBefore {
 		msg, _ = s.takeStep(c, oldTiming, author)
 		return msg
 	}
@@ -280,8 +281,7 @@ func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg st
 func (s *Session) takeNewTimedStep(c engine.Choice, author whatif.Author) (msg string) {
 	steps := s.Sim.Inject(c) // only plans them
 
-	const isTimed = true
-	if whatif.IsFault(c, isTimed) && s.isLegal(c) {
+	if whatif.IsFault(c, true) && s.isLegal(c) {
 		s.preserveLatencies(steps, c) // for comparing the runs with and without the fault
 		s.prepareWhatIf()             // the rest of the script plays on after the fault
 	}

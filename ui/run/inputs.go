@@ -116,7 +116,8 @@ func (r *repeater) repeatStep(author whatif.Author) bool {
 
 	// The clusters differ, so Repeat works out the equivalent step from the source's states before and after it. It
 	// takes that step on the copy, where a failed attempt is not recorded.
-	if isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter); !isPossible {
+	isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter)
+	if !isPossible {
 		return false
 	}
 	equivalentStep := r.scratch.Point

@@ -65,7 +65,8 @@ func (s *Session) avoidHiddenSteps() {
 		return
 	}
 
-	if hasHiddenStepsAhead := s.visibleLineEnd() != s.lineEnd(); hasHiddenStepsAhead {
+	hasHiddenStepsAhead := s.visibleLineEnd() != s.lineEnd()
+	if hasHiddenStepsAhead {
 		s.selectLine(s.visibleLineEnd())
 		s.Time.Jump(cursor) // selectLine has moved the cursor
 	}

@@ -121,7 +121,7 @@ func (s *Session) belongsInRecording(event script.Event) bool {
 		return true
 
 	case script.Comment:
-		if isEndMarker := e.Text == script.End().Text; isEndMarker {
+		if e.Text == script.End().Text {
 			return false // the new recording writes its own
 		}
 		// A recording's comments store the user's actions. In a hand-written script, only delays affect the run.
@@ -222,7 +222,7 @@ func (s *Session) takeAutoplayStep() (result action.Result, canContinue bool) {
 // autoplayKnownStep takes a step that is already determined, for example by the script. It reports whether autoplay
 // can continue. Autoplay pauses for a quiz question, a problem, the end of the run and, except in a replay, a chapter.
 func (s *Session) autoplayKnownStep() (result action.Result, canContinue bool) {
-	if hasOpenedQuiz := s.QuizAhead(); hasOpenedQuiz {
+	if s.QuizAhead() {
 		return action.Report(MsgPredict), false
 	}
 

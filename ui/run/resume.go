@@ -195,7 +195,8 @@ func (s *Session) retakeEntry(e *script.Entry) bool {
 	case script.Comment:
 		s.retakeComment(e)
 	case script.Mark:
-		if isNew := s.Time.Find(e.Text) == nil; isNew {
+		isNew := s.Time.Find(e.Text) == nil
+		if isNew {
 			s.cmdMark(e.Text)
 		}
 	}

@@ -187,7 +187,7 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 	if !s.IsScripted(at) || s.leavesScriptAt(at) {
 		return engine.Choice{}, false
 	}
-	if scriptWaitsHere := at == s.Player.At(); scriptWaitsHere {
+	if at == s.Player.At() {
 		return s.resolveNextEntry(at.World)
 	}
 
@@ -205,7 +205,8 @@ func (s *Session) scriptedChoice() (engine.Choice, bool) {
 // in. It returns false if no step comes next, or if that step is impossible in w.
 func (s *Session) resolveNextEntry(w *engine.World) (engine.Choice, bool) {
 	next := s.Coming()
-	if isStep := next != nil && next.Kind == script.Choose; !isStep {
+	isStep := next != nil && next.Kind == script.Choose
+	if !isStep {
 		return engine.Choice{}, false
 	}
 

@@ -153,7 +153,8 @@ func (c *safetyCheck) searchThenAddCalls(ctx context.Context, w *engine.World, o
 	}
 
 	modelledCalls := w.System().Config().Menu.Calls
-	if hasAllCalls := len(workload.Missing(w, modelledCalls)) == 0; hasAllCalls {
+	hasAllCalls := len(workload.Missing(w, modelledCalls)) == 0
+	if hasAllCalls {
 		return report, nil
 	}
 

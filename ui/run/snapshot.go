@@ -16,7 +16,7 @@ import (
 // The snapshot of a lesson or an exercise has only what the student has done, and ends at the cursor. If the
 // session is not being recorded, the snapshot has only the script.
 func (s *Session) Snapshot() (*script.Script, error) {
-	if isRecorded := s.Record.out != nil; !isRecorded {
+	if s.Record.out == nil {
 		scratch := s.newScratchSession() // this one is recorded
 		scratch.PlayTo(AtEnd)
 		return scratch.Snapshot()
@@ -33,7 +33,8 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	}
 
 	// The header gets the range of steps that replays show. An exercise keeps its recorded header.
-	if isExercise := s.Script.Head.Lesson.Goal != ""; !isExercise {
+	isExercise := s.Script.Head.Lesson.Goal != ""
+	if !isExercise {
 		whole.Head.Begin = s.trim.begin
 		whole.Head.End = s.trim.end
 	}
@@ -214,7 +215,8 @@ func (s *Session) copyAtScript() (*Session, error) {
 
 	// Retake replays the recording from step 0.
 	scratch := s.newScratchSession()
-	if isCopied := scratch.Retake(recording); !isCopied {
+	isCopied := scratch.Retake(recording)
+	if !isCopied {
 		// A script that has been played to its end can be saved without a copy, hence the advice.
 		return nil, errors.New("the rest of the script cannot be added to the recording; play it to its end first")
 	}

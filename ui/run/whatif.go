@@ -63,8 +63,7 @@ func (s *Session) takeWhatIfStep() action.Result {
 	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
 
-	const onlyLatest = true
-	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), onlyLatest))
+	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), true))
 	if msg == "" && !s.hasWhatIfStep() {
 		return resultOf(action.WhatIfOver)
 	}
@@ -135,7 +134,7 @@ func (s *Session) cutAtTrimEnd(p *timeline.Point, steps []sim.Event) []sim.Event
 // does not exist. pathToPlayer leads from the root to the point at which playing the script has paused.
 func (s *Session) nextScripted(p *timeline.Point, pathToPlayer []*timeline.Point) *timeline.Point {
 	onScreen := s.scriptedSuccessor(s.Time.Line(), p)
-	if isPausedAtP := p == s.Player.At(); !isPausedAtP {
+	if p != s.Player.At() {
 		// The script may have several branches from p. Prefer the one that the user sees.
 		towardPlayer := s.scriptedSuccessor(pathToPlayer, p)
 		anyChild := s.scriptedChild(p)

@@ -17,7 +17,7 @@ func (s *Scene) Signs() (out []string) {
 		if column.hasDecision() {
 			hasDecision = true
 		}
-		if isConcurrentWithPrevious := i > 0 && column.Beside; isConcurrentWithPrevious {
+		if i > 0 && column.Beside {
 			hasConcurrent = true
 		}
 	}

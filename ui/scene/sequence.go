@@ -167,8 +167,7 @@ func Over(line []*timeline.Point, from, to int) *Time {
 	diagram.Lasting(states) // adds bars for conditions that span steps, such as a host being down
 	diagram.addInFlight(line[to].State().Flight(), from)
 
-	const onlyActiveLanes = 0
-	diagram.Keep(onlyActiveLanes)
+	diagram.Keep(0)
 	return diagram
 }
 

@@ -238,7 +238,7 @@ func (s *Side) decidedValues() map[string]Answer {
 	for _, decision := range listDecisions(s.world()) {
 		gist := gistOfDecision(s.world(), decision)
 		name := s.displayName(gist.Word)
-		if hasValue := name != "empty" && name != ""; hasValue { // an entry without a value is displayed as "empty"
+		if name != "empty" && name != "" { // an entry without a value is displayed as "empty"
 			decided[name] = Answer{Gist: gist, Why: describeDecision(name, decision)}
 		}
 	}

@@ -188,7 +188,8 @@ func citeRules(applied []appliedRule) (phase, source string) {
 // firstProtocolRule returns the ID of the first rule that is the protocol's rather than the simulator's, or "".
 func firstProtocolRule(applied []appliedRule) string {
 	for _, r := range applied {
-		if isFromProtocol := r.why.Rule != ""; isFromProtocol {
+		isFromProtocol := r.why.Rule != ""
+		if isFromProtocol {
 			return r.ID
 		}
 	}

@@ -135,7 +135,7 @@ func (r *repl) printWords(text string) {
 // printNarration prints the script's entries at the cursor that have not been printed yet, and
 // reports whether they include a question.
 func (r *repl) printNarration() (asks bool) {
-	if isInLesson := r.reader != nil; isInLesson {
+	if r.reader != nil {
 		return false // the lesson's cards include these entries
 	}
 

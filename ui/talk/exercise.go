@@ -12,7 +12,7 @@ import (
 // shows the result on its own card instead. Outside a lesson, nothing is printed while a question awaits an answer,
 // and a solved exercise is followed by its closing text.
 func (r *repl) printGoal() {
-	if isInLesson := r.reader != nil; isInLesson {
+	if r.reader != nil {
 		r.updateExercise()
 		return
 	}

@@ -128,7 +128,7 @@ func (f *momentFeed) printSince(before *timeline.Point) {
 		f.reportStep(line[step])
 	}
 
-	if hasNarration := len(f.session.Says()) > 0; hasNarration {
+	if len(f.session.Says()) > 0 {
 		f.flush() // the buffered summary of the steps comes first
 		f.printNarration()
 	}

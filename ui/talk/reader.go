@@ -45,7 +45,7 @@ func (r *repl) tryOpenLesson(s *script.Script, name, at string) bool {
 	}
 
 	r.printf("Lesson %s: %s", lesson.ID, endSentence(lesson.Title()))
-	if needsInstructions := len(r.printed) == 0; needsInstructions {
+	if len(r.printed) == 0 {
 		r.printf("%s", msgHowLesson)
 		r.printed[nil] = true // a dummy entry, so that the instructions are printed only once
 	}

@@ -34,7 +34,8 @@ func Key(key, code string, ctrl, alt, shift, meta bool) (k tea.KeyPressMsg, ours
 
 	k.Mod = combineModifiers(ctrl, alt, shift)
 	k.Code = specialKeys[key]
-	if isSpecial := k.Code != 0; isSpecial { // such as Enter or an arrow
+	isSpecial := k.Code != 0
+	if isSpecial { // such as Enter or an arrow
 		return k, !meta
 	}
 

@@ -59,7 +59,7 @@ func QuorumProgress(replies sets.Set, q sets.System) engine.Count {
 	count := engine.Count{Have: replies.Size()}
 	if least, bySize := q.Least(); bySize {
 		count.Need = least
-	} else if isQuorum := q.Has(replies); isQuorum {
+	} else if q.Has(replies) {
 		count.Need = count.Have
 	}
 	return count
@@ -200,8 +200,7 @@ func SlotsStatus(w *engine.World) []engine.Status {
 // LatestChosen returns the highest ballot in which a value was recently chosen, with that value. It returns
 // the zero Vote if nothing is chosen.
 func LatestChosen(w *engine.World) ballot.Vote {
-	const skipNothing = ""
-	return LatestChosenExcept(w, skipNothing)
+	return LatestChosenExcept(w, "")
 }
 
 // LatestChosenExcept returns the highest ballot in which a value other than skip was chosen, with that value. For

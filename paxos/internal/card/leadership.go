@@ -89,7 +89,7 @@ func (l Leadership) describeNoMajority() string {
 
 	best := slices.MaxFunc(l.Contenders, func(a, b Contender) int { return a.Reached.Size() - b.Reached.Size() })
 	lack := findShortfall(l.World, best.ID, l.Members, best.Voters)
-	if isPartitioned := lack.Asker != ""; isPartitioned {
+	if lack.Asker != "" {
 		return "No server reaches a majority. " + lack.ForCluster()
 	}
 	return lack.String()

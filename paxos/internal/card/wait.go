@@ -48,7 +48,7 @@ func findShortfall(w *engine.World, id engine.NodeID, group members.Group, voter
 
 	majority := voters.Size()/2 + 1
 	lack := progress.Shortfall{Down: down, Rule: fmt.Sprintf("a majority is %d", majority), HasCuts: len(w.Cuts()) > 0}
-	if hasNonVoters := voters != group.All(); hasNonVoters {
+	if voters != group.All() {
 		lack.Among = "the voters"
 	}
 

@@ -134,7 +134,7 @@ func (d *Diagram) cursorAndPreviewLength() int {
 	}
 
 	cursorLength := 1 // one row, if time runs down
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		cursorLength = cursorWidth
 	}
 	return cursorLength + max(1, previewLength) // without a preview, one blank follows the line
@@ -170,12 +170,11 @@ func (d *Diagram) Draw() {
 		return
 	}
 
-	const isPreview = false // these steps have been taken
 	for i := range d.Moments {
 		step := &d.Moments[i]
-		d.drawMoment(step, d.stepOffsets[i], isPreview, d.Look(step))
+		d.drawMoment(step, d.stepOffsets[i], false, d.Look(step))
 	}
-	if isCursorVisible := d.cursor >= 0; isCursorVisible {
+	if d.cursor >= 0 {
 		d.drawCursor()
 	}
 }
@@ -211,7 +210,7 @@ func (d *Diagram) drawZoomedOut() {
 func (d *Diagram) layOut() {
 	width, _ := d.c.Size()
 	if len(d.Lanes) > d.maxLanes {
-		if timeRunsDown := !d.Right; timeRunsDown {
+		if !d.Right {
 			// The note "… 3 more" takes room beside the lanes, so even fewer may fit.
 			width -= moreWidth
 			firstLaneX := d.edge + 2 // just after the step numbers
@@ -340,7 +339,7 @@ func (d *Diagram) drawLanes() {
 
 	// A lane runs from its name to the edge of the canvas. In a terse diagram, it stops just after the last step.
 	laneLength := h - 1
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		nameWidth := d.edge
 		laneLength = w - nameWidth
 	} else if d.Terse {
@@ -380,7 +379,7 @@ func (d *Diagram) drawLaneName(i int) {
 	nameStyle := look.Name
 	clickable := d.c.Aim(look.Aim)
 
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		laneY := d.lane[i]
 		marginWidth := d.edge
 		clickable.TextMax(0, laneY, marginWidth-1, name, nameStyle)
@@ -451,7 +450,7 @@ func (d *Diagram) drawStepNumbers() {
 	d.isColumnTaken = make([]bool, width) // the columns that the numbers occupy so far
 
 	drawNumber := d.drawNumberInMargin
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		drawNumber = d.drawNumberOnTop
 	}
 
@@ -496,10 +495,9 @@ func (d *Diagram) drawNumberInMargin(i int, look Look) {
 // drawNumberOnTop draws the number of the i'th visible step in the top row, and marks its columns as taken. A number
 // that would overlap another is left out, unless it is highlighted. It is for diagrams in which time runs right.
 func (d *Diagram) drawNumberOnTop(i int, look Look) {
-	const topRow = 0
 	number := strconv.Itoa(d.Moments[i].Step)
 	timeOffset := d.stepOffsets[i]
-	x, y := d.xy(timeOffset, topRow)
+	x, y := d.xy(timeOffset, 0)
 
 	const padding = 1
 	width, _ := d.c.Size()
@@ -559,8 +557,7 @@ func (d *Diagram) drawPreview() {
 	}
 	d.c.Text(x, y, ">", look.Ink)
 
-	const isPreview = true
-	d.drawMoment(d.Next, start, isPreview, look)
+	d.drawMoment(d.Next, start, true, look)
 
 	// The screen can animate only a horizontal arrow. If time runs right, the arrows are vertical.
 	if timeRunsDown {
@@ -580,7 +577,7 @@ func (d *Diagram) setClickTarget(start, end int, target canvas.Target) {
 // after the line that marks the cursor. If time runs down, it is a single row.
 func (d *Diagram) previewSpan() (start, end int) {
 	end = d.cursor + d.cursorAndPreviewLength()
-	if timeRunsDown := !d.Right; timeRunsDown {
+	if !d.Right {
 		return end - 1, end
 	}
 	return d.cursor + cursorWidth, end

@@ -92,12 +92,12 @@ func labelStyle(m *scene.Moment, look Look) canvas.Style {
 // drawNote draws an outcome of a step, with its mark, at position at on the time axis. It returns the note's length
 // along that axis: columns if time runs to the right, and otherwise rows.
 func (d *Diagram) drawNote(note scene.Note, at int, look Look) int {
-	if hasNoLane := note.Lane < 0; hasNoLane {
+	if note.Lane < 0 {
 		note.Lane = 0 // use the first
 	}
 
 	style := noteStyle(note, look)
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		return d.drawNoteBelowLane(note, at, style)
 	}
 	return d.drawNoteBesideLane(note, at, style)
@@ -324,7 +324,7 @@ func (d *Diagram) setOff(label string, lane, by int) string {
 // stepWidth. It returns the offset across the lanes at which the caller should draw the symbol that goes with the
 // text: on the lane itself, unless the text had to be moved.
 func (d *Diagram) writeBeside(timeOffset, stepWidth, laneOffset int, text string, st canvas.Style) (symbolOffset int) {
-	if timeRunsRight := d.Right; timeRunsRight {
+	if d.Right {
 		d.writeBelow(timeOffset, stepWidth, laneOffset, text, st)
 		return laneOffset
 	}
@@ -371,7 +371,8 @@ func (d *Diagram) drawSlanted(i int, m *scene.Moment, look Look) {
 		return
 	}
 	sendingStep := m.Arrow.Sent
-	if isUnknown := sendingStep < 0; isUnknown {
+	isUnknown := sendingStep < 0
+	if isUnknown {
 		return
 	}
 
@@ -414,7 +415,7 @@ func (d *Diagram) drawSlantedArrow(x0, y0, x1, y1 int, style canvas.Style) {
 		glyph := lineGlyph(nextX-x, nextY-y, isHead)
 
 		offsetAcrossLanes := x
-		if timeRunsRight := d.Right; timeRunsRight {
+		if d.Right {
 			offsetAcrossLanes = y
 		}
 		isStraight := glyph == "─" || glyph == "│"

@@ -183,8 +183,7 @@ func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*
 // buildSetupScript returns the script that leads to the start of a challenge. Its cluster is the protocol's default
 // one, with the challenge's own settings (c.With).
 func buildSetupScript(protocol string, c *playbook.Challenge, protocols engine.Registry) (*script.Script, error) {
-	const anySeed = 0 // only the cluster's header is used
-	cluster, err := run.Play(protocol, c.With, anySeed, protocols)
+	cluster, err := run.Play(protocol, c.With, 0, protocols)
 	if err != nil {
 		return nil, err
 	}
@@ -272,7 +271,7 @@ func (r *rehearsal) narrate(d *playbook.Demonstration, decidingStep int) (map[in
 
 	// A hint at the deciding step would hide the automatic explanation, which gives the answer. Such a hint stays
 	// only if it announces the lecturer's next move.
-	if announcesMove := slices.Contains(r.moves, decidingStep); !announcesMove {
+	if !slices.Contains(r.moves, decidingStep) {
 		delete(notes, decidingStep)
 	}
 

@@ -189,8 +189,7 @@ func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 	// Everything is read from d now, because the user may take the decision back during the check.
 	usersStep := d.Taken
 
-	const mainProperty = ""
-	query := ask.About{Property: ask.Property(usersStep.World.System(), mainProperty)}
+	query := ask.About{Property: ask.Property(usersStep.World.System(), "")}
 
 	// The search begins in the state after the user's step, put under the scenario's default fault model. The user
 	// has broken a rule in that step only, so all later steps follow the protocol.
@@ -214,7 +213,7 @@ func (d *Decision) Search(ctx context.Context, rest func()) func() Finding {
 // judgeHarm turns the model checker's report into a finding about the user's step, which led to state. The step is
 // harmful if a violation can follow, and harmless only if a complete search has found none.
 func judgeHarm(report *explore.Report, usersStep *timeline.Point, state *engine.World) Finding {
-	if hasViolation := report.Broken != nil; !hasViolation {
+	if report.Broken == nil {
 		if report.Exhausted {
 			return Finding{from: usersStep, outcome: Harmless}
 		}

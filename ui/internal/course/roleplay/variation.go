@@ -57,7 +57,8 @@ func varyPaxos(random *rand.Rand, s *situation) (v variation) {
 
 	firstRound := 1 + random.IntN(2)
 	var rounds []int
-	if isMistakeHarmless := s.harmfulTwin != nil; isMistakeHarmless {
+	isMistakeHarmless := s.harmfulTwin != nil
+	if isMistakeHarmless {
 		// To prove a mistake harmless, the model checker must try every run. That is quicker if all proposers
 		// share one round. Their IDs then order the ballots.
 		slices.Sort(proposers)

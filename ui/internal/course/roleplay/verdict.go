@@ -102,14 +102,13 @@ func (d *Decision) describeHarm() string {
 // describeViolation says what is wrong at the end of a counterexample. If the exercise shows the harm through a
 // client's read, it gives the verdict of the history chart and the values that the read returns.
 func (d *Decision) describeViolation(end *timeline.Point) string {
-	if endsWithRead := d.role.read != ""; !endsWithRead {
+	if d.role.read == "" {
 		property := show.Violations(end)[0]
 		whyViolated := end.Score[property].Broken // the checker's explanation, without a full stop
 		return whyViolated + "."
 	}
 
-	const longestWording = 0 // a chart words its verdict in several lengths
-	verdict := d.historyAt(end).Chart().Verdict.At(longestWording).Words()
+	verdict := d.historyAt(end).Chart().Verdict.At(0).Words()
 	read := end.World.History().Last()
 	return verdict + " A get returns only " + prose.ListWith(strings.Fields(read.Value), "and") + "."
 }

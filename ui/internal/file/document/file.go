@@ -234,7 +234,7 @@ var sourceLine = regexp.MustCompile(`([^\r\n]*)(\r{0,2}\n|\r)`)
 // encodeLike joins lines in the format of the original file, so that a diff shows only real changes. It preserves
 // the byte order mark and the ending of each old line. New lines get the most common ending. UTF-16 becomes UTF-8.
 func encodeLike(original []byte, lines []string) []byte {
-	if isUTF16 := !utf8.Valid(original); isUTF16 { // such files come from Windows
+	if !utf8.Valid(original) { // such files come from Windows
 		return []byte(strings.Join(lines, "\r\n") + "\r\n")
 	}
 

@@ -312,7 +312,8 @@ func (m *merger) noteMissingStep(c recfile.Change) {
 	m.NeedsCopy = true
 
 	// Comments do not count as edits. The session generates them itself, for example to name a step's author.
-	if isEdit := !c.IsStepOrJump() && c.Entry.Kind != script.Comment; isEdit {
+	isEdit := !c.IsStepOrJump() && c.Entry.Kind != script.Comment
+	if isEdit {
 		m.omitsEdits = true
 	}
 }

@@ -33,7 +33,7 @@ func Shown(played *script.Script, events []script.Event) *script.Script {
 	// meaningless if those steps are left out.
 	clearTrimIfHidden(&s.Head, pathToEnd, &branches)
 
-	if wasComplete := !played.CutOff(); wasComplete {
+	if !played.CutOff() {
 		addEndMarker(s)
 	}
 	return s
@@ -172,7 +172,8 @@ func (w *scriptWriter) keepEvent(ev script.Event) {
 		return // the caller ends the script
 	}
 
-	if isRevisit := ev.Entry.Moves() && w.hasWritten(ev.Point); isRevisit {
+	isRevisit := ev.Entry.Moves() && w.hasWritten(ev.Point)
+	if isRevisit {
 		if !w.isReturningFromDetour { // the way back from an omitted event is never needed
 			w.heldRevisits = append(w.heldRevisits, ev)
 		}

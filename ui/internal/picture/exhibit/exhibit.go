@@ -65,7 +65,7 @@ func freezeView(v *network.View) {
 	v.Remaining = 0 // skip to the end of the step's animation
 
 	// The selected next step stays highlighted only if a question refers to it.
-	if hasQuestion := v.Asked != ""; !hasQuestion {
+	if v.Asked == "" {
 		v.Next = engine.Choice{}
 	}
 

@@ -44,7 +44,8 @@ func (p *Picture) chartsOfSameKind() (own, other *chart.Chart) {
 // alignTables pads the tables of two runs with empty rows and columns, so that they can be compared cell by cell. It
 // reports whether that succeeded. It may fail if the runs have different hosts.
 func (p *Picture) alignTables(left, right *chart.Table) bool {
-	if hasSameHosts := slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts()); hasSameHosts {
+	hasSameHosts := slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts())
+	if hasSameHosts {
 		p.addMissingRows(left, right)
 		p.addMissingRows(right, left)
 	}

@@ -136,7 +136,7 @@ func (p *Picture) setFocus(column int) {
 // or else end. A chart has columns for only some requests, so by the end of a run newer requests may have
 // displaced the one that the user should see.
 func rewindToRequest(end, start *timeline.Point, name, opID string) *timeline.Point {
-	if hasCharts := Exists(end.State().System()); !hasCharts {
+	if !Exists(end.State().System()) {
 		return end
 	}
 
@@ -298,11 +298,11 @@ func (p *Picture) markFault(fault whatif.Fault, number chart.Span) {
 		return
 	}
 
-	if isMarked := p.markMessage(fault, number); isMarked {
+	if p.markMessage(fault, number) {
 		return
 	}
 	for _, id := range fault.Nodes() {
-		if isMarked := p.markRow(id, number); isMarked {
+		if p.markRow(id, number) {
 			return
 		}
 	}

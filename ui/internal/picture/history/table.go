@@ -222,7 +222,7 @@ func (l *tableLayout) fitColumns() {
 	order := l.hidingOrder()
 	maxHidden := max(0, len(order)-1)
 	for hiddenCount := 0; hiddenCount <= maxHidden; hiddenCount++ {
-		if fits := l.shortenToFit(order[:hiddenCount], order[hiddenCount:]); fits {
+		if l.shortenToFit(order[:hiddenCount], order[hiddenCount:]) {
 			return
 		}
 	}
@@ -238,7 +238,7 @@ func (l *tableLayout) shortenToFit(hidden, visible []int) bool {
 		if l.prefersHiding(hidden, visible, details.important) {
 			return false
 		}
-		if fits := l.arrangeColumnsExcept(hidden, details); fits {
+		if l.arrangeColumnsExcept(hidden, details) {
 			return true
 		}
 	}
@@ -385,10 +385,10 @@ func (l *tableLayout) placeholderLabel(hiddenCount, detail int) []string {
 	}
 
 	word := "more"
-	if isAtStart := len(l.slots) == 0; isAtStart { // the slots are added from left to right
+	if len(l.slots) == 0 { // the slots are added from left to right
 		word = "earlier"
 	}
-	if isShortOfWidth := detail >= abbreviatedDetail; isShortOfWidth {
+	if detail >= abbreviatedDetail {
 		return []string{count, word} // two lines are narrower than one
 	}
 	return []string{count + " " + word}
@@ -519,14 +519,15 @@ func (l *tableLayout) placeHeading(sl slot, form chart.ColumnForm, target scene.
 
 	for i, line := range form.Head {
 		end := l.write(x, l.headY+i*lineHeight, line, target)
-		if isTitle := i == 0 && len(line) > 0; !isTitle {
+		isTitle := i == 0 && len(line) > 0
+		if !isTitle {
 			continue
 		}
 
 		if l.isMentionedInNarration(target.Key) {
 			l.highlightLastText()
 		}
-		if hasSubcolumns := len(form.Lanes) > 1; hasSubcolumns {
+		if len(form.Lanes) > 1 {
 			l.placeTitleRule(end, sl.x+sl.w)
 		}
 	}
@@ -547,8 +548,7 @@ func (l *tableLayout) placeTitleRule(titleEnd, columnEnd int) {
 	start := titleEnd + charWidth
 	end := columnEnd - charWidth
 	if start < end {
-		const noArrowhead = ""
-		l.stroke(start, l.headY, end, l.headY, chart.Span{Style: chart.Faint}, noArrowhead)
+		l.stroke(start, l.headY, end, l.headY, chart.Span{Style: chart.Faint}, "")
 	}
 }
 

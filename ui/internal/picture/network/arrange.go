@@ -282,7 +282,7 @@ func (a *arranger) contentLoss(c arrangement, g *group) float64 {
 // lossAt returns a penalty for giving the group's cards the size of s, which is used to compare layouts. It judges
 // that size by sample cards from the run, and by the size that the protocol recommends.
 func (g *group) lossAt(s slot, wraps wrapCache) float64 {
-	if showsOnlyName := g.innerOf(s).W < minInnerWidth; showsOnlyName {
+	if g.innerOf(s).W < minInnerWidth {
 		return costOnlyName
 	}
 

@@ -145,13 +145,15 @@ func (f *frame) lookOfCard(c *content) cardLook {
 	}
 
 	isOnCard := func(id engine.NodeID) bool { return f.byID[id] == c.host }
-	if violatesInvariant := slices.ContainsFunc(f.AtFault, isOnCard); violatesInvariant {
+	violatesInvariant := slices.ContainsFunc(f.AtFault, isOnCard)
+	if violatesInvariant {
 		look.name = Danger | Filled | Bold
 		look.state.Style = Danger | Bold
 		look.highlightFrame(c, Danger)
 	}
 
-	if isSelected := slices.ContainsFunc(f.Highlight, isOnCard) || isOnCard(f.Asked); isSelected {
+	isSelected := slices.ContainsFunc(f.Highlight, isOnCard) || isOnCard(f.Asked)
+	if isSelected {
 		look.name = Select | Filled | Bold
 		look.highlightFrame(c, Select)
 	}
@@ -275,7 +277,7 @@ func (f *frame) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
 	// Each call of add writes the first of its wordings that fits.
 	if state := look.state; state.Text != "" {
 		padded := " " + state.Text + " "
-		if isPlaced := top.add(card, state.Style, padded, " "+state.Text); !isPlaced {
+		if !top.add(card, state.Style, padded, " "+state.Text) {
 			bottom.add(card, state.Style, padded, state.Text)
 		}
 	}
@@ -327,7 +329,8 @@ func (f *frame) addTab(card *Card, c *content, look cardLook) {
 
 	// A table's outline may run through the sign's cell. An invisible sign is skipped, so as not to erase that line.
 	text := Text{card.X, card.Y, tab.truncate(width)}
-	if isInvisible := sign.Text == " " && style&Filled == 0; isInvisible {
+	isInvisible := sign.Text == " " && style&Filled == 0
+	if isInvisible {
 		text = Text{card.X + 1, card.Y, Line{name}.truncate(width - 1)}
 	}
 	card.Texts = append(card.Texts, text)

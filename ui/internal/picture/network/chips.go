@@ -90,7 +90,8 @@ func (f *frame) addSlotRanges(drafts []*messageDraft) {
 		if first.placed || first.isMoving() || first.tier == stuckTier {
 			continue
 		}
-		if isAboutLogSlot := f.lookOf(first.Message).slot != 0; !isAboutLogSlot {
+		isAboutLogSlot := f.lookOf(first.Message).slot != 0
+		if !isAboutLogSlot {
 			continue
 		}
 
@@ -418,8 +419,9 @@ func (f *frame) placeChoiceLabel(d *messageDraft) {
 
 	// Some right-angled links overlap others for their whole length. A label on such a link would not show whose
 	// message it is, so the label always goes elsewhere.
-	if overlapsOtherLinks := d.route.Square && !d.route.hasLane(); overlapsOtherLinks {
-		if isToListener := d.to.group.role.Sink; isToListener { // such as a learner, which has many senders
+	overlapsOtherLinks := d.route.Square && !d.route.hasLane()
+	if overlapsOtherLinks {
+		if d.to.group.role.Sink { // such as a learner, which has many senders
 			f.placeOnSenderCard(d)
 		}
 		if !d.placed {
@@ -453,11 +455,11 @@ func (f *frame) placeLongestForm(d *messageDraft) {
 		}
 
 		if namesReceiver {
-			if isPlaced := f.placeOnLink(d, f.formatLabel(d, form, d.to.name)); isPlaced {
+			if f.placeOnLink(d, f.formatLabel(d, form, d.to.name)) {
 				return
 			}
 		}
-		if isPlaced := f.placeOnLink(d, f.formatLabel(d, form, noHostNames)); isPlaced {
+		if f.placeOnLink(d, f.formatLabel(d, form, noHostNames)) {
 			return
 		}
 	}
@@ -538,7 +540,7 @@ func (f *frame) findCardWithFreeFooter(h *host) *Card {
 
 // positionOnLink returns where a message is drawn on its link, from 0 at the sender to 1 at the receiver.
 func (f *frame) positionOnLink(m *message) float64 {
-	if isMovedBySimulation := m.isMoving(); isMovedBySimulation {
+	if m.isMoving() {
 		return m.progress
 	}
 
@@ -584,8 +586,7 @@ func (f *frame) commitLabel(d *messageDraft, label Line, positions track, index 
 
 // commitFixedLabel adds a label that does not move to the picture.
 func (f *frame) commitFixedLabel(d *messageDraft, label Line, at cell) {
-	const onlyIndex = 0
-	f.commitLabel(d, label, track{at}, onlyIndex)
+	f.commitLabel(d, label, track{at}, 0)
 }
 
 // commitFixedChip draws the dots or the count for a group of resting messages, and keeps labels away from that place.
@@ -637,7 +638,7 @@ func (f *frame) lightMovingTrail(d *messageDraft, isLabelled bool) {
 	trail := f.passablePart(d.route)
 
 	// Curves cross each other, so they show less: no routine message at all, and only the part already travelled.
-	if isCurve := !d.route.Square; isCurve {
+	if !d.route.Square {
 		if d.look.isRoutine {
 			return
 		}
@@ -722,7 +723,7 @@ func (f *frame) placeDots(group []*messageDraft) bool {
 	// Resting dots prefer the lane, the part of the link that is meant for labels. On a cut link they must wait at
 	// the cut instead.
 	if !first.isMoving() && first.route.hasLane() && !f.stopsAtCut(first) {
-		if isPlaced := f.placeDotsOnLane(group, dots, fraction); isPlaced {
+		if f.placeDotsOnLane(group, dots, fraction) {
 			return true
 		}
 	}

@@ -33,8 +33,6 @@ const (
 // columnCandidates returns arrangements with one column for each group, for the caller to rate. It tries narrower and
 // narrower gaps between the columns, each with and without headings, and with each style of card.
 func (a *arranger) columnCandidates() (candidates []arrangement) {
-	const linksAboveCards, linksBetweenColumns = true, false
-
 	var previousWidths map[*group]int
 	for gap := maxGap; gap >= trunkGap; gap-- {
 		widths := a.shareWidth(a.groups, a.widthForCards(gap))
@@ -46,10 +44,10 @@ func (a *arranger) columnCandidates() (candidates []arrangement) {
 		isTooNarrowForLabels := gap < laneGap/2
 		for _, hasHeadings := range []bool{true, false} {
 			for style := range cardStyles {
-				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, style, linksBetweenColumns))
+				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, style, false))
 			}
 			if isTooNarrowForLabels {
-				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, omitRows, linksAboveCards))
+				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, omitRows, true))
 			}
 		}
 	}
@@ -246,7 +244,7 @@ func (a *arranger) sizeColumnCard(g *group, area Rect, ifTooShort cardStyle) slo
 	case linesInFrame == 1 && g.sharesMainFields():
 		// An acceptor may omit neither its promise nor its vote. Both fit into one line if the column becomes a
 		// table, with the labels in a heading.
-		if hasRoomForHeading := area.Y > 0; !hasRoomForHeading {
+		if area.Y <= 0 {
 			return frameless
 		}
 		framed.isTabular = true

@@ -49,7 +49,7 @@ func (f *frame) addCounts(unlabelled []*messageDraft) {
 func (f *frame) addSetAsideCounts() {
 	var leftOver []*messageDraft
 	for _, group := range f.groupByLink(f.setAside) {
-		if isPlaced := f.placeCountOnLinkOrStub(group); !isPlaced {
+		if !f.placeCountOnLinkOrStub(group) {
 			leftOver = append(leftOver, group...)
 		}
 	}
@@ -147,10 +147,10 @@ func (f *frame) addUndrawnCount() {
 	}
 
 	// The best place is clear of all links and has room to say what is counted. Failing that, relax both demands.
-	if isPlaced := f.addGutterNote([]Line{long, medium}, avoidAllLinks); isPlaced {
+	if f.addGutterNote([]Line{long, medium}, avoidAllLinks) {
 		return
 	}
-	if isPlaced := f.addGutterNote(forms, avoidMainLanes); isPlaced {
+	if f.addGutterNote(forms, avoidMainLanes) {
 		return
 	}
 	f.addNoteNearGutter(short)

@@ -51,7 +51,7 @@ func (f *frame) readQuorumOverlap() explain.Overlap {
 // decision, such as a refusal. For a host without one, it may name a quorum that the host is in.
 func (f *frame) readNotes() []cardNote {
 	notes := make([]cardNote, len(f.hosts))
-	if hasHistory := f.At != nil; !hasHistory {
+	if f.At == nil {
 		return notes
 	}
 

@@ -114,7 +114,7 @@ func (f *frame) placeArrival(m *engine.Message, refused bool) {
 	f.lightLink(route, route.Path, tip.Style.Role(), Recent)
 
 	if f.keepsLabelOnArrival(m, route, refused) {
-		if isPlaced := f.placeArrivalLabel(m, route, tip, refused); isPlaced {
+		if f.placeArrivalLabel(m, route, tip, refused) {
 			f.explainCrashedSender(route.from)
 			return
 		}
@@ -155,12 +155,12 @@ func (f *frame) placeArrivalLabel(m *engine.Message, route *Route, tip Span, ref
 
 	// In the row layout, a reply's usual place is beside its sender. Once it has arrived, the receiver is preferred.
 	for _, body := range wordings {
-		if isPlaced := f.placeReplyAtReceiver(route, body, tip); isPlaced {
+		if f.placeReplyAtReceiver(route, body, tip) {
 			return true
 		}
 	}
 	for _, body := range wordings {
-		if isPlaced := f.placeStoppedLabel(m, pointAlong(route, body, tip), atReceiver); isPlaced {
+		if f.placeStoppedLabel(m, pointAlong(route, body, tip), atReceiver) {
 			return true
 		}
 	}
@@ -199,7 +199,7 @@ func (f *frame) placeReplyAtReceiver(route *Route, body Line, tip Span) bool {
 		return false
 	}
 
-	if isArrowhead := tip.Text != refusedMark; isArrowhead {
+	if tip.Text != refusedMark {
 		tip.Text = "▸"
 	}
 	line := append(slices.Clip(body), tip)
@@ -254,10 +254,10 @@ func (f *frame) fitsLane(route *Route, body Line) bool {
 // keepsLabelOnArrival reports whether a message keeps its label after it has arrived. Where room is short, it must be
 // important: it was refused, or belongs to a key moment (a step with a notable decision).
 func (f *frame) keepsLabelOnArrival(m *engine.Message, route *Route, refused bool) bool {
-	if isCurved := !route.hasLane() && !route.Square; isCurved {
+	if !route.hasLane() && !route.Square {
 		return f.keepsLabelOnCurve(m, refused)
 	}
-	if hasRoomForLabels := route.hasLane(); !hasRoomForLabels {
+	if !route.hasLane() {
 		return false
 	}
 
@@ -272,7 +272,7 @@ func (f *frame) keepsLabelOnArrival(m *engine.Message, route *Route, refused boo
 // keepsLabelOnCurve reports whether a message keeps its label after it has arrived over a curved link. The labels of
 // all curved links compete for the same room, so few are kept.
 func (f *frame) keepsLabelOnCurve(m *engine.Message, refused bool) bool {
-	if isPaused := !f.Running; isPaused {
+	if !f.Running {
 		return refused || !f.isAnswered(m) // a reply already shows that the message has arrived
 	}
 
@@ -360,7 +360,7 @@ func (f *frame) addLoss(m *engine.Message, progress float64) {
 func (f *frame) addEarlierLoss(m *engine.Message, route *Route, progress float64) {
 	// A paused picture draws the link, so that the user can trace the message. In an animation, that line would
 	// only flash up for as long as the loss is shown.
-	if isPaused := !f.Running; isPaused {
+	if !f.Running {
 		f.addIdleLink(route)
 	}
 
@@ -379,7 +379,7 @@ func (f *frame) addEarlierLoss(m *engine.Message, route *Route, progress float64
 
 // placeLossLabelOrMark labels a lost message. If no label fits, it only marks the place of the loss.
 func (f *frame) placeLossLabelOrMark(m *engine.Message, route *Route, progress float64) {
-	if isPlaced := f.placeLossLabel(m, route, progress); !isPlaced {
+	if !f.placeLossLabel(m, route, progress) {
 		f.placeLossMark(route, progress)
 	}
 }

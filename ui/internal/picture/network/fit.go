@@ -254,7 +254,7 @@ func (ft *fitter) pack(out *fitted, joinAll bool) {
 
 	storedValueWidth := widestStoredValue(out.rows)
 	for i, r := range out.rows {
-		if isJoined := ft.continueLine(out, i, joinAll); isJoined {
+		if ft.continueLine(out, i, joinAll) {
 			continue
 		}
 

@@ -130,7 +130,8 @@ func layOutCircle(box Rect, legendRows int) circleLayout {
 
 	rowsAboveLegend := titleRows + 2*radius + centreRows + gapRows
 	topMargin := max(0, box.H-rowsAboveLegend-usualLegendRows) / 2
-	if isTooTall := rowsAboveLegend+max(usualLegendRows, legendRows) > box.H; isTooTall {
+	isTooTall := rowsAboveLegend+max(usualLegendRows, legendRows) > box.H
+	if isTooTall {
 		rowsAboveLegend -= gapRows
 	}
 

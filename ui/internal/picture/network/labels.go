@@ -94,7 +94,8 @@ func (n *Network) newLook(m *engine.Message) *messageLook {
 	}
 
 	// declared.Reply only selects the line that a message is drawn on. The type tells a heartbeat from its ack.
-	if isHeartbeat := look.isRoutine && !messageType.Reply; isHeartbeat {
+	isHeartbeat := look.isRoutine && !messageType.Reply
+	if isHeartbeat {
 		look.symbol = "♥"
 	}
 
@@ -142,7 +143,8 @@ func (f *frame) newRangeLook(group []*messageDraft) *messageLook {
 
 	first, last := slices.Min(slots), slices.Max(slots)
 	text := "slots " + itoa(first) + "–" + itoa(last)
-	if areConsecutive := last-first+1 == len(slots); !areConsecutive {
+	areConsecutive := last-first+1 == len(slots)
+	if !areConsecutive {
 		text = itoa(len(slots)) + " slots"
 	}
 
@@ -162,7 +164,7 @@ func (f *frame) currentLook(d *messageDraft) *messageLook {
 		return look
 	}
 
-	if willNeverArrive := f.isObsolete(d.Message); willNeverArrive {
+	if f.isObsolete(d.Message) {
 		grey := *look // a copy, because the original is cached
 		grey.hue = Muted
 		grey.payloadHue = Muted
@@ -211,9 +213,8 @@ func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
 
 	// The texts are candidates, in order of preference. addLabelForm keeps only those that are narrower than all
 	// before them, so it discards "RequestVote" after "term 2".
-	const noPayload = ""
 	for _, text := range texts {
-		n.addLabelForm(look, chip, text, noPayload)
+		n.addLabelForm(look, chip, text, "")
 	}
 }
 
@@ -281,7 +282,8 @@ func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, paylo
 	look.addForm(form)
 
 	// A label in two parts has padding around both, so a variant with less padding may fit where it does not.
-	if hasTwoParts := form.text != "" && form.payload != ""; hasTwoParts {
+	hasTwoParts := form.text != "" && form.payload != ""
+	if hasTwoParts {
 		narrower := form
 		narrower.tight = true
 		look.addForm(narrower)
@@ -427,7 +429,7 @@ func (f *frame) formatNextArrow(r *Route, form labelForm) Span {
 // canSpareCell reports whether a label with this wording may grow by one cell on the route r. That is usually safe,
 // because a label that no longer fits falls back on a shorter wording.
 func (l labelForm) canSpareCell(r *Route) bool {
-	if hasGivenUpPadding := l.tight; hasGivenUpPadding { // it is already short of room
+	if l.tight { // it is already short of room
 		return false
 	}
 

@@ -91,7 +91,7 @@ func (f *frame) addGutterNote(forms []Line, avoid clearance) bool {
 			if x < left {
 				continue
 			}
-			if isPlaced := f.addMark(Mark{Text: Text{x, y, line}}); isPlaced {
+			if f.addMark(Mark{Text: Text{x, y, line}}) {
 				return true
 			}
 		}
@@ -182,7 +182,8 @@ func (f *frame) addIdleLink(r *Route) {
 		return
 	}
 	back := f.plan.route(b, a)
-	if isSecondLine := back.Trunk != r.Trunk; isSecondLine {
+	isSecondLine := back.Trunk != r.Trunk
+	if isSecondLine {
 		f.pic.Links = append(f.pic.Links, Link{Route: *back, Style: Faint, Weight: Idle, Broken: broken})
 	}
 }
@@ -220,7 +221,7 @@ func (f *frame) idleStyle(r *Route, broken bool) Style {
 // acceptor. a and b may be in either order. A link in use has its requester's colour, and any other is faint.
 func (f *frame) columnLinkStyle(a, b *host) Style {
 	requester, server := a, b
-	if aIsServer := isHub(a.group, b.group); aIsServer {
+	if isHub(a.group, b.group) {
 		requester, server = b, a
 	}
 
@@ -258,7 +259,7 @@ func (f *frame) lightLink(r *Route, path Path, colour Style, weight Weight) {
 // isHighlightBroken reports whether a highlighted link is drawn as a broken line, to show that messages cannot arrive.
 // Only right-angled links have that style. A highlighted curve is always solid.
 func (f *frame) isHighlightBroken(r *Route) bool {
-	if isCurve := !r.Square; isCurve {
+	if !r.Square {
 		return false
 	}
 

@@ -75,14 +75,13 @@ func (t *logColumns) chooseColumns(width int) []logColumn {
 	}
 
 	// The important indexes are tried first. The remaining width goes to the latest entries.
-	const important, optional = true, false
 	picker := indexPicker{logs: t, width: width, last: last}
 	importantIndexes := append(t.listRemarked(), last, t.findConflict())
 	for _, index := range importantIndexes {
-		picker.tryIndex(index, important)
+		picker.tryIndex(index, true)
 	}
 	for index := last - 1; index > last-maxLogEntries; index-- {
-		if hasRoom := picker.tryIndex(index, optional); !hasRoom {
+		if !picker.tryIndex(index, false) {
 			break
 		}
 	}
@@ -175,7 +174,7 @@ func (t *logColumns) newPlaceholder(first, last int) logColumn {
 
 	// The start of the logs has a title such as "1–4", which a gap sets apart from the next index. Any other range
 	// is titled "…".
-	if isStartOfLogs := first == 1; isStartOfLogs {
+	if first == 1 {
 		column.width += gap
 	}
 	return column
@@ -197,7 +196,7 @@ func (t *logColumns) titleOf(c logColumn) string {
 func (t *logColumns) indexLabel(index int) string {
 	labels := make([]string, 0, 2)
 	for _, c := range t.cards {
-		if hasOwnNumbering := c.log.numbers != nil; !hasOwnNumbering {
+		if c.log.numbers == nil {
 			return itoa(index)
 		}
 		if label := c.log.numberAt(index); label != "" && !slices.Contains(labels, label) {
@@ -369,7 +368,7 @@ func (t *logColumns) formatRemarks(c *content) (remarks []Text) {
 
 	x := t.plan.heading.X
 	for _, column := range t.columns {
-		if showsOneEntry := !column.isPlaceholder; showsOneEntry { // a placeholder replaces a range of hidden entries
+		if !column.isPlaceholder { // a placeholder replaces a range of hidden entries
 			logIndex := column.first
 			if remark := t.formatRemark(c.log, logIndex); remark != nil {
 				remarks = append(remarks, Text{X: x, Line: greyIf(c.down, remark)})

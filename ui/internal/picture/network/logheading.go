@@ -34,12 +34,12 @@ func (t *logColumns) addHeading() {
 // addLegend explains the marks in the logs, as in "★ committed ☆ not told yet". It drops items from the end until
 // the legend fits somewhere. It never splits the legend, since a part could be mistaken for a message.
 func (t *logColumns) addLegend() {
-	if areLogsEmpty := t.columns == nil; areLogsEmpty {
+	if t.columns == nil {
 		return
 	}
 
 	for items := t.formatLegend(); len(items) > 0; items = items[:len(items)-1] {
-		if isPlaced := t.placeLegend(slices.Concat(items...)); isPlaced {
+		if t.placeLegend(slices.Concat(items...)) {
 			return
 		}
 	}
@@ -62,7 +62,7 @@ func (t *logColumns) placeLegend(legend Line) bool {
 	afterHeading := freeStretch{left: t.headingEnd + legendGap, right: cardsEnd, y: heading.Y}
 	beforeHeading := freeStretch{left: trunksEnd, right: headingStart - legendGap, y: heading.Y}
 	for _, place := range []freeStretch{belowCards, afterHeading, beforeHeading} {
-		if isPlaced := t.addAtEnd(place, legend); isPlaced {
+		if t.addAtEnd(place, legend) {
 			return true
 		}
 	}

@@ -259,7 +259,8 @@ func (g *group) measure() {
 	tight := g.measureTightText()
 	g.tightWidth = max(tight+frameWidth, g.titleWidth)
 	g.fullWidth = max(full+frameWidth, g.titleWidth+titleMargin, g.tightWidth)
-	if isAcceptorOrReplica := g.role.Hub; isAcceptorOrReplica { // it shows its decisions in its bottom edge
+	isAcceptorOrReplica := g.role.Hub
+	if isAcceptorOrReplica { // it shows its decisions in its bottom edge
 		g.fullWidth = max(g.fullWidth, decisionWidth)
 	}
 }

@@ -115,7 +115,8 @@ const noSide = 0
 func (f *frame) noteSides() {
 	members := map[byte][]string{}
 	for _, h := range f.hosts {
-		if isQuorumMember := h.group.role.Hub; isQuorumMember {
+		isQuorumMember := h.group.role.Hub
+		if isQuorumMember {
 			side := f.sides[h.index]
 			members[side] = append(members[side], h.name)
 		}

@@ -310,7 +310,7 @@ func (e freeStretch) widestPartBeside(texts []Text) freeStretch {
 func (r *rowCard) drawBottomEdge(bottom freeStretch, showsHiddenCount bool) {
 	hasFooter := r.placeFooter(&bottom)
 	for _, wording := range r.rowSides.formatSideMark(r.content.host) {
-		if isPlaced := r.addRight(&bottom, wording); isPlaced {
+		if r.addRight(&bottom, wording) {
 			break
 		}
 	}
@@ -322,7 +322,8 @@ func (r *rowCard) drawBottomEdge(bottom freeStretch, showsHiddenCount bool) {
 	if timer == nil || r.card.Frame == Unknown {
 		return
 	}
-	if isLeftEndFree := !hasFooter && bottom.left == r.card.X+1; isLeftEndFree {
+	isLeftEndFree := !hasFooter && bottom.left == r.card.X+1
+	if isLeftEndFree {
 		r.drawTimerWithBar(timer, bottom)
 	} else {
 		r.addRight(&bottom, timer.format())
@@ -411,7 +412,8 @@ func (r *rowCard) lineAfterName(y int) freeStretch {
 // compactFirstLine returns the part of a frameless card's first line that its name and its log leave free.
 func (r *rowCard) compactFirstLine() freeStretch {
 	line := r.lineAfterName(r.card.Y)
-	if sharesLineWithLog := r.content.log != nil && r.card.H == 1; sharesLineWithLog {
+	sharesLineWithLog := r.content.log != nil && r.card.H == 1
+	if sharesLineWithLog {
 		logStart := r.plan.heading.X
 		line.right = max(line.left, logStart)
 	}
@@ -511,7 +513,7 @@ func (r *rowCard) addPartitionSide(firstLine *freeStretch, showsLog bool) {
 		if !leavesRoom && !isShortest {
 			continue
 		}
-		if isPlaced := r.addRight(firstLine, wording); isPlaced {
+		if r.addRight(firstLine, wording) {
 			return
 		}
 	}
@@ -582,7 +584,7 @@ func (r *rowCard) drawCompactFields(firstLine *freeStretch) {
 	state, fields := r.fitStateAndFields(firstLine.width(), secondLine.width())
 	r.card.Hidden = fields.hidden
 
-	if usesSecondLine := len(fields.lines) > 1; usesSecondLine {
+	if len(fields.lines) > 1 {
 		r.add(secondLine.left, secondLine.y, secondLine.right, greyIf(r.content.down, fields.lines[1]))
 	}
 

@@ -212,9 +212,8 @@ func (r *reader) appendVector(out *row, v engine.Version, hue Style) {
 		gap = Line{{Text: " ", Style: Muted}}
 	}
 
-	const withNames, withoutNames = true, false
-	named := r.formatVector(v, hue, withNames, r.highlightedValues)   // [A:1 B:0]
-	bare := r.formatVector(v, hue, withoutNames, r.highlightedValues) // [1 0]
+	named := r.formatVector(v, hue, true, r.highlightedValues) // [A:1 B:0]
+	bare := r.formatVector(v, hue, false, r.highlightedValues) // [1 0]
 	for f := range forms {
 		vector := bare
 		if r.namesComponentsIn(f) {

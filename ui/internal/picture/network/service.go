@@ -25,7 +25,7 @@ func (f *frame) addService() {
 	title := Span{Text: " " + f.displayText(service.Title) + " ", Style: Plain | Bold}
 	remark := Span{Text: " every server is down ", Style: Muted}
 	var lines []subject.Line
-	if hasLiveServer := service.Node != ""; hasLiveServer {
+	if service.Node != "" {
 		remark.Text = " as " + f.displayText(service.Node) + " has applied it "
 		lines = service.Lines
 	}

@@ -197,7 +197,7 @@ func (c *content) titleAndFieldsWidth() int {
 	width := c.titleWidth()
 	for i := range c.rows {
 		field := &c.rows[i]
-		if isRequired := field.rank < optionalRank; isRequired {
+		if field.rank < optionalRank {
 			width += Width(" · ") + field.format(shortForm, noPadding).Width()
 		}
 	}
@@ -231,7 +231,7 @@ func (s *rowStack) grow(chosen func(*group) bool, limit func(*group) int) {
 				continue
 			}
 			s.cardHeights[g]++
-			if overflowsPicture := s.height() > s.h; overflowsPicture {
+			if s.height() > s.h {
 				s.cardHeights[g]--
 				continue
 			}
@@ -313,7 +313,7 @@ func (s *rowStack) fill() {
 	s.grow(isServer, s.wantedHeight)      // all the remaining text
 
 	s.widenGap()
-	if hadRoomForGaps := s.gap > 0; hadRoomForGaps {
+	if s.gap > 0 {
 		s.fillSpareLines()
 	}
 }
@@ -438,7 +438,7 @@ func (s *rowStack) keepClientRoom(small *rowStack) {
 			continue
 		}
 
-		if hadOwnRows := small.isStacked(g); hadOwnRows {
+		if small.isStacked(g) {
 			s.cardHeights[g] = min(small.cardHeights[g], compactHeight)
 		} else if s.cardWidth < widthInSmallGrid {
 			// The small layout's grid spans the whole window, so a client can be wider there than a card is here.
@@ -553,7 +553,7 @@ func (s *rowStack) placeHashRing(c *arrangement, clientsEnd int) {
 	case s.clientLayout != stackedClients: // side by side, the clients already span the whole picture
 		top = clientsEnd
 	case fitsBelowClients:
-		if isAnyWidened := s.widenFramelessClients(c); isAnyWidened {
+		if s.widenFramelessClients(c) {
 			top = clientsEnd
 		}
 	}
@@ -681,7 +681,7 @@ func (s *rowStack) shrinkToSmallScreen() {
 // cards, such as the box with a service's state, get their full height.
 func (s *rowStack) expandToComfortable() {
 	for _, g := range s.groups {
-		if showsLogOrVersions := g.hasLog || s.isTableGroup(g); showsLogOrVersions {
+		if g.hasLog || s.isTableGroup(g) {
 			s.cardHeights[g] = max(s.cardHeights[g], framedHeight)
 		}
 		if s.isClientGroup(g) {

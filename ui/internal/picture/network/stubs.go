@@ -31,7 +31,7 @@ func (f *frame) placeCountOnStub(group []*messageDraft) {
 
 	if f.cuts.has(sender, receiver) {
 		f.placeStub(group, blocked, sender)
-	} else if isPlaced := f.placeStub(group, incoming, receiver); !isPlaced {
+	} else if !f.placeStub(group, incoming, receiver) {
 		f.placeStub(group, outgoing, sender)
 	}
 }
@@ -75,7 +75,7 @@ func (f *frame) placeStub(group []*messageDraft, count Line, near *host) bool {
 	looseEnd := cell{at.x - stubLength, at.y}
 	cardEdge := cell{at.x + width, at.y}
 	route := newSquareRoute("stub", looseEnd, cardEdge)
-	if leavesCard := near == first.from; leavesCard {
+	if near == first.from {
 		route = route.reversed()
 	}
 	route.setEnds(first.from, first.to)

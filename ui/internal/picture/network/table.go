@@ -317,7 +317,7 @@ func (t *versionTable) addOmittedKeyCount(y int) {
 	for _, wording := range wordings {
 		line := Line{{Text: " " + wording + " ", Style: Muted}}
 		for _, end := range []int{headingEnd, gutterEnd} {
-			if isPlaced := t.addMark(Mark{Text: Text{end - line.Width(), y, line}}); isPlaced {
+			if t.addMark(Mark{Text: Text{end - line.Width(), y, line}}) {
 				return
 			}
 		}

@@ -90,8 +90,7 @@ func joinVersionValues(versions []tableVersion, width int) Line {
 		values = append(values, v.value)
 	}
 
-	const alreadyOmitted = 0
-	line, _ := joinWithin(values, ", ", alreadyOmitted, width)
+	line, _ := joinWithin(values, ", ", 0, width)
 	return line
 }
 
@@ -200,7 +199,7 @@ func (t *tableRow) drawDecisionOrQuorum() {
 		forms[i] = Line{{Text: text, Style: note.style}}
 	}
 
-	if isFooterFree := t.card.Footer.Line == nil; isFooterFree {
+	if t.card.Footer.Line == nil {
 		t.addFooter(Target{}, forms...)
 	} else {
 		t.addRemark(topLine, forms...)
@@ -224,7 +223,7 @@ func (t *tableRow) addRemark(line int, forms ...Line) {
 	if forms[0].Width() == 0 {
 		return
 	}
-	if isPlaced := t.tryRemark(line, forms...); !isPlaced {
+	if !t.tryRemark(line, forms...) {
 		t.card.Hidden++
 	}
 }
@@ -260,7 +259,7 @@ func (t *tableRow) takeRoom(first int, forms []Line) (text Text, found bool) {
 // line up after the table's last column, or as close to there as the free part of the line allows.
 func (t *tableRow) findRemarkX(line, width int) (x int, fits bool) {
 	leftmost := t.ends[line]
-	if followsText := leftmost > t.table.left; followsText {
+	if leftmost > t.table.left {
 		leftmost += keyGap
 	}
 	rightmost := t.table.right - width

@@ -163,7 +163,8 @@ func (w *lineWrapper) separateWord(wordWidth int) {
 		w.write(space)
 	default:
 		w.startLine()
-		if hasRoomForIndent := wordWidth < w.width && w.width >= minIndentedWidth; hasRoomForIndent {
+		hasRoomForIndent := wordWidth < w.width && w.width >= minIndentedWidth
+		if hasRoomForIndent {
 			w.write(space)
 		}
 	}

@@ -138,7 +138,7 @@ func (f *frame) freeTracks(r *Route, width int) []track {
 		// A client that reaches several sides has side 0, so max picks the side of the other end.
 		side := max(f.sides[r.from.index], f.sides[r.to.index])
 		isOnSide := func(at cell) bool { return f.border.encloses(Rect{at.x, at.y, width, 1}, side) }
-		if fitsOnSide := f.plan.tracksWhere(r, width, isOnSide) != nil; fitsOnSide {
+		if f.plan.tracksWhere(r, width, isOnSide) != nil {
 			return f.plan.tracksWhere(r, width, func(at cell) bool { return isOnSide(at) && isFree(at) })
 		}
 	}

@@ -192,7 +192,8 @@ func (m *message) matchesChoice(c *engine.Choice) bool {
 func (f *frame) sortTraffic(all []message) []message {
 	// The newest message on a link usually matters most. But on a FIFO link only the oldest can be delivered, and
 	// in simulated time the oldest already has a place, which it should keep.
-	if prefersNewest := !f.isSimulated() && f.sys.Config().Network != engine.Fifo; prefersNewest {
+	prefersNewest := !f.isSimulated() && f.sys.Config().Network != engine.Fifo
+	if prefersNewest {
 		slices.Reverse(all)
 	}
 

@@ -165,8 +165,7 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 
 	for _, step := range f.recent {
 		if f.stillShowsMessageOf(step) {
-			const isMoving = false // it has arrived or was lost
-			addRequesterOf(step.Taken, isMoving)
+			addRequesterOf(step.Taken, false)
 		}
 	}
 	return owners, busy
@@ -378,7 +377,8 @@ func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
 	r.Port = straightPath(exitCorner.centre(), exit.centre())
 
 	// All clients share one trunk, and so do all links of a replication chain. Such a trunk has no owner to show.
-	if isSharedTrunk := link.trunk == clientTrunk || link.chained; isSharedTrunk {
+	isSharedTrunk := link.trunk == clientTrunk || link.chained
+	if isSharedTrunk {
 		r.Port = invisible(r.Port)
 	}
 	return r
@@ -419,7 +419,7 @@ func (f *frame) misleadingPlaces(r *Route, labelWidth int) (minX int, otherLaneY
 
 	// A request and its reply both have their labels beside the card of the host that answers.
 	card := f.boxes[r.to.index]
-	if isReply := r.leftwards; isReply {
+	if r.leftwards {
 		card = f.boxes[r.from.index]
 	}
 
@@ -479,7 +479,7 @@ func (f *frame) omitDistractingLinks(links [][2]*host) (kept [][2]*host) {
 // listRestingLinks returns the sender and the receiver of each link that is drawn even without a message. Unless the
 // protocol declares its links, they lead from each leader, candidate or coordinator to the members of its quorums.
 func (f *frame) listRestingLinks(contents []*content) (links [][2]*host) {
-	if areDeclared := f.subject.Links != nil; areDeclared {
+	if f.subject.Links != nil {
 		return f.links // the declared links, resolved to visible hosts
 	}
 
@@ -516,7 +516,8 @@ func (f *frame) trunkStyle(r *Route, fallback Style) Style {
 
 	// Requests are drawn moving right, and replies left. A message that a partition blocks points left in either case.
 	requester := r.from
-	if isReply := r.leftwards && !f.areSeparated(r.from, r.to); isReply {
+	isReply := r.leftwards && !f.areSeparated(r.from, r.to)
+	if isReply {
 		requester = r.to
 	}
 	return cmp.Or(f.contents[requester.index].hue, fallback)
@@ -543,7 +544,7 @@ func (f *frame) markCutLinks() {
 	const scissorsInset = 5 // the distance from that card, in points of the path
 
 	for _, l := range f.pic.Links {
-		if isHighlight := l.Weight != Idle; isHighlight { // it is drawn over an idle link, which gets the mark
+		if l.Weight != Idle { // it is drawn over an idle link, which gets the mark
 			continue
 		}
 
@@ -551,13 +552,13 @@ func (f *frame) markCutLinks() {
 		if !isCut || f.areSeparated(l.from, l.to) {
 			continue
 		}
-		if isNamed := f.labelCutLink(&l.Route); isNamed {
+		if f.labelCutLink(&l.Route) {
 			continue
 		}
 
 		// A request's path ends at that card, and a reply's path starts there.
 		point := len(l.Path) - 1 - scissorsInset
-		if isReply := l.leftwards; isReply {
+		if l.leftwards {
 			point = scissorsInset
 		}
 		f.addCutMark(&l.Route, max(0, min(point, len(l.Path)-1)))

@@ -37,8 +37,7 @@ func (n *Network) notationFor(p *plan) notation {
 		return bareNotation
 	}
 
-	const withNames = true
-	zeroVector := n.formatVector(engine.Version{}, Plain, withNames, nil) // such as [A:0 B:0]
+	zeroVector := n.formatVector(engine.Version{}, Plain, true, nil) // such as [A:0 B:0]
 	vectorWidth := zeroVector.Width()
 	for _, g := range n.groups {
 		inner := g.innerOf(p.slots[g.hosts[0].index])
@@ -55,7 +54,7 @@ func (p *plan) widthBeforeVector(g *group, cardLines int) int {
 	const space = 1
 
 	// In every layout, a replica should show a stored value and its vector on one line.
-	if isReplica := g.role.Hub; isReplica {
+	if g.role.Hub {
 		return typicalValueWidth + space
 	}
 

@@ -298,7 +298,7 @@ func (f *frame) readState() {
 	if f.isLocalView() { // a node cannot see which links are cut
 		f.cuts = f.newCutMatrix()
 	}
-	if hasCutLink := slices.Contains(f.cuts.cut, true); hasCutLink {
+	if slices.Contains(f.cuts.cut, true) {
 		f.sides = f.sidesOf(f.cuts)
 	}
 
@@ -332,7 +332,7 @@ func (f *frame) prepareRows(contents []*content) {
 	f.addHashRing()
 
 	// The links run along vertical lines (trunks), whose places depend on how a partition is shown.
-	if isPartitioned := f.sides != nil; isPartitioned {
+	if f.sides != nil {
 		f.markSides(f.sides, Danger)
 	}
 	f.assignTrunks(contents)

@@ -65,6 +65,5 @@ func findDelayedAttempt(w *engine.World, earlier delay.Set, delivery engine.Choi
 		return nil
 	}
 
-	const noDelays = ""
-	return outlook.Describe(before, after, drop, noDelays).Wait
+	return outlook.Describe(before, after, drop, "").Wait
 }

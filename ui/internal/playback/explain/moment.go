@@ -474,7 +474,7 @@ func (f momentFinder) describeRule(rule *engine.Rule, applied engine.Why) Moment
 	}
 
 	kind := Declared // the general kind for a rule with a headline
-	if refusesMessage := rule.Refusal != ""; refusesMessage {
+	if rule.Refusal != "" {
 		kind = Refusal
 	}
 

@@ -232,7 +232,7 @@ func (list momentList) newMoment(found explain.Moment, p *timeline.Point) *Momen
 	m.markIfRoutine() // playback does not stop at a moment that keeps repeating
 
 	// A minor moment must not replace the previous moment's caption before the user has had time to read it.
-	if isMinor := !m.IsStop(); isMinor {
+	if !m.IsStop() {
 		m.unread = list.unreadCaption()
 	}
 	return m

@@ -272,7 +272,7 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 		}
 
 		best := &optional[r.evenColumn(l.Step)] // in the step's column if all steps were evenly spaced
-		if isEssential := class <= Recovery; isEssential {
+		if class <= Recovery {
 			essential = append(essential, l)
 		} else if class <= best.Class {
 			*best = l

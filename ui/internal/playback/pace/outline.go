@@ -25,7 +25,7 @@ type lookahead struct {
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
 	outline := s.Moments.Outline(s.Time)
-	if isQuestionOpen := s.Question() != nil; isQuestionOpen {
+	if s.Question() != nil {
 		outline.Moments = withoutSpoilers(outline.Moments, s.Time.Cursor().Step)
 	}
 

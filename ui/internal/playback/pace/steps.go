@@ -108,12 +108,13 @@ func (r *stepReader) addStep(st Step) {
 // them with the next step. Where no step follows, it lists them in the annotations of p, and the last list counts.
 func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry) delay.Set {
 	next := r.player.Upcoming()
-	if isStep := next != nil && next.Kind == script.Choose; isStep {
+	isStep := next != nil && next.Kind == script.Choose
+	if isStep {
 		return delay.Set(next.Timing(p).Delayed)
 	}
 
 	for _, e := range slices.Backward(annotations) {
-		if listsDelays := recfile.IsDelayComment(*e); listsDelays {
+		if recfile.IsDelayComment(*e) {
 			delayed, _ := recfile.ParseDelayComment(*e)
 			return delay.Set(delayed)
 		}
@@ -215,7 +216,8 @@ func nameFault(p *timeline.Point) string {
 // narration or chapters, an important moment also begins a chapter. next is the following step, or nil.
 func (r *stepReader) findMoment(st, next *Step) {
 	m := st.latestMoment
-	if reachesThisStep := m != nil && m.Stop == st.Point.Step; !reachesThisStep {
+	reachesThisStep := m != nil && m.Stop == st.Point.Step
+	if !reachesThisStep {
 		return
 	}
 	if next != nil && next.latestMoment != nil {

@@ -56,9 +56,8 @@ func (f *Fork) scheduleWithDelays() *schedule { return f.schedule.withDelays(f.D
 
 // IsNetworkIdle reports whether no message is scheduled to be delivered or dropped.
 func (f *Fork) IsNetworkIdle() bool {
-	const lossRate = 0 // a message that may be lost at random still counts as on its way
 	isIdle := true
-	f.scheduleWithDelays().offerMessages(lossRate, f.Now(), func(engine.Choice, time.Duration) { isIdle = false })
+	f.scheduleWithDelays().offerMessages(0, f.Now(), func(engine.Choice, time.Duration) { isIdle = false })
 	return isIdle
 }
 
@@ -125,7 +124,7 @@ func (f *Fork) DeliverOldestExcept(isExcluded func(engine.Choice) bool) bool {
 		if m.isBlockedByDelay || isExcluded(delivery) {
 			continue
 		}
-		if isDelivered := f.take(delivery, untimed); isDelivered {
+		if f.take(delivery, untimed) {
 			return true
 		}
 	}

@@ -60,7 +60,7 @@ func (s *Sim) Frame() Frame {
 	}
 
 	for _, lost := range sc.losses {
-		if isRecent := f.Now-lost.at < lossDisplay; isRecent {
+		if f.Now-lost.at < lossDisplay {
 			f.Losses = append(f.Losses, Loss{Envelope: lost.Envelope, Progress: lost.progress})
 		}
 	}

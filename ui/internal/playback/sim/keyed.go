@@ -81,11 +81,12 @@ func startsDrawTable(p *timeline.Point) bool { return p.Timing.Keyed != p.Parent
 // the random numbers for each event, such as "the third Accept from P1 to A2", so a position counts the events
 // of each kind so far. A run uses the table from the user's first fault on, to keep unrelated latencies unchanged.
 func (sc *schedule) tablePositionFor(p *timeline.Point) tablePosition {
-	if isAlreadyUsingTable := sc.tablePosition.table != nil; isAlreadyUsingTable {
+	if sc.tablePosition.table != nil {
 		return sc.tablePosition
 	}
 
-	if isFirstFault := usesDrawTable(p); isFirstFault {
+	isFirstFault := usesDrawTable(p)
+	if isFirstFault {
 		return tablePosition{table: sc.sharedDrawTable(p)} // all counts start at zero
 	}
 	return tablePosition{} // no table is needed yet
@@ -135,12 +136,13 @@ func ConditionsAtFirstFault(timing timeline.Timing, sys *engine.System) Conditio
 // saves its random source in the table before each event. The user's run loads the source for the same event.
 func (sc *schedule) seedNext(series eventSeries) {
 	position := &sc.tablePosition
-	if isBeforeFirstFault := position.table == nil; isBeforeFirstFault {
+	if position.table == nil {
 		return
 	}
 
 	id := position.countEvent(series)
-	if isHiddenRun := position.fillsTable; isHiddenRun {
+	isHiddenRun := position.fillsTable
+	if isHiddenRun {
 		position.table.draws[id] = sc.random
 	} else {
 		sc.random = position.table.lookUp(id)

@@ -177,8 +177,7 @@ func (s *Settings) Adopt(t timeline.Timing) {
 
 // initialTiming returns the timing with which simulated time starts: the current seed and latency, and no delay.
 func (s *Settings) initialTiming() timeline.Timing {
-	const noDelay = 0
-	return s.timingAfter(noDelay)
+	return s.timingAfter(0)
 }
 
 // timingAfter returns the timing of a step that follows the cursor after delay. The delay is rounded

@@ -55,8 +55,7 @@ func (sc *schedule) scheduleRequests(previous []request) {
 		}
 
 		r := sc.planNextRequest(n.ID, workload, previous)
-		const callsAhead = 0 // the value to write is chosen as if this client were the next to call
-		r.choice = sc.nextCall(n.ID, r.random, callsAhead)
+		r.choice = sc.nextCall(n.ID, r.random, 0)
 		if hasCall := r.choice.Kind != ""; hasCall && w.Legal(r.choice) == nil {
 			sc.requests = append(sc.requests, r)
 		}

@@ -106,8 +106,7 @@ func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
 		defer a.SetPending(p.Parent, setAside)
 	}
 
-	const staysInWhatIf = true // if a script has gone on after the user's fault, replaying a step does not abandon it
-	a.Note(p, guess, staysInWhatIf)
+	a.Note(p, guess, true)
 
 	record := a.steps[p]
 	record.isInOpenFile = true
@@ -318,7 +317,7 @@ func (a *Account) skippedInputsAt(p *timeline.Point) []*timeline.Point {
 
 	if whatIf.isScriptActive() {
 		ahead := a.forecastFrom(p) // skips forward to the next possible step
-		if isRestImpossible := !ahead.hasStep; isRestImpossible {
+		if !ahead.hasStep {
 			return ahead.whatIf.skipped
 		}
 	}

@@ -101,7 +101,7 @@ func (x *experiment) collectInputs() {
 	x.userEndTime = x.userSide.logicalTime
 	x.userSide.isBeyondUserRun = true
 
-	if coversEndOfRun := !x.window.isTruncated; coversEndOfRun {
+	if !x.window.isTruncated {
 		x.addPendingDelays()
 		x.addQueuedRequests()
 	}
@@ -162,7 +162,8 @@ func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
 	if author == User || isUnscheduled {
 		return true
 	}
-	if isScriptedFault := author == Script && before.IsInjected(p); isScriptedFault {
+	isScriptedFault := author == Script && before.IsInjected(p)
+	if isScriptedFault {
 		return true
 	}
 

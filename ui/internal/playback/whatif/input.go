@@ -132,7 +132,8 @@ func (s *side) repeatInput(in *input) {
 // delayed. If there is no such message, it records that the side has skipped a fault.
 func (s *side) repeatDelay(in *input) {
 	// The identical message is tried first, because Match rejects a message whose receiver is down.
-	if isInFlight := s.World().SentAt(in.choice) >= 0; isInFlight {
+	isInFlight := s.World().SentAt(in.choice) >= 0
+	if isInFlight {
 		s.Delayed = s.Delayed.With(in.choice)
 		return
 	}

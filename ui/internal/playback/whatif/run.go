@@ -178,8 +178,7 @@ func (r *Run) moveByInput(p *timeline.Point) {
 	r.MoveTo(p)
 	r.recordInput(p.Choice)
 	if p.Choice.Verb == engine.CallOp {
-		const isMade = true
-		r.trackRequest(requestKey{userStep: p.Step}, p.Choice, isMade)
+		r.trackRequest(requestKey{userStep: p.Step}, p.Choice, true)
 	}
 }
 
@@ -207,7 +206,7 @@ func (r *Run) syncLogicalTime() {
 	}
 
 	elapsed := r.Now() - r.timeOrigin
-	if isNewInstant := elapsed != r.logicalTime.elapsed; isNewInstant {
+	if elapsed != r.logicalTime.elapsed {
 		r.logicalTime.elapsed = elapsed
 		r.logicalTime.stepsAtInstant = 0
 	}

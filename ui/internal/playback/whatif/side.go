@@ -91,7 +91,7 @@ func (s *side) reachedHorizon(planned horizon) horizon {
 		reached.goesBeyondScript = true
 	}
 
-	if stoppedMidScript := s.phase == followingScript; stoppedMidScript {
+	if s.phase == followingScript {
 		reached.scriptSteps = s.logicalTime.scriptSteps
 	}
 	return reached

@@ -192,7 +192,8 @@ func (p *runPair) describeOtherResult(d difference, words wording) (effect, deta
 
 	// If both runs have chosen a value, it is the same one. Otherwise d would be about the values, which rank higher.
 	chosenInBaseline := chosenValues(p.baseline.World())
-	if haveBothChosen := chosenInBaseline != nil && d.chosenInChanged != nil; haveBothChosen {
+	haveBothChosen := chosenInBaseline != nil && d.chosenInChanged != nil
+	if haveBothChosen {
 		return changedResult, joinSentences(baselineResult, "Either way, "+describeChoice(chosenInBaseline))
 	}
 
@@ -253,7 +254,7 @@ func nameRequest(w *engine.World, c engine.Choice) string {
 		}
 
 		firstOptional := slices.IndexFunc(spec.Args, func(arg engine.ArgSpec) bool { return arg.Optional })
-		if followsRequired := firstOptional > 0; followsRequired {
+		if firstOptional > 0 {
 			args = args[:min(firstOptional, len(args))]
 		}
 	}

@@ -97,7 +97,7 @@ func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 // of the user's run, in its state at the start of that part. It returns nil if there is none, or if the user has
 // abandoned it on the way, because following its script would then not reproduce the user's run.
 func (a *Account) whatIfToFollow(compared window) *Run {
-	if endsInWhatIf := a.IsWhatIf(compared.last()); !endsInWhatIf {
+	if !a.IsWhatIf(compared.last()) {
 		return nil
 	}
 	if newWhatIf := a.actionsAtStart(compared).NewWhatIf; newWhatIf != nil {

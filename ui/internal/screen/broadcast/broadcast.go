@@ -235,7 +235,8 @@ func (l *Lecture) startRun(r *runview.Run) {
 // showVotesOnAnswered makes the audience's votes public for every question that the presenter has answered.
 func (l *Lecture) showVotesOnAnswered(r *runview.Run) {
 	for _, q := range r.Questions() {
-		if isAnswered := r.Answers[q] > 0; isAnswered {
+		isAnswered := r.Answers[q] > 0
+		if isAnswered {
 			l.ShowVotes(q)
 		}
 	}

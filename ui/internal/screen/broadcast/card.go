@@ -53,7 +53,8 @@ func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *ru
 
 	portrait, landscape := choosePictureSizes(scriptCard, r, projected)
 	card := withProjectorText(scriptCard, projected)
-	if isComparison := len(projected.Panels) > 1; isComparison {
+	isComparison := len(projected.Panels) > 1
+	if isComparison {
 		return l.buildComparedCard(card, r, projected, pair, portrait)
 	}
 

@@ -63,7 +63,8 @@ func (c *Comparison) panelCaption(i int, at *timeline.Point, contrast show.Compa
 		answer := contrast.Answers[i]
 		return "Answer: " + answer.Word + ". " + answer.Why
 	}
-	if isHiddenByPresenter := c.view.View[i].Covered != 0; isHiddenByPresenter {
+	isHiddenByPresenter := c.view.View[i].Covered != 0
+	if isHiddenByPresenter {
 		return ""
 	}
 	return show.Clean(show.Tell(at).Did)

@@ -209,7 +209,8 @@ func (c *Comparison) endsWithPendingRequest() bool {
 		return false
 	}
 
-	if hasNextStep := first.Running || first.AtScript() || first.Time.Next() != nil; hasNextStep {
+	hasNextStep := first.Running || first.AtScript() || first.Time.Next() != nil
+	if hasNextStep {
 		return false
 	}
 

@@ -152,7 +152,8 @@ func (f *Follower) applyPollResults() {
 		}
 
 		// A student who has voted gets the feedback on that vote, and any other the presenter's answer.
-		if isClosed := results[i].Answer > 0; isClosed {
+		isClosed := results[i].Answer > 0
+		if isClosed {
 			f.mirror.Settle(questions[i], cmp.Or(f.votes[i], results[i].Answer))
 		}
 	}

@@ -162,7 +162,7 @@ func (s Situation) Partition() Action {
 	}
 
 	offerCutOrHeal := func(message engine.Choice) Offer { return offerLinkOf(w, message) }
-	if hasSelection := selected.Verb == engine.DeliverMsg; hasSelection {
+	if selected.Verb == engine.DeliverMsg {
 		return offerCutOrHeal(selected).Action
 	}
 	return s.askForMessage(action, "Cut or heal the link of which message?", offerCutOrHeal)

@@ -71,7 +71,8 @@ func (c *Course) OpenScript(s *script.Script, name, at string) bool {
 	if s.Head.Lesson.ID == "" {
 		return false
 	}
-	if isRecording := s.Head.Encoding != 0; isRecording {
+	isRecording := s.Head.Encoding != 0
+	if isRecording {
 		return (at == "" || at == run.AtEnd) && !s.Changed() && c.OpenRecording(s, store.Place{Run: s.File})
 	}
 	l, scene, ok := run.SceneOf(s, name)

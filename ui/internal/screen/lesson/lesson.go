@@ -235,8 +235,7 @@ func (s *Screen) ContinueAfterEnd() tea.Cmd {
 
 	id := s.reader.Lesson.ID
 	if missed := s.course.missedIn(id); len(missed) > 0 {
-		const allLessons = false
-		return s.course.askAgain(missed, allLessons)
+		return s.course.askAgain(missed, false)
 	}
 	if s.isRolePlayNext() {
 		return s.startRolePlay()

@@ -124,7 +124,7 @@ func (s *Screen) drawDecision(c *canvas.Canvas) {
 	s.drawPicture(c, canvas.Rect{Y: top, W: w, H: pictureRows})
 
 	y := top + pictureRows
-	if hasRoomForBlankRow := neededRows < reservedRows; hasRoomForBlankRow {
+	if neededRows < reservedRows {
 		y++
 	}
 	y = widget.DrawLines(c, y, lines)

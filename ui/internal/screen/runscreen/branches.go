@@ -106,7 +106,7 @@ func (s *Screen) promptComparison() tea.Cmd {
 	// After the user has injected faults, the first press shows the run without them. The second press asks.
 	// That comparison plays both runs to the end, so it would give away the answer to an open question.
 	if !s.showsFaultComparison() && !r.HasOpenQuestion() {
-		if hasFaults := s.tryOpenComparison(); hasFaults {
+		if s.tryOpenComparison() {
 			return s.clearStatusAndPause()
 		}
 	}

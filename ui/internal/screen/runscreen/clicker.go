@@ -234,10 +234,10 @@ func (s *Screen) isAtStartOfRecordingWithUndo() bool {
 // advanceToListedStop plays the script up to a step. If there is a question at the cursor, this press asks it or
 // reveals its result instead.
 func (s *Screen) advanceToListedStop(step int) tea.Cmd {
-	if asked := s.askPendingQuestion(); asked {
+	if s.askPendingQuestion() {
 		return s.Notify("")
 	}
-	if revealed := s.revealPoll(); revealed {
+	if s.revealPoll() {
 		return s.Notify("")
 	}
 
@@ -315,7 +315,7 @@ func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
 // that applies.
 func (s *Screen) advanceInScript() tea.Cmd {
 	// Ask the question at the cursor, or reveal its answer.
-	if advanced := s.advanceQuestion(); advanced {
+	if s.advanceQuestion() {
 		return s.clearStatusAndPause()
 	}
 
@@ -368,11 +368,11 @@ func (s *Screen) takeDefaultStepOffScript() (result action.Result, moved bool) {
 // advanceQuestion takes a question at the cursor one stage further: it asks it, uncovers a part that the
 // presenter has hidden, or reveals the answer. It reports whether it did any of these.
 func (s *Screen) advanceQuestion() bool {
-	if asked := s.askPendingQuestion(); asked {
+	if s.askPendingQuestion() {
 		return true
 	}
 	if s.run.IsCovered() && s.run.Question() != nil {
-		if uncovered := s.run.RevealNext(); uncovered {
+		if s.run.RevealNext() {
 			return true
 		}
 	}

@@ -25,7 +25,8 @@ func (f *frame) clusterStatus() []network.StatusItem {
 
 	view := r.NetworkView(&r.View)
 	items := r.Network().Status(view)
-	if isLocalView := view.Eyes != nil; isLocalView {
+	isLocalView := view.Eyes != nil
+	if isLocalView {
 		return items // a single node knows nothing of the scheduler
 	}
 

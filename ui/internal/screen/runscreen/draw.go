@@ -109,7 +109,8 @@ func (f *frame) draw() {
 // other text has replaced the line that describes the next step, because nothing would then explain the mark.
 func (f *frame) offersNextSteps() bool {
 	p := f.plan
-	if isOnlyWatching := p.view.ForViewer || p.isSummary || f.isExport; isOnlyWatching {
+	isOnlyWatching := p.view.ForViewer || p.isSummary || f.isExport
+	if isOnlyWatching {
 		return false
 	}
 
@@ -150,7 +151,7 @@ func (f *frame) drawPicture(c *canvas.Canvas, v *pane.View) {
 func (f *frame) networkView(v *pane.View) *network.View {
 	view := f.Run.NetworkView(v)
 	view.Highlight = v.Subject.Nodes // the nodes that the narration mentions
-	if isNodeSelected := f.plan.nodeCursor; isNodeSelected {
+	if f.plan.nodeCursor {
 		view.Highlight = []engine.NodeID{v.Node}
 	}
 

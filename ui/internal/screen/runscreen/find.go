@@ -111,7 +111,7 @@ func (s *textSearch) advanceInUnplayedPart() (hasArrived bool) {
 		return s.unplayed.stepTowardsMatch()
 	}
 
-	if canContinue := s.unplayed.checkNextEntry(); !canContinue {
+	if !s.unplayed.checkNextEntry() {
 		s.unplayed = nil
 	}
 	return false

@@ -103,7 +103,6 @@ func adviseOnFaults(in *situation, v *pane.View) banner {
 // adviseOnDelays returns a banner that suggests releasing a delayed message. It does so while the caption describes
 // the user's delay, and when the cluster has nothing else left to do. Otherwise it returns an empty banner.
 func adviseOnDelays(in *situation, v *pane.View, last whatif.Intervention) banner {
-	const noText = ""
 	r := in.run
 	hint := in.keys.Hint // takes the ID of an action, and the label to show beside its key
 	isCaptionAboutDelay := last.Fault != nil && isCaptionAbout(v, last.Fault) && last.IsDelay()
@@ -111,7 +110,7 @@ func adviseOnDelays(in *situation, v *pane.View, last whatif.Intervention) banne
 
 	switch {
 	case isCaptionAboutDelay:
-		return newAdvice(noText, hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
+		return newAdvice("", hint("delay", "release it"), hint("take back", last.UndoHint()), hint("beside", "compare"))
 	case hasDelayedMessages && r.Timed() && r.Idle():
 		return newAdvice("Only delayed messages are left.", hint("delay", "release"), hint("client", "request"), hint("beside", "compare"))
 	}
@@ -133,7 +132,7 @@ func adviseOnWhatIf(in *situation, v *pane.View, last whatif.Intervention) banne
 		return banner{}
 	}
 
-	if isPausedAtEnd := r.LacksNextStep() && !r.Running; isPausedAtEnd {
+	if r.LacksNextStep() && !r.Running {
 		return newAdvice("The what-if ends here.", hint("beside", "compare"), hint("take back", last.UndoHint()))
 	}
 	return banner{}
@@ -155,10 +154,9 @@ func adviseOnLastFault(in *situation, v *pane.View, last whatif.Intervention) ba
 
 	isBannerUnused := in.run.Running && in.banner.text == ""
 	if isCaptionAbout(v, last.Fault) || isBannerUnused || show.NewViolation(v.Point) >= 0 {
-		const noText = ""
 		undoKey := in.keys.Hint("take back", last.UndoHint())
 		compareKey := in.keys.Hint("beside", last.CompareHint())
-		return newAdvice(noText, undoKey, compareKey)
+		return newAdvice("", undoKey, compareKey)
 	}
 	return banner{}
 }
@@ -185,12 +183,13 @@ func adviseWhilePaused(in *situation, v *pane.View) banner {
 	if r.HasDeferredQuestion() {
 		return newAdvice("", hint("forward", "a question about this step"))
 	}
-	if scriptRewindsNext := v.GoesBack(); scriptRewindsNext {
+	if v.GoesBack() {
 		return newAdvice("", hint("forward", "rewind, and see another way that this can go"))
 	}
 
 	if hasEnded(r) {
-		if isInAudience := in.config.Follower != nil; isInAudience { // the presenter decides how to go on
+		isInAudience := in.config.Follower != nil
+		if isInAudience { // the presenter decides how to go on
 			return banner{}
 		}
 		return adviseAtEnd(in)

@@ -81,7 +81,8 @@ const (
 func planScreen(in *situation) *plan {
 	p := planWithoutPanes(in)
 	p.describeStep(in)
-	if isTooSmallForPanes := in.w < layout.MinPresenterW || in.h < layout.MinPresenterH; isTooSmallForPanes {
+	isTooSmallForPanes := in.w < layout.MinPresenterW || in.h < layout.MinPresenterH
+	if isTooSmallForPanes {
 		return p
 	}
 
@@ -177,7 +178,7 @@ func (p *plan) chooseKeyLayers(in *situation) keyLayers {
 
 // hasListSelection reports whether the user has selected a branch in the tree, or a step in the log.
 func (p *plan) hasListSelection(v *pane.View) bool {
-	if isListFocused := v.Focus == pane.OnLog; !isListFocused { // the tree and the log share this focus
+	if v.Focus != pane.OnLog { // the tree and the log share this focus
 		return false
 	}
 
@@ -355,7 +356,8 @@ func (in *situation) isOwnFault(m *moments.Moment) bool {
 	if m == nil || m.Kind != explain.Fault {
 		return false
 	}
-	if isSpectator := in.isExport || in.config.Follower.InSync(); isSpectator {
+	isSpectator := in.isExport || in.config.Follower.InSync()
+	if isSpectator {
 		return false
 	}
 

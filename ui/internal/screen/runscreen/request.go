@@ -26,8 +26,7 @@ const (
 // request without arguments is sent at once.
 func (s *Screen) promptRequest(r run.Request) tea.Cmd {
 	if len(r.Spec.Args) == 0 {
-		const noArguments = ""
-		result := s.sendTypedRequest(r.Choice, noArguments)
+		result := s.sendTypedRequest(r.Choice, "")
 		return s.keepPlaying(result.Status + result.Problem) // at most one of them is set
 	}
 
@@ -55,7 +54,8 @@ func (s *Screen) sendTypedRequest(suggested engine.Choice, args string) prompt.R
 	_, typedServer := request.SplitVia()
 	if typedServer == "" && suggestedServer != "" {
 		// An invalid request stays as it is, so that the error below is about the text that the user has typed.
-		if isValid := s.run.View.World.System().Knows(request) == nil; isValid {
+		isValid := s.run.View.World.System().Knows(request) == nil
+		if isValid {
 			request = intervene.WithServer(request, suggestedServer)
 		}
 	}

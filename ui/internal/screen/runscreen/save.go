@@ -59,7 +59,7 @@ func (s *save) promptCopy(hint string) tea.Cmd {
 
 // promptFile asks where to save the run.
 func (s *save) promptFile(suggestion, hint string) tea.Cmd {
-	if hasRecordingFailed := s.run.Record.Wrong != nil; hasRecordingFailed {
+	if s.run.Record.Wrong != nil {
 		hint = s.run.Recorded() // says what went wrong
 	}
 

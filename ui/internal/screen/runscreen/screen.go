@@ -482,7 +482,8 @@ func (s *Screen) describeStepAloud() (text []string) {
 
 // describeRevealedEvents returns sentences about v's step, as far as the user is allowed to know what it did.
 func describeRevealedEvents(v *pane.View) []string {
-	if isHiddenByPresenter := v.Covered&pane.CoverSentence != 0; isHiddenByPresenter {
+	isHiddenByPresenter := v.Covered&pane.CoverSentence != 0
+	if isHiddenByPresenter {
 		return nil
 	}
 

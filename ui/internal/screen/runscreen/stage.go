@@ -145,12 +145,13 @@ func (p *plan) measurePresenterText(in *situation, rows int) int {
 // whenever the length of the text changes.
 func (p *plan) reserveNarrationRows(in *situation, needed int) int {
 	tallest := &p.stage
-	if isResized := tallest.W != in.w || tallest.H != in.h; isResized {
+	isResized := tallest.W != in.w || tallest.H != in.h
+	if isResized {
 		*tallest = runview.StageRows{W: in.w, H: in.h, Rows: usualNarrationRows}
 	}
 
 	tallest.Rows = max(tallest.Rows, needed)
-	if usesBigLetters := p.view.Big; usesBigLetters {
+	if p.view.Big {
 		tallest.Rows = max(tallest.Rows, bigNarrationRows)
 	}
 	return min(tallest.Rows, in.h/4)

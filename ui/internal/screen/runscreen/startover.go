@@ -40,8 +40,7 @@ func (s *Screen) restart() tea.Cmd {
 	if r.Unscripted {
 		return s.restartCluster()
 	}
-	const atBeginning = ""
-	return s.reopenOriginal(atBeginning, msgRestarted)
+	return s.reopenOriginal("", msgRestarted)
 }
 
 // restartCluster replaces a free-running cluster with a new one. If the user's last proposal came too late to be

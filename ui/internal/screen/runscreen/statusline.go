@@ -352,7 +352,8 @@ func (f *frame) showsSystemName() bool { return f.Run.Network().SystemName() != 
 // showsClusterItem reports whether the status line shows an item about the cluster. condition is the kind of
 // warning that the item gives, if any. A warning that the protocol has been altered is always shown.
 func (f *frame) showsClusterItem(condition network.Condition) bool {
-	if altersProtocol := condition == network.RuleOff || condition == network.Mutated; altersProtocol {
+	altersProtocol := condition == network.RuleOff || condition == network.Mutated
+	if altersProtocol {
 		return true
 	}
 	if f.plan.local { // no single node knows the state of the cluster
@@ -542,7 +543,7 @@ func (f *frame) sessionItems() (items []statusItem) {
 		add(r.Score.String(), network.Plain, rankCluster)
 	}
 
-	if hasRecordingFailed := r.Record.Wrong != nil; hasRecordingFailed {
+	if r.Record.Wrong != nil {
 		add("✗ not recorded", network.Danger, rankAlarm)
 	} else if r.View.Record != "" {
 		add("● rec", network.Muted, rankTrivia)

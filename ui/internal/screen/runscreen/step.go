@@ -99,23 +99,24 @@ func (s *Screen) Back() tea.Cmd {
 
 // goHome handles the Home key, which returns from the user's detour. Where it leads depends on the kind of run.
 func (s *Screen) goHome() tea.Cmd {
-	const sameScenario = 0 // an offset in the playlist
 	r := s.run
-	if isInAudience := s.config.Follower.HasStarted(); isInAudience {
+	isInAudience := s.config.Follower.HasStarted()
+	if isInAudience {
 		s.returnToOwnRun() // in case a counterexample is shown
 		return s.config.Follower.CatchUp()
 	}
-	if showsModelCheckersRun := s.suspended != nil; showsModelCheckersRun {
+	showsModelCheckersRun := s.suspended != nil
+	if showsModelCheckersRun {
 		return s.leaveFoundRun()
 	}
 
 	switch {
 	case r.Unscripted && s.playlist.Current() != nil:
 		// A free-running cluster has no script to return to, so reopen the playlist's scenario.
-		return s.moveInPlaylist(sameScenario)
+		return s.moveInPlaylist(0)
 	case s.isLecturing() && r.Demonstration == nil && !r.CanGoHome():
 		// The lecturer is on an ordinary script and has made no detour, so start that script again.
-		return s.moveInPlaylist(sameScenario)
+		return s.moveInPlaylist(0)
 	case r.Unscripted:
 		return s.seekStep(0)
 	case r.Origin != "":
@@ -151,7 +152,7 @@ func (s *Screen) seekEnd() tea.Cmd {
 		return s.seekStep(lastPlayedStep)
 	}
 
-	if scriptContinuesHere := r.AtScript(); !scriptContinuesHere {
+	if !r.AtScript() {
 		if r.IsInWhatIf() {
 			return s.playWhatIfToEnd()
 		}

@@ -87,12 +87,13 @@ func (s *Screen) isAtStop() bool {
 // value, violates an invariant, or begins an important key moment.
 func (s *Screen) isAtDecisiveStep() bool {
 	at := s.run.Time.Cursor()
-	if decidesOrViolates := show.Climax(at); decidesOrViolates {
+	if show.Climax(at) {
 		return true
 	}
 
 	m := s.run.Moments.At(at)
-	if beginsMoment := m != nil && m.First == at.Step; !beginsMoment {
+	beginsMoment := m != nil && m.First == at.Step
+	if !beginsMoment {
 		return false
 	}
 

@@ -25,9 +25,8 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	}
 
 	// Room is left for the highest step number, so that the timeline stays in place while it is dragged.
-	const isOpenEnded = false // measure the longer wording, "step 9 of 9"
 	highestStep := outline.Span()
-	counterWidth := len(describePosition(highestStep, highestStep, isOpenEnded))
+	counterWidth := len(describePosition(highestStep, highestStep, false))
 	right := f.W - margin
 	timelineEnd := right - counterWidth - gap
 	pane.Timeline(row.In(canvas.Rect{X: x, W: timelineEnd - x, H: 1}), &v)

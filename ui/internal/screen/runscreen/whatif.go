@@ -97,7 +97,7 @@ func (s *Screen) advanceWhatIf() tea.Cmd {
 	if s.run.HasStepsToReplay() {
 		return s.playWhatIfToStop()
 	}
-	if opened := s.tryOpenComparison(); opened {
+	if s.tryOpenComparison() {
 		return s.Notify("")
 	}
 	return s.leaveWhatIf()
@@ -155,8 +155,7 @@ func (s *Screen) playWhatIfToEnd() tea.Cmd {
 	return s.startTask(task{
 		advance: func() (status string, done bool) {
 			if !r.HasStepsToReplay() {
-				const onlyLastStep = false
-				return r.Inputs.DescribeSkipped(r.Time.Cursor(), onlyLastStep), true
+				return r.Inputs.DescribeSkipped(r.Time.Cursor(), false), true
 			}
 			r.Step()
 			return "", false

@@ -39,7 +39,8 @@ func (r *Run) HistoryView(v *pane.View, name string) history.View {
 	if view.At == r.Time.Cursor() {
 		view.Delayed = r.Delayed()
 	}
-	if isLocalView := v.Fog != nil; isLocalView {
+	isLocalView := v.Fog != nil
+	if isLocalView {
 		view.Viewer = v.Fog.Node
 	}
 	return view

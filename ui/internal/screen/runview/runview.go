@@ -273,7 +273,7 @@ func (r *Run) updatePreview() {
 	if !canBeTaken {
 		return
 	}
-	if needsArguments := row.Prompt; needsArguments { // preview the request with suggested arguments
+	if row.Prompt { // preview the request with suggested arguments
 		r.previewed = r.Sim.Suggest(row.Choice.From, row.Spec)
 	}
 	v.Preview, _ = v.World.Foresee(r.previewed)

@@ -175,7 +175,7 @@ func (s *Screen) drawPreview(window *canvas.Canvas, box canvas.Rect, it *item) {
 	if hasRoomForAll {
 		y = drawParagraphs(c, y, canvas.Muted, details...)
 	}
-	if hasRoomForBlankRow := h > minListHeight; hasRoomForBlankRow {
+	if h > minListHeight {
 		y++
 	}
 

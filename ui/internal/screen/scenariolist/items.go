@@ -53,9 +53,8 @@ const (
 // listItems returns everything that the list can open: the scenarios and lessons, or the scenes offered in their
 // place, and then the user's files and latest recordings. The Replay list has only the files and all recordings.
 func listItems(config Config) (items []item) {
-	const replayFromStart, continueAtEnd = true, false
 	if config.Recordings {
-		return append(savedItems(), recordingItems(math.MaxInt, replayFromStart)...)
+		return append(savedItems(), recordingItems(math.MaxInt, true)...)
 	}
 
 	protocols := presets.Protocols()
@@ -66,7 +65,7 @@ func listItems(config Config) (items []item) {
 		items = offeredItems(config.Offer, lessons, protocols)
 	}
 	if !config.NoRecord {
-		items = slices.Concat(items, savedItems(), recordingItems(maxRecordings, continueAtEnd))
+		items = slices.Concat(items, savedItems(), recordingItems(maxRecordings, false))
 	}
 	return items
 }
@@ -158,7 +157,6 @@ func presetItem(p catalog.Listed, protocols engine.Registry) item {
 		return paragraphs
 	})
 
-	const atStart = ""
 	return item{
 		topic:     show.Clean(p.Topic),
 		group:     show.Clean(p.Heading),
@@ -168,7 +166,7 @@ func presetItem(p catalog.Listed, protocols engine.Registry) item {
 		preview:   &preview{load: load},
 		isIndexed: true,
 		describe:  describe,
-		open:      func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, atStart)) },
+		open:      func(h Host) tea.Cmd { return showError(h, h.OpenScript(load(), p.Name, "")) },
 	}
 }
 
@@ -248,7 +246,7 @@ func describeProperty(s *script.Script, protocols engine.Registry) string {
 		if p.ID != s.Head.Config.About {
 			continue
 		}
-		if isReachability := p.Sometimes; isReachability {
+		if p.Sometimes {
 			return "It shows: " + p.Statement
 		}
 		return "The invariant: " + p.Statement

@@ -217,7 +217,7 @@ func headlineParts(s *script.Script, player *script.Player, sys *engine.System, 
 	// A long recording is played only in part, so its steps are counted in the file.
 	tree := player.Timeline()
 	steps := s.Choices()
-	if isComplete := player.Upcoming() == nil; isComplete {
+	if player.Upcoming() == nil {
 		steps = len(tree.Line()) - 1
 	}
 	parts = append(parts, show.Steps(steps))

@@ -114,7 +114,8 @@ func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 
 	w, _ := row.Size()
 	spare := w - totalWidth(permanent) - totalWidth(right)
-	if lacksOneCell := spare == -1; lacksOneCell { // give up the right margin, and keep the key
+	lacksOneCell := spare == -1
+	if lacksOneCell { // give up the right margin, and keep the key
 		w++
 		spare++
 	}

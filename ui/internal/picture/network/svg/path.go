@@ -59,7 +59,8 @@ func simplify(path network.Path, emit func(network.Point)) {
 	}
 
 	// A loop, such as the hash ring, has no chord to measure from.
-	if isLoop := len(path) > 2 && math.Hypot(dx, dy) < tolerance; isLoop {
+	isLoop := len(path) > 2 && math.Hypot(dx, dy) < tolerance
+	if isLoop {
 		farthest = len(path) / 2
 	}
 

@@ -99,7 +99,8 @@ func isVerb(token string) bool {
 func readEvent(tokens []string) (e rawEvent, rest []string, err error) {
 	if !isVerb(tokens[0]) {
 		e.Name = tokens[0]
-		if hasVerb := len(tokens) > 2 && strings.Contains(":=(", tokens[1]) && isVerb(tokens[2]); hasVerb {
+		hasVerb := len(tokens) > 2 && strings.Contains(":=(", tokens[1]) && isVerb(tokens[2])
+		if hasVerb {
 			tokens = tokens[2:]
 		} else if eventLabel().MatchString(e.Name) {
 			return e, tokens[1:], nil

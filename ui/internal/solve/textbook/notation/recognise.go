@@ -111,7 +111,7 @@ func (r *vectorReader) chooseLikelier(lines []line, vectors, rival *Problem) *Pr
 		return rival
 	}
 
-	if areVectorsLikelier := r.looksLikeVectors(rival); !areVectorsLikelier {
+	if !r.looksLikeVectors(rival) {
 		rival.Other = cmp.Or(rival.Other, Vectors)
 		return rival
 	}

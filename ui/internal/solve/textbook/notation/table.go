@@ -211,7 +211,8 @@ func (t table) hasColumnTitles() bool {
 // of the columns.
 func (t table) hasDataInHeader() bool {
 	headerLine := t.line.text
-	if hasRowLabel := strings.Contains(headerLine, ":"); hasRowLabel { // "A1: 3 | x"
+	hasRowLabel := strings.Contains(headerLine, ":")
+	if hasRowLabel { // "A1: 3 | x"
 		return true
 	}
 
