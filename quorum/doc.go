@@ -14,6 +14,10 @@
 //     takes it and counts toward the quorum (sloppy quorum); or the coordinator stores a
 //     hint that does not count (hinted handoff).
 //
+// A seat is an entry of a preference list. A node stores one copy of a key for each seat that it fills, under the
+// seat's name: "" is its own copy, "for dev2" is the copy that it keeps as a fallback for dev2, and "hint for dev2"
+// is a coordinator's hint.
+//
 // The model differs from Dynamo, Riak and Cassandra in these ways:
 //
 //   - A node accepts each request once, which models the client's connection.

@@ -104,8 +104,7 @@ func (r replica) storeTimeoutHints(op *operation, silent []ring.Seat, now int64,
 }
 
 // storeHint keeps the write of op on the coordinator, to be handed off later to an unreachable replica, and adds an
-// ack for the hint to op. A seat is an entry of the key's preference list. hintSeat is the entry in which the
-// coordinator substitutes for that replica, and has a name such as "hint for dev2".
+// ack for the hint to op. hintSeat is the seat in which the coordinator substitutes for that replica.
 func (r replica) storeHint(op *operation, hintSeat ring.Seat, now int64, fx *engine.Effects) replica {
 	// The seat's name keeps the hint apart from the coordinator's own copy of the key.
 	hint := entry{key: op.key, seat: hintSeat.Name, since: now, object: op.object}

@@ -44,8 +44,6 @@ func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) r
 func (r replica) onRepairPut(coordinator engine.NodeID, m repairPut, now int64, fx *engine.Effects) replica {
 	fx.Fact("repaired", m.key, m.id+" "+m.object.String())
 
-	// A node can store several copies of a key. The message's seat selects one: "" is the node's own copy, and
-	// "for dev2" is the copy that it keeps as a fallback for dev2.
 	repair := entry{key: m.key, seat: m.seat, since: now, object: m.object}
 	before := r.store.lookup(m.key, m.seat)
 	r = r.storeVersion(repair, storeNarration{isSilent: false}, fx)
@@ -75,8 +73,6 @@ func narrateRepair(key string, coordinator engine.NodeID, before, after version.
 
 // onGet sends the coordinator of a read the object that this node stores for the key.
 func (r replica) onGet(coordinator engine.NodeID, m get, fx *engine.Effects) replica {
-	// A node can store several copies of a key. The message's seat selects one: "" is the node's own copy, and
-	// "for dev2" is the copy that it keeps as a fallback for dev2.
 	held := r.readObject(m.key, m.seat)
 
 	if fx.Explaining() && coordinator != r.id {

@@ -48,8 +48,7 @@ func (r replica) newVersion(m clientPut, replicas []ring.Seat, now int64, fx *en
 	r = r.issueTimestamp(now)
 	timestamp := r.issued
 
-	// The coordinator's seat is its entry in the preference list, and selects its copy of the key. If it is not
-	// on the list, the zero seat selects its regular copy.
+	// If the coordinator is not on the preference list, the zero seat selects its regular copy.
 	seat, _ := r.ownSeat(r.preferenceList(m.key))
 	held := r.store.lookup(m.key, seat.Name)
 

@@ -28,8 +28,7 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author, looksInjec
 	s.unhideSteps(p) // the step may have been undone earlier
 	s.Record.Move(p)
 
-	// In a what-if, the rest of the script plays on after the user's fault. In the sandbox the user picks every step
-	// instead, so a step there ends the what-if.
+	// In the sandbox the user picks every step, so a step there ends the what-if.
 	isInSandbox := s.Free
 	staysInWhatIf := !isInSandbox
 	s.Inputs.Note(p, author, staysInWhatIf)
@@ -42,8 +41,7 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author, looksInjec
 	}
 }
 
-// recordWhatIfStart adds a comment to the recording if the step to p begins a what-if: a run in which the rest of
-// the script plays on after the user's fault.
+// recordWhatIfStart adds a comment to the recording if the step to p begins a what-if.
 func (s *Session) recordWhatIfStart(p *timeline.Point) {
 	if begunWhatIf := s.Inputs.PendingBefore(p).NewWhatIf; begunWhatIf != nil {
 		s.Record.addEntry(recfile.WhatIf(begunWhatIf.StepsLeft()))

@@ -30,7 +30,7 @@ func unlimitedMenu(m engine.Menu) engine.Menu {
 }
 
 // Menu returns the fault model in force at the cursor. The script's fault budgets are lifted in the user's own
-// experiments: in the sandbox, in simulated time, and in a what-if (a script that plays on after the user's fault).
+// experiments: in the sandbox, in simulated time, and in a what-if.
 func (s *Session) Menu() engine.Menu {
 	m := s.Player.Menu()
 	switch {

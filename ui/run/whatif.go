@@ -13,8 +13,7 @@ import (
 
 const msgWhatIfOver = "The what-if ends here. {script} returns to the script."
 
-// isWhatIf reports whether the cursor is in or after a what-if: a run in which the user has injected a fault, and
-// the rest of the script plays on. The sandbox (s.Free) has no what-ifs.
+// isWhatIf reports whether the cursor is in or after a what-if. The sandbox (s.Free) has no what-ifs.
 func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
 
 // isOwnWhatIf reports whether the cursor is in a what-if that the user has begun in this session, as opposed
@@ -70,7 +69,7 @@ func (s *Session) takeWhatIfStep() action.Result {
 	return action.Report(msg)
 }
 
-// newWhatIf returns the what-if for a fault at the cursor: a run that plays the rest of the script after the fault.
+// newWhatIf returns the what-if for a fault at the cursor.
 // It returns nil if what-ifs are disabled, the user has left the script, or the user has a task to solve.
 func (s *Session) newWhatIf() *whatif.Run {
 	at := s.Time.Cursor()

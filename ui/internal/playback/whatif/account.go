@@ -136,8 +136,8 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 // Note records who has taken the step to p and which messages the user has delayed just before it, for undo and for
 // comparisons. The record replaces the user's actions that were pending before the step.
 //
-// A what-if is a script that goes on after the user's fault. If staysInWhatIf is set, the record also stores how far
-// that script has got, so that the next step can continue it. Otherwise the script is abandoned.
+// If staysInWhatIf is set, the record also stores how far the what-if's script has got, so that the next step can
+// continue it. Otherwise the script is abandoned.
 func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
 	pending := a.removePending(p.Parent)
 
@@ -263,7 +263,7 @@ func (a *Account) whatIfAt(p *timeline.Point) *Run {
 	return cmp.Or(a.pending[p].NewWhatIf, a.steps[p].whatIfAfter)
 }
 
-// IsWhatIf reports whether p is in a what-if (a script that goes on after the user's fault), or after its end.
+// IsWhatIf reports whether p is in a what-if, or after its end.
 func (a *Account) IsWhatIf(p *timeline.Point) bool { return a.whatIfAt(p) != nil }
 
 // Upcoming returns the next step of the what-if at p, without taking it. It returns false if there is none.
@@ -305,7 +305,7 @@ func (a *Account) DescribeSkipped(p *timeline.Point, onlyLatest bool) string {
 }
 
 // skippedInputsAt returns the script's requests, faults and repairs that the screen lists as skipped at p, oldest
-// first. A what-if (a script that goes on after the user's fault) skips those that the fault has made impossible.
+// first. A what-if skips those that the fault has made impossible.
 //
 // Normally the list ends at p. If every remaining step of the script is impossible, p is the what-if's last point,
 // so the list covers the rest of the script too.

@@ -103,7 +103,7 @@ func (a *Account) lastApplied(t *timeline.Timeline) Intervention {
 		return a.lastOnLine(upToCursor)
 	}
 
-	// The result also counts the earlier faults. But if the delays start a new experiment (a what-if), the earlier
+	// The result also counts the earlier faults. But if the delays start a what-if, the earlier
 	// steps are only its setup, and the count starts at zero.
 	var earlier Intervention
 	if atCursor.NewWhatIf == nil {

@@ -74,8 +74,8 @@ func newUnscriptedRun(from sim.Fork) Run {
 // isScriptActive reports whether the run is still following a script or finishing its requests. r may be nil.
 func (r *Run) isScriptActive() bool { return r != nil && r.phase != unscripted }
 
-// stepAlongScript takes the next step of a what-if (a script that goes on after the user's fault), and reports
-// whether there was one. The run first follows the script to its end. If the outcome then differs from the
+// stepAlongScript takes the next step of a what-if, and reports whether there was one.
+// The run first follows the script to its end. If the outcome then differs from the
 // script's, the run also finishes its open requests, since their results may only be late.
 func (r *Run) stepAlongScript() bool {
 	if r.phase == followingScript {

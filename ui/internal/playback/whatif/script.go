@@ -301,9 +301,8 @@ func (r *Run) isRedundant(c engine.Choice) bool {
 	case engine.RestartHost:
 		return w.HostUp(engine.HostID(c.From))
 	case engine.DropMsg:
-		// The script wants the message not to arrive. A crash at either end or a cut link has the same effect.
-		isSenderDown := !w.Up(c.From)
-		return isSenderDown || !r.CanArrive(c)
+		// The script wants the message not to arrive. The drop was impossible, so a sender that is down has never sent it.
+		return !w.Up(c.From) || !r.CanArrive(c)
 	}
 	return false
 }

@@ -56,7 +56,7 @@ func (a *Account) selectWindow(t *timeline.Timeline) window {
 }
 
 // listDisturbances returns the steps on a line with which the user has disturbed the run, such as crashes, oldest first.
-// If the user has started a new experiment (a what-if) on the line, the steps before it are its setup, and are omitted.
+// If the user has started a what-if on the line, the steps before it are its setup, and are omitted.
 func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 	// Delaying a message after the last step can start a what-if. The whole line is then its setup.
 	afterLastStep := a.PendingAt(line[len(line)-1])
@@ -78,7 +78,7 @@ func (a *Account) isDisturbance(p *timeline.Point) bool {
 }
 
 // originOf returns the run at the start of a window, from which all sides of a comparison are played. If the
-// user's run follows a script there (it is a what-if), so does the result. Otherwise the scheduler drives it.
+// user's run is a what-if there, so is the result. Otherwise the scheduler drives it.
 func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 	if whatIf := a.whatIfToFollow(w); whatIf.isScriptActive() {
 		origin = *whatIf
@@ -93,9 +93,9 @@ func (a *Account) originOf(w window, s *sim.Sim) (origin Run) {
 	return origin
 }
 
-// whatIfToFollow returns the what-if (a script that goes on after the user's fault) that drives the compared part
-// of the user's run, in its state at the start of that part. It returns nil if there is none, or if the user has
-// abandoned it on the way, because following its script would then not reproduce the user's run.
+// whatIfToFollow returns the what-if that drives the compared part of the user's run, in its state at the start of
+// that part. It returns nil if there is none, or if the user has abandoned it on the way, because
+// following its script would then not reproduce the user's run.
 func (a *Account) whatIfToFollow(compared window) *Run {
 	if !a.IsWhatIf(compared.last()) {
 		return nil

@@ -117,8 +117,7 @@ func adviseOnDelays(in *situation, v *pane.View, last whatif.Intervention) banne
 	return banner{}
 }
 
-// adviseOnWhatIf suggests keys at the start and at the end of a what-if, which is a script that plays on after the
-// user has injected a fault. Elsewhere it returns an empty banner.
+// adviseOnWhatIf suggests keys at the start and at the end of a what-if. Elsewhere it returns an empty banner.
 func adviseOnWhatIf(in *situation, v *pane.View, last whatif.Intervention) banner {
 	r, hint := in.run, in.keys.Hint
 	if !r.IsInWhatIf() {

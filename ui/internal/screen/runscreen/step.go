@@ -144,7 +144,7 @@ func (s *shared) seekStep(step int) tea.Cmd {
 }
 
 // seekEnd handles the End key. The first press goes to the last step played so far. A press at that step plays the
-// rest of the script, or the rest of the what-if that the user has started by injecting a fault.
+// rest of the script, or the rest of the what-if.
 func (s *Screen) seekEnd() tea.Cmd {
 	const lastPlayedStep = math.MaxInt // seekStep clamps it
 	r := s.run

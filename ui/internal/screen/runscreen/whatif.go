@@ -13,8 +13,7 @@ import (
 	"synod/ui/internal/widget/keymap"
 )
 
-// This file has the what-if: a script that plays on after the user has injected a fault. Page down plays it,
-// compares it with the script, and then returns to the script.
+// Page down plays a what-if, compares it with the script, and then returns to the script.
 
 const msgBackFromWhatIf = "Back at the script, where your what-if began."
 

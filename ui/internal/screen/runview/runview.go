@@ -375,8 +375,7 @@ func (r *Run) LacksNextStep() bool {
 	return !isSelectedStepDue
 }
 
-// IsInWhatIf reports whether the cursor is in a what-if: the user has injected a fault into a script, and the rest
-// of the script plays on to show its effect. Free play ignores the script, so it has no what-ifs.
+// IsInWhatIf reports whether the cursor is in a what-if. Free play ignores the script, so it has no what-ifs.
 func (r *Run) IsInWhatIf() bool { return r.Inputs.IsWhatIf(r.Time.Cursor()) && !r.Free }
 
 // Delayed returns the messages that the user keeps back at the cursor.
