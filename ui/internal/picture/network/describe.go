@@ -30,7 +30,7 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	if view.isLocalView() { // a node cannot see the links or what is in flight
 		return sentences
 	}
-	f := &frame{Network: n, View: &view, cuts: n.cutsOf(view.World)}
+	f := &facts{Network: n, View: &view, cuts: n.cutsOf(view.World)}
 	return slices.Concat(sentences, f.describeCuts(), f.describeTraffic())
 }
 
@@ -76,7 +76,7 @@ func (n *Network) describeRoleAndState(c *content) string {
 	return about
 }
 
-func (f *frame) describeCuts() (sentences []string) {
+func (f *facts) describeCuts() (sentences []string) {
 	sides := f.sidesOf(f.cuts)
 	if count := slices.Max(sides); count > 1 {
 		members := make([][]string, count+1)
@@ -100,7 +100,7 @@ func (f *frame) describeCuts() (sentences []string) {
 }
 
 // describeTraffic returns one sentence for each link with messages in flight.
-func (f *frame) describeTraffic() (sentences []string) {
+func (f *facts) describeTraffic() (sentences []string) {
 	type link struct{ from, to *host }
 
 	var links []link // in the order of their first messages
@@ -121,7 +121,7 @@ func (f *frame) describeTraffic() (sentences []string) {
 
 // describeMessages lists messages in words. It names the first few, any that are delayed and the one that will be
 // delivered next, and counts the rest, as in "Prepare 1.P1 (next); Accept 1.P1; 3 more".
-func (f *frame) describeMessages(messages []message) string {
+func (f *facts) describeMessages(messages []message) string {
 	willDeliver := f.Next.Verb == engine.DeliverMsg && !f.IsSelection // a step that is only selected may not be taken
 
 	var labels []string

@@ -29,10 +29,12 @@
 //   - A chip is what is drawn for messages in flight: a label, dots or a count.
 //   - A form is one wording of a text. Lists of forms start with the longest.
 //
-// The work has three stages. New measures the cards of the run (measure.go). The first Layout at a size
-// gives every card its place (arrange.go), in columns, a triangle or rows (stack.go), and
-// routes links on demand (lanes.go, triangle.go, trunks.go, route.go). Each frame then fills the cards
-// (content.go, fit.go, decisions.go, cards.go, rowcard.go, logcolumns.go, table.go), adds the subject
-// (service.go, rail.go, chain.go), and gives each message a label on a track of its link, or else a count or
-// a dot (chips.go, labels.go, track.go, counts.go). focus.go decides what stands out.
+// New measures the cards of a run, and the first Layout at a size gives every card its place: in columns, a
+// triangle or rows (arrange*.go). Each frame is then the work of five layers, none of which refers to a later one:
+//
+//   - facts reads what there is to show, and decides what stands out (read*.go).
+//   - surface has the marks, the links and the free cells (surface*.go, link*.go).
+//   - cardLayer fills the cards (card*.go).
+//   - messageLayer labels the messages (message*.go). It cannot refer to the cardLayer.
+//   - frame sets the order of drawing, and adds partitions, choices and the subject (frame*.go).
 package network

@@ -120,7 +120,8 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 	if isArriving {
 		view = n.viewBeforeLastStep(view)
 	}
-	f := &frame{Network: n, View: &view, arrivalProgress: arrivalProgress}
+	sf := &surface{facts: &facts{Network: n, View: &view, arrivalProgress: arrivalProgress}}
+	f := &frame{surface: sf, cards: &cardLayer{surface: sf, decided: map[*host]string{}}, messages: &messageLayer{surface: sf}}
 
 	request := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
 	f.plan = n.planFor(request)
@@ -133,6 +134,9 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 		f.plan = n.planFor(request)
 	}
 
+	f.shape = f.plan.shape
+	f.isRoomy = f.plan.isRoomy()
+	f.notation = func() notation { return n.notationFor(f.plan) }
 	f.pic = &Picture{W: request.w, H: request.h, Box: request.box}
 	f.build()
 	return f.pic
@@ -202,148 +206,4 @@ func (n *Network) matches(sys *engine.System) bool {
 	return sys == n.sys || (sys.Protocol().Name == n.sys.Protocol().Name && sys.Labels() == n.sys.Labels() &&
 		slices.Equal(sys.Config().Names, n.sys.Config().Names) && slices.Equal(sys.Hosts(), n.sys.Hosts()) &&
 		slices.Equal(sys.NodeNames(), n.sys.NodeNames()))
-}
-
-// frame holds the working state while a Picture is laid out.
-type frame struct {
-	*Network
-	*View
-	plan *plan
-	pic  *Picture
-
-	arrivalProgress    float64 // how far the next message has moved from its resting place; see Layout
-	room               *room   // the cells that nothing covers
-	reserved           *room   // the cells that no label will cover either as it moves on
-	labelsOutsideLanes int     // the number of labels that are not on a lane
-	boxes              []Rect  // by host
-	cuts               cutMatrix
-	sides              []byte  // by host; see sidesOf
-	border             *border // nil without a partition
-	recent             []recentStep
-	highlightsLastStep bool // see shouldHighlightLastStep
-	overlap            explain.Overlap
-	notes              []cardNote // by host
-	status             []engine.Status
-	traffic            []message
-	setAside           []message  // in flight too, but only counted; see setAsideTraffic
-	contents           []*content // by host
-
-	// The rest is only for rows.
-	trunks   map[*host]int
-	rowSides *rowSides // nil without a partition
-	logs     *logColumns
-	hashRing *engine.HashRing
-	subject  subject.Subject
-	table    *versionTable // nil without a store
-	links    [][2]*host    // those that the subject declares
-	hasChain bool
-}
-
-// build fills f.pic. It first reads what there is to show, and then adds the parts of the picture.
-func (f *frame) build() {
-	f.room = newRoom(f.plan.w, f.plan.h)
-	f.readState()
-	contents := f.contents
-	fits := f.fitCards(contents)
-	f.reserved = f.room.clone()
-
-	// From here on, the order matters: what is added first has the first pick of the free cells.
-	if f.plan.shape == rowShape {
-		f.prepareRows(contents)
-	} else {
-		f.addHeadings()
-		f.addLinks()
-	}
-	f.addNoOverlapWarning()
-	f.addVectorOrder()
-	f.addPartition()
-	f.addDecided()
-
-	footers := f.addChoices()
-	f.addCards(contents, fits, footers)
-	if f.logs != nil {
-		f.logs.addLegend()
-	}
-	f.table.addOutline()
-	f.addRowWalls()
-	f.addMessages()
-	if f.plan.shape == rowShape {
-		f.markCutLinks()
-		f.addChainArrows()
-	}
-
-	f.addDotKey()
-	f.addTally()
-	f.addSetAsideCounts()
-	slices.SortStableFunc(f.pic.Links, compareLinks)
-}
-
-// readState gathers what the picture will show: the status, the notes on recent steps, the cut links, the messages
-// and the contents of the cards. The order matters: the notes need the recent steps and the quorums, and the cards
-// highlight the values that the notes name.
-func (f *frame) readState() {
-	if !f.NoStatus {
-		f.status = f.declaredStatus(f.View)
-	}
-
-	f.recent = f.readRecentSteps()
-	f.highlightsLastStep = f.shouldHighlightLastStep()
-	f.overlap = f.readQuorumOverlap()
-	f.notes = f.readNotes()
-	f.noteLostData()
-	f.noteQueued()
-	f.noteViolation()
-
-	f.cuts = f.cutsOf(f.World)
-	if f.isLocalView() { // a node cannot see which links are cut
-		f.cuts = f.newCutMatrix()
-	}
-	if slices.Contains(f.cuts.cut, true) {
-		f.sides = f.sidesOf(f.cuts)
-	}
-
-	f.traffic = f.sortTraffic(f.readTraffic())
-	f.contents = f.readContents(f.View, f) // the frame supplies the notes and the size of the picture
-
-	// A crowded picture only counts the messages that are unrelated to the last step.
-	f.setAsideTraffic()
-}
-
-// prepareRows draws everything around the cards of the row layout, and lays out the columns that the cards will use.
-// Parts that are drawn earlier have the first pick of the free cells. A part that the protocol lacks is skipped.
-func (f *frame) prepareRows(contents []*content) {
-	// The subject is what the protocol declares besides its cards. All the following steps may use it.
-	f.subject = f.subjectOf(f.World)
-	f.addService() // a box with the replicated state, such as keys or locks
-	f.addRail()    // a bracket beside a set of nodes, such as the in-sync replicas
-	f.readLinks()  // fixed links, such as a replication chain, which are drawn at the end
-
-	if f.extras.hasTable {
-		f.table = f.newVersionTable()
-		f.table.addHeading()
-	}
-
-	// Overwritten log entries are found first, because their remarks, such as "was fig", widen the columns.
-	f.noteReplaced(contents)
-	f.logs = f.newLogColumns(contents)
-	f.logs.addHeading()
-	f.logs.addPosition() // a marker such as the high watermark
-
-	f.addHashRing()
-
-	// The links run along vertical lines (trunks), whose places depend on how a partition is shown.
-	if f.sides != nil {
-		f.markSides(f.sides, Danger)
-	}
-	f.assignTrunks(contents)
-	f.addTrunks(contents)
-}
-
-// lastChoice returns the choice that led to the current state, so that its effects can be highlighted. It returns
-// the zero value if the view has no history, is running, or shows only one node's knowledge.
-func (f *frame) lastChoice() engine.Choice {
-	if f.At == nil || f.Running || f.isLocalView() {
-		return engine.Choice{}
-	}
-	return f.At.Choice
 }

@@ -1,0 +1,338 @@
+package network
+
+import (
+	"slices"
+	"strings"
+
+	"synod/internal/prose"
+	"synod/internal/subject"
+)
+
+// This file aligns the versions of a store's replicas under one heading. Each key has a column, so a key
+// and its versions are shown or left out together.
+//
+//	╭── cart   A B C D E ───── 1 more key: lunch ╮
+//	 A  eggs  [1 1 0 0 0]  2 siblings            │
+//	│   ham   [0 1 0 1 0]  c1's read quorum      │
+//	├────────────────────────────────────────────┤
+
+const (
+	// minValueWidth keeps the vectors from moving with every short value.
+	minValueWidth = 5
+	// minRemarkWidth is the room that a further key must leave for the remarks.
+	minRemarkWidth = 22
+	// keyGap is the distance between two columns.
+	keyGap = 2
+)
+
+// versionTable is the keys that a frame shows.
+type versionTable struct {
+	*cardLayer
+	left, right int // of the columns and the remarks
+	columns     []keyColumn
+	omitted     []string
+	textEnds    map[int]int // by host: the row below its last text
+}
+
+// keyColumn is the column of one key.
+type keyColumn struct {
+	key           string
+	x, width      int
+	valueWidth    int
+	counterWidths []int            // the width of each component of the vectors; nil if there are none
+	versions      [][]tableVersion // by host
+	isNamed       bool             // the heading names the components
+}
+
+// isTableGroup reports whether a group's cards form a table when they are in rows.
+func (n *Network) isTableGroup(g *group) bool { return n.extras.hasTable && g == n.peers }
+
+// tableHeight returns the height of a replica's card in the table: a line for each version of the key that has the
+// most versions in the run, and a divider. It is at least framedHeight.
+func (g *group) tableHeight() int {
+	const divider = 1
+	most := framedHeight - divider
+	for _, c := range g.samples {
+		counts := map[string]int{}
+		for i := range c.rows {
+			if r := &c.rows[i]; r.isVersion() {
+				counts[r.key]++
+				most = max(most, counts[r.key])
+			}
+		}
+	}
+	return min(most, maxCardLines) + divider
+}
+
+// newVersionTable lays out the table of a store, which has a row for each replica and a column for each key that fits.
+func (cl *cardLayer) newVersionTable() *versionTable {
+	box := cl.boxes[cl.peers.hosts[0].index]
+	t := &versionTable{cardLayer: cl, left: box.X + cl.peers.textIndent(), right: box.X + box.W - 1}
+	t.textEnds = map[int]int{}
+
+	// Beside a hash ring the table is narrow. It gets one cell wider, unless it has to line up with a card's frame.
+	hasFramedCard := slices.ContainsFunc(cl.plan.slots, func(s slot) bool { return s.framed })
+	if cl.plan.hasRingCircle() && !hasFramedCard {
+		t.right++
+	}
+
+	keys := cl.visibleKeys()
+	t.fitColumns(keys)
+
+	// If the key of the last step did not fit, it moves to the front.
+	if key := cl.keyOfLastStep(); slices.Contains(t.omitted, key) {
+		i := slices.Index(keys, key)
+		t.fitColumns(slices.Concat([]string{key}, keys[:i], keys[i+1:]))
+	}
+	return t
+}
+
+// visibleKeys returns the keys of the store. A node's local view has only those that the node itself stores.
+func (cl *cardLayer) visibleKeys() []string {
+	keys := cl.subject.Store.Keys
+	if !cl.isLocalView() {
+		return keys
+	}
+
+	ownRows := cl.contents[cl.byID[cl.Eyes.Node].index].rows
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+		return !slices.ContainsFunc(ownRows, func(r row) bool { return r.key == key })
+	})
+}
+
+// keyOfLastStep returns the stored key that the last delivered or dropped message was about. It returns "" if there
+// is none, or if the run is not paused.
+func (cl *cardLayer) keyOfLastStep() string {
+	if cl.Running || len(cl.recent) == 0 || cl.lastStep().Taken == nil {
+		return ""
+	}
+	if body, hasKey := cl.lastStep().Taken.Body.(subject.Keyed); hasKey {
+		return body.StoredKey()
+	}
+	return ""
+}
+
+// fitColumns gives the keys a column each, from the left, while that leaves room for remarks. The first key always
+// gets one, and those that do not are listed in t.omitted.
+func (t *versionTable) fitColumns(keys []string) {
+	t.columns = nil
+	t.omitted = nil
+
+	x := t.left
+	for i, key := range keys {
+		column := t.measureColumn(key)
+		if i > 0 && x+column.width+minRemarkWidth > t.right {
+			t.omitted = keys[i:]
+			return
+		}
+		column.x = x
+		t.columns = append(t.columns, column)
+		x += column.width + keyGap
+	}
+}
+
+// startsWithKey reports whether key has the table's first column, or the table has no columns. A reader takes the
+// remarks beside a replica to be about the first key.
+func (t *versionTable) startsWithKey(key string) bool {
+	return len(t.columns) == 0 || t.columns[0].key == key
+}
+
+// measureColumn returns the column of a key, wide enough for its versions on every replica.
+func (t *versionTable) measureColumn(key string) keyColumn {
+	const maxKeyWidth = 2 * maxEntryWidth
+
+	// First measure the parts that line up: the values, with the key above them, and the components of the vectors.
+	keyWidth := min(Width(key), maxKeyWidth)
+	column := keyColumn{key: key, valueWidth: max(minValueWidth, keyWidth)}
+	for _, h := range t.peers.hosts {
+		rows := t.contents[h.index].rows
+		for i := range rows {
+			if r := &rows[i]; r.key == key && r.isVersion() {
+				column.widenFor(r)
+			}
+		}
+	}
+
+	room := max(0, t.right-t.left)
+	t.widenForWriterNames(&column, room)
+
+	// Then format the versions to those widths. The longest one sets the width of the column.
+	column.width = column.valueWidth
+	column.versions = make([][]tableVersion, len(t.hosts))
+	for _, h := range t.peers.hosts {
+		column.versions[h.index] = column.readVersions(t.contents[h.index])
+		for _, v := range column.versions[h.index] {
+			column.width = max(column.width, v.full.Width())
+		}
+	}
+	column.width = min(column.width, room)
+	return column
+}
+
+// widenForWriterNames makes each component of a column's version vectors as wide as the name of its writer, so that
+// the heading can name it. It does nothing if the column would then be wider than room.
+func (t *versionTable) widenForWriterNames(column *keyColumn, room int) {
+	widths := slices.Clone(column.counterWidths)
+	total := column.valueWidth + len(" [")
+	for i := range widths {
+		widths[i] = max(widths[i], Width(t.writerName(i)))
+		total += widths[i] + 1 // a space or the closing bracket
+	}
+
+	if total <= room {
+		column.counterWidths = widths
+		column.isNamed = true
+	}
+}
+
+// writerName returns the name of the node whose writes a component of the version vectors counts.
+func (t *versionTable) writerName(component int) string {
+	return t.joinNames(t.writers[component:component+1], "")
+}
+
+// counterSpan returns the index of a component among the spans of a formatted vector: "[", "1", " ", "0", "]".
+func counterSpan(component int) int { return 1 + 2*component }
+
+// widenFor makes the column wide enough for a version such as "soup [1 0]": for its value, and for each component
+// of its vector.
+func (column *keyColumn) widenFor(version *row) {
+	value := version.label.Text
+	column.valueWidth = max(column.valueWidth, Width(value))
+
+	vector := version.values[bareForm] // the form without the writers' names
+	for i := range version.counters {
+		if i == len(column.counterWidths) {
+			column.counterWidths = append(column.counterWidths, 0)
+		}
+		counter := vector[counterSpan(i)].Text
+		column.counterWidths[i] = max(column.counterWidths[i], Width(counter))
+	}
+}
+
+// tableVersion is a version with and without its vector, and what its card says about it.
+type tableVersion struct {
+	full, value Line
+	note        Line // such as "hint for C"; may be nil
+}
+
+// readVersions returns the versions that a replica stores for the column's key. The table has no lines for the key's
+// other rows, such as "2 siblings" or "hint for C", so their text becomes a note on the nearest version.
+func (column *keyColumn) readVersions(c *content) (versions []tableVersion) {
+	var headingNote Line
+	for i := range c.rows {
+		r := &c.rows[i]
+		if r.key != column.key {
+			continue
+		}
+
+		switch {
+		case r.isVersion():
+			versions = append(versions, tableVersion{full: column.alignVersion(r), value: Line{r.label}, note: headingNote})
+			headingNote = nil
+		case r.isKeyHeading: // it precedes its version
+			headingNote = r.values[fullForm]
+		case versions != nil: // any other row follows its version
+			last := &versions[len(versions)-1]
+			if last.note != nil {
+				last.note = append(slices.Clip(last.note), Span{Text: ", "})
+			}
+			last.note = slices.Concat(last.note, r.values[fullForm])
+		}
+	}
+	return versions
+}
+
+// alignVersion returns a version such as "soup [1 0]", padded so that each component of its vector lines up with
+// the others in the column.
+func (column *keyColumn) alignVersion(version *row) Line {
+	value := version.label
+	gap := Span{Text: spaces(column.valueWidth - Width(value.Text) + len(" "))}
+	beforeVector := Line{value, gap}
+	vector := version.values[bareForm] // the form without the writers' names
+	line := slices.Concat(beforeVector, vector)
+
+	for component := range version.counters {
+		i := len(beforeVector) + counterSpan(component)
+		counter := line[i].Text
+		padding := spaces(column.counterWidths[component] - Width(counter))
+		line[i].Text = padding + counter
+	}
+	return line
+}
+
+// addHeading names the keys and the components of their vectors, and counts the keys that are left out.
+func (t *versionTable) addHeading() {
+	y := t.plan.heading.Y
+	for _, column := range t.columns {
+		t.addMark(Mark{Text: Text{column.x - 1, y, t.formatHeading(&column)}}) // it starts with a space
+	}
+	t.addOmittedKeyCount(y)
+
+	// The label goes just left of the table. addMark skips it if the count has taken those cells.
+	if t.columns != nil {
+		label := Line{{Text: " key ", Style: Muted}}
+		gutterEnd := t.plan.gutter.X + t.plan.gutter.W
+		t.addMark(Mark{Text: Text{gutterEnd - label.Width(), y, label}})
+	}
+}
+
+// formatHeading returns a column's heading, with a space at each end. It has the key and, if there is room, each
+// writer's name right-aligned above its component of the version vectors:
+//
+//	lunch  A B
+//	soup  [1 0]
+func (t *versionTable) formatHeading(column *keyColumn) Line {
+	key := truncateText(sanitize(column.key), column.valueWidth)
+	line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
+
+	if column.isNamed {
+		gap := column.valueWidth - Width(key) + len(" [")
+		for i, width := range column.counterWidths {
+			name := t.writerName(i)
+			line = append(line, Span{Text: spaces(gap+width-Width(name)) + name, Style: Muted})
+			gap = len(" ")
+		}
+	}
+	return append(line.truncate(len(" ")+column.width), Span{Text: " "})
+}
+
+// addOmittedKeyCount writes a text such as "2 more keys: x, y" in line y. The text goes at the right end of the table's
+// heading, or else into the gutter at the left of the table.
+func (t *versionTable) addOmittedKeyCount(y int) {
+	unnamed := t.subject.Store.More // keys that the protocol only counts
+	total := len(t.omitted) + unnamed
+	if total == 0 {
+		return
+	}
+
+	count := prose.Count(total, "more key", "more keys")
+	wordings := []string{count}
+	if unnamed == 0 {
+		withNames := count + ": " + sanitize(strings.Join(t.omitted, ", "))
+		wordings = []string{withNames, count}
+	}
+
+	headingEnd := t.right
+	gutterEnd := t.plan.gutter.X + t.plan.gutter.W
+	for _, wording := range wordings {
+		line := Line{{Text: " " + wording + " ", Style: Muted}}
+		for _, end := range []int{headingEnd, gutterEnd} {
+			if t.addMark(Mark{Text: Text{end - line.Width(), y, line}}) {
+				return
+			}
+		}
+	}
+}
+
+// namesVectorComponents reports whether the table's heading names the components of the version vectors, as "A B" does above
+// "[1 0]". t may be nil.
+func (t *versionTable) namesVectorComponents() bool {
+	if t == nil || len(t.columns) == 0 {
+		return false
+	}
+
+	// All vectors have their components in the same order, so the first column's heading explains them all.
+	first := &t.columns[0]
+	hasVectors := first.counterWidths != nil
+	return hasVectors && first.isNamed
+}

@@ -1,0 +1,86 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/ui/internal/playback/sim"
+)
+
+const (
+	// minTimerBar is the shortest bar that is worth having beside the timer's name.
+	minTimerBar = 6
+	// urgentTimer is the fraction below which a timer is highlighted.
+	urgentTimer = 0.15
+)
+
+// shownTimer is the timer that fires first on a host.
+type shownTimer struct {
+	name  string
+	left  time.Duration
+	share float64 // of its longest duration; bars of the same timer share a scale, so the shortest fires first
+}
+
+// findTimer returns the timer that a host's card shows, or nil.
+func (cl *cardLayer) findTimer(h *host) (first *shownTimer) {
+	if cl.Time == nil {
+		return nil
+	}
+	for _, t := range cl.Time.Timers {
+		if !t.Bar || cl.byID[t.Node] != h {
+			continue
+		}
+		share := min(1, t.Remaining)
+		if longest := cl.sys.Role(t.Node).Timer(t.Name).Ticks[1]; longest > 0 {
+			share = min(share, float64(t.Left)/float64(sim.Tick)/float64(longest))
+		}
+		if share > 0 && (first == nil || share < first.share) {
+			first = &shownTimer{t.Name, t.Left, share}
+		}
+	}
+	if first != nil {
+		isID := func(word string) bool { return strings.ContainsAny(word, "0123456789") } // of a node or a request
+		first.name = strings.Join(slices.DeleteFunc(strings.Split(sanitize(first.name), "-"), isID), " ")
+	}
+	return first
+}
+
+func (t *shownTimer) style() Style {
+	if t.share < urgentTimer {
+		return Select
+	}
+	return Muted
+}
+
+// format returns the timer in words, such as "election in 3 s".
+func (t *shownTimer) format() Line {
+	seconds := int((t.left + time.Second - 1) / time.Second)
+	return Line{{Text: " " + cmp.Or(t.name, "timer") + " in " + itoa(seconds) + " s ", Style: t.style()}}
+}
+
+// addTimer shows a host's timer in its card's bottom edge. The timer's name goes at the right end of the free stretch,
+// if it fits. A bar for the remaining time runs from the card's left corner towards the name.
+// It skips a host whose state the view hides.
+func (cl *cardLayer) addTimer(card *Card, h *host, bottom freeStretch) {
+	timer := cl.findTimer(h)
+	isStateHidden := card.Frame == Unknown
+	if timer == nil || isStateHidden {
+		return
+	}
+
+	// The name must leave room for the bar. add writes the first wording that fits, and moves bottom.right before it.
+	bottom.left += minTimerBar
+	bottom.add(card, Muted, " "+cmp.Or(timer.name, "timer")+" ", " "+timer.name, " timer")
+
+	barStart := card.X + 1 // after the corner
+	barEnd := bottom.right // before the name, if that was written
+	fullBarLength := max(0, barEnd-barStart)
+	card.Timer = timer.share * float64(fullBarLength) // the bar's length in cells
+
+	card.TimerStyle = timer.style()
+	if card.TimerStyle == Muted { // no text gives the time here, so the bar must be easy to see
+		card.TimerStyle = Plain
+	}
+}

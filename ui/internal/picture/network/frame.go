@@ -1,0 +1,90 @@
+package network
+
+import "slices"
+
+// frame lays out one Picture. It decides the order of drawing, and adds the parts that are neither cards nor messages.
+type frame struct {
+	*surface
+	cards    *cardLayer
+	messages *messageLayer
+}
+
+// addVectorOrder adds a footnote such as "vectors: [A B C]" if nothing else says whose counters a vector lists.
+func (f *frame) addVectorOrder() {
+	showsVectors := len(f.writers) > 0 && !f.Early // the early lessons have not introduced them
+	if !showsVectors || f.cards.table.namesVectorComponents() || f.notationFor(f.plan) == namedNotation {
+		return
+	}
+
+	order := Span{Text: "[" + f.joinNames(f.writers, " ") + "]"}
+	f.addFootnote(Line{{Text: "vectors: ", Style: Muted}, order}, Line{order})
+}
+
+// build fills f.pic. It first reads what there is to show, and then adds the parts of the picture.
+func (f *frame) build() {
+	f.room = newRoom(f.plan.w, f.plan.h)
+	f.readState()
+	contents := f.contents
+	fits := f.cards.fitCards(contents)
+	f.reserved = f.room.clone()
+
+	// From here on, the order matters: what is added first has the first pick of the free cells.
+	if f.plan.shape == rowShape {
+		f.prepareRows(contents)
+	} else {
+		f.addHeadings()
+		f.addLinks()
+	}
+	f.addNoOverlapWarning()
+	f.addVectorOrder()
+	f.addPartition()
+	f.addDecided()
+
+	footers := f.addChoices()
+	f.cards.addCards(contents, fits, footers)
+	if f.cards.logs != nil {
+		f.cards.logs.addLegend()
+	}
+	f.cards.table.addOutline()
+	f.addRowWalls()
+	f.messages.addMessages()
+	if f.plan.shape == rowShape {
+		f.markCutLinks()
+		f.addChainArrows()
+	}
+
+	f.messages.addDotKey()
+	f.addTally()
+	f.messages.addSetAsideCounts()
+	slices.SortStableFunc(f.pic.Links, compareLinks)
+}
+
+// prepareRows draws everything around the cards of the row layout, and lays out the columns that the cards will use.
+// Parts that are drawn earlier have the first pick of the free cells. A part that the protocol lacks is skipped.
+func (f *frame) prepareRows(contents []*content) {
+	// The subject is what the protocol declares besides its cards. All the following steps may use it.
+	f.subject = f.subjectOf(f.World)
+	f.addService() // a box with the replicated state, such as keys or locks
+	f.addRail()    // a bracket beside a set of nodes, such as the in-sync replicas
+	f.readLinks()  // fixed links, such as a replication chain, which are drawn at the end
+
+	if f.extras.hasTable {
+		f.cards.table = f.cards.newVersionTable()
+		f.cards.table.addHeading()
+	}
+
+	// Overwritten log entries are found first, because their remarks, such as "was fig", widen the columns.
+	f.cards.noteReplaced(contents)
+	f.cards.logs = f.cards.newLogColumns(contents)
+	f.cards.logs.addHeading()
+	f.cards.logs.addPosition() // a marker such as the high watermark
+
+	f.addHashRing()
+
+	// The links run along vertical lines (trunks), whose places depend on how a partition is shown.
+	if f.sides != nil {
+		f.markSides(f.sides, Danger)
+	}
+	f.assignTrunks(contents)
+	f.addTrunks(contents)
+}

@@ -1,0 +1,29 @@
+package network
+
+// addHeadings adds the names of the columns.
+func (f *frame) addHeadings() {
+	for _, heading := range f.plan.headings {
+		f.addMark(Mark{Text: heading})
+	}
+}
+
+// addLinks draws the links that are visible even while no message travels on them.
+func (f *frame) addLinks() {
+	for i, a := range f.hosts {
+		for _, b := range f.hosts[:i] {
+			isCut := f.cuts.has(a, b) && f.cuts.has(b, a)
+			if f.isPermanent(a, b) && !isCut && !f.hidesIdleLinks(a) && !f.hidesIdleLinks(b) {
+				f.addIdleLink(f.route(b, a))
+			}
+		}
+	}
+}
+
+// hidesIdleLinks reports whether a host's unused links are omitted, because they would cross those of the last step.
+// That applies to an idle host among several requesters, such as proposers.
+func (f *frame) hidesIdleLinks(h *host) bool {
+	// A textbook protocol always keeps its links, since they teach who talks to whom.
+	mayHideLinks := f.isRealSystem() && f.plan.shape == columnShape && f.highlightsLastStep
+	isOneOfRequesters := !h.group.role.Hub && len(h.group.hosts) > 1
+	return mayHideLinks && isOneOfRequesters && !f.contents[h.index].hasActiveRound
+}

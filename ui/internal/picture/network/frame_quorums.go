@@ -1,0 +1,56 @@
+package network
+
+import "synod/engine"
+
+// addNoOverlapWarning adds a footnote if the last read quorum has no node in common with the write quorum before it.
+func (f *frame) addNoOverlapWarning() {
+	if !f.areQuorumsApart() {
+		return
+	}
+
+	style := Danger | Filled | Bold
+	switch {
+	case !f.emphasizesQuorums(): // the quorums are from earlier steps
+		style = Muted
+	case f.highlightsLastStep && !f.hasViolation(): // only a risk so far, since other replicas may have the value too
+		style = Select
+	}
+	f.addFootnote(Line{{Text: " quorums do not overlap ", Style: style}}, Line{{Text: " no overlap ", Style: style}})
+}
+
+// addDecided lights the quorums that have just decided a fact. A violation is not drawn as a success.
+func (f *frame) addDecided() {
+	if f.hidesOutcome() || len(f.AtFault) > 0 || f.showsViolation() {
+		return
+	}
+	for _, s := range f.recent {
+		for _, kind := range f.sys.Protocol().Facts {
+			if s.fresh && kind.Decision != "" && s.after.Facts().Count(kind.ID) > s.From.Facts().Count(kind.ID) {
+				f.lightQuorums(s.Step, sanitize(kind.Decision))
+				break
+			}
+		}
+	}
+}
+
+func (f *frame) lightQuorums(step *engine.Step, word string) {
+	for _, q := range step.Quorums {
+		if q.Reads && q.Value != "" { // some members may be stale, and so may the value
+			continue
+		}
+		for _, id := range q.Nodes {
+			h, counter := f.byID[id], f.byID[q.By]
+			if h == nil {
+				continue
+			}
+			f.cards.decided[h] = word
+			if counter != nil && counter != h && !f.cuts.has(h, counter) {
+				route := f.route(counter, h)
+				if f.plan.shape != rowShape {
+					route = f.route(h, counter)
+				}
+				f.lightLink(route, route.Path, Good, Recent)
+			}
+		}
+	}
+}

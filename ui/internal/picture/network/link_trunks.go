@@ -1,0 +1,338 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+)
+
+// This file routes the links between rows. A host has a trunk in the gutter while it leads or has
+// requests in flight. Its requests ride on a lane in front of their receiver, and the replies ride back
+// on the same lane. The clients share the leftmost trunk.
+
+const (
+	// clientTrunk is the number of the clients' trunk.
+	clientTrunk = -1
+	// firstTrunk is the lowest number of a server's trunk.
+	firstTrunk = 0
+	// spacedTrunks is the number of trunks that have a free column between them.
+	spacedTrunks = 4
+	// minTravel is the least number of columns by which a label is narrower than the gutter.
+	minTravel = 3
+)
+
+// trunkLink is a link between rows: from the owner of a trunk to a peer, or back.
+type trunkLink struct {
+	owner, peer *host
+	trunk       int
+	isReversed  bool
+	chained     bool // it is a link of a chain
+	severed     bool // a partition is in the way, so it is only the lane in front of its sender
+}
+
+// routeOf returns the way that a message takes.
+func (sf *surface) routeOf(m *engine.Message) *Route {
+	from, to := sf.byID[m.From], sf.byID[m.To]
+	if sf.plan.shape != rowShape {
+		return sf.plan.route(from, to)
+	}
+	return sf.trunkRoute(from, to, sf.requesterOf(m))
+}
+
+// route returns the way between two hosts for what is not a message. Between rows it prefers a trunk that
+// the picture already has.
+func (sf *surface) route(from, to *host) *Route {
+	if sf.plan.shape != rowShape {
+		return sf.plan.route(from, to)
+	}
+	_, fromHasTrunk := sf.trunks[from]
+	_, toHasTrunk := sf.trunks[to]
+	if !sf.isClientGroup(from.group) && (sf.isClientGroup(to.group) || (toHasTrunk && !fromHasTrunk)) {
+		return sf.trunkRoute(from, to, to)
+	}
+	return sf.trunkRoute(from, to, from)
+}
+
+// ensureTrunk returns the number of a host's trunk, the vertical line that carries its requests. It assigns a number
+// if the host has none yet. All clients share one trunk.
+func (sf *surface) ensureTrunk(h *host) int {
+	if sf.isClientGroup(h.group) {
+		return clientTrunk
+	}
+
+	trunk, hasTrunk := sf.trunks[h]
+	if !hasTrunk {
+		trunk = sf.lowestFreeTrunk(h)
+		sf.trunks[h] = trunk
+	}
+	return trunk
+}
+
+// lowestFreeTrunk returns the lowest number that a server's vertical line (trunk) can have without overlapping another.
+func (sf *surface) lowestFreeTrunk(h *host) int {
+	trunk := firstTrunk
+	for sf.isTrunkTakenOnSideOf(h, trunk) {
+		trunk++
+	}
+	return trunk
+}
+
+// isTrunkTakenOnSideOf reports whether a host other than h uses the vertical line (trunk) with this number. Hosts on
+// different sides of a partition's wall can share a number, because their lines do not meet.
+func (sf *surface) isTrunkTakenOnSideOf(h *host, trunk int) bool {
+	if sf.hasChain && trunk == firstTrunk { // reserved for the links of a replication chain
+		return true
+	}
+	for other, taken := range sf.trunks {
+		isBehindWall := sf.areSeparated(h, other) && sf.rowSides.wallRows != nil
+		if other != h && taken == trunk && !isBehindWall {
+			return true
+		}
+	}
+	return false
+}
+
+// trunkRoute returns the route between two cards in the row layout. It runs along the vertical line (trunk) of the
+// requester, which is either from or to. Routes are cached in the plan.
+func (sf *surface) trunkRoute(from, to, requester *host) *Route {
+	link := sf.newTrunkLink(from, to, requester)
+	if sf.isClientGroup(link.peer.group) { // trunks lead only to servers
+		return sf.plan.route(from, to)
+	}
+
+	r := sf.plan.trunkRoutes[link]
+	if r == nil {
+		r = sf.plan.newTrunkRoute(link)
+		r.setEnds(from, to)
+		sf.plan.trunkRoutes[link] = r
+	}
+	return r
+}
+
+// newTrunkLink describes the link for a message between two cards in the row layout. requester is the end that started
+// the exchange. A request and its reply share one line, from the link's owner to its peer, with the labels beside the
+// peer. A reply travels that line in reverse.
+func (sf *surface) newTrunkLink(from, to, requester *host) trunkLink {
+	link := trunkLink{chained: sf.areChained(from, to), severed: sf.areSeparated(from, to)}
+
+	var isReply bool
+	if link.chained { // a replication chain has one vertical line (trunk), on which requests go down and replies go up
+		link.trunk = firstTrunk
+		isReply = sf.boxes[from.index].Y > sf.boxes[to.index].Y
+	} else { // each requester has its own trunk
+		link.trunk = sf.ensureTrunk(requester)
+		isReply = from != requester
+	}
+
+	// A reply has its label beside its sender. A message that a partition blocks gets no further than its sender, so
+	// it is drawn like a reply.
+	link.isReversed = isReply || link.severed
+	if link.isReversed {
+		link.owner, link.peer = to, from
+	} else {
+		link.owner, link.peer = from, to
+	}
+	return link
+}
+
+// laneRow returns the y at which a link enters a card from a trunk, one of the numbered vertical lines at its left.
+// Each trunk gets a different row of the card, so that labels do not collide. The rows wrap around on a short card.
+// Trunk -1 belongs to the clients.
+//
+//	ordinary card    in a table         in a replication chain
+//	-1 ──╭────╮          0 ── A soup    -1 ──╭────╮
+//	 0 ──│ S2 │      -1, 1 ──   salad    0 ──│ S2 │
+//	 1 ──╰────╯          2 ──           exit ╰────╯
+func (p *plan) laneRow(card Rect, trunk int) int {
+	isInTable := p.hasTable && card.Y > p.heading.Y // the clients are above the table's heading
+	if isInTable {
+		return card.Y + abs(trunk)%card.H
+	}
+
+	middleRow := (card.H - 1) / 2
+	row := middleRow + trunk
+	if p.hasChain && trunk > firstTrunk { // skip the chain's exit to the next card
+		row++
+	}
+	return card.Y + (row+card.H)%card.H
+}
+
+// mainRow returns the y at which a single link meets a card: the card's middle line or, in a table, its top line.
+func (p *plan) mainRow(card Rect) int { return p.laneRow(card, firstTrunk) }
+
+// trunkColumn returns the column of a trunk. The later ones run between the first.
+func (p *plan) trunkColumn(trunk int) int {
+	if trunk == clientTrunk {
+		return p.gutter.X
+	}
+	return p.gutter.X + 2 + trunk%spacedTrunks*2 + trunk/spacedTrunks%2
+}
+
+// firstLaneColumn returns the column after the rightmost trunk.
+func (sf *surface) firstLaneColumn() int {
+	x := sf.plan.trunkColumn(0)
+	for _, trunk := range sf.trunks {
+		x = max(x, sf.plan.trunkColumn(trunk))
+	}
+	return x + 1
+}
+
+// lanePath returns the part of a route between rows that lies in front of a card, clear of the trunks.
+func (sf *surface) lanePath(r *Route) Path {
+	box, y := sf.boxes[r.to.index], r.Path[len(r.Path)-1].Y
+	if r.leftwards {
+		box, y = sf.boxes[r.from.index], r.Path[0].Y
+	}
+	path := straightPath(Point{float64(2*sf.firstLaneColumn() + 1), y}, Point{float64(2*box.X - 1), y})
+	if r.leftwards {
+		slices.Reverse(path)
+	}
+	return path
+}
+
+// newTrunkRoute returns the route for a link in the row layout, with its lanes: the rows in which its labels can go.
+// The main lane is on the link itself. The spare lanes are used if the main one is taken.
+//
+//	      ╭─────────────── owner
+//	trunk │  spare lane   ╭──────╮
+//	      ╰─ main lane ───│ peer │
+//	         spare lane   ╰──────╯
+func (p *plan) newTrunkRoute(link trunkLink) *Route {
+	peer := p.boxes[link.peer.index]
+	mainLaneY := p.laneRow(peer, link.trunk)
+	entry := cell{peer.X, mainLaneY}
+	r := p.newBracketRoute(link, entry)
+
+	trunkX := p.trunkColumn(link.trunk)
+	leftLimit := p.gutter.X
+	overhang := trunkX - leftLimit // a long label may extend this far to the left of the trunk
+	laneYs := append([]int{mainLaneY}, otherRows(peer, mainLaneY)...)
+	r.setLanes(trunkX, entry.x, overhang, laneYs...)
+
+	if link.isReversed {
+		return r.reversed()
+	}
+	return r
+}
+
+// newBracketRoute returns a route from the card of the link's owner to the cell entry, by way of a numbered vertical
+// line (the trunk). The route's Port is drawn heavy, to show who owns the trunk.
+//
+//	┍━━ owner    (━━ is the Port)
+//	│
+//	╰── entry
+func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
+	// Routes in the row layout are recognized by having a Port. To hide one, it is reduced to a single point.
+	invisible := func(port Path) Path { return port[:1] }
+
+	trunkName := itoa(link.trunk) // routes with the same name are drawn joined, and others cross
+	trunkX := p.trunkColumn(link.trunk)
+	entryCorner := cell{trunkX, entry.y}
+	if link.severed { // a partition leaves only the last stretch
+		r := newSquareRoute(trunkName, entryCorner, entry)
+		r.Port = invisible(r.Path)
+		return r
+	}
+
+	exit := p.exitCell(link)
+	exitCorner := cell{trunkX, exit.y}
+	r := newSquareRoute(trunkName, exit, exitCorner, entryCorner, entry)
+	r.Port = straightPath(exitCorner.centre(), exit.centre())
+
+	// All clients share one trunk, and so do all links of a replication chain. Such a trunk has no owner to show.
+	isSharedTrunk := link.trunk == clientTrunk || link.chained
+	if isSharedTrunk {
+		r.Port = invisible(r.Port)
+	}
+	return r
+}
+
+// exitCell returns where a link leaves the left edge of its owner's card.
+func (p *plan) exitCell(link trunkLink) cell {
+	card := p.boxes[link.owner.index]
+	switch {
+	case link.chained: // a replication chain enters a card in the middle, and leaves by its last line
+		return cell{card.X, card.Y + card.H - 1}
+	case link.trunk == clientTrunk: // a client has only this link, so it uses the card's main line
+		return cell{card.X, p.mainRow(card)}
+	}
+	return cell{card.X, p.laneRow(card, link.trunk)}
+}
+
+// otherRows returns the rows of a card but one, those nearest to it first.
+func otherRows(box Rect, y int) (rows []int) {
+	for distance := 1; distance < framedHeight; distance++ {
+		for _, row := range [2]int{y + distance, y - distance} {
+			if box.contains(box.X, row) {
+				rows = append(rows, row)
+			}
+		}
+	}
+	return rows
+}
+
+// misleadingPlaces returns where the label of a route in the row layout must not be. Each link runs down a vertical
+// line (trunk), and then along a horizontal line (lane) into a card. Left of minX, the label would cover the trunks.
+// In otherLaneYs, it would seem to belong to another link. Other routes have no such restrictions.
+func (sf *surface) misleadingPlaces(r *Route, labelWidth int) (minX int, otherLaneYs []int) {
+	if !r.isInRowLayout() || !r.hasLane() {
+		return 0, nil
+	}
+	ownLane := r.lanes[0]
+
+	// A request and its reply both have their labels beside the card of the host that answers.
+	card := sf.boxes[r.to.index]
+	if r.leftwards {
+		card = sf.boxes[r.from.index]
+	}
+
+	// Any trunk's owner may send to that host, so each trunk has a lane reserved there.
+	for _, trunk := range sf.trunks {
+		if y := sf.plan.laneRow(card, trunk); y != ownLane.y {
+			otherLaneYs = append(otherLaneYs, y)
+		}
+	}
+
+	afterTrunks := sf.firstLaneColumn()
+	rightAligned := ownLane.right - labelWidth
+	minX = min(afterTrunks, rightAligned) // a label may cover trunks if it cannot fit otherwise
+	return minX, otherLaneYs
+}
+
+// trunkStyle returns the style of a link between rows. That is the colour of the host whose requests it carries,
+// or fallback if that host has none. All links of a chain have one colour.
+func (sf *surface) trunkStyle(r *Route, fallback Style) Style {
+	if sf.areChained(r.from, r.to) {
+		return Hue0
+	}
+	if fallback == Danger { // one refusal must not turn a line red that other links share
+		fallback = Muted
+	}
+
+	// Requests are drawn moving right, and replies left. A message that a partition blocks points left in either case.
+	requester := r.from
+	isReply := r.leftwards && !sf.areSeparated(r.from, r.to)
+	if isReply {
+		requester = r.to
+	}
+	return cmp.Or(sf.contents[requester.index].hue, fallback)
+}
+
+// areChained reports whether two hosts are neighbours in a chain.
+func (sf *surface) areChained(a, b *host) bool {
+	return sf.hasChain && (slices.Contains(sf.links, [2]*host{a, b}) || slices.Contains(sf.links, [2]*host{b, a}))
+}
+
+// areSeparated reports whether two servers in rows are on different sides of a partition.
+func (sf *surface) areSeparated(a, b *host) bool {
+	if sf.sides == nil || sf.plan.shape != rowShape || sf.isClientGroup(a.group) || sf.isClientGroup(b.group) {
+		return false
+	}
+	return sf.sides[a.index] != sf.sides[b.index] && sf.sides[a.index] != 0 && sf.sides[b.index] != 0
+}
+
+// leavesMajority reports whether a link leads from the largest side of a partition between rows to another.
+func (sf *surface) leavesMajority(from, to *host) bool {
+	return sf.areSeparated(from, to) && sf.rowSides.sideOfHost[from.index] == sf.rowSides.largest
+}

@@ -1,0 +1,827 @@
+package network
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"synod/engine"
+)
+
+// messageLayer draws the messages.
+type messageLayer struct {
+	*surface
+	labelsOutsideLanes int       // the number of labels that are not on a lane
+	withoutRoom        []message // those that found no place on their links
+}
+
+const (
+	// restingPlace is how far along its link a message rests.
+	restingPlace = 0.6
+	// maxLinkLabels is the number of resting messages on one link that may have a label.
+	maxLinkLabels = 2
+	// cellsPerLabel is the area that each label needs among links that have no lanes.
+	cellsPerLabel = 200
+)
+
+// messageDraft is a message that is being placed.
+type messageDraft struct {
+	message
+	look   *messageLook
+	route  *Route
+	placed bool
+}
+
+// addMessages draws the messages. Labels compete for room, so they are placed in order of importance. The messages
+// that get no label become dots or counts.
+func (ml *messageLayer) addMessages() {
+	drafts := ml.newDrafts()
+
+	ml.placeUrgentLabels(drafts)
+	ml.addArrival(refusedArrival)
+	ml.addSlotRanges(drafts)
+	ml.placeLabels(drafts, func(d *messageDraft) bool { return !ml.isDimmed(&d.message) })
+	ml.addArrival(ordinaryArrival)
+	ml.addLosses()
+	ml.placeDimmedLabels(drafts)
+
+	ml.addDelayNotes(drafts)
+	ml.moveOntoLanes(drafts)
+
+	unlabelled := slices.DeleteFunc(drafts, func(d *messageDraft) bool { return d.placed })
+	if ml.countsMessages() {
+		ml.addCounts(unlabelled)
+	} else {
+		ml.addDots(unlabelled)
+	}
+}
+
+// placeDimmedLabels labels the messages from earlier steps, starting with the one that the next step takes.
+func (ml *messageLayer) placeDimmedLabels(drafts []*messageDraft) {
+	if next := slices.IndexFunc(drafts, ml.isPostponedNextMessage); next >= 0 && !drafts[next].placed {
+		ml.placeChoiceLabel(drafts[next])
+	}
+	ml.placeLabels(drafts, func(d *messageDraft) bool { return ml.isDimmed(&d.message) })
+}
+
+// placeLabels labels the messages that isChosen accepts. It makes two passes, so that each distinct label gets room
+// before the copies in a broadcast do.
+func (ml *messageLayer) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft) bool) {
+	for _, mayRepeat := range []bool{false, true} {
+		for _, d := range drafts {
+			if d.placed || !isChosen(d) || !d.isLabelCandidate() {
+				continue
+			}
+
+			d.look = ml.currentLook(d) // its wordings and colours
+			if ml.deservesLabel(d, mayRepeat) {
+				ml.placeLabel(d)
+			}
+		}
+	}
+}
+
+// isLabelCandidate reports whether a message may compete for the room for a label. A dot or a count is enough for a
+// message that will have no effect soon, because it is blocked, obsolete or far back in its link's queue.
+func (m *message) isLabelCandidate() bool {
+	isBlockedOrObsolete := m.tier == stuckTier
+	isFarBackInQueue := !m.isMoving() && m.queuePosition >= maxLinkLabels
+	return !isBlockedOrObsolete && !isFarBackInQueue
+}
+
+// addSlotRanges gives each batch of messages about log slots one label, such as "Accept slots 2–11", if the messages
+// are too many to label singly.
+func (ml *messageLayer) addSlotRanges(drafts []*messageDraft) {
+	for i, first := range drafts {
+		if first.placed || first.isMoving() || first.tier == stuckTier {
+			continue
+		}
+		isAboutLogSlot := ml.lookOf(first.Message).slot != 0
+		if !isAboutLogSlot {
+			continue
+		}
+
+		if batch := collectBatch(first, drafts[i:]); len(batch) > maxLinkLabels {
+			ml.placeBatchLabel(batch)
+		}
+	}
+}
+
+// collectBatch returns the candidates that can share a label with first. They have its kind, were sent in the same
+// step, rest on the same link, and are not drawn yet.
+func collectBatch(first *messageDraft, candidates []*messageDraft) []*messageDraft {
+	batch := make([]*messageDraft, 0, len(candidates))
+	for _, d := range candidates {
+		isSameBatch := d.route == first.route && d.Kind == first.Kind && d.Sent == first.Sent
+		if isSameBatch && !d.placed && !d.isMoving() {
+			batch = append(batch, d)
+		}
+	}
+	return batch
+}
+
+// placeBatchLabel draws one label, such as "Accept slots 2–11", for several messages on a link, if there is room.
+func (ml *messageLayer) placeBatchLabel(batch []*messageDraft) {
+	first, others := batch[0], batch[1:]
+	first.look = ml.newRangeLook(batch) // the first message carries the label for all
+	label := ml.formatBestLabel(first)
+
+	freeTrack, index := ml.findPlace(first.route, label.Width(), ml.positionOnLink(&first.message))
+	if freeTrack != nil {
+		ml.commitLabel(first, label, freeTrack, index, others...)
+	}
+}
+
+// moveOntoLanes puts displaced labels back on their links. A moving label travels above or below its link's line
+// (its lane) while another label is in the way. The label moves back in the next frame if the lane now has room.
+func (ml *messageLayer) moveOntoLanes(drafts []*messageDraft) {
+	if !ml.Running {
+		return
+	}
+
+	for _, d := range drafts {
+		currentTrack := ml.plan.keptTracks[d.Envelope]
+		isDisplaced := currentTrack != nil && d.route.hasLane() && !d.route.isOnLane(currentTrack[0])
+		if !isDisplaced {
+			continue
+		}
+
+		width := ml.bestForm(d.look, d.route).width()
+		freeTrack := ml.findFlightTrack(d.route, width)
+		hasAsMuchRoom := len(freeTrack) >= len(currentTrack) // a track lists the cells that a label moves through
+		if hasAsMuchRoom && d.route.isOnLane(freeTrack[0]) {
+			ml.plan.keptTracks[d.Envelope] = freeTrack
+			ml.reserve(freeTrack, width)
+		}
+	}
+}
+
+// isOnLane reports whether a cell is level with the route's lane, the horizontal stretch of the link that is meant
+// for labels. The route must have a lane.
+func (r *Route) isOnLane(at cell) bool {
+	drawnLine := r.lanes[0] // the other entries are spare lines above and below the link
+	return at.y == drawnLine.y
+}
+
+// isBesideLane reports whether a label in the row layout would be above or below its link's line, instead of on it.
+func (r *Route) isBesideLane(label cell) bool {
+	return r.isInRowLayout() && r.hasLane() && !r.isOnLane(label)
+}
+
+// newDrafts returns the messages to draw, each with its route but without a place yet.
+func (ml *messageLayer) newDrafts() (drafts []*messageDraft) {
+	for _, m := range ml.traffic {
+		drafts = append(drafts, &messageDraft{message: m, route: ml.routeOf(m.Message)})
+	}
+	return drafts
+}
+
+// placeUrgentLabels places the labels that get room first: those of messages that the user can choose or has
+// delayed, and those that were already moving in the previous frame.
+func (ml *messageLayer) placeUrgentLabels(drafts []*messageDraft) {
+	previousTracks := ml.plan.keptTracks
+	if ml.Running {
+		ml.plan.keptTracks = map[engine.Envelope]track{} // each moving label records its track again when it is placed
+	}
+
+	for _, d := range drafts {
+		if ml.isPostponedNextMessage(d) {
+			continue // placeDimmedLabels labels it after the messages of the last step
+		}
+
+		isChoiceOrDelayed := d.tier == nextTier || d.tier == numberedTier || d.tier == delayedTier
+		if isChoiceOrDelayed {
+			ml.placeChoiceLabel(d)
+		} else if previous, wasMoving := previousTracks[d.Envelope]; wasMoving {
+			ml.advanceLabel(d, previous)
+		}
+	}
+}
+
+// advanceLabel moves a message's label along the track that it followed in the previous frame, so that it does not
+// jump. It does nothing if the message is stopped or cut off, or if the new place is taken.
+func (ml *messageLayer) advanceLabel(d *messageDraft, previous track) {
+	if !d.isMoving() || ml.areSeparated(d.from, d.to) {
+		return
+	}
+
+	d.look = ml.currentLook(d)
+	line := ml.formatBestLabel(d)
+	place := previous.index(d.progress)
+	if ml.room.isFree(previous[place].x, previous[place].y, line.Width()) {
+		ml.commitLabel(d, line, previous, place)
+	}
+}
+
+// formatBestLabel returns a message's label in the longest wording that fits on its link.
+func (ml *messageLayer) formatBestLabel(d *messageDraft) Line {
+	return ml.formatLabel(d, ml.bestForm(d.look, d.route), noHostNames)
+}
+
+// bestForm returns the longest wording of a label that fits on a route, or the shortest if none fits.
+func (ml *messageLayer) bestForm(look *messageLook, r *Route) labelForm {
+	return ml.fittingForms(look, r)[0]
+}
+
+// deservesLabel reports whether a message should get a label if there is room. mayRepeat allows a label that the
+// picture already has on another link, as in a broadcast.
+func (ml *messageLayer) deservesLabel(d *messageDraft, mayRepeat bool) bool {
+	if ml.isClutter(d) {
+		return false
+	}
+
+	// On a lane, which is a line of the link's own, a label takes no room from others.
+	return d.route.hasLane() || ml.deservesSharedRoom(d, mayRepeat)
+}
+
+// deservesSharedRoom reports whether a message's label is worth room that other links and labels need too.
+// mayRepeat allows a label that the picture has already.
+func (ml *messageLayer) deservesSharedRoom(d *messageDraft, mayRepeat bool) bool {
+	// Right-angled links to a node that only listens, such as a learner, all run along one line.
+	if d.route.Square && d.to.group.role.Sink {
+		return false
+	}
+
+	// A repeated label needs spare room, and in a moving picture also a large window.
+	if mayRepeat {
+		return !ml.isCrowded() && (ml.plan.isRoomy() || !ml.Running)
+	}
+
+	// Otherwise each broadcast gets one label. In a crowded picture, only those of key moments do.
+	if ml.isCrowded() && !ml.isOfKeyMoment(d.Message) {
+		return false
+	}
+	return !ml.isBroadcastLabelled(d)
+}
+
+// isClutter reports whether the label of a message would only distract, however much room there is.
+func (ml *messageLayer) isClutter(d *messageDraft) bool {
+	if ml.Running && !ml.isWorthFollowing(d) {
+		return true
+	}
+
+	// The row layout is stricter, because all its links share one narrow gutter.
+	if !d.route.isInRowLayout() {
+		return false
+	}
+	if ml.hasSameLabel(d) || ml.isLeftOverFromCrash(d) || ml.isOverdue(d) {
+		return true
+	}
+	return ml.isSimulated() && !ml.mattersInSimulation(d)
+}
+
+// isWorthFollowing reports whether a message may have a label during an animation, where the eye can follow only a
+// few. It must be moving and able to arrive. A routine message, such as a heartbeat, must also be awaited.
+func (ml *messageLayer) isWorthFollowing(d *messageDraft) bool {
+	matters := !d.look.isRoutine || ml.isAwaited(d)
+	return matters && d.isMoving() && !ml.cuts.has(d.from, d.to)
+}
+
+// isBroadcastLabelled reports whether another message of d's broadcast already has a label. Messages belong to one
+// broadcast if one node sent them in the same step, and their full wordings are equal.
+func (ml *messageLayer) isBroadcastLabelled(d *messageDraft) bool {
+	return slices.ContainsFunc(ml.pic.Chips, func(label Chip) bool {
+		described := label.Messages[0] // a shared label has the text of its first message
+		wereSentTogether := described.From == d.From && described.Sent == d.Sent
+		return wereSentTogether && ml.lookOf(described.Message).fullWording() == d.look.fullWording()
+	})
+}
+
+// mattersInSimulation reports whether a message in a simulation is important enough for a label.
+func (ml *messageLayer) mattersInSimulation(d *messageDraft) bool {
+	// Of the messages that a partition blocks, only the first from each sender in the minority gets a label.
+	if ml.areSeparated(d.from, d.to) {
+		isFromMinority := !ml.leavesMajority(d.from, d.to)
+		senderHasLabel := slices.ContainsFunc(ml.pic.Chips, func(c Chip) bool { return c.Route.from == d.from })
+		return isFromMinority && !senderHasLabel
+	}
+	if ml.Running || ml.isJustSent(&d.message) {
+		return true
+	}
+
+	// This is an older message in a paused picture. A routine one matters only if a quorum is waiting for it.
+	if d.look.isRoutine && !ml.isAwaited(d) {
+		return false
+	}
+	linkHasLabel := slices.ContainsFunc(ml.pic.Chips, func(c Chip) bool {
+		isOppositeDirection := c.Route.from == d.to && c.Route.to == d.from
+		return c.Route == d.route || isOppositeDirection
+	})
+	return !linkHasLabel
+}
+
+// hasSameLabel reports whether a message's link already shows its label, as after a retransmission.
+func (ml *messageLayer) hasSameLabel(d *messageDraft) bool {
+	return slices.ContainsFunc(ml.pic.Chips, func(c Chip) bool {
+		return c.Route == d.route && ml.lookOf(c.Messages[0].Message).labels[0] == d.look.labels[0]
+	})
+}
+
+// isLeftOverFromCrash reports whether a message needs no label because it is a request from, or a reply to, a host
+// that has since crashed. A paused picture still labels its new messages, because the caption describes them.
+func (ml *messageLayer) isLeftOverFromCrash(d *messageDraft) bool {
+	isRequesterDown := !ml.World.HostUp(ml.requesterOf(d.Message).id)
+	isNewDuringPause := !ml.Running && d.tier != olderTier
+	return isRequesterDown && !isNewDuringPause
+}
+
+// isAwaited reports whether a message is a reply to a host that is counting replies towards a quorum. Only the row
+// layout makes this distinction.
+func (ml *messageLayer) isAwaited(d *messageDraft) bool {
+	return d.route.isInRowLayout() && d.look.isReply && ml.contents[d.to.index].countsReplies()
+}
+
+// isCrowded reports whether the picture has too many free-floating labels for its area. Labels on a lane, the
+// reserved stretch of a link, do not count.
+func (ml *messageLayer) isCrowded() bool {
+	return ml.labelsOutsideLanes > ml.plan.area.W*ml.plan.area.H/cellsPerLabel
+}
+
+// fittingForms returns the wordings of a message's label, longest first, from the first that fits on its link. If none
+// fits, it returns the shortest. It ignores other labels, so that the wording does not change during a flight.
+func (ml *messageLayer) fittingForms(look *messageLook, r *Route) []labelForm {
+	maxWidth := ml.plan.labelWidthLimit(r)
+	forms := look.forms
+	if r.hasLane() && r.isInRowLayout() { // these links are hard to trace, so prefer "S1→S2: Append" to "Append"
+		forms = append(ml.namedForms(look, r, maxWidth), forms...)
+	}
+
+	for i, form := range forms {
+		width := form.width()
+		fitsOnLink := width <= maxWidth && ml.plan.tracksFor(r, width) != nil
+		if fitsOnLink {
+			return forms[i:]
+		}
+	}
+	return forms[len(forms)-1:]
+}
+
+// labelWidthLimit returns how many cells wide a label on a route may be, or math.MaxInt if it may fill its link.
+func (p *plan) labelWidthLimit(r *Route) int {
+	const minCurveLimit = 22 // however narrow the picture is
+
+	switch {
+	case !r.hasLane(): // a long label on a curve would cover other links, so it gets a third of the picture
+		return max(minCurveLimit, p.area.W/3)
+	case r.isInRowLayout(): // a ninth of the gutter stays free, so that the label can be seen to move
+		travel := max(minTravel, p.gutter.W/9)
+		return p.gutter.W - travel
+	}
+	return math.MaxInt
+}
+
+// namedForms returns the wordings of a message's label with a prefix that names its hosts, such as "S1→S2:" or "S1:".
+// It takes the longest prefix that leaves room for all the message's data. It returns nil if no prefix is better.
+func (ml *messageLayer) namedForms(look *messageLook, r *Route, maxWidth int) (named []labelForm) {
+	fullest := look.forms[0]
+	fitsWithAllData := func(form labelForm) bool { return form.width() <= maxWidth && form.dataKey == fullest.dataKey }
+	for _, prefix := range ml.senderPrefixes(r) {
+		named = look.prefixed(prefix)
+		if slices.ContainsFunc(named, fitsWithAllData) {
+			return named
+		}
+	}
+
+	// The data matters more than the prefix, except at a partition, where the link is not drawn up to the receiver.
+	fitsWithoutPrefix := fullest.width() <= maxWidth
+	if fitsWithoutPrefix && !ml.areSeparated(r.from, r.to) {
+		return nil
+	}
+	return named // with the shortest prefix
+}
+
+// placeLabel labels a message on its link, if there is room. During an animation, the label needs a free track for
+// its whole flight. Otherwise one free place is enough.
+func (ml *messageLayer) placeLabel(d *messageDraft) {
+	line := ml.formatBestLabel(d)
+	if !ml.Running {
+		ml.placeOnLink(d, line)
+		return
+	}
+
+	if t := ml.findFlightTrack(d.route, line.Width()); t != nil {
+		ml.commitLabel(d, line, t, t.index(d.progress))
+	}
+}
+
+// placeOnLink puts a label on its link, at the free place that is nearest to its message's position. It reports
+// whether it found a suitable place.
+func (ml *messageLayer) placeOnLink(d *messageDraft, label Line) bool {
+	freeTrack, index := ml.findPlace(d.route, label.Width(), ml.positionOnLink(&d.message))
+	if freeTrack == nil {
+		return false
+	}
+
+	// Above or below its link, a label could be taken for another link's. An old message is not worth that risk.
+	if d.tier == olderTier && d.route.isBesideLane(freeTrack[index]) {
+		return false
+	}
+
+	ml.commitLabel(d, label, freeTrack, index)
+	return true
+}
+
+// placeChoiceLabel labels a message that the user can choose or has delayed, and sets d.placed if there was room.
+func (ml *messageLayer) placeChoiceLabel(d *messageDraft) {
+	d.look = ml.currentLook(d) // its wordings and colours
+
+	// Some right-angled links overlap others for their whole length. A label on such a link would not show whose
+	// message it is, so the label always goes elsewhere.
+	overlapsOtherLinks := d.route.Square && !d.route.hasLane()
+	if overlapsOtherLinks {
+		if d.to.group.role.Sink { // such as a learner, which has many senders
+			ml.placeOnSenderCard(d)
+		}
+		if !d.placed {
+			ml.placeNearLink(d)
+		}
+		return
+	}
+
+	ml.placeLongestForm(d)
+
+	// If the link is full, only the most important messages may take the room around it.
+	isTakenByNextStep := d.tier == nextTier
+	if !d.placed && (isTakenByNextStep || d.isDelayed) {
+		ml.placeNearLink(d)
+	}
+}
+
+// placeLongestForm places the longest wording of a message's label that has room on its link. A curved link is hard
+// to follow among others, so there the label also names its receiver if possible.
+func (ml *messageLayer) placeLongestForm(d *messageDraft) {
+	isCurved := !d.route.hasLane()
+	namesReceiver := isCurved && len(ml.hosts) > 2
+
+	longestFirst := ml.fittingForms(d.look, d.route)
+	for i, form := range longestFirst {
+		// A leading digit would be mistaken for the number key that selects the message.
+		startsWithDigit := strings.IndexFunc(form.String(), unicode.IsDigit) == 0
+		isLastResort := i == len(longestFirst)-1
+		if startsWithDigit && !isLastResort {
+			continue
+		}
+
+		if namesReceiver {
+			if ml.placeOnLink(d, ml.formatLabel(d, form, d.to.name)) {
+				return
+			}
+		}
+		if ml.placeOnLink(d, ml.formatLabel(d, form, noHostNames)) {
+			return
+		}
+	}
+}
+
+// placeNearLink places a label in the free cells nearest to the middle of its link. It names both ends.
+func (ml *messageLayer) placeNearLink(d *messageDraft) {
+	x, y := d.route.Path[d.route.Path.index(0.5)].Cell()
+	isClear := func(label Rect) bool { return ml.plan.isClear(label, d.from, d.to) }
+
+	for _, form := range d.look.forms {
+		line := ml.formatLabel(d, form, d.from.name+"▸"+d.to.name)
+		if at, found := ml.reserved.findNear(x, y, line.Width(), isClear); found {
+			ml.commitFixedLabel(d, line, at)
+			return
+		}
+	}
+}
+
+// placeOnSenderCard writes a message's label into the bottom edge of its sender's card, for a link that is too short to
+// hold it. The label's text becomes the card's footer. Only the arrowhead is on the link, which is rerouted to
+// start at the card's corner:
+//
+//	╰── Accepted pear ▶───
+func (ml *messageLayer) placeOnSenderCard(d *messageDraft) {
+	card := ml.findCardWithFreeFooter(d.from)
+	if card == nil || d.route.leftwards {
+		return
+	}
+	body, arrowhead, fits := ml.fitLabelOnEdge(d, card)
+	if !fits {
+		return
+	}
+
+	card.Footer = Mark{Text: body, Target: Target{Choice: d.Choice(engine.DeliverMsg)}}
+
+	bottomRight := cell{card.X + card.W - 1, card.Y + card.H - 1}
+	d.route = ml.plan.routeFromCorner(d.route, bottomRight)
+	ml.commitFixedLabel(d, arrowhead.Line, cell{arrowhead.X, arrowhead.Y})
+}
+
+// fitLabelOnEdge returns the longest wording of a message's label that fits on the bottom edge of a card. The body
+// is aligned with the card's right side, and the arrowhead follows just outside the card.
+func (ml *messageLayer) fitLabelOnEdge(d *messageDraft, card *Card) (body, arrowhead Text, fits bool) {
+	right := card.X + card.W
+	bottom := card.Y + card.H - 1
+
+	for _, form := range d.look.forms {
+		spans := ml.formatLabel(d, form, noHostNames)
+		words, tip := spans[:len(spans)-1], spans[len(spans)-1:]
+
+		left := right - words.Width()
+		isInTheWay := func(t Text) bool { return t.Y == bottom && t.X+t.Line.Width() > left }
+		wordsFit := left > card.X && !slices.ContainsFunc(card.Texts, isInTheWay)
+
+		tipBox := Rect{X: right, Y: bottom, W: tip.Width(), H: 1}
+		tipFits := ml.room.isFree(tipBox.X, tipBox.Y, tipBox.W) && ml.plan.isClear(tipBox, d.from, d.to)
+
+		if wordsFit && tipFits {
+			return Text{left, bottom, words}, Text{right, bottom, tip}, true
+		}
+	}
+	return Text{}, Text{}, false
+}
+
+// findCardWithFreeFooter returns a host's card if it has a frame whose bottom edge shows neither a clickable choice
+// nor a notable decision. Otherwise it returns nil.
+func (ml *messageLayer) findCardWithFreeFooter(h *host) *Card {
+	i := slices.IndexFunc(ml.pic.Cards, func(c Card) bool {
+		hasClickableFooter := c.Footer.Target != Target{}
+		return c.Host == h.id && c.Frame != NoFrame && !hasClickableFooter
+	})
+	if i < 0 || ml.notes[h.index].notable {
+		return nil
+	}
+	return &ml.pic.Cards[i]
+}
+
+// positionOnLink returns where a message is drawn on its link, from 0 at the sender to 1 at the receiver.
+func (ml *messageLayer) positionOnLink(m *message) float64 {
+	if m.isMoving() {
+		return m.progress
+	}
+
+	// Other messages wait at restingPlace, except during the animation of a step. In its first phase, the delivered
+	// message moves on from there to its receiver.
+	isBeingDelivered := m.tier == nextTier && ml.arrivalProgress > 0
+	if isBeingDelivered {
+		return restingPlace + ml.arrivalProgress*(1-restingPlace)
+	}
+
+	// In the second phase, the new messages move from their sender to restingPlace.
+	if isAnimating := ml.Remaining > 0; isAnimating && ml.isJustSent(m) {
+		return restingPlace * ml.departureProgress()
+	}
+	return restingPlace
+}
+
+// commitLabel adds the label of message d to the picture, and keeps later labels out of its way. positions lists the
+// cells that the label can move through, and index selects the current one. others are messages that share the label.
+func (ml *messageLayer) commitLabel(d *messageDraft, label Line, positions track, index int, others ...*messageDraft) {
+	at := positions[index]
+	width := label.Width()
+	drawn := Chip{Text: Text{at.x, at.y, label}, Labelled: true, Track: positions.centres(width)}
+
+	if ml.Running && d.isMoving() {
+		// A moving label follows the simulation. It reserves all its positions, and keeps them in later frames.
+		drawn.Progress = d.progress
+		ml.plan.keptTracks[d.Envelope] = positions
+		ml.reserve(positions, width)
+	} else {
+		// A resting label may have been pushed along its link, so its progress (0 to 1) is derived from its position.
+		lastIndex := max(1, len(positions)-1)
+		drawn.Progress = float64(index) / float64(lastIndex)
+		ml.reserve(track{at}, width)
+	}
+
+	// A lane is room that a link has set aside for labels. Labels elsewhere are counted, to detect crowding.
+	if !d.route.hasLane() {
+		ml.labelsOutsideLanes++
+	}
+	ml.commitChip(drawn, append([]*messageDraft{d}, others...)...)
+}
+
+// commitFixedLabel adds a label that does not move to the picture.
+func (ml *messageLayer) commitFixedLabel(d *messageDraft, label Line, at cell) {
+	ml.commitLabel(d, label, track{at}, 0)
+}
+
+// commitFixedChip draws the dots or the count for a group of resting messages, and keeps labels away from that place.
+func (ml *messageLayer) commitFixedChip(group []*messageDraft, line Line, at cell) {
+	width := line.Width()
+	fixed := track{at} // the chip does not move, so its track is one cell
+	ml.reserve(fixed, width)
+	ml.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: fixed.centres(width)}, group...)
+}
+
+// commitChip adds a chip (a label, dots or a count) to the picture, and marks the messages that it represents as
+// placed. They must share one link. It draws that link too.
+func (ml *messageLayer) commitChip(chip Chip, drafts ...*messageDraft) {
+	for _, d := range drafts {
+		d.placed = true
+		chip.Messages = append(chip.Messages, d.Envelope)
+	}
+
+	first := drafts[0]
+	chip.Route = first.route
+	chip.Angle = first.route.heading()
+	ml.room.take(Rect{chip.X, chip.Y, chip.Line.Width(), 1})
+	ml.pic.Chips = append(ml.pic.Chips, chip)
+
+	ml.addIdleLink(first.route)
+	if !ml.isDimmed(&first.message) {
+		ml.lightTrail(first, chip.Labelled)
+	}
+}
+
+// lightTrail highlights the link of a message that is next, moving or new, in the message's colour.
+func (ml *messageLayer) lightTrail(d *messageDraft, isLabelled bool) {
+	switch {
+	case d.tier == nextTier:
+		ml.lightLink(d.route, d.route.Path, d.look.hue, Selected)
+	case d.isMoving():
+		ml.lightMovingTrail(d, isLabelled)
+	case d.tier == freshTier:
+		ml.lightLink(d.route, ml.passablePart(d.route), d.look.hue, Trail)
+	}
+}
+
+// lightMovingTrail highlights the link of a moving message, which shows where its label or dot belongs.
+func (ml *messageLayer) lightMovingTrail(d *messageDraft, isLabelled bool) {
+	// Routine messages, such as heartbeats, would keep all links lit. Those that matter have been given a label.
+	if d.look.isRoutine && !isLabelled {
+		return
+	}
+	trail := ml.passablePart(d.route)
+
+	// Curves cross each other, so they show less: no routine message at all, and only the part already travelled.
+	if !d.route.Square {
+		if d.look.isRoutine {
+			return
+		}
+		trail = trail[:trail.index(d.progress)+1]
+	}
+	ml.lightLink(d.route, trail, d.look.hue, Trail)
+}
+
+// passablePart returns the path on which a link's messages are drawn. If the link is cut, the path ends at the cut.
+// The row layout is an exception: it draws a blocked message beside a card, and so keeps the whole path.
+func (ml *messageLayer) passablePart(r *Route) Path {
+	path := r.Path
+	if ml.cuts.has(r.from, r.to) && !r.isInRowLayout() {
+		fractionAtCut := ml.border.reach(path)
+		return path[:path.index(fractionAtCut)+1]
+	}
+	return path
+}
+
+// addDots shows the messages that have no label as dots. Those without room even for that are attached to a label
+// or a dot that is already drawn.
+func (ml *messageLayer) addDots(drafts []*messageDraft) {
+	for _, group := range groupDots(drafts) {
+		isPlaced := ml.placeDots(group)
+		if isPlaced || len(ml.pic.Chips) == 0 {
+			continue
+		}
+		for _, d := range group {
+			ml.joinChip(d)
+		}
+	}
+}
+
+// groupDots puts the messages that rest on one link into one group, and each moving message into its own.
+func groupDots(drafts []*messageDraft) (groups [][]*messageDraft) {
+	groupOfLink := map[*Route]int{}
+	for _, d := range drafts {
+		switch i, hasGroup := groupOfLink[d.route]; {
+		case d.isMoving():
+			groups = append(groups, []*messageDraft{d})
+		case hasGroup:
+			groups[i] = append(groups[i], d)
+		default:
+			groupOfLink[d.route] = len(groups)
+			groups = append(groups, []*messageDraft{d})
+		}
+	}
+	return groups
+}
+
+// addDotKey explains the symbols of the messages that have no label, if the view asks for that.
+func (ml *messageLayer) addDotKey() {
+	if !ml.NamesDots || ml.countsMessages() {
+		return
+	}
+
+	var symbols []string
+	for _, c := range ml.pic.Chips {
+		if c.Labelled {
+			continue
+		}
+		for _, m := range c.Messages {
+			symbols = append(symbols, ml.lookOf(m.Message).symbol)
+		}
+	}
+
+	slices.Sort(symbols)
+	if marks := strings.Join(slices.Compact(symbols), " "); marks != "" {
+		long := Line{{Text: " " + marks + " other messages ", Style: Muted}}
+		short := Line{{Text: " " + marks + " messages ", Style: Muted}}
+		ml.addFootnote(long, short)
+	}
+}
+
+// placeDots draws a group of messages on one link as dots, and reports whether there was room.
+func (ml *messageLayer) placeDots(group []*messageDraft) bool {
+	first := group[0]
+	first.look = ml.currentLook(first) // commitChip highlights the link in the first message's colour
+	dots := ml.formatDots(group)
+	visiblePath, fraction := ml.locateDots(first)
+
+	// Resting dots prefer the lane, the part of the link that is meant for labels. On a cut link they must wait at
+	// the cut instead.
+	if !first.isMoving() && first.route.hasLane() && !ml.stopsAtCut(first) {
+		if ml.placeDotsOnLane(group, dots, fraction) {
+			return true
+		}
+	}
+
+	// Otherwise they go anywhere on the link, if need be as their first symbol alone.
+	for _, symbols := range []Line{dots, dots[:1]} {
+		if at, found := ml.findDotPlace(first.route, visiblePath, fraction, symbols.Width()); found {
+			ml.commitChip(Chip{Text: Text{at.x, at.y, symbols}, Track: visiblePath, Progress: fraction}, group...)
+			return true
+		}
+	}
+	return false
+}
+
+// stopsAtCut reports whether a message is drawn only up to the place where its link is cut. In the row layout,
+// a cut does not shorten a message's way.
+func (ml *messageLayer) stopsAtCut(d *messageDraft) bool {
+	return ml.cuts.has(d.from, d.to) && !d.route.isInRowLayout()
+}
+
+// locateDots returns the visible path of a message that is drawn as a dot, and the dot's position on it, from 0 to 1.
+func (ml *messageLayer) locateDots(d *messageDraft) (way Path, fraction float64) {
+	if d.route.isInRowLayout() {
+		way = ml.lanePath(d.route)
+	} else {
+		way = ml.passablePart(d.route)
+	}
+
+	isCut := ml.stopsAtCut(d)
+	switch {
+	case d.isMoving() && isCut: // the way up to the cut represents the first half of the flight
+		return way, min(1, 2*d.progress)
+	case !d.isMoving() && (isCut || !ml.World.HostUp(d.to.id)): // the dot waits at the cut or at its crashed receiver
+		return way, 1
+	}
+	return way, ml.positionOnLink(&d.message)
+}
+
+// placeDotsOnLane draws the dots of resting messages at a fraction of their link's lane, the stretch that is meant
+// for labels. It reports whether there was room.
+func (ml *messageLayer) placeDotsOnLane(group []*messageDraft, dots Line, fraction float64) bool {
+	width := dots.Width()
+	at, found := ml.findFixedPlace(group[0].route, width, fraction)
+	if !found || !ml.room.isFree(at.x, at.y, width) {
+		return false
+	}
+
+	ml.commitFixedChip(group, dots, at)
+	return true
+}
+
+// findDotPlace finds free cells for the dots that represent messages. way is the visible part of the route r, and
+// fraction is the preferred position on it, from 0 to 1.
+func (ml *messageLayer) findDotPlace(r *Route, way Path, fraction float64, width int) (at cell, found bool) {
+	wanted := way.index(fraction)
+	at, found = ml.room.findOnPath(way, wanted, width)
+	coversVerticalLines := r.isInRowLayout() && at.x < ml.firstLaneColumn()
+	if found && !coversVerticalLines {
+		return at, true
+	}
+
+	// The link is full. Only a single dot may go beside it.
+	if width != 1 {
+		return cell{}, false
+	}
+
+	// In the row layout, the dot would seem to be on a neighbouring link. That is accepted only if the picture
+	// would otherwise show no message at all.
+	if showsOtherMessages := len(ml.pic.Chips) > 0; showsOtherMessages && r.isInRowLayout() {
+		return cell{}, false
+	}
+
+	x, y := way[wanted].Cell()
+	return ml.room.findNear(x, y, width, acceptAnyPlace)
+}
+
+// placeStoppedLabel writes the label of a message that has arrived or was lost at a fraction of its link, and reports
+// whether there was room.
+func (ml *messageLayer) placeStoppedLabel(m *engine.Message, line Line, fraction float64) bool {
+	route := ml.routeOf(m)
+	at, found := ml.findFixedPlace(route, line.Width(), fraction)
+	if !found {
+		return false
+	}
+
+	mark := Mark{Text: Text{at.x, at.y, line}, Target: Target{Host: route.From, Peer: route.To}, Angle: route.heading()}
+	isPlaced := ml.addMark(mark)
+	if isPlaced && !route.hasLane() {
+		ml.labelsOutsideLanes++ // too many labels outside lanes make the picture crowded
+	}
+	return isPlaced
+}

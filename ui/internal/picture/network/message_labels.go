@@ -1,0 +1,258 @@
+package network
+
+import (
+	"math"
+	"slices"
+
+	"synod/engine"
+)
+
+// isPostponedNextMessage reports whether d is the message that the next step takes, but must wait for its label until
+// the highlighted messages have theirs. Normally the next message has the first pick of the free room.
+func (ml *messageLayer) isPostponedNextMessage(d *messageDraft) bool {
+	isTakenByNextStep := d.tier == nextTier
+
+	// Where the cards are stacked in rows, a link has little room. A dimmed, older message must not take that room
+	// from the new messages that the caption describes.
+	isRoomShort := ml.plan.shape == rowShape
+	return isTakenByNextStep && isRoomShort && ml.isDimmed(&d.message)
+}
+
+// labelStyles returns the styles of a label's text and of its payload.
+func (ml *messageLayer) labelStyles(d *messageDraft) (text, payload Style) {
+	if ml.isDimmed(&d.message) {
+		if ml.plan.shape == rowShape {
+			return Muted, Muted
+		}
+		return d.look.hue, d.look.payloadHue // in other layouts, only the colour shows whose request it belongs to
+	}
+
+	weight := Filled | Bold
+	if ml.isSecondary(d) {
+		weight = Bold
+	}
+	return d.look.hue | weight, d.look.payloadHue | weight
+}
+
+// isSecondary reports whether a message's label has no coloured background, so that more important ones stand out.
+func (ml *messageLayer) isSecondary(d *messageDraft) bool {
+	isNext := d.tier == nextTier // the next step takes it
+	hasNumberKey := d.number > 0 // the user can pick it with that key
+
+	switch {
+	case ml.areSeparated(d.from, d.to): // a partition blocks it
+		return true
+	case d.isDelayed && !isNext: // the user holds it back
+		return true
+	case hasNumberKey && !isNext && ml.Next.Verb.OfMessage(): // it is only an alternative to the next message
+		return true
+	case d.look.isReply && d.route.isInRowLayout() && !ml.highlightsLastStep: // requests on the same line matter more
+		return true
+	}
+
+	// In a crowded picture that is paused, the older messages recede.
+	isCrowded := len(ml.traffic) > calmTraffic
+	return isCrowded && !ml.Running && d.tier == olderTier
+}
+
+// arrivalWeight returns the emphasis for the label of a message that has just arrived. It is strongest if the step
+// sent no new messages, since those would otherwise deserve the attention.
+func (ml *messageLayer) arrivalWeight() Style {
+	switch {
+	case !ml.highlightsLastStep:
+		return Plain
+	case slices.ContainsFunc(ml.traffic, func(m message) bool { return ml.isJustSent(&m) }):
+		return Bold
+	}
+	return Filled | Bold
+}
+
+// newRangeLook returns the look of messages for several slots, such as "Accept slots 2–11".
+func (ml *messageLayer) newRangeLook(group []*messageDraft) *messageLook {
+	var slots []int
+	for _, d := range group {
+		slots = append(slots, ml.lookOf(d.Message).slot)
+	}
+
+	first, last := slices.Min(slots), slices.Max(slots)
+	text := "slots " + itoa(first) + "–" + itoa(last)
+	areConsecutive := last-first+1 == len(slots)
+	if !areConsecutive {
+		text = itoa(len(slots)) + " slots"
+	}
+
+	look := *ml.lookOf(group[0].Message) // a copy, because the original is cached
+	look.forms = []labelForm{{text: look.name + " " + text}, {text: text, nameless: true}}
+	return &look
+}
+
+// currentLook returns the wordings and the colours of a message in this frame. A new message is normally bright. But
+// in a recording of external programs the future is fixed, so a new message that will never arrive is grey at once.
+func (ml *messageLayer) currentLook(d *messageDraft) *messageLook {
+	look := ml.lookOf(d.Message)
+
+	isRecording := ml.sys.Protocol().Outside
+	isNew := d.tier == freshTier
+	if !isRecording || !isNew {
+		return look
+	}
+
+	if ml.isObsolete(d.Message) {
+		grey := *look // a copy, because the original is cached
+		grey.hue = Muted
+		grey.payloadHue = Muted
+		return &grey
+	}
+	return look
+}
+
+// formatBody returns a label's text with its padding.
+func formatBody(form labelForm, text, payload Style) (body Line) {
+	if form.tight {
+		return Line{{Text: form.text + " ", Style: text}, {Text: " " + form.payload, Style: payload}}
+	}
+	if form.text != "" {
+		body = append(body, Span{Text: " " + form.text + " ", Style: text})
+	}
+	if form.payload != "" {
+		body = append(body, Span{Text: " " + form.payload + " ", Style: payload})
+	}
+	return body
+}
+
+// pointAlong returns a body with a tip on the side towards which a route leads.
+func pointAlong(r *Route, body Line, tip ...Span) Line {
+	if math.Cos(r.heading()) > -0.05 {
+		return append(body, tip...)
+	}
+	slices.Reverse(tip)
+	return append(tip, body...)
+}
+
+// noHostNames is the argument of formatLabel for a label that names neither its sender nor its receiver.
+const noHostNames = ""
+
+// formatLabel returns the label of a message in flight: its number key, its text and a tip, which is usually an
+// arrowhead. hostNames, such as "P1▸A2", follows the tip, and may be empty.
+func (ml *messageLayer) formatLabel(d *messageDraft, form labelForm, hostNames string) Line {
+	textStyle, payloadStyle := ml.labelStyles(d)
+	body := formatBody(form, textStyle, payloadStyle)
+	if d.number > 0 {
+		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
+	}
+
+	tip := ml.formatTip(d, textStyle.Role())
+	if ml.isMarkedAsNext(d) {
+		body = ml.prefixNextVerb(body)
+		tip = ml.formatNextArrow(d.route, form)
+	}
+
+	if hostNames == noHostNames {
+		return pointAlong(d.route, body, tip)
+	}
+	return pointAlong(d.route, body, tip, Span{Text: " "}, Span{Text: hostNames})
+}
+
+// formatTip returns the symbol at the front of a message's label. It is an arrowhead in the given colour, unless the
+// user has delayed the message or its link is cut.
+func (ml *messageLayer) formatTip(d *messageDraft, colour Style) Span {
+	switch {
+	case d.isDelayed:
+		return Span{Text: delayMark, Style: Select | Filled | Bold}
+	case ml.cuts.has(d.from, d.to):
+		return Span{Text: cutMark, Style: Danger | Bold}
+	}
+	return Span{Text: arrowFor(d.route.heading(), ml.ASCII), Style: colour | Bold | Arrow}
+}
+
+// isMarkedAsNext reports whether a message's label announces that the next step takes it. A delayed message keeps
+// its delay symbol instead. A message about to be dropped on a cut link keeps its scissors, which explain the loss.
+func (ml *messageLayer) isMarkedAsNext(d *messageDraft) bool {
+	if d.tier != nextTier {
+		return false
+	}
+	isDroppedAtCut := ml.Next.Verb == engine.DropMsg && ml.cuts.has(d.from, d.to)
+	return !d.isDelayed && !isDroppedAtCut
+}
+
+// formatNextArrow returns the arrowhead for the label of the message that is taken next. It has a background if the
+// user has selected the message. Otherwise it is doubled, as in "▶▶", if the label can spare a cell.
+func (ml *messageLayer) formatNextArrow(r *Route, form labelForm) Span {
+	arrow := arrowFor(r.heading(), ml.ASCII)
+	head := Span{Text: arrow, Style: Select | Bold | Arrow}
+
+	if ml.IsSelection {
+		head.Style |= Filled
+	} else if form.canSpareCell(r) {
+		head.Text += arrow
+	}
+	return head
+}
+
+// canSpareCell reports whether a label with this wording may grow by one cell on the route r. That is usually safe,
+// because a label that no longer fits falls back on a shorter wording.
+func (l labelForm) canSpareCell(r *Route) bool {
+	if l.tight { // it is already short of room
+		return false
+	}
+
+	// A label that has given up the message's name would lose data next, so it must not outgrow its lane, the part of
+	// the link that holds labels.
+	if l.nameless && r.hasLane() {
+		mainLane := r.lanes[0]
+		fillsLane := l.width() == mainLane.capacity()
+		return !fillsLane
+	}
+	return true
+}
+
+// prefixNextVerb puts a word such as "drop:" before the label of the next message, if that is not simply delivered.
+// A picture that highlights its last step announces only what the user has selected.
+func (ml *messageLayer) prefixNextVerb(body Line) Line {
+	if ml.Next.Verb == engine.DeliverMsg || (ml.highlightsLastStep && !ml.IsSelection) {
+		return body
+	}
+	return slices.Insert(body, 0, Span{Text: " " + ml.Next.Verb.String() + ":", Style: Select | Filled | Bold})
+}
+
+// formatDots returns one dot for each message on a link, with "…" for those beyond maxDots. Dots that do not move
+// also get an arrowhead, to show their direction.
+func (ml *messageLayer) formatDots(group []*messageDraft) (line Line) {
+	first := group[0]
+	for _, d := range group[:min(len(group), maxDots)] {
+		look := ml.currentLook(d)
+		dot := Span{Text: look.symbol, Style: look.hue | Bold}
+		switch {
+		case d.tier == nextTier:
+			dot.Style = Select | Bold
+		case d.tier == stuckTier || ml.isDimmed(&d.message):
+			dot.Style = Muted
+		}
+		line = append(line, dot)
+	}
+	if len(group) > maxDots {
+		line = append(line, Span{Text: "…", Style: Muted})
+	}
+
+	if first.isMoving() {
+		return line
+	}
+	firstDot := line[0]
+	arrowhead := Span{Text: arrowFor(first.route.heading(), ml.ASCII), Style: firstDot.Style | Arrow}
+	return pointAlong(first.route, line, arrowhead)
+}
+
+// senderPrefixes returns the prefixes that save the user from tracing a label's link, longest first: "S1→S2:", and then
+// only the end that is far from the label, as in "S1:" or "to S2:".
+func (ml *messageLayer) senderPrefixes(r *Route) []string {
+	both := r.from.name + "→" + r.to.name + ":"
+	farEnd := r.from.name + ":"
+	if r.leftwards { // the label is beside its sender
+		farEnd = "to " + r.to.name + ":"
+	}
+
+	if Width(farEnd) >= Width(both) {
+		return []string{both}
+	}
+	return []string{both, farEnd}
+}

@@ -1,0 +1,74 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/subject"
+	"synod/ui/internal/playback/explain"
+)
+
+// facts is what one frame has to show. It has no access to the picture, so reading cannot draw.
+type facts struct {
+	*Network
+	*View
+
+	// These three are all that reading may know of the layout.
+	shape    shape
+	isRoomy  bool
+	notation func() notation // it depends on the writers, which are known only once the cards have been read
+
+	arrivalProgress    float64 // how far the next message has moved from its resting place; see Layout
+	cuts               cutMatrix
+	sides              []byte // by host; see sidesOf
+	recent             []recentStep
+	highlightsLastStep bool // see shouldHighlightLastStep
+	overlap            explain.Overlap
+	notes              []cardNote // by host
+	status             []engine.Status
+	traffic            []message
+	setAside           []message  // in flight too, but only counted; see setAsideTraffic
+	contents           []*content // by host
+	hashRing           *engine.HashRing
+	subject            subject.Subject // only for rows
+}
+
+// readState gathers what the picture will show: the status, the notes on recent steps, the cut links, the messages
+// and the contents of the cards. The order matters: the notes need the recent steps and the quorums, and the cards
+// highlight the values that the notes name.
+func (f *facts) readState() {
+	if !f.NoStatus {
+		f.status = f.declaredStatus(f.View)
+	}
+
+	f.recent = f.readRecentSteps()
+	f.highlightsLastStep = f.shouldHighlightLastStep()
+	f.overlap = f.readQuorumOverlap()
+	f.notes = f.readNotes()
+	f.noteLostData()
+	f.noteQueued()
+	f.noteViolation()
+
+	f.cuts = f.cutsOf(f.World)
+	if f.isLocalView() { // a node cannot see which links are cut
+		f.cuts = f.newCutMatrix()
+	}
+	if slices.Contains(f.cuts.cut, true) {
+		f.sides = f.sidesOf(f.cuts)
+	}
+
+	f.traffic = f.sortTraffic(f.readTraffic())
+	f.contents = f.readContents(f.View, f) // the frame supplies the notes and the size of the picture
+
+	// A crowded picture only counts the messages that are unrelated to the last step.
+	f.setAsideTraffic()
+}
+
+// lastChoice returns the choice that led to the current state, so that its effects can be highlighted. It returns
+// the zero value if the view has no history, is running, or shows only one node's knowledge.
+func (f *facts) lastChoice() engine.Choice {
+	if f.At == nil || f.Running || f.isLocalView() {
+		return engine.Choice{}
+	}
+	return f.At.Choice
+}

@@ -1,0 +1,296 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/explain"
+)
+
+// This file finds what the bottom edge of each card says: a decision, or the quorums that it is in.
+
+// cardNote is what the picture adds to a host's card.
+type cardNote struct {
+	texts             []string // for the bottom edge, longest first
+	style             Style
+	frame             Style        // lights the frame; Plain for none
+	highlightedValues []string     // on the card, such as the ballots that a decision compared
+	step              *engine.Step // the step of the decision; nil for a quorum
+	key               string       // the key of a quorum in a store
+	refusal, notable  bool
+}
+
+// format returns the fullest text of the note that fits into a width, or else the shortest.
+func (note *cardNote) format(width int) Line {
+	text := ""
+	for _, text = range note.texts {
+		if Width(text)+2 <= width {
+			return Line{{Text: " " + text + " ", Style: note.style}}
+		}
+		if Width(text) <= width {
+			break
+		}
+	}
+	return Line{{Text: text, Style: note.style}}
+}
+
+// readQuorumOverlap returns the last write quorum and the read quorum after it. It returns the zero value if the view
+// has no history or hides quorums.
+func (f *facts) readQuorumOverlap() explain.Overlap {
+	if f.At == nil || f.hidesOutcome() || f.hidden.has(quorumsName) {
+		return explain.Overlap{}
+	}
+	return f.tracker.Quorums(f.At)
+}
+
+// readNotes returns the note for the bottom edge of each host's card. The note shows the host's most recent
+// decision, such as a refusal. For a host without one, it may name a quorum that the host is in.
+func (f *facts) readNotes() []cardNote {
+	notes := make([]cardNote, len(f.hosts))
+	if f.At == nil {
+		return notes
+	}
+
+	// Some protocols always mark their last quorums, to teach how quorums overlap. In the others, an old quorum would
+	// seem to be about the current request, so quorums are marked only while they are emphasized.
+	if f.keepsOldQuorums() || f.emphasizesQuorums() {
+		f.noteQuorums(notes)
+	}
+
+	// The picker overwrites each host's note at most once. The steps are sorted newest first, so the newest wins.
+	isOverwritten := make([]bool, len(f.hosts))
+	picker := notePicker{facts: f, picked: notes, isFinal: isOverwritten}
+	for _, step := range f.recent {
+		picker.offerStep(step)
+	}
+	return picker.picked
+}
+
+// keepsOldQuorums reports whether quorums stay marked after the step that formed them. The store and single-decree
+// Paxos teach how quorums overlap, so they keep them. Elsewhere an old quorum would seem to be about the current request.
+func (n *Network) keepsOldQuorums() bool {
+	isStore := n.extras.hasTable
+	isSingleDecree := !n.hasLogs() && !n.isRealSystem()
+	return isStore || isSingleDecree
+}
+
+// notePicker gives each host the first note that is offered for it and can be shown.
+type notePicker struct {
+	*facts
+	picked  []cardNote // by host; its quorum until it takes an offer
+	isFinal []bool     // by host: it has taken an offer
+}
+
+// offerStep offers notes about one step for the hosts' cards. The first offer for a host wins, so the order is: the
+// step's notable decisions, the quorum that it has completed, and then any decision, however routine.
+func (p *notePicker) offerStep(s recentStep) {
+	decisions := explain.Decisions(s.Step)
+	for _, d := range decisions {
+		if d.Notable && p.World.Up(d.Node) {
+			p.offer(d.Node, p.newNotableNote(d, s))
+		}
+	}
+
+	for _, id := range p.membersOfNewQuorum(s.Step) {
+		quorumNote := p.picked[p.byID[id].index] // a host's default note names its quorum
+		p.offer(id, p.highlightIfInBothQuorums(quorumNote, id, s))
+	}
+
+	// An older step's routine decisions would distract from a moving picture, or from a message that was just lost.
+	wouldDistract := p.Running || p.At.Choice.Verb == engine.DropMsg
+	if !s.fresh && wouldDistract {
+		return
+	}
+	for _, d := range decisions {
+		if p.World.Up(d.Node) {
+			p.offer(d.Node, newDecisionNote(d, s.Step))
+		}
+	}
+}
+
+// highlightIfInBothQuorums returns the note for a member of the quorum that step s has completed, given the member's ordinary
+// note. A node that is in both the write and the read quorum is highlighted, along with the values that were read.
+func (p *notePicker) highlightIfInBothQuorums(note cardNote, id engine.NodeID, s recentStep) cardNote {
+	if !slices.Contains(p.overlap.Both(), id) {
+		return note
+	}
+
+	// Do not compete with another highlight. A host that has just crashed always has one.
+	highlightsCrash := p.lastChoice().Verb == engine.CrashHost
+	isLastStep := s.fresh
+	highlightsLaterStep := p.highlightsLastStep && !isLastStep
+	if highlightsCrash || highlightsLaterStep {
+		return note
+	}
+
+	note.style = Select | Filled | Bold
+	note.frame = Select
+	note.highlightedValues = prose.FormatEach(valuesReadBy(p.overlap.Read), p.displayText)
+	return note
+}
+
+// valuesReadBy returns the values that a read quorum found. If a read can find several, such as the siblings in a
+// store, its evidence lists them.
+func valuesReadBy(read *engine.Quorum) []string {
+	if evidence, listsValues := read.Evidence.(interface{ ValuesRead() []string }); listsValues {
+		return evidence.ValuesRead()
+	}
+	return []string{read.Value}
+}
+
+// offer gives a note to a node's host, unless that has taken one already or is outside the local view.
+func (p *notePicker) offer(id engine.NodeID, note cardNote) {
+	h := p.byID[id]
+	isVisible := !p.isLocalView() || p.byID[p.Eyes.Node] == h
+	if p.isFinal[h.index] || !isVisible {
+		return
+	}
+
+	if faded, isShown := p.fadeOldNote(note); isShown {
+		p.picked[h.index] = faded
+		p.isFinal[h.index] = true
+	}
+}
+
+// fadeOldNote greys or hides a note from an earlier step while the run is paused, so that the last step stands out.
+// It returns other notes unchanged.
+func (f *facts) fadeOldNote(note cardNote) (faded cardNote, isShown bool) {
+	isOld := note.step != nil && note.step != f.lastStep()
+	if f.Running || !isOld {
+		return note, true
+	}
+
+	note.removeEmphasis(Muted)
+	if f.highlightsLastStep { // even a grey note would seem to be about that step, so most are hidden
+		return note, note.refusal && f.keepsOldRefusals()
+	}
+	return note, true
+}
+
+// keepsOldRefusals reports whether the refusals of earlier steps stay on their cards. One caption may describe a
+// series of refusals, so they stay if the last step is another refusal, or only a fault such as a crash.
+func (f *facts) keepsOldRefusals() bool {
+	if f.shape == rowShape { // this denser layout shows only the decisions of the highlighted step
+		return false
+	}
+	return f.isAfterFault() || explain.Refused(f.lastStep())
+}
+
+// removeEmphasis turns the note into ordinary text in a colour. It no longer highlights its card's frame or values.
+func (note *cardNote) removeEmphasis(colour Style) {
+	note.style = colour
+	note.frame = Plain
+	note.highlightedValues = nil
+}
+
+// newDecisionNote returns the note that shows a node's decision on its card. A routine decision is bold text. A
+// notable one has a background and highlights the values that the node compared. A refusal is red.
+func newDecisionNote(d explain.Decision, step *engine.Step) cardNote {
+	text := sanitize(d.Text) // usually "reason: outcome"
+	note := cardNote{texts: []string{text}, style: Plain | Bold, step: step, refusal: d.Refusal, notable: d.Notable}
+	if d.Notable {
+		note.style |= Filled
+		note.highlightedValues = d.Compared
+	}
+
+	if d.Refusal {
+		note.texts[0] = refusedMark + " " + text
+		note.style = Danger | Filled | Bold
+		note.frame = Danger
+		return note
+	}
+
+	if _, outcome, found := strings.Cut(text, ": "); found {
+		note.texts = append(note.texts, outcome) // a shorter wording for a narrow card
+	}
+	return note
+}
+
+// newNotableNote returns the note for a notable decision of step s. A refusal loses its emphasis once another
+// refusal or a crash has followed, so that only one alarm stands out.
+func (f *facts) newNotableNote(d explain.Decision, s recentStep) cardNote {
+	note := newDecisionNote(d, s.Step)
+	if !d.Refusal {
+		return note
+	}
+
+	isAlarm := func(r recentStep) bool { return r.Choice.Verb == engine.CrashHost || explain.Refused(r.Step) }
+	newestAlarm := slices.IndexFunc(f.recent, isAlarm) // the newest step comes first
+	isSuperseded := newestAlarm >= 0 && f.recent[newestAlarm].Step != s.Step
+	if isSuperseded {
+		note.removeEmphasis(Danger) // the text stays red
+	}
+
+	// In rows, many cards decide at once, so a refusal never colours the frame.
+	if f.shape == rowShape {
+		note.frame = Plain
+	}
+	return note
+}
+
+// membersOfNewQuorum returns the nodes of the newest quorum in the picture if step s completed it, or else nil.
+func (f *facts) membersOfNewQuorum(s *engine.Step) []engine.NodeID {
+	newest := cmp.Or(f.overlap.Read, f.overlap.Write) // the read, if there is one, came after the write
+	if newest == nil {
+		return nil
+	}
+
+	for _, q := range s.Quorums {
+		if q.Name == newest.Name && q.By == newest.By && slices.Equal(q.Nodes, newest.Nodes) {
+			return newest.Nodes
+		}
+	}
+	return nil
+}
+
+// noteQuorums gives a badge to the members of the last write quorum and of the read quorum after it.
+func (f *facts) noteQuorums(notes []cardNote) {
+	for _, q := range []*engine.Quorum{f.overlap.Write, f.overlap.Read} {
+		if q == nil {
+			continue
+		}
+		note := cardNote{texts: f.nameQuorum(q), key: q.Key, style: f.tintHue(q.Tint)}
+		if f.areQuorumsApart() && f.emphasizesQuorums() {
+			note.style |= Filled | Bold
+		}
+		for _, id := range q.Nodes {
+			notes[f.byID[id].index] = note
+		}
+	}
+
+	for _, id := range f.overlap.Both() {
+		notes[f.byID[id].index] = cardNote{texts: []string{"in both quorums", "in both"}, key: f.overlap.Read.Key, style: Select | Bold}
+	}
+}
+
+// nameQuorum returns the wordings of a quorum's badge, longest first, such as "write quorum" and "write". For a
+// client's request to a store, longer ones come first: "write quorum: soup" and "c1's write quorum".
+func (f *facts) nameQuorum(q *engine.Quorum) []string {
+	name := f.displayText(q.Name)
+	client := q.Tint.By // a quorum is tinted by the node that it serves
+	hasBallot := q.Tint.Round != 0
+	isStoreRequest := q.Key != "" && client != "" && !hasBallot
+	if !isStoreRequest {
+		return []string{name + " quorum", name}
+	}
+
+	texts := []string{f.displayText(string(client)) + "'s " + name + " quorum", name + " quorum", name}
+	if !q.Reads && q.Value != "" {
+		texts = slices.Insert(texts, 0, name+" quorum: "+sanitize(q.Value))
+	}
+	return texts
+}
+
+// areQuorumsApart reports whether a read quorum has missed the write quorum before it.
+func (f *facts) areQuorumsApart() bool {
+	return f.overlap.Write != nil && f.overlap.Read != nil && len(f.overlap.Both()) == 0
+}
+
+// emphasizesQuorums reports whether the quorums should stand out. In a picture that highlights only its last step,
+// that step must have completed a quorum.
+func (f *facts) emphasizesQuorums() bool {
+	return !f.highlightsLastStep || f.membersOfNewQuorum(f.lastStep()) != nil
+}

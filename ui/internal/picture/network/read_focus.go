@@ -1,0 +1,136 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// This file decides what stands out in a large picture at rest. The caption is about the last step, so only
+// that step's host, messages and links are bright. Older messages are unfilled, and between rows grey.
+// A small picture has few enough parts to show them all alike.
+
+// shouldHighlightLastStep reports whether the picture should highlight its last step and dim the rest. A paused picture
+// does if it has many parts: it uses the row layout, shows a real system, or has a large group of hosts.
+func (f *facts) shouldHighlightLastStep() bool {
+	if f.Running || f.isLocalView() || len(f.recent) == 0 {
+		return false
+	}
+	isLarge := func(g *group) bool { return len(g.hosts) > maxBrightLinks }
+	return f.shape == rowShape || f.isRealSystem() || slices.ContainsFunc(f.groups, isLarge)
+}
+
+// isActor reports whether a host has taken the last step.
+func (f *facts) isActor(h *host) bool {
+	last := f.lastChoice()
+	return actsOnHost(last) && f.byID[last.Actor()] == h
+}
+
+// isJustSent reports whether m was sent by the last step.
+func (f *facts) isJustSent(m *message) bool { return int(m.Sent) == f.World.Steps() }
+
+// isDimmed reports whether a message is dimmed: it is from an earlier step, and neither the user nor the
+// narration is concerned with it.
+func (f *facts) isDimmed(m *message) bool {
+	if !f.highlightsLastStep || f.isJustSent(m) {
+		return false
+	}
+
+	hasNumberKey := m.number > 0
+	isSelectedOrArriving := m.tier == nextTier && (f.IsSelection || f.arrivalProgress > 0)
+	return !hasNumberKey && !isSelectedOrArriving && !m.isDelayed && !f.isNarratedNext(m.Envelope)
+}
+
+// isNarratedNext reports whether the narration is about to describe the delivery or the loss of a message.
+func (f *facts) isNarratedNext(e engine.Envelope) bool {
+	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
+}
+
+// maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
+const maxEarlierMessages = 2
+
+// setAsideTraffic moves the messages that are unrelated to the last step from f.traffic to f.setAside, where they are
+// only counted. Their links would cross those that matter. A large window still draws them, after the others.
+func (f *facts) setAsideTraffic() {
+	// In Paxos itself, the rival proposer's messages are the lesson, so its columns keep them.
+	maySetAside := f.shape == rowShape || (f.shape == columnShape && f.isRealSystem())
+	if !f.highlightsLastStep || !maySetAside {
+		return
+	}
+
+	relevant, others := f.splitTraffic()
+	if f.isRoomy {
+		f.traffic = append(relevant, others...)
+		return
+	}
+
+	f.traffic = relevant
+	f.setAside = others
+}
+
+// splitTraffic separates the messages that are relevant to the last step from the others. While few messages from
+// earlier steps are in flight, all count as relevant.
+func (f *facts) splitTraffic() (relevant, others []message) {
+	activeRequesters, earlierCount := f.findActiveRequesters()
+
+	// After a fault, the caption is about the messages that can still arrive, so the limit is higher.
+	keepAllLimit := maxEarlierMessages
+	if f.isAfterFault() {
+		keepAllLimit = calmTraffic
+	}
+	if earlierCount <= keepAllLimit {
+		return f.traffic, nil
+	}
+
+	isCrowded := earlierCount > calmTraffic
+	for _, m := range f.traffic {
+		isRelevant := f.isPartOfExchange(m.Message, activeRequesters)
+		if isCrowded && f.isDimmed(&m) && f.lookOf(m.Message).isRoutine {
+			isRelevant = false // a crowded picture has no room for old heartbeats
+		}
+
+		isTakenByNextStep := m.tier == nextTier
+		if isRelevant || isTakenByNextStep {
+			relevant = append(relevant, m)
+		} else {
+			others = append(others, m)
+		}
+	}
+	return relevant, others
+}
+
+// isAfterFault reports whether the last step was no host's own action, but an event such as a crash or a loss.
+func (f *facts) isAfterFault() bool { return !actsOnHost(f.lastChoice()) }
+
+// isPartOfExchange reports whether m is a request from, or a reply to, one of the given hosts. After a fault, leaders
+// and coordinators count too, because the caption is then about the replies that can still reach them.
+func (f *facts) isPartOfExchange(m *engine.Message, requesters []*host) bool {
+	requester := f.requesterOf(m)
+	return slices.Contains(requesters, requester) || (f.isAfterFault() && isCoordinating(f.contents[requester.index]))
+}
+
+// findActiveRequesters returns the hosts whose requests the picture highlights: the requesters of the last step's
+// message and of all messages that are not dimmed. It also counts the dimmed messages.
+func (f *facts) findActiveRequesters() (requesters []*host, dimmed int) {
+	if taken := f.lastStep().Taken; taken != nil {
+		requesters = append(requesters, f.requesterOf(taken))
+	}
+	for i := range f.traffic {
+		if m := &f.traffic[i]; f.isDimmed(m) {
+			dimmed++
+		} else {
+			requesters = append(requesters, f.requesterOf(m.Message))
+		}
+	}
+	return requesters, dimmed
+}
+
+// calmTraffic is the number of messages in flight up to which a small picture fills all labels.
+const calmTraffic = 6
+
+// isCoordinating reports whether a card shows its host as a live leader, or as running a round: an election, a ballot
+// or a request. A card shows a round by its colour, so a round whose owner has no colour does not count.
+func isCoordinating(c *content) bool {
+	showsRound := c.hasActiveRound && c.hue != Plain
+	return !c.down && (c.leads || showsRound)
+}

@@ -1,0 +1,318 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+)
+
+const (
+	// maxLabelWidth is the width of the longest label of a message.
+	maxLabelWidth = 36
+	// longNameWidth is the width beyond which a message's name gives way to its details.
+	longNameWidth = 8
+	// maxDots is the number of dots in a row.
+	maxDots = 6
+	// maxLooks bounds the cache of looks.
+	maxLooks = 512
+)
+
+// The marks of messages.
+const (
+	dotMark     = "●"
+	refusedMark = "✗"
+	lostMark    = "⊘"
+	cutMark     = "✂"
+)
+
+// labelForm is one way to label a message.
+type labelForm struct {
+	text     string
+	payload  string // follows the text in a colour of its own; may be empty
+	dataKey  string // the details and the payload that it keeps
+	tight    bool   // it has no padding at its ends
+	nameless bool   // it is only what the message carries
+}
+
+// width returns the width of a chip with this label, with its padding and its arrowhead.
+func (l labelForm) width() int {
+	if l.text == "" || l.payload == "" {
+		return Width(l.text+l.payload) + 3
+	}
+	if l.tight {
+		return Width(l.text+l.payload) + 3
+	}
+	return Width(l.text+l.payload) + 5
+}
+
+func (l labelForm) String() string {
+	if l.text == "" || l.payload == "" {
+		return l.text + l.payload
+	}
+	return l.text + " (" + l.payload + ")"
+}
+
+// messageLook is how a message is shown.
+type messageLook struct {
+	forms           []labelForm // longest first; never empty
+	labels          []string    // the forms as text
+	hue, payloadHue Style
+	isRoutine       bool // it is routine, and has no label while time runs
+	isReply         bool // it travels on its receiver's trunk
+	name            string
+	slot            int    // the slot of a log that it is about, or 0
+	symbol          string // stands for it where it has no label
+}
+
+// lookOf returns the labels and the colours of a message. The result is cached.
+func (n *Network) lookOf(m *engine.Message) *messageLook {
+	if look := n.looks[m]; look != nil {
+		return look
+	}
+
+	look := n.newLook(m)
+	if len(n.looks) == maxLooks {
+		clear(n.looks)
+	}
+	n.looks[m] = look
+	return look
+}
+
+// newLook derives the wordings, the symbol and the colours of a message from its protocol's declarations. Some
+// are made for this one message, and some for all messages of its type.
+func (n *Network) newLook(m *engine.Message) *messageLook {
+	declared, messageType := n.declaredChip(m)
+	look := &messageLook{
+		name:      n.displayText(declared.Name),
+		slot:      declared.Slot,
+		symbol:    dotMark,
+		isRoutine: declared.Quiet,
+		isReply:   declared.Reply || messageType.Reply,
+	}
+
+	// declared.Reply only selects the line that a message is drawn on. The type tells a heartbeat from its ack.
+	isHeartbeat := look.isRoutine && !messageType.Reply
+	if isHeartbeat {
+		look.symbol = "♥"
+	}
+
+	switch {
+	case declared.Denied:
+		look.hue = Danger
+	case declared.Tint == engine.Tint{}:
+		look.hue = n.endpointHue(m)
+	default:
+		look.hue = n.tintHue(declared.Tint)
+	}
+	look.payloadHue = cmp.Or(n.tintHue(declared.PayloadTint), look.hue)
+
+	// forms holds the wordings for drawing, and labels holds them as plain text. Plain text has no padding, so forms
+	// that differ only in their padding give duplicates.
+	n.addForms(look, &declared)
+	for _, form := range look.forms {
+		look.labels = append(look.labels, form.String())
+	}
+	look.labels = slices.Compact(look.labels)
+	return look
+}
+
+// fullWording returns the longest wording of the message's label, such as "Prepare 1.P1". The wordings are sorted
+// longest first, and there is always at least one.
+func (look *messageLook) fullWording() string { return look.labels[0] }
+
+// prefixed returns the labels that have the message's name, each after a prefix.
+func (look *messageLook) prefixed(prefix string) (forms []labelForm) {
+	for _, form := range look.forms {
+		if form.text != "" && !form.nameless {
+			form.text = prefix + " " + form.text
+			forms = append(forms, form)
+		}
+	}
+	return forms
+}
+
+// addForms lists the wordings of a message's label in look, longest first. A label has a name, details such as a
+// ballot, and a payload such as a value. The payload matters most, so it is shortened last.
+func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
+	payloads := slices.Concat(n.versionPayloads(chip.Versions), chip.Payload) // longest first
+	if payloads == nil {
+		n.addFormsWithoutPayload(look, chip)
+	} else {
+		n.addFormsWithPayload(look, chip, payloads)
+		n.addPayloadOnlyForms(look, chip, payloads)
+	}
+
+	if look.forms == nil { // none of them was usable
+		name := truncateText(sanitize(chip.Name), maxLabelWidth/2)
+		n.addLabelForm(look, chip, cmp.Or(name, "message"), "")
+	}
+}
+
+// namesWithDetails returns a message's name and its short name, each followed by each wording of its details.
+func namesWithDetails(chip *engine.Chip) (texts []string) {
+	for _, detail := range chip.Details {
+		texts = append(texts, chip.Name+" "+detail, cmp.Or(chip.Short, chip.Name)+" "+detail)
+	}
+	return texts
+}
+
+// addFormsWithoutPayload adds to look the wordings of a message that carries no value, such as "Prepare 1.P1" and
+// "Prepare". A long name may be omitted, so "RequestVote term 2" can shrink to "term 2".
+func (n *Network) addFormsWithoutPayload(look *messageLook, chip *engine.Chip) {
+	shortName := cmp.Or(chip.Short, chip.Name)
+	texts := namesWithDetails(chip)
+
+	// A model of a product, such as Kafka, keeps even long names, because users know its messages by them.
+	mayOmitName := Width(shortName) > longNameWidth && !n.isRealSystem()
+	if mayOmitName {
+		texts = append(texts, chip.Details...)
+	}
+	texts = append(texts, chip.Name, shortName)
+
+	// The texts are candidates, in order of preference. addLabelForm keeps only those that are narrower than all
+	// before them, so it discards "RequestVote" after "term 2".
+	for _, text := range texts {
+		n.addLabelForm(look, chip, text, "")
+	}
+}
+
+// addFormsWithPayload lists the labels that have a message's name and its payload, such as "Promise 2.P2 fig" and
+// "Promise fig". payloads are the wordings of the payload, longest first.
+func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payloads []string) {
+	detailedNames := namesWithDetails(chip)
+	bareNames := []string{chip.Name, cmp.Or(chip.Short, chip.Name)}
+
+	for i, payload := range payloads {
+		for _, name := range detailedNames {
+			n.addLabelForm(look, chip, name, payload)
+		}
+
+		// A promise for ballot 2.P2 may report the vote "1.P1 fig". With the bare name, "Promise 1.P1 fig" would
+		// seem to promise the wrong ballot. Skip that wording if a shorter payload can take its place.
+		startsWithBallot := strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
+		isMisleading := chip.Details != nil && startsWithBallot
+		hasShorterPayload := i < len(payloads)-1
+		if isMisleading && hasShorterPayload {
+			continue
+		}
+
+		for _, name := range bareNames {
+			n.addLabelForm(look, chip, name, payload)
+		}
+	}
+}
+
+// addPayloadOnlyForms adds the shortest wordings of a label, which omit the message's name: "pear" for a Promise that
+// reports pear. payloads are sorted longest first. A long list of concurrent versions becomes "3 siblings".
+func (n *Network) addPayloadOnlyForms(look *messageLook, chip *engine.Chip, payloads []string) {
+	hasSiblings := len(chip.Versions) > 1
+	for _, payload := range payloads {
+		if !hasSiblings || Width(payload) <= maxLabelWidth/2 {
+			n.addLabelForm(look, chip, "", payload)
+		}
+	}
+
+	// The last resort is for a link that is too short for any whole payload.
+	switch {
+	case hasSiblings: // half a list would look like fewer siblings
+		n.addLabelForm(look, chip, "", itoa(len(chip.Versions))+" siblings")
+	case payloads != nil:
+		n.addLabelForm(look, chip, "", truncateText(payloads[len(payloads)-1], maxLabelWidth/2))
+	}
+}
+
+// findDetail returns the wording of a message's details that follows its name in text, such as "1.P1" in
+// "Prepare 1.P1", or "" if there is none.
+func findDetail(chip *engine.Chip, text string) string {
+	for _, detail := range chip.Details {
+		if strings.HasSuffix(text, " "+detail) {
+			return detail
+		}
+	}
+	return ""
+}
+
+// addLabelForm adds one wording of a message's label to look, if it is narrower than the wordings so far. text is, for
+// example, "Promise 2.P2", and payload is a value, such as "pear". Either may be empty.
+func (n *Network) addLabelForm(look *messageLook, chip *engine.Chip, text, payload string) {
+	hasTwoColours := look.payloadHue != look.hue
+	form := n.newLabelForm(chip, text, payload, hasTwoColours)
+	look.addForm(form)
+
+	// A label in two parts has padding around both, so a variant with less padding may fit where it does not.
+	hasTwoParts := form.text != "" && form.payload != ""
+	if hasTwoParts {
+		narrower := form
+		narrower.tight = true
+		look.addForm(narrower)
+	}
+}
+
+// newLabelForm returns one wording of a message's label. text has the message's name, its details or both: "Promise",
+// "2.P2" or "Promise 2.P2". payload is a value, such as "pear". It remains a separate part only if the label has two
+// colours. The label of a denial starts with a cross.
+func (n *Network) newLabelForm(declared *engine.Chip, text, payload string, hasTwoColours bool) labelForm {
+	isOnlyDetails := slices.Contains(declared.Details, text)
+	form := labelForm{nameless: text == "" || isOnlyDetails}
+
+	// This key is never displayed. Wordings with equal keys show the same data, even if one abbreviates the name.
+	form.dataKey = payload + findDetail(declared, text)
+
+	if declared.Denied && !strings.Contains(text, refusedMark) {
+		text = refusedMark + " " + text
+	}
+	text = strings.TrimSpace(text)
+
+	if hasTwoColours {
+		form.text = n.displayText(text)
+		form.payload = n.displayText(payload)
+	} else {
+		form.text = n.displayText(strings.TrimSpace(text + " " + payload))
+	}
+	return form
+}
+
+// addForm adds a label if it is narrower than those before it.
+func (look *messageLook) addForm(form labelForm) {
+	limit := maxLabelWidth + 3
+	if len(look.forms) > 0 {
+		limit = look.forms[len(look.forms)-1].width() - 1
+	}
+	if form.text+form.payload != "" && form.width() <= limit {
+		look.forms = append(look.forms, form)
+	}
+}
+
+// versionPayloads returns versions with their vectors, and without.
+func (n *Network) versionPayloads(versions []engine.Version) []string {
+	if len(versions) == 0 {
+		return nil
+	}
+	var full, values []string
+	for _, v := range versions {
+		n.noteWriters(v)
+		vector := ""
+		if len(v.Vector) > 0 {
+			vector = n.formatVector(v, Plain, false, nil).String()
+		}
+		full = append(full, strings.TrimSpace(v.Value+" "+vector))
+		values = append(values, cmp.Or(v.Value, vector))
+	}
+	return []string{strings.Join(full, ", "), strings.Join(values, ", ")}
+}
+
+// Label returns the full wording of a message for use in a sentence, such as "Prepare 1.P1", and whether the message
+// is routine, such as a heartbeat. It switches n to the display names of w, the state that the message belongs to.
+func (n *Network) Label(w *engine.World, m *engine.Message) (label string, routine bool) {
+	n.useNamesOf(w)
+	look := n.lookOf(m)
+	label = look.fullWording()
+
+	// On a link, a long message may be labelled with only its contents. A sentence needs its name too.
+	if fullest := look.forms[0]; fullest.nameless {
+		label = look.name + " (" + label + ")"
+	}
+	return label, look.isRoutine
+}

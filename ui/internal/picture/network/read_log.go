@@ -1,0 +1,193 @@
+package network
+
+import (
+	"cmp"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/subject"
+)
+
+// logTail is the end of a log.
+type logTail struct {
+	first     int // the index of entries[0]
+	entries   []logEntry
+	compacted int // entries up to this index have been replaced by a snapshot
+	match     []engine.Counter
+	chosen    string // the kind of the facts that say which indexes are committed
+	label     string
+	numbers   subject.Numbered // nil if an entry's number is its index
+	differs   bool             // from the log in the compared run
+	replaced  []oldEntry       // in the last moments, by index
+}
+
+// oldEntry is an entry that a log no longer has.
+type oldEntry struct {
+	engine.Entry
+	index int
+}
+
+type logEntry struct {
+	engine.Entry
+	hue     Style
+	changed bool // by the last step
+	fate    entryFate
+}
+
+// entryFate is how an entry compares with the one that is committed at its index.
+type entryFate uint8
+
+const (
+	openEntry entryFate = iota // nothing is committed there
+	committedEntry
+	conflictingEntry
+)
+
+func readLogTail(l engine.Log) *logTail {
+	first := max(l.First, l.Last-maxLogEntries+1)
+	tail := &logTail{first: first, compacted: max(0, l.First-1), match: l.Match, chosen: l.Chosen}
+	tail.entries = make([]logEntry, 0, max(0, l.Last-first+1))
+	for index := first; index <= l.Last; index++ {
+		tail.entries = append(tail.entries, logEntry{Entry: l.At(index)})
+	}
+	return tail
+}
+
+// last returns the index of the last entry. A nil log is empty.
+func (t *logTail) last() int {
+	if t == nil {
+		return 0
+	}
+	return t.first + len(t.entries) - 1
+}
+
+// numberAt returns the number by which texts refer to the entry at an index, or "" if it has none.
+func (t *logTail) numberAt(index int) string {
+	if t.numbers == nil {
+		return itoa(index)
+	}
+	return t.numbers.EntryNumber(index)
+}
+
+// describeEnd returns a phrase such as "ends at 7". A log with its own numbering says "up to 7" instead, because
+// the end of a log of offsets is commonly the offset after its last entry.
+func (t *logTail) describeEnd() string {
+	if t.numbers == nil {
+		return "ends at " + itoa(t.last())
+	}
+	return "up to " + t.numberAt(t.last())
+}
+
+// end returns the last index that the log has something to show for.
+func (t *logTail) end() int {
+	if len(t.replaced) == 0 {
+		return t.last()
+	}
+	return max(t.last(), t.replaced[len(t.replaced)-1].index)
+}
+
+// at returns the entry at an index, or the zero value.
+func (t *logTail) at(index int) logEntry {
+	if t == nil || index < t.first || index > t.last() {
+		return logEntry{}
+	}
+	return t.entries[index-t.first]
+}
+
+// merge returns t with its gaps and missing tints filled from another log on the same host.
+func (t *logTail) merge(other *logTail) *logTail {
+	last := max(t.last(), other.last())
+	out := *t
+	out.first, out.entries = max(min(t.first, other.first), t.compacted+1, last-maxLogEntries+1), nil
+	out.chosen = cmp.Or(t.chosen, other.chosen)
+	for index := out.first; index <= last; index++ {
+		e, o := t.at(index), other.at(index)
+		if e.Text == "" || (e.Note != "" && o.Text != "") || (e.Text == o.Text && e.Tint == (engine.Tint{})) {
+			o.Committed, o.Note = o.Committed || e.Committed, cmp.Or(e.Note, o.Note)
+			e = o
+		}
+		out.entries = append(out.entries, e)
+	}
+	return &out
+}
+
+// addLog gives a card its log, or merges the log into the one that it has.
+func (r *reader) addLog(c *content, label string, tail *logTail) {
+	for i := range tail.entries {
+		e := &tail.entries[i]
+		e.Text, e.Note, e.hue = r.displayText(e.Text), r.displayText(e.Note), r.tintHue(e.Tint)
+	}
+	tail.label = label
+	if c.log != nil {
+		tail = c.log.merge(tail)
+	}
+	c.log = tail
+	if len(tail.match) > 0 && r.showsMatch {
+		c.rows = append(c.rows, r.newMatchRow(tail.match))
+	}
+}
+
+// newMatchRow returns the row that shows how far a leader knows each follower's log to match.
+func (r *reader) newMatchRow(match []engine.Counter) row {
+	var line Line
+	for _, m := range match {
+		line = append(line, Span{Text: r.displayText(string(m.Node)) + ":", Style: Muted}, Span{Text: itoa(m.Count) + " ", Style: Muted})
+	}
+	line[len(line)-1].Text = strings.TrimSpace(line[len(line)-1].Text)
+	return row{label: Span{Text: matchName, Style: Muted}, values: [forms]Line{line, line, line, line}, rank: optionalRank}
+}
+
+// conflicts reports whether two entries at one index are different commands. A vote for the same command
+// in another ballot is not.
+func conflicts(a, b engine.Entry) bool {
+	hasTerms := a.Tint.Round > 0 && b.Tint.Round > 0 && a.Tint.By == ""
+	return a.Text != "" && b.Text != "" && (a.Text != b.Text || (hasTerms && a.Tint != b.Tint))
+}
+
+// markChanges marks the entries that differ from those of another log.
+func (t *logTail) markChanges(other *logTail) {
+	for i := range t.entries {
+		e, old := &t.entries[i], other.at(t.first+i)
+		e.changed = e.Text != "" && (e.Text != old.Text || e.Tint != old.Tint) && (other == nil || t.first+i >= other.first)
+	}
+}
+
+// maxSpokenEntries is the number of entries that the description of a log lists.
+const maxSpokenEntries = 8
+
+// describe returns the last entries of a log in words, for screen readers. Earlier entries are summarized, as in
+// "entries up to 4". termWord is the protocol's word for a term, such as "epoch".
+func (t *logTail) describe(termWord string) string {
+	var parts []string
+	first := max(t.first, t.last()-maxSpokenEntries+1)
+	if first > 1 {
+		parts = append(parts, "entries up to "+t.numberAt(first-1))
+	}
+
+	for index := first; index <= t.last(); index++ {
+		parts = append(parts, t.describeEntry(index, termWord))
+	}
+	return cmp.Or(strings.Join(parts, ", "), "empty")
+}
+
+// describeEntry returns the log entry at an index in words, such as "x=1 (term 2, committed)" or "x=1 (ballot 2.P1)".
+func (t *logTail) describeEntry(index int, termWord string) string {
+	e := t.at(index)
+	round, proposer := e.Tint.Round, e.Tint.By // an entry is coloured by its ballot or term
+
+	var notes []string
+	if proposer != "" {
+		notes = append(notes, "ballot "+itoa(round)+"."+string(proposer))
+	} else if round > 0 {
+		notes = append(notes, termWord+" "+itoa(round))
+	}
+	if e.Committed {
+		notes = append(notes, "committed")
+	}
+
+	text := cmp.Or(e.Text, "a gap")
+	if notes != nil {
+		text += " (" + strings.Join(notes, ", ") + ")"
+	}
+	return text
+}

@@ -1,0 +1,36 @@
+package network
+
+import "synod/engine"
+
+// lostDataSteps is the number of steps for which a card recalls that its host has lost data.
+const lostDataSteps = 60
+
+// noteLostData writes a note such as "lost its disk at step 7" on each host that recently lost data in a crash.
+// Once it has restarted, nothing else on its card explains why the data is gone. Any other note takes precedence.
+func (f *facts) noteLostData() {
+	if !f.highlightsLastStep {
+		return
+	}
+
+	for p := f.At; p != nil && f.At.Step-p.Step < lostDataSteps; p = p.Parent {
+		lost := p.Choice.Kind // a crash that loses data names it here
+		if p.Choice.Verb != engine.CrashHost || lost == "" {
+			continue
+		}
+
+		note := &f.notes[f.byID[p.Choice.From].index]
+		if note.texts == nil {
+			text := describeLostData(lost)
+			note.texts = []string{text + " at step " + itoa(p.Step), text}
+			note.style = Danger
+		}
+	}
+}
+
+// describeLostData returns the words for what a crash has destroyed, given its name in a script.
+func describeLostData(name string) string {
+	if name == "disk" {
+		return "lost its disk"
+	}
+	return "lost " + sanitize(name)
+}

@@ -1,0 +1,30 @@
+package network
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+)
+
+// noteQueued writes each host's next queued request on its card, unless that shows a notable decision.
+func (f *facts) noteQueued() {
+	for _, call := range slices.Backward(f.Queued) { // the oldest request is written last, and stays
+		h := f.byID[call.From]
+		if h == nil || f.notes[h.index].notable {
+			continue
+		}
+		f.notes[h.index] = cardNote{texts: describeQueuedCall(call), style: Select | Bold}
+	}
+}
+
+// describeQueuedCall returns the wordings for a request that waits for its client, longest first. For
+// "put lunch soup via B", they are "then: put lunch soup", "then: soup" and "queued".
+func describeQueuedCall(call engine.Choice) []string {
+	args, _ := engine.SplitVia(call.Args())
+	words := append([]string{call.Kind}, args...)
+
+	full := sanitize("then: " + strings.Join(words, " "))
+	lastWordOnly := sanitize("then: " + words[len(words)-1])
+	return []string{full, lastWordOnly, "queued"}
+}

@@ -1,0 +1,100 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+)
+
+// This file writes version vectors. A vector has all of its components in a fixed order, and is never
+// broken across lines.
+
+// notation is how the cards write vectors.
+type notation uint8
+
+const (
+	anyNotation   notation = iota // with names in the fuller forms of a row, for measuring a run
+	namedNotation                 // [A:1 B:0 C:0]
+	bareNotation                  // [1 0 0]
+)
+
+// The room that a card keeps for the value or the label before a vector.
+const typicalValueWidth, typicalLabelWidth = 6, 7
+
+// noteWriters adds the components of a vector to the sorted list of the run's components.
+func (n *Network) noteWriters(v engine.Version) {
+	for _, c := range v.Vector {
+		if i, found := slices.BinarySearch(n.writers, c.Node); !found {
+			n.writers = slices.Insert(n.writers, i, c.Node)
+		}
+	}
+}
+
+// notationFor returns how a layout writes version vectors: as [A:1 B:0] if every card has room for that, and else
+// as [1 0].
+func (n *Network) notationFor(p *plan) notation {
+	if p.shape == rowShape && n.extras.hasTable { // its heading has the names
+		return bareNotation
+	}
+
+	zeroVector := n.formatVector(engine.Version{}, Plain, true, nil) // such as [A:0 B:0]
+	vectorWidth := zeroVector.Width()
+	for _, g := range n.groups {
+		inner := g.innerOf(p.slots[g.hosts[0].index])
+		if inner.W < p.widthBeforeVector(g, inner.H)+vectorWidth {
+			return bareNotation
+		}
+	}
+	return namedNotation
+}
+
+// widthBeforeVector estimates the width of the text before a version vector on a group's cards, such as the value in
+// "soup [1 0]". cardLines is the number of lines of text on such a card.
+func (p *plan) widthBeforeVector(g *group, cardLines int) int {
+	const space = 1
+
+	// In every layout, a replica should show a stored value and its vector on one line.
+	if g.role.Hub {
+		return typicalValueWidth + space
+	}
+
+	// On a client's card, the vector follows a label.
+	switch {
+	case p.shape != rowShape: // these narrow cards wrap their text, so the vector can have a line of its own
+		return 0
+	case cardLines == 1: // a card in the row layout never wraps, and here even its name is on the vector's line
+		return nameAndStateWidth + typicalLabelWidth + space
+	}
+	return typicalLabelWidth + space
+}
+
+// formatVector returns the vector of a version. The components that decide a comparison are filled: those
+// in which it is ahead, and those of the nodes named in compared. Its dot has an asterisk.
+func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared []string) Line {
+	line := Line{{Text: "[", Style: Muted}}
+	for i, writer := range n.writers {
+		count, name := 0, sanitize(n.sys.Protocol().NodeName(writer))
+		if at := slices.IndexFunc(v.Vector, func(c engine.Counter) bool { return c.Node == writer }); at >= 0 {
+			count = v.Vector[at].Count
+		}
+		span := Span{Text: itoa(count), Style: Muted}
+		if v.Dot.Node == writer {
+			count = v.Dot.Count
+			span.Text = itoa(count) + "*"
+		}
+		if count > 0 {
+			span.Style = hue | Bold
+		}
+		if named {
+			span.Text = name + ":" + span.Text
+		}
+		if slices.Contains(v.Ahead, writer) || (count > 0 && slices.Contains(compared, name)) {
+			span.Style = hue | Bold | Filled
+		}
+		if i > 0 {
+			line = append(line, Span{Text: " ", Style: Unbroken})
+		}
+		line = append(line, span)
+	}
+	return append(line, Span{Text: "]", Style: Muted})
+}

@@ -1,0 +1,137 @@
+package network
+
+import "slices"
+
+// surface is the picture while it is being drawn, with what cards and messages share: marks, links and free cells.
+type surface struct {
+	*facts
+	plan *plan
+	pic  *Picture
+
+	room     *room   // the cells that nothing covers
+	reserved *room   // the cells that no label will cover either as it moves on
+	boxes    []Rect  // by host
+	border   *border // nil without a partition
+
+	// The rest is only for rows.
+	trunks   map[*host]int
+	rowSides *rowSides  // nil without a partition
+	links    [][2]*host // those that the subject declares
+	hasChain bool
+}
+
+// addMark adds a mark if its cells are free, and reports whether they were.
+func (sf *surface) addMark(m Mark) bool {
+	width := m.Line.Width()
+	if !sf.room.isFree(m.X, m.Y, width) {
+		return false
+	}
+	sf.room.take(Rect{m.X, m.Y, width, 1})
+	sf.reserved.take(Rect{m.X - 1, m.Y, width + 2, 1})
+	sf.pic.Marks = append(sf.pic.Marks, m)
+	return true
+}
+
+// addFootnote adds a remark about the whole network, near the middle of its bottom edge. forms are its wordings,
+// longest first. It prefers a shorter wording to a place among the links.
+func (sf *surface) addFootnote(forms ...Line) {
+	if sf.plan.shape == rowShape {
+		sf.addGutterNote(forms, avoidMainLanes)
+		return
+	}
+
+	for i, line := range forms {
+		isLastResort := i == len(forms)-1
+		if at, found := sf.findFootnotePlace(line.Width(), isLastResort); found {
+			sf.addMark(Mark{Text: Text{at.x, at.y, line}})
+			return
+		}
+	}
+}
+
+// findFootnotePlace returns free cells near the bottom centre of the picture, below the cards if possible. It avoids
+// the area where the links run, unless isLastResort is set.
+func (sf *surface) findFootnotePlace(width int, isLastResort bool) (at cell, found bool) {
+	centre := sf.plan.area.W / 2
+	bottom := 0
+	for _, s := range sf.plan.slots {
+		bottom = max(bottom, s.Y+s.H)
+	}
+
+	// A triangle layout has its links in a horizontal channel. In other layouts, the channel is empty.
+	channelEnd := sf.plan.channel.Y + sf.plan.channel.H
+	isAllowed := func(r Rect) bool { return sf.plan.area.encloses(r) && (isLastResort || r.Y >= channelEnd) }
+	isBelowCards := func(r Rect) bool { return r.Y >= bottom-1 && isAllowed(r) }
+	if at, found := sf.room.findNear(centre, bottom, width, isBelowCards); found {
+		return at, true
+	}
+
+	// In a column layout, every higher place is among the links.
+	if sf.plan.shape == columnShape && !isLastResort {
+		return cell{}, false
+	}
+	return sf.room.findNear(centre, bottom, width, isAllowed)
+}
+
+// clearance says which links a note in the gutter keeps away from.
+type clearance uint8
+
+const (
+	avoidMainLanes clearance = iota // those of the first trunk and of the clients, even while they are not drawn
+	avoidAllLinks                   // all that are drawn so far
+)
+
+// addGutterNote writes a remark about the whole network into the gutter, the space for links at the left of the
+// cards. It takes the lowest free line and the first of the wordings that fits there, and reports whether it could.
+func (sf *surface) addGutterNote(forms []Line, avoid clearance) bool {
+	gutter := sf.plan.gutter
+	left := gutter.X
+	if avoid == avoidAllLinks {
+		left = sf.firstLaneColumn()
+	}
+
+	for y := gutter.H - 1; y >= 0; y-- {
+		if sf.hasLinkToAvoid(y, avoid) {
+			continue
+		}
+		for _, line := range forms {
+			x := gutter.X + gutter.W - 1 - line.Width() // right-aligned
+			if x < left {
+				continue
+			}
+			if sf.addMark(Mark{Text: Text{x, y, line}}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// hasLinkToAvoid reports whether a note at the left of the cards must stay out of screen row y, because a link runs
+// horizontally into a card there. avoid selects which links count.
+func (sf *surface) hasLinkToAvoid(y int, avoid clearance) bool {
+	if avoid == avoidAllLinks {
+		return slices.ContainsFunc(sf.pic.Links, func(l Link) bool { return l.isInRowLayout() && l.endsInRow(y) })
+	}
+
+	// Otherwise only the busiest links count: those from the clients and from the first server that sends requests.
+	// Their rows stay free even while they are not drawn, so the rows are computed from the cards.
+	for _, card := range sf.boxes {
+		isBesideCard := card.W > 0 && card.Y <= y && y < card.Y+card.H
+		if !isBesideCard {
+			continue
+		}
+
+		serverLinkY := sf.plan.laneRow(card, firstTrunk)
+		clientLinkY := sf.plan.laneRow(card, clientTrunk)
+		if y == serverLinkY || y == clientLinkY {
+			return true
+		}
+	}
+	return false
+}
+
+// hasWallAt reports whether the wall of a partition passes through a cell.
+func (sf *surface) hasWallAt(x, y int) bool {
+	return slices.ContainsFunc(sf.pic.Walls, func(w Wall) bool { return w.X == x && w.Y == y })
+}
