@@ -150,7 +150,7 @@ func TestPackagesImportOnlyWhatTheyMay(t *testing.T) {
 			p, _ := strconv.Unquote(imp.Path.Value)
 			first, _, _ := strings.Cut(p, "/")
 			switch {
-			case path.Dir(p) == module+"/ui/internal/screen" && slices.Contains(screens, path.Base(p)) && s.pkg != "ui":
+			case path.Dir(p) == module+"/ui/internal/screen" && slices.Contains(screens, path.Base(p)) && s.pkg != "ui" && s.pkg != "ui/internal/screen/probe":
 				t.Errorf("%s imports the screen %s; only the shell may", s.name, p)
 			case first == module:
 				if own := strings.TrimPrefix(p, module+"/"); (!allowed(own, r.inside) && !slices.Contains(forAll, own)) || (slices.Contains(forTests, own) && !slices.Contains(forTests, s.pkg)) {

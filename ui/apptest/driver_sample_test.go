@@ -1,0 +1,20 @@
+package apptest
+
+import (
+	"sync"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/presets"
+)
+
+// samplePresets is testenv.Sample of all scenarios, but parses only those in the sample.
+func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
+	for _, name := range testenv.Sample(t, presetNames(), n) {
+		p, _ := presets.Find(name)
+		sample = append(sample, p)
+	}
+	return sample
+}
+
+var presetNames = sync.OnceValue(presets.Names)

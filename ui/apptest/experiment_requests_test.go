@@ -1,0 +1,178 @@
+package apptest
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine"
+	"synod/ui"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/run"
+)
+
+// experiment calls test with a running cluster at 80×24, on a fake clock.
+func experiment(t *testing.T, config string, simulation ui.Simulation, test func(p *program)) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) { test(start(t, 80, 24, clusterOptions(t, config, Options{Play: &simulation}))) })
+}
+
+func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
+	for _, seed := range []uint64{1, 4, 5} {
+		experiment(t, "paxos", ui.Simulation{Seed: seed, Clients: true}, func(p *program) {
+			p.press("n").expect("propose:").press("1").submit("mine").expect("Automatic clients are now off")
+			p.waitFor("mine chosen")
+		})
+	}
+}
+
+func TestLateProposalCanStartOver(t *testing.T) {
+	for wait, reason := range map[time.Duration]string{3500 * time.Millisecond: "will be chosen", 20 * time.Second: "is already chosen"} {
+		experiment(t, "paxos", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+			p.wait(wait).press("n", "1").submit("mine").expect("Too late for mine", reason)
+			p.press("R").waitFor("mine chosen")
+		})
+	}
+}
+
+func TestQueuedRequestIsCheckedShownAndUndone(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.press("n", "1").submit("tea").press("n", "1").submit("ice cream").expect("'cream' is not a round")
+		p.press("ctrl+u").submit("ice").expect("then: propose ice")
+		p.press("backspace").expectNot("then: propose ice").expectTaken("call P1 propose tea")
+	})
+}
+
+func TestRequestPromptKeepsItsServer(t *testing.T) {
+	experiment(t, "quorum", ui.Simulation{Seed: 2}, func(p *program) {
+		p.press("n").expect("put or get:").press("1").submit("cart milk").press("n", "3").submit("cart eggs")
+		p.wait(8 * time.Second).expectTaken("call c1 put cart milk via").expectTaken("call c2 put cart eggs via")
+		p.press("F").expect("milk", "eggs").expectNot("*")
+		p.press("n", "2").submit("cart via B").expectTaken("call c1 get cart via dev2")
+	})
+}
+
+func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+		p.press("e", "down", "0").expect("acceptors cannot be 0").press("5").click("[ idle cluster ]")
+		p.wait(10*time.Second).expect("A5", "n propose")
+		if p.step() != 0 {
+			t.Errorf("the idle cluster is at step %d, want 0", p.step())
+		}
+	})
+}
+
+func TestCompareAndUndoAFault(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.runCommands("call P1 propose mine", "crash A1", "crash A2")
+		p.press("B").expect("Without your faults", "With your 2 faults", "2  the crash of A2  enough together").expectWrapped("P1's propose(mine) is blocked")
+		p.press("g", "right").expect("step 1 of").press("B").expect("beside").press("esc")
+		p.press("backspace").expect("Undone: the crash of A2").expectNot("Without your")
+		p.press("B").expect("did not change the outcome").press("space").expectNot("Without your").waitFor("mine chosen")
+	})
+}
+
+func TestExportLeavesOutAnUndoneFault(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+		p.wait(3 * time.Second).runCommands("crash A1").wait(time.Second).press("backspace").wait(time.Second)
+		snapshot, err := p.session().SnapshotOfLine()
+		if err != nil {
+			t.Fatal(err)
+		}
+		schedule, err := pace.ScheduleOf(snapshot, p.session().Time.Start().World)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := len(schedule.Steps()), p.step()+1; got != want {
+			t.Errorf("steps in the export = %d, want %d", got, want)
+		}
+	})
+}
+
+func TestComparisonWithASettingReachesAnOutcome(t *testing.T) {
+	experiment(t, "quorum r=1 w=1", ui.Simulation{Seed: 1}, func(p *program) {
+		p.runCommands("crash C", "call c1 put k v via A").wait(5 * time.Second)
+		p.runCommands("restart C", "call c2 get k via C").wait(5 * time.Second)
+		p.press("B").compareWith("r=2 w=2").expectWrapped("r=2 w=2 changed the outcome: c2's get(k) returns v.")
+	})
+}
+
+// BenchmarkCompareAfterAnHour measures from the key B to its frame, after an hour of simulated time. The
+// fault is recent, or as old as the run. The target is one second.
+func BenchmarkCompareAfterAnHour(b *testing.B) {
+	for config, node := range map[string]engine.NodeID{"quorum": "dev2", "raft": "S2", "multi-paxos": "S2"} {
+		for name, age := range map[string]time.Duration{"recent": 5 * time.Second, "old": time.Hour} {
+			b.Run(config+"/"+name, func(b *testing.B) {
+				m, err := New(clusterOptions(b, config, Options{}))
+				if err != nil {
+					b.Fatal(err)
+				}
+				m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+				s := m.app.CurrentRun().Session
+				elapse(b, s, time.Hour+10*time.Second-age)
+				s.Crash(node)
+				elapse(b, s, age)
+				m.Update(keyMsg("space"))
+				m.View()
+				for b.Loop() {
+					m.Update(keyMsg("B"))
+					m.View()
+					m.Update(keyMsg("esc"))
+				}
+			})
+		}
+	}
+}
+
+// BenchmarkFaultAfterAnHour measures from the first fault of a run to the frame after the next step, and
+// then B after six faults. The targets are 100 ms and one second.
+func BenchmarkFaultAfterAnHour(b *testing.B) {
+	for config, nodes := range map[string][]engine.NodeID{"quorum": {"dev1", "dev2"}, "raft": {"S1", "S2", "S3"}, "multi-paxos": {"S1", "S2"}} {
+		m, err := New(clusterOptions(b, config, Options{}))
+		if err != nil {
+			b.Fatal(err)
+		}
+		m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+		s := m.app.CurrentRun().Session
+		elapse(b, s, time.Hour)
+		m.Update(keyMsg("space"))
+		m.View()
+
+		b.Run(config+"/fault", func(b *testing.B) {
+			at := s.Time.Cursor()
+			for b.Loop() {
+				s.Sim.Seed++ // or the table of draws would be reused
+				s.Crash(nodes[0])
+				m.Update(keyMsg("right"))
+				m.View()
+				s.Jump(at)
+			}
+		})
+
+		for range 6 - len(nodes) {
+			for len(s.Time.Cursor().World.Flight()) == 0 {
+				s.Step()
+			}
+			s.Choose(s.Time.Cursor().World.Flight()[0].Choice(engine.DupMsg))
+			elapse(b, s, time.Second)
+		}
+		for _, node := range nodes {
+			s.Crash(node)
+		}
+		b.Run(config+"/six faults", func(b *testing.B) {
+			for b.Loop() {
+				m.Update(keyMsg("B"))
+				m.View()
+				m.Update(keyMsg("esc"))
+			}
+		})
+	}
+}
+
+func elapse(b *testing.B, s *run.Session, d time.Duration) {
+	if result, on := s.Elapse(d); !on {
+		b.Fatal(result.Text)
+	}
+}

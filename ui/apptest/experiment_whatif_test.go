@@ -1,0 +1,57 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/ui"
+)
+
+func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
+	const maxPresses = 20
+	var presses []int
+	for n := 1; n <= 15; n++ {
+		presses = append(presses, n)
+	}
+
+	for _, n := range testenv.Sample(t, presses, 5) {
+		for _, fault := range [][]string{{"x", "2"}, {"d", "enter"}, {"#", "enter"}} {
+			p := start(t, 80, 24, Options{First: true, NoRecord: true}).repeat(n, "pgdown")
+			left := p.session().Time.Cursor()
+			if fault[0] != "x" && len(p.world().Flight()) == 0 {
+				continue
+			}
+			p.press(fault...)
+			if p.session().LastIntervention().Fault == nil { // it is the lecture's own next step
+				continue
+			}
+
+			p.expect("what-if")
+			for i := 0; i < maxPresses && !strings.Contains(p.screenText(), "Without your"); i++ {
+				p.press("pgdown")
+			}
+			p.expect("Without your", "In this run,").press("pgdown").expect("Back at the script")
+			if at := p.session().Time.Cursor(); at != left {
+				t.Fatalf("press %d, %v: back at %s, want %s", n, fault, at.ID(), left.ID())
+			}
+			p.press("pgdown").expectNot("what-if")
+		}
+	}
+}
+
+func TestComparisonNumbersTheFaultsInItsPicture(t *testing.T) {
+	experiment(t, "quorum r=1 w=1", ui.Simulation{Seed: 3}, func(p *program) {
+		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "1", "d", "1").stepUntilIdle()
+		p.runCommands("call c2 get k via B").press("B")
+		p.expect("1  ⊘ lost", "2  ⊘ lost", "1  the drop of A's put to B  enough by itself", "→ v", "→ nothing")
+	})
+}
+
+func TestComparisonShowsLeadersAndLogs(t *testing.T) {
+	experiment(t, "raft", ui.Simulation{Seed: 3, Clients: true}, func(p *program) {
+		p.press("space").stepUntilIdle()
+		leader := string(p.leader())
+		p.runCommands("crash "+leader).press("B").expect(leader+" leader · term 1", leader+"▼  1  down", "leader · term 2", "no-op")
+	})
+}

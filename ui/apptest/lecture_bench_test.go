@@ -1,0 +1,124 @@
+//go:build unix
+
+package apptest
+
+import (
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/screen/runview"
+)
+
+// These benchmarks measure the screen after a lecture's length of free play. They report CPU time,
+// which does not depend on what else the machine does.
+
+const lectureMinutes = 90
+
+var lectureProtocols = []string{"quorum", "multi-paxos", "raft"}
+
+func cpuTime(b *testing.B) time.Duration {
+	var usage syscall.Rusage
+	err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+	if err != nil {
+		b.Fatal(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+// openLecture returns a cluster at 120×40 that has run for the length of a lecture.
+func openLecture(b *testing.B, protocol string) *Model {
+	m, err := New(clusterOptions(b, protocol, Options{Motion: true}))
+	if err != nil {
+		b.Fatal(err)
+	}
+	m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
+	for range lectureMinutes {
+		msg, on := m.app.CurrentRun().Advance(time.Minute)
+		if !on {
+			b.Fatal(msg)
+		}
+		m.app.Invalidate()
+		m.View()
+	}
+	return m
+}
+
+// pressAndDraw presses the keys, with a frame after each, and returns the CPU time of the slowest. While
+// the run is paused, each slice of a key's work in the background counts as a key too.
+func pressAndDraw(b *testing.B, m *Model, keys string) (slowest time.Duration) {
+	for key := range strings.FieldsSeq(keys) {
+		for queue := []tea.Msg{keyMsg(key)}; len(queue) > 0; queue = queue[1:] {
+			if batch, ok := queue[0].(tea.BatchMsg); ok {
+				for _, cmd := range batch {
+					queue = append(queue, cmd())
+				}
+				continue
+			}
+			began := cpuTime(b)
+			_, cmd := m.Update(queue[0])
+			m.View()
+			slowest = max(slowest, cpuTime(b)-began)
+			if cmd != nil && !m.app.CurrentRun().Running {
+				queue = append(queue, cmd())
+			}
+		}
+	}
+	return slowest
+}
+
+// BenchmarkLectureRunning runs on for a second in each view. The target is 10 % of a core.
+func BenchmarkLectureRunning(b *testing.B) {
+	views := []struct{ name, open, close string }{
+		{"network", "", ""}, {"presenter", "P", "P P"}, {"study", "tab", "esc"}, {"grid", "F", "F"}, {"sequence", "v", "v"},
+	}
+	for _, protocol := range lectureProtocols {
+		b.Run(protocol, func(b *testing.B) {
+			m := openLecture(b, protocol)
+			for _, view := range views {
+				b.Run(view.name, func(b *testing.B) {
+					pressAndDraw(b, m, view.open)
+					began := cpuTime(b)
+					for b.Loop() {
+						for range time.Second / runview.FrameInterval {
+							m.app.CurrentRun().Advance(runview.FrameInterval)
+							m.app.Invalidate()
+							m.View()
+						}
+					}
+					b.ReportMetric(100*(cpuTime(b)-began).Seconds()/float64(b.N), "%-of-a-core")
+					pressAndDraw(b, m, view.close)
+				})
+			}
+		})
+	}
+}
+
+// BenchmarkLectureKeys reports the slowest key of each sequence. The target is 100 ms.
+func BenchmarkLectureKeys(b *testing.B) {
+	sequences := []struct{ name, keys string }{
+		{"step", "left right right"}, {"moments", "; ; ' '"}, {"ends", "g G"}, {"crash", "x 1 x 1"},
+		{"grid", "F F"}, {"log", "L L"}, {"sequence", "v v"}, {"zoom-out", "- esc - esc - esc + esc + esc + esc"}, {"clocks", "V esc"}, {"causes", "a esc"},
+		{"panes", "tab tab tab esc"}, {"layouts", "P P P"}, {"tree", "T T"}, {"history", "I I"}, {"panels", "p esc"},
+		{"rule", "y esc"}, {"fog", "f esc"}, {"compare", "B enter esc"}, {"copy", "Y esc"}, {"find", "/ z z z enter esc"}, {"save", "r esc"},
+		{"names", "t"}, {"editor", "ctrl+e up esc"}, {"setup", "e esc"}, {"try", "! esc"}, {"help", "? esc"},
+	}
+	for _, protocol := range lectureProtocols {
+		b.Run(protocol, func(b *testing.B) {
+			m := openLecture(b, protocol)
+			pressAndDraw(b, m, "space")
+			for _, sequence := range sequences {
+				b.Run(sequence.name, func(b *testing.B) {
+					var slowest time.Duration
+					for b.Loop() {
+						slowest = max(slowest, pressAndDraw(b, m, sequence.keys))
+					}
+					b.ReportMetric(float64(slowest.Milliseconds()), "ms-for-slowest-key")
+				})
+			}
+		})
+	}
+}

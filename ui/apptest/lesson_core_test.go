@@ -1,0 +1,84 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/engine"
+	"synod/presets"
+	"synod/ui/run"
+	"synod/ui/store"
+)
+
+func TestMessageKeepsItsNumberThroughoutAnExercise(t *testing.T) {
+	p := openLesson(t, 80, 24, "L2", Options{NoRecord: true})
+	for p.reader().Card().Kind != run.YourTurn {
+		p.completeCard()
+	}
+	first := p.exerciseChoices(false)
+	taken := p.press("1").session().Time.Cursor()
+	if p.exerciseChoices(false)[0] == (engine.Choice{}) && p.press("1").session().Time.Cursor() != taken {
+		t.Error("a free number has taken a step")
+	}
+	if got := p.press("5").session().Time.Cursor().Choice; got != first[4] {
+		t.Errorf("5 takes %s, want %s", got.Line(), first[4].Line())
+	}
+	p.press("left", "9", "5").expect("Solved in 3 steps")
+}
+
+func TestEnterLeadsThroughDecideToTheNextCoreLesson(t *testing.T) {
+	p := openCard(t, "L14", "Next: Decide").press("enter").expect("decision 1 of")
+	p.press("q").expect("Next: lesson 27").press("enter").expect("Lesson L27")
+}
+
+func TestLessonMakesItsOwnArgumentUnderTheHistory(t *testing.T) {
+	openCard(t, "L4", "Which value can P3 safely propose?").expect("ballot 1.P2").expectNot("★")
+	openCard(t, "L4", "There are three cases").expectNot("Can a later quorum")
+}
+
+func TestQuorumsOrPaxosEndsUnderTheLock(t *testing.T) {
+	openCard(t, "L27", "Sources:").expect("cas Ann", "cas Bob").expectNot("controller")
+}
+
+func TestNumberOfAMessageInFlightDoesNotPassToAnother(t *testing.T) {
+	p := openCard(t, "L3", "par is 8").press("1", "5")
+	before := p.exerciseChoices(false)[2]
+	after := p.press("6").exerciseChoices(false)[2]
+	if before.Kind != "prepare" || after != (engine.Choice{}) {
+		t.Errorf("number 3 was %q and is %q, want a Prepare and then nothing", before.Line(), after.Line())
+	}
+}
+
+// failReview plays a lesson in which one question was missed, and misses it again in the review.
+func failReview(t *testing.T, id string) *program {
+	p := openLesson(t, 80, 24, id, Options{})
+	for p.reader().Card().Kind != run.Closing {
+		p.completeCard()
+	}
+
+	l, _ := presets.FindLesson(id)
+	if err := store.ChangeProgress(func(all *store.Progress) { all.Answered(id, l.Questions()[0].Text, false) }); err != nil {
+		t.Fatal(err)
+	}
+	return p.press("enter").expect("review").answerCard(false).answerCard(true).press("enter")
+}
+
+func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := failReview(t, "L14").expect("Next: Decide").press("enter").expect("decision 1 of")
+
+		// Replacing is wrong for most versions, and every round has all kinds.
+		for !strings.Contains(p.press("1").wait(time.Minute).screenText(), "Right answer:") {
+			p.press("enter")
+		}
+		p.press("q").expect("what to remember", "some counter", "Next: lesson 27").expectNot("Lesson L14")
+		p.press("enter").expect("Lesson L27")
+	})
+}
+
+func TestCoreCourseEndsWithWhatWasLearned(t *testing.T) {
+	p := failReview(t, "L27").expect("Sources:", "the last lesson of the core course. esc lists")
+	p.press("left", "left", "left").expect("What you have learned")
+}

@@ -1,0 +1,118 @@
+package apptest
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/run"
+	"synod/ui/store"
+)
+
+// A lesson has one count, which rises by one from card to card. It asks early, and reaches its
+// exercise soon.
+func TestLessonsAreShortAndCountedOnce(t *testing.T) {
+	const maxBeforeExercise, latestFirstQuestion = 25, 8
+	for _, l := range testenv.Sample(t, presets.Course(), 5) {
+		t.Run(l.ID, func(t *testing.T) {
+			p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true})
+			_, total := p.reader().Progress()
+			previous, first := 0, map[run.CardKind]int{}
+			for first[run.Closing] == 0 {
+				at, of := p.reader().Progress()
+				if of != total || (at != previous && at != previous+1) {
+					t.Fatalf("got card %d of %d after card %d of %d:\n%s", at, of, previous, total, p.screenText())
+				}
+				previous = at
+				if kind := p.reader().Card().Kind; first[kind] == 0 {
+					first[kind] = at
+				}
+				p.completeCard()
+			}
+			if first[run.Closing] != total {
+				t.Errorf("the last card is number %d, want %d", first[run.Closing], total)
+			}
+			if before := first[run.YourTurn] - 1; before > maxBeforeExercise {
+				t.Errorf("got %d cards before the exercise, want at most %d", before, maxBeforeExercise)
+			}
+			if first[run.Asking] > latestFirstQuestion {
+				t.Errorf("the first question is on card %d, want it by card %d", first[run.Asking], latestFirstQuestion)
+			}
+		})
+	}
+}
+
+// An answer follows its key, so one that starts with a number would be mistaken for it.
+func TestNoAnswerStartsWithANumber(t *testing.T) {
+	number := regexp.MustCompile(`(?i)^(\d|(zero|one|two|three|four|five|six|seven|eight|nine)\b)`)
+	for _, l := range presets.Course() {
+		for _, q := range l.Questions() {
+			for _, a := range q.Answers {
+				if number.MatchString(a.Text) {
+					t.Errorf("%s: the answer %q starts with a number", l.ID, a.Text)
+				}
+			}
+		}
+	}
+}
+
+// openBeforeRoutineSteps opens lesson 24 at the card that three routine steps follow.
+func openBeforeRoutineSteps(t *testing.T) *program {
+	p := openLesson(t, 80, 24, "L24", Options{NoRecord: true, Motion: true})
+	for !strings.Contains(p.screenText(), "S1 applies it and replies") {
+		p.completeCard()
+	}
+	return p
+}
+
+func TestRoutineStepsPlayAsOneAnimation(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const next = "beat timer has expired"
+		p := openBeforeRoutineSteps(t)
+		p.press("enter").expect("c1 ", "enter skip").expectNot(next).waitFor(next).expect("enter next")
+		p.press("left").expect("S1 applies it and replies")
+		p.press("enter").expectNot(next).press("enter").expect(next)
+	})
+}
+
+func TestExercisePlaysRoutineStepsAsOneAnimation(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := openLesson(t, 80, 24, "L15", Options{NoRecord: true, Motion: true})
+		for p.reader().Card().Kind != run.YourTurn {
+			p.completeCard()
+		}
+		p.press("1").expect("c1 asks D", "enter skip").expectNot("✓ c1's write").waitFor("5 steps so far").expect("✓ c1's write")
+		p.press("left").expect("no step yet")
+	})
+}
+
+func TestCardsLeaveOutWhatIsNotIntroduced(t *testing.T) {
+	openCard(t, "L14", "Two writers").expect("c1").expectNot("context")
+	openCard(t, "L14", "c1 gets both siblings").expect("context [A:1 B:1 C:0]").expectNot("quorum")
+	openCard(t, "L14", "clock skew").expect("clock 5", "clock 9")
+	openCard(t, "L23", "no leader yet").expect("S1", "S2", "S3").expectNot("c1", "log")
+	openCard(t, "L23", "is a follower again").expect("other messages")
+	openCard(t, "L24", "Does it accept the message?").expect("heartbeat prev 3 (term 3)", "y²").expectNot("match")
+	openCard(t, "L2", "par is 3").press("1").expect("voted for", "Request").expectNot("Vote ")
+}
+
+// The places are as an earlier release saved them, with a count for each file and none in the exercise.
+func TestPlaceInEditedLessonResumesAtNearestCard(t *testing.T) {
+	for want, place := range map[string]store.Place{
+		"S2 leads term 2":      {Scene: "L26-reads", Card: 12, Seen: 13, Of: 24, At: "a9"},
+		"S1 has no news":       {Scene: "L26-reads", Card: 5, Seen: 21, Of: 24, At: "a18"},
+		"c2 waits instead":     {Scene: "L26-reads", Card: 40, Seen: 41, Of: 41},
+		"no step yet; par is ": {Scene: "L26-reads-exercise", Card: 3},
+	} {
+		t.Run(want, func(t *testing.T) {
+			useTempDataFolder(t)
+			if err := store.ChangeProgress(func(p *store.Progress) { p.Places = map[string]store.Place{"L26": place} }); err != nil {
+				t.Fatal(err)
+			}
+			openLesson(t, 80, 24, "L26", Options{}).expectWrapped(want)
+		})
+	}
+}

@@ -1,0 +1,124 @@
+package apptest
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui"
+)
+
+// Random keys, clicks, commands and waits in a running cluster never panic, never draw outside the
+// window, and leave a recording that replays to the same tree.
+func TestRandomInputInFreePlay(t *testing.T) {
+	t.Chdir(t.TempDir()) // some keys write files
+	protocols := []string{"paxos", "quorum", "raft"}
+	for _, p := range presets.Protocols() {
+		if testenv.Pick(false, true) && !p.Outside && !slices.Contains(protocols, p.Name) {
+			protocols = append(protocols, p.Name)
+		}
+	}
+	for i, protocol := range protocols {
+		t.Run(protocol, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				m := newMonkey(t, protocol, uint64(i))
+				for range testenv.Pick(100, 200) {
+					m.act()
+					m.expectValidFrame()
+					m.expectNextIsWhatForwardTakes()
+				}
+				m.pressEscape()
+				expectRecordingReplays(t, m.session())
+			})
+		})
+	}
+}
+
+// monkey is a user who acts at random.
+type monkey struct {
+	*program
+	random *rand.Rand
+}
+
+var (
+	monkeyKeys     = strings.Fields("x x x d d # # # c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc")
+	monkeyCommands = []string{"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
+)
+
+func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {
+	random := rand.New(rand.NewPCG(seed, 3))
+	o := clusterOptions(t, protocol, Options{Motion: random.IntN(4) == 0, ASCII: random.IntN(6) == 0, Play: &ui.Simulation{Seed: seed + 1, Clients: true}})
+	t.Setenv("TMUX", "") // or copying would fill its buffer
+	m := &monkey{startWithHolds(t, 76+random.IntN(60), 20+random.IntN(25), o), random}
+	*m.m.app.FromStart = true // so that leaving the run does not end the program
+	return m
+}
+
+// pressLiveKey presses any key of the table in force, except those that end or suspend the program.
+func (m *monkey) pressLiveKey() {
+	table := m.keys()
+	b := &table[m.random.IntN(len(table))]
+	if b.Action != "quit" && b.Action != "suspend" && len(b.Keys()) > 0 {
+		m.press(m.pick(b.Keys()))
+	}
+}
+
+// pressEscape presses esc as often as things can be open.
+func (m *monkey) pressEscape() {
+	for range 10 {
+		m.press("esc")
+	}
+}
+
+func (m *monkey) pick(words []string) string { return words[m.random.IntN(len(words))] }
+
+func (m *monkey) act() { m.actBy(m.doAnything) }
+
+// actBy does one thing. If that leaves the run, it checks the recording and starts a new cluster.
+func (m *monkey) actBy(do func()) {
+	before := m.session()
+	do()
+	switch now := m.session(); {
+	case m.m.app.Front() != m.m.app.RunScreen:
+		m.expectValidFrame()
+		expectRecordingReplays(m.t, before)
+		m.program = newMonkey(m.t, before.Script.Head.Protocol, m.random.Uint64N(100)).program
+	case now.Asked != nil:
+		m.pending = nil // the time limit of a search never comes on a fake clock
+	}
+}
+
+func (m *monkey) doAnything() {
+	x, y := m.random.IntN(m.width()), m.random.IntN(m.height())
+	switch n := m.random.IntN(40); {
+	case n < 1:
+		m.resize(48+m.random.IntN(100), 14+m.random.IntN(32))
+	case n < 4:
+		m.drag(x, y, x+m.random.IntN(9)-4, y+m.random.IntN(5)-2)
+	case n < 6:
+		m.drag(x, m.height()-2, x+m.random.IntN(9)-4, m.height()-2) // the timeline
+	case n < 7:
+		m.send(tea.MouseWheelMsg{X: x, Y: y, Button: tea.MouseWheelUp})
+	case n < 8:
+		m.press("esc", "esc").runCommands(m.pick(monkeyCommands))
+	case n < 10:
+		m.press("esc", "esc")
+		if !m.m.app.CurrentRun().Running {
+			m.press("G", "space")
+		}
+		m.wait(4 * time.Second)
+	case n < 13:
+		m.wait(time.Duration(100+m.random.IntN(900)) * time.Millisecond)
+	case n < 20:
+		m.pressLiveKey()
+	default:
+		m.press(m.pick(monkeyKeys))
+	}
+}

@@ -1,0 +1,205 @@
+package apptest
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui"
+	"synod/ui/internal/screen/runview"
+)
+
+func openNetwork(t *testing.T, w, h int, name string) *program {
+	t.Helper()
+	return openPresetWith(t, w, h, name, Options{Layout: "network"})
+}
+
+func TestNetworkIsTheDefaultLayout(t *testing.T) {
+	preset, _ := presets.Find("basic-paxos")
+	m, err := New(Options{Open: preset.Script, NoRecord: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
+	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
+	p.expect("space play   ←→ step  x crash  d drop  # delay  n request  tab ", "? menu")
+	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear", "if taken: A2 promises").expectNot("◉ here", "(1)")
+}
+
+func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
+	p := openNetwork(t, 80, 24, "basic-paxos").press("right").press("pgup")
+	verbs, rows := map[engine.Verb]bool{}, p.m.app.CurrentRun().View.Rows
+	for i, row := range rows {
+		verbs[row.Choice.Verb] = true
+		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), ": "+string(row.Choice.From), "if taken: ").press("down")
+	}
+	if !verbs[engine.DeliverMsg] || !verbs[engine.FireTimer] || !verbs[engine.CallOp] {
+		t.Errorf("got choices of the kinds %v, want messages, timers and requests", verbs)
+	}
+}
+
+func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
+	for key, want := range map[string]string{
+		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
+		"f": "Only what ", "I": "Client operations", "y": "Rule: ", "E": "ballot", "e": "3 ▸  acceptors",
+	} {
+		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
+		before, back := p.screenText(), "esc"
+		if after := p.press(key).expect(want).press(back).screenText(); after != before {
+			t.Errorf("after %s and %s got\n%s\nwant\n%s", key, back, after, before)
+		}
+	}
+	p := openNetwork(t, 120, 40, "promise-lost").press("right")
+	p.press("P", "P").expect("Log layout").press("P").expect("ACCEPTORS").press("B", "enter").expect("other run · ")
+}
+
+func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
+	for _, layout := range ui.Layouts {
+		p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: layout}).press("right", "down", "x")
+		p.expect("Crash or restart which node?", "enter crash A1")
+		if p.step() != 1 {
+			t.Errorf("%s: x took a step before a node was chosen", layout)
+		}
+		p.press("2").expectTaken("crash A2")
+	}
+	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").press("x").expectTaken("crash A3")
+}
+
+func TestStatusLineShowsViolationAndHidesCoveredOutcome(t *testing.T) {
+	p := openNetwork(t, 80, 24, "promise-lost").stepTo(16)
+	if status, _, _ := strings.Cut(p.screenText(), "\n"); !strings.Contains(status, "✗ agreement violated") {
+		t.Errorf("got status line %q, want the violation", status)
+	}
+	p.press("left", "C", "right").expectNot("agreement violated", "apple★")
+}
+
+func TestStepGlidesInTheNetwork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := openPresetWith(t, 110, 40, "basic-paxos", Options{Layout: "network", Motion: true})
+		p.screenText()
+		frames := map[string]bool{}
+		for p.press("right"); p.m.app.Animator.IsActive(); p.wait(time.Second / 10) {
+			frames[p.screenText()] = true
+		}
+		if still := openNetwork(t, 110, 40, "basic-paxos").press("right"); len(frames) < 4 || p.screenText() != still.screenText() {
+			t.Errorf("got %d frames that end with\n%s\nwant at least 4 that end with\n%s", len(frames), p.screenText(), still.screenText())
+		}
+		p.expectTicking(false)
+	})
+}
+
+func TestLinksFollowTheSettings(t *testing.T) {
+	hasBraille := func(o Options) bool {
+		o.Layout = "network"
+		return strings.ContainsFunc(openPresetWith(t, 110, 40, "read-repair", o).screenText(), func(r rune) bool { return r > 0x2800 && r <= 0x28ff })
+	}
+	if plain, box := hasBraille(Options{}), hasBraille(Options{BoxLinks: true}); !plain || box {
+		t.Errorf("braille by default = %v and with box links = %v, want true and false", plain, box)
+	}
+}
+
+// At every step of every scenario, each host has a card, and the narration or the open question can be
+// read in full.
+func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
+	for i, preset := range samplePresets(t, 80) {
+		size := [][2]int{{80, 24}, {120, 40}, {80, 24}, {100, 30}}[i%4]
+		p := start(t, size[0], size[1], Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "network"})
+		opensOnHistory := strings.Contains(preset.Script.Print(), "\nshow grid\n")
+		for range 60 {
+			p.m.Tell("")
+			if p.m.app.Overlay() != nil || p.session().Coming() == nil {
+				break
+			}
+			for _, h := range p.world().System().Hosts() {
+				if !opensOnHistory {
+					p.locateNode(engine.NodeID(h))
+				}
+			}
+			entries := p.m.app.CurrentRun().View.Heard()
+			if q := p.session().Question(); q != nil {
+				entries = []*script.Entry{q}
+			}
+			p.expectOnPages(runview.ScriptLines(entries))
+			p.press("right")
+		}
+	}
+}
+
+func TestNoScenarioOpensWithCutText(t *testing.T) {
+	cutText := regexp.MustCompile(`[\pL\pN\pP]…|more · z`) // an ellipsis on its own folds a log
+	for _, preset := range samplePresets(t, 6) {
+		p := openPresetWith(t, 80, 24, preset.Name, Options{Layout: "network"})
+		if screen := p.screenText(); cutText.MatchString(screen) {
+			t.Errorf("%s opens with cut text:\n%s", preset.Name, screen)
+		}
+		if preset.Script.Head.Protocol == "quorum" && p.m.app.RunScreen.ShowsNetwork() {
+			p.expectStatus("N=", "W=", "R=")
+		}
+	}
+}
+
+func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "stale-read", Options{Layout: "network"})
+	p.pressUntil("right", "has succeeded").expectNot("⇒", "Dynamo §").press("y").expect("Dynamo §")
+}
+
+func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
+	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂A", "side A E F")
+}
+
+// expectOnPages turns to the last page of the text, and checks that the pages have each paragraph in full.
+func (p *program) expectOnPages(paragraphs []string) {
+	p.t.Helper()
+	read := p.readPages()
+	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "", "@", "").Replace
+	for _, paragraph := range paragraphs {
+		if !strings.Contains(squeeze(read), squeeze(paragraph)) {
+			p.t.Fatalf("want %q, got:\n%s", paragraph, read)
+		}
+	}
+}
+
+// textRows returns the three rows of text below the timeline.
+func (p *program) textRows() string {
+	h := p.height()
+	return p.row(h-5) + p.row(h-4) + p.row(h-3)
+}
+
+// selectNode zooms the details, from the network, and selects the node with a title.
+func (p *program) selectNode(title string) *program {
+	p.t.Helper()
+	return p.press("shift+tab", "z").pressUntil("down", title)
+}
+
+// readPages turns to the last page of the text, and returns all that it has shown.
+func (p *program) readPages() string {
+	p.m.Tell("")
+	if !strings.Contains(p.screenText(), " read on (") {
+		return p.screenText()
+	}
+	read := p.textRows()
+	for strings.Contains(p.screenText(), " read on (") {
+		read += p.press("l").textRows()
+	}
+	return read
+}
+
+func TestCaptionRecallsAnEarlierViolation(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "gfs-record-append", Options{Layout: "network"})
+	p.stepTo(9).expectNot("Violation at step")
+	p.stepTo(10).expect("CS2 writes r1", "Violation at step 9: CS1 has r1 twice")
+}
+
+func TestComingChapterIsNotMistakenForTheCaption(t *testing.T) {
+	openPresetWith(t, 80, 24, "rmq-delivery-limit", Options{Layout: "network"}).pressUntil("right", "Next chapter: ")
+}
+
+func TestCaptionSaysHowARunDepartsFromTheRealSystem(t *testing.T) {
+	openPresetWith(t, 200, 60, "gfs-master-does-not-wait", Options{Layout: "network"}).pressUntil("right", "With a rule off: Chunkservers accept")
+}

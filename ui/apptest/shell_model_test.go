@@ -1,0 +1,84 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/presets"
+)
+
+func TestVisitAndAddressRoundTrip(t *testing.T) {
+	p := start(t, 120, 40, Options{NoRecord: true})
+	for _, address := range []string{"first-steps", "first-steps@3", "L01-one-voter@2", "chosen-but-unknown@11"} {
+		if err := p.m.Visit(address); err != nil || p.m.Address() != address {
+			t.Errorf("%s leads to %s, %v", address, p.m.Address(), err)
+		}
+	}
+	if err := p.m.Visit("L2"); err != nil || p.m.Address() != "L02-first-vote" {
+		t.Errorf("L2 leads to %s, %v", p.m.Address(), err)
+	}
+	before := p.screenText()
+	if err := p.m.Visit("nothing-such@1"); err == nil || p.screenText() != before {
+		t.Errorf("unknown address: got error %v, want an error and an unchanged screen", err)
+	}
+	p.m.Visit("chosen-but-unknown@3")
+	p.press("x", "1", "left", "q").expect("synod chosen-but-unknown")
+}
+
+func TestResumeRestoresRunAndBranches(t *testing.T) {
+	useTempDataFolder(t)
+	p := start(t, 120, 40, Options{})
+	p.m.Visit("chosen-but-unknown")
+	p.press("right", "right", "right", "right", "down", "enter", "left")
+	before, trace := p.screenText(), p.m.Trace()
+	again := start(t, 120, 40, Options{})
+	if err := again.m.Resume(trace); err != nil {
+		t.Fatal(err)
+	}
+	if after := again.screenText(); after != before {
+		t.Errorf("got\n%s\nwant\n%s", after, before)
+	}
+}
+
+func TestResumeRestoresExercise(t *testing.T) {
+	for _, l := range testenv.Sample(t, presets.Course(), 7) {
+		preset := l.Scenes[len(l.Scenes)-1]
+		t.Run(preset.Name, func(t *testing.T) {
+			useTempDataFolder(t)
+			p := start(t, 120, 40, Options{})
+			if err := p.m.Visit(preset.Name); err != nil {
+				t.Fatal(err)
+			}
+			p.press("1", "1")
+			p.press("z") // an unbound key, so that both footers are the same
+			before, trace := p.m.Address(), p.m.Trace()
+			again := start(t, 120, 40, Options{})
+			if err := again.m.Resume(trace); err != nil || again.m.Address() != before {
+				t.Errorf("resumed at %s, %v; want %s", again.m.Address(), err, before)
+			}
+			again.press("z")
+			if then, now := p.screenText(), again.screenText(); then != now {
+				t.Errorf("got\n%s\nwant\n%s", now, then)
+			}
+		})
+	}
+}
+
+func TestScreenReaderText(t *testing.T) {
+	p := start(t, 120, 40, Options{NoRecord: true})
+	expectText := func(what, selected string) {
+		t.Helper()
+		p.screenText()
+		if got, here, ok := p.m.Heard(); !ok || !strings.Contains(got, what) || !strings.Contains(here, selected) {
+			t.Errorf("Heard() = %q, %q; want them to contain %q, %q", got, here, what, selected)
+		}
+	}
+	expectText("", "first-steps. First steps")
+	p.press("enter", "right", "right")
+	expectText("Step 2: A1 promises 1.P1 to P1.", "If taken: A2 promises 1.P1 to P1.")
+	p.press("?")
+	expectText("Menu", "Run or pause")
+	p.press("esc", ":")
+	expectText("a command: deliver", "")
+}

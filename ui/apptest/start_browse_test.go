@@ -1,0 +1,30 @@
+package apptest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/playback/playbook"
+)
+
+func TestBrowseStartsWithADozenScenarios(t *testing.T) {
+	p := startScreen(t, 120, 60, Options{NoRecord: true}).click("Browse").expect("1 of 12")
+	for _, scenario := range catalog.BrowseOrder()[:12] {
+		p.expect("> Start here", "> "+scenario.Script.Head.Title).press("down")
+	}
+	p.expect("> Paxos")
+}
+
+func TestMoreProtocolsListsTheWrongOnesLast(t *testing.T) {
+	p := startScreen(t, 120, 40, Options{NoRecord: true}).press("left", "enter")
+	_, top := p.locate("more protocols")
+	rows := strings.Split(p.screenText(), "\n")[top+1:]
+	isWrong := func(row string) bool { return strings.Contains(row, "wrong on purpose") }
+	first := slices.IndexFunc(rows, isWrong)
+	wrong := slices.DeleteFunc(slices.Clone(playbook.Listings()), func(l playbook.Listing) bool { return l.Warning == "" })
+	if first < 1 || !isWrong(rows[first+len(wrong)-1]) || !strings.Contains(rows[first+len(wrong)], "╰──") {
+		t.Errorf("want the %d wrong protocols at the end of the menu, got:\n%s", len(wrong), p.screenText())
+	}
+}

@@ -1,0 +1,81 @@
+package apptest
+
+import (
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/presets"
+	"synod/ui/internal/widget/layout"
+)
+
+func startScreen(t *testing.T, w, h int, o Options) *program {
+	t.Helper()
+	o.First, o.Layout = true, "network"
+	return start(t, w, h, o)
+}
+
+func TestStartScreenLeadsEverywhere(t *testing.T) {
+	useTempDataFolder(t)
+	for _, size := range [][2]int{{layout.MinPresenterW, layout.MinPresenterH}, {80, 24}, {120, 40}, {200, 60}} {
+		p := startScreen(t, size[0], size[1], Options{}).expect("> Play", "[Paxos]", "quorum store", "Raft", "Multi-Paxos", "more…", "Learn", "Browse", "Replay", "Present")
+		if size[0] >= 80 {
+			p.expect("promised", "Promise")
+		}
+		p.click("Browse").expect("synod first-steps").press("esc").expect("> Play")
+		p.click("Replay").expect("No run is recorded yet").press("esc").expect("> Play")
+	}
+	p := startScreen(t, 80, 24, Options{}).press("down", "enter").expect("Lesson L1 · One voter is not enough")
+	p.press("enter", "enter", "q").expect("> Continue  lesson 1 · 3 of ", "0 of 8 core lessons done").press("enter").expect("3 of ")
+}
+
+func TestAcceptorIsKilledInFourKeys(t *testing.T) {
+	useTempDataFolder(t)
+	startScreen(t, 80, 24, Options{}).press("enter", "x", "2").expect("▶ running", "✗ down").expectTaken("crash A2").quit()
+	startScreen(t, 80, 24, Options{}).press("down", "enter", "enter", "q") // a student now
+	startScreen(t, 80, 24, Options{}).expect("> Continue").press("down", "enter", "x", "2").expect("▶ running").expectTaken("crash A2").quit()
+}
+
+func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
+	p := startScreen(t, 120, 40, Options{NoRecord: true})
+	played := map[string]bool{}
+	play := func(keys ...string) {
+		p.press(keys...).expect("▶ running")
+		played[p.session().Script.Head.Protocol] = true
+		p.press("q")
+	}
+	const featured = 4
+	for i := range featured {
+		play(append(slices.Repeat([]string{"right"}, i), "enter")...)
+	}
+	p.press("left", "enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc", "right")
+	playable := len(presets.Protocols()) - 1 // all but that of external programs
+	for i := range playable - featured {
+		play(slices.Concat([]string{"left", "enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)
+	}
+	if len(played) != playable {
+		t.Errorf("played %d protocols, want %d", len(played), playable)
+	}
+}
+
+func TestStartScreenRestsWithoutInput(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startScreen(t, 80, 24, Options{NoRecord: true, Motion: true})
+		if before := p.screenText(); p.expectTicking(true).screenText() == before {
+			t.Error("the cluster does not move")
+		}
+		p.wait(time.Minute).expectTicking(false).press("down").expectTicking(true)
+		startScreen(t, 80, 24, Options{NoRecord: true}).expectTicking(false)
+	})
+}
+
+func TestRecordedClusterIsReplayedFromStartScreen(t *testing.T) {
+	useTempDataFolder(t)
+	synctest.Test(t, func(t *testing.T) {
+		p := startScreen(t, 120, 40, Options{}).press("enter").wait(2*time.Second).press("x", "3").wait(time.Second)
+		p.press("i").expect("> Play", "esc back to the run").press("esc").expect("‖ paused", "✗ down")
+		p.press("q").click("Replay").expect("> paxos").press("enter").expect("step 0 of", "▶ replaying").expectNot("✗ down")
+		p.waitFor("✗ down").press("q").expect("> Play")
+	})
+}
