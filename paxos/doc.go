@@ -13,9 +13,9 @@
 // A ballot is the paper's proposal number. Ballots, votes and the acceptor's guards are in package
 // ballot, which all Paxos variants share.
 //
-// Each rule has an ID in rules.txt, with its source and narration. Calls to fx.Why and to methods
-// named why… only select that narration and never affect the state. If a rule can be switched
-// off, the faulty variant is a branch beside the correct one.
+// Each rule has an ID in rules.txt, with its source and narration. Calls to fx.Why and to the methods
+// in view_captions.go only select that narration and never affect the state. If a rule can be
+// switched off, the faulty variant is a branch beside the correct one.
 //
 // An observer derives what is chosen from all votes ever cast; no node can read that.
 package paxos

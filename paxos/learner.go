@@ -168,27 +168,6 @@ func (l learner) onCrash(fx *engine.Effects) learner {
 	return learner{c: l.c, learnt: l.learnt}
 }
 
-// whyLearn narrates the rule by which the learner concludes that a value is chosen.
-func (l learner) whyLearn(m Accepted, by set, fx *engine.Effects) {
-	v, n, who := m.Value, m.N.String(), l.c.acceptors.Names(by)
-	switch {
-	case !l.c.quorumOfVotes:
-		fx.Why("quorum-of-votes", v, n, who, l.c.formatSize())
-	case !l.c.countPerBallot:
-		fx.Why("count-per-ballot", v, n, who)
-	default:
-		fx.Why("learn", v, n, who, l.c.formatSize())
-	}
-}
-
-func (l learner) whyRestart(fx *engine.Effects) {
-	if l.learnt == "" {
-		fx.Why("recover-ignorant")
-		return
-	}
-	fx.Why("recover-learnt", l.learnt)
-}
-
 // Rename implements [engine.Renamer].
 func (l learner) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	heard := make([]tally, len(l.tallies))

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"synod/engine"
-	"synod/internal/prose"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 	"synod/paxos/members"
@@ -313,73 +312,6 @@ func (c *cluster) hasEnoughVotes(voters set) bool {
 		return voters != 0
 	}
 	return c.quorum2.Has(voters)
-}
-
-// whyDecide narrates the rule by which the proposer concludes that its value is chosen.
-func (p proposer) whyDecide(m Accepted, fx *engine.Effects) {
-	v, n, who := m.Value, m.N.String(), p.c.acceptors.Names(p.knownVoters())
-	switch {
-	case !p.c.quorumOfVotes:
-		fx.Why("quorum-of-votes", v, n, who, p.c.formatSize())
-	case !p.c.countPerBallot:
-		fx.Why("count-per-ballot", v, n, who)
-	default:
-		fx.Why("know-chosen", v, n, who, p.c.formatSize())
-	}
-}
-
-// whyStart narrates the start of ballot n.
-func (p proposer) whyStart(n Ballot, fx *engine.Effects) {
-	switch {
-	case !p.c.prepareFirst:
-		fx.Why("prepare-first", n.String(), p.clientValue)
-	case !p.c.uniqueBallots:
-		fx.Why("unique-ballots", n.String(), p.clientValue)
-	case !p.c.roundFirst:
-		fx.Why("round-first", n.String(), p.clientValue)
-	case p.c.onlyQuorum:
-		fx.Why("start-at-a-quorum", n.String(), p.clientValue, p.c.acceptors.Names(p.c.recipients(p.c.quorum1, n)))
-	default:
-		fx.Why("start", n.String(), p.clientValue)
-	}
-}
-
-// whyAdopt narrates that the proposer adopts the value of a reported vote.
-func (p proposer) whyAdopt(best Vote, fx *engine.Effects) {
-	who, n, v, b := p.c.acceptors.Names(p.replies), p.tried.String(), best.Value, best.Ballot.String()
-	switch {
-	case !p.c.ballotsBeforeCounts:
-		fx.Why("ballots-before-counts", who, n, v, b, p.clientValue)
-	case !p.c.compareBallots:
-		fx.Why("compare-ballots", who, n, v, b, p.clientValue)
-	default:
-		fx.Why("adopt-highest-vote", who, n, v, b, p.clientValue, string(p.source.From), card.Contrast(v, p.clientValue))
-	}
-}
-
-// describeReplies returns the replies that the current phase has counted, such as "1 promise".
-func (p proposer) describeReplies() string {
-	if p.phase == preparing {
-		return prose.Count(p.counted().Size(), "promise", "promises")
-	}
-	return prose.Count(p.counted().Size(), "accept", "accepts")
-}
-
-// whyLastBallot narrates a crash or restart with the last ballot tried, if there is one.
-func (p proposer) whyLastBallot(rule string, fx *engine.Effects) {
-	if p.tried != (Ballot{}) {
-		fx.Why(rule, p.tried.String())
-	}
-}
-
-// whyCountPromise narrates a promise that does not yet complete a quorum.
-func (p proposer) whyCountPromise(fx *engine.Effects) {
-	best := p.reports.voteToAdopt(p.c)
-	if !best.Cast() {
-		fx.Why("count-promise", p.c.formatPhase1Count(p.counted()), p.tried.String())
-		return
-	}
-	fx.Why("count-promise-vote", p.c.formatPhase1Count(p.counted()), p.tried.String(), best.String(), best.Value, p.clientValue, best.Ballot.String())
 }
 
 // Rename implements [engine.Renamer].

@@ -115,26 +115,6 @@ func incrementWriteCount(counts version.Vector, key string) (updated version.Vec
 	return updated, updated.At(engine.NodeID(key))
 }
 
-// whyPut narrates that the client sends a write to the coordinator via, and which version information it includes.
-func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-
-	rule := "client-put"
-	switch {
-	case m.value == version.Deleted:
-		rule = "client-delete"
-	case c.Scheme == version.LastWriter:
-		rule = "client-put-lww"
-	case c.Scheme == version.Clients: // the put includes the client's own write counter
-		rule = "client-put-count"
-	case len(m.context) == 0:
-		rule = "client-put-blind"
-	}
-	fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
-}
-
 func (c client) onPutOK(from engine.NodeID, m putOK, fx *engine.Effects) client {
 	if m.id != c.pending.id {
 		fx.Why("client-late", m.id)
@@ -195,22 +175,6 @@ func (c client) completeCall(result version.Object, captionID string, fx *engine
 		}
 	}
 	return c.clearPending(fx)
-}
-
-// narrateSiblingsOrTombstone adds a caption if the result of a write has siblings, or the result of a read has a
-// tombstone. They matter because the client has now seen them, so its next write is meant to replace them.
-func (c client) narrateSiblingsOrTombstone(result version.Object, fx *engine.Effects) {
-	if c.pending.isWrite() {
-		if len(result.Siblings) > 1 {
-			fx.Why("reply-has-siblings", c.pending.key, valueList(result))
-		}
-		return
-	}
-
-	hasTombstone := result.Live() != result.Values() // Live omits tombstones, and Values includes them
-	if hasTombstone {
-		fx.Why("reply-has-tombstone", c.pending.key)
-	}
 }
 
 // onNoQuorum ends a call that the coordinator gave up on.

@@ -9,7 +9,6 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/quorum/ring"
-	"synod/quorum/version"
 )
 
 // timeoutTimer ends the wait of a coordinator or a client.
@@ -97,58 +96,6 @@ func (r replica) recordResponse(op operation, x response, fx *engine.Effects) op
 	}
 	op.responses = add(op.responses, x)
 	return op
-}
-
-// whyProgress explains a rule with the counts of the first unmet requirement.
-func (r replica) whyProgress(rule string, op *operation, from engine.NodeID, fx *engine.Effects) {
-	if fx.Explaining() {
-		x := r.firstUnmet(op)
-		r.whyCounted(rule, op, from, x, min(r.countReceived(op, x), x.count), fx)
-	}
-}
-
-// whyCounted explains a rule with the given requirement and response count.
-func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x requirement, received int, fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-	whose := string(from) + "'s"
-	if from == r.id || from == "" { // the coordinator stored a hint itself
-		whose = "its own"
-	}
-	verb, mark := "put", "put "+op.value
-	if op.value == version.Deleted {
-		verb, mark = "delete", "delete"
-	}
-	fx.Why(rule, whose, strconv.Itoa(received), strconv.Itoa(x.count), op.key, op.responses.sentenceList(),
-		valueList(op.responses.merged(r.Scheme)), op.id, formatSilent(op), x.name, string(op.client()), nameWrite(op.value),
-		r.describeCounted(op.responses), r.overlapRemark(op), waitingClause(op), op.responses.describeMerge(),
-		r.countedResponses(op).sentenceList(), verb, mark, r.listRequirements(op))
-}
-
-// ValuesRead returns each sibling that a read quorum found. Quorum.Value has them only as one phrase.
-func (q *formedQuorum) ValuesRead() []string { return valueNames(q.object) }
-
-// markQuorum shows the counted responders of op as its write or read quorum. A read is compared with a write
-// that it found, or whose quorum it missed altogether; with any other it was concurrent.
-func (r replica) markQuorum(op *operation, fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-	formed := &formedQuorum{operation: *op, counted: r.countedResponses(op), epoch: r.view.epoch}
-	q := engine.Quorum{Name: "write", Key: op.key, Value: op.value, Nodes: nodesOf(formed.counted.seats()), Tint: engine.Tint{By: op.client()}, Evidence: formed}
-	if op.value == version.Deleted && r.tombstones {
-		q.Value = "a tombstone"
-	}
-	if !op.write {
-		found, readers := valueNames(op.object), q.Nodes
-		q.Name, q.Reads, q.Value = "read", true, valueList(op.object)
-		q.Follows = func(write engine.Quorum) bool {
-			meets := slices.ContainsFunc(write.Nodes, func(id engine.NodeID) bool { return slices.Contains(readers, id) })
-			return !meets || write.Value == q.Value || slices.Contains(found, write.Value)
-		}
-	}
-	fx.Formed(q)
 }
 
 // findOpAsking returns the index of the open operation that has a seat for a response, or -1. A seat

@@ -35,6 +35,6 @@
 //
 // The coordinator is in coordinator.go, write.go, read.go and read_repair.go, and its quorum
 // rules are in requirement.go and level.go. The storage side is in replica.go and store.go.
-// node.go holds the state of both and dispatches messages. view_narration.go chooses the rules that explain
+// node.go holds the state of both and dispatches messages. The view_captions files choose the rules that explain
 // a step, view_lineage.go remembers every version for display, and view_notation.go turns versions into what users see.
 package quorum

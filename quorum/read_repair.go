@@ -51,17 +51,6 @@ func (r replica) repairStale(op *operation, fx *engine.Effects) {
 	r.reapIfUnanimous(op, fx)
 }
 
-// narrateNothingToRepair adds the caption for a read whose replies all agree: "A has heard from B and itself, and
-// they agree on lunch."
-func (r replica) narrateNothingToRepair(op *operation, fx *engine.Effects) {
-	shownResponders := r.seatList(op.responses.seats()) // "B and itself"
-
-	// Tests check each caption against the run. That check needs real node names, not "itself".
-	checkedResponders := op.responses.sentenceList() // "A and B"
-
-	fx.Why("nothing-to-repair", checkedResponders, op.key, shownResponders, string(op.client()))
-}
-
 func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *engine.Effects) {
 	r.whyRepairs(rule, op, stale, fx)
 	for _, s := range stale {

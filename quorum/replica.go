@@ -2,7 +2,6 @@ package quorum
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -12,23 +11,8 @@ import (
 // onPut stores a version and acknowledges it.
 func (r replica) onPut(from engine.NodeID, m put, now int64, fx *engine.Effects) replica {
 	incoming := entry{key: m.key, seat: m.seat, since: now, object: m.object}
-
-	// A coordinator has already narrated the version that it created. Its put to itself needs no second
-	// caption, as long as the merge keeps that version.
-	narration := storeNarration{coordinator: from, requestID: m.id}
-	if from == r.id && fx.Explaining() {
-		narration.isSilent = r.wouldKeep(incoming)
-	}
-
-	r = r.storeVersion(incoming, narration, fx)
+	r = r.storeVersion(incoming, r.putNarration(from, m.id, incoming, fx), fx)
 	return r.acknowledgePut(from, m, fx)
-}
-
-// wouldKeep reports whether every value of an incoming entry would survive a merge with the stored object.
-func (r replica) wouldKeep(incoming entry) bool {
-	held := r.store.lookup(incoming.key, incoming.seat)
-	merged := r.reconcile(held, incoming.object)
-	return merged.Has(incoming.object)
 }
 
 func (r replica) acknowledgePut(from engine.NodeID, m put, fx *engine.Effects) replica {
@@ -46,7 +30,7 @@ func (r replica) onRepairPut(coordinator engine.NodeID, m repairPut, now int64, 
 
 	repair := entry{key: m.key, seat: m.seat, since: now, object: m.object}
 	before := r.store.lookup(m.key, m.seat)
-	r = r.storeVersion(repair, storeNarration{isSilent: false}, fx)
+	r = r.storeVersion(repair, storeNarration{}, fx)
 	after := r.store.lookup(m.key, m.seat)
 
 	// storeVersion has narrated the merge. Add that it was a read repair.
@@ -58,29 +42,10 @@ func (r replica) onRepairPut(coordinator engine.NodeID, m repairPut, now int64, 
 	return r
 }
 
-// narrateRepair adds the caption "That is a read repair." if a repair has changed the stored object of key.
-func narrateRepair(key string, coordinator engine.NodeID, before, after version.Object, fx *engine.Effects) {
-	if !fx.Explaining() || after.Equal(before) {
-		return
-	}
-
-	raisedCounters := spaceList(writersAhead(after.Clock, before.Clock))
-	fx.Why("repaired", key, string(coordinator),
-		before.String(), after.String(), // with their version vectors
-		valueList(before), valueList(after), // only the values
-		raisedCounters)
-}
-
 // onGet sends the coordinator of a read the object that this node stores for the key.
 func (r replica) onGet(coordinator engine.NodeID, m get, fx *engine.Effects) replica {
 	held := r.readObject(m.key, m.seat)
-
-	if fx.Explaining() && coordinator != r.id {
-		reader := parseRequest(m.id).client
-		remark := r.fallbackRemark(seatOwner(m.seat))
-		fx.Why("replica-answers", m.key, held.String(), string(coordinator), string(reader), remark)
-	}
-
+	r.narrateGet(coordinator, m, held, fx)
 	fx.Send(coordinator, getReply{id: m.id, object: held, seat: m.seat})
 	return r
 }
@@ -158,200 +123,6 @@ func (r replica) reconcile(held, o version.Object) version.Object {
 		return o
 	}
 	return r.Merge(held, o)
-}
-
-// narrateMerge adds the captions for merging a received entry into the store. The objects held and kept are the
-// replica's copy before and after the merge.
-func (r replica) narrateMerge(arrived entry, held, kept version.Object, narration storeNarration, fx *engine.Effects) {
-	// A caller asks for silence if another caption already describes the outcome.
-	if !narration.isSilent {
-		basis := r.mergeBasis(held, arrived.object) // what decided the merge, such as vectors or timestamps
-		m := merge{key: arrived.key, held: held, arrived: arrived.object, kept: kept, basis: basis}
-		entryName := arrived.fieldID()
-		r.narrateMergeOutcome(m, entryName, r.ackRemark(narration), fx)
-	}
-
-	// A tie between a tombstone and a value always needs its own caption, whether the merge is silent or not.
-	// A replica that does not compare versions has no ties: it keeps the last version to arrive.
-	if r.compareVersions {
-		r.narrateTombstoneTie(held, arrived.object, fx)
-	}
-}
-
-// nothingNewCaption is the ID of the caption for a merge that leaves the stored object unchanged, because the
-// received version is a duplicate or an ancestor.
-const nothingNewCaption = "replica-has-it"
-
-// narrateMergeOutcome adds a main caption that says which versions a merge has kept, and then any captions with
-// details. entryName is the name of the stored entry on the screen, and remark is an optional closing sentence.
-func (r replica) narrateMergeOutcome(m merge, entryName, remark string, fx *engine.Effects) {
-	mainCaption := r.chooseMergeCaption(m.held, m.arrived, m.kept)
-	args := r.mergeCaptionArgs(m, entryName, remark)
-
-	// Why adds the caption. Because attaches the compared versions to it, for the history chart.
-	fx.Why(mainCaption, args...)
-	fx.Because(m)
-
-	r.narrateSharedVector(m.key, m.held, m.kept, fx)
-
-	isOlder := len(writersAhead(m.held.Clock, m.arrived.Clock)) > 0
-	isDuplicate := m.held.Has(m.arrived)
-	switch {
-	case mainCaption == nothingNewCaption && isOlder && !isDuplicate:
-		// "Nothing new" is reason enough for a duplicate. Here, add "It ignores tea, which is older."
-		fx.Why("replica-older", args...)
-
-	case m.basis == byCoordinator:
-		// The timestamps were equal, so the names of the two coordinators broke the tie.
-		winningCoordinator := m.kept.Siblings[0].Dot.Node
-		fx.Why("name-wins-tie", formatTimestamp(m.arrived), string(winningCoordinator), m.kept.String())
-	}
-}
-
-// mergeCaptionArgs returns the values for the numbered placeholders that all captions of a merge share in
-// rules.txt. Each caption uses a few, as in "{node} replaces its version of {7}, {3}, with {2}."
-func (r replica) mergeCaptionArgs(m merge, entryName, remark string) []string {
-	arrivedAhead := writersAhead(m.arrived.Clock, m.held.Clock)
-	heldAhead := writersAhead(m.held.Clock, m.arrived.Clock)
-	differingCounters := spaceList(slices.Concat(arrivedAhead, heldAhead))
-
-	// A caption cites the counters in which each version is ahead, unless timestamps have decided the merge.
-	arrivedEvidence := formatCounters(arrivedAhead)
-	heldEvidence := formatCounters(heldAhead)
-	if r.Scheme == version.LastWriter || r.decidedByTime(m.held, m.arrived) {
-		arrivedEvidence = formatTimestamp(m.arrived)
-		heldEvidence = formatTimestamp(m.held)
-	}
-
-	return []string{
-		entryName,            // {1}
-		m.arrived.String(),   // {2}
-		m.held.String(),      // {3}
-		m.kept.String(),      // {4}
-		arrivedEvidence,      // {5}
-		heldEvidence,         // {6}
-		m.key,                // {7}
-		shortValue(m.held),   // {8}
-		shortValue(m.kept),   // {9}
-		valueList(m.arrived), // {10}
-		valueList(m.kept),    // {11}
-		differingCounters,    // {12}
-		remark,               // {13}
-	}
-}
-
-// narrateTombstoneTie adds a caption if a and b are a tombstone and a value, in either order, with the same
-// timestamp. Under last-writer-wins, the tombstone wins such a tie.
-func (s *settings) narrateTombstoneTie(a, b version.Object, fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-	tombstoneWinsTie := s.Scheme == version.LastWriter && s.timestampBasis(a, b) == byTombstone
-	if !tombstoneWinsTie {
-		return
-	}
-
-	loser := a
-	if a.Tombstone() {
-		loser = b
-	}
-	timestamp := strconv.Itoa(loser.Stamp())
-	fx.Why("tombstone-wins-tie", timestamp, loser.Values())
-}
-
-// narrateTombstoneTies adds a caption for each reply to a read whose value loses to a tombstone with the same
-// timestamp.
-func (s *settings) narrateTombstoneTies(replies responses, fx *engine.Effects) {
-	if !fx.Explaining() {
-		return
-	}
-
-	winner := replies.merged(s.Scheme)
-	for _, reply := range replies {
-		s.narrateTombstoneTie(winner, reply.object, fx)
-	}
-}
-
-// decidedByTime reports whether neither version strictly descends from the other, so that the
-// timestamp picks the winner.
-func (s *settings) decidedByTime(a, b version.Object) bool {
-	return s.Scheme == version.Latest && !a.Empty() && !b.Empty() && !slices.Equal(a.Siblings, b.Siblings) &&
-		a.Clock.Descends(b.Clock) == b.Clock.Descends(a.Clock)
-}
-
-func formatTimestamp(o version.Object) string {
-	if o.Empty() {
-		return "none"
-	}
-	return strconv.Itoa(o.Stamp())
-}
-
-// chooseMergeCaption returns the ID of the caption in rules.txt for a replica that has merged an incoming object with
-// the object that it held.
-func (r replica) chooseMergeCaption(held, incoming, merged version.Object) string {
-	switch {
-	case !r.compareVersions:
-		return "keep-last"
-	case r.Scheme == version.LastWriter:
-		return r.lastWriterMergeRule(held, incoming, merged)
-	case r.decidedByTime(held, incoming):
-		// The vectors do not order the versions, and this store keeps only the sibling with the later timestamp.
-		heldWon := slices.Equal(merged.Siblings, held.Siblings)
-		if heldWon {
-			return "sibling-earlier"
-		}
-		return "sibling-later"
-	}
-	return vectorMergeRule(held, incoming, merged)
-}
-
-// lastWriterMergeRule returns the ID of the caption for a merge under last-writer-wins. The winner is either held
-// or incoming. "Earlier" and "later" in an ID describe the incoming version.
-func (s *settings) lastWriterMergeRule(held, incoming, winner version.Object) string {
-	incomingWon := !winner.Equal(held)
-	isTie := s.timestampBasis(held, incoming) != byTimestamp
-
-	switch {
-	case held.Equal(incoming):
-		return nothingNewCaption
-	case held.Empty():
-		return "replica-first"
-	case incomingWon:
-		return "replica-later"
-	case isTie:
-		return "replica-tie"
-	}
-	return "replica-earlier"
-}
-
-// vectorMergeRule returns the ID of the caption for a merge that version vectors have decided.
-func vectorMergeRule(held, incoming, merged version.Object) string {
-	heldWon := merged.Equal(held)
-	incomingWon := merged.Equal(incoming)
-	areVectorsOrdered := held.Clock.Descends(incoming.Clock) || incoming.Clock.Descends(held.Clock)
-
-	switch {
-	case heldWon:
-		return nothingNewCaption
-	case held.Empty():
-		return "replica-first"
-	case incomingWon && addsSibling(held, incoming):
-		return "replica-adds-sibling"
-	case incomingWon:
-		return "replica-newer"
-	case areVectorsOrdered: // one side should have won, so a counter was used twice or truncated
-		return "replica-name-twice"
-	}
-	return "replica-siblings"
-}
-
-// addsSibling reports whether incoming has a new value beside a value of held, as when a replica holds tea and
-// receives the siblings tea and soup.
-func addsSibling(held, incoming version.Object) bool {
-	isHeld := func(x version.Sibling) bool { return slices.Contains(held.Siblings, x) }
-	hasOldValue := slices.ContainsFunc(incoming.Siblings, isHeld)
-	hasNewValue := !held.Has(incoming)
-	return hasOldValue && hasNewValue
 }
 
 // flushTimer makes a replica write its in-memory data to disk.

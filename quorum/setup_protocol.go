@@ -37,7 +37,7 @@ func Protocol() *engine.Protocol {
 		Roles:  roles(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
-		Rules:  engine.MustRules(rulesText),
+		Rules:  engine.MustRules(numberPlaceholders(rulesText)),
 		Labels: engine.MustLabels(labelsText),
 		Layout: engine.Ring,
 		Tools:  []engine.Tool{arithmetic.Tool(), staleness.Tool()},

@@ -31,22 +31,6 @@ func explainLateResponse(from engine.NodeID, id, kind string, fx *engine.Effects
 	}
 }
 
-// storeNarration says how to narrate a version that is merged into the store.
-type storeNarration struct {
-	isSilent    bool          // another rule tells it
-	coordinator engine.NodeID // set if the version comes with a client's write
-	requestID   string
-}
-
-// ackRemark returns a sentence to append to a caption: " B acks c1's write to its coordinator, A." It returns ""
-// unless another node coordinates the write.
-func (r replica) ackRemark(n storeNarration) string {
-	if n.coordinator == "" || n.coordinator == r.id {
-		return ""
-	}
-	return " " + string(r.id) + " acks " + string(parseRequest(n.requestID).client) + "'s write to its coordinator, " + string(n.coordinator) + "."
-}
-
 // narrateNewVersion adds the captions for a coordinator that has created an object from the client's put m. stored is
 // the coordinator's entry before the put. The main caption also names the replicas that will receive the object.
 func (r replica) narrateNewVersion(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64, fx *engine.Effects) {
@@ -75,28 +59,27 @@ func (r replica) narrateNewVersion(m clientPut, stored entry, created version.Ob
 	}
 }
 
-// newVersionCaptionArgs returns the values for the numbered placeholders that all captions of a new version share in
-// rules.txt. Each caption uses a few, as in "{node} adds {2} as a sibling. Its version of {8} is now {3}{9}."
+// newVersionCaptionArgs returns the arguments that all captions of a new version share.
 func (r replica) newVersionCaptionArgs(m clientPut, stored entry, created version.Object, replicas []ring.Seat, now int64) []string {
 	previous := stored.object
 	unseenByClient := writersAhead(r.untruncatedClock(previous), m.context)
 
-	return []string{
-		stored.fieldID(),               // {1}
-		m.value,                        // {2}
-		created.String(),               // {3}
-		previous.String(),              // {4}
-		m.context.String(),             // {5}
-		strconv.FormatInt(now, 10),     // {6}
-		formatCounters(unseenByClient), // {7}, such as "A's counter"
-		m.key,                          // {8}
-		r.sendingClause(replicas),      // {9}, such as ", and sends it to B and C"
-		shortValue(previous),           // {10}
-		valueList(created),             // {11}
-		shortValue(created),            // {12}
-		r.describeCounters(),           // {13}, such as "a counter each for A and B"
-		r.raisedTimestampRemark(now),   // {14}
-	}
+	return newVersionArgs.inOrder(map[string]string{
+		"entry":         stored.fieldID(),
+		"value":         m.value,
+		"created":       created.String(),
+		"held":          previous.String(),
+		"context":       m.context.String(),
+		"clock":         strconv.FormatInt(now, 10),
+		"unseen":        formatCounters(unseenByClient),
+		"key":           m.key,
+		"sending":       r.sendingClause(replicas),
+		"heldWord":      shortValue(previous),
+		"createdValues": valueList(created),
+		"createdWord":   shortValue(created),
+		"counters":      r.describeCounters(),
+		"clockRemark":   r.raisedTimestampRemark(now),
+	})
 }
 
 // untruncatedClock returns the vector of o, with the truncated counters that the dots of its siblings still have.
@@ -261,4 +244,84 @@ func (r replica) whyRepairs(rule string, op *operation, stale []ring.Seat, fx *e
 	alike := behind.filter(func(a response) bool { return a.object.Equal(example) })
 	fx.Why(rule, op.key, op.object.String(), targets, strconv.Itoa(x.count), x.name,
 		valueList(op.object), alike.sentenceList(), spaceList(nodesOf(stale)), verb, r.laterReadsRemark(op), example.String())
+}
+
+// whyProgress explains a rule with the counts of the first unmet requirement.
+func (r replica) whyProgress(rule string, op *operation, from engine.NodeID, fx *engine.Effects) {
+	if fx.Explaining() {
+		x := r.firstUnmet(op)
+		r.whyCounted(rule, op, from, x, min(r.countReceived(op, x), x.count), fx)
+	}
+}
+
+// whyCounted explains a rule with the given requirement and response count.
+func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x requirement, received int, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+	whose := string(from) + "'s"
+	if from == r.id || from == "" { // the coordinator stored a hint itself
+		whose = "its own"
+	}
+	verb, mark := "put", "put "+op.value
+	if op.value == version.Deleted {
+		verb, mark = "delete", "delete"
+	}
+	fx.Why(rule, countArgs.inOrder(map[string]string{
+		"whose":         whose,
+		"received":      strconv.Itoa(received),
+		"needed":        strconv.Itoa(x.count),
+		"key":           op.key,
+		"responders":    op.responses.sentenceList(),
+		"values":        valueList(op.responses.merged(r.Scheme)),
+		"request":       op.id,
+		"silent":        formatSilent(op),
+		"requirement":   x.name,
+		"client":        string(op.client()),
+		"write":         nameWrite(op.value),
+		"counted":       r.describeCounted(op.responses),
+		"overlapRemark": r.overlapRemark(op),
+		"waiting":       waitingClause(op),
+		"merge":         op.responses.describeMerge(),
+		"countedNodes":  r.countedResponses(op).sentenceList(),
+		"verb":          verb,
+		"mark":          mark,
+		"requirements":  r.listRequirements(op),
+	})...)
+}
+
+// narrateNothingToRepair adds the caption for a read whose replies all agree: "A has heard from B and itself, and
+// they agree on lunch."
+func (r replica) narrateNothingToRepair(op *operation, fx *engine.Effects) {
+	shownResponders := r.seatList(op.responses.seats()) // "B and itself"
+
+	// Tests check each caption against the run. That check needs real node names, not "itself".
+	checkedResponders := op.responses.sentenceList() // "A and B"
+
+	fx.Why("nothing-to-repair", checkedResponders, op.key, shownResponders, string(op.client()))
+}
+
+// ValuesRead returns each sibling that a read quorum found. Quorum.Value has them only as one phrase.
+func (q *formedQuorum) ValuesRead() []string { return valueNames(q.object) }
+
+// markQuorum shows the counted responders of op as its write or read quorum. A read is compared with a write
+// that it found, or whose quorum it missed altogether; with any other it was concurrent.
+func (r replica) markQuorum(op *operation, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+	formed := &formedQuorum{operation: *op, counted: r.countedResponses(op), epoch: r.view.epoch}
+	q := engine.Quorum{Name: "write", Key: op.key, Value: op.value, Nodes: nodesOf(formed.counted.seats()), Tint: engine.Tint{By: op.client()}, Evidence: formed}
+	if op.value == version.Deleted && r.tombstones {
+		q.Value = "a tombstone"
+	}
+	if !op.write {
+		found, readers := valueNames(op.object), q.Nodes
+		q.Name, q.Reads, q.Value = "read", true, valueList(op.object)
+		q.Follows = func(write engine.Quorum) bool {
+			meets := slices.ContainsFunc(write.Nodes, func(id engine.NodeID) bool { return slices.Contains(readers, id) })
+			return !meets || write.Value == q.Value || slices.Contains(found, write.Value)
+		}
+	}
+	fx.Formed(q)
 }
