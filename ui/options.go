@@ -119,7 +119,8 @@ type Shell struct {
 	Rest func()                        // yields to the host's event loop; a search calls it often
 	// Touch means that there is no keyboard, and the host shows Model.Buttons below the canvas.
 	Touch bool
-	// Answer sends a vote on a question of the followed lecture. It may be nil.
+	// Answer sends a vote on a question of the followed lecture, and reports the result in Followed.Counted.
+	// It may be nil.
 	Answer func(question, answer int)
 }
 
@@ -137,6 +138,8 @@ type Lecture struct {
 type Followed struct {
 	Lines string
 	Lost  bool
+	// Counted has the results of Shell.Answer: for each question, the answer that was counted, or 0 if none was.
+	Counted map[int]int
 }
 
 // Scene is an entry of a playlist.

@@ -116,7 +116,11 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	case reachabilityMsg:
 		msg.run.Learned(msg.found)
 	case Followed:
-		a.follower.Receive(msg.Lines, msg.Lost)
+		if msg.Counted != nil {
+			a.follower.ConfirmVotes(msg.Counted)
+		} else {
+			a.follower.Receive(msg.Lines, msg.Lost)
+		}
 	case exportTick, exportIsLarge, exportDone:
 		cmd = a.updateExport(msg)
 

@@ -90,7 +90,8 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 		p.t.Errorf("while %q is open, the feeds lack it or contain its solution", q.Text)
 	}
 	for i, f := range followers {
-		f.expect(q.Answers[i].Text).press(strconv.Itoa(i + 1)).expect("You answered")
+		f.expect(q.Answers[i].Text).press(strconv.Itoa(i + 1))
+		f.receive().expect("You answered")
 	}
 	p.m.Update(broadcast.AudienceMsg{})
 	p.expect("2 of 2 have answered").press("pgdown")
@@ -112,7 +113,8 @@ func TestStudentsVoteOnABuiltInPrediction(t *testing.T) {
 	p.press("esc").pressUntil("pgdown", "Predict")
 
 	student := p.join("ann")
-	student.receive().expect("1) fig", "2) pear").press("1").expect("You answered")
+	student.receive().expect("1) fig", "2) pear").press("1")
+	student.receive().expect("You answered")
 	p.m.Update(broadcast.AudienceMsg{})
 	p.expect("1 of 1 have answered").press("pgdown").expectNot("· right")
 	if got := p.latestCard().Counts; !slices.Equal(got, []int{1, 0}) {

@@ -46,6 +46,7 @@ type attendee struct {
 	presenter    *presenter
 	feedPosition string
 	name         string
+	counted      map[int]int // the server's reply to the last vote
 }
 
 // join adds an attendee, who receives the lecture so far.
@@ -57,6 +58,7 @@ func (p *presenter) join(name string) *attendee {
 			if err := p.room.Answer(name, q, n); err != nil && err != live.ErrClosed { // the poll may have closed
 				p.t.Errorf("%s cannot answer: %v", name, err)
 			}
+			a.counted = map[int]int{q: p.room.AnswerOf(name, q)}
 		},
 	}})
 	if _, ok := p.room.Enter(name); !ok {
@@ -65,11 +67,12 @@ func (p *presenter) join(name string) *attendee {
 	return a.receive()
 }
 
-// receive passes the new part of the feed to the attendee.
+// receive passes the new part of the feed, and the reply to any vote, to the attendee.
 func (a *attendee) receive() *attendee {
 	text, next, _ := a.presenter.feed.From(a.feedPosition)
 	a.feedPosition = next
 	a.m.Update(ui.Followed{Lines: string(text)})
+	a.m.Update(ui.Followed{Counted: a.counted})
 	return a
 }
 
@@ -160,7 +163,8 @@ func TestVotesAreCountedThenAnswerIsRevealed(t *testing.T) {
 	p := startLecture(t, Options{Open: parseScriptWithNotes(t), Name: "noted", Layout: "presenter"})
 	p.press("esc", "right", "right", "right").expect("Is it chosen?").expectNot("have answered")
 	ann, bob, eve := p.join("ann"), p.join("bob"), p.join("eve")
-	ann.expect("Is it chosen?", "Pick an answer.").press("1").expect("You answered 1.").expectNot("wrong", "Nobody has voted.")
+	ann.expect("Is it chosen?", "Pick an answer.").press("1").expect("Sending your answer").expectNot("You answered")
+	ann.receive().expect("You answered 1.").expectNot("wrong", "Nobody has voted.")
 	ann.press("2").expect("You answered 1.")
 	bob.click("2) no")
 	eve.press("right", "9").expect("Is it chosen?", "Pick an answer.")

@@ -5,6 +5,8 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -113,8 +115,9 @@ func TestStudentsFollowLiveLecture(t *testing.T) {
 	bob.waitForText("5 steps behind · step 5 of").pressKeys("Home").waitForText("live · step 9 of", "What will it find?").pressKeys("1").waitForText("You answered 1.")
 	x.waitForText("1 of 2 have answered")
 	proxy.cut.Store(true)
-	ann.pressKeys("2").waitForText("You answered 2.")
+	ann.pressKeys("2").waitForText("Sending your answer")
 	proxy.cut.Store(false)
+	ann.waitForText("You answered 2.")
 	x.waitForText("2 of 2 have answered").press("NPage").waitForText("1)   1 ━")
 	bob.waitForText("1)   1 ━")
 	x.press("NPage").waitForText("2)   1 ━━━━━━━━━━━━ v · right")
@@ -133,6 +136,45 @@ func TestStudentsFollowLiveLecture(t *testing.T) {
 	ann.waitForText("live · step 10 of")
 	bob.waitForText("live · step 10 of")
 	x.press("q").waitForText("ready>")
+}
+
+// A phone shows a vote only if this run of the server has counted it.
+func TestPhoneShowsOnlyCountedVotes(t *testing.T) {
+	phone := newPhone(t)
+	at := freeAddress(t)
+	var losesVotes atomic.Bool
+	forward := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: at})
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost && losesVotes.Load() {
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		forward.ServeHTTP(w, r)
+	}))
+	t.Cleanup(func() { proxy.CloseClientConnections(); proxy.Close() })
+
+	x := openLecturerTerminal(t)
+	startLecture := func() {
+		x.runCommand("clear; synod open error-is-not-failure@9 --layout presenter --live " + at)
+		x.waitForText("follow on your own screen").press("Escape").waitForText("What will it find?")
+	}
+	startLecture()
+	phone.call("Page.navigate", map[string]any{"url": proxy.URL})
+	phone.waitForValue(`document.querySelector("#state")?.textContent`, "Live")
+
+	losesVotes.Store(true)
+	phone.tapText("2. v")
+	phone.waitForCardText("Your answer was not confirmed.")
+	x.waitForText("0 of 1 have answered")
+	losesVotes.Store(false)
+	phone.tapText("2. v")
+	phone.waitForCardText("You answered 2.")
+	x.waitForText("1 of 1 have answered").press("C-c").waitForText("ready>")
+
+	startLecture()
+	phone.waitForCardText("Pick an answer.")
+	phone.tapText("2. v")
+	x.waitForText("1 of 1 have answered").press("q").waitForText("ready>")
 }
 
 // A lecture file next to a site works with any web server, and a restarted program continues it.

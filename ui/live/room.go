@@ -6,15 +6,15 @@ import (
 	"sync"
 )
 
-// Room counts the connected pages and their votes. Pages choose their own IDs, and only totals are
-// kept of their answers.
+// Room counts the connected pages and their votes. Pages choose their own random IDs, so the
+// votes are anonymous.
 type Room struct {
 	mu       sync.Mutex
 	pages    map[string]int // open streams per page
 	question int            // the ID of the latest question, or 0
 	open     bool           // it accepts votes
 	counts   []int          // votes per answer
-	answered map[string]bool
+	answered map[string]int // the answer of each page that has voted
 	news     chan struct{}
 }
 
@@ -24,7 +24,7 @@ const MostPages = 3000
 
 // NewRoom returns an empty room.
 func NewRoom() *Room {
-	return &Room{pages: map[string]int{}, answered: map[string]bool{}, news: make(chan struct{}, 1)}
+	return &Room{pages: map[string]int{}, answered: map[string]int{}, news: make(chan struct{}, 1)}
 }
 
 // News returns a channel that receives a value after the tally changes. Notifications are
@@ -67,7 +67,7 @@ func (r *Room) Ask(question, answers int) {
 	if !r.open || r.question == question {
 		return
 	}
-	r.question, r.counts, r.answered = question, make([]int, answers), map[string]bool{}
+	r.question, r.counts, r.answered = question, make([]int, answers), map[string]int{}
 }
 
 // The errors that Answer returns for a rejected vote.
@@ -86,13 +86,23 @@ func (r *Room) Answer(page string, question, answer int) error {
 		return ErrStranger
 	case !r.open || question != r.question || answer < 1 || answer > len(r.counts):
 		return ErrClosed
-	case r.answered[page] || len(r.answered) >= 2*MostPages:
+	case r.answered[page] > 0 || len(r.answered) >= 2*MostPages:
 		return ErrAnswered
 	}
-	r.answered[page] = true
+	r.answered[page] = answer
 	r.counts[answer-1]++
 	r.notify()
 	return nil
+}
+
+// AnswerOf returns the answer that is counted for a page on a question, or 0.
+func (r *Room) AnswerOf(page string, question int) int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if question != r.question {
+		return 0
+	}
+	return r.answered[page]
 }
 
 // Tally is the number of connected pages and the votes on the latest question.

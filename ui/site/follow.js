@@ -8,7 +8,7 @@
 	program.setAttribute("href", program.getAttribute("href") + location.search)
 	const settings = JSON.parse(byId("settings").textContent)
 
-	// This student's answers, by question number.
+	// This student's counted answers, by poll number.
 	const votes = (() => {
 		try {
 			return JSON.parse(sessionStorage.getItem("synod votes")) ?? {}
@@ -16,14 +16,33 @@
 			return {}
 		}
 	})()
-	let current = null, myAnswer = 0
-	const vote = n => {
-		votes[current.ask] = n
-		try {
-			sessionStorage.setItem("synod votes", JSON.stringify(votes))
-		} catch {} // the server has the vote anyway
-		sendAnswer(current.ask, n)
+	let current = null, myAnswer = 0, latestPoll = 0 // the last two are about the step that is shown
+	/** @type {Record<number, "sending" | "lost">} */
+	const unconfirmed = {} // the state of the other votes, by poll number
+	/** @param {number} n */
+	const vote = async n => {
+		const poll = current.ask
+		unconfirmed[poll] = "sending"
 		renderCard()
+
+		const counted = await sendAnswer(poll, n)
+		unconfirmed[poll] = "lost"
+		if (counted) {
+			delete unconfirmed[poll]
+			votes[poll] = counted
+			try {
+				sessionStorage.setItem("synod votes", JSON.stringify(votes))
+			} catch {} // the server has the vote anyway
+		}
+		renderCard()
+	}
+	/** @param {boolean} isOpen */
+	const describeVote = isOpen => {
+		if (myAnswer) return `You answered ${myAnswer}. The presenter will reveal the solution.`
+		if (!isOpen) return "Voting is closed."
+		if (unconfirmed[current.ask] === "sending") return "Sending your answer…"
+		if (unconfirmed[current.ask] === "lost") return "Your answer was not confirmed. Pick it again."
+		return "Pick an answer. The presenter will reveal the solution."
 	}
 
 	const renderQuestion = ({ text, answers, because, counts, given }, isOpen) => {
@@ -31,12 +50,12 @@
 		answers.forEach((a, i) => {
 			const n = i + 1, sign = given ? a.right ? "✓ " : n === myAnswer ? "✗ " : "" : n === myAnswer ? "→ " : ""
 			const button = addElement("button", `${sign}${n}. ${a.text}` + (counts ? ` (${counts[i]})` : ""), given && a.right ? "right" : given && n === myAnswer ? "wrong" : "")
-			if (isOpen && !myAnswer) button.onclick = () => vote(n)
+			if (isOpen && !myAnswer && unconfirmed[current.ask] !== "sending") button.onclick = () => vote(n)
 			else button.setAttribute("aria-disabled", "true")
 			if (given && (a.right || n === myAnswer) && a.because) addElement("p", a.because, "because")
 		})
 		if (given && because) addElement("p", because, "because")
-		if (!given) addElement("p", myAnswer ? `You answered ${myAnswer}. The presenter will reveal the solution.` : isOpen ? "Pick an answer. The presenter will reveal the solution." : "Voting is closed.")
+		if (!given) addElement("p", describeVote(isOpen))
 	}
 	// renderSide shows one run of a comparison: its title, its answer, its step with the narration, and
 	// its picture.
@@ -55,7 +74,8 @@
 	}
 	const renderCard = () => {
 		const { card } = current
-		if (current.ask) myAnswer = votes[current.ask] ?? 0
+		if (current.ask) latestPoll = current.ask
+		myAnswer = votes[latestPoll] ?? 0
 		if (!card.sides) drawPicture(card, card.shapes)
 		byId("picture").style.display = card.sides ? "none" : ""
 		box.replaceChildren()
@@ -74,7 +94,7 @@
 	const onLines = lines => {
 		const latest = lines.split("\n").filter(line => line.startsWith("{")).map(line => JSON.parse(line)).filter(event => event.card).at(-1)
 		if (latest) {
-			if (latest.at !== current?.at || latest.run !== current?.run) myAnswer = 0
+			if (latest.at !== current?.at || latest.run !== current?.run) latestPoll = 0
 			current = latest
 			renderCard()
 		}
@@ -100,6 +120,6 @@
 			}
 		}
 	}
-	const sendAnswer = file ? () => {} : followLecture(settings, onLines, onLost)
+	const sendAnswer = file ? keepAnswer : followLecture(settings, onLines, onLost)
 	if (file) pollCardFile()
 }

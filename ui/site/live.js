@@ -1,7 +1,12 @@
 "use strict"
+// keepAnswer replaces a vote on a static server, which counts nothing: the answer stays on the page.
+/** @param {number} question @param {number} answer */
+const keepAnswer = async (question, answer) => answer
+
 // followLecture receives a lecture, either as an event stream from the lecturer's server or by
 // polling a growing file on a static server. It calls onLines with complete lines and onLost when
-// the connection fails. It returns a function that submits an answer.
+// the connection fails. It returns a function that submits an answer, and resolves with the answer
+// that the server has counted, or with 0 if the vote was lost.
 const followLecture = (settings, onLines, onLost) => {
 	let disconnected = false
 	const deliver = text => { // empty text is reported only to signal a reconnection
@@ -82,20 +87,21 @@ const followLecture = (settings, onLines, onLost) => {
 		}
 	}
 
-	// An answer is resent until the server responds and recognizes this page. The server counts
-	// only a page's first answer.
-	const UNKNOWN_PAGE = 403
-	let latestSend = 0
+	// The server counts only a page's first answer, so it is safe to send one again.
+	const MAX_ATTEMPTS = 3
+	/** @param {number} question @param {number} answer @returns {Promise<number>} */
 	const sendAnswer = async (question, answer) => {
-		const body = new URLSearchParams({ page, question, answer }), thisSend = ++latestSend
-		while (thisSend === latestSend) {
-			const response = await fetch("answer", { method: "POST", body, signal: AbortSignal.timeout(5000) }).catch(() => null)
-			if (response && response.status !== UNKNOWN_PAGE) return
-			await new Promise(resolve => setTimeout(resolve, 2000))
+		const body = new URLSearchParams({ page, question: String(question), answer: String(answer) })
+		for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+			if (attempt > 0) await new Promise(resolve => setTimeout(resolve, 1000))
+			const response = await fetch("answer", { method: "POST", body, signal: AbortSignal.timeout(3000) }).catch(() => null)
+			const counted = Number(response?.headers.get("Synod-Counted"))
+			if (counted > 0) return counted
 		}
+		return 0
 	}
 
 	if (file) pollFile()
 	else followStream()
-	return file ? () => {} : sendAnswer
+	return file ? keepAnswer : sendAnswer
 }

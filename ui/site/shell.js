@@ -147,7 +147,12 @@
 	}
 	const follows = !currentAddress && (settings.live || new URLSearchParams(location.search).has("live"))
 	const openFirstView = () => {
-		if (follows) return void (synod.answer = followLecture(settings, synod.hear, synod.lost))
+		if (follows) {
+			const sendAnswer = followLecture(settings, synod.hear, synod.lost)
+			/** @param {number} question @param {number} answer */
+			synod.answer = async (question, answer) => synod.counted(question, await sendAnswer(question, answer))
+			return
+		}
 		const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"))
 		const previous = navigation?.type === "reload" && sessionState()
 		started = true

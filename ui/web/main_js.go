@@ -107,6 +107,10 @@ func (p *Page) registerCallbacks(host js.Value) {
 		p.Send(ui.Followed{Lines: a[0].String()})
 		return nil
 	})
+	register("counted", func(a []js.Value) any {
+		p.Send(ui.Followed{Counted: map[int]int{a[0].Int(): a[1].Int()}})
+		return nil
+	})
 	register("lost", func([]js.Value) any {
 		p.Send(ui.Followed{Lost: true})
 		return nil

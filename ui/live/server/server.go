@@ -184,12 +184,20 @@ func (w deadlineWriter) sendEvent(text []byte, mark string) error {
 	return w.control.Flush()
 }
 
+// countedHeader is the response header with the answer that is counted for the page, or 0. A page confirms a vote
+// only on seeing it: a proxy may reply in the server's place, and a rejected vote may repeat one whose reply was lost.
+const countedHeader = "Synod-Counted"
+
 // handleVote records a page's answer to the open question.
 func (s *Server) handleVote(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxVoteBytes)
 	question, _ := strconv.Atoi(r.PostFormValue("question"))
 	answer, _ := strconv.Atoi(r.PostFormValue("answer"))
-	if err := s.room.Answer(r.PostFormValue("page"), question, answer); err != nil {
+	page := r.PostFormValue("page")
+
+	err := s.room.Answer(page, question, answer)
+	w.Header().Set(countedHeader, strconv.Itoa(s.room.AnswerOf(page, question)))
+	if err != nil {
 		status := http.StatusConflict
 		if errors.Is(err, live.ErrStranger) {
 			status = http.StatusForbidden // its stream is not connected yet

@@ -5,6 +5,7 @@ package broadcast
 import (
 	"cmp"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
 	"regexp"
 	"slices"
@@ -51,7 +52,10 @@ type Lecture struct {
 }
 
 // New returns a lecture that has published nothing yet.
-func New(config Config) *Lecture { return &Lecture{config: config} }
+func New(config Config) *Lecture {
+	// Pages remember their votes by poll number, and outlive the program. So a restarted lecture needs other numbers.
+	return &Lecture{config: config, lastNumber: rand.IntN(1 << 30)}
+}
 
 // AudienceMsg signals that followers have joined, left or voted.
 type AudienceMsg struct{}
@@ -258,7 +262,8 @@ func (l *Lecture) describePosition(r *runview.Run) live.Event {
 func (l *Lecture) updatePoll(r *runview.Run) int {
 	number, answers := 0, 0
 	if q := r.Question(); q != nil && l.counts[q] == nil && (q == r.Guest() || slices.Contains(r.Questions(), q)) {
-		if l.polls[q] == 0 {
+		// The room keeps only the latest poll, so an earlier question starts over as a new one.
+		if l.polls[q] == 0 || l.polls[q] != l.lastNumber {
 			l.lastNumber++
 			l.polls[q] = l.lastNumber
 		}

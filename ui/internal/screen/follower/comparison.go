@@ -36,7 +36,7 @@ func (f *Follower) mirrorComparison() error {
 		r.AskGuest(&q)
 		r.View.Counts[&q] = b.Told.Counts
 		if b.Told.Answer > 0 {
-			r.Settle(&q, cmp.Or(f.votes[firstGuestIndex+b.Index], b.Told.Answer))
+			r.Settle(&q, cmp.Or(f.votes[firstGuestIndex+b.Index].answer, b.Told.Answer))
 		}
 	}
 	for _, e := range r.Says() {

@@ -25,6 +25,8 @@ const (
 	msgCannotShow  = "This page cannot show the lecture: %s"
 	noteVote       = "Pick an answer. The presenter will reveal the solution."
 	noteClosed     = "Voting is closed."
+	noteSending    = "Sending your answer…"
+	noteLost       = "Your answer was not confirmed. Pick it again."
 	noteVoted      = "You answered %d. The presenter will reveal the solution."
 )
 
@@ -48,7 +50,14 @@ type Follower struct {
 	lecture      live.Event   // all events so far, merged: the whole recording and the position in it
 	mirror       *runview.Run // the local run that plays the recording; nil until it is opened
 	disconnected bool
-	votes        map[int]int // the user's answers, by the index of the question in the run
+	votes        map[int]vote // by the index of the question in the run
+}
+
+// vote is the user's latest attempt to answer a question.
+type vote struct {
+	poll      int // the number of the poll
+	answer    int // 0 until the server has counted one
+	isSending bool
 }
 
 // New returns a follower that has received nothing yet.
@@ -69,7 +78,7 @@ func (f *Follower) Receive(lines string, disconnected bool) {
 	following := (!f.HasStarted() && f.host.RunScreenRun() == nil) || f.InSync()
 	f.lecture.Add(event)
 	if event.Run != "" {
-		f.mirror, f.votes = nil, map[int]int{}
+		f.mirror, f.votes = nil, map[int]vote{}
 	} else if f.mirror != nil && event.Text != "" {
 		if err := f.mirror.Player.More([]byte(event.Text)); err != nil {
 			f.mirror = nil // CatchUp parses the whole recording again
@@ -154,7 +163,7 @@ func (f *Follower) applyPollResults() {
 		// A student who has voted gets the feedback on that vote, and any other the presenter's answer.
 		isClosed := results[i].Answer > 0
 		if isClosed {
-			f.mirror.Settle(questions[i], cmp.Or(f.votes[i], results[i].Answer))
+			f.mirror.Settle(questions[i], cmp.Or(f.votes[i].answer, results[i].Answer))
 		}
 	}
 }
@@ -228,24 +237,56 @@ func (f *Follower) Vote(n int) bool {
 		return true
 	}
 	f.host.Notify("")
-	if f.lecture.Ask > 0 && f.votes[i] == 0 && n <= len(f.mirror.Question().Answers) {
-		f.votes[i] = n
-		if f.sendVote != nil {
-			f.sendVote(f.lecture.Ask, n)
+	earlier := f.voteOn(i)
+	if f.lecture.Ask == 0 || earlier.answer > 0 || earlier.isSending || n > len(f.mirror.Question().Answers) {
+		return true
+	}
+
+	if f.sendVote == nil {
+		f.votes[i] = vote{poll: f.lecture.Ask, answer: n}
+		return true
+	}
+	f.votes[i] = vote{poll: f.lecture.Ask, isSending: true}
+	f.sendVote(f.lecture.Ask, n)
+	return true
+}
+
+// voteOn returns the user's vote on question i. It is the zero value if the presenter has since opened a new poll.
+func (f *Follower) voteOn(i int) vote {
+	if f.lecture.Ask > 0 && f.votes[i].poll != f.lecture.Ask {
+		return vote{}
+	}
+	return f.votes[i]
+}
+
+// ConfirmVotes stores the answer that the server has counted in each poll. After a 0, the user may vote again.
+func (f *Follower) ConfirmVotes(counted map[int]int) {
+	if f == nil {
+		return
+	}
+	for i, v := range f.votes {
+		if answer, ok := counted[v.poll]; ok {
+			f.votes[i] = vote{poll: v.poll, answer: answer}
 		}
 	}
-	return true
 }
 
 // VoteStatus describes the user's vote on the presenter's open question; "" if none is open.
 func (f *Follower) VoteStatus() string {
-	switch i := f.openQuestion(); {
-	case i < 0:
+	i := f.openQuestion()
+	if i < 0 {
 		return ""
-	case f.votes[i] > 0:
-		return fmt.Sprintf(noteVoted, f.votes[i])
+	}
+
+	switch v := f.voteOn(i); {
+	case v.answer > 0:
+		return fmt.Sprintf(noteVoted, v.answer)
 	case f.lecture.Ask == 0:
 		return noteClosed
+	case v.isSending:
+		return noteSending
+	case v.poll > 0:
+		return noteLost
 	}
 	return noteVote
 }
