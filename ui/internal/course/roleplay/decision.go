@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -52,8 +53,9 @@ type Decision struct {
 	isTracked   bool   // the run is being recorded
 }
 
-// newDecision plays a variation of a situation up to the door.
-func newDecision(role *Role, s *situation, v variation, protocols engine.Registry) (*Decision, error) {
+// newDecision plays a random variation of a situation up to the door.
+func newDecision(role *Role, s *situation, random *rand.Rand, protocols engine.Registry) (*Decision, error) {
+	v := role.vary(random, s)
 	d := &Decision{situation: s, role: role, words: strings.NewReplacer(v.words...)}
 	header := fmt.Sprintf("synod: 1\ntitle: %s\nprotocol: %s\n%s\nabout: %s\n---\n", role.Title, role.Protocol, v.header, role.property)
 	source, err := script.Parse(role.Name, []byte(header+d.words.Replace(v.prelude+s.setup)))
@@ -71,18 +73,27 @@ func newDecision(role *Role, s *situation, v variation, protocols engine.Registr
 	if d.Delivery, err = d.resolve("deliver " + s.door); err != nil {
 		return nil, err
 	}
-	d.You, d.Question = d.Delivery.To, d.format(s.question)
+	d.You = d.Delivery.To
 	for _, a := range s.answers {
 		a.text, a.deviation = d.format(a.text), d.words.Replace(a.deviation)
 		d.answers = append(d.answers, a)
 	}
-	if s.sortsAnswers {
-		slices.SortFunc(d.answers, func(a, b answer) int { return strings.Compare(a.text, b.text) })
+	d.shuffle(random)
+	return d, nil
+}
+
+// shuffle words the question and orders the options at random, so that no position gives the right answer away.
+func (d *Decision) shuffle(random *rand.Rand) {
+	sentences := []string{d.question}
+	if d.reports != nil {
+		sentences = append(sentences, slices.Insert(slices.Clone(d.reports), random.IntN(len(d.reports)+1), d.wish)...)
 	}
+	d.Question = d.format(strings.Join(sentences, " "))
+
+	d.answers = shuffled(random, d.answers...)
 	for _, a := range d.answers {
 		d.Options = append(d.Options, a.text)
 	}
-	return d, nil
 }
 
 // resolve returns the step that a line with placeholders names at the cursor.

@@ -3,11 +3,16 @@ package roleplay
 // The user is the proposer with the highest ballot, and the message at the door completes its quorum.
 
 const (
-	askOneReport = "Your client wants {Q.value}. This Promise completes your quorum for {Q.ballot}: {X} reports {P.value} in {P.ballot}, and {Z} reports no vote."
-	ruleAdopt    = "Votes that you have not heard of might already have chosen {P.value}, or might still do so. So you must adopt {P.value}."
+	askQuorumQ   = "This Promise completes your quorum for {Q.ballot}."
+	askQuorumR   = "This Promise completes your quorum for {R.ballot}."
+	wishQ        = "Your client wants {Q.value}."
+	wishR        = "Your client wants {R.value}."
+	oneReport    = "{X} reports {P.value} in {P.ballot}, and {Z} reports no vote."
+	lowerReport  = "{X} reports {P.value} in {P.ballot}."
+	higherReport = "{Y} reports {Q.value} in {Q.ballot}."
 
-	askTwoReports = "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {Y} reports {Q.value} in {Q.ballot}."
-	ruleHighest   = "The highest reported ballot decides, and {Q.ballot} is above {P.ballot}. If any value has been chosen, it is {Q.value}."
+	ruleAdopt   = "Votes that you have not heard of might already have chosen {P.value}, or might still do so. So you must adopt {P.value}."
+	ruleHighest = "The highest reported ballot decides, and {Q.ballot} is above {P.ballot}. If any value has been chosen, it is {Q.value}."
 )
 
 // The principles of a proposer.
@@ -30,7 +35,8 @@ var (
 	reportOfOpenBallot = &situation{
 		name: "one report, of a value that can still be chosen", principle: adoptReported,
 		setup: ballot("P", "XY") + votes("P", "X") + ballot("Q", "X") + promiseOf("Q", "Z"),
-		door:  "{Z}>{Q} promise", question: askOneReport, answers: adoptP, sortsAnswers: true, rule: ruleAdopt,
+		door:  "{Z}>{Q} promise", question: askQuorumQ, reports: []string{oneReport}, wish: wishQ,
+		answers: adoptP, rule: ruleAdopt,
 	}
 )
 
@@ -51,37 +57,41 @@ var proposerSituations = []*situation{
 	{
 		name: "one report, of a chosen value", principle: adoptReported,
 		setup: ballot("P", "XY") + votes("P", "XY") + ballot("Q", "Z") + promiseOf("Q", "X"),
-		door:  "{X}>{Q} promise", question: askOneReport, answers: adoptP, sortsAnswers: true, rule: ruleAdopt,
+		door:  "{X}>{Q} promise", question: askQuorumQ, reports: []string{oneReport}, wish: wishQ,
+		answers: adoptP, rule: ruleAdopt,
 	},
 	reportOfOpenBallot,
 	{
 		name: "one report, of a value that cannot be chosen", principle: adoptReported,
 		setup: ballot("P", "XY") + votes("P", "X") + ballot("Q", "Z") + promiseOf("Q", "Y") + promiseOf("Q", "X"),
-		door:  "{X}>{Q} promise", question: askOneReport, answers: adoptP, sortsAnswers: true, rule: ruleAdopt,
+		door:  "{X}>{Q} promise", question: askQuorumQ, reports: []string{oneReport}, wish: wishQ,
+		answers: adoptP, rule: ruleAdopt,
 		escape: "{Y} happens to have promised you too, which you could not know.", harmfulTwin: reportOfOpenBallot,
 	},
 	{
 		name: "the higher report comes last", principle: adoptHighest,
 		proposers: 3, setup: secondIsChosen + ballot("R", "X") + promiseOf("R", "Y"),
-		door: "{Y}>{R} promise", question: askTwoReports, answers: adoptQ, sortsAnswers: true, rule: ruleHighest,
+		door: "{Y}>{R} promise", question: askQuorumR, reports: []string{lowerReport, higherReport}, wish: wishR,
+		answers: adoptQ, rule: ruleHighest,
 	},
 	{
 		name: "the higher report comes first", principle: adoptHighest,
 		proposers: 3, setup: secondIsChosen + ballot("R", "Y") + promiseOf("R", "X"),
-		door: "{X}>{R} promise", question: askTwoReports, answers: adoptQ, sortsAnswers: true, rule: ruleHighest,
+		door: "{X}>{R} promise", question: askQuorumR, reports: []string{higherReport, lowerReport}, wish: wishR,
+		answers: adoptQ, rule: ruleHighest,
 	},
 	{
 		name: "the highest report is not the most frequent", principle: adoptHighest,
 		proposers: 3, acceptors: 5,
 		setup: ballot("P", "XYZ") + votes("P", "XY") + ballot("Q", "ZVW") + votes("Q", "ZVW") + ballot("R", "XY") + promiseOf("R", "Z"), door: "{Z}>{R} promise",
-		question: "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} and {Y} report {P.value} in {P.ballot}, and {Z} reports {Q.value} in {Q.ballot}.",
-		answers:  adoptQ, sortsAnswers: true, rule: "The highest reported ballot decides, not the number of reports: {Q.ballot} is above {P.ballot}.",
+		question: askQuorumR, reports: []string{"{X} and {Y} report {P.value} in {P.ballot}.", "{Z} reports {Q.value} in {Q.ballot}."}, wish: wishR,
+		answers: adoptQ, rule: "The highest reported ballot decides, not the number of reports: {Q.ballot} is above {P.ballot}.",
 	},
 	{
 		name: "the highest report is the most frequent", principle: adoptHighest,
 		proposers: 3, acceptors: 5,
-		setup: ballot("P", "XYZ") + votes("P", "X") + ballot("Q", "ZVW") + votes("Q", "ZVW") + ballot("R", "XV") + promiseOf("R", "Z"), door: "{Z}>{R} promise",
-		question: "Your client wants {R.value}. This Promise completes your quorum for {R.ballot}: {X} reports {P.value} in {P.ballot}, and {V} and {Z} report {Q.value} in {Q.ballot}.",
-		answers:  adoptQ, sortsAnswers: true, rule: ruleHighest,
+		setup: ballot("P", "XYZ") + votes("P", "X") + ballot("Q", "ZVW") + votes("Q", "ZVW") + ballot("R", "VZ") + promiseOf("R", "X"), door: "{X}>{R} promise",
+		question: askQuorumR, reports: []string{"{V} and {Z} report {Q.value} in {Q.ballot}.", lowerReport}, wish: wishR,
+		answers: adoptQ, rule: ruleHighest,
 	},
 }

@@ -2,6 +2,7 @@ package roleplay
 
 import (
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -36,7 +37,7 @@ func forEachVariation(t *testing.T, test func(t *testing.T, d *Decision)) {
 		for i, s := range role.situations {
 			t.Run(role.Name+"/"+s.name, func(t *testing.T) {
 				for seed := range uint64(testenv.Pick(1, 6)) {
-					d, err := newDecision(role, s, role.vary(rand.New(rand.NewPCG(seed, uint64(i))), s), presets.Protocols())
+					d, err := newDecision(role, s, rand.New(rand.NewPCG(seed, uint64(i))), presets.Protocols())
 					if err != nil {
 						t.Fatalf("seed %d: %v", seed, err)
 					}
@@ -131,7 +132,7 @@ func TestQuestionsQuoteTheStoredAndArrivingVectors(t *testing.T) {
 		if d.role.Protocol != "quorum" {
 			return
 		}
-		decide(t, d, 2)
+		decide(t, d, optionOf(d, "Keep both"))
 		text := strings.Join(history.Of(history.View{At: d.Taken, Name: "versions"}).Sentences(), "\n")
 		for _, part := range strings.Split(d.Question, "[")[1:] {
 			vector, _, _ := strings.Cut(part, "]")
@@ -158,21 +159,61 @@ func advance(t *testing.T, r *Round) {
 	}
 }
 
-func TestNoFixedAnswerPasses(t *testing.T) {
+func optionOf(d *Decision, prefix string) int {
+	return slices.IndexFunc(d.Options, func(o string) bool { return strings.HasPrefix(o, prefix) })
+}
+
+func TestNoRuleOfPositionBeatsChance(t *testing.T) {
+	const margin = 0.12
+	value := regexp.MustCompile(`apple|fig|kiwi|pear|plum`)
 	for _, role := range Roles {
-		for seed := range uint64(testenv.Pick(2, 20)) {
-			r, isWrongSomewhere := newTestRound(t, role, seed), [3]bool{}
-			for ; ; advance(t, r) {
-				for option := range isWrongSomewhere {
-					isWrongSomewhere[option] = isWrongSomewhere[option] || option >= len(r.Current.answers) || wantedOutcome(r.Current, r.Current.answers[option]) != Right
+		hits, chance, total := map[string]float64{}, 0.0, 0.0
+		for seed := range uint64(testenv.Pick(15, 60)) {
+			forEachDecision(t, role, seed, func(d *Decision) {
+				last := len(d.Options) - 1
+				picks := map[string]int{"the first option": 0, "the second option": 1, "the last option": last}
+				if d.reports != nil {
+					named := value.FindAllString(d.Question, -1)
+					picks["the first value"] = optionOf(d, "Propose "+named[0])
+					picks["the second value"] = optionOf(d, "Propose "+named[1])
+					picks["the last value"] = optionOf(d, "Propose "+named[last])
 				}
-				if r.IsLast() {
-					break
+
+				for option, a := range d.answers {
+					if wantedOutcome(d, a) != Right {
+						continue
+					}
+					chance += 1 / float64(len(d.answers))
+					for rule, pick := range picks {
+						if pick == option {
+							hits[rule]++
+						}
+					}
 				}
+				total++
+			})
+		}
+
+		for rule, n := range hits {
+			if n/total > chance/total+margin {
+				t.Errorf("%s: %s is right in %.0f of %.0f decisions, want about %.0f", role.Name, rule, n, total, chance)
 			}
-			if isWrongSomewhere != [3]bool{true, true, true} {
-				t.Errorf("%s, seed %d: wrong somewhere = %v, want every option", role.Name, seed, isWrongSomewhere)
-			}
+		}
+	}
+}
+
+func TestRepeatedMistakesEndWithTheLesson(t *testing.T) {
+	for _, role := range Roles {
+		r := newTestRound(t, role, 1)
+		longest := max(roundLength, len(role.situations)) + maxRepeats
+		for r.Current.isMissed, r.Current.attempts = true, 1; !r.IsLast() && r.number <= longest; {
+			advance(t, r)
+			r.Current.isMissed, r.Current.attempts = true, 1
+		}
+
+		result := strings.Join(r.Result(), " ")
+		if r.number > longest || !strings.Contains(result, "synod course "+role.lesson) {
+			t.Errorf("%s: got %d decisions and %q, want at most %d and the lesson", role.Name, r.number, result, longest)
 		}
 	}
 }
@@ -181,16 +222,16 @@ func TestMissedKindReturnsAndTakingBackDoesNotScore(t *testing.T) {
 	r := newTestRound(t, Roles[0], 1)
 	r.queue = []*situation{acceptorSituations[2], acceptorSituations[3]}
 	advance(t, r)
-	decide(t, r.Current, 0) // harmless
+	decide(t, r.Current, optionOf(r.Current, "Accept")) // harmless
 	advance(t, r)
 	if r.Current.situation != lowerAccept {
 		t.Fatalf("after a harmless mistake comes %q, want %q", r.Current.name, lowerAccept.name)
 	}
-	decide(t, r.Current, 0)
+	decide(t, r.Current, optionOf(r.Current, "Accept"))
 	r.Current.TakeBack()
-	decide(t, r.Current, 1)
+	decide(t, r.Current, optionOf(r.Current, "Refuse"))
 	advance(t, r)
-	decide(t, r.Current, 0)
+	decide(t, r.Current, optionOf(r.Current, "Accept"))
 	advance(t, r)
 	if r.Current.situation != lowerAccept || !r.IsLast() || r.Score() != "1 of 4 right" {
 		t.Errorf("got %q with %s, want %q again as the last, with 1 of 4 right", r.Current.name, r.Score(), lowerAccept.name)

@@ -19,6 +19,7 @@ type Role struct {
 	Summary  string // what the user decides
 	Notation string // how to read the numbers in a question
 
+	lesson     string // the one that teaches its rules
 	property   string // the invariant that a mistake may violate
 	harm       string // its violation, as in "leads to …"
 	scope      string // the runs in which the model checker looks for the harm
@@ -36,16 +37,16 @@ const (
 var Roles = []*Role{
 	{
 		Name: "acceptor", Title: "Be an acceptor", Protocol: "paxos", Summary: "Promise, accept or refuse", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", situations: acceptorSituations, vary: varyPaxos, scope: paxosScope,
+		lesson: "L3", property: "AGREE", harm: "two chosen values", situations: acceptorSituations, vary: varyPaxos, scope: paxosScope,
 	},
 	{
 		Name: "proposer", Title: "Be a proposer", Protocol: "paxos", Summary: "Pick the value to propose", Notation: ballotOrder,
-		property: "AGREE", harm: "two chosen values", situations: proposerSituations, vary: varyPaxos, scope: paxosScope,
+		lesson: "L4", property: "AGREE", harm: "two chosen values", situations: proposerSituations, vary: varyPaxos, scope: paxosScope,
 	},
 	{
 		Name: "replica", Title: "Be a replica", Protocol: "quorum", Summary: "Replace, ignore or keep both", Notation: vectorOrder,
 		property: "NO-SILENT-LOSS", harm: "a lost write", read: "call c1 get lunch via {Z}", situations: replicaSituations, vary: varyStore,
-		scope: storeScope,
+		lesson: "L14", scope: storeScope,
 	},
 }
 
@@ -64,6 +65,9 @@ func (r *Role) Address() string { return "be-" + r.Name }
 
 // roundLength is the least number of decisions in a round. Every kind of situation comes at least once.
 const roundLength = 8
+
+// maxRepeats is the number of mistakes in a round that lead to a repetition. After more, the user needs the lesson.
+const maxRepeats = 4
 
 // Round is a series of decisions in one role. A kind of situation that the user gets wrong returns.
 type Round struct {
@@ -95,7 +99,7 @@ func (r *Round) IsLast() bool { return len(r.upcoming()) == 0 }
 // situation in which it does; after any other, the same kind returns at the end.
 func (r *Round) upcoming() []*situation {
 	switch d := r.Current; {
-	case d == nil || !d.isMissed:
+	case d == nil || !d.isMissed || r.hasTooManyMistakes():
 		return r.queue
 	case d.OffersHarm():
 		others := slices.DeleteFunc(slices.Clone(r.queue), func(s *situation) bool { return s == d.harmfulTwin })
@@ -105,10 +109,15 @@ func (r *Round) upcoming() []*situation {
 	}
 }
 
+func (r *Round) hasTooManyMistakes() bool {
+	right, made := r.count()
+	return made-right > maxRepeats
+}
+
 // Next moves on to the next decision. It must not be called after the last.
 func (r *Round) Next() error {
 	queue := r.upcoming()
-	next, err := newDecision(r.Role, queue[0], r.Role.vary(r.random, queue[0]), r.protocols)
+	next, err := newDecision(r.Role, queue[0], r.random, r.protocols)
 	if err != nil {
 		return err
 	}
@@ -154,7 +163,8 @@ func (r *Round) Missed() []string {
 	return r.missed
 }
 
-// Result returns the paragraphs that end a round: the score, and each rule that was missed.
+// Result returns the paragraphs that end a round: the score, each rule that was missed and, after many
+// mistakes, the lesson to take.
 func (r *Round) Result() []string {
 	if r.Score() == "" {
 		return []string{"The exercise is over."}
@@ -164,6 +174,9 @@ func (r *Round) Result() []string {
 	if missed := r.Missed(); missed != nil {
 		result = append(result, "Here is what to remember from your mistakes.")
 		result = append(result, missed...)
+	}
+	if r.hasTooManyMistakes() {
+		result = append(result, fmt.Sprintf("Lesson %[1]s explains these rules. Open it with: synod course %[1]s", r.Role.lesson))
 	}
 	return result
 }

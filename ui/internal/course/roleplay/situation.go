@@ -11,8 +11,9 @@ type situation struct {
 	setup                string // lines of a script
 	door                 string // the message that the user decides on
 	question             string
+	reports              []string // the promises that follow the question, in their order of arrival
+	wish                 string   // what the user's client wants; it goes anywhere among the reports
 	answers              []answer
-	sortsAnswers         bool   // their order would give the right one away
 	rule                 string // why the right answer is right
 
 	stalls    string // the proposer that times out if the user refuses

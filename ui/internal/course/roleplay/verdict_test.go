@@ -152,12 +152,11 @@ func TestWrongRuleFailsEveryRound(t *testing.T) {
 func TestResultStatesEachMissedRuleOnce(t *testing.T) {
 	for name, rules := range map[string]int{"acceptor": 5, "proposer": 3, "replica": 4} {
 		r := newTestRound(t, Find(name), 1)
-		for range 2 * len(r.Role.situations) {
-			r.Current.isMissed = true
+		for r.Current.isMissed = true; !r.IsLast(); r.Current.isMissed = true {
 			advance(t, r)
 		}
 
-		stated := r.Result()[2:]
+		stated := r.Missed()
 		if len(stated) != rules || slices.Contains(stated, "") {
 			t.Errorf("%s: got %q, want %d rules", name, stated, rules)
 		}
