@@ -202,7 +202,7 @@ func (s *Session) Challenge() playbook.Status {
 	case s.hasPassed(c.lost.at):
 		status.Verdict, status.Text = playbook.Unreachable, c.lost.text
 	case c.showsMoves && hint >= 0:
-		status.Text = s.interpolate(c.Hints[hint].Look, s.Time.Cursor())
+		status.Text = s.interpolate(c.Hints[hint].Text(), s.Time.Cursor())
 		status.Move, status.HasMove = s.hintedMove(hint)
 	}
 	status.Text = s.nameNodes(status.Text)

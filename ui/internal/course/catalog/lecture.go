@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/run"
 )
@@ -177,7 +178,18 @@ func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*
 	session.RunOn() // the scheduler takes over from the script
 
 	r := &rehearsal{Session: session, begin: session.Time.Cursor().Step, hints: map[int]string{}}
-	return r, session.SetChallenge(c)
+	return r, session.SetChallenge(withoutInstructions(c))
+}
+
+// withoutInstructions returns a copy of a challenge whose hints ask for no move. A presenter who obeyed one would
+// make the move a second time.
+func withoutInstructions(c *playbook.Challenge) *playbook.Challenge {
+	narrated := *c
+	narrated.Hints = slices.Clone(c.Hints)
+	for i := range narrated.Hints {
+		narrated.Hints[i].Do = ""
+	}
+	return &narrated
 }
 
 // buildSetupScript returns the script that leads to the start of a challenge. Its cluster is the protocol's default
@@ -208,6 +220,7 @@ func (r *rehearsal) followHints() error {
 		case status.HasMove:
 			r.moves = append(r.moves, step)
 			r.Take(status.Move)
+			r.hints[step] = strings.TrimSpace(status.Text + " Next: " + prose.FirstSentences(run.Did(r.Time.Cursor()), 0))
 		default:
 			r.Autoplay()
 		}

@@ -1,6 +1,7 @@
 package catalog_test
 
 import (
+	"regexp"
 	"testing"
 
 	"synod/engine/explore"
@@ -32,6 +33,24 @@ func TestRecordingOfLectureHasNothingToUndo(t *testing.T) {
 		}
 		if got := play(recording).LastIntervention().Noun; got != "" {
 			t.Errorf("%s: last intervention = %q, want none", scene.Name, got)
+		}
+	}
+}
+
+func TestNoSlideAsksForTheScriptsNextMove(t *testing.T) {
+	instruction := regexp.MustCompile(`(^|\. )(Let|Send|Crash|Restart|Read|Write|Take|Cut|Stop) `)
+	for _, lecture := range catalog.Lectures() {
+		list, err := lecture.Playlist(presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, scene := range list.Scenes {
+			for _, e := range scene.Script.Entries {
+				if e.Kind == script.Narrate && instruction.MatchString(e.Text) {
+					t.Errorf("%s: got the slide %q, want no instruction", scene.Name, e.Text)
+				}
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package playbook
 
 import (
 	"fmt"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -80,8 +81,12 @@ type Demonstration struct {
 // Hint says what to do while a condition holds.
 type Hint struct {
 	When, Look string
+	Do         string // asks the user for the move; a lecture, which makes the move itself, leaves it out
 	Move       string // a step of the scenario language; "" means to watch
 }
+
+// Text returns the hint as the user of a challenge reads it.
+func (h Hint) Text() string { return strings.TrimSpace(h.Look + " " + h.Do) }
 
 // Lesson returns the goal and the hints as those of an exercise. bind is applied to each condition.
 func (c *Challenge) Lesson(bind func(condition string) string) script.Lesson {
@@ -90,7 +95,7 @@ func (c *Challenge) Lesson(bind func(condition string) string) script.Lesson {
 		lesson.Lost = append(lesson.Lost, script.Loss{When: bind(loss.When), Because: loss.Because})
 	}
 	for _, hint := range c.Hints {
-		lesson.Guides = append(lesson.Guides, script.Guide{When: bind(hint.When), Look: hint.Look, Rule: c.Rule})
+		lesson.Guides = append(lesson.Guides, script.Guide{When: bind(hint.When), Look: hint.Text(), Rule: c.Rule})
 	}
 	return lesson
 }

@@ -24,15 +24,18 @@ challenges:
     rule: One promise covers every slot, so a leader needs only Phase 2 for a command.
     hints:
       - when: field("S1", "tried") == "-"
-        look: There is no leader yet. Let S1 time out.
+        look: There is no leader yet.
+        do: Let S1 time out.
         move: fire S1 lead
       - when: field("S1", "role") != "leads"
         look: Watch Phase 1. S1 proposes no value yet.
       - when: outcome("c1.1") == ""
-        look: S1 has promises for every slot. Send it a command.
+        look: S1 has promises for every slot.
+        do: Send it a command.
         move: call c1 put lunch pear via S1
       - when: field("S1", "executed") != "up to 0" && outcome("c2.1") == ""
-        look: One round trip has put the first command in slot 1. Send another.
+        look: One round trip has put the first command in slot 1.
+        do: Send another.
         move: call c2 put lunch fig via S1
       - when: len(facts("free")) >= 2
         look: S1 has sent its Accepts at once, without a Prepare.
@@ -70,7 +73,8 @@ challenges:
         move: crash S1
       - &electS3
         when: field("S3", "tried") == "-"
-        look: The leader is down. Let S3 time out first.
+        look: The leader is down.
+        do: Let S3 time out first.
         move: fire S3 lead
       - &watchSlot1
         when: "true"

@@ -42,15 +42,18 @@ challenges:
       - when: crashed("P1") || crashed("P2")
         look: Nobody preempts the remaining proposer now. Watch its ballot finish.
       - when: outcome("P1.1") == ""
-        look: This network is slow to deliver every Accept. Let P1 propose first.
+        look: This network is slow to deliver every Accept.
+        do: Let P1 propose first.
         move: call P1 propose pear
       - when: outcome("P2.1") == ""
-        look: P1's Accepts will be slow. Let P2 compete.
+        look: P1's Accepts will be slow.
+        do: Let P2 compete.
         move: call P2 propose fig
       - when: len(facts("free")) < 3
         look: "Watch: each Prepare arrives before the rival's Accept."
       - when: "true"
-        look: '{len(facts("free"))} ballots got their promises, and nothing is chosen. This goes on until you end it.'
+        look: '{len(facts("free"))} ballots got their promises, and nothing is chosen. This could go on forever.'
+        do: Stop one of the proposers.
         move: crash P2
     delay: *slowAccepts
 
@@ -85,10 +88,12 @@ challenges:
       - when: outcome("P2.1") != ""
         look: Watch the promises, and the votes that they report.
       - when: up("A1") && up("A2")
-        look: A1 and A2 have chosen pear, and A3 has heard nothing. Crash one of the two voters.
+        look: A1 and A2 have chosen pear, and A3 has heard nothing.
+        do: Crash one of the two voters.
         move: crash A1
       - when: "true"
-        look: One acceptor that voted for pear is still up. Let P2 propose another value.
+        look: One acceptor that voted for pear is still up.
+        do: Let P2 propose another value.
         move: call P2 propose fig
 
   - title: Can you change the chosen value?

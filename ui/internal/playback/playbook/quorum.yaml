@@ -45,16 +45,19 @@ challenges:
     rule: A replica keeps both versions if neither vector is above the other.
     hints:
       - when: fact("siblings") == "" && outcome("c1.2") == ""
-        look: Both clients have seen pear. Let c1 overwrite it.
+        look: Both clients have seen pear.
+        do: Let c1 overwrite it.
         move: call c1 put lunch soup via dev1
       - when: fact("siblings") == "" && field("c2", "waits") == "-"
-        look: c1's request is still on its way. Let c2 overwrite pear too.
+        look: c1's request is still on its way.
+        do: Let c2 overwrite pear too.
         move: call c2 put lunch rice via dev2
       - &compare
         when: flight() > 0
         look: Watch the replicas compare the version vectors.
       - when: "true"
-        look: Both writes have succeeded. Read the key.
+        look: Both writes have succeeded.
+        do: Read the key.
         move: call c1 get lunch via dev1
     delay: # the writes overlap in time too, so that last write wins has no reason to prefer either
       - deliver c1>dev1 client-put while outcome("c2.2") == ""
@@ -80,10 +83,12 @@ challenges:
     hints:
       - *compare
       - when: field("c1", "told") startsWith "get"
-        look: c1 has seen both siblings. Let it write one value in their place.
+        look: c1 has seen both siblings.
+        do: Let it write one value in their place.
         move: call c1 put lunch stew via dev1
       - when: "true"
-        look: Two concurrent writes have left siblings on every replica. Read them.
+        look: Two concurrent writes have left siblings on every replica.
+        do: Read them.
         move: call c1 get lunch via dev1
 
   - title: Read repair updates a replica that missed a write
@@ -110,18 +115,21 @@ challenges:
         look: Watch which replicas take part, and what each of them holds.
       - &crash
         when: up("dev3") && field("dev1", "lunch") == field("dev3", "lunch")
-        look: All three replicas hold pear. Let dev3 miss the next write.
+        look: All three replicas hold pear.
+        do: Let dev3 miss the next write.
         move: crash dev3
       - &write
         when: field("dev1", "lunch") == field("dev3", "lunch")
-        look: Write a new value while dev3 is down.
+        do: Write a new value while dev3 is down.
         move: call c1 put lunch soup via dev1
       - &restart
         when: crashed("dev3")
-        look: The write has succeeded without dev3. Restart dev3.
+        look: The write has succeeded without dev3.
+        do: Restart dev3.
         move: restart dev3
       - when: "true"
-        look: dev3 still holds the old value, and does not know that it missed a write. Read the key.
+        look: dev3 still holds the old value, and does not know that it missed a write.
+        do: Read the key.
         move: call c2 get lunch via dev2
 
   - title: Stale read with R = W = 1
@@ -147,7 +155,8 @@ challenges:
       - *write
       - *restart
       - when: "true"
-        look: dev3 still holds the old value. Read through dev3.
+        look: dev3 still holds the old value.
+        do: Read through dev3.
         move: call c2 get lunch via dev3
 
   - title: A read after a missed write, with R = W = 2
@@ -191,14 +200,16 @@ challenges:
     rule: In a sloppy quorum, the next node on the ring takes the place of a suspected replica.
     hints:
       - when: fact("hinted") == "" && up("dev3")
-        look: The replicas of lunch are dev2, dev3 and dev4. Take one of them away.
+        look: The replicas of lunch are dev2, dev3 and dev4.
+        do: Take one of them away.
         move: crash dev3
       - when: fact("hinted") == "" && !(field("dev2", "down") contains "dev3")
         look: The other nodes will soon suspect dev3.
       - when: flight() > 0
         look: Watch where the copy for dev3 goes.
       - when: fact("hinted") == ""
-        look: The other nodes suspect dev3. Write to lunch.
+        look: The other nodes suspect dev3.
+        do: Write to lunch.
         move: call c1 put lunch soup via dev2
       - when: crashed("dev3")
         look: dev5 is not a replica of lunch. It holds the write as a hint for dev3.

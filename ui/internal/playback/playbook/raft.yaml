@@ -38,10 +38,12 @@ challenges:
         look: S1 leads. Without it, four servers are left to vote.
         move: crash S1
       - when: field("S2", "term") == 1
-        look: Election timeouts are random, but here you decide. Let S2 time out.
+        look: Election timeouts are random.
+        do: Let S2 time out.
         move: fire S2 election
       - when: field("S3", "term") == 1
-        look: S2's requests are slow. Let S3 time out before they arrive.
+        look: S2's requests are slow.
+        do: Let S3 time out before they arrive.
         move: fire S3 election
       - when: "true"
         look: S4 hears from S2 first, and S5 from S3. Count the votes.
@@ -74,15 +76,18 @@ challenges:
     rule: A follower deletes the entries that conflict with the leader's.
     hints:
       - when: leader() == "S1" && !cut("S1", "S2")
-        look: S1 leads. Cut it off from the other servers, together with the client.
+        look: S1 leads.
+        do: Cut it off from the other servers, together with the client.
         move: partition S1 c1 | S2 S3 S4 S5
       - when: fact("stored", "3.1") == "" && field("c1", "waits") == "-"
-        look: S1 still thinks that it leads. Send it a write.
+        look: S1 still thinks that it leads.
+        do: Send it a write.
         move: call c1 append fig via S1
       - when: fact("stored", "3.1") == "" || fact("committed", "3") == ""
         look: S1 cannot commit its entry 3. Watch the others elect a leader and fill index 3.
       - when: cut("S1", "S2")
-        look: There are two leaders, with different entries at index 3. Let them meet.
+        look: There are two leaders, with different entries at index 3.
+        do: Let them meet.
         move: heal
       - when: "true"
         look: Watch S1's term and its log.
