@@ -82,3 +82,22 @@ func TestCoreCourseEndsWithWhatWasLearned(t *testing.T) {
 	p := failReview(t, "L27").expect("Sources:", "the last lesson of the core course. esc lists")
 	p.press("left", "left", "left").expect("What you have learned")
 }
+
+func TestPlaceInRemovedSceneResumesAtTheNext(t *testing.T) {
+	useTempDataFolder(t)
+	place := store.Place{Scene: "L27-quorums-or-paxos-systems-4-neither", Card: 1, Seen: 34, Of: 42}
+	if err := store.ChangeProgress(func(p *store.Progress) { p.Places = map[string]store.Place{"L27": place} }); err != nil {
+		t.Fatal(err)
+	}
+	openLesson(t, 80, 24, "L27", Options{}).expect("Back to Ann and Bob")
+}
+
+func TestCoreCourseCoversRestartsLivelockAndVectors(t *testing.T) {
+	openCard(t, "L27", "write to its disk").expect("of 42")
+	openCard(t, "L27", "This is a livelock")
+	openCard(t, "L27", "Which vector")
+}
+
+func TestCardSaysThatARuleIsOff(t *testing.T) {
+	openCard(t, "L4", "Sources:").expect("rule off: compare-ballots")
+}

@@ -36,7 +36,7 @@ type Card struct {
 	Routine     bool     `json:"routine,omitempty"`     // a step that the buttons pass over
 	Mark        string   `json:"mark,omitempty"`        // the script's name for that step
 	Arrival     string   `json:"arrival,omitempty"`     // the step as a .synod line, if it delivered a message
-	Status      []Remark `json:"status,omitempty"`      // the status line of a scenario
+	Status      []Remark `json:"status,omitempty"`      // the status line of a scenario, or the rules that are off in a lesson
 	Outcomes    []Remark `json:"outcomes,omitempty"`    // what a scenario's step brought about, or a counterexample's verdict
 	Why         string   `json:"why,omitempty"`         // the rule behind that step
 	Crash       string   `json:"crash,omitempty"`       // the host that the student crashes to go on

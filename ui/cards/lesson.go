@@ -74,6 +74,9 @@ func (e *lessonExporter) addCard(c run.Card, before int) {
 	}
 	out := Card{Kind: kindNames[c.Kind], Title: c.Title, Text: withButtonNames(c.Text), At: e.cardAddress(c), Scene: place.Scene, Card: place.Card, Seen: place.Seen, Of: place.Of, Found: e.r.Found(), Crash: string(c.Crash)}
 	out.Routine = c.Routine
+	if warning := show.Alterations(c.Point.State().System()); warning != "" {
+		out.Status = []Remark{{warning, toneBad}}
+	}
 	e.illustrateCard(&out, c, e.r.At()-before, nil)
 	e.table.internCard(&out)
 	if c.Verdict != "" {

@@ -107,7 +107,12 @@ func Enter(l presets.Lesson, scene int, to string, was store.Place, kept *script
 // Return reopens a lesson at a saved place. kept is that place's recording, or nil. If the lesson
 // has changed since, Return goes to a nearby card and says so in msg.
 func Return(l presets.Lesson, to store.Place, kept *script.Script, open func(presets.Preset) (*Session, error)) (r *Reader, msg string, err error) {
-	scene := max(0, slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Name == to.Scene }))
+	// The scenes are sorted by name. If the saved one has been removed, the student goes on with the next.
+	scene := max(0, slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Name >= to.Scene }))
+	if l.Scenes[scene].Name != to.Scene && scene > 0 {
+		r, err = NewReader(l, scene, open)
+		return r, msgOtherLesson, err
+	}
 	if r, err = NewReader(l, scene, open); err != nil {
 		return nil, "", err
 	}

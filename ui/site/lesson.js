@@ -136,6 +136,7 @@ cardView.readData().then((/** @type {Deck} */ { id, cards, shapes, next: nextURL
 		drawPicture(!isRewound(card) && state || withShapes(!pendingPrompt(card) && card.revealed || card, shapes))
 		box.replaceChildren()
 		const content = card.kind === "turn" || card.kind === "solved" ? state ?? card : card
+		for (const { text } of card.status ?? []) addElement("p", text, "lost")
 		if (content.title) addElement("h2", content.title)
 		if (content.text) addElement("p", content.text, card.kind === "ask" || card.kind === "turn" && !state ? "task" : "")
 		if (card.kind !== "turn" || !state) addList(card.parts)

@@ -125,8 +125,15 @@ func (s *Screen) drawTitle(c *canvas.Canvas, card run.Card) {
 		position = "your turn · " + position
 	}
 	x := w - 1 - canvas.Width(position)
-	c.TextMax(1, 0, x-3, title, canvas.Plain.Bold())
 	c.Text(x, 0, position, canvas.Plain)
+
+	// Without this warning, the picture of a broken protocol would seem to contradict the text.
+	if warning := show.Alterations(card.Point.State().System()); warning != "" {
+		start := max(1, x-2-canvas.Width(warning))
+		c.TextMax(start, 0, x-1-start, warning, canvas.Danger)
+		x = start
+	}
+	c.TextMax(1, 0, x-3, title, canvas.Plain.Bold())
 }
 
 // geometry is what all grids of a run share, so that nothing moves from card to card.
