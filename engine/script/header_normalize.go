@@ -145,7 +145,13 @@ func normalizeKey(l string) string {
 func (h *headerNormalizer) normalizeText(i int, prefix, value string, margin int) (next int) {
 	if isBlockScalar(value) { // YAML takes the lines after | or > literally
 		h.lines[i] = prefix + value
-		return h.skipIndented(i, margin)
+		next = h.skipIndented(i, margin)
+		if !slices.Contains(proseKeys, h.key) {
+			for j := i + 1; j < next; j++ {
+				h.lines[j] = text.Plain(h.lines[j])
+			}
+		}
+		return next
 	}
 
 	parts := h.collectValueLines(i, value, margin) // one for each line
@@ -172,7 +178,8 @@ func leadingSpace(line string) string {
 // can join by itself. The value starts in h.lines[firstLine], after prefix, which is its key or indentation. parts has
 // the value's text, line by line. If the value cannot be quoted, an error is added to the parser h.p.
 func (h *headerNormalizer) joinValueLines(firstLine int, prefix string, parts []string) {
-	joined := h.normalizePunctuation(strings.Join(parts, " ")) // also turns "paxos // note" into "paxos # note"
+	typed := strings.Join(parts, " ")
+	joined := h.normalizePunctuation(typed) // also turns "paxos // note" into "paxos # note"
 	quoted, err := h.quoteText(joined)
 	if err != nil {
 		column := utf8.RuneCountInString(prefix) + 1
@@ -181,11 +188,11 @@ func (h *headerNormalizer) joinValueLines(firstLine int, prefix string, parts []
 	}
 
 	isMultiline := len(parts) > 1
-	needsQuotes := quoted != joined
+	needsRewriting := quoted != typed
 	hasForeignComment := foreignComment.MatchString(parts[len(parts)-1]) // YAML would take "// note" for text
-	yamlCanJoin := isMultiline && !needsQuotes && !hasForeignComment
+	yamlCanJoin := isMultiline && !needsRewriting && !hasForeignComment
 	if yamlCanJoin {
-		return // the lines stay as typed, punctuation included
+		return
 	}
 
 	// The continuation lines become blank, so that later errors keep their line numbers.

@@ -159,3 +159,15 @@ func TestNumberSignsInTitles(t *testing.T) {
 		}
 	}
 }
+
+func TestCurlyQuotesInMultiLineValues(t *testing.T) {
+	for _, value := range []string{">\n  chosen() == “pear”", "|\n  chosen() == “pear”", "chosen() ==\n  “pear”"} {
+		s, err := script.Parse("f", []byte("synod: 1\nprotocol: paxos\nbegins: b\nsummary: "+value+"\ngoal: "+value+"\n---\nmark b\n"))
+		if err != nil {
+			t.Fatalf("%q: %v", value, err)
+		}
+		if goal := strings.TrimSpace(s.Head.Lesson.Goal); goal != `chosen() == "pear"` || !strings.Contains(s.Head.Summary, "“pear”") {
+			t.Errorf("%q: got the goal %q and the summary %q, want straight quotes only in the goal", value, goal, s.Head.Summary)
+		}
+	}
+}
