@@ -114,6 +114,7 @@ import "embed"
 //go:embed ui/cli/lab/*.txt
 //go:embed ui/cli/lab/*.zip
 //go:embed ui/cli/syntax/*.vim
+//go:embed ui/export/*.txt
 //go:embed ui/internal/lab/starter/*.md
 //go:embed ui/internal/lab/starter/*.synod
 //go:embed ui/internal/playback/playbook/*.yaml

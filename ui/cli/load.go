@@ -56,6 +56,9 @@ func (a *app) readSource(arg string) (source, error) {
 	if p, ok := presets.FindPlaylist(arg); ok && err != nil {
 		return source{name: p.Name, text: p.Text, playlist: true}, nil
 	}
+	if p, ok := findLinkedPreset(arg); ok && err != nil {
+		return source{name: p.Name, text: p.Source, preset: true}, nil
+	}
 	if errors.Is(err, fs.ErrNotExist) && isRegularFile(arg+scriptExt) {
 		return a.readSource(arg + scriptExt)
 	}
@@ -72,6 +75,16 @@ func (a *app) readSource(arg string) (source, error) {
 		return source{}, readError(arg, err)
 	}
 	return source{name: arg, text: text}, nil
+}
+
+// findLinkedPreset returns the built-in scenario in a link such as https://example.org/#basic-paxos@3.
+func findLinkedPreset(url string) (presets.Preset, bool) {
+	_, fragment, _ := strings.Cut(url, "#")
+	name, _, _ := strings.Cut(fragment, "@")
+	if name == "" {
+		return presets.Preset{}, false
+	}
+	return presets.Find(name)
 }
 
 // scriptExt may be left out of a file's name.

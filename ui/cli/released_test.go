@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,8 +19,8 @@ import (
 	"synod/internal/testenv"
 )
 
-// testdata/released lists the commands, flags, settings, keys and JSON fields of each release. All
-// of them must still exist. SYNOD_RELEASE=NAME writes the current list, for a new release.
+// testdata/released lists the commands, flags, settings, keys, JSON fields and chapter titles of each
+// release. All of them must still exist. SYNOD_RELEASE=NAME writes the current list, for a new release.
 
 func TestReleasedInterfaceStillExists(t *testing.T) {
 	now := publicInterface(t)
@@ -68,6 +69,7 @@ func publicInterface(t *testing.T) []string {
 		}
 	}
 	commands((&app{}).rootCommand())
+	addChapterTitles(t, add)
 	for _, line := range []string{
 		"run promise-lost --json", "run most-frequent-wins --json", "run raft-figure-8 --json", "list --json", "check promise-lost --at 5 --json", "check first-steps --json",
 		"check chosen-but-unknown --at chosen --node P2 --unknown chosen() --json", "walk promise-lost --runs 2000 --seed 7 --json",
@@ -88,6 +90,32 @@ func publicInterface(t *testing.T) []string {
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
+}
+
+// addChapterTitles adds the titles that --steps accepts for built-in scenarios: today's and the former ones.
+func addChapterTitles(t *testing.T, add func(string, ...any)) {
+	files, _ := filepath.Glob("../../presets/scenarios/*/*.synod")
+	lessons, _ := filepath.Glob("../../presets/course/*.synod")
+	for _, file := range append(files, lessons...) {
+		for _, line := range readLines(t, file) {
+			if title, ok := strings.CutPrefix(line, "== "); ok {
+				add("chapter %s: %s", scriptBaseName(file), title)
+			}
+		}
+	}
+	for _, line := range readLines(t, "../export/renamed_chapters.txt") {
+		fields := strings.Split(line, " | ")
+		add("chapter %s: %s", fields[0], fields[1])
+	}
+}
+
+// readLines returns the lines of a file, except for blank ones and comments.
+func readLines(t *testing.T, file string) []string {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool { return line == "" || line[0] == '#' })
 }
 
 // addKeysAndSettings adds the settings and key bindings of a synod config --json document.
@@ -131,6 +159,41 @@ func TestReleasedProgramRecordingReplaysWithoutTheProgram(t *testing.T) {
 	for _, want := range []string{`broken("KEPT") is true`, "4 steps", "#d5035392ff217ff0"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("output lacks %q:\n%s", want, out)
+		}
+	}
+}
+
+func TestReleasedSeededPipesGiveTheSameRun(t *testing.T) {
+	t.Cleanup(xdg.Reload)
+	fingerprint := regexp.MustCompile(` #([0-9a-f]{16})\b`)
+	for _, line := range readLines(t, "testdata/released/2026-12-28/pipes.txt") {
+		data := t.TempDir()
+		t.Setenv("XDG_DATA_HOME", data)
+		t.Setenv("XDG_CONFIG_HOME", data)
+		xdg.Reload()
+
+		fields := strings.Split(line, " | ")
+		args, input, want := strings.Fields("play --plain "+fields[0]), strings.ReplaceAll(fields[1], "; ", "\n"), fields[2]
+		var output bytes.Buffer
+		status := Main(args, strings.NewReader(input+"\n"), &output, &output)
+		recordings, _ := filepath.Glob(filepath.Join(data, "synod/*/*.synod"))
+		if status != 0 || len(recordings) != 1 {
+			t.Fatalf("%s: got status %d and the recordings %q, want 0 and one\n%s", line, status, recordings, &output)
+		}
+
+		steps := fingerprint.FindAllStringSubmatch(strings.Join(readLines(t, recordings[0]), "\n"), -1)
+		if got := fmt.Sprint(len(steps), " ", steps[len(steps)-1][1]); got != want {
+			t.Errorf("%s: got %s", line, got)
+		}
+	}
+}
+
+func TestLinkToBuiltInScenarioOpens(t *testing.T) {
+	_, want := runMain("run", "basic-paxos")
+	_, url := runMain("export", "basic-paxos", "--format", "link", "--site", "https://example.org/")
+	for _, arg := range []string{strings.TrimSpace(url), "#basic-paxos", "https://example.org/#basic-paxos@3"} {
+		if status, got := runMain("run", arg); status != 0 || got != want {
+			t.Errorf("run %s: got status %d and\n%s\nwant the output of run basic-paxos", arg, status, got)
 		}
 	}
 }

@@ -1,7 +1,10 @@
 package export
 
 import (
+	"cmp"
+	_ "embed"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -136,8 +139,8 @@ func (m *momentIndex) stretchBetween(from, to endpoint) (Stretch, error) {
 
 func (m *momentIndex) isOnFinalPath(p *timeline.Point) bool { return p.On(m.run.Line()) }
 
-// findEndpoint resolves name as a step on the path to the end, a chapter, or a mark or point, in
-// that order.
+// findEndpoint resolves name as a step on the path to the end, a chapter, a mark or point, or the former
+// title of a chapter, in that order.
 func (m *momentIndex) findEndpoint(name string) (endpoint, error) {
 	if n, err := strconv.Atoi(name); err == nil && n >= 0 {
 		if n > m.run.End.Step {
@@ -150,6 +153,9 @@ func (m *momentIndex) findEndpoint(name string) (endpoint, error) {
 	}
 	if p := m.run.Find(name); p != nil {
 		return m.endpointAt(name, p), nil
+	}
+	if i := m.findChapter(currentTitle(m.run.Script, name)); i >= 0 {
+		return m.chapterEndpoint(i), nil
 	}
 	var known []string
 	for _, c := range m.chapters {
@@ -177,15 +183,25 @@ func (m *momentIndex) chapterEndpoint(i int) endpoint {
 	return endpoint{m.chapters[i].title, m.chapters[i].at, last, true}
 }
 
-// findChapter returns the index of the chapter with the given title or unique title prefix,
-// ignoring case, or -1.
+// findChapter returns the index of the chapter that title names, or -1.
 func (m *momentIndex) findChapter(title string) int {
+	var titles []string
+	for _, c := range m.chapters {
+		titles = append(titles, c.title)
+	}
+	return matchTitle(titles, title)
+}
+
+// matchTitle returns the index of the title that text is, or else of the only one that it begins, ignoring case.
+// It returns -1 if there is none.
+func matchTitle(titles []string, text string) int {
+	if i := slices.IndexFunc(titles, func(title string) bool { return strings.EqualFold(title, text) }); i >= 0 {
+		return i
+	}
+
 	found := -1
-	for i, c := range m.chapters {
-		switch {
-		case strings.EqualFold(c.title, title):
-			return i
-		case title != "" && len(title) <= len(c.title) && strings.EqualFold(c.title[:len(title)], title):
+	for i, title := range titles {
+		if text != "" && len(text) <= len(title) && strings.EqualFold(title[:len(text)], text) {
 			if found >= 0 {
 				return -1
 			}
@@ -193,4 +209,25 @@ func (m *momentIndex) findChapter(title string) int {
 		}
 	}
 	return found
+}
+
+//go:embed renamed_chapters.txt
+var renamedChapters string
+
+// currentTitle returns today's title of a chapter that had the title former in a release, or "". It applies
+// to the built-in scenario that s is, or is named after, or was recorded from.
+func currentTitle(s *script.Script, former string) string {
+	scenario, _, _ := strings.Cut(s.Head.From, " ")
+	scenario = cmp.Or(scenario, strings.TrimSuffix(filepath.Base(s.File), ".synod"))
+
+	var formerTitles, titles []string
+	for line := range strings.SplitSeq(renamedChapters, "\n") {
+		if fields := strings.Split(line, " | "); len(fields) == 3 && fields[0] == scenario {
+			formerTitles, titles = append(formerTitles, fields[1]), append(titles, fields[2])
+		}
+	}
+	if i := matchTitle(formerTitles, former); i >= 0 {
+		return titles[i]
+	}
+	return ""
 }
