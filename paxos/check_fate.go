@@ -30,13 +30,7 @@ func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 // describeLostVote explains what follows after an acceptor has forgotten its vote for value. It names the
 // acceptors that still have such a vote. If value is chosen, it adds whether a Phase 1 quorum can miss them all.
 func (c *cluster) describeLostVote(w *engine.World, value string) string {
-	var holders set
-	for _, id := range c.acceptors {
-		if w.Node(id).(acceptor).voted.Value == value {
-			holders |= c.acceptors.Bit(id)
-		}
-	}
-
+	holders := c.findHolders(w, value)
 	names := prose.List(card.Names(w, c.acceptors.List(holders)))
 	survival := fmt.Sprintf("The vote for %s survives on %s", value, names)
 	if holders == 0 {

@@ -182,7 +182,7 @@ func (c *keyChart) addRequestColumns(t *chart.Table, nodes []engine.NodeID, writ
 	omitted := 0 // requests since the previous column
 	for i, request := range c.ofKey {
 		rank := c.rankColumn(request, write, read)
-		matters := rank > chart.Old
+		matters := rank > chart.Old || slices.Contains(c.Requests, request.op.ID)
 		isRecent := i >= len(c.ofKey)-maxColumns
 		if !matters && !isRecent {
 			omitted++

@@ -87,8 +87,12 @@ func overlap(a, b *requestRecord) []engine.NodeID {
 	return slices.DeleteFunc(a.members(), func(id engine.NodeID) bool { return !b.counts(id) })
 }
 
-// staleGet returns the latest of the shown gets that was stale, or nil.
+// staleGet returns the get that the chart is about if that was stale, or else the latest of the shown gets that
+// was, or nil.
 func (c *keyChart) staleGet() *requestRecord {
+	if r := c.find(c.About); r != nil && r.missed != nil && slices.Contains(c.ofKey, r) {
+		return r
+	}
 	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
 		if r.missed != nil && c.Observes() {
 			return r
@@ -107,11 +111,21 @@ func staleEvidence(write, read *requestRecord) (marks []chart.Mark) {
 	return marks
 }
 
-// explainedRead returns a stale get, or else the latest one that has a quorum. It may be nil.
+// explainedRead returns a stale get, or else one that has a quorum: the first that is or follows the request that
+// the chart is about, or else the latest. It may be nil.
 func (c *keyChart) explainedRead() *requestRecord {
 	if stale := c.staleGet(); stale != nil {
 		return stale
 	}
+	if about := c.find(c.About); about != nil {
+		for _, r := range c.ofKey {
+			if r.op.Name == "get" && r.quorum != nil && (r == about || c.writeBefore(r) == about) {
+				return r
+			}
+		}
+		return nil
+	}
+
 	for _, r := range slices.Backward(c.ofKey[max(0, len(c.ofKey)-maxColumns):]) {
 		if r.op.Name == "get" && r.quorum != nil {
 			return r

@@ -26,6 +26,10 @@ type Query struct {
 	Viewer string // if set, the chart has only what this node knows
 	Player string // the node whose decisions the user makes, or ""
 	Covers bool   // leave out what only an observer knows
+	// Requests has the IDs of requests for which a table has columns, even if they are old. About is the one
+	// that the notes should explain, or "".
+	Requests []string
+	About    string
 	// Delayed has the lines of the messages that the user keeps back.
 	Delayed []string
 	// Violations has the promised properties that the run has violated, the most important first. Only

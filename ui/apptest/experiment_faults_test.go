@@ -57,7 +57,7 @@ func TestFlexiblePaxosIsNotBlockedWhilePhase2CanFinish(t *testing.T) {
 
 func TestRunWithoutThePartitionDoesNotSearchForALeader(t *testing.T) {
 	withCluster(t, "raft servers=5", Options{NoHold: true}, func(p *program) {
-		p.wait(25*time.Second).press("c", "enter").wait(40 * time.Second).press("B").expect("Without your partition").expectNot("no leader")
+		p.wait(25*time.Second).press("c", "enter").wait(40 * time.Second).press("B").expect("without your partition").expectNot("no leader")
 		for line := range strings.SplitSeq(p.screenText(), "\n") {
 			if without, _, isRow := strings.Cut(line, "│"); isRow && strings.Contains(without, "fails") {
 				t.Errorf("a request fails without the partition:\n%s", p.screenText())

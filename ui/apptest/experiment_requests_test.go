@@ -67,10 +67,10 @@ func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
 func TestCompareAndUndoAFault(t *testing.T) {
 	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("call P1 propose mine", "crash A1", "crash A2")
-		p.press("B").expect("Without your faults", "With your 2 faults", "2  the crash of A2  enough together").expectWrapped("P1's propose(mine) is blocked")
+		p.press("B").expect("without your faults", "With your 2 faults", "2  the crash of A2").expectWrapped("Faults 1 and 2 together are enough").expectWrapped("P1's propose(mine) is blocked")
 		p.press("g", "right").expect("step 1 of").press("B").expect("beside").press("esc")
-		p.press("backspace").expect("Undone: the crash of A2").expectNot("Without your")
-		p.press("B").expect("did not change the outcome").press("space").expectNot("Without your").waitFor("mine chosen")
+		p.press("backspace").expect("Undone: the crash of A2").expectNot("the same requests")
+		p.press("B").expect("did not change the outcome").press("space").expectNot("the same requests").waitFor("mine chosen")
 	})
 }
 
@@ -95,7 +95,7 @@ func TestComparisonWithASettingReachesAnOutcome(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", ui.Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("crash C", "call c1 put k v via A").wait(5 * time.Second)
 		p.runCommands("restart C", "call c2 get k via C").wait(5 * time.Second)
-		p.press("B").compareWith("r=2 w=2").expectWrapped("r=2 w=2 changed the outcome: c2's get(k) returns v.")
+		p.press("B").compareWith("r=2 w=2").expectWrapped("With r=2 w=2, c2's get(k) returns v.")
 	})
 }
 

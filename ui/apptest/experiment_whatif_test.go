@@ -28,10 +28,10 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 			}
 
 			p.expect("what-if")
-			for i := 0; i < maxPresses && !strings.Contains(p.screenText(), "Without your"); i++ {
+			for i := 0; i < maxPresses && !strings.Contains(p.screenText(), "both played on"); i++ {
 				p.press("pgdown")
 			}
-			p.expect("Without your", "In this run,").press("pgdown").expect("Back at the script")
+			p.expect("both played on").press("pgdown").expect("Back at the script")
 			if at := p.session().Time.Cursor(); at != left {
 				t.Fatalf("press %d, %v: back at %s, want %s", n, fault, at.ID(), left.ID())
 			}
@@ -40,11 +40,13 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 	}
 }
 
-func TestComparisonNumbersTheFaultsInItsPicture(t *testing.T) {
+func TestComparisonHasALedgerAPictureAndOneKeyBar(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", ui.Simulation{Seed: 3}, func(p *program) {
 		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "1", "d", "1").stepUntilIdle()
 		p.runCommands("call c2 get k via B").press("B")
-		p.expect("1  ⊘ lost", "2  ⊘ lost", "1  the drop of A's put to B  enough by itself", "→ v", "→ nothing")
+		p.expect("Fault 1 is enough", "1  the drop of A's put to B", "→ v", "→ nothing", "reached 3 of 3", "share no node", "⊘ put lost")
+		p.expect("backspace undo").expectNot("x crash", "Without your faults ─")
+		p.resize(120, 40).expect("With your 2 faults ─", "Without your faults ─")
 	})
 }
 
@@ -52,6 +54,6 @@ func TestComparisonShowsLeadersAndLogs(t *testing.T) {
 	experiment(t, "raft", ui.Simulation{Seed: 3, Clients: true}, func(p *program) {
 		p.press("space").stepUntilIdle()
 		leader := string(p.leader())
-		p.runCommands("crash "+leader).press("B").expect(leader+" leader · term 1", leader+"▼  1  down", "leader · term 2", "no-op")
+		p.runCommands("crash "+leader).press("B").expect(leader+"▼    down", "leader", "no-op", "★ committed")
 	})
 }

@@ -157,7 +157,7 @@ func TestScenarioShowsBranchesOnceTheUserMakesOne(t *testing.T) {
 }
 
 func TestComparisonOfOutcomesKeepsTheQuorumSizes(t *testing.T) {
-	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("Without your drop", "N=3 W=1 R=1")
+	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("without your drop", "N=3 W=1 R=1")
 }
 
 func TestViolationIsToldOnceAndWholeInEachView(t *testing.T) {

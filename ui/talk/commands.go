@@ -39,6 +39,7 @@ var commands = []command{
 	{"play", (*repl).play},
 	{"network", func(t *repl, _ string) { t.printNetwork() }},
 	{"grid", (*repl).printHistory},
+	{"compare", func(t *repl, _ string) { t.printComparison() }},
 	{"clients", (*repl).setClients},
 	{"latency", (*repl).setLatency},
 	{"loss", (*repl).setLoss},
@@ -352,6 +353,24 @@ func (r *repl) printHistory(name string) {
 		r.printf("No: there is no history '%s'; expected %s.", name, engine.Nearest(name, names))
 	default:
 		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed, Name: name, Asks: r.session.Question() != nil})
+	}
+}
+
+// printComparison compares the run with the same run without the user's faults.
+func (r *repl) printComparison() {
+	if r.session.Asks() { // both runs are played on, which would give the answer away
+		r.printf("No: answer or skip the question first.")
+		return
+	}
+	c := r.session.CompareWithoutFaults()
+	if c == nil {
+		r.printf("No: there is no fault to compare. Crash a node, or drop or delay a message, first.")
+		return
+	}
+
+	r.printf("%s", c.Headline)
+	for _, line := range history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences() {
+		r.printf("%s", line)
 	}
 }
 

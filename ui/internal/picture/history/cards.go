@@ -184,6 +184,13 @@ func nameLogColumn(index int, numbers subject.Numbered) (key, heading string) {
 	return fmt.Sprintf("%s%09d %s", logKeyPrefix, index, heading), heading
 }
 
+// isLogColumn reports whether key is that of a column for the given log index.
+func isLogColumn(key string, index int) bool {
+	prefix, _ := nameLogColumn(index, nil)
+	prefix = strings.TrimSuffix(prefix, strconv.Itoa(index))
+	return index > 0 && strings.HasPrefix(key, prefix)
+}
+
 // setCell writes text into a row of the column with the given key, and returns the column. A missing column is
 // created with heading and rank. For an empty text, setCell does nothing and returns nil.
 func (t cardTable) setCell(row int, key, heading string, rank chart.Rank, text chart.Text) *chart.Column {
@@ -214,56 +221,19 @@ func newPlainColumn(key, heading string, rank chart.Rank, rows int) chart.Column
 	return column
 }
 
-// moveStateToCaptions frees the table's width for the logs: the columns before them become a caption above each
-// row, such as "leader · term 2". A row then takes two lines, so a large cluster is left as it is.
-func (p *Picture) moveStateToCaptions() {
-	const maxRows = 5
-	t := p.chart.Table
-	firstLog := slices.IndexFunc(t.Columns, func(c chart.Column) bool { return strings.HasPrefix(c.Key, logKeyPrefix) })
-	if firstLog < 0 || len(t.Rows) > maxRows {
-		return
-	}
-
-	p.captions = make([]chart.Text, len(t.Rows))
-	for _, column := range t.Columns[:firstLog] {
-		p.appendToCaptions(column.Forms[0])
-	}
-	t.Columns = t.Columns[firstLog:]
-}
-
-// appendToCaptions adds each cell of a column, after the column's heading, to the caption of its row.
-func (p *Picture) appendToCaptions(column chart.ColumnForm) {
-	for _, lane := range column.Lanes {
-		for row, cell := range lane.Cells {
-			if cell.Text == nil {
-				continue
-			}
-			if p.captions[row] != nil {
-				p.captions[row] = p.captions[row].And(chart.Faint, "·")
-			}
-			p.captions[row] = slices.Concat(p.captions[row], column.Head[0], cell.Text)
-		}
-	}
-}
-
 // fitCardRows sets the y of each row in a table of cards, below one line of headings. The rows get a blank line
 // between them if that leaves room for the notes.
 func (l *tableLayout) fitCardRows() {
 	const headingLines, noteLines = 1, 4
 	lineHeight := l.r.Line
-	captionLines := 0 // above the cells of each row
-	if l.captions != nil {
-		captionLines = 1
-	}
-
-	linesPerRow := captionLines + 1
+	linesPerRow := 1
 	heightWithGaps := (len(l.Rows)*(linesPerRow+1) + noteLines) * lineHeight
 	if heightWithGaps <= l.h {
 		linesPerRow++
 	}
 
 	for row := range l.Rows {
-		y := (headingLines + row*linesPerRow + captionLines) * lineHeight
+		y := (headingLines + row*linesPerRow) * lineHeight
 		l.rowY = append(l.rowY, y)
 		l.footY = y // there is no footer, so the table ends with its last row
 	}

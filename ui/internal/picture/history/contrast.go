@@ -16,12 +16,7 @@ func (p *Picture) contrast() {
 		return
 	}
 
-	// The other run's picture aligns the tables too. Both must pass them in the same order to get the same result.
-	left, right := own.Table, other.Table
-	if p.isRightHalf {
-		left, right = right, left
-	}
-	areAligned := p.alignTables(left, right)
+	areAligned := p.alignTables(own.Table, other.Table)
 	if areAligned {
 		p.otherTable = other.Table
 		emphasizeDifferences(own.Table, other.Table)

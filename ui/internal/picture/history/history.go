@@ -76,7 +76,10 @@ type View struct {
 	Named  []engine.NodeID // the nodes that the narration mentions
 	Speaks []string        // the keys of the columns that it mentions
 
-	isRightHalf bool // it is the right half of a comparison
+	// For a comparison: see chart.Query, and chartOfCards.
+	requests  []string
+	about     string
+	logCenter int
 }
 
 // Picture is a history that is ready to be placed.
@@ -87,11 +90,7 @@ type Picture struct {
 	otherTable *chart.Table // the second run's table, with the same columns; nil without one
 	hues       map[string]int
 
-	// By row, the numbers of the faults beside its name, and those for which it only leaves room.
-	rowMarks, otherRowMarks map[int]chart.Text
-	isCompared              bool         // it is one half of a comparison
-	focus                   int          // in a comparison, the column at which the runs part
-	captions                []chart.Text // by row, a line above its cells; or nil
+	experiment *experiment // set if it is the page of a comparison
 
 	plans []sizedPlan
 }
@@ -100,6 +99,8 @@ type sizedPlan struct {
 	ruler *scene.Ruler
 	w, h  int
 	plan  *scene.Plan
+
+	hiddenColumns int
 }
 
 // Of returns the history at a point of a system for which Exists is true.
@@ -136,8 +137,8 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 	w := p.State()
 	if !Exists(w.System()) {
 		// Two compared runs must show the same part of their logs: the part where the shorter run's logs end.
-		logCenter := min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At)))
-		return chartOfCards(w, logCenter)
+		logEnd := min(findLogEnd(v.At), findLogEnd(cmp.Or(v.Beside, v.At)))
+		return chartOfCards(w, cmp.Or(v.logCenter, logEnd))
 	}
 
 	isLessonQuestionOpen := v.Narrated && v.Asks
@@ -146,6 +147,8 @@ func (v *View) chartAt(p *timeline.Point, name string) *chart.Chart {
 		Viewer:     string(v.Viewer),
 		Player:     string(v.Player),
 		Covers:     v.Covers || isLessonQuestionOpen, // hide conclusions such as "chosen", which would give the answer away
+		Requests:   v.requests,
+		About:      v.about,
 		Violations: listViolations(p),
 		Delayed:    prose.FormatEach(v.delayedAt(p).In(w), (*engine.Message).Line),
 	}
@@ -202,22 +205,28 @@ func (p *Picture) Evidence() []chart.Mark { return p.chart.Evidence }
 
 // Place lays the picture out within w by h, with as much detail as fits. The plan is taller than h only
 // if the nodes do not fit with a line each. The caller must not modify it.
-func (p *Picture) Place(r *scene.Ruler, w, h int) *scene.Plan {
+func (p *Picture) Place(r *scene.Ruler, w, h int) *scene.Plan { return p.arrange(r, w, h).plan }
+
+// arrange returns the plan for a size, which it makes only once.
+func (p *Picture) arrange(r *scene.Ruler, w, h int) sizedPlan {
 	if i := slices.IndexFunc(p.plans, func(s sizedPlan) bool { return s.ruler == r && s.w == w && s.h == h }); i >= 0 {
-		return p.plans[i].plan
+		return p.plans[i]
 	}
 	s := &sheet{Picture: p, r: r, plan: &scene.Plan{}, w: w, h: h}
-	if p.chart.Graph != nil {
+	switch {
+	case p.experiment != nil:
+		s.placeExperiment()
+	case p.chart.Graph != nil:
 		s.placeGraph()
-	} else {
+	default:
 		s.placeTable()
 	}
 	for i := range s.plan.Placed {
 		t := &s.plan.Placed[i]
 		s.plan.W, s.plan.H = max(s.plan.W, t.X+t.W+r.Margin), max(s.plan.H, t.Y+t.H)
 	}
-	p.plans = append(p.plans[max(0, len(p.plans)-maxPlans+1):], sizedPlan{r, w, h, s.plan})
-	return s.plan
+	p.plans = append(p.plans[max(0, len(p.plans)-maxPlans+1):], sizedPlan{r, w, h, s.plan, s.hiddenColumns})
+	return p.plans[len(p.plans)-1]
 }
 
 // maxPlans is the number of sizes for which a picture keeps its plan.

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,6 +12,10 @@ import (
 
 // Sentences returns the history as text: a line for each column or version, and then the argument.
 func (p *Picture) Sentences() (lines []string) {
+	if x := p.experiment; x != nil {
+		return slices.Concat(p.LedgerSentences(), []string{x.Titles[withFaults] + ":"}, x.runs[withFaults].Sentences())
+	}
+
 	if t := p.chart.Table; t != nil {
 		for i := range t.Columns {
 			lines = append(lines, describeOmitted(t.Columns[i].Omitted)+describeColumn(t, &t.Columns[i]))

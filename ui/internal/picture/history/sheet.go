@@ -15,6 +15,8 @@ type sheet struct {
 	r    *scene.Ruler
 	plan *scene.Plan
 	w, h int
+
+	hiddenColumns int // for lack of width
 }
 
 var tones = map[chart.Tone]scene.Tone{chart.Faint: scene.Faint, chart.Strong: scene.Strong, chart.Good: scene.Good, chart.Bad: scene.Bad, chart.Fault: scene.Bad, chart.Lit: scene.Lit}

@@ -136,27 +136,18 @@ func (l *tableLayout) placeArrows() {
 	}
 }
 
-// placeRowNames writes each row's name, followed by the numbers of its faults. If the rows have captions, the name
-// and the caption go on the line above the row.
+// placeRowNames writes each row's name.
 func (l *tableLayout) placeRowNames() {
 	for k, row := range l.Rows {
 		id := engine.NodeID(row.Node)
 		target := scene.Placed{Row: k, Col: outsideCells, Node: id, Named: slices.Contains(l.Named, id)}
-		text := append(rowName(row), l.rowMarks[k]...)
-		if l.captions == nil {
-			l.write(l.r.Margin, l.rowY[k], text, target)
-		} else {
-			l.write(l.r.Margin, l.rowY[k]-l.r.Line, append(text, l.captions[k]...), target)
-		}
+		l.write(l.r.Margin, l.rowY[k], rowName(row), target)
 	}
 }
 
 // visibleNotes returns the notes below the table. It leaves out those that refer to columns which are hidden.
 func (l *tableLayout) visibleNotes() []chart.Forms {
-	notes := l.chart.Notes
-	if l.allowsVerdict() {
-		notes = l.sheet.argument() // puts the verdict before the notes, if it is worth showing
-	}
+	notes := l.argument()
 
 	// The last note draws a conclusion from certain columns, and would mislead without them.
 	supportingColumns := l.Argued
@@ -164,16 +155,6 @@ func (l *tableLayout) visibleNotes() []chart.Forms {
 		return notes[:len(notes)-1]
 	}
 	return notes
-}
-
-// allowsVerdict reports whether the chart's verdict may appear below the table. A comparison that hides columns leaves
-// the verdict out, because it may be about one of them. A violation is too important for that.
-func (l *tableLayout) allowsVerdict() bool {
-	hidesColumns := slices.ContainsFunc(l.slots, slot.isPlaceholder)
-	if l.isCompared && hidesColumns {
-		return l.IsViolation()
-	}
-	return true
 }
 
 // isHidden reports whether a column has been left out of the layout for lack of width.
@@ -202,18 +183,12 @@ func rowName(row chart.Row) chart.Text {
 
 // left returns the x of the first column, which follows the names of the rows.
 func (l *tableLayout) left() int {
-	charWidth := l.r.Sign
-	if l.captions != nil { // the names are above the rows, and need no room beside them
-		return l.r.Margin + minGap*charWidth
-	}
-
-	// Leave room for the fault numbers of both compared runs, so that their tables line up.
 	nameWidth := 0
-	for k, row := range l.Rows {
+	for _, row := range l.Rows {
 		row.Down = true // measure with the mark of a crash, so that the columns do not move when it appears
-		nameWidth = max(nameWidth, l.width(slices.Concat(rowName(row), l.rowMarks[k], l.otherRowMarks[k])))
+		nameWidth = max(nameWidth, l.width(rowName(row)))
 	}
-	return l.r.Margin + nameWidth + charWidth
+	return l.r.Margin + nameWidth + l.r.Sign
 }
 
 // fitColumns fits the table into the width. It hides one column after another, the least important first,
@@ -222,6 +197,7 @@ func (l *tableLayout) fitColumns() {
 	order := l.hidingOrder()
 	maxHidden := max(0, len(order)-1)
 	for hiddenCount := 0; hiddenCount <= maxHidden; hiddenCount++ {
+		l.hiddenColumns = hiddenCount
 		if l.shortenToFit(order[:hiddenCount], order[hiddenCount:]) {
 			return
 		}
@@ -261,10 +237,8 @@ func (l *tableLayout) prefersHiding(hidden, visible []int, detail int) bool {
 		hasPlaceholder := len(hidden) > 0
 		return isNextUnimportant && hasPlaceholder
 	case strippedDetail:
-		// This level drops words from the cells, which is worse than hiding an unimportant column. A comparison
-		// is hard to read without those words, so it gives up even important columns to keep them.
-		const minComparedColumns = 2
-		return isNextUnimportant || (l.isCompared && len(visible) > minComparedColumns)
+		// This level drops words from the cells, which is worse than hiding an unimportant column.
+		return isNextUnimportant
 	}
 	return false
 }
@@ -277,12 +251,6 @@ func (l *tableLayout) hidingOrder() []int {
 		order[i] = i
 	}
 
-	// A comparison of two runs centres on the column l.focus. Among columns of equal rank, the farthest from it goes
-	// first. The sort by rank is stable, so it keeps this order.
-	if l.isCompared {
-		distance := func(i int) int { return max(i-l.focus, l.focus-i) }
-		slices.SortStableFunc(order, func(a, b int) int { return distance(b) - distance(a) })
-	}
 	slices.SortStableFunc(order, func(a, b int) int { return int(l.rank(a)) - int(l.rank(b)) })
 	return order
 }
@@ -374,15 +342,9 @@ func (l *tableLayout) placeholderSlot(hiddenCount, detailLevel int) slot {
 }
 
 // placeholderLabel returns the lines of the label that replaces hiddenCount columns. The label reads "3 earlier" at
-// the left end of the table and "3 more" elsewhere. A comparison of two runs has only "+3" or "…".
+// the left end of the table and "3 more" elsewhere.
 func (l *tableLayout) placeholderLabel(hiddenCount, detail int) []string {
 	count := strconv.Itoa(hiddenCount)
-	if l.isCompared { // each table has only half the window, so words would displace a column
-		if l.chart.Name == cardsChart { // its columns are numbered log entries, so the count is evident
-			return []string{"…"}
-		}
-		return []string{"+" + count}
-	}
 
 	word := "more"
 	if len(l.slots) == 0 { // the slots are added from left to right

@@ -139,6 +139,9 @@ func (f *Fork) HasScheduledEvents() bool {
 	return found
 }
 
+// PlansRequest reports whether an automatic client has a request to make, now or once there is a leader.
+func (f *Fork) PlansRequest() bool { return f.Clients && len(f.schedule.requests) > 0 }
+
 // advanceClocksIfReadBy prepares for the choice c at the time at. If c acts on a host that reads its clock, for
 // example to check a lease, it takes a Wait step that brings the clocks up to date. It reports whether it did.
 func (f *Fork) advanceClocksIfReadBy(c engine.Choice, at time.Duration) bool {

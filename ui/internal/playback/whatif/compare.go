@@ -12,6 +12,8 @@ import (
 )
 
 const (
+	// requestsAfterFault is how many requests automatic clients begin after the last fault.
+	requestsAfterFault = 2
 	// maxFurtherRequests is how many more requests automatic clients make while damage remains.
 	maxFurtherRequests = 6
 	// maxFurtherSteps is the number of steps after the user's run beyond which no such request is added.
@@ -34,17 +36,21 @@ const (
 
 // Comparison is a run without and with some faults or a change of settings, both played to one horizon.
 type Comparison struct {
-	Titles   [2]string
+	Titles   [2]string            // of the pictures, such as "With your crash"
+	Headings [2]string            // of the ledger's columns, such as "with it"
 	Steps    [][2]*timeline.Point // where the runs are at the same time, from where they part to their ends
 	Faults   []Fault
 	Verdict  Verdict
-	Headline string // one sentence that compares the outcomes
-	Detail   string
+	Headline string // compares the outcomes
+	Reason   string // why the run with the faults ends as it does; "" if none is known
 	Scope    string // what is covered, skipped or kept on both sides; may be empty
-	// Cited has the ID of the request that ends differently, in each run in which it is made.
-	Cited []string
+	// PrefersHistory is set if the argument of the protocol's history, should it have one, is a better reason.
+	PrefersHistory bool
 
-	runs *runPair
+	listed []requestResults // the requests that the ledger shows, in order
+	cited  *requestResults  // the one that the headline is about, or nil
+	rest   string           // counts the other requests
+	runs   *runPair
 }
 
 // Compare plays the user's run with and without the user's recent faults, and describes how the outcomes differ.
@@ -71,6 +77,7 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	c := runs.newComparison(words)
 	c.Faults = x.faults
 	c.Scope = joinSentences(
+		runs.describeSharedViolation(),
 		describeSkipped(x.userSide.skipped),
 		x.describeScriptedOutage(),
 		runs.describeOverrun(),
@@ -96,8 +103,8 @@ func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *C
 	// Play the whole script, and then go on until the open requests have ended.
 	runs.playTo(horizon{scriptSteps: len(script), goesBeyondScript: true})
 
-	c := runs.newComparison(wording{cause: change, pronoun: "it", baselineTitle: "This run"})
-	c.Scope = x.describeScope()
+	c := runs.newComparison(wordingForSettings(change))
+	c.Scope = joinSentences(runs.describeSharedViolation(), x.describeScope())
 	return c
 }
 
@@ -115,27 +122,27 @@ func (x *experiment) initialHorizon() horizon {
 	h.idleUntil = x.userEndTime.elapsed // even with idle clients, play for as long as the user has
 	h.minElapsed = x.electionDeadline() // the loss of a leader shows only after an election
 
-	// A fault shows only in a request, so wait for one more if necessary.
-	hasAutomaticClients := x.currentConditions.Clients
-	if hasAutomaticClients && !x.hasRequestAfterLastFault() {
-		h.requestCount++
-	}
+	// A fault shows only in a request. Two are a write and the read after it, or the reverse.
+	h.requestCount += max(0, requestsAfterFault-x.countRequestsAfterLastFault())
 	return h
 }
 
-// hasRequestAfterLastFault reports whether the user's run has a request that is still open or has followed the last fault.
-func (x *experiment) hasRequestAfterLastFault() bool {
+// countRequestsAfterLastFault returns the number of requests that have begun in the user's run after the last fault.
+func (x *experiment) countRequestsAfterLastFault() (n int) {
 	beforeLastFault := x.faults[len(x.faults)-1].Before
-	history := x.userSide.World().History()
-	return len(history.AllPending()) > 0 || history.Len() > beforeLastFault.State().History().Len()
+	for _, request := range x.userSide.requests {
+		if request.step > beforeLastFault.Step {
+			n++
+		}
+	}
+	return n
 }
 
 // electionDeadline returns the time by which the cluster should have replaced a leader that was lost to the user's
 // last fault. It returns 0 if the protocol has no leaders.
 func (x *experiment) electionDeadline() time.Duration {
 	user := x.userSide
-	hasLeaders := slices.ContainsFunc(user.World().Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
-	if !hasLeaders {
+	if !hasLeaders(user.World()) {
 		return 0
 	}
 
@@ -149,15 +156,22 @@ func (x *experiment) electionDeadline() time.Duration {
 type runPair struct {
 	baseline *side // without the user's faults, or with the original settings
 	changed  *side
-	horizon  horizon // how far they have been played
+	horizon  horizon          // how far they have been played
+	requests []requestResults // as of that horizon
 }
 
 // playTo plays the changed run to the horizon h. That run may stop earlier or later than h, so the baseline run
-// is then played as far as the changed run has really got.
+// is then played as far as the changed run has really got, with the calls that automatic clients have made there.
 func (p *runPair) playTo(h horizon) {
+	x := p.changed.experiment
+	knownInputs := len(x.inputs)
 	p.changed.playTo(h)
 	p.horizon = p.changed.reachedHorizon(h)
+	p.changed.playTo(p.horizon) // a script that ends differently may end in the middle of an election
+
+	p.baseline.inputs = append(p.baseline.inputs, x.inputs[knownInputs:]...)
 	p.baseline.playTo(p.horizon)
+	p.requests = p.listRequests()
 }
 
 // playToExposeDamage extends both runs by one automatic request at a time, to expose damage that has not changed
@@ -172,29 +186,32 @@ func (p *runPair) playToExposeDamage() {
 		}
 
 		extended := p.horizon
-		extended.requestCount++
+		extended.requestCount = len(p.changed.requests) + 1
 		p.playTo(extended)
 	}
 }
 
 // hasHiddenDamage reports whether both runs have the same outcome so far, but a later request may reveal a difference.
 func (p *runPair) hasHiddenDamage() bool {
-	var anyWording wording // the description of the damage is not used
-	return p.findDifference().kind == noDifference && p.findDamage(anyWording).canAffectRequests
+	return p.findDifference().kind == noDifference && p.findDamage().canAffectRequests
 }
 
-// describeScriptedOutage returns a sentence about the first crash or cut in the part of the script that the user
-// has not played yet, or "". Without it, the user would blame the outage on their own faults.
+// describeScriptedOutage returns a sentence about the crashes and cuts in the part of the script that the user
+// has not played yet, or "". Without it, the user would blame those outages on their own faults.
 func (x *experiment) describeScriptedOutage() string {
 	// The path begins with the points that the user has played. The comparison has then extended it along the script.
-	unseen := x.userSide.path[x.countUserPoints():]
-	for _, visit := range unseen {
-		switch c := visit.point.Choice; c.Verb {
+	var outages []*timeline.Point
+	for _, visit := range x.userSide.path[x.countUserPoints():] {
+		switch visit.point.Choice.Verb {
 		case engine.CrashHost, engine.CutLink, engine.PartitionHosts:
-			return show.Clean("On both sides, the script adds " + Describe(visit.point.Parent.State(), c))
+			outages = append(outages, visit.point)
 		}
 	}
-	return ""
+
+	if outages == nil {
+		return ""
+	}
+	return "On both sides, the script adds " + listSteps(outages)
 }
 
 // describeScope returns the caveats of a comparison, such as that it covers only a part of the user's run, or "".

@@ -12,6 +12,7 @@ import (
 // damage is something that is wrong only at the end of the changed side. It is zero if there is none.
 type damage struct {
 	description       string
+	isBlocked         bool // the whole cluster is
 	canAffectRequests bool // a later request may fail or return another value because of it
 }
 
@@ -32,20 +33,19 @@ func (s *side) settledState() *engine.World {
 
 // findDamage returns the most serious problem that is left at the end of the changed run but not of the baseline:
 // a blocked cluster, then a warning, then a stuck node, then a delayed message. It is zero if there is none.
-func (p *runPair) findDamage(words wording) damage {
+func (p *runPair) findDamage() damage {
 	changed, baseline := p.changed.settledState(), p.baseline.settledState()
 	changedOutlook, baselineOutlook := outlook.Of(changed), outlook.Of(baseline)
 
 	if changedOutlook.IsBlocked && !baselineOutlook.IsBlocked {
-		description := words.aboutChangedRun("the cluster is blocked. " + changedOutlook.Capacity)
-		return damage{description: description, canAffectRequests: true}
+		return damage{description: changedOutlook.Capacity, isBlocked: true, canAffectRequests: true}
 	}
 	if warning, found := findNewWarning(changed, baseline); found {
-		description := "Only with " + words.pronoun + ": " + show.OnScreenIn(changed, warning)
+		description := "At the end: " + show.OnScreenIn(changed, warning)
 		return damage{description: description, canAffectRequests: true}
 	}
 	if wait, found := findNewStuckWait(changedOutlook.Waits, baselineOutlook.Waits); found {
-		return damageOfStuckWait(changed, wait, words)
+		return damageOfStuckWait(changed, wait)
 	}
 	if len(p.changed.Delayed.In(changed)) > len(p.baseline.Delayed.In(baseline)) {
 		return damage{description: "A delayed message has yet to arrive"}
@@ -54,12 +54,12 @@ func (p *runPair) findDamage(words wording) damage {
 }
 
 // damageOfStuckWait describes a node that waits in vain for replies. The first sentence is about the current attempt,
-// in the form "With the faults, P1 still waits to <goal>: A1 is down". If every retry would fail too, a second
+// in the form "P1 still waits to <goal>: A1 is down". If every retry would fail too, a second
 // sentence explains why. Only then can later requests be affected, and only if the node is not passive like a learner.
-func damageOfStuckWait(w *engine.World, wait progress.Wait, words wording) damage {
+func damageOfStuckWait(w *engine.World, wait progress.Wait) damage {
 	node := nameNode(w, engine.NodeID(wait.Node))
 	whyAttemptIsStuck := wait.Hindrance // includes the colon, or is empty
-	currentAttempt := words.aboutChangedRun(node + " still waits to " + wait.Goal + whyAttemptIsStuck)
+	currentAttempt := node + " still waits to " + wait.Goal + whyAttemptIsStuck
 
 	whyRetriesFail := wait.Obstacle
 	return damage{

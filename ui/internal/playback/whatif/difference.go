@@ -1,131 +1,98 @@
 package whatif
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/show"
+	"synod/internal/progress"
 )
 
-// requestResults is a request with its result on each side.
-type requestResults struct {
-	trackedRequest    // as on the changed side, if it is made there
-	baseline, changed result
+// ending is how a request has ended on one side.
+type ending struct {
+	result
+	op        *engine.Op // its last attempt; nil if it was never made
+	isRetried bool
+	write     progress.Write
+}
 
-	hasDifferentCalls bool // its client has sent another operation or other arguments on each side
-	hadTimeToFinish   bool // both sides were played for long enough to finish it
+// requestResults is a request with its ending on each side.
+type requestResults struct {
+	key               requestKey
+	call              engine.Choice
+	baseline, changed ending
 }
 
 // isFinished reports whether the request has a final result in both runs.
-func (c requestResults) isFinished() bool {
-	return c.baseline.state != inProgress && c.changed.state != inProgress
+func (r requestResults) isFinished() bool {
+	return r.baseline.state != inProgress && r.changed.state != inProgress
 }
 
 // endsDifferently reports whether the request has a final result in both runs, and the results differ.
-func (c requestResults) endsDifferently() bool { return c.isFinished() && c.baseline != c.changed }
-
-// withoutValues returns a copy whose results keep their states, such as success or failure, but have no values.
-func (c requestResults) withoutValues() requestResults {
-	c.baseline.value = ""
-	c.changed.value = ""
-	return c
+func (r requestResults) endsDifferently() bool {
+	return r.isFinished() && r.baseline.result != r.changed.result
 }
 
-// matchRequest looks up the baseline's i-th request in the changed run, and returns its results in both runs.
-// If the changed run lacks the request, it returns false, unless that run's clients were too stuck to send it.
-func (p *runPair) matchRequest(i int) (results requestResults, ok bool) {
-	inBaseline := p.baseline.requests[i]
-	inChanged, isInBoth := p.changed.findRequest(inBaseline.key)
+// isWrite reports whether the request writes a value that the protocol can trace.
+func (r requestResults) isWrite() bool { return r.baseline.write.Status != progress.Untraced }
 
-	switch {
-	case isInBoth:
-		results.trackedRequest = inChanged
-		results.hasDifferentCalls = !isSameRequest(inBaseline.choice, inChanged.choice)
+// isWriteWithOtherAnswer reports whether the request is a write that ends differently.
+func (r requestResults) isWriteWithOtherAnswer() bool { return r.isWrite() && r.endsDifferently() }
 
-		// A request of the user or the script is always awaited.
-		indexInChanged := slices.Index(p.changed.requests, inChanged)
-		results.hadTimeToFinish = !inChanged.isAutomatic() || p.isAwaitedInBothRuns(i, indexInChanged)
-	case p.wereClientsStuckBefore(i):
-		results.trackedRequest = inBaseline
-		results.hadTimeToFinish = true // the changed run has waited for it in vain
-	default:
-		return requestResults{}, false
+// hasOtherFate reports whether the request is a write whose value is known to fare differently in the two runs.
+func (r requestResults) hasOtherFate() bool {
+	isTraced := r.baseline.write.Status != progress.Untraced && r.changed.write.Status != progress.Untraced
+	return isTraced && r.baseline.write.Label != r.changed.write.Label
+}
+
+// isLostOnOneSide reports whether one run has lost the request's value, and the other has kept it.
+func (r requestResults) isLostOnOneSide() bool {
+	statuses := []progress.WriteStatus{r.baseline.write.Status, r.changed.write.Status}
+	return slices.Contains(statuses, progress.Lost) && slices.Contains(statuses, progress.Kept)
+}
+
+// isAffected reports whether the request's row in the ledger differs between the two runs.
+func (r requestResults) isAffected() bool {
+	return r.baseline.result != r.changed.result || r.baseline.isRetried != r.changed.isRetried || r.hasOtherFate()
+}
+
+// maxEarlierRequests is how many of the requests that have ended before the comparison starts are looked at.
+const maxEarlierRequests = 4
+
+// listRequests returns the requests of the comparison in order. A request that has ended before it starts counts
+// if a fault has changed the fate of its value, or if it is a proposal, which competes with the later ones.
+func (p *runPair) listRequests() (requests []requestResults) {
+	compare := func(r trackedRequest) requestResults {
+		return requestResults{key: r.key, call: r.choice, baseline: p.baseline.endingOf(r.key), changed: p.changed.endingOf(r.key)}
 	}
 
-	results.baseline = p.baseline.resultOf(inBaseline.key)
-	results.changed = p.changed.resultOf(inBaseline.key)
-	return results, true
-}
-
-// isAwaitedInBothRuns reports whether both runs have given an automatic client's request time to finish. Such
-// clients never stop, so each run waits only for its first requestCount requests. The arguments are the request's
-// positions in the two runs' lists of requests.
-func (p *runPair) isAwaitedInBothRuns(indexInBaseline, indexInChanged int) bool {
-	return indexInBaseline < p.horizon.requestCount && indexInChanged < p.horizon.requestCount
-}
-
-// wereClientsStuckBefore reports whether the changed run lacks the baseline's i-th request because its automatic
-// clients got stuck. Both runs are played for the same number of requests, so a run that has made fewer is stuck.
-func (p *runPair) wereClientsStuckBefore(i int) bool {
-	wantedCount := p.horizon.requestCount
-	wasExpected := p.baseline.requests[i].isAutomatic() && i < wantedCount
-	return wasExpected && len(p.changed.requests) < wantedCount
-}
-
-// comparableRequests returns the requests whose results in the two runs can fairly be compared.
-//
-// Automatic clients react to their results, so the runs may diverge: one writes tea where the other writes fig.
-// After that, different values prove nothing. Only different states do, such as a success and a failure.
-func (p *runPair) comparableRequests() (requests []requestResults) {
-	haveDiverged := false
-	for i := range p.baseline.requests {
-		request, ok := p.matchRequest(i)
-		if !ok {
+	start := p.changed.start().State()
+	earlierCount := 0
+	for op := range start.History().Recent() {
+		if op.Outcome == engine.Pending {
 			continue
 		}
+		if earlier := compare(requestOf(op)); earlier.hasOtherFate() || isProposal(start.System(), op.Client) {
+			requests = slices.Insert(requests, 0, earlier)
+		}
 
-		if request.hasDifferentCalls {
-			haveDiverged = true
-			request = request.withoutValues()
+		earlierCount++
+		if earlierCount == maxEarlierRequests {
+			break
 		}
-		if request.isComparable(haveDiverged) {
-			requests = append(requests, request)
-		}
+	}
+
+	for _, request := range p.changed.requests {
+		requests = append(requests, compare(request))
 	}
 	return requests
 }
 
-// isComparable reports whether the request's results in the two runs can fairly be compared. haveDiverged is set
-// once automatic clients have sent different calls in the two runs, such as put(tea) and put(fig).
-func (c requestResults) isComparable(haveDiverged bool) bool {
-	statesDiffer := c.baseline.state != c.changed.state // such as a success and a failure
-
-	switch {
-	case c.hasDifferentCalls:
-		// Different calls return different values anyway, so only different final states prove something.
-		return c.isFinished() && statesDiffer
-	case haveDiverged && c.isAutomatic() && !statesDiffer:
-		// At most the values differ, and the earlier calls would explain that.
-		return false
-	default:
-		return c.isFinished() || c.hadTimeToFinish
-	}
-}
-
-// haveWorkloadsDiverged reports whether the automatic clients go on to send different requests on the two sides.
-func (p *runPair) haveWorkloadsDiverged() bool {
-	return slices.ContainsFunc(p.baseline.requests, func(c trackedRequest) bool {
-		other, found := p.changed.findRequest(c.key)
-		return found && !isSameRequest(c.choice, other.choice)
-	})
-}
-
-// firstRequest returns the first comparable request that satisfies matches, or nil.
+// firstRequest returns the first request that satisfies matches, or nil.
 func (p *runPair) firstRequest(matches func(requestResults) bool) *requestResults {
-	requests := p.comparableRequests()
-	if i := slices.IndexFunc(requests, matches); i >= 0 {
-		return &requests[i]
+	if i := slices.IndexFunc(p.requests, matches); i >= 0 {
+		return &p.requests[i]
 	}
 	return nil
 }
@@ -160,10 +127,12 @@ const (
 	avoidedViolation
 	otherDecision
 	otherResult
+	otherFate // a value is lost in one run only, although its client gets the same answer
 )
 
 // findDifference returns the most important difference between the two runs. A violated guarantee ranks first,
-// then two different chosen values, then a different result of a request, and last a value that only one run has chosen.
+// then two different chosen values, then a different result of a request, then a value that only one run has
+// chosen, and last a value that only one run has lost.
 func (p *runPair) findDifference() difference {
 	chosen := chosenValues(p.changed.World())
 	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
@@ -171,7 +140,8 @@ func (p *runPair) findDifference() difference {
 	}
 
 	avoided := p.baseline.violationNotIn(p.changed)
-	differingRequest := p.firstRequest(requestResults.endsDifferently)
+	differingRequest := cmp.Or(p.firstRequest(requestResults.isWriteWithOtherAnswer), p.firstRequest(requestResults.endsDifferently))
+	lostWrite := p.firstRequest(requestResults.isLostOnOneSide)
 
 	chosenInBaseline := chosenValues(p.baseline.World())
 	choseDifferentValues := chosen != nil && chosenInBaseline != nil && !slices.Equal(chosen, chosenInBaseline)
@@ -191,6 +161,9 @@ func (p *runPair) findDifference() difference {
 		d.kind = otherResult
 	case hasOnlyOneChosen && !isTooEarlyToTell:
 		d.kind = otherDecision
+	case lostWrite != nil:
+		d.kind = otherFate
+		d.request = lostWrite
 	}
 	return d
 }
@@ -207,7 +180,9 @@ func (p *runPair) findViolatingRequest(property *engine.Property) *requestResult
 	if op == nil {
 		return nil
 	}
-	return p.firstRequest(func(r requestResults) bool { return r.opID == op.ID && r.endsDifferently() })
+	return p.firstRequest(func(r requestResults) bool {
+		return r.changed.op != nil && r.changed.op.ID == op.ID && r.endsDifferently()
+	})
 }
 
 // finishedOpOfReceiver returns the most recently finished operation at p, if the step to p is addressed to that
@@ -232,7 +207,7 @@ func finishedOpOfReceiver(p *timeline.Point) *engine.Op {
 // It does if it ends like the changed run, which has all the faults, in the respect that d is about.
 func (d difference) appearsIn(replay *side) bool {
 	violatesProperty := func() bool { return slices.Contains(violatedAt(replay.Point), d.property.ID) }
-	hasResultOfChangedRun := func() bool { return replay.resultOf(d.request.key) == d.request.changed }
+	hasResultOfChangedRun := func() bool { return replay.endingOf(d.request.key).result == d.request.changed.result }
 
 	switch d.kind {
 	case causedViolation:
@@ -241,6 +216,8 @@ func (d difference) appearsIn(replay *side) bool {
 		return slices.Equal(chosenValues(replay.World()), d.chosenInChanged)
 	case otherResult:
 		return hasResultOfChangedRun()
+	case otherFate:
+		return replay.endingOf(d.request.key).write.Status == d.request.changed.write.Status
 	case avoidedViolation:
 		// If a request ends differently too, as when a stale read fails instead, the user is shown that result
 		// as the effect of the faults. So the replay has to reproduce the result.
@@ -250,45 +227,4 @@ func (d difference) appearsIn(replay *side) bool {
 		return !violatesProperty()
 	}
 	return true // there is no difference to reproduce
-}
-
-// RequestRow is a request with its result in each run of a comparison.
-type RequestRow struct {
-	Name    string
-	Results [2]string // "" until it is made
-}
-
-// Requests returns a table of the compared requests, with their results in both runs as of c.Steps[step].
-func (c *Comparison) Requests(step int) (rows []RequestRow) {
-	baseline, changed := c.runs.baseline, c.runs.changed
-	isLastStep := step == len(c.Steps)-1
-
-	for _, request := range c.runs.comparableRequests() {
-		var inBaseline, inChanged string
-		if isLastStep { // the final results also tell whether an open request is blocked
-			inBaseline = request.baseline.String()
-			inChanged = request.changed.String()
-		} else {
-			baselinePoint, changedPoint := c.Steps[step][0], c.Steps[step][1]
-			inBaseline = baseline.describeResultAt(baselinePoint, request.key)
-			inChanged = changed.describeResultAt(changedPoint, request.key)
-		}
-
-		rows = append(rows, RequestRow{
-			Name:    show.Clean(nameRequest(baseline.World(), request.choice)),
-			Results: [2]string{show.Clean(inBaseline), show.Clean(inChanged)},
-		})
-	}
-	return rows
-}
-
-// describeResultAt returns the status of a request at the point p, such as "is pending" or "returns fig".
-// It returns "" if the request has not been made by then.
-func (s *side) describeResultAt(p *timeline.Point, key requestKey) string {
-	w := p.State()
-	op := s.findOp(key, w)
-	if op == nil {
-		return ""
-	}
-	return responseTo(w, op).String()
 }

@@ -14,5 +14,9 @@
 //
 // A comparison takes a window of the user's run apart into an origin and inputs. Each side is a run from that
 // origin with some of the inputs: the baseline has none of the faults, and the changed side has all. The sides
-// are lined up by logical time, and played to a common horizon.
+// are lined up by logical time, and played to a common horizon. Automatic clients run on the changed side only, and
+// their calls are inputs of the other sides, so all sides get the same requests.
+//
+// The ledger of a comparison gives, for a few requests, the client's answer and the fate of the written value on
+// both sides.
 package whatif

@@ -14,19 +14,10 @@ import (
 // Fault is one of the user's faults, together with its repair.
 type Fault struct {
 	Name   string          // such as "the drop of A's put to B"
-	Remark string          // such as "enough by itself"; may be empty
 	Choice engine.Choice   // for a delay, the delivery
 	Before *timeline.Point // where the user has injected it
 	// IsEnough is set if it belongs to a smallest set of the faults that reproduces the difference.
 	IsEnough bool
-}
-
-// Nodes returns the nodes that the fault concerns. The receiver of a message comes before its sender.
-func (f Fault) Nodes() []engine.NodeID {
-	if f.Choice.Verb == engine.PartitionHosts {
-		return smallestGroup(f.Choice)
-	}
-	return slices.DeleteFunc([]engine.NodeID{f.Choice.To, f.Choice.From}, func(id engine.NodeID) bool { return id == "" })
 }
 
 // experiment is a part of the user's run, taken apart into an origin and inputs, so that it can be played again
@@ -39,9 +30,9 @@ type experiment struct {
 	pastConditions    sim.Conditions // within the window
 	currentConditions sim.Conditions // after the window
 	currentSettings   sim.Settings   // after the window
-	// treatsTrafficAsInput is set if no conditions reproduce the window, as when the user has changed them on the
-	// way. Automatic requests and random losses then count as inputs.
-	treatsTrafficAsInput bool
+	// treatsLossesAsInput is set if no conditions reproduce the window, as when the user has changed the loss rate
+	// on the way. Random losses then count as inputs.
+	treatsLossesAsInput bool
 
 	userSide                *side
 	userEndTime             logicalTime // the end of the window
@@ -62,7 +53,7 @@ func newExperiment(a *Account, s *sim.Sim, t *timeline.Timeline) *experiment {
 	return x
 }
 
-// fitPastConditions sets x.pastConditions (loss rate, automatic clients) so that a replay reproduces the user's run,
+// fitPastConditions sets x.pastConditions (loss rate, slow network) so that a replay reproduces the user's run,
 // and reports whether it has succeeded. Under other conditions, a comparison would show differences that no fault has caused.
 func (x *experiment) fitPastConditions() bool {
 	// The current conditions are preferred, because the run would go on with them after an undo.
@@ -74,10 +65,10 @@ func (x *experiment) fitPastConditions() bool {
 		}
 	}
 
-	// Neither fits, so the user has changed the conditions on the way. Switch automatic clients and random loss
-	// off, and replay each request and each loss as an input instead.
+	// Neither fits, so the user has changed the conditions on the way. Switch random loss off, and replay each
+	// loss as an input instead.
 	x.pastConditions = sim.Conditions{Slow: atFirstFault.Slow}
-	x.treatsTrafficAsInput = true
+	x.treatsLossesAsInput = true
 	x.collectInputs()
 	return x.reproducesUserRun()
 }
@@ -120,6 +111,11 @@ func (x *experiment) retraceStep(p *timeline.Point) {
 		return
 	}
 
+	if p.Choice.Verb == engine.CallOp && x.account.AuthorOf(p) != User {
+		x.addAutomaticCall(p)
+		return
+	}
+
 	if x.isInput(&snapshotBefore, p) {
 		user.moveByInput(p)
 		advancesClocks := p.Choice.Verb == engine.Wait && p.Timing.Timed()
@@ -131,6 +127,30 @@ func (x *experiment) retraceStep(p *timeline.Point) {
 		user.moveByScheduler(p)
 	}
 	user.appendPointToPath()
+}
+
+// addAutomaticCall moves x.userSide to p, where an automatic client has made a call, and saves the call as an input.
+// Such clients react to their results and to outages, so the other sides would ask for other things if they ran them too.
+func (x *experiment) addAutomaticCall(p *timeline.Point) {
+	user := x.userSide
+	before := user.Fork
+	in := input{choice: p.Choice, userRunBefore: &before}
+
+	if key, isRetry := user.findRetried(p.Choice); isRetry {
+		in.kind = retryInput
+		in.retried = key
+		user.MoveTo(p)
+		user.recordInput(p.Choice)
+		user.trackRetry(key)
+	} else {
+		user.moveByInput(p)
+	}
+	user.appendPointToPath()
+
+	after := user.Fork
+	in.userRunAfter = &after
+	in.at = user.logicalTime
+	x.inputs = append(x.inputs, in)
 }
 
 // addPendingDelays adds the messages that the user has delayed since the last step to the comparison's faults.
@@ -167,11 +187,9 @@ func (x *experiment) isInput(before *sim.Fork, p *timeline.Point) bool {
 		return true
 	}
 
-	// Normally, the scheduler repeats the traffic: automatic requests and random losses. If it cannot, as when
-	// the user has changed the loss rate during the run, treatsTrafficAsInput is set.
-	isRequest := p.Choice.Verb == engine.CallOp
+	// Normally, the scheduler repeats the random losses.
 	isRandomLoss := p.Choice.Verb == engine.DropMsg && before.CanArrive(p.Choice) // no crash or cut explains the drop
-	return x.treatsTrafficAsInput && (isRequest || isRandomLoss)
+	return x.treatsLossesAsInput && isRandomLoss
 }
 
 // addDelays delays the given deliveries on the user's side of the comparison, and lists each delay as a fault.
@@ -273,7 +291,7 @@ func (x *experiment) newSideWith(includesFault func(index int) bool) *side {
 func (x *experiment) reproducesUserRun() bool {
 	allFaults := func(int) bool { return true }
 	replay := x.newSideWith(allFaults)
-	endless := horizon{scriptSteps: math.MaxInt, requestCount: math.MaxInt, goesBeyondScript: true, idleUntil: math.MaxInt64}
+	endless := horizon{scriptSteps: math.MaxInt, goesBeyondScript: true, idleUntil: math.MaxInt64}
 
 	want := x.window.points
 	for replay.Point.Step < x.window.last().Step {

@@ -1,8 +1,27 @@
 package whatif
 
+import (
+	"synod/engine"
+	"synod/ui/internal/playback/sim"
+)
+
 // HasDifferenceOf reports whether the run with the faults differs from its baseline as that of another
 // comparison does, at that one's horizon.
 func (c *Comparison) HasDifferenceOf(other *Comparison) bool {
 	c.runs.changed.playTo(other.runs.horizon)
 	return other.runs.findDifference().appearsIn(c.runs.changed)
 }
+
+// Calls returns the requests that each run has been given, without their servers and their retries.
+func (c *Comparison) Calls() (calls [2][]engine.Choice) {
+	for i, s := range [2]*side{c.runs.baseline, c.runs.changed} {
+		for _, request := range s.requests {
+			call, _ := request.choice.SplitVia()
+			calls[i] = append(calls[i], call)
+		}
+	}
+	return calls
+}
+
+// ChangedRun returns the end of the run with the faults.
+func (c *Comparison) ChangedRun() sim.Fork { return c.runs.changed.Fork }

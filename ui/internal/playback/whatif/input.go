@@ -8,14 +8,15 @@ import (
 	"synod/ui/internal/playback/sim"
 )
 
-// input is something that the user has done, and that the other sides of an experiment can repeat.
+// input is something that the user or an automatic client has done, and that the other sides of an experiment can repeat.
 type input struct {
 	at            logicalTime
 	choice        engine.Choice
 	kind          inputKind
-	userRunBefore *sim.Fork // nil for a queued request
-	userRunAfter  *sim.Fork // nil for a queued request and for a delay, which take no step
-	queuePosition int       // of a queued request, from 1
+	userRunBefore *sim.Fork  // nil for a queued request
+	userRunAfter  *sim.Fork  // nil for a queued request and for a delay, which take no step
+	queuePosition int        // of a queued request, from 1
+	retried       requestKey // of a retry, the request that it continues
 	// tiedFaults are the indexes of the fault that it injects, or of those that it repairs. A side that has
 	// none of them omits the input. Every side repeats an input that is tied to no fault.
 	tiedFaults []int
@@ -28,6 +29,7 @@ const (
 	faultInput
 	delayInput
 	queuedInput
+	retryInput // an automatic client's next attempt at a request that was refused
 )
 
 // playInputDueBefore repeats the user's next input on this side of a comparison, if the input is due before the
@@ -116,6 +118,8 @@ func (s *side) repeatInput(in *input) {
 	case queuedInput:
 		isTaken = s.InjectAt(in.choice, s.Now())
 		s.trackRequest(requestKey{queuePosition: in.queuePosition}, in.choice, isTaken)
+	case retryInput:
+		isTaken = s.repeatRetry(in)
 	default:
 		isTaken = s.repeatStep(in)
 	}
@@ -161,6 +165,16 @@ func (s *side) repeatStep(in *input) bool {
 	isMade := s.injectMatchingChoice(call, in)
 	s.trackRequest(requestKey{userStep: userStep.Step}, call, isMade)
 	return isMade
+}
+
+// repeatRetry repeats an automatic client's retry if the request has failed on this side too, and reports whether it did.
+func (s *side) repeatRetry(in *input) bool {
+	if !s.hasFailed(in.retried) || !s.injectMatchingChoice(s.RedirectCall(in.userRunAfter), in) {
+		return false
+	}
+
+	s.trackRetry(in.retried)
+	return true
 }
 
 // matchRandomDraws makes the next step on this side of a comparison draw the same random latencies as a step of the user.

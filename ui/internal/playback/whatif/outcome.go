@@ -1,6 +1,7 @@
 package whatif
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine"
@@ -23,7 +24,6 @@ const (
 	inProgress resultState = iota
 	succeeded
 	failed
-	retried
 	unanswered
 	blocked
 	delayed
@@ -38,7 +38,17 @@ func (r result) String() string {
 	return [...]string{
 		inProgress: "is pending", succeeded: "succeeds", failed: "fails", unanswered: "gets no result",
 		blocked: "is blocked", delayed: "waits for your delayed message", neverSent: "is never sent",
-		retried: "fails, and is sent again",
+	}[r.state]
+}
+
+// label returns the result for a table, such as "→ fig".
+func (r result) label() string {
+	if r.value != "" {
+		return "→ " + r.value
+	}
+	return [...]string{
+		inProgress: "pending", succeeded: "→ ok", failed: "failed", unanswered: "no result",
+		blocked: "blocked", delayed: "waiting", neverSent: "not sent",
 	}[r.state]
 }
 
@@ -110,31 +120,68 @@ func opsSince(earlier, w *engine.World) (ops []*engine.Op) {
 	return ops
 }
 
-// findOp returns the history entry of a request in w, a state on this side of a comparison. It returns nil if the
-// request has not been made by then.
-func (s *side) findOp(key requestKey, w *engine.World) *engine.Op {
-	request, found := s.findRequest(key)
-	if !found {
-		return nil
-	}
-
-	comparisonStart := s.experiment.origin.World()
-	for _, op := range opsSince(comparisonStart, w) {
-		if op.ID == request.opID {
+// findOp returns the operation with the given ID in w, or nil if it has not been called by then.
+func findOp(w *engine.World, id string) *engine.Op {
+	for op := range w.History().Recent() {
+		if op.ID == id {
 			return op
 		}
 	}
 	return nil
 }
 
-// resultOf returns the final result of a request on this side of a comparison. It tells a retried request from
-// a plain failure, since the user would otherwise wonder why the value of a failed write shows up.
-func (s *side) resultOf(key requestKey) result {
-	r := finalResult(&s.Fork, s.findOp(key, s.World()))
-	if r.state == failed && s.isRetried(key) {
-		r.state = retried
+// endingOf returns how a request has ended on this side of a comparison.
+func (s *side) endingOf(key requestKey) ending {
+	request, _ := s.findRequest(key)
+	e := ending{op: findOp(s.World(), cmp.Or(request.opID, key.earlierOpID)), isRetried: request.retries > 0}
+
+	end := s.Fork
+	end.Clients = false // a further request would not help this one
+	e.result = finalResult(&end, e.op)
+	e.write = traceWrite(s.Point, e.op)
+	return e
+}
+
+// maxTracedSteps is how long ago a write may have been called for its fate to be traced.
+const maxTracedSteps = 4 * MaxRequestSteps
+
+// traceWrite returns what has become of the value of op by the point end. It is zero if op is nil or no write, or
+// if the protocol declares no fates.
+func traceWrite(end *timeline.Point, op *engine.Op) progress.Write {
+	w := end.State()
+	for _, spec := range w.System().Nodes() {
+		source, ok := spec.Node.(progress.WriteSource[*engine.World, *engine.Step, *engine.Op])
+		if !ok {
+			continue
+		}
+
+		points := pointsSinceCall(end, op)
+		if points == nil {
+			break
+		}
+		return source.TraceWrite(w, op, func(yield func(*engine.Step) bool) {
+			for _, p := range points {
+				if step := p.Explain(); step != nil && !yield(step) {
+					return
+				}
+			}
+		})
 	}
-	return r
+	return progress.Write{}
+}
+
+// pointsSinceCall returns the points from the call of op up to end. It returns nil if op is nil, or was not called
+// within maxTracedSteps.
+func pointsSinceCall(end *timeline.Point, op *engine.Op) (points []*timeline.Point) {
+	for p := end; op != nil && p.Parent != nil && len(points) < maxTracedSteps; p = p.Parent {
+		points = append(points, p)
+		isCallOfClient := p.Choice.Verb == engine.CallOp && p.Choice.From == op.Client
+		if isCallOfClient && newOpID(p.State(), op.Client) == op.ID {
+			slices.Reverse(points)
+			return points
+		}
+	}
+	return nil
 }
 
 // violatedAt returns the IDs of the guarantees that are violated at p, the most important first.

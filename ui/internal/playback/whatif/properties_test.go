@@ -11,7 +11,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/chart"
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/presets"
@@ -133,25 +132,25 @@ func ends(c *whatif.Comparison) (without, with *timeline.Point) {
 	return last[0], last[1]
 }
 
-// wantOneLayout checks that both pictures of a comparison have the same rows and columns.
-func wantOneLayout(t *testing.T, c *whatif.Comparison) {
+// wantSameRunUpToCall is like wantSameRun, but stops at the first call of got that want lacks. A comparison refuses
+// the further requests of automatic clients.
+func wantSameRunUpToCall(t *testing.T, what string, got, want *timeline.Point) {
 	t.Helper()
-	for _, step := range []int{0, len(c.Steps) / 2, len(c.Steps) - 1} {
-		var layouts [2][]string
-		for i, side := range history.OfComparison(c, step, "") {
-			side.Place(cells.Ruler, 39, 14)
-			if table := side.Chart().Table; table != nil {
-				rows := prose.FormatEach(table.Rows, func(r chart.Row) string { return r.Node })
-				layouts[i] = append(rows, prose.FormatEach(table.Columns, func(c chart.Column) string { return c.Key })...)
-			}
+	a, b := got.Line(), want.Line()
+	for i := range min(len(a), len(b)) {
+		if a[i].Choice != b[i].Choice && a[i].Choice.Verb == engine.CallOp {
+			return
 		}
-		if !slices.Equal(layouts[0], layouts[1]) {
-			t.Errorf("step %d: got the rows and columns %q, want the same on both sides", step, layouts)
+		if a[i].Choice != b[i].Choice {
+			break
 		}
 	}
+	wantSameRun(t, what, got, want)
 }
 
-func TestSidesEndAsPlayingOnAndUndoingDo(t *testing.T) {
+// After undo, automatic clients may ask for other things than they do with the faults, so only runs without them
+// have to equal the baseline.
+func TestSidesGetTheSameRequestsAndEndAsPlayingOnAndUndoingDo(t *testing.T) {
 	forEachRun(t, func(t *testing.T, begin func() *run.Session, random *rand.Rand) {
 		s := begin()
 		injectFaults(s, random, 1+random.IntN(4))
@@ -159,15 +158,22 @@ func TestSidesEndAsPlayingOnAndUndoingDo(t *testing.T) {
 		if c == nil { // the fault was that of another branch of the script
 			return
 		}
-		t.Log(prose.FormatEach(c.Faults, func(f whatif.Fault) string { return f.Name }), c.Headline, c.Detail, c.Scope)
-		wantOneLayout(t, c)
+		t.Log(prose.FormatEach(c.Faults, func(f whatif.Fault) string { return f.Name }), c.Headline, c.Reason, c.Scope)
+		wantSameRequests(t, c)
+		for _, step := range []int{0, len(c.Steps) / 2} {
+			history.OfComparison(c, step, "", "").Place(cells.Ruler, 48, 10)
+		}
+
 		without, with := ends(c)
-		wantSameRun(t, "playing on", playTo(s, with.Step), with)
+		hasAutomaticClients := s.Sim.Clients && !s.Inputs.IsWhatIf(s.Time.Cursor())
+		wantSameRunUpToCall(t, "playing on", playTo(s, with.Step), with)
 
 		for s.LastIntervention().Noun != "" {
 			s.Undo()
 		}
-		wantSameRun(t, "undoing", playTo(s, without.Step), without)
+		if !hasAutomaticClients {
+			wantSameRunUpToCall(t, "undoing", playTo(s, without.Step), without)
+		}
 	})
 }
 

@@ -7,46 +7,69 @@ import (
 	"synod/engine"
 )
 
+// maxAttempts is the number of calls after which a further retry counts as a new request.
+const maxAttempts = 3
+
 // trackedRequest is a client's request in one run.
 type trackedRequest struct {
-	key    requestKey
-	choice engine.Choice
-	opID   string // its operation in the run's history; "" if it could not be made
+	key     requestKey
+	choice  engine.Choice
+	opID    string // the operation of its last attempt in the run's history; "" if it could not be made
+	step    int    // at which it was first made; 0 if that was before the comparison starts
+	retries int
 }
 
 // requestKey identifies a request across runs. One field is set, depending on who has made the request.
 type requestKey struct {
 	scriptStep    int    // the script, at this step
-	userStep      int    // the user, at this step
+	userStep      int    // the user or an automatic client, at this step of the user's run
 	queuePosition int    // the user, but the request is still queued; counts from 1
-	automaticOpID string // an automatic client, or anyone before the comparison starts
+	earlierOpID   string // anyone, before the comparison starts
 }
 
-// isAutomatic reports whether an automatic client has made the request, rather than the user or the script.
-// A request that was already pending at the start of the comparison counts as automatic.
-func (r trackedRequest) isAutomatic() bool { return r.key.automaticOpID != "" }
-
-// trackRequest lists a request of the user or the script, so that its result can be compared with another run's.
-// isMade is true if the last step has made the request, and false if the request was impossible.
+// trackRequest lists a request, so that its result can be compared with another run's. isMade is true if the last
+// step has made the request, and false if the request was impossible.
 func (r *Run) trackRequest(key requestKey, call engine.Choice, isMade bool) {
-	request := trackedRequest{key: key, choice: call}
+	request := trackedRequest{key: key, choice: call, step: r.Point.Step}
 	if isMade {
-		request.opID = r.newOpID(call.From)
+		request.opID = newOpID(r.World(), call.From)
 	}
 	r.requests = append(slices.Clip(r.requests), request)
 }
 
-// trackAutomaticRequest lists the request that an automatic client has just made. Another run may make it at
-// a different step, so its key is the ID of its operation.
-func (r *Run) trackAutomaticRequest(call engine.Choice) {
-	id := r.newOpID(call.From)
-	request := trackedRequest{key: requestKey{automaticOpID: id}, choice: call, opID: id}
-	r.requests = append(slices.Clip(r.requests), request)
+// trackRetry records that the last step has made another attempt at the request with the given key.
+func (r *Run) trackRetry(key requestKey) {
+	r.requests = slices.Clone(r.requests) // copies of the run share the slice
+	for i := range r.requests {
+		if request := &r.requests[i]; request.key == key {
+			request.opID = newOpID(r.World(), request.choice.From)
+			request.retries++
+		}
+	}
 }
 
-// newOpID returns the ID of the operation that a client has called in the last step, or "" if the history has none.
-func (r *Run) newOpID(client engine.NodeID) string {
-	history := r.World().History()
+// findRetried returns the request that an automatic client's call continues. Only an immediate retry does so:
+// if any other request lies in between, the failure is a result of its own.
+func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
+	if len(r.requests) == 0 {
+		return requestKey{}, false
+	}
+
+	last := r.requests[len(r.requests)-1]
+	isRetry = last.retries+1 < maxAttempts && isSameRequest(last.choice, call) && r.hasFailed(last.key)
+	return last.key, isRetry
+}
+
+// hasFailed reports whether the last attempt at a request has been refused.
+func (r *Run) hasFailed(key requestKey) bool {
+	request, _ := r.findRequest(key)
+	op := findOp(r.World(), request.opID)
+	return op != nil && op.Outcome == engine.Failed
+}
+
+// newOpID returns the ID of the operation that a client has called in the step to w, or "" if the history has none.
+func newOpID(w *engine.World, client engine.NodeID) string {
+	history := w.History()
 	if op := history.Pending(client); op != nil {
 		return op.ID
 	}
@@ -56,13 +79,18 @@ func (r *Run) newOpID(client engine.NodeID) string {
 	return ""
 }
 
-// pendingRequests returns the operations that are pending in w, as requests that are keyed by their IDs.
+// pendingRequests returns the operations that are pending in w as requests.
 func pendingRequests(w *engine.World) (requests []trackedRequest) {
 	for _, op := range w.History().AllPending() {
-		call := engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-		requests = append(requests, trackedRequest{key: requestKey{automaticOpID: op.ID}, choice: call, opID: op.ID})
+		requests = append(requests, requestOf(op))
 	}
 	return requests
+}
+
+// requestOf returns the request for an operation that has begun before the comparison starts.
+func requestOf(op *engine.Op) trackedRequest {
+	call := engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
+	return trackedRequest{key: requestKey{earlierOpID: op.ID}, choice: call, opID: op.ID}
 }
 
 // findRequest returns the run's request with the given key.
@@ -72,18 +100,6 @@ func (r *Run) findRequest(key requestKey) (request trackedRequest, found bool) {
 		return trackedRequest{}, false
 	}
 	return r.requests[i], true
-}
-
-// isRetried reports whether the client of a request has automatically sent the same call as its next request.
-func (r *Run) isRetried(key requestKey) bool {
-	request, _ := r.findRequest(key)
-	later := r.requests[slices.Index(r.requests, request)+1:]
-	for _, next := range later {
-		if next.choice.From == request.choice.From {
-			return next.isAutomatic() && isSameRequest(next.choice, request.choice)
-		}
-	}
-	return false
 }
 
 // isSameRequest reports whether two calls are equal, whatever their servers.

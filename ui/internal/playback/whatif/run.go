@@ -132,7 +132,7 @@ func (r *Run) stepScheduler() bool {
 		return false
 	}
 
-	r.recordSchedulerStep()
+	r.tickLogicalTime()
 	return true
 }
 
@@ -185,7 +185,7 @@ func (r *Run) moveByInput(p *timeline.Point) {
 // moveByScheduler moves the run to its successor p, and records that step as the scheduler's.
 func (r *Run) moveByScheduler(p *timeline.Point) {
 	r.MoveTo(p)
-	r.recordSchedulerStep()
+	r.tickLogicalTime()
 	r.lastBusyAt = r.Now()
 }
 
@@ -217,14 +217,6 @@ func (r *Run) syncLogicalTime() {
 func (r *Run) tickLogicalTime() {
 	r.syncLogicalTime()
 	r.logicalTime.stepsAtInstant++
-}
-
-// recordSchedulerStep updates the logical time and the list of requests after a step that the scheduler has chosen.
-func (r *Run) recordSchedulerStep() {
-	r.tickLogicalTime()
-	if c := r.Point.Choice; c.Verb == engine.CallOp {
-		r.trackAutomaticRequest(c)
-	}
 }
 
 // recordInput must be called after each step of the user. It gives the open requests more time to finish, and

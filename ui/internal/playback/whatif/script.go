@@ -342,10 +342,15 @@ func countStuckAttempts(w *engine.World) (n int) {
 
 // describeSkipped returns a sentence such as "Skipped from the script: the restart of A2.", or "" for no steps.
 func describeSkipped(steps []*timeline.Point) string {
-	const maxNamed = 2
 	if len(steps) == 0 {
 		return ""
 	}
+	return "Skipped from the script: " + listSteps(steps) + "."
+}
+
+// listSteps names the first two of some requests, faults and repairs, and counts the rest.
+func listSteps(steps []*timeline.Point) string {
+	const maxNamed = 2
 
 	// Requests, crashes and restarts come first: a skipped drop is mostly a consequence of those.
 	var names, ofMessages []string
@@ -360,5 +365,5 @@ func describeSkipped(steps []*timeline.Point) string {
 	if len(names) > maxNamed {
 		names = append(names[:maxNamed], fmt.Sprintf("%d more", len(names)-maxNamed))
 	}
-	return show.Clean("Skipped from the script: " + prose.List(names) + ".")
+	return show.Clean(prose.List(names))
 }

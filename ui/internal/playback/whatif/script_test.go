@@ -52,7 +52,7 @@ func playOut(s *run.Session) *timeline.Point {
 func wantVerdict(t *testing.T, s *run.Session, verdict whatif.Verdict, texts ...string) {
 	t.Helper()
 	c := s.CompareWithoutFaults()
-	got := c.Headline + " " + c.Detail + " " + c.Scope
+	got := c.Headline + " " + c.Reason + " " + c.Scope
 	if c.Verdict != verdict || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(got, text) }) {
 		t.Errorf("got verdict %d, %q; want %d with %q", c.Verdict, got, verdict, texts)
 	}
@@ -61,11 +61,11 @@ func wantVerdict(t *testing.T, s *run.Session, verdict whatif.Verdict, texts ...
 func TestScriptIsTheBaseline(t *testing.T) {
 	s := openScenario(t, "promise-lost", "5")
 	s.Crash("P2")
-	wantVerdict(t, s, whatif.Changed, "Only without it: agreement is violated", "Skipped from the script: P2's propose(apple)")
+	wantVerdict(t, s, whatif.Changed, "Only without your crash: agreement is violated", "Skipped from the script: P2's propose(apple)")
 
 	s = openScenario(t, "stale-read", "5")
 	do(t, s, "crash C")
-	wantVerdict(t, s, whatif.Changed, "Only without it: a stale read")
+	wantVerdict(t, s, whatif.Changed, "Only without your crash: a stale read")
 }
 
 func TestUsersCrashOutlastsAScriptedRestart(t *testing.T) {
@@ -100,9 +100,9 @@ func TestRecordingWithItsFaultsIsTheBaselineOfANewOne(t *testing.T) {
 
 	s := open(t, snapshot(t, live), "")
 	s.PlayTo("1")
-	wantVerdict(t, s, whatif.NotYet, "your crash", "Both requests")
+	wantVerdict(t, s, whatif.NotYet, "With your crash, every answer is the same, but v reached 2 of 3")
 	do(t, s, "crash B")
-	wantVerdict(t, s, whatif.Changed, "your crash changed the outcome: c1's put(k, v) gets no result")
+	wantVerdict(t, s, whatif.Changed, "With your crash, the cluster is blocked. c1's put(k, v) gets no result")
 
 	// The rest of the what-if is still to come after saving.
 	forward(s, 3)
@@ -267,7 +267,7 @@ func FuzzCommentsAboutInputs(f *testing.F) {
 		s.PlayTo(run.AtEnd)
 		if c := s.CompareWithoutFaults(); c != nil {
 			_, with := ends(c)
-			wantSameRun(t, "playing on", playTo(s, with.Step), with)
+			wantSameRunUpToCall(t, "playing on", playTo(s, with.Step), with)
 		}
 	})
 }
@@ -280,10 +280,7 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	// The headline is about the put, and one fault is enough for that, whatever becomes of the violation.
 	s = openScenario(t, "stale-read", "1")
 	do(t, s, "drop c1>A; crash A")
-	wantVerdict(t, s, whatif.Changed, "the drop of c1's put to A is enough")
-	if got := s.CompareWithoutFaults().Faults[1].Remark; got != "also enough" {
-		t.Errorf("got the remark %q on the crash, want that it is also enough", got)
-	}
+	wantVerdict(t, s, whatif.Changed, "Fault 1 is enough", "The request to A was dropped")
 
 	s = openScenario(t, "concurrent-siblings", "3")
 	do(t, s, "crash C")

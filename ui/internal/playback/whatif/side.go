@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/outlook"
 )
 
 // side is one of the runs in a comparison. The script or the scheduler drives it, and it repeats some of the user's inputs.
@@ -32,9 +33,9 @@ type horizon struct {
 	scriptSteps      int  // the script is followed up to this step
 	goesBeyondScript bool // the scheduler goes on after the script, as far as the other fields demand
 
-	requestCount int           // until so many requests have ended or are blocked
-	idleUntil    time.Duration // until this logical time, unless a further request would begin first
-	minElapsed   time.Duration // until this logical time, whatever the clients do
+	requestCount int           // automatic clients go on until the user's side has so many requests
+	idleUntil    time.Duration // until this logical time
+	minElapsed   time.Duration // and until just before this one
 }
 
 // newSide returns a run for one side of the comparison. It starts as a copy of origin, and has no inputs yet.
@@ -102,6 +103,7 @@ type stepPreview struct {
 	exists          bool
 	after           Run // a copy of the run that has taken the step
 	isWithinHorizon bool
+	isAutomaticCall bool
 }
 
 // comesAfter reports whether the step is later than t. A step that does not exist is later than any time.
@@ -130,8 +132,13 @@ func (s *side) advance(h horizon) bool {
 	if !next.exists || !isNeeded {
 		return false
 	}
-	s.Run = next.after
-	s.appendPointToPath()
+
+	if next.isAutomaticCall {
+		s.experiment.addAutomaticCall(next.after.Point)
+	} else {
+		s.Run = next.after
+		s.appendPointToPath()
+	}
 	return true
 }
 
@@ -159,56 +166,97 @@ func (s *side) configureScheduler() {
 	}
 }
 
-// previewSchedulerStep tries the scheduler's next step on a copy of the run. The horizon h defines where the
-// comparison stops. The step is within h if h allows steps beyond the script, and the run still has work to do:
-// finishing its first h.requestCount requests, or their aftermath, such as delivering the last messages.
+// previewSchedulerStep tries the scheduler's next step on a copy of the run. The step is within the horizon h if h
+// allows steps beyond the script, and the run still has work to do: making or finishing its requests, or their
+// aftermath, such as delivering the last messages.
 func (s *side) previewSchedulerStep(h horizon) stepPreview {
-	hasOpenRequests := s.hasUnfinishedRequests(h.requestCount)
+	hasOpenRequests := slices.ContainsFunc(s.World().History().AllPending(), s.canProgress) && !s.isHopeless(h)
+	wantsRequest := len(s.requests) < h.requestCount
+	isRefused := func(c engine.Choice) bool {
+		if c.Verb != engine.CallOp || wantsRequest {
+			return false
+		}
+		_, isRetry := s.findRetried(c)
+		return !isRetry
+	}
 
 	trial := s.Run
-	hasStep := trial.stepScheduler()
-	if hasStep && hasOpenRequests {
+	if !trial.StepExcept(isRefused) {
+		return stepPreview{}
+	}
+	trial.tickLogicalTime()
+	awaitsLeader := s.awaitsLeader()
+	if hasOpenRequests || (awaitsLeader && !trial.lacksLeader()) {
 		trial.lastBusyAt = trial.Now() // the time allowed for the last messages counts from here
 	}
 
-	hasWorkToDo := hasOpenRequests || s.needsStepAfterRequests(&trial, h)
-	return stepPreview{exists: hasStep, after: trial, isWithinHorizon: h.goesBeyondScript && hasWorkToDo}
+	isCall := trial.Point.Choice.Verb == engine.CallOp
+	stepTime := trial.logicalTime.elapsed
+	hasWorkToDo := hasOpenRequests || isCall || stepTime < h.minElapsed || stepTime <= h.idleUntil ||
+		s.areLastMessagesArriving() || s.awaitsAutomaticCall(wantsRequest) || awaitsLeader
+	return stepPreview{exists: true, after: trial, isWithinHorizon: h.goesBeyondScript && hasWorkToDo, isAutomaticCall: isCall}
 }
 
-// needsStepAfterRequests reports whether this side of a comparison has to take another step although the compared
-// requests have ended. trial is a copy of the run that has taken the step.
-func (s *side) needsStepAfterRequests(trial *Run, h horizon) bool {
-	stepTime := trial.logicalTime.elapsed
-	switch {
-	case stepTime < h.minElapsed: // the cluster may still be replacing a lost leader
-		return true
-	case trial.Point.Choice.Verb == engine.CallOp: // a further request is not part of the comparison
+// isHopeless reports whether a cluster with leaders is still blocked long after it should have elected one. Its
+// clients may retry for ever.
+func (s *side) isHopeless(h horizon) bool {
+	return hasLeaders(s.World()) && s.logicalTime.elapsed > max(h.minElapsed, h.idleUntil)+electionTime && isClusterBlocked(s.World())
+}
+
+// maxElectionTime allows for a few split votes.
+const maxElectionTime = 3 * electionTime
+
+// awaitsLeader reports whether the cluster is in the middle of an election, which decides the fate of its
+// uncommitted writes.
+func (s *side) awaitsLeader() bool {
+	return s.lacksLeader() && s.Now() < s.lastBusyAt+maxElectionTime && !isClusterBlocked(s.World())
+}
+
+// lacksLeader reports whether the protocol has leaders, and none is up.
+func (r *Run) lacksLeader() bool {
+	w := r.World()
+	return hasLeaders(w) && !slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.Leads(w, n.ID) })
+}
+
+// hasLeaders reports whether the protocol of w has a role that can lead.
+func hasLeaders(w *engine.World) bool {
+	return slices.ContainsFunc(w.Protocol().Roles, func(r engine.Role) bool { return r.Leads != nil })
+}
+
+// awaitsAutomaticCall reports whether an automatic client is going to make a further request, if that is wanted,
+// or a retry. Clients wait for a leader, so a blocked cluster gets only the time that an election would take.
+func (s *side) awaitsAutomaticCall(wantsRequest bool) bool {
+	if !s.PlansRequest() {
 		return false
-	case stepTime <= h.idleUntil: // the user's own run has lasted this long
-		return true
 	}
-	return s.areLastMessagesArriving()
+	if !wantsRequest && !s.canRetry() {
+		return false
+	}
+	return s.Now() < s.lastBusyAt+electionTime || (wantsRequest && !isClusterBlocked(s.World()))
+}
+
+// canRetry reports whether the latest request has been refused, and another attempt would continue it.
+func (s *side) canRetry() bool {
+	if len(s.requests) == 0 {
+		return false
+	}
+	_, isRetry := s.findRetried(s.requests[len(s.requests)-1].choice)
+	return isRetry
 }
 
 // useCurrentSettings configures the scheduler on this side of a comparison as the user has configured it now.
 // It is called before each step beyond the end of the user's run.
 func (s *side) useCurrentSettings() {
 	x := s.experiment
-	s.Settings = x.currentSettings       // for the seed and the latency
-	s.SetConditions(x.currentConditions) // for the loss rate, the slow network and the automatic clients
-
-	// The user may have run with automatic clients, and then switched them off. They stay on here, one step at
-	// a time, until this side has made as many requests as the user's run.
-	userRunHadAutomaticClients := x.pastConditions.Clients
-	hasFewerRequests := len(s.requests) < len(x.userSide.requests)
-	if userRunHadAutomaticClients && hasFewerRequests {
-		s.Clients = true
-	}
+	s.Settings = x.currentSettings           // for the seed and the latency
+	s.SetConditions(x.currentConditions)     // for the loss rate, the slow network and the automatic clients
+	s.Clients = s.Clients && s == x.userSide // the other sides get its calls as inputs
 }
 
 // usePastSettings gives this side's scheduler the settings that the user's run had at the same logical time.
 func (s *side) usePastSettings() {
 	s.SetConditions(s.experiment.pastConditions)
+	s.Clients = false // their calls are inputs
 
 	// Adopt the seed and the latency of the user's next step, or of the last step if none follows.
 	userPath := s.experiment.userSide.path
@@ -217,36 +265,6 @@ func (s *side) usePastSettings() {
 	if timing := userPath[next].point.Timing; timing.Timed() {
 		s.Adopt(timing)
 	}
-}
-
-// hasUnfinishedRequests reports whether this side of a comparison has to play on to finish wantedCount requests,
-// because one of them has yet to be made or can still make progress.
-func (s *side) hasUnfinishedRequests(wantedCount int) bool {
-	hasAutomaticClients := s.Clients
-	expectsMoreRequests := hasAutomaticClients && len(s.requests) < wantedCount
-	if expectsMoreRequests {
-		return !s.areClientsStuck() // stuck clients will never make them
-	}
-
-	isWorthWaitingFor := func(op *engine.Op) bool { return !s.isSurplusRequest(op, wantedCount) && s.canProgress(op) }
-	return slices.ContainsFunc(s.World().History().AllPending(), isWorthWaitingFor)
-}
-
-// areClientsStuck reports whether clients are waiting on a blocked cluster, and none of them can make progress.
-func (s *side) areClientsStuck() bool {
-	pending := s.World().History().AllPending()
-	return len(pending) > 0 && !slices.ContainsFunc(pending, s.canProgress) && isClusterBlocked(s.World())
-}
-
-// isSurplusRequest reports whether an automatic client has called op after the side's first n requests.
-// A comparison does not wait for such a request, since automatic clients never stop.
-func (s *side) isSurplusRequest(op *engine.Op, n int) bool {
-	for i, request := range s.requests {
-		if request.opID == op.ID {
-			return i >= n && request.isAutomatic()
-		}
-	}
-	return false
 }
 
 // alignPaths returns the frames of a side-by-side playback of two runs. Each frame has the points at which the

@@ -24,7 +24,7 @@ func (s faultSet) has(index int) bool { return s&(1<<index) != 0 }
 func (s faultSet) size() int { return bits.OnesCount(uint(s)) }
 
 // markSufficientFaults finds a smallest set of the user's faults that is enough to change the outcome, and marks
-// them in x.faults. It returns a clause such as "the crash of B is enough", or "" if it finds no such set.
+// them in x.faults. It returns a sentence such as "Fault 2 is enough for that.", or "" if it finds no such set.
 func (x *experiment) markSufficientFaults(runs *runPair) string {
 	// The search replays the run for each subset, so it needs faithful replays and few faults.
 	canSearch := x.isReproducible && len(x.faults) <= maxSearchedFaults
@@ -37,37 +37,17 @@ func (x *experiment) markSufficientFaults(runs *runPair) string {
 		return ""
 	}
 
-	indexes := x.markAsEnough(subset)
-	if len(indexes) == 1 {
-		x.markAlternativesTo(indexes[0], d, runs.horizon) // other faults may be enough by themselves too
-		return x.faults[indexes[0]].Name + " is enough"
-	}
-
-	numbers := prose.FormatEach(indexes, func(i int) string { return strconv.Itoa(i + 1) })
-	return "faults " + prose.List(numbers) + " together are enough"
-}
-
-// markAsEnough labels the faults in subset as enough to change the outcome, and returns their indexes in x.faults.
-func (x *experiment) markAsEnough(subset faultSet) (indexes []int) {
+	var numbers []string
 	for i := range x.faults {
 		if subset.has(i) {
 			x.faults[i].IsEnough = true
-			x.faults[i].Remark = prose.Plural(subset.size(), "enough by itself", "enough together")
-			indexes = append(indexes, i)
+			numbers = append(numbers, strconv.Itoa(i+1))
 		}
 	}
-	return indexes
-}
-
-// markAlternativesTo marks each further fault that causes the difference d by itself. first is the index of the
-// first such fault, at which the search has stopped.
-func (x *experiment) markAlternativesTo(first int, d difference, h horizon) {
-	for i := first + 1; i < len(x.faults); i++ {
-		alone := faultSet(1) << i
-		if isEnough, _ := x.trySubset(alone, d, h); isEnough {
-			x.faults[i].Remark = "also enough"
-		}
+	if len(numbers) == 1 {
+		return "Fault " + numbers[0] + " is enough for that."
 	}
+	return "Faults " + prose.List(numbers) + " together are enough for that."
 }
 
 // findSmallestSubset returns a smallest set of the user's faults that causes the difference d, or false if the

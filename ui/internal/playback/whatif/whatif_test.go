@@ -42,20 +42,22 @@ func do(t testing.TB, s *run.Session, commands string) {
 func TestSentenceNamesTheOutcome(t *testing.T) {
 	const promised = "call P1 propose pear; 1400ms; "
 	for _, c := range []struct{ config, commands, want string }{
-		{"paxos", "crash A1", "your crash has affected no request"},
-		{"paxos", promised + "drop A1>P1", "your drop did not change the outcome. Either way, pear is chosen."},
-		{"paxos", promised + "drop A1>P1; drop A2>P1", "your 2 faults cost a timeout, but the result is the same. With the faults, P1 times out more often"},
-		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "your 2 faults cost a timeout"},
-		{"paxos", promised + "crash A1; crash A2", "P1's propose(pear) is blocked. Without the faults, that request returns pear."},
-		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear"},
-		{"paxos", promised + "partition L1", "With it, L1 still waits to learn"},
+		{"paxos", "crash A1", "Your crash affected no request yet. A2 and A3 are up"},
+		{"paxos", promised + "drop A1>P1", "Either way, pear is chosen. Your drop did not change the outcome."},
+		{"paxos", promised + "drop A1>P1; drop A2>P1", "Your 2 faults cost a timeout, but every answer is the same. P1 times out more often"},
+		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "Your 2 faults cost a timeout"},
+		{"paxos", promised + "crash A1; crash A2", "the cluster is blocked. P1's propose(pear) is blocked"},
+		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear. P1 crashed, which ended its request. No acceptor accepted pear."},
+		{"paxos", promised + "partition L1", "L1 still waits to learn"},
 		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
-		{"quorum", "crash C; call c1 put k v via A at ONE", "Either way, c1's put(k, v) succeeds."},
-		{"quorum", "crash C; call c1 put k v via A", "has not changed the outcome yet. Either way, c1's put(k, v) succeeds. Only with it: replicas differ"},
-		{"quorum", "crash B; crash C; call c1 put k v via A", "faults 1 and 2 together are enough to change the outcome: c1's put(k, v) gets no result. Without the faults, that request succeeds."},
-		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "your crash changed the outcome: a stale read."},
-		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "the drop of A's put to B is enough to change the outcome: a stale read."},
-		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; delay A>B; 5s; call c2 get k via B", "your delay changed the outcome: a stale read."},
+		{"quorum", "crash C; call c1 put k v via A at ONE", "every answer is the same, but v reached 2 of 3 replicas."},
+		{"quorum", "crash B; crash C; call c1 put k v via A", "c1's put(k, v) gets no result, but v reached 1 of 3 replicas. Faults 1 and 2 together are enough for that. Only A is up"},
+		{"quorum", "call c1 put k v via A; crash A", "v is on no replica. The request to A was lost, because A was down."},
+		{"quorum r=1 w=1", "crash C; call c1 put k v via A; 5s; restart C; call c2 get k via C", "With your crash, c2's get(k) returns nothing: a stale read."},
+		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; drop A>B; drop A>C; 5s; call c2 get k via B", "a stale read. Fault 1 is enough"},
+		{"quorum r=1 w=1", "call c1 put k v via A; 1400ms; delay A>B; 5s; call c2 get k via B", "With your delay, c2's get(k) returns nothing: a stale read."},
+		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk", "v is left on 2 of 3 replicas"},
+		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk; crash B lose=disk; crash C lose=disk", "no disk holds it"},
 		{"abd", "call W1 write pear; 9s; crash S1; crash S2; call W1 write tea", "W1's write(tea) gets no result"},
 		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen."},
 	} {
@@ -64,7 +66,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 			s.Sim.Clients = false
 			do(t, s, c.commands)
 			at, got := s.Time.Cursor(), s.CompareWithoutFaults()
-			if text := got.Headline + " " + got.Detail; !strings.Contains(text, c.want) {
+			if text := got.Headline + " " + got.Reason; !strings.Contains(text, c.want) {
 				t.Errorf("%s, seed %d: got %q, want %q", c.commands, seed, text, c.want)
 			}
 			if s.Time.Cursor() != at || len(at.Children()) > 0 || len(s.Time.Branches()) > 1 {
@@ -99,11 +101,11 @@ func TestEveryProtocolComparesRandomFaults(t *testing.T) {
 			fault := faults[random.IntN(len(faults))]
 			s.Choose(fault)
 			c := s.CompareWithoutFaults()
-			t.Logf("%s, %s: %s %s", p.Name, fault.Line(), c.Headline, c.Detail)
-			without, with := ends(c)
-			wantSameRun(t, p.Name+", playing on", playTo(s, with.Step), with)
+			t.Logf("%s, %s: %s %s", p.Name, fault.Line(), c.Headline, c.Reason)
+			wantSameRequests(t, c)
+			_, with := ends(c)
+			wantSameRunUpToCall(t, p.Name+", playing on", playTo(s, with.Step), with)
 			s.Undo()
-			wantSameRun(t, p.Name+", undoing", playTo(s, without.Step), without)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package broadcast
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"synod/ui/cards"
@@ -151,5 +152,10 @@ func describeConclusion(shown *exhibit.Exhibit) json.RawMessage {
 	if !shown.IsConclusion {
 		return nil
 	}
-	return encodeCard(cards.Card{Title: shown.Headline, Says: shown.Text})
+
+	says := shown.Text
+	if page := shown.Panels[0].History; page != nil {
+		says = slices.Concat(says, page.LedgerSentences())
+	}
+	return encodeCard(cards.Card{Title: shown.Headline, Says: says})
 }

@@ -12,17 +12,11 @@ import (
 	"synod/ui/show"
 )
 
-// Exhibit describes both runs, the verdict and the faults.
+// Exhibit describes the headline and the page with the ledger and the runs.
 func (o *Outcome) Exhibit(f *runview.Frame) *exhibit.Exhibit {
-	e := &exhibit.Exhibit{IsConclusion: true}
-	e.SetText(o.Sentences()...)
-
-	for i, picture := range history.OfComparison(o.runs, o.step, f.History) {
-		panel := exhibit.OfHistory(picture)
-		panel.Title = o.runs.Titles[i]
-		e.Panels = append(e.Panels, panel)
-	}
-	return e
+	const noPosition = "" // an export has no cursor
+	page := history.OfComparison(o.runs, o.step, f.History, noPosition)
+	return &exhibit.Exhibit{Headline: o.runs.Headline, Panels: []exhibit.Panel{exhibit.OfHistory(page)}, IsConclusion: true}
 }
 
 // Exhibit returns a titled picture of each run, for an export or a live lecture.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/ui/internal/screen/intervene"
+	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/run"
@@ -47,6 +48,9 @@ func (s *Screen) Keys() keymap.Table {
 	if mode, ok := layers.mode.(runview.KeyedMode); ok {
 		own, clicker := mode.Keys()
 		addLayer(s.host.Bind(own), clicker)
+	}
+	if _, isOutcome := layers.mode.(*compare.Outcome); isOutcome {
+		table = s.withOutcomeFooter(table)
 	}
 	if layers.readOnly {
 		table = s.editor.keysOver(table)

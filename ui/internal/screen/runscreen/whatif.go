@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"fmt"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -17,7 +18,7 @@ import (
 
 const msgBackFromWhatIf = "Back at the script, where your what-if began."
 
-// tryOpenComparison shows the run side by side with the same run without the user's faults. If the user has
+// tryOpenComparison compares the run with the same run without the user's faults. If the user has
 // injected no faults, it does nothing and returns false.
 func (s *Screen) tryOpenComparison() bool {
 	r := s.run
@@ -26,15 +27,29 @@ func (s *Screen) tryOpenComparison() bool {
 		return false
 	}
 
-	hint := s.Keys().Hint
-	onward := hint("beside", "compare with another run")
-	if s.hasLeftScriptByFault() {
-		onward = s.baseKeys.Hint("page down", "back to the script")
-	}
-	hints := []keymap.Hint{hint("take back", "undo"), onward, hint("export", "export this")}
-
-	s.showComparison(compare.NewOutcome(runs, r.Time.Cursor(), hints...), r.LastCompared)
+	s.showComparison(compare.NewOutcome(runs, r.Time.Cursor()), r.LastCompared)
 	return true
+}
+
+// withOutcomeFooter returns the table with the key bar of a comparison with the run without faults.
+func (s *Screen) withOutcomeFooter(table keymap.Table) keymap.Table {
+	table = slices.Clone(table)
+	for i, b := range table {
+		switch b.Action {
+		case "forward", "close":
+		case "take back":
+			table[i] = b.InFooter(slotCrash).WithFooterWord("undo")
+		case "page down":
+			table[i] = b.InFooterIf(slotMessageFault, s.hasLeftScriptByFault).WithFooterWord("to the script")
+		case "beside":
+			table[i] = b.InFooterIf(slotRequest, func() bool { return !s.hasLeftScriptByFault() }).WithFooterWord("other run")
+		case "export":
+			table[i] = b.InFooter(slotView)
+		default:
+			table[i] = b.InFooter(0)
+		}
+	}
+	return table
 }
 
 // hasLeftScriptByFault reports whether the screen shows a detour from a script that began with the user's fault.

@@ -1,0 +1,42 @@
+package progress
+
+import "iter"
+
+// WriteSource is implemented by a node of a protocol that can trace a client's write. State, Step and Op are
+// *engine.World, *engine.Step and *engine.Op.
+type WriteSource[State, Step, Op any] interface {
+	// TraceWrite returns what has become of the value that op writes. It is zero if op is no write, or if the
+	// protocol cannot tell. steps yields the explained steps from op's call up to the state now.
+	TraceWrite(now State, op Op, steps iter.Seq[Step]) Write
+}
+
+// Write is the fate of the value of one request.
+type Write struct {
+	Status    WriteStatus
+	Value     string
+	Label     string // for a table, such as "★ committed"
+	Predicate string // completes "fig …", such as "is committed"
+	Why       string // a sentence on the takeover that has saved or displaced the value; may be empty
+	Position  int    // its index in the log, or 0
+}
+
+// WriteStatus classifies a Write.
+type WriteStatus uint8
+
+// The statuses. Kept and Lost are final.
+const (
+	Untraced  WriteStatus = iota
+	Kept                  // it is chosen or committed; in a store, it has reached a replica
+	Undecided             // it may yet be kept
+	Lost                  // it cannot be kept, even if all faults are repaired
+)
+
+// NewWrite returns the fate of a value, with a label that also completes "fig is …".
+func NewWrite(status WriteStatus, value, label string) Write {
+	return Write{Status: status, Value: value, Label: label, Predicate: "is " + label}
+}
+
+// NewDecidedWrite returns the fate of a value that consensus has decided. word is "chosen" or "committed".
+func NewDecidedWrite(value, word string) Write {
+	return Write{Status: Kept, Value: value, Label: "★ " + word, Predicate: "is " + word}
+}

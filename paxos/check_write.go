@@ -1,0 +1,95 @@
+package paxos
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/paxos/internal/card"
+)
+
+// TraceWrite implements [progress.WriteSource] for a proposal.
+func (a acceptor) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
+	value := op.Args[0]
+	var firstChosen, own engine.Fact
+	for f := range w.Facts().Of(factChosen) { // newest first
+		firstChosen = f
+		if f.Value == value {
+			own = f
+		}
+	}
+
+	switch {
+	case own.Value != "":
+		write := progress.NewDecidedWrite(value, "chosen")
+		write.Why = describeAdoption(w, op, own.Key)
+		return write
+	case firstChosen.Value != "":
+		write := progress.NewWrite(progress.Lost, value, "not chosen")
+		if mayChooseAgain(w) {
+			write.Status = progress.Undecided
+		}
+		write.Why = a.c.describeDefeat(w, value, firstChosen, steps)
+		return write
+	case a.c.findHolders(w, value) != 0:
+		return progress.NewWrite(progress.Undecided, value, "still possible")
+	}
+	return progress.NewWrite(progress.Undecided, value, "on no acceptor")
+}
+
+// findHolders returns the acceptors whose stored vote is for value.
+func (c *cluster) findHolders(w *engine.World, value string) (holders set) {
+	for _, id := range c.acceptors {
+		if w.Node(id).(acceptor).voted.Value == value {
+			holders |= c.acceptors.Bit(id)
+		}
+	}
+	return holders
+}
+
+// findVoters returns the acceptors that have ever accepted value.
+func (c *cluster) findVoters(facts engine.Facts, value string) (voters set) {
+	for f := range facts.Of(factVote) {
+		if f.Value == value {
+			voters |= c.acceptors.Bit(f.Node)
+		}
+	}
+	return voters
+}
+
+// describeAdoption returns a sentence if the value of op was chosen in the ballot of another proposer, and else "".
+func describeAdoption(w *engine.World, op *engine.Op, chosenIn string) string {
+	for f := range w.Facts().With(factBound, chosenIn) {
+		if f.Node != op.Client {
+			return fmt.Sprintf("A promise reported a vote for %s, so %s adopted it in %s.", f.Value, card.Name(w, f.Node), chosenIn)
+		}
+	}
+	return ""
+}
+
+// describeDefeat explains why the ballot in which another value was chosen has not adopted value. It returns "" if
+// the steps do not show that.
+func (c *cluster) describeDefeat(w *engine.World, value string, winner engine.Fact, steps iter.Seq[*engine.Step]) string {
+	voters := c.findVoters(w.Facts(), value)
+	if voters == 0 {
+		return "No acceptor accepted " + value + "."
+	}
+
+	isFreeProposal := func(f engine.Fact) bool { return f.Kind == factFree && f.Key == winner.Key }
+	for step := range steps {
+		if !slices.ContainsFunc(step.Facts, isFreeProposal) {
+			continue
+		}
+		for _, promises := range step.Quorums {
+			if promises.Reads && c.acceptorSet(promises.Nodes)&voters == 0 {
+				return fmt.Sprintf("Only %s accepted %s. %s's promises came from %s, so it was free to propose %s.",
+					prose.List(card.Names(w, c.acceptors.List(voters))), value,
+					card.Name(w, promises.By), prose.List(card.Names(w, promises.Nodes)), winner.Value)
+			}
+		}
+	}
+	return ""
+}

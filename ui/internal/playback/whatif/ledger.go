@@ -1,0 +1,163 @@
+package whatif
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine/timeline"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/internal/styled"
+	"synod/ui/show"
+)
+
+// maxLedgerRows is the number of requests that a ledger lists. It counts the others.
+const maxLedgerRows = 3
+
+// Ledger is what has become of the requests of a comparison.
+type Ledger struct {
+	Rows []LedgerRow
+	Rest string // such as "3 other requests end the same way"; may be empty
+}
+
+// LedgerRow is a request, in the baseline and in the changed run.
+type LedgerRow struct {
+	Request string // such as "c1's put(lunch, tea)"
+	IsCited bool   // the headline is about it
+	Cells   [2]LedgerCell
+}
+
+// LedgerCell is a request in one run. It is zero until the request is made.
+type LedgerCell struct {
+	Answer string // such as "→ ok" or "no result"
+	Fate   string // of the written value, such as "★ committed"; may be empty
+	Write  progress.Write
+	OpID   string
+}
+
+// selectRequests returns the requests for the ledger in the order of their calls, and a count of the others. It
+// prefers cited, which may be nil, then the writes that the faults have affected, then other changed answers.
+func (p *runPair) selectRequests(cited *requestResults) (listed []requestResults, rest string) {
+	sys := p.changed.World().System()
+	firstOtherFate := p.firstRequest(requestResults.hasOtherFate)
+	preferences := []func(requestResults) bool{
+		func(r requestResults) bool { return cited != nil && r.key == cited.key },
+		func(r requestResults) bool {
+			return isProposal(sys, r.call.From) && r.changed.write.Status == progress.Kept
+		},
+		requestResults.isWriteWithOtherAnswer,
+		func(r requestResults) bool { return firstOtherFate != nil && r.key == firstOtherFate.key },
+		requestResults.endsDifferently,
+		requestResults.isAffected,
+		requestResults.isWrite,
+		func(requestResults) bool { return true },
+	}
+	isListed := map[requestKey]bool{}
+	for _, isPreferred := range preferences {
+		for _, request := range p.requests {
+			if len(isListed) < maxLedgerRows && isPreferred(request) {
+				isListed[request.key] = true
+			}
+		}
+	}
+
+	var others []requestResults
+	for _, request := range p.requests {
+		if isListed[request.key] {
+			listed = append(listed, request)
+		} else {
+			others = append(others, request)
+		}
+	}
+	return listed, countOtherRequests(others)
+}
+
+// countOtherRequests returns a line about the requests that the ledger does not list, or "" if there are none.
+func countOtherRequests(others []requestResults) string {
+	if len(others) == 0 {
+		return ""
+	}
+	all := prose.Count(len(others), "other request", "other requests")
+	differing := len(slices.DeleteFunc(slices.Clone(others), func(r requestResults) bool { return r.baseline.result == r.changed.result }))
+
+	switch {
+	case differing == 0:
+		return all + prose.Plural(len(others), " gets", " get") + " the same answer in both runs"
+	case differing == len(others):
+		return all + prose.Plural(differing, " gets", " get") + " a different answer"
+	}
+	return fmt.Sprintf("%s, of which %d %s a different answer", all, differing, prose.Plural(differing, "gets", "get"))
+}
+
+// LedgerAt returns the ledger as of c.Steps[step]. It has the same rows at every step.
+func (c *Comparison) LedgerAt(step int) Ledger {
+	isLastStep := step == len(c.Steps)-1
+	sys := c.runs.changed.World().System()
+	var ledger Ledger
+	if isLastStep {
+		ledger.Rest = c.rest
+	}
+
+	for _, request := range c.listed {
+		endings := [2]ending{request.baseline, request.changed}
+		namesValue := isProposal(sys, request.call.From) && slices.ContainsFunc(endings[:], ending.returnsOtherValue)
+		row := LedgerRow{
+			Request: show.Clean(nameRequest(c.runs.changed.World(), request.call)),
+			IsCited: c.cited != nil && request.key == c.cited.key,
+		}
+
+		for i, e := range endings {
+			if isLastStep {
+				row.Cells[i] = e.describe(namesValue)
+			} else if earlier := e.rewind(c.Steps[step][i]); earlier.op != nil {
+				row.Cells[i] = earlier.describe(namesValue)
+			}
+		}
+		ledger.Rows = append(ledger.Rows, row)
+	}
+	return ledger
+}
+
+// OpIDs returns the operations of all compared requests in run 0 or 1.
+func (c *Comparison) OpIDs(run int) (ids []string) {
+	for _, request := range c.runs.requests {
+		if op := [2]ending{request.baseline, request.changed}[run].op; op != nil {
+			ids = append(ids, op.ID)
+		}
+	}
+	return ids
+}
+
+// returnsOtherValue reports whether a proposal is answered with another value than its own.
+func (e ending) returnsOtherValue() bool {
+	return e.value != "" && e.value != e.write.Value
+}
+
+// rewind returns the state of the request at an earlier point of its run. It is zero if it is not made by then.
+func (e ending) rewind(p *timeline.Point) ending {
+	if e.op == nil {
+		return ending{}
+	}
+	op := findOp(p.State(), e.op.ID)
+	if op == nil {
+		return ending{}
+	}
+	return ending{result: responseTo(p.State(), op), op: op, isRetried: e.isRetried, write: traceWrite(p, op)}
+}
+
+// describe returns the cell of the ledger. If namesValue is set, the fate begins with the written value.
+func (e ending) describe(namesValue bool) LedgerCell {
+	cell := LedgerCell{Answer: show.Clean(e.label()), Fate: e.write.Label, Write: e.write}
+	if e.isRetried {
+		cell.Answer += ", retried"
+	}
+	if namesValue && cell.Fate != "" {
+		mark, words := styled.CutMark(cell.Fate)
+		cell.Fate = strings.TrimSpace(mark + " " + show.Clean(e.write.Value) + " " + words)
+	}
+	if e.op != nil {
+		cell.OpID = e.op.ID
+	}
+	return cell
+}

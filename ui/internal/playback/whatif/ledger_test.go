@@ -1,0 +1,300 @@
+package whatif_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
+	"synod/internal/testenv"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/run"
+	"synod/ui/scene/cells"
+)
+
+// forEachExperiment calls check for seeded runs with automatic clients and one to three faults.
+func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.Comparison)) {
+	for i, config := range []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos"} {
+		for seed := range cmp.Or(*seeds, testenv.Pick[uint64](3, 20)) {
+			t.Run(fmt.Sprint(config, " ", seed), func(t *testing.T) {
+				random := rand.New(rand.NewPCG(seed, uint64(i)))
+				s := play(t, config, seed)
+				playUntilBusy(s, random)
+				for range 1 + random.IntN(3) {
+					disturbRequest(s, random)
+					forward(s, random.IntN(6))
+				}
+				if c := s.CompareWithoutFaults(); c != nil {
+					check(t, c)
+				}
+			})
+		}
+	}
+}
+
+// playUntilBusy plays to a random step at which a request is open.
+func playUntilBusy(s *run.Session, random *rand.Rand) {
+	isBusy := func() bool { return len(s.Time.Cursor().World.History().AllPending()) > 0 }
+	for i := 0; i < 200 && !isBusy(); i++ {
+		s.Step()
+	}
+	forward(s, random.IntN(10))
+	for i := 0; i < 200 && !isBusy(); i++ {
+		s.Step()
+	}
+}
+
+// disturbRequest drops or delays a message in flight, or crashes or isolates one of its ends.
+func disturbRequest(s *run.Session, random *rand.Rand) {
+	for i := 0; i < 50 && len(s.Time.Cursor().World.Flight()) == 0; i++ {
+		s.Step()
+	}
+	w := s.Time.Cursor().World
+	if len(w.Flight()) == 0 {
+		return
+	}
+
+	m := w.Flight()[random.IntN(len(w.Flight()))]
+	node := m.From
+	if w.System().Role(node).Client || (random.IntN(3) == 0 && !w.System().Role(m.To).Client) {
+		node = m.To
+	}
+	switch random.IntN(6) {
+	case 0:
+		s.Choose(m.Choice(engine.DropMsg))
+	case 1:
+		_ = s.Delay(m.Choice(engine.DeliverMsg)) // it may be delayed already
+	case 2, 3:
+		s.Say("partition " + string(w.System().HostOf(node)))
+	default:
+		s.Say("crash " + string(w.System().HostOf(node)))
+	}
+}
+
+// drawPage returns what the screen shows of a comparison below its headline.
+func drawPage(c *whatif.Comparison, w, h int) string {
+	on := canvas.New(w, h, canvas.Light(), false)
+	cells.Draw(on, history.OfComparison(c, len(c.Steps)-1, "", "").Place(cells.Ruler, w, h), nil)
+	return on.String()
+}
+
+// smallPageRows is the height of the page at 80x24, below a headline of two rows.
+const smallPageRows = 19
+
+func wantSameRequests(t *testing.T, c *whatif.Comparison) {
+	t.Helper()
+	if calls := c.Calls(); !slices.Equal(calls[0], calls[1]) {
+		t.Errorf("got the requests %q without the faults, and %q with them",
+			prose.FormatEach(calls[0], engine.Choice.Line), prose.FormatEach(calls[1], engine.Choice.Line))
+	}
+}
+
+func TestSeededExperiments(t *testing.T) {
+	lost := 0
+	forEachExperiment(t, func(t *testing.T, c *whatif.Comparison) {
+		page := drawPage(c, 80, smallPageRows)
+		t.Log("\n", c.Headline, "\n"+strings.TrimRight(page, " \n"))
+
+		wantSameRequests(t, c)
+		wantCitedOnPage(t, c, page)
+		lost += wantLostStaysLost(t, c)
+		wantNoFoldBesideEmptyRows(t, c, 80, smallPageRows)
+		wantNoFoldBesideEmptyRows(t, c, 120, 36)
+		wantNoFoldBesideEmptyRows(t, c, 200, 56)
+	})
+	if lost == 0 {
+		t.Error("got no lost value, want some")
+	}
+}
+
+// wantCitedOnPage checks that the page has the headline's request and faults, and that its picture has the value.
+func wantCitedOnPage(t *testing.T, c *whatif.Comparison, page string) {
+	t.Helper()
+	ledger, picture, _ := strings.Cut(page, "\n "+c.Titles[1]+" ")
+	want := regexp.MustCompile(`\w+'s \w+\(.*?\)`).FindAllString(c.Headline, -1)
+	for _, request := range want {
+		if !strings.Contains(ledger, request) {
+			t.Errorf("the ledger lacks %s", request)
+		}
+	}
+
+	want = nil
+	for _, fault := range c.Faults {
+		if fault.IsEnough {
+			want = append(want, fault.Name)
+		}
+	}
+	for _, row := range c.LedgerAt(len(c.Steps) - 1).Rows {
+		if write := row.Cells[1].Write; write.Status == progress.Kept && strings.Contains(c.Headline, write.Value) {
+			want = append(want, write.Value)
+		}
+	}
+	for _, text := range want {
+		if !strings.Contains(picture, text) {
+			t.Errorf("the picture and its faults lack %q", text)
+		}
+	}
+}
+
+// wantLostStaysLost repairs all faults, plays on, and checks that no value which the ledger calls lost is decided.
+// It returns the number of those values. Automatic clients write each value once.
+func wantLostStaysLost(t *testing.T, c *whatif.Comparison) (lost int) {
+	t.Helper()
+	for _, row := range c.LedgerAt(len(c.Steps) - 1).Rows {
+		write := row.Cells[1].Write
+		if write.Status != progress.Lost {
+			continue
+		}
+		lost++
+
+		f := c.ChangedRun()
+		f.Delayed = ""
+		f.InjectAt(engine.Choice{Verb: engine.HealLink}, 0)
+		for _, host := range f.World().System().Hosts() {
+			f.InjectAt(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)}, 0)
+		}
+		for i := 0; i < 300 && f.Step(); i++ {
+		}
+
+		if isDecided(f.World(), write.Value) {
+			t.Errorf("%s is called lost, but is decided after the repairs", write.Value)
+		}
+	}
+	return lost
+}
+
+func isDecided(w *engine.World, value string) bool {
+	hasValue := regexp.MustCompile(`\b` + value + `\b`).MatchString
+	for _, kind := range w.Protocol().Facts {
+		for f := range w.Facts().Of(kind.ID) {
+			if outlook.IsDecision(&kind) && hasValue(f.Value) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// wantNoFoldBesideEmptyRows checks that a page which hides columns for lack of width has no room for more rows.
+func wantNoFoldBesideEmptyRows(t *testing.T, c *whatif.Comparison, w, h int) {
+	t.Helper()
+	const bandRows = 12 // a table of five nodes, with its headings, a legend and a blank line
+	page := drawPage(c, w, h)
+	emptyRows := 0
+	for line := range strings.Lines(page) {
+		if strings.TrimSpace(line) == "" {
+			emptyRows++
+		}
+	}
+
+	// A history may omit columns by itself, whatever the width.
+	placeholder := regexp.MustCompile(`\d+ (more|earlier)\b|\b(more|earlier)  `)
+	isFolded := placeholder.MatchString(page) && !placeholder.MatchString(drawPage(c, 10*w, h))
+	if isFolded && emptyRows >= bandRows {
+		t.Errorf("at %dx%d, columns are folded beside %d empty rows:\n%s", w, h, emptyRows, page)
+	}
+}
+
+func TestCrashOfABystanderIsNeverBlamed(t *testing.T) {
+	changed := 0
+	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](12, 60)) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		s := play(t, "quorum nodes=5", seed)
+		forward(s, 1+random.IntN(3))
+		if first := s.Time.Cursor().World.History().Ops()[0]; slices.Contains(first.Args, "dev1") {
+			continue // A coordinates the first request
+		}
+
+		do(t, s, "crash A") // which is no replica of the key
+		forward(s, 5+random.IntN(20))
+		if seed%4 > 0 {
+			do(t, s, []string{"crash B", "partition C", "crash D"}[seed%3])
+		}
+
+		c := s.CompareWithoutFaults()
+		if c.Verdict == whatif.Changed {
+			changed++
+		}
+		if c.Faults[0].IsEnough || (len(c.Faults) == 1 && c.Verdict == whatif.Changed) || strings.Contains(c.Reason, "A crashed") {
+			t.Errorf("seed %d: got %q, %q; want no blame on the crash of A", seed, c.Headline, c.Reason)
+		}
+	}
+	if changed == 0 {
+		t.Error("got no changed outcome, want some")
+	}
+}
+
+func TestLedgerTellsTwoWritesOfOneValueApart(t *testing.T) {
+	s := play(t, "raft", 3)
+	s.Sim.Clients = false
+	do(t, s, "20s")
+	leader := string(findLeader(t, s))
+	do(t, s, "call c1 append fig via "+leader+"; 5s; partition "+leader+" c1; call c1 append fig via "+leader+"; 30s")
+
+	c := s.CompareWithoutFaults()
+	rows := c.LedgerAt(len(c.Steps) - 1).Rows
+	if got := rows[len(rows)-1].Cells; got[0].Fate != "★ committed" || got[1].Fate != "lost" {
+		t.Errorf("got the fates %q and %q, want the second fig committed only without the partition", got[0].Fate, got[1].Fate)
+	}
+	if want := "did not have fig"; !strings.Contains(c.Reason, want) {
+		t.Errorf("got the reason %q, want %q", c.Reason, want)
+	}
+}
+
+func findLeader(t testing.TB, s *run.Session) engine.NodeID {
+	t.Helper()
+	w := s.Time.Cursor().World
+	for _, n := range w.System().Nodes() {
+		if outlook.Leads(w, n.ID) {
+			return n.ID
+		}
+	}
+	t.Fatal("got no leader")
+	return ""
+}
+
+func TestQueuedRequestIsOnBothSides(t *testing.T) {
+	s := play(t, "quorum", 1)
+	forward(s, 2)
+	do(t, s, "crash C")
+	s.Request(engine.Choice{Verb: engine.CallOp, From: "c1", Kind: "put", Key: "lunch mine via dev1"})
+
+	c := s.CompareWithoutFaults()
+	wantSameRequests(t, c)
+	if !slices.ContainsFunc(c.Calls()[0], func(call engine.Choice) bool { return strings.Contains(call.Key, "mine") }) {
+		t.Error("the run without the crash lacks the queued put")
+	}
+}
+
+// BenchmarkCompareAfterAnHour measures from B to the page. The target is under a second.
+func BenchmarkCompareAfterAnHour(b *testing.B) {
+	for _, config := range []string{"quorum", "raft", "multi-paxos"} {
+		b.Run(config, func(b *testing.B) {
+			s := play(b, config, 1)
+			s.Elapse(time.Hour)
+			if history.Exists(s.Time.Cursor().World.System()) {
+				history.Prepare(s.Time.Cursor()) // as the screen does during play
+			}
+
+			random := rand.New(rand.NewPCG(1, 1))
+			for range 3 {
+				playUntilBusy(s, random)
+				disturbRequest(s, random)
+				forward(s, 100)
+			}
+			for b.Loop() {
+				drawPage(s.CompareWithoutFaults(), 80, smallPageRows)
+			}
+		})
+	}
+}

@@ -1,0 +1,197 @@
+package whatif
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/outlook"
+	"synod/ui/show"
+)
+
+// This file finds the reason of a comparison. It quotes the protocol or a step of the run, and otherwise gives none.
+
+// explainDifference returns why the changed run differs by d. cited is the request that the headline is about, or nil.
+func (p *runPair) explainDifference(d difference, cited *requestResults, damage damage) string {
+	switch {
+	case d.kind == causedViolation:
+		return show.OnScreenIn(p.changed.World(), p.changed.tallyOf(d.property).Broken)
+	case damage.isBlocked:
+		return damage.description
+	case cited == nil:
+		return ""
+	}
+
+	takeover := show.OnScreenIn(p.changed.World(), cited.changed.write.Why)
+	return joinSentences(p.changed.explainAnswer(cited.changed), takeover)
+}
+
+// explainSameAnswers returns how the changed run has coped with the faults, or what is left of them.
+func (p *runPair) explainSameAnswers(damage damage) string {
+	w := p.changed.World()
+	if damage.isBlocked {
+		return damage.description
+	}
+	if leader := p.findNewLeader(); leader != "" {
+		return joinSentences(nameNode(w, leader)+" took over", describeCapacity(w))
+	}
+
+	slowdown := ""
+	if node := p.findExtraTimeout(); node != "" {
+		slowdown = nameNode(w, node) + " times out more often"
+	}
+	return cmp.Or(damage.description, describeCapacity(w), slowdown)
+}
+
+// findNewLeader returns a node that leads at the end of the changed run but not of the baseline, or "".
+func (p *runPair) findNewLeader() engine.NodeID {
+	changed, baseline := p.changed.World(), p.baseline.World()
+	for _, n := range changed.System().Nodes() {
+		leadsAnyway := baseline.Node(n.ID) != nil && outlook.Leads(baseline, n.ID)
+		if outlook.Leads(changed, n.ID) && !leadsAnyway {
+			return n.ID
+		}
+	}
+	return ""
+}
+
+// describeCapacity returns who can get a quorum in w despite a crash or a cut, or "" if there is neither.
+func describeCapacity(w *engine.World) string {
+	isDown := func(host engine.HostID) bool { return !w.HostUp(host) }
+	if len(w.Cuts()) == 0 && !slices.ContainsFunc(w.System().Hosts(), isDown) {
+		return ""
+	}
+	return outlook.Of(w).Capacity
+}
+
+// explainAnswer returns why a request has not succeeded on this side, or "".
+func (s *side) explainAnswer(e ending) string {
+	w := s.World()
+	switch e.state {
+	case succeeded, neverSent, inProgress:
+		return ""
+	case blocked, delayed:
+		return cmp.Or(findObstacle(w, e.op.Client), describeDelayedMessage(s.Point, e.op))
+	}
+
+	// Only the steps while the request was open can have doomed it.
+	open := pointsSinceCall(s.Point, e.op)
+	end := slices.IndexFunc(open, func(p *timeline.Point) bool { return findOp(p.State(), e.op.ID).Outcome != engine.Pending })
+	if end < 0 {
+		return ""
+	}
+	open = open[:end+1]
+
+	last := open[end]
+	switch last.Choice.Verb {
+	case engine.CrashHost:
+		return nameNode(w, e.op.Client) + " crashed, which ended its request"
+	case engine.DeliverMsg:
+		return explainErrorReply(last)
+	}
+	return cmp.Or(explainSilence(open, e.op), describeDelayedMessage(last, e.op), describeLackOfQuorum(last.Parent.State(), e.op))
+}
+
+// findObstacle returns why no attempt of a node can finish in w, or "".
+func findObstacle(w *engine.World, node engine.NodeID) string {
+	for _, wait := range outlook.Of(w).Waits {
+		if wait.Node == string(node) && wait.Obstacle != "" {
+			return wait.Obstacle
+		}
+	}
+	return ""
+}
+
+// explainErrorReply returns the narration of the step that has sent the message which the step to p delivers.
+func explainErrorReply(p *timeline.Point) string {
+	sentAt := p.Parent.State().SentAt(p.Choice)
+	if sentAt <= 0 {
+		return ""
+	}
+	return show.Tell(p.Up(p.Step - sentAt)).Did
+}
+
+// explainSilence returns why the client of op has heard nothing during the given steps, which begin with its call:
+// its request or the response was lost, or the server that had the request has crashed. Otherwise it returns "".
+func explainSilence(points []*timeline.Point, op *engine.Op) (reason string) {
+	call := points[0].Explain()
+	if call == nil || len(call.Sent) != 1 { // the client asks several nodes, and no single message is to blame
+		return ""
+	}
+
+	request := call.Sent[0]
+	holder := op.Client // of the request, which servers may forward
+	for _, p := range points {
+		c := p.Choice
+		w := p.Parent.State()
+		isAboutOp := c.Verb.OfMessage() && c.Key == request.Key
+		isRequest := isAboutOp && c.Kind == request.Kind && c.From == holder
+		isResponse := isAboutOp && c.To == op.Client
+
+		switch {
+		case isRequest && c.Verb == engine.DeliverMsg:
+			holder = c.To
+			reason = "" // a duplicate may have been lost
+		case (isRequest || isResponse) && c.Verb == engine.DropMsg:
+			reason = describeLoss(w, c, op)
+		case w.Up(holder) && !p.State().Up(holder) && !isHandedOn(w, holder, request):
+			reason = cmp.Or(reason, nameNode(w, holder)+" crashed before it could answer")
+		}
+	}
+	return reason
+}
+
+// describeLoss returns a sentence about the drop c of a client's request or of the response. w is the state before.
+func describeLoss(w *engine.World, c engine.Choice, op *engine.Op) string {
+	from, to := nameNode(w, c.From), nameNode(w, c.To)
+	message := "The request to " + to
+	switch op.Client {
+	case c.To:
+		message = from + "'s answer"
+	case c.From:
+	default:
+		message = "The request that " + from + " forwarded to " + to
+	}
+
+	switch {
+	case !w.Up(c.To):
+		return message + " was lost, because " + to + " was down"
+	case w.Cut(w.System().HostOf(c.From), w.System().HostOf(c.To)):
+		return message + " was lost, because the link from " + from + " to " + to + " was cut"
+	}
+	return message + " was dropped"
+}
+
+// isHandedOn reports whether a server has sent the response to a client's request, or has forwarded the request.
+func isHandedOn(w *engine.World, server engine.NodeID, request *engine.Message) bool {
+	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
+		return e.From == server && e.Key == request.Key && (e.To == request.From || e.Kind == request.Kind)
+	})
+}
+
+// describeDelayedMessage returns a sentence about a message to or from the client of op that is delayed at p, or "".
+func describeDelayedMessage(p *timeline.Point, op *engine.Op) string {
+	w := p.State()
+	for _, m := range delay.After(p).In(w) {
+		isAboutOp := m.Key == op.ID || !w.System().Role(op.Client).Client // a proposer's messages name only ballots
+		if isAboutOp && (m.From == op.Client || m.To == op.Client) {
+			return NameMessage(w, m.Choice(engine.DeliverMsg)) + " was delayed"
+		}
+	}
+	return ""
+}
+
+// describeLackOfQuorum returns the protocol's report on w if it shows that op cannot get a quorum, and else "".
+func describeLackOfQuorum(w *engine.World, op *engine.Op) string {
+	report := outlook.Of(w)
+	reason := findObstacle(w, op.Client)
+	if reason == "" && (report.LacksQuorum || report.IsLeaderStuck) {
+		reason = report.Capacity
+	}
+	if reason == "" {
+		return ""
+	}
+	return "When " + nameNode(w, op.Client) + " timed out: " + reason
+}
