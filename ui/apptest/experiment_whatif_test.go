@@ -44,7 +44,7 @@ func TestComparisonHasALedgerAPictureAndOneKeyBar(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", ui.Simulation{Seed: 3}, func(p *program) {
 		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "1", "d", "1").stepUntilIdle()
 		p.runCommands("call c2 get k via B").press("B")
-		p.expect("Fault 1 is enough", "1  the drop of A's put to B", "→ v", "→ nothing", "reached 3 of 3", "share no node", "⊘ put lost")
+		p.expectWrapped("Fault 1 is enough").expect("1  the drop of A's put to B", "→ v", "→ nothing", "reached 3 of 3", "share no node", "⊘ put lost")
 		p.expect("backspace undo").expectNot("x crash", "Without your faults ─")
 		p.resize(120, 40).expect("With your 2 faults ─", "Without your faults ─")
 	})
@@ -54,6 +54,6 @@ func TestComparisonShowsLeadersAndLogs(t *testing.T) {
 	experiment(t, "raft", ui.Simulation{Seed: 3, Clients: true}, func(p *program) {
 		p.press("space").stepUntilIdle()
 		leader := string(p.leader())
-		p.runCommands("crash "+leader).press("B").expect(leader+"▼    down", "leader", "no-op", "★ committed")
+		p.runCommands("crash "+leader).press("B").expect(leader+"▼ down", "leader", "no-op", "★ committed")
 	})
 }

@@ -95,8 +95,8 @@ func TestSavedLectureReplaysTheWhatIfThatWasKept(t *testing.T) {
 	entry := builtInEntry(t, "present-quorum-1")
 	p := start(t, 80, 24, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter", NoRecord: true})
 
-	p.press("pgdown", "x", "3").pressUntil("pgdown", "export this").press("pgdown")
-	p.press("x", "2").pressUntil("pgdown", "export this").press("backspace", "r").submit("mine")
+	p.press("pgdown", "x", "3").pressUntil("pgdown", "both played on").press("pgdown")
+	p.press("x", "2").pressUntil("pgdown", "both played on").press("backspace", "r").submit("mine")
 
 	replay := strings.Join(listReplay(t), "\n")
 	if !strings.Contains(replay, "crash dev3") || strings.Contains(replay, "crash dev2") {

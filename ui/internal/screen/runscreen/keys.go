@@ -3,8 +3,8 @@ package runscreen
 import (
 	"slices"
 
-	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/compare"
+	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/run"
