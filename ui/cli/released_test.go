@@ -164,24 +164,12 @@ func TestReleasedProgramRecordingReplaysWithoutTheProgram(t *testing.T) {
 }
 
 func TestReleasedSeededPipesGiveTheSameRun(t *testing.T) {
-	t.Cleanup(xdg.Reload)
 	fingerprint := regexp.MustCompile(` #([0-9a-f]{16})\b`)
 	for _, line := range readLines(t, "testdata/released/2026-12-28/pipes.txt") {
-		data := t.TempDir()
-		t.Setenv("XDG_DATA_HOME", data)
-		t.Setenv("XDG_CONFIG_HOME", data)
-		xdg.Reload()
-
 		fields := strings.Split(line, " | ")
-		args, input, want := strings.Fields("play --plain "+fields[0]), strings.ReplaceAll(fields[1], "; ", "\n"), fields[2]
-		var output bytes.Buffer
-		status := Main(args, strings.NewReader(input+"\n"), &output, &output)
-		recordings, _ := filepath.Glob(filepath.Join(data, "synod/*/*.synod"))
-		if status != 0 || len(recordings) != 1 {
-			t.Fatalf("%s: got status %d and the recordings %q, want 0 and one\n%s", line, status, recordings, &output)
-		}
+		args, input, want := fields[0], strings.ReplaceAll(fields[1], "; ", "\n")+"\n", fields[2]
 
-		steps := fingerprint.FindAllStringSubmatch(strings.Join(readLines(t, recordings[0]), "\n"), -1)
+		steps := fingerprint.FindAllStringSubmatch(recordPipe(t, args, input), -1)
 		if got := fmt.Sprint(len(steps), " ", steps[len(steps)-1][1]); got != want {
 			t.Errorf("%s: got %s", line, got)
 		}

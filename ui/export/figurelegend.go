@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/ui/internal/playback/fault"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 )
@@ -153,9 +154,9 @@ func (l *legend) addSequenceSigns(t *scene.Time) {
 		case m.Arrow.End == scene.Arrives:
 			l.add("message", arrowSample(""))
 		case m.Arrow.End == scene.Lost:
-			l.add("message lost", func(w *vector.Writer, x, y int) { w.LossMark(x+sampleWidth-7, y+11) })
+			l.add("message "+fault.Drop.Mark, func(w *vector.Writer, x, y int) { w.LossMark(x+sampleWidth-7, y+11) })
 		case m.Arrow.End == scene.Copied:
-			l.add("message duplicated", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "--◆", w.Faint) })
+			l.add("message "+fault.Duplicate.Mark, func(w *vector.Writer, x, y int) { drawSign(w, x, y, "--◆", w.Faint) })
 		}
 		for _, dot := range m.Dots {
 			l.addDot(dot.Sort)
@@ -186,9 +187,9 @@ func (l *legend) addDot(sort scene.Sort) {
 	case scene.Refused:
 		l.add("refused", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "✗", w.Bad) })
 	case scene.Crash:
-		l.add("crash", func(w *vector.Writer, x, y int) { drawSign(w, x, y, "▼", w.Bad) })
+		l.add(fault.Crash.Noun, func(w *vector.Writer, x, y int) { drawSign(w, x, y, "▼", w.Bad) })
 	case scene.Restart:
-		l.add("restart", func(w *vector.Writer, x, y int) {
+		l.add(fault.Restart.Noun, func(w *vector.Writer, x, y int) {
 			w.Add(`<path d="M%d %dh-10l5-9z" fill="%s"/>`, x+sampleWidth-1, y+15, w.Good)
 		})
 	case scene.Cut:

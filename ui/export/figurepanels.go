@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/svg"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"
@@ -141,6 +143,9 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 	if !f.Bare {
 		c.addText(p.Title, ink.Black, boldType)
 		c.addText(p.note, ink.Black, regularType)
+		if p.side == notCompared && p.fromScreen == nil { // the others have their own text about delays
+			c.addText(listDelays(p.Since, p.At), ink.Black, regularType)
+		}
 		if !f.statesViolationElsewhere(p) {
 			c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, boldType)
 		}
@@ -153,6 +158,20 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 		c.height += spaceBelow
 	}
 	return c.finish()
+}
+
+// listDelays names the delays and releases on the way from since, or from the start if that is nil, to end.
+func listDelays(since, end *timeline.Point) string {
+	var sentences []string
+	for _, at := range end.Line() {
+		if since != nil && at.Step <= since.Step {
+			continue
+		}
+		for _, d := range explain.DelaysBefore(at) {
+			sentences = append(sentences, fmt.Sprintf("%s after step %d.", strings.TrimSuffix(d.Text, "."), at.Parent.Step))
+		}
+	}
+	return strings.Join(sentences, " ")
 }
 
 // statesViolationElsewhere reports whether a panel's caption can leave violations out. A panel from the screen

@@ -8,6 +8,8 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
@@ -19,7 +21,7 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 	t := *f.Time
 	t.Moments, t.Bars = slices.Clone(t.Moments), slices.Clone(t.Bars)
 	if !f.Messages {
-		t.Under = nil
+		t.Under = delayedArrows(&t)
 	}
 	relabelSequence(&t)
 	key.addSequenceSigns(&t)
@@ -38,7 +40,38 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 			best = d
 		}
 	}
-	return best
+	if f.Bare || len(t.Moments) == 0 {
+		return best
+	}
+
+	// This direction has no room for notes beside the steps.
+	delays := listDelays(t.Moments[0].Point.Parent, t.Moments[len(t.Moments)-1].Point)
+	if delays == "" {
+		return best
+	}
+	withDelays := newColumn(ink, best.width)
+	withDelays.addText(delays, ink.Black, regularType)
+	withDelays.add(0, best)
+	return withDelays.finish()
+}
+
+// delayedArrows returns the arrows of the messages that are still delayed at the end of t.
+func delayedArrows(t *scene.Time) (arrows []scene.Arrow) {
+	if len(t.Moments) == 0 {
+		return nil
+	}
+
+	end := t.Moments[len(t.Moments)-1].Point
+	for _, m := range delay.After(end).In(end.State()) {
+		sent := end.State().SentAt(m.Choice(engine.DeliverMsg))
+		i := slices.IndexFunc(t.Under, func(a scene.Arrow) bool {
+			return a.Sent == sent && a.From == t.LaneOf(m.From) && a.To == t.LaneOf(m.To)
+		})
+		if i >= 0 {
+			arrows = append(arrows, t.Under[i])
+		}
+	}
+	return arrows
 }
 
 // relabelSequence gives messages, values and operations the labels of the network view.
@@ -72,11 +105,8 @@ func relabelMessage(m *scene.Moment, net *network.Network, last *engine.World) {
 	}
 
 	var suffix string
-	switch verb {
-	case engine.DropMsg:
-		suffix = " lost"
-	case engine.DupMsg:
-		suffix = " duplicated"
+	if kind := fault.Of(verb); kind != nil {
+		suffix = " " + kind.Mark
 	}
 
 	labels := net.MessageLabels(message) // the longest first

@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -257,7 +258,7 @@ func (h *handoutWriter) writePicture(p Picture) {
 // writeStep writes a numbered step and its outcomes.
 func (h *handoutWriter) writeStep(number int, p *timeline.Point) {
 	report, lead := show.Tell(p), fmt.Sprintf("%3d. ", number)
-	h.writeParagraph(lead, h.escapeText(report.Did))
+	h.writeParagraph(lead, h.escapeText(explain.DescribeDelaysBefore(p)+report.Did))
 	for _, e := range report.Events {
 		if e.Kind != show.Blocked { // students are asked who can still decide
 			h.writeParagraph(strings.Repeat(" ", len(lead))+"- ", h.escapeText(e.String()))

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -34,7 +35,7 @@ type itfTrace struct {
 // messages in flight with their counts, the cut links, the recorded facts, the completed client
 // operations, and the violated properties.
 type itfState struct {
-	Meta   map[string]int `json:"#meta"`
+	Meta   map[string]any `json:"#meta"`
 	Action string         `json:"action"`
 	Nodes  itfMap         `json:"nodes"`
 	Up     itfSet         `json:"up"`
@@ -99,9 +100,12 @@ func ITF(out io.Writer, r *plain.Run, s Stretch) error {
 
 func newITFState(p *timeline.Point, index int) itfState {
 	w := p.World
-	st := itfState{Meta: map[string]int{"index": index}, Nodes: itfMap{[][2]any{}}, Up: itfSet{[]any{}}, Flight: itfFlight(w), Cuts: itfSet{[]any{}}, Facts: itfSet{[]any{}}, Told: itfSet{[]any{}}, Broken: itfSet{[]any{}}}
+	st := itfState{Meta: map[string]any{"index": index}, Nodes: itfMap{[][2]any{}}, Up: itfSet{[]any{}}, Flight: itfFlight(w), Cuts: itfSet{[]any{}}, Facts: itfSet{[]any{}}, Told: itfSet{[]any{}}, Broken: itfSet{[]any{}}}
 	if p.Parent != nil {
 		st.Action = show.Clean(p.Choice.Line())
+	}
+	if delays := explain.DescribeDelaysBefore(p); delays != "" {
+		st.Meta["before"] = strings.TrimSpace(delays) // these are not actions, since they change no variable
 	}
 	for _, n := range w.System().Nodes() {
 		fields := itfMap{[][2]any{}}

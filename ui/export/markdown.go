@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -118,6 +119,7 @@ func (m *markdownWriter) writeStep(p *timeline.Point) {
 	if report.Step == nil {
 		return
 	}
+	m.writeDelays(explain.DelaysBefore(p))
 	m.printf("**%d. %s**", p.Step, m.escapeText(report.Did))
 	if report.Why != "" {
 		m.printf(" %s", m.escapeText(report.Why))
@@ -135,6 +137,12 @@ func (m *markdownWriter) writeStep(p *timeline.Point) {
 	}
 	if len(lines) > 0 {
 		m.printf("\n")
+	}
+}
+
+func (m *markdownWriter) writeDelays(delays []explain.DelayEvent) {
+	for _, d := range delays {
+		m.printf("**%s**\n\n", m.escapeText(d.Text))
 	}
 }
 

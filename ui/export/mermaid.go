@@ -13,6 +13,8 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -110,6 +112,8 @@ func (m *mermaidWriter) writeEvent(ev *script.Event) {
 }
 
 func (m *mermaidWriter) writeStep(p *timeline.Point) {
+	m.writeDelays(explain.DelaysBefore(p))
+
 	report := show.Tell(p)
 	c, label := report.Step.Choice, ""
 	if taken := report.Step.Taken; taken != nil {
@@ -119,13 +123,19 @@ func (m *mermaidWriter) writeStep(p *timeline.Point) {
 	case engine.DeliverMsg:
 		m.writeArrow(c, "->>", label)
 	case engine.DropMsg:
-		m.writeArrow(c, "--x", label+" is lost")
+		m.writeArrow(c, "--x", label+" is "+fault.Drop.Mark)
 	case engine.DupMsg:
-		m.writeArrow(c, "-->>", label+" is copied")
+		m.writeArrow(c, "-->>", label+" is "+fault.Duplicate.Mark)
 	default:
 		m.writeNote([]string{report.Did}, m.affectedParticipants(c)...)
 	}
 	m.writeOutcomes(report.Events)
+}
+
+func (m *mermaidWriter) writeDelays(delays []explain.DelayEvent) {
+	for _, d := range delays {
+		m.writeNote([]string{d.Text}, m.participantIndex(d.Delivery.From), m.participantIndex(d.Delivery.To))
+	}
 }
 
 // writeOutcomes writes a step's outcomes as notes, each over its node or else across all nodes.

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -71,7 +72,7 @@ func ShiViz(out io.Writer, r *plain.Run, s Stretch) error {
 // shivizEvent describes a step and its outcomes on one line.
 func shivizEvent(p *timeline.Point) string {
 	report := show.Tell(p)
-	text := report.Did
+	text := explain.DescribeDelaysBefore(p) + report.Did
 	for _, e := range report.Events {
 		text += " " + strings.TrimSuffix(e.String(), ".") + "."
 	}

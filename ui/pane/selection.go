@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )
 
@@ -138,10 +139,8 @@ func describeChoice(sys *engine.System, c engine.Choice, subject string) string 
 	switch c.Verb {
 	case engine.DeliverMsg:
 		return from + "'s " + subject + " reaches " + to
-	case engine.DropMsg:
-		return from + "'s " + subject + " to " + to + " is lost"
-	case engine.DupMsg:
-		return from + "'s " + subject + " to " + to + " is duplicated"
+	case engine.DropMsg, engine.DupMsg:
+		return from + "'s " + subject + " to " + to + " is " + fault.Of(c.Verb).Mark
 	case engine.CrashHost:
 		return from + " crashes"
 	case engine.RestartHost:
@@ -154,7 +153,7 @@ func describeChoice(sys *engine.System, c engine.Choice, subject string) string 
 	case engine.CallOp:
 		return from + " calls " + subject
 	case engine.CutLink:
-		return link + " is cut"
+		return link + " is " + fault.Cut.Mark
 	case engine.HealLink:
 		if c.From == "" {
 			return "the network heals"

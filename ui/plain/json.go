@@ -15,6 +15,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
@@ -222,6 +223,7 @@ func (r *Run) Document() Document {
 		d.Nodes = append(d.Nodes, info)
 	}
 	for i := range r.Events {
+		d.Events = append(d.Events, delayInfos(&r.Events[i])...)
 		if e, ok := newEventInfo(&r.Events[i]); ok {
 			d.Events = append(d.Events, e)
 		}
@@ -305,6 +307,17 @@ func newEventInfo(ev *script.Event) (EventInfo, bool) {
 		out.Answers = append(out.Answers, Answer{a.Text, a.Right, a.Because})
 	}
 	return out, out.Kind != ""
+}
+
+// delayInfos returns the delays and the release that precede an event, if it is a step.
+func delayInfos(ev *script.Event) (infos []EventInfo) {
+	if ev.Entry == nil || ev.Entry.Kind != script.Choose || ev.Err != nil || ev.Skipped {
+		return nil
+	}
+	for _, d := range explain.DelaysBefore(ev.Point) {
+		infos = append(infos, EventInfo{Kind: d.Kind.Noun, Line: ev.Entry.Line, Point: ev.Point.Parent.ID(), Choice: d.Delivery.Line(), Did: d.Text})
+	}
+	return infos
 }
 
 func countSuffix(n int) string {

@@ -157,12 +157,21 @@ func (t *textPrinter) printProblems(ev *script.Event) {
 }
 
 func (t *textPrinter) printStep(ev *script.Event) {
-	switch {
-	case ev.Err != nil:
-	case t.Why:
+	if ev.Err != nil {
+		return
+	}
+
+	t.printDelays(explain.DelaysBefore(ev.Point))
+	if t.Why {
 		t.printStory(ev)
-	default:
+	} else {
 		t.printAction(ev)
+	}
+}
+
+func (t *textPrinter) printDelays(delays []explain.DelayEvent) {
+	for _, d := range delays {
+		t.printLine("%4s  %s", d.Kind.Key, d.Text)
 	}
 }
 

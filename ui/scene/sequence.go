@@ -10,6 +10,8 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/styled"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
@@ -26,6 +28,8 @@ type Time struct {
 
 	builder *builder
 	owners  []engine.NodeID // the nodes that have their own colour
+
+	activeNodes []engine.NodeID // the ends of delayed messages, whose lanes are not idle
 }
 
 // Strand is the lane (lifeline) of a host.
@@ -225,6 +229,21 @@ func (t *Time) addStep(p *timeline.Point) {
 	m.labelWithSentence(narration)
 	t.addOutcomes(&m, narration)
 	t.Moments = append(t.Moments, m)
+	t.addDelays(p)
+}
+
+// addDelays adds notes for the delays and the release that come with the last moment, which leads to p. A delay is
+// noted at the step before, if the diagram has that.
+func (t *Time) addDelays(p *timeline.Point) {
+	last := len(t.Moments) - 1
+	for _, e := range explain.DelaysBefore(p) {
+		m, at := &t.Moments[last], e.Delivery.To
+		if e.Kind == fault.Delay {
+			m, at = &t.Moments[max(0, last-1)], e.Delivery.From
+		}
+		m.Notes = append(m.Notes, t.Note("", strings.TrimSuffix(e.Text, "."), at))
+		t.activeNodes = append(t.activeNodes, e.Delivery.From, e.Delivery.To)
+	}
 }
 
 // labelWithSentence labels a network fault or a wait with the sentence that narrates it, since such steps have no
@@ -293,9 +312,9 @@ func (t *Time) Take(before *engine.World, c engine.Choice) Moment {
 	}
 	switch c.Verb {
 	case engine.CrashHost:
-		m.Dots[0].Sort, m.Text, m.Plain = Crash, strings.TrimSpace("crash "+c.Kind), c.Kind == ""
+		m.Dots[0].Sort, m.Text, m.Plain = Crash, strings.TrimSpace(fault.Crash.Noun+" "+c.Kind), c.Kind == ""
 	case engine.RestartHost:
-		m.Dots[0].Sort, m.Text, m.Plain = Restart, "restart", true
+		m.Dots[0].Sort, m.Text, m.Plain = Restart, fault.Restart.Noun, true
 	case engine.AdvanceClock:
 		m.Text = "clock +" + strconv.Itoa(c.N)
 	case engine.Assume:
@@ -341,10 +360,11 @@ func (t *Time) fillMessageStep(m *Moment, before *engine.World, c engine.Choice)
 	switch c.Verb {
 	case engine.DropMsg:
 		w.End, m.Dots = Lost, nil
-		m.Text += " lost"
 	case engine.DupMsg:
 		w.End, m.Dots = Copied, nil
-		m.Text += " copied"
+	}
+	if kind := fault.Of(c.Verb); kind != nil {
+		m.Text += " " + kind.Mark
 	}
 	m.Arrow = &w
 	if w.From == w.To {
@@ -364,14 +384,14 @@ func (t *Time) fillLinkStep(m *Moment, c engine.Choice) {
 			m.Dots = append(m.Dots, Dot{i, sort})
 		}
 		if c.Verb == engine.HealLink {
-			m.Text = "all links healed"
+			m.Text = "all links " + fault.Heal.Mark
 		}
 		return
 	}
 	m.Arrow = &Arrow{From: t.LaneOf(c.From), To: t.LaneOf(c.To), End: Links}
 	m.Dots = []Dot{{m.Arrow.From, sort}, {m.Arrow.To, sort}}
 	if c.N != engine.OneWay {
-		m.Text = c.Verb.String()
+		m.Text = fault.Of(c.Verb).Noun
 	}
 }
 
@@ -507,6 +527,9 @@ func (t *Time) Keep(limit int) {
 				use(d.Lane)
 			}
 		}
+	}
+	for _, id := range t.activeNodes {
+		use(t.LaneOf(id))
 	}
 	if limit == 0 {
 		limit = cmp.Or(n, len(t.Lanes))

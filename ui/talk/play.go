@@ -7,11 +7,9 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
-	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -137,7 +135,7 @@ func (f *momentFeed) printSince(before *timeline.Point) {
 // reportStep tells the user about the step to p. A step in simulated time goes into the feed's summary, while a
 // script's untimed step is printed in full. The summary is buffered, so it is flushed before any other output.
 func (f *momentFeed) reportStep(p *timeline.Point) {
-	if delayedMessages := delay.Before(p); delayedMessages != nil {
+	if explain.DelaysBefore(p) != nil {
 		f.flush()
 		f.printRecordedDelays(p)
 	}
@@ -222,13 +220,13 @@ func (r *repl) printNetwork() {
 	}
 }
 
-// printRecordedDelays names the messages that a recording delays before its step to p. It omits the user's own
+// printRecordedDelays names the messages that a recording delays or releases before its step to p. It omits the user's own
 // delays, which the delay command has confirmed already.
 func (r *repl) printRecordedDelays(p *timeline.Point) {
 	if p.Parent == nil || !r.session.IsScripted(p) {
 		return
 	}
-	for _, c := range delay.Before(p) {
-		r.printf("%s is delayed.", whatif.NameMessage(p.Parent.State(), c))
+	for _, e := range explain.DelaysBefore(p) {
+		r.printf("%s", e.Text)
 	}
 }

@@ -4,11 +4,38 @@ import (
 	"cmp"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/internal/progress"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
+
+// DelayEvent is the delay or the release of a message. Neither is a step, but whatever lists steps also lists these.
+type DelayEvent struct {
+	Kind     *fault.Kind
+	Delivery engine.Choice
+	Text     string // "P1's Accept to A2 is delayed."
+}
+
+func newDelayEvent(w *engine.World, kind *fault.Kind, delivery engine.Choice) DelayEvent {
+	return DelayEvent{kind, delivery, show.Clean(NameMessage(w, delivery)) + " is " + kind.Mark + "."}
+}
+
+// DelaysBefore returns the delays just before the step to p, and then the release that the step is, if it is one.
+func DelaysBefore(p *timeline.Point) (events []DelayEvent) {
+	if p.Parent == nil {
+		return nil
+	}
+	for _, delivery := range delay.Before(p) {
+		events = append(events, newDelayEvent(p.Parent.State(), fault.Delay, delivery))
+	}
+	if delay.IsRelease(p) {
+		events = append(events, newDelayEvent(p.Parent.State(), fault.Release, p.Choice))
+	}
+	return events
+}
 
 // DelayMoment returns the caption and timeline mark for holding back the message that c would deliver in w. earlier
 // has the messages that are delayed already.
@@ -18,13 +45,13 @@ func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 	message := onlyThisMessage.In(w)[0]
 
 	kind := show.Clean(NameKind(sys, message))
-	name := nameNode(sys, c.From) + "'s " + kind + " to " + nameNode(sys, c.To)
+	name := show.Clean(NameMessage(w, c))
 	reason := DescribeDelay(w, earlier, c)
 
 	return Moment{
-		Kind: Fault, ID: "delay", Mark: kind + " delayed", IsDeclared: true,
-		Headline: name + " is delayed.", Reason: reason,
-		byUser: &userWording{headline: "You delayed " + name + ". It waits until you release it.", reason: reason},
+		Kind: Fault, ID: "delay", Mark: kind + " " + fault.Delay.Past, IsDeclared: true,
+		Headline: newDelayEvent(w, fault.Delay, c).Text, Reason: reason,
+		byUser: &userWording{headline: "You " + fault.Delay.Past + " " + name + ". It waits until you release it.", reason: reason},
 	}
 }
 
@@ -66,4 +93,13 @@ func findDelayedAttempt(w *engine.World, earlier delay.Set, delivery engine.Choi
 	}
 
 	return outlook.Describe(before, after, drop, "").Wait
+}
+
+// DescribeDelaysBefore returns the sentences about delays and a release that precede the step to p, each with a
+// space after it.
+func DescribeDelaysBefore(p *timeline.Point) (text string) {
+	for _, d := range DelaysBefore(p) {
+		text += d.Text + " "
+	}
+	return text
 }

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
@@ -254,28 +255,27 @@ func (f momentFinder) actingNode() []engine.NodeID {
 // false if it is neither.
 func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 	c := f.step.Choice
-	switch host := nameNode(f.sys, c.From); c.Verb {
-	case engine.CrashHost:
-		return Fault, host + " down", true
-	case engine.RestartHost:
-		return Recovery, host + " up", true
-	case engine.CutLink:
-		return Fault, "cut", true
+	words := fault.Of(c.Verb)
+	kind = Fault
+	if words.IsRepair() {
+		kind = Recovery
+	}
+
+	switch c.Verb {
+	case engine.CrashHost, engine.RestartHost:
+		return kind, nameNode(f.sys, c.From) + " " + words.Mark, true
+	case engine.CutLink, engine.HealLink:
+		return kind, words.Mark, true
 	case engine.PartitionHosts:
 		if side := c.Groups()[0]; len(side) == 1 {
-			return Fault, nameNode(f.sys, engine.NodeID(side[0])) + " cut off", true
+			return kind, nameNode(f.sys, engine.NodeID(side[0])) + " " + words.Mark, true
 		}
-		return Fault, "partition", true
-	case engine.HealLink:
-		return Recovery, "healed", true
+		return kind, words.Noun, true
 	case engine.DropMsg, engine.DupMsg:
 		if f.isExpectedLoss() { // the message is routine, or could not have arrived anyway
 			return 0, "", false
 		}
-		if c.Verb == engine.DupMsg {
-			return Fault, NameKind(f.sys, f.step.Taken) + " twice", true
-		}
-		return Fault, NameKind(f.sys, f.step.Taken) + " dropped", true
+		return kind, NameKind(f.sys, f.step.Taken) + " " + words.Past, true
 	case engine.Assume: // the scenario overwrites the state, which no rule of the protocol does
 		return Fault, "", true
 	}

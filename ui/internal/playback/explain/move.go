@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )
 
@@ -15,9 +16,10 @@ func Move(w *engine.World, c engine.Choice) string {
 	sys := w.System()
 	from, to := nameNode(sys, c.From), nameNode(sys, c.To)
 	switch c.Verb {
-	case engine.DeliverMsg, engine.DropMsg, engine.DupMsg:
-		verb := map[engine.Verb]string{engine.DeliverMsg: "Deliver", engine.DropMsg: "Drop", engine.DupMsg: "Duplicate"}[c.Verb]
-		return fmt.Sprintf("%s the %s from %s to %s", verb, nameMessage(w, c), from, to)
+	case engine.DeliverMsg:
+		return fmt.Sprintf("Deliver the %s from %s to %s", nameMessage(w, c), from, to)
+	case engine.DropMsg, engine.DupMsg:
+		return fmt.Sprintf("%s the %s from %s to %s", show.Capital(fault.Of(c.Verb).Verb), nameMessage(w, c), from, to)
 	case engine.CallOp:
 		return fmt.Sprintf("Let %s call %s", from, FormatCall(sys, c))
 	case engine.FireTimer:
@@ -51,4 +53,15 @@ func nameMessage(w *engine.World, c engine.Choice) string {
 		return kind.Name + " message"
 	}
 	return cmp.Or(kind.Short, kind.ID) + " message"
+}
+
+// NameMessage returns the message that a choice in w acts on, such as "P1's Prepare to A1".
+func NameMessage(w *engine.World, c engine.Choice) string {
+	kind := c.Kind
+	for _, e := range w.Flight() {
+		if e.Choice(c.Verb).SameAddress(c) {
+			kind = NameKind(w.System(), e.Message)
+		}
+	}
+	return nameNode(w.System(), c.From) + "'s " + kind + " to " + nameNode(w.System(), c.To)
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"synod/engine"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )
 
@@ -25,12 +25,7 @@ func (m Moment) ForInjector() Moment {
 // moves it to a line of its own.
 func (f momentFinder) describeAsUserAction(effect string, blocksCluster bool) *userWording {
 	c := f.step.Choice
-	verb := "dropped"
-	if c.Verb == engine.DupMsg {
-		verb = "duplicated"
-	}
-
-	action := show.Clean(fmt.Sprintf("You %s %s's %s", verb, nameNode(f.sys, c.From), NameKind(f.sys, f.step.Taken)))
+	action := show.Clean(fmt.Sprintf("You %s %s's %s", fault.Of(c.Verb).Past, nameNode(f.sys, c.From), NameKind(f.sys, f.step.Taken)))
 	receiver := nameNode(f.sys, c.To)
 	headline := action + " to " + receiver + "."
 	why := show.Clean(show.Step(f.step).Why)

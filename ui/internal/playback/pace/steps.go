@@ -10,9 +10,10 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
-	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -93,9 +94,6 @@ func (r *stepReader) read(moves int) *Step {
 	return &st
 }
 
-// delayShortcut is the key with which the user delays or releases a message.
-const delayShortcut = "#"
-
 // addStep appends a step, together with the narration and the user's message delays that follow it in the script.
 func (r *stepReader) addStep(st Step) {
 	annotations := r.readAnnotations()
@@ -132,8 +130,8 @@ func (r *stepReader) showNewDelay(st *Step, allDelayed delay.Set) {
 	}
 
 	newest := newDelays[len(newDelays)-1]
-	messageName := whatif.NameMessage(st.Point.State(), newest)
-	st.Action = delayShortcut + "  delay " + show.Clean(messageName)
+	messageName := explain.NameMessage(st.Point.State(), newest)
+	st.Action = labelKeyPress(fault.Delay, messageName)
 
 	// The index picks out the new delays too, and returns the moment of the newest.
 	st.latestMoment = r.index.AfterDelays(st.Point, allDelayed)
@@ -166,23 +164,17 @@ func (st *Step) annotate(annotations []*script.Entry) {
 	}
 }
 
-// faultKeys are the default keys with which the user injects each fault.
-var faultKeys = map[engine.Verb]string{
-	engine.CrashHost: "x", engine.RestartHost: "x", engine.DropMsg: "d", engine.DupMsg: "u",
-	engine.CutLink: "c", engine.PartitionHosts: "c", engine.HealLink: "&", engine.FireTimer: "*",
-}
-
 // describeFault returns a label such as "x  crash A1", which shows a viewer the key that the user pressed to
 // cause the step to p. It returns "" unless the step is an injected fault or the release of a delayed message.
 func (r *stepReader) describeFault(p *timeline.Point) string {
 	if delay.IsRelease(p) {
-		return delayShortcut + "  release " + show.Clean(whatif.NameMessage(p.Parent.State(), p.Choice))
+		return labelKeyPress(fault.Release, explain.NameMessage(p.Parent.State(), p.Choice))
 	}
 
 	// The faults of a hand-written script involve no key press. Only a recording has an encoding version.
-	key, isFault := faultKeys[p.Choice.Verb]
+	kind := fault.Of(p.Choice.Verb)
 	isRecording := r.player.Script().Head.Encoding != 0
-	if !isFault || !isRecording {
+	if kind == nil || !isRecording {
 		return ""
 	}
 
@@ -193,23 +185,27 @@ func (r *stepReader) describeFault(p *timeline.Point) string {
 		return ""
 	}
 
-	return key + "  " + show.Clean(nameFault(p))
+	return labelKeyPress(kind, nameTarget(p))
 }
 
-// nameFault returns the fault that led to p as a command, such as "crash A1" or "time out P1".
-func nameFault(p *timeline.Point) string {
+// labelKeyPress returns a label such as "x  crash A1".
+func labelKeyPress(kind *fault.Kind, target string) string {
+	return strings.TrimSpace(kind.Key + "  " + kind.Verb + " " + show.Clean(target))
+}
+
+// nameTarget returns what the fault that led to p acts on, such as "A1" or "P1's Accept to A2".
+func nameTarget(p *timeline.Point) string {
 	c, protocol := p.Choice, p.State().Protocol()
-	switch c.Verb {
-	case engine.FireTimer:
-		return "time out " + protocol.NodeName(c.From)
-	case engine.DropMsg:
-		return "drop " + whatif.NameMessage(p.Parent.State(), c)
-	case engine.DupMsg:
-		return "duplicate " + whatif.NameMessage(p.Parent.State(), c)
+	switch {
+	case c.Verb == engine.FireTimer:
+		return protocol.NodeName(c.From)
+	case c.Verb.OfMessage():
+		return explain.NameMessage(p.Parent.State(), c)
 	}
 
 	c.Text, c.N = "", 0 // Line would print these details too
-	return protocol.Named(c.Line())
+	_, target, _ := strings.Cut(protocol.Named(c.Line()), " ")
+	return target
 }
 
 // findMoment sets st.Moment if a key moment, which may span several steps, ends at st. In a script without

@@ -9,6 +9,7 @@ import (
 	"synod/internal/prose"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )
 
@@ -36,12 +37,11 @@ func IsFault(c engine.Choice, isTimed bool) bool {
 		// one is an ordinary step.
 		return isTimed
 	default:
-		isIntervention := Noun(c) != "" // such as "drop" or "restart"; an ordinary step has no noun
-		return isIntervention
+		return fault.Of(c.Verb) != nil
 	}
 }
 
-func isRepair(c engine.Choice) bool { return c.Verb == engine.RestartHost || c.Verb == engine.HealLink }
+func isRepair(c engine.Choice) bool { return fault.Of(c.Verb).IsRepair() }
 
 // userStepsSinceWhatIfStart returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
 // line, the list begins with the latest start, because a what-if takes all earlier steps as given.
@@ -152,7 +152,7 @@ func (i Intervention) afterStep(p *timeline.Point) Intervention {
 
 	switch {
 	case delay.IsRelease(p):
-		next.Noun = "release"
+		next.Noun = fault.Release.Noun
 	case c.Verb == engine.CallOp:
 		// A request is an intervention, but not a fault.
 	case isRepair(c):
@@ -168,16 +168,18 @@ func (i Intervention) afterStep(p *timeline.Point) Intervention {
 	return next
 }
 
-const delayNoun = "delay"
-
-var nouns = map[engine.Verb]string{
-	engine.DropMsg: "drop", engine.DupMsg: "duplicate", engine.CrashHost: "crash", engine.RestartHost: "restart",
-	engine.CutLink: "cut", engine.PartitionHosts: "partition", engine.HealLink: "heal", engine.FireTimer: "timeout",
-	engine.AdvanceClock: "clock change", engine.CallOp: "request",
-}
+var delayNoun = fault.Delay.Noun
 
 // Noun returns the name of an intervention that takes the choice c.
-func Noun(c engine.Choice) string { return nouns[c.Verb] }
+func Noun(c engine.Choice) string {
+	if kind := fault.Of(c.Verb); kind != nil {
+		return kind.Noun
+	}
+	if c.Verb == engine.CallOp {
+		return "request"
+	}
+	return ""
+}
 
 // Describe returns a phrase such as "the drop of P1's Prepare to A1". w is the state before c.
 func Describe(w *engine.World, c engine.Choice) string {
@@ -186,7 +188,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 	case c.Verb == engine.CallOp:
 		return nameRequest(w, c)
 	case c.Verb == engine.DeliverMsg: // of a message that the user had delayed
-		return "the release of " + NameMessage(w, c)
+		return "the " + fault.Release.Noun + " of " + NameMessage(w, c)
 	case c.Verb.OfMessage():
 		return phrase + " of " + NameMessage(w, c)
 	case c.Verb == engine.PartitionHosts:
@@ -204,7 +206,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 
 // DescribeDelay is like Describe for the delay of the delivery c.
 func DescribeDelay(w *engine.World, c engine.Choice) string {
-	return "the delay of " + NameMessage(w, c)
+	return "the " + fault.Delay.Noun + " of " + NameMessage(w, c)
 }
 
 func nameNode(w *engine.World, id engine.NodeID) string { return show.OnScreen(w.System(), string(id)) }
@@ -221,17 +223,6 @@ func smallestGroup(partition engine.Choice) (smallest []engine.NodeID) {
 		}
 	}
 	return smallest
-}
-
-// NameMessage returns the message that a choice in w acts on, such as "P1's Prepare to A1".
-func NameMessage(w *engine.World, c engine.Choice) string {
-	kind := c.Kind
-	for _, e := range w.Flight() {
-		if e.Choice(c.Verb).SameAddress(c) {
-			kind = explain.NameKind(w.System(), e.Message)
-		}
-	}
-	return nameNode(w, c.From) + "'s " + kind + " to " + nameNode(w, c.To)
 }
 
 // UndoHint describes what the undo key does, or returns "" if it does nothing.
@@ -258,3 +249,6 @@ func (i Intervention) CompareHint() string {
 	}
 	return "compare with the run without your fault"
 }
+
+// NameMessage returns the message that a choice in w acts on, such as "P1's Prepare to A1".
+func NameMessage(w *engine.World, c engine.Choice) string { return explain.NameMessage(w, c) }

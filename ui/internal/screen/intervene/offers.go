@@ -10,6 +10,7 @@ import (
 	"synod/internal/prose"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )
 
@@ -94,13 +95,10 @@ func needsCutToDrop(w *engine.World, message engine.Choice) bool {
 
 // offerMessageFault returns the picker's option to drop or duplicate a message. A FIFO link loses messages only by
 // breaking, so there the option cuts the message's link.
-func offerMessageFault(w *engine.World, message engine.Choice, fault engine.Verb) Offer {
-	message.Verb = fault
-	if fault == engine.DupMsg {
-		return Offer{Text: "duplicate it", Action: Step(message)}
-	}
-	if !needsCutToDrop(w, message) {
-		return Offer{Text: "drop it", Action: Step(message)}
+func offerMessageFault(w *engine.World, message engine.Choice, verb engine.Verb) Offer {
+	message.Verb = verb
+	if verb == engine.DupMsg || !needsCutToDrop(w, message) {
+		return Offer{Text: fault.Of(verb).Verb + " it", Action: Step(message)}
 	}
 
 	sender := w.System().HostOf(message.From)

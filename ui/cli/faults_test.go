@@ -1,0 +1,120 @@
+package cli
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/adrg/xdg"
+
+	"synod/ui/internal/playback/fault"
+	"synod/ui/internal/share/clip"
+)
+
+// everyFault is input for plain mode with every kind of fault and repair.
+const everyFault = `clients off
+call P1 propose pear
+delay P1>A2
+dup P1>A1
+drop P1>A3
+crash L1
+restart L1
+cut A1 A3
+heal
+partition A3
+heal
+clock P2 +1
+fire P1 retry
+delay P1>A2 prepare 1.P1
+`
+
+// faultWords has, for each kind, what an output may say about it in a run of everyFault.
+var faultWords = map[*fault.Kind]string{
+	fault.Drop:      `loses|lost|drop`,
+	fault.Duplicate: `duplicate|dup P1`,
+	fault.Delay:     `Prepare to A2 is delayed|delay P1's Prepare to A2`,
+	fault.Release:   `Prepare to A2 is released|release P1's Prepare to A2`,
+	fault.Crash:     `crash`,
+	fault.Restart:   `restart|L1 is back`,
+	fault.Cut:       `A3 is cut|cut A1 A3|link cut`,
+	fault.Partition: `partition`,
+	fault.Heal:      `heal`,
+	fault.Timeout:   `time out P1|P1 times out|retry`,
+	fault.Clock:     `clock`,
+}
+
+// recordPipe returns the recording of a run in plain mode.
+func recordPipe(t *testing.T, args, input string) string {
+	t.Helper()
+	data := t.TempDir()
+	t.Cleanup(xdg.Reload)
+	t.Setenv("XDG_DATA_HOME", data)
+	t.Setenv("XDG_CONFIG_HOME", data)
+	xdg.Reload()
+
+	var output bytes.Buffer
+	status := Main(strings.Fields("play --plain "+args), strings.NewReader(input), &output, &output)
+	recordings, _ := filepath.Glob(filepath.Join(data, "synod/*/*.synod"))
+	if status != 0 || len(recordings) != 1 || strings.Contains(output.String(), "\nNo: ") {
+		t.Fatalf("got status %d and the recordings %q, want 0, one recording and no refusal\n%s", status, recordings, &output)
+	}
+
+	text, err := os.ReadFile(recordings[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// listingsOf returns every text output that lists the steps of a recording, by name.
+func listingsOf(t *testing.T, recording string) map[string]string {
+	outputs := map[string]string{}
+	for _, format := range clip.Formats {
+		if !format.Binary { // gif and png draw the screen that txt and cast have
+			v, _ := viewExport(t, recording, format.Name)
+			outputs[format.Name] = v.text
+		}
+	}
+	for _, command := range []string{"run -", "run - --why", "run - --json", "export - -f svg --layout figure --steps 1.."} {
+		var stdout, stderr bytes.Buffer
+		if status := Main(strings.Fields(command), strings.NewReader(recording), &stdout, &stderr); status != 0 {
+			t.Fatalf("%s: got status %d: %s", command, status, &stderr)
+		}
+		outputs[command] = stdout.String()
+	}
+
+	unescape := strings.NewReplacer("&#39;", "'", "#39;", "'", "&apos;", "'", `\'`, "'")
+	for name, text := range outputs {
+		outputs[name] = unescape.Replace(text)
+	}
+	return outputs
+}
+
+func TestEveryKindOfFaultIsInEveryListingOfSteps(t *testing.T) {
+	outputs := listingsOf(t, recordPipe(t, "paxos --seed 1", everyFault))
+	for _, kind := range fault.Kinds {
+		words, ok := faultWords[kind]
+		if !ok {
+			t.Fatalf("everyFault and faultWords lack the %s", kind.Noun)
+		}
+		for name, text := range outputs {
+			if !regexp.MustCompile(words).MatchString(text) {
+				t.Errorf("%s does not show the %s; want %s", name, kind.Noun, words)
+			}
+		}
+	}
+}
+
+func TestFigureNamesDelayAndDiagramDrawsIt(t *testing.T) {
+	recording := recordPipe(t, "paxos --seed 1", "clients off\ncall P1 propose pear\ndelay P1>A2\nplay 3\n")
+	for flags, want := range map[string]string{"--layout figure": "Prepare to A2 is delayed after step 1", "": "still in flight"} {
+		var out bytes.Buffer
+		Main(strings.Fields("export - -f svg "+flags), strings.NewReader(recording), &out, &out)
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("the export with the flags %q lacks %q", flags, want)
+		}
+	}
+}
