@@ -239,7 +239,7 @@ func (s *Session) chooseContinuation(p *timeline.Point) {
 // Broke returns a message naming the invariant that the step to p violated. It returns "" if there
 // is none, or if it must not be revealed yet.
 func (s *Session) Broke(p *timeline.Point) string {
-	if p.Parent == nil || s.Hushed || s.Quizzing || s.debug.lenient || (p == s.Time.Cursor() && s.Withholds()) {
+	if p.Parent == nil || s.Hushed || s.Quizzing || !s.debug.StopsAtViolations() || (p == s.Time.Cursor() && s.Withholds()) {
 		return ""
 	}
 	if i := show.NewViolation(p); i >= 0 {

@@ -2,13 +2,13 @@ package run
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/debugger"
 	"synod/ui/show"
 )
 
@@ -54,7 +54,7 @@ func (s *Session) execLine(line string) (msg, problem string) {
 func (s *Session) execScriptLine(line string) (msg, problem string) {
 	e, err := script.ParseEntry(line)
 	if err != nil {
-		return "", formatLineError(err, 0)
+		return "", debugger.FormatLineError(err, 0)
 	}
 
 	switch e.Kind {
@@ -131,7 +131,7 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 	}
 	c, err := engine.ParseChoice(line)
 	if err != nil {
-		return "", formatLineError(err, len("why "))
+		return "", debugger.FormatLineError(err, len("why "))
 	}
 	if against := w.WhyNot(c); against != "" {
 		return show.Clean("Blocked, " + c.Line() + ": " + against), ""
@@ -192,11 +192,11 @@ func (s *Session) cmdExpect(expression string, offset int) (msg, problem string)
 	at := s.Time.Cursor()
 	x, err := script.Compile(expression, at.World.System())
 	if err != nil {
-		return "", formatLineError(err, offset)
+		return "", debugger.FormatLineError(err, offset)
 	}
 	holds, err := x.HoldsAt(at)
 	if err != nil {
-		return "", formatLineError(err, offset)
+		return "", debugger.FormatLineError(err, offset)
 	}
 
 	s.Record.ensureFile()
@@ -209,20 +209,6 @@ func (s *Session) cmdExpect(expression string, offset int) (msg, problem string)
 
 	s.Record.addEntry(script.Entry{Kind: script.Expect, Text: expression})
 	return "✓ " + expression + " holds here.", ""
-}
-
-// formatLineError formats an error in the part of a line that begins at byte from, with its column
-// in the whole line.
-func formatLineError(err error, from int) string {
-	var bad *engine.SyntaxError
-	if errors.As(err, &bad) {
-		return show.Clean(fmt.Sprintf("column %d: %s; expected %s", bad.Col+max(0, from), bad.Problem, bad.Expected))
-	}
-	var e *script.Error
-	if errors.As(err, &e) && e.Col > 0 {
-		return show.Clean(fmt.Sprintf("column %d: %s", e.Col+max(0, from), e.Problem))
-	}
-	return show.Clean(err.Error())
 }
 
 // cmdMark gives a name to the point at the cursor, and records that. In the returned message, the front end replaces

@@ -275,7 +275,7 @@ func (s *Session) replaceQuery(start *timeline.Point, question ask.About) (*Sear
 func (s *Session) newModel(start *engine.World, question ask.About) (*ask.Case, error) {
 	cursor := s.Time.Cursor()
 	scenarioFaults := ask.MenuAt(s.headerForSearch(), cursor.World)
-	scenarioFaults.Never = s.activeBans()
+	scenarioFaults.Never = s.debug.Bans()
 
 	// These two fields are for wording the answer, which is written from the question rather than from the model.
 	question.At = cursor

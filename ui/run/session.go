@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/debugger"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
@@ -67,7 +68,7 @@ type Session struct {
 	editedHead         *script.Head    // nil until EditHeader is called
 	edits              int             // see Edits
 	hasTextEdit        bool            // the recording has an edit of a note or a chapter
-	debug              debugger
+	debug              *debugger.Debugger
 	origin             *script.Script             // the script before its rules were changed, or nil
 	outlines           map[*timeline.Point]string // a cache of outlineOf, for Flip
 	toggled            toggledRuns                // for the wrong answers of predictions
@@ -96,6 +97,7 @@ func newSession(s *script.Script, w *engine.World) *Session {
 		Inputs:  whatif.NewAccount(player.At()),
 		Moments: moments.NewIndex(notes),
 		Record:  &Recording{},
+		debug:   debugger.New(player.Timeline(), s.Head.Never),
 		trim:    initialTrim(&s.Head),
 
 		// What the script has shown so far.
@@ -141,7 +143,7 @@ func (s *Session) refresh() {
 	if query := s.Asked; query != nil && query.at != s.Time.Cursor() {
 		s.cancelSearch() // the model checker was asked about a point that the user has left
 	}
-	s.updateWatches()
+	s.debug.Update()
 }
 
 // markViewChanged tells front ends to redraw. They watch the counter s.Turn.

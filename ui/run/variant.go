@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/debugger"
 	"synod/ui/show"
 )
 
@@ -259,7 +260,7 @@ func ChangeLines(sys *engine.System, line string) []string {
 		}
 	}
 	head := line[:strings.LastIndexByte(line, ' ')+1]
-	return withPrefix(prependAll(head, words), line)
+	return debugger.WithPrefix(debugger.PrependAll(head, words), line)
 }
 
 // Resume starts this session, opened on v.Script, at the position of session old and with its modes

@@ -1,4 +1,4 @@
-package run
+package debugger
 
 import (
 	"regexp"
@@ -11,20 +11,20 @@ import (
 	"synod/ui/show"
 )
 
-// SayLines returns the completions of a partial line for Say: possible choices, commands with their
-// arguments, and expressions.
-func (s *Session) SayLines(line string) []string {
+// Complete returns the completions of a partial line for the prompt: the steps that menu allows,
+// commands with their arguments, and expressions.
+func (d *Debugger) Complete(line string, menu engine.Menu) []string {
 	if head, x, ok := cutExpression(line); ok {
-		return s.completeExpression(head, x)
+		return d.CompleteExpression(head, x)
 	}
 	first, _, more := strings.Cut(line, " ")
 	if !more {
-		return withPrefix(commandWords(), first)
+		return WithPrefix(commandWords(), first)
 	}
 	if rest, ok := strings.CutPrefix(line, "why "); ok {
-		return prependAll("why ", withPrefix(s.candidateLines(), rest))
+		return PrependAll("why ", WithPrefix(d.candidateLines(menu), rest))
 	}
-	return withPrefix(s.candidateLines(), line)
+	return WithPrefix(d.candidateLines(menu), line)
 }
 
 // expressionCommands are the commands that take an expression.
@@ -42,9 +42,9 @@ func cutExpression(line string) (head, x string, ok bool) {
 
 // commandWords returns the words that a line can begin with.
 func commandWords() []string {
-	words := []string{"back ", "expect ", "labels ", "mark ", "why "}
-	for _, c := range debugCommands {
-		words = append(words, c.word+" ")
+	words := []string{"back ", "expect ", "labels ", "mark ", "until ", "why "}
+	for word := range commands {
+		words = append(words, word+" ")
 	}
 	for _, v := range engine.Verbs() {
 		words = append(words, v+" ")
@@ -55,12 +55,10 @@ func commandWords() []string {
 
 // candidateLines returns the lines that the prompt can complete at the cursor: legal steps, client calls, commands,
 // and jumps to marks. A line that ends in a space is a prefix, to which the user adds arguments.
-func (s *Session) candidateLines() []string {
-	w := s.Time.Cursor().World
+func (d *Debugger) candidateLines(menu engine.Menu) []string {
+	w := d.time.Cursor().World
 	sys := w.System()
 
-	// The prompt accepts any legal step, even beyond the script's fault budgets.
-	menu := unlimitedMenu(s.Player.Menu())
 	lines := prose.FormatEach(w.Enabled(&menu, nil), engine.Choice.Line)
 
 	for _, n := range sys.Nodes() {
@@ -81,13 +79,13 @@ func (s *Session) candidateLines() []string {
 	}
 
 	lines = append(lines, "break property", "break when ", "undo")
-	lines = append(lines, s.debug.completions()...)
-	return append(lines, s.backLines()...)
+	lines = append(lines, d.completions()...)
+	return append(lines, d.backLines()...)
 }
 
-func (s *Session) backLines() []string {
+func (d *Debugger) backLines() []string {
 	var lines []string
-	for _, b := range s.Time.Branches() {
+	for _, b := range d.time.Branches() {
 		for p := b.Tip(); p != nil && p.Branch == b; p = p.Parent {
 			if p.Name != "" {
 				lines = append(lines, "back "+p.Name)
@@ -97,8 +95,8 @@ func (s *Session) backLines() []string {
 	return lines
 }
 
-// withPrefix returns the lines that begin with text, sorted and without duplicates.
-func withPrefix(lines []string, text string) []string {
+// WithPrefix returns the lines that begin with text, sorted and without duplicates.
+func WithPrefix(lines []string, text string) []string {
 	var out []string
 	for _, l := range lines {
 		if strings.HasPrefix(l, text) {
@@ -109,8 +107,8 @@ func withPrefix(lines []string, text string) []string {
 	return slices.Compact(out)
 }
 
-// prependAll prepends head to each line, in place.
-func prependAll(head string, lines []string) []string {
+// PrependAll prepends head to each line, in place.
+func PrependAll(head string, lines []string) []string {
 	for i := range lines {
 		lines[i] = head + lines[i]
 	}
@@ -122,13 +120,13 @@ var (
 	inWord = regexp.MustCompile(`[A-Za-z]*$`)
 )
 
-// completeExpression completes the last word of expression x: a function name or a string argument.
+// CompleteExpression completes the last word of expression x: a function name or a string argument.
 // Each result begins with head.
-func (s *Session) completeExpression(head, x string) []string {
+func (d *Debugger) CompleteExpression(head, x string) []string {
 	if at := inText.FindStringSubmatchIndex(x); at != nil {
 		call, nth, text := x[at[2]:at[3]], strings.Count(x[at[4]:at[5]], ","), x[at[6]:at[7]]
-		names := s.argumentNames(call, nth, x[at[4]:at[5]])
-		return prependAll(head+x[:at[6]], closeQuotes(withPrefix(names, text)))
+		names := d.argumentNames(call, nth, x[at[4]:at[5]])
+		return PrependAll(head+x[:at[6]], closeQuotes(WithPrefix(names, text)))
 	}
 	word := inWord.FindString(x)
 	var calls []string
@@ -143,11 +141,8 @@ func (s *Session) completeExpression(head, x string) []string {
 			calls = append(calls, name+`("`)
 		}
 	}
-	return prependAll(head+strings.TrimSuffix(x, word), withPrefix(calls, word))
+	return PrependAll(head+strings.TrimSuffix(x, word), WithPrefix(calls, word))
 }
-
-// BareLines returns the completions of an expression that follows no command.
-func (s *Session) BareLines(x string) []string { return s.completeExpression("", x) }
 
 // closeQuotes appends a closing quote to each name, in place.
 func closeQuotes(names []string) []string {
@@ -159,8 +154,8 @@ func closeQuotes(names []string) []string {
 
 // argumentNames returns the possible values of the nth argument of function call. before is the
 // text of the preceding arguments. Operations, fields and timers come from the current state.
-func (s *Session) argumentNames(call string, nth int, before string) []string {
-	if names := script.ArgumentNames(s.Time.Cursor().World.System(), call, nth); names != nil {
+func (d *Debugger) argumentNames(call string, nth int, before string) []string {
+	if names := script.ArgumentNames(d.time.Cursor().World.System(), call, nth); names != nil {
 		return names
 	}
 	for _, usage := range script.Functions() {
@@ -171,23 +166,23 @@ func (s *Session) argumentNames(call string, nth int, before string) []string {
 		}
 		switch words[nth] {
 		case "operation":
-			return s.operationIDs()
+			return d.operationIDs()
 		case "name", "timer":
-			return s.fieldOrTimerNames(strings.Trim(before, `", `), words[nth] == "timer")
+			return d.fieldOrTimerNames(strings.Trim(before, `", `), words[nth] == "timer")
 		}
 	}
 	return nil
 }
 
-func (s *Session) operationIDs() (names []string) {
-	for _, op := range s.Time.Cursor().World.History().Ops() {
+func (d *Debugger) operationIDs() (names []string) {
+	for _, op := range d.time.Cursor().World.History().Ops() {
 		names = append(names, op.ID)
 	}
 	return names
 }
 
-func (s *Session) fieldOrTimerNames(node string, timers bool) (names []string) {
-	w := s.Time.Cursor().World
+func (d *Debugger) fieldOrTimerNames(node string, timers bool) (names []string) {
+	w := d.time.Cursor().World
 	switch id := engine.NodeID(node); {
 	case w.Node(id) == nil:
 	case timers:

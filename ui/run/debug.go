@@ -1,0 +1,147 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/debugger"
+	"synod/ui/show"
+)
+
+// runDebugCommand executes line if it is a debugger command, which handled reports.
+func (s *Session) runDebugCommand(line string) (msg, problem string, handled bool) {
+	word, rest, _ := strings.Cut(line, " ")
+	rest = strings.TrimSpace(rest)
+	if word == "until" { // it takes steps, which the debugger cannot
+		msg, problem = s.cmdUntil(rest)
+		return show.Clean(msg), problem, true
+	}
+
+	msg, problem, handled = s.debug.Execute(word, rest)
+	return show.Clean(msg), problem, handled
+}
+
+// Watch is a watched expression with its value at the cursor.
+type Watch struct {
+	Text, Value string
+	Fresh       bool // the last step changed it
+}
+
+// Watched returns the watched expressions with their values at the cursor.
+func (s *Session) Watched() (watches []Watch) {
+	for _, w := range s.debug.Watched() {
+		watches = append(watches, Watch(w))
+	}
+	return watches
+}
+
+// SayLines returns the completions of a partial line for Say: possible choices, commands with their
+// arguments, and expressions.
+func (s *Session) SayLines(line string) []string {
+	// The prompt accepts any legal step, even beyond the script's fault budgets.
+	return s.debug.Complete(line, unlimitedMenu(s.Player.Menu()))
+}
+
+// BareLines returns the completions of an expression that follows no command.
+func (s *Session) BareLines(x string) []string { return s.debug.CompleteExpression("", x) }
+
+// maxRunSteps is the number of steps after which runUntil gives up.
+const maxRunSteps = script.MostUntil
+
+// runUntil takes steps until found describes a match or there is another reason to pause. It
+// returns why it stopped.
+func (s *Session) runUntil(found func(*timeline.Point) string) string {
+	from := s.Time.Cursor()
+	for n := 1; n <= maxRunSteps; n++ {
+		if n > 1 && (s.Pose() || s.Question() != nil) {
+			return MsgAsk
+		}
+		before := s.Time.Cursor()
+		result, ok := s.stepOnce(from)
+		at := s.Time.Cursor()
+		why := found(at)
+		switch {
+		case at == before:
+			return result.Text
+		case why != "":
+			return "Stopped: " + why + " (" + show.Steps(n) + " on)."
+		}
+		why = s.pauseReason(at)
+		if why != "" {
+			return why
+		}
+		if !ok || !slices.Contains([]action.Kind{action.Done, action.ScriptOver, action.ScriptGoesBack}, result.Kind) {
+			return result.Text
+		}
+	}
+	return fmt.Sprintf(msgRunMost, maxRunSteps)
+}
+
+// cmdUntil runs on, first with the script and then with the first available choices, until an
+// expression holds.
+func (s *Session) cmdUntil(text string) (msg, problem string) {
+	if text == "" {
+		return "", msgUntilWhat
+	}
+	x, err := script.Compile(text, s.Time.Cursor().World.System())
+	if err != nil {
+		return "", debugger.FormatLineError(err, len("until "))
+	}
+	if holds, err := x.HoldsAt(s.Time.Cursor()); err != nil {
+		return "", debugger.FormatLineError(err, len("until "))
+	} else if holds {
+		return "It is already true here: " + text, ""
+	}
+	msg = s.runUntil(func(p *timeline.Point) string {
+		if holds, err := x.HoldsAt(p); err == nil && holds {
+			return text + " holds here"
+		}
+		return ""
+	})
+	return msg, ""
+}
+
+// pauseReason returns why autoplay must pause at p, a violation or a breakpoint, or "".
+func (s *Session) pauseReason(p *timeline.Point) string {
+	if p.Parent == nil {
+		return ""
+	}
+	if why := s.Broke(p); why != "" {
+		return why
+	}
+	if why := s.describeEndOfReplay(p); why != "" {
+		return why
+	}
+	return s.debug.DescribeStop(p)
+}
+
+// NodeNext advances to the next step in which node id takes part, playing on past the known run if
+// necessary.
+func (s *Session) NodeNext(id engine.NodeID) string {
+	return s.runUntil(func(p *timeline.Point) string {
+		if debugger.MatchNode(p, id) != "" {
+			return s.nodeName(id) + " takes part"
+		}
+		return ""
+	})
+}
+
+// NodeBefore goes back to the previous step in which node id took part.
+func (s *Session) NodeBefore(id engine.NodeID) string {
+	for p := s.Time.Cursor().Parent; p != nil; p = p.Parent {
+		if debugger.MatchNode(p, id) != "" {
+			s.Seek(p.Step)
+			return ""
+		}
+	}
+	return "Before this step " + s.nodeName(id) + " did nothing."
+}
+
+func (s *Session) nodeName(id engine.NodeID) string {
+	return s.Time.Cursor().World.System().Protocol().NodeName(id)
+}
