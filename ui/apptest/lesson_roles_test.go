@@ -29,12 +29,12 @@ func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 	useTempDataFolder(t)
 	synctest.Test(t, func(t *testing.T) {
 		p := startScreen(t, 80, 24, Options{}).click("Decide").expect("Be a replica").press("1").expect("decision 1 of 9")
-		p.skipToLowerAccept().expect("You see only what reaches you", "1  Accept it", "1-2 decide").expectNot("chosen")
-		p.press("1").waitFor("Watch what the network makes of it").waitFor("Your decision leads to two chosen values")
+		p.skipToLowerAccept().expect("You see only what reaches you", "Accept it", "1-2 decide").expectNot("chosen")
+		p.click("Accept it").waitFor("Watch what the network makes of it").waitFor("Your decision leads to two chosen values")
 		p.expect("You (A", "Right answer:", "Harm: ", "◀ you")
 		path := p.session().Record.Path()
 		expectRecordingReplays(t, p.session())
-		p.press("left").expect("1  Accept it").press("2").expect("✓ Right.")
+		p.press("left").click("Refuse it").expect("✓ Right.")
 		p.press("q").expect("it still binds you after a restart").press("esc").expect("> Play")
 		recording, err := run.ReadRecording(path)
 		if err != nil || !strings.Contains(recording.Print(), "deviate=accept") {

@@ -18,7 +18,7 @@ func TestPageDownShowsPaxosAndQuorumsWithContrastsInFifteenPresses(t *testing.T)
 	p := startForLecture(t)
 	for _, frame := range [15][]string{
 		{"A late proposal for another value", "A1 and A2 have chosen pear"},
-		{"A1 crashes", "Let P2 propose another value"},
+		{"A1 crashes", "Next: P2 starts ballot"},
 		{"P2 wants fig, and starts ballot 1.P2"},
 		{"Predict", "Which value will P2 propose?"},
 		{"P2 must propose pear, not fig", "in both quorums"},
