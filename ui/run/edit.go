@@ -1,7 +1,6 @@
 package run
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -256,10 +255,11 @@ func (s *Session) describeEndOfReplay(p *timeline.Point) string {
 	return ""
 }
 
-// isAnnotation reports whether e is narration or a chapter title, the entries that the user can edit.
+// isAnnotation reports whether e is narration or a chapter title.
 func isAnnotation(e *script.Entry) bool { return e.Kind == script.Narrate || e.Kind == script.Chapter }
 
-// Annotation returns the text of kind script.Narrate or script.Chapter at the cursor, or "".
+// Annotation returns the text of kind script.Narrate, script.Chapter or script.Ask at the cursor, or "". A question
+// is in the syntax of a script, with its answers.
 func (s *Session) Annotation(kind script.EntryKind) string {
 	if kind == script.Chapter {
 		return strings.Join(s.paragraphsAtCursor(kind), " · ")
@@ -270,21 +270,21 @@ func (s *Session) Annotation(kind script.EntryKind) string {
 func (s *Session) paragraphsAtCursor(kind script.EntryKind) (paragraphs []string) {
 	for _, e := range s.notes[s.Time.Cursor()] {
 		if e.Kind == kind {
-			paragraphs = append(paragraphs, strings.Split(e.Text, "\n")...)
+			paragraphs = append(paragraphs, strings.Split(recfile.EditedText(e), "\n")...)
 		}
 	}
 	return paragraphs
 }
 
-// Annotate replaces the note (script.Narrate) or the chapter title (script.Chapter) at the cursor. An empty text
+// Annotate replaces the text at the cursor that Annotation returns for a kind. An empty text
 // deletes it. It fails, and changes nothing, if the text cannot be stored in a script.
 func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	at := s.Time.Cursor()
-	e, err := newAnnotation(kind, text)
+	e, err := recfile.ParseEditedText(kind, text)
 	if err != nil {
 		return err
 	}
-	if err := s.recordTextEdit(at, kind, e.Text); err != nil {
+	if err := s.recordTextEdit(at, kind, recfile.EditedText(&e)); err != nil {
 		return err
 	}
 
@@ -293,11 +293,14 @@ func (s *Session) Annotate(kind script.EntryKind, text string) error {
 	s.Record.changes = append(s.Record.changes, change)
 
 	s.notes[at] = replaceAnnotation(s.notes[at], &e)
+	if kind == script.Ask && text != "" {
+		s.questions = append(s.questions, &e)
+	}
 	s.refresh()
 	return nil
 }
 
-// recordTextEdit records a new note or chapter title for the point p. The recording is append-only, so the edit
+// recordTextEdit records a new note, chapter title or question for the point p. The recording is append-only, so the edit
 // becomes a comment that names p. It fails, and records nothing, if that comment could not be read back.
 func (s *Session) recordTextEdit(p *timeline.Point, kind script.EntryKind, text string) error {
 	comment := recfile.TextEdit(s.Record.ID(p), kind, text)
@@ -317,19 +320,6 @@ func replaceAnnotation(entries []*script.Entry, replacement *script.Entry) []*sc
 	return recfile.ReplaceText(entries, replacement, entryOf)
 }
 
-// newAnnotation returns the entry for a note or a chapter title. It prints and parses the entry, so that the text
-// is valid and the same as a saved file would give back. An empty text, which means deletion, needs no check.
-func newAnnotation(kind script.EntryKind, text string) (script.Entry, error) {
-	e := script.Entry{Kind: kind, Text: text}
-	if !isAnnotation(&e) {
-		return e, errors.New("only narration and chapter titles can be edited")
-	}
-	if text == "" {
-		return e, nil
-	}
-	return script.ParseEntry(e.String())
-}
-
 // insertAnnotation adds narration to that at the cursor, or sets the chapter title there, so that a
 // replay shows it when it first gets there. It returns what is wrong with e, if anything.
 func (s *Session) insertAnnotation(e *script.Entry) (problem string) {
@@ -347,7 +337,7 @@ func (s *Session) insertAnnotation(e *script.Entry) (problem string) {
 func (s *Session) ownAnnotations() map[*timeline.Point][]script.Entry {
 	own := map[*timeline.Point][]script.Entry{}
 	for _, c := range s.Record.changes {
-		if c.IsEdit && slices.Contains(s.notes[c.At], c.Entry) { // no later edit has replaced it
+		if c.IsEdit && isAnnotation(c.Entry) && slices.Contains(s.notes[c.At], c.Entry) { // no later edit has replaced it
 			own[c.At] = append(own[c.At], *c.Entry)
 		}
 	}

@@ -60,6 +60,7 @@ func (m *merger) mergeNotes() {
 	for _, v := range m.visits {
 		v.writeText(script.Chapter)
 		v.writeText(script.Narrate)
+		v.writeQuestion()
 	}
 }
 
@@ -333,7 +334,7 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 		return errEditsDoNotFit
 	}
 
-	shownVisit(withOldText).edited[kind] = splitText(c.Entry.Text)
+	shownVisit(withOldText).edited[kind] = splitText(recfile.EditedText(c.Entry))
 	return nil
 }
 

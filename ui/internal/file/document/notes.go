@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/ui/internal/file/recfile"
 )
 
 // shownKinds are the entries of which the screen shows only those of one visit to a point.
@@ -24,12 +25,12 @@ func splitText(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
 }
 
-// paragraphs returns the visit's note or its chapter titles, as edited.
+// paragraphs returns the visit's note, its chapter titles or the lines of its question, as edited.
 func (v *visit) paragraphs(kind script.EntryKind) []string {
 	texts, isEdited := v.edited[kind]
 	for _, b := range v.blocks {
 		if b.Kind == kind && !isEdited {
-			texts = append(texts, b.Text)
+			texts = append(texts, splitText(recfile.EditedText(&b.Entry))...)
 		}
 	}
 	return texts
@@ -84,6 +85,16 @@ func (v *visit) writeText(kind script.EntryKind) {
 		b.rewrite("")
 	}
 	v.separateParagraphs()
+}
+
+// writeQuestion replaces the visit's question, if the user has edited it.
+func (v *visit) writeQuestion() {
+	lines, isEdited := v.edited[script.Ask]
+	if !isEdited {
+		return
+	}
+	question, _ := recfile.ParseEditedText(script.Ask, strings.Join(lines, "\n")) // the session has checked it
+	v.blocks = recfile.ReplaceText(v.blocks, newBlock(question), func(b *block) *script.Entry { return &b.Entry })
 }
 
 // separateParagraphs puts a line with only > between adjacent paragraphs, and nowhere else.

@@ -15,27 +15,53 @@ import (
 //
 //	# edit a39 note "We kill the leader."
 //	# edit a39 chapter ""
+//	# edit a39 question "? Who leads next?\n+ S2\n- S3"
 //	# edit trim 37 90 b90
 //	# edit title "A leader fails"
 //	# edit speed 1.5
 //	# edit pauses false
 //
-// It replaces the narration or the chapter title at a point, or a value of the header. A trim names
+// It replaces the narration, the chapter title or the question at a point, or a value of the header. A trim names
 // its last point or, if it has no end, its first. Earlier releases named none.
 var (
-	textEdit   = regexp.MustCompile(`^edit ([a-z]+\d+) (note|chapter) (".*")$`)
+	textEdit   = regexp.MustCompile(`^edit ([a-z]+\d+) (note|chapter|question) (".*")$`)
 	trimEdit   = regexp.MustCompile(`^edit trim (\d{1,7}) (\d{1,7})(?: ([a-z]+\d+))?$`)
 	headerEdit = regexp.MustCompile(`^edit (title|speed|pauses) (".*"|[\d.e+-]+|true|false)$`)
 )
 
-// TextEdit returns the edit that sets the text of kind script.Narrate or script.Chapter at a point.
-// An empty text deletes it.
+// textWords names the kinds of text that can be edited.
+var textWords = map[script.EntryKind]string{script.Narrate: "note", script.Chapter: "chapter", script.Ask: "question"}
+
+// TextEdit returns the edit that sets a kind of text at a point. An empty text deletes it.
 func TextEdit(point string, kind script.EntryKind, text string) script.Entry {
-	word := "note"
-	if kind == script.Chapter {
-		word = "chapter"
+	return script.Entry{Kind: script.Comment, Text: fmt.Sprintf("edit %s %s %q", point, textWords[kind], text)}
+}
+
+// EditedText returns the text that an edit has for an entry. That of a question is its lines in a script.
+func EditedText(e *script.Entry) string {
+	if e.Kind == script.Ask && e.Text != "" {
+		return e.String()
 	}
-	return script.Entry{Kind: script.Comment, Text: fmt.Sprintf("edit %s %s %q", point, word, text)}
+	return e.Text
+}
+
+// ParseEditedText is the inverse of EditedText. The entry is the same as a saved file would give back.
+func ParseEditedText(kind script.EntryKind, text string) (script.Entry, error) {
+	e := script.Entry{Kind: kind, Text: text}
+	switch {
+	case textWords[kind] == "":
+		return e, errors.New("only narration, chapter titles and questions can be edited")
+	case text == "":
+		return e, nil
+	case kind != script.Ask:
+		return script.ParseEntry(e.String())
+	}
+
+	e, err := script.ParseEntry(text)
+	if err == nil && e.Kind != script.Ask {
+		err = errors.New("this is not a question; expected a line that starts with '?'")
+	}
+	return e, err
 }
 
 // TrimEdit returns the edit that sets the header's begin and end, for the line through a point.
@@ -152,14 +178,14 @@ func (o *outline) applyTextEdit(comment string) bool {
 	if err != nil {
 		return false
 	}
-	e := script.Entry{Kind: script.Narrate, Text: text}
-	if m[2] == "chapter" {
-		e.Kind = script.Chapter
-	}
-	if text != "" {
-		if e, err = script.ParseEntry(e.String()); err != nil {
-			return false
+	var e script.Entry
+	for kind, word := range textWords {
+		if word == m[2] {
+			e, err = ParseEditedText(kind, text)
 		}
+	}
+	if err != nil {
+		return false
 	}
 	v := o.byName[m[1]].shownVisit()
 	v.entries = ReplaceText(v.entries, e, func(e script.Entry) *script.Entry { return &e })
@@ -168,12 +194,17 @@ func (o *outline) applyTextEdit(comment string) bool {
 
 // ReplaceText returns the entries of one point with replacement in place of all entries of its kind.
 // If it has no text, they are only removed. A new title comes before any narration, and new narration
-// before any question, which would hide it. entryOf gives access to an element.
+// before any question, which would hide it. A question's answers go with it. entryOf gives access to an element.
 func ReplaceText[E any](entries []E, replacement E, entryOf func(E) *script.Entry) []E {
 	kind := entryOf(replacement).Kind
-	isReplaced := func(e E) bool { return entryOf(e).Kind == kind }
+	isReplaced := func(e E) bool {
+		return entryOf(e).Kind == kind || (kind == script.Ask && entryOf(e).Kind == script.Answered)
+	}
 	at := slices.IndexFunc(entries, func(e E) bool {
 		k := entryOf(e).Kind
+		if kind == script.Ask {
+			return isReplaced(e)
+		}
 		return k == kind || k == script.Ask || k == script.Try || k == script.Narrate
 	})
 	if at < 0 {

@@ -136,7 +136,7 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 // shownVisit returns the visit whose text the screen shows at p: the last that has any, or else the first.
 func (p *point) shownVisit() *visit {
 	for _, v := range slices.Backward(p.visits) {
-		if slices.ContainsFunc(v.entries, func(e script.Entry) bool { return e.Kind == script.Narrate || e.Kind == script.Chapter }) {
+		if slices.ContainsFunc(v.entries, func(e script.Entry) bool { return textWords[e.Kind] != "" }) {
 			return v
 		}
 	}

@@ -2,9 +2,9 @@ package runscreen
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -18,9 +18,10 @@ import (
 )
 
 const (
-	hintNote          = "Replays and exports stop here to show it. An empty line deletes it."
+	hintNote          = "An empty line deletes it. To ask, add: ? Question | answer | +right answer"
 	hintChapter       = "The title of a chapter that begins here. An empty line deletes it."
 	msgLessonNotEdit  = "A lesson cannot be edited. {record} saves your run, and {export} exports it."
+	msgFixedQuestion  = "this step has a question that can only be edited in the file"
 	msgNothingToUndo  = "There is no edit to undo."
 	msgEndBeforeStart = "The end must come after the start: move forward first."
 	msgStartAtEnd     = "The start must come before the end: move back first."
@@ -43,7 +44,7 @@ func (e *editor) editBindings() keymap.Table {
 	return keymap.Table{
 		keymap.New(keymap.Share, "trim start", "s", "Trim: start here", e.setTrimStart).InFooter(3).WithFooterWord("start"),
 		keymap.New(keymap.Share, "trim end", "e", "Trim: end here", e.setTrimEnd).InFooter(4).WithFooterWord("end"),
-		keymap.New(keymap.Share, "note", "n \"", "Add, change or delete a note", e.promptNote).InFooter(5),
+		keymap.New(keymap.Share, "note", "n \"", "Edit a note or a question", e.promptNote).InFooter(5),
 		keymap.New(keymap.Share, "chapter", "c", "Add, rename, delete a chapter", e.promptChapter).InFooter(6),
 		keymap.New(keymap.Share, "title", "t", "Set the title", e.promptTitle).Yielding(),
 		keymap.New(keymap.Run, "slower", "< ,", "Slower", keymap.With(e.changeSpeed, -1)).Yielding(),
@@ -119,6 +120,7 @@ func (e *editor) openEditor() tea.Cmd {
 
 func (e *editor) closeEditor() tea.Cmd {
 	e.opened = false
+	e.reopenQuestions()
 	e.Pause()
 	return nil
 }
@@ -174,36 +176,63 @@ func (e *editor) changeTrim(begin, end int) tea.Cmd {
 	return e.Notify("")
 }
 
-func (e *editor) promptNote() tea.Cmd { return e.promptAnnotation(script.Narrate, "note ", hintNote) }
+func (e *editor) promptNote() tea.Cmd { return e.prepareEdit(e.openNotePrompt) }
 
-func (e *editor) promptChapter() tea.Cmd {
-	return e.promptAnnotation(script.Chapter, "chapter ", hintChapter)
+func (e *editor) promptChapter() tea.Cmd { return e.prepareEdit(e.openChapterPrompt) }
+
+// annotations is the text at a point, by kind.
+type annotations map[script.EntryKind]string
+
+func (e *editor) openChapterPrompt() {
+	e.host.OpenPrompt(prompt.Prompt{Label: "chapter ", Hint: hintChapter, Value: e.run.Annotation(script.Chapter), Submit: func(title string) prompt.Result {
+		return e.annotate(annotations{script.Chapter: title})
+	}})
 }
 
-// paragraphSign separates the paragraphs of a note on the prompt's one line.
-const paragraphSign = " ¶ "
-
-// promptAnnotation asks for the note or the chapter title at the cursor.
-func (e *editor) promptAnnotation(kind script.EntryKind, label, hint string) tea.Cmd {
-	return e.prepareEdit(func() { e.openAnnotationPrompt(kind, label, hint) })
-}
-
-func (e *editor) openAnnotationPrompt(kind script.EntryKind, label, hint string) {
-	r := e.run
-	old := r.Annotation(kind)
-	e.host.OpenPrompt(prompt.Prompt{Label: label, Hint: hint, Value: strings.ReplaceAll(old, "\n", paragraphSign), Submit: func(text string) prompt.Result {
-		if kind == script.Narrate {
-			text = strings.ReplaceAll(text, paragraphSign, "\n")
-		}
-		if text == old {
+// openNotePrompt asks for the note and the question at the cursor.
+func (e *editor) openNotePrompt() {
+	old, hasQuestionToo := formatNoteLine(e.run.Annotation(script.Narrate), e.run.Annotation(script.Ask))
+	e.host.OpenPrompt(prompt.Prompt{Label: "note ", Hint: hintNote, Value: old, Submit: func(line string) prompt.Result {
+		note, question, err := parseNoteLine(line)
+		switch {
+		case line == old:
 			return prompt.Result{}
+		case err != nil:
+			return prompt.Reject(err)
+		case hasQuestionToo:
+			return e.annotate(annotations{script.Narrate: note, script.Ask: question})
+		case question != "":
+			return prompt.Result{Problem: msgFixedQuestion}
 		}
-		if err := r.Annotate(kind, text); err != nil {
+		return e.annotate(annotations{script.Narrate: note})
+	}})
+}
+
+// annotate replaces some texts at the cursor, as one edit. If one of them is invalid, it changes none.
+func (e *editor) annotate(texts annotations) prompt.Result {
+	r, replaced := e.run, annotations{}
+	revert := func() {
+		for _, kind := range slices.Sorted(maps.Keys(replaced)) {
+			_ = r.Annotate(kind, replaced[kind]) // the old text was valid
+		}
+	}
+
+	for _, kind := range slices.Sorted(maps.Keys(texts)) {
+		old := r.Annotation(kind)
+		if texts[kind] == old {
+			continue
+		}
+		if err := r.Annotate(kind, texts[kind]); err != nil {
+			revert()
 			return prompt.Reject(err)
 		}
-		e.rememberEdit(func() { _ = r.Annotate(kind, old) }) // the old text was valid
-		return prompt.Result{}
-	}})
+		replaced[kind] = old
+	}
+
+	if len(replaced) > 0 {
+		e.rememberEdit(revert)
+	}
+	return prompt.Result{}
 }
 
 // elapsedTimes returns the time from the start to each point of a line. A step without a timing counts

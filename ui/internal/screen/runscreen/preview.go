@@ -101,10 +101,18 @@ func (e *editor) playPreview(player *pace.Player) {
 	hasNextStep := isCursorInExport && player.Schedule.Step(player.Position().Step+1) != nil
 	if !hasNextStep {
 		player.Rewind()
+		e.reopenQuestions()
 	}
 
 	e.playing = true
 	e.scheduled = player
+}
+
+// reopenQuestions forgets the answers that the preview has revealed.
+func (e *editor) reopenQuestions() {
+	clear(e.run.Answers)
+	clear(e.run.Passed)
+	e.run.Turn++
 }
 
 func (e *editor) previewFooterText() string {
