@@ -17,6 +17,7 @@ import (
 // addGuidance gives the cards of key moments generated captions and titles, where the author has written none.
 func (sc *Scenario) addGuidance() {
 	sc.authored = narratedParagraphs(sc.session.Script)
+	sc.addAnnouncements()
 	sc.assignTimes()
 
 	for i := range sc.cards {
@@ -30,6 +31,22 @@ func (sc *Scenario) addGuidance() {
 		if card.Title == "" && step.Chapters != nil {
 			card.Title = strings.Join(step.Chapters, " · ")
 			card.Text = withoutHeading(card.Text, card.Title) // the caption may begin with the same words
+		}
+	}
+}
+
+// addAnnouncements inserts a card wherever the run goes back. It counts as narration, so that it is never skipped.
+func (sc *Scenario) addAnnouncements() {
+	next := 0
+	for _, step := range sc.schedule.Steps() {
+		if e := step.Announcement; e != nil {
+			before := sc.cards[next-1] // the first step has a card
+			card := run.Card{Text: e.Text, Point: sc.session.Time.Find(step.Point.ID()), Grid: before.Grid, History: before.History}
+			sc.cards = slices.Insert(sc.cards, next, card)
+			sc.authored[e.Text] = true
+		}
+		for next < len(sc.cards) && sc.cards[next].Point.ID() == step.Point.ID() {
+			next++
 		}
 	}
 }

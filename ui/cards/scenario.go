@@ -53,14 +53,11 @@ func OpenScenario(name string, s *script.Script) (*Scenario, error) {
 			sc.problem = show.Clean(msg)
 		}
 	}
-	start, end := session.Time.Start(), session.Player.At()
+	start := session.Time.Start()
 	sc.cards = slices.DeleteFunc(session.Cards(), func(c run.Card) bool { return c.Kind == run.Trying || (c.Text == "" && c.Entry == nil) })
 	if len(sc.cards) == 0 || sc.cards[0].Point != start {
 		intro := run.Card{Text: cmp.Or(show.Clean(sc.head.Summary), "The start of the run."), Point: start}
 		sc.cards = slices.Insert(sc.cards, 0, intro)
-	}
-	if sc.cards[len(sc.cards)-1].Point != end {
-		sc.cards = append(sc.cards, run.Card{Text: "The run ends here, after going back.", Point: end})
 	}
 	sc.schedule = pace.NewSchedule(session.Script, start.State(), 0, pace.ToEnd)
 	sc.addGuidance()

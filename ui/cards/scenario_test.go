@@ -29,7 +29,7 @@ func TestScenarioCardsRunFromStartToEnd(t *testing.T) {
 		"call P1 propose pear\n":            "a0 a1",
 		"> Look.\ncall P1 propose pear\n":   "a0 a1",
 		"crash A1\nexpect false\n":          "a0 a1",
-		"crash A1\nback 1\ncrash P1\n":      "a0 a1 b1",
+		"crash A1\nback 1\ncrash P1\n":      "a0 a1 a0 b1",
 		"crash A1\nrestart A1\nback 1\n":    "a0 a1 a2 a1",
 		"crash A1\ndeliver P1>A1 prepare\n": "a0 a1",
 	} {

@@ -60,7 +60,10 @@ func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
 // caption returns the headline and the reason of the latest key moment, or nil if there is none or
 // the notes are newer.
 func (c *Cluster) caption() []Remark {
-	m := c.session.Moments.Caption(c.session.Time.Cursor())
+	m, _ := c.pacer.Holding()
+	if m == nil {
+		m = c.session.Moments.Caption(c.session.Time.Cursor())
+	}
 	if m == nil || (c.notes != nil && m.Step < c.notesUntil) {
 		return nil
 	}

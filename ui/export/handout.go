@@ -12,6 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/pace"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -152,7 +153,7 @@ func (h *handoutWriter) writeRun(r *plain.Run) (solved []*script.Event) {
 			if e.Kind == script.Ask {
 				pending = h.writeQuestion(e)
 			} else {
-				h.writeChapterOrBack(ev)
+				h.writeChapterOrBack(r.Events, i)
 			}
 		}
 	}
@@ -185,14 +186,29 @@ func (h *handoutWriter) writeAnswerReference(q *deferredAnswer) {
 	h.writeLine("")
 }
 
-// writeChapterOrBack writes a chapter heading, or a note that the run goes back to an earlier step.
-func (h *handoutWriter) writeChapterOrBack(ev *script.Event) {
+// writeChapterOrBack writes event i: a chapter heading, or a note that the run goes back to an earlier step.
+func (h *handoutWriter) writeChapterOrBack(events []script.Event, i int) {
+	ev := &events[i]
 	if ev.Entry.Kind == script.Chapter {
 		h.writeHeading(h.chapterMarker, ev.Entry.Text)
 		return
 	}
-	h.writeParagraph("", fmt.Sprintf("Back to step %d.", ev.Point.Step))
+	h.writeParagraph("", h.escapeText(pace.DescribeRewind(events[max(0, i-1)].Point, ev.Point, stepAfter(events[i+1:]))))
 	h.writeLine("")
+}
+
+// stepAfter returns the point of the first step among events, other than a wait. It returns nil if text or a jump
+// comes first.
+func stepAfter(events []script.Event) *timeline.Point {
+	for _, ev := range events {
+		switch e := ev.Entry; {
+		case e.Kind == script.Narrate, e.Kind == script.Ask, e.Kind == script.Chapter, e.Kind == script.Back:
+			return nil
+		case e.Kind == script.Choose && e.Choice.Verb != engine.Wait:
+			return ev.Point
+		}
+	}
+	return nil
 }
 
 // writeEvents writes steps and narration, followed by their diagram.

@@ -89,7 +89,7 @@ func newSession(s *script.Script, w *engine.World) *Session {
 	player := script.NewPlayer(s, w)
 	notes := map[*timeline.Point][]*script.Entry{} // shared with the index of key moments
 
-	return &Session{
+	session := &Session{
 		Script:  player.Script(),
 		Player:  player,
 		Time:    player.Timeline(),
@@ -121,6 +121,8 @@ func newSession(s *script.Script, w *engine.World) *Session {
 			cancel:   func() {}, // no search is running yet
 		},
 	}
+	session.Moments.IsHidden = func(p *timeline.Point) bool { return session.branches().IsHidden(p) }
+	return session
 }
 
 // refresh updates everything that is derived from the cursor. It must be called after every change.

@@ -69,6 +69,12 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 	return true
 }
 
+// Add extends a forecast without entries by a step that was taken elsewhere, and returns the latest key moment.
+func (f *Forecast) Add(next *timeline.Point) *Moment {
+	f.found = f.found.advanceTo(next)
+	return f.found.latest
+}
+
 // flushText turns the narration and chapter titles collected at the current point into one note, and empties f.text.
 func (f *Forecast) flushText() {
 	if m := newNote(f.point, f.text); m != nil {

@@ -52,6 +52,9 @@ const (
 
 // Index holds the key moments of a tree of runs. Each step is examined once, when it is first needed.
 type Index struct {
+	// IsHidden reports whether the user has undone or removed the step to a point.
+	IsHidden func(*timeline.Point) bool
+
 	lists  map[*timeline.Point]momentList
 	notes  map[*timeline.Point][]*script.Entry
 	line   []*Moment // the list that Line returned last, without notes
@@ -68,7 +71,7 @@ type momentList struct {
 // NewIndex returns an empty index of key moments. notes has the script's text at each point, and may be nil. The
 // index does not copy notes, so it sees the caller's later changes.
 func NewIndex(notes map[*timeline.Point][]*script.Entry) *Index {
-	return &Index{lists: map[*timeline.Point]momentList{}, notes: notes}
+	return &Index{IsHidden: func(*timeline.Point) bool { return false }, lists: map[*timeline.Point]momentList{}, notes: notes}
 }
 
 // Of returns the key moments of a run that is given from its start.
@@ -106,6 +109,18 @@ func (x *Index) NoteAt(p *timeline.Point) *Moment {
 		m.Time = x.locate(p).time
 	}
 	return m
+}
+
+// FindQuestion returns the first of some consecutive steps that has a question without an answer.
+func (x *Index) FindQuestion(steps []*timeline.Point, answers map[*script.Entry]int) (step int, ok bool) {
+	for p, entries := range x.notes {
+		i := p.Step - steps[0].Step
+		isAmongSteps := i >= 0 && i < len(steps) && steps[i] == p
+		if isAmongSteps && (!ok || p.Step < step) && show.Question(entries, answers) != nil {
+			step, ok = p.Step, true
+		}
+	}
+	return step, ok
 }
 
 // newNote returns the moment for the narration and chapters among the entries at p, or nil. In a

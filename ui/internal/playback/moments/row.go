@@ -43,7 +43,7 @@ func (x *Index) Outline(t *timeline.Timeline) Outline {
 	tip := line[len(line)-1]
 	o := Outline{Moments: x.Line(tip), End: tip.Step, Leaving: map[int]string{}}
 	for _, b := range t.Branches() {
-		if b.Fork != nil && b.Fork.On(line) && !slices.Contains(o.Forks, b.Fork.Step) {
+		if b.Fork != nil && b.Fork.On(line) && x.isFork(b.Fork, line) && !slices.Contains(o.Forks, b.Fork.Step) {
 			o.Forks = append(o.Forks, b.Fork.Step)
 			o.Leaving[b.Fork.Step] = leavingBranches(t, b.Fork, line)
 		}
@@ -63,6 +63,24 @@ func (x *Index) Outline(t *timeline.Timeline) Outline {
 		o.Moments = withNotes(o.Moments, names)
 	}
 	return o
+}
+
+// isFork reports whether the run has several continuations after p. An undone step counts only if it is on line,
+// the run that the user is looking at.
+func (x *Index) isFork(p *timeline.Point, line []*timeline.Point) bool {
+	continuations := 0
+	for _, child := range p.Children() {
+		if !x.IsHidden(child) || child.On(line) {
+			continuations++
+		}
+	}
+	return continuations > 1
+}
+
+// HasForks reports whether a timeline has several branches, apart from those that the user has undone.
+func (x *Index) HasForks(t *timeline.Timeline) bool {
+	line := t.Line()
+	return slices.ContainsFunc(t.Branches(), func(b *timeline.Branch) bool { return b.Fork != nil && x.isFork(b.Fork, line) })
 }
 
 // leavingBranches returns the names of the branches that leave a line at a fork.

@@ -25,8 +25,8 @@ type lookahead struct {
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
 	outline := s.Moments.Outline(s.Time)
-	if s.Question() != nil {
-		outline.Moments = withoutSpoilers(outline.Moments, s.Time.Cursor().Step)
+	if step, ok := p.findUnansweredQuestion(); ok && !p.ShowsAnswers {
+		outline.Moments = withoutSpoilers(outline.Moments, step)
 	}
 
 	lastPlayed := s.Time.Line()[outline.End]
@@ -75,11 +75,24 @@ func (p *Pacer) isGrowing(last *timeline.Point) bool {
 	return isDrivenByScheduler || isSandbox || s.Inputs.IsWhatIf(last)
 }
 
-// withoutSpoilers removes the script's notes from the step of an open question on, because they may give
-// the answer away. Marks stay.
+// findUnansweredQuestion returns the first step, from the cursor on, at which the user has yet to answer a question.
+func (p *Pacer) findUnansweredQuestion() (step int, ok bool) {
+	s := p.session
+	at := s.Time.Cursor()
+	if s.Asks() {
+		return at.Step, true
+	}
+	return s.Moments.FindQuestion(s.Time.Line()[at.Step:], s.Answers)
+}
+
+// withoutSpoilers removes what may give away the answer to a question: the notes from its step on, and the key
+// moments after it. Marks stay.
 func withoutSpoilers(all []*moments.Moment, questionStep int) []*moments.Moment {
 	return slices.DeleteFunc(all, func(m *moments.Moment) bool {
-		return m.Note != nil && m.Note.Kind != script.Mark && m.Step >= questionStep
+		if m.Note != nil {
+			return m.Note.Kind != script.Mark && m.Step >= questionStep
+		}
+		return m.First > questionStep
 	})
 }
 

@@ -1,9 +1,10 @@
-// Package pace moves a session from key moment to key moment: by itself, holding at each for long
-// enough to read its caption, or on request. A hold stops the clock, so it changes neither simulated
-// time nor the recording. A run that is already known is played by a Schedule instead.
+// Package pace moves a session from key moment to key moment: by itself, holding the caption of each for
+// long enough to read it, or on request. A hold only slows the clock down, so it changes neither the steps
+// nor their simulated time. A script, whose steps are known, is played by a Schedule instead.
 package pace
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,12 +21,17 @@ const hurry = 2
 
 // Pacer paces one session.
 type Pacer struct {
+	ShowsAnswers bool // the outline goes on after an unanswered question, as the author needs it
+
 	session *run.Session
 	label   LabelFunc
 
-	seen *timeline.Point // the last point that has been considered for a hold
-	held *moments.Moment // what the picture holds for at seen, or nil
-	left time.Duration   // of that hold
+	seen    *timeline.Point // the last point that has been considered for a hold
+	held    *moments.Moment // whose caption is being held, or nil
+	waiting *moments.Moment // a stop that the cluster has passed under that caption, or nil
+	left    time.Duration   // of the hold
+	rate    float64         // the simulated time that passes in a unit of real time, during the hold
+	budget  time.Duration   // the simulated time that may still pass during it
 
 	lookahead lookahead
 }
@@ -46,8 +52,7 @@ func (p *Pacer) Elapse(elapsed time.Duration, speed float64) (result action.Resu
 		return p.session.Elapse(simulated)
 	}
 	if p.holdIfDue() {
-		p.left -= elapsed
-		return action.Result{}, true
+		return p.elapseSlowly(elapsed, speed)
 	}
 	if speed == 1 && p.hasOnlyRoutineMessages() {
 		simulated *= hurry
@@ -55,31 +60,99 @@ func (p *Pacer) Elapse(elapsed time.Duration, speed float64) (result action.Resu
 	return p.session.ElapseUntil(simulated, p.holdIfDue)
 }
 
-// holdIfDue starts a hold if the cursor has come to a stop, and reports whether the picture holds.
-func (p *Pacer) holdIfDue() bool {
-	if p.session.Time.Cursor() != p.seen {
-		p.Release()
-		p.held = p.stopAtCursor()
-		if p.held != nil {
-			p.left = p.held.Hold()
+// A hold begins with a still picture of its moment. The rest is in slow motion, at a rate that is within these
+// bounds unless the stops follow each other too closely.
+const (
+	stillTime                = 600 * time.Millisecond
+	minSlowRate, maxSlowRate = 0.1, 0.5
+)
+
+// elapseSlowly lets some real time of a hold pass. The cluster moves on under the caption.
+func (p *Pacer) elapseSlowly(elapsed time.Duration, speed float64) (result action.Result, on bool) {
+	p.left -= elapsed
+	if p.held.Hold()-p.left <= stillTime || p.budget <= 0 {
+		return action.Result{}, true
+	}
+
+	simulated := min(p.budget, time.Duration(float64(elapsed)*p.rate*speed))
+	p.budget -= simulated
+	return p.session.ElapseUntil(simulated, func() bool {
+		stop := p.stopAtCursor()
+		if stop != nil && (p.waiting != nil || stop.Note != nil) { // findBudget cannot foresee a note or a request
+			return p.holdIfDue()
 		}
+		p.seen, p.waiting = p.session.Time.Cursor(), cmp.Or(p.waiting, stop)
+		return false
+	})
+}
+
+// findBudget returns the simulated time that may pass under the held caption. That is the time until the next stop.
+// If this would look like a standstill, the cluster passes that one stop, whose caption then has to wait. A note is
+// shown only at its own step, so no time passes.
+func (p *Pacer) findBudget() time.Duration {
+	const maxSteps = 40
+	s, at := p.session, p.session.Time.Cursor()
+	if p.held.Note != nil || !at.Timing.Timed() {
+		return 0
+	}
+
+	fork := s.Sim.Fork(at)
+	fork.Instructions = s.Sim.Instructions()
+	now, slowTime := fork.Now()+s.Sim.Frame().Elapsed, float64(p.held.Hold()-stillTime)
+	least, budget := time.Duration(minSlowRate*slowTime), time.Duration(maxSlowRate*slowTime)
+
+	forecast, last := s.Moments.NewForecast(at, nil), p.held
+	for i := 0; i < maxSteps && fork.Step() && fork.Now()-now <= budget; i++ {
+		m := forecast.Add(fork.Point)
+		if m == nil || m.Step != fork.Point.Step || m.First == last.First || !m.IsStop() {
+			continue
+		}
+
+		untilStop := fork.Now() - now - time.Millisecond
+		if untilStop >= least || last != p.held {
+			return max(0, untilStop)
+		}
+		budget, last = least, m
+	}
+	return budget
+}
+
+// holdIfDue starts a hold if the cursor has come to a stop, or if it is the turn of a waiting caption. It reports
+// whether a hold is in force.
+func (p *Pacer) holdIfDue() bool {
+	switch {
+	case p.session.Time.Cursor() != p.seen:
+		p.startHold(p.stopAtCursor())
+	case p.left <= 0 && p.waiting != nil:
+		p.startHold(p.waiting)
 	}
 	return p.left > 0
+}
+
+// startHold replaces any hold by one for m, which may be nil.
+func (p *Pacer) startHold(m *moments.Moment) {
+	p.Release()
+	if m == nil {
+		return
+	}
+	p.held, p.left = m, m.Hold()
+	p.budget = p.findBudget()
+	p.rate = float64(p.budget) / float64(p.left-stillTime)
 }
 
 // Release ends any hold. There will be none at the cursor, where the user has had time to read.
 func (p *Pacer) Release() {
 	p.seen = p.session.Time.Cursor()
-	p.held, p.left = nil, 0
+	p.held, p.waiting, p.left = nil, nil, 0
 }
 
-// Holding returns the moment that the picture holds for and the part of the hold that is left, from 1
+// Holding returns the moment whose caption is held and the part of the hold that is left, from 1
 // to 0. The moment is nil if there is no hold.
 func (p *Pacer) Holding() (m *moments.Moment, left float64) {
-	if p.left <= 0 || p.seen != p.session.Time.Cursor() {
+	if (p.left <= 0 && p.waiting == nil) || p.seen != p.session.Time.Cursor() {
 		return nil, 0
 	}
-	return p.held, float64(p.left) / float64(p.held.Hold())
+	return p.held, float64(max(0, p.left)) / float64(p.held.Hold())
 }
 
 func (p *Pacer) hasOnlyRoutineMessages() bool {
@@ -92,34 +165,14 @@ func (p *Pacer) hasOnlyRoutineMessages() bool {
 	return len(flight) > 0
 }
 
-// briefStep is how long a script's step is shown before an acknowledgement or a heartbeat. The
-// animation of a step takes no longer.
-const briefStep = 700 * time.Millisecond
-
-// StepInterval returns how long the step at the cursor is shown while a script without timing plays.
+// StepInterval returns how long the step at the cursor is shown while steps without timing play off the script, as
+// in a what-if.
 func (p *Pacer) StepInterval(speed float64) time.Duration {
-	interval := time.Duration(float64(time.Second) / speed)
-	if speed > 1 {
-		return interval
-	}
-	m := p.stopAtCursor()
-	switch {
-	case m != nil && p.session.Time.Cursor() != p.seen:
+	interval := time.Duration(float64(untimedStep) / speed)
+	if m := p.stopAtCursor(); m != nil && speed <= 1 && p.session.Time.Cursor() != p.seen {
 		return max(interval, m.Hold())
-	case speed == 1 && p.isAcknowledgementNext():
-		return briefStep
 	}
 	return interval
-}
-
-func (p *Pacer) isAcknowledgementNext() bool {
-	next, ok := p.session.Upcoming()
-	if !ok || next.Verb != engine.DeliverMsg {
-		return false
-	}
-	w := p.session.Time.Cursor().World
-	kind := w.System().Protocol().Kind(next.Kind)
-	return (kind != nil && kind.Reply) || p.hasOnlyRoutineMessages()
 }
 
 // stopAtCursor returns the note or the key moment to stop for at the cursor, or nil.

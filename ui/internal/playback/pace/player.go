@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
@@ -13,6 +14,8 @@ import (
 // Player moves a session along a schedule of the same run.
 type Player struct {
 	Schedule *Schedule
+	// IsInteractive makes playing pause for the user: at a question, a chapter, a violation and the last step.
+	IsInteractive bool
 
 	session *run.Session
 	at      Position
@@ -37,18 +40,48 @@ func (p *Player) IsAtEnd() bool {
 	return !on
 }
 
+// IsAtLastStep reports whether no step follows the current one.
+func (p *Player) IsAtLastStep() bool { return p.Schedule.Step(p.at.Step+1) == nil }
+
+// RewindsNext reports whether the next move is a jump.
+func (p *Player) RewindsNext() bool { return !p.IsAtLastStep() && p.Schedule.Step(p.at.Step+1).isJump }
+
+// IsAtCursor reports whether the current step shows the session's cursor.
+func (p *Player) IsAtCursor() bool {
+	current := p.Step()
+	return current != nil && p.toSessionPoint(current.Point) == p.session.Time.Cursor()
+}
+
+// ReadFraction returns the part of the time for the current step's note that has passed, from 0 to 1.
+func (p *Player) ReadFraction() float64 {
+	if hold := p.Step().Holds[0]; p.at.Phase == 0 && hold > 0 {
+		return float64(p.at.Elapsed) / float64(hold)
+	}
+	return 1
+}
+
+// SkipRead skips a fraction of the time for the current step's note. With 1, it also skips the step's questions.
+func (p *Player) SkipRead(fraction float64) {
+	holds := p.Step().Holds
+	switch {
+	case fraction < 1:
+		p.at = Position{Step: p.at.Step, Elapsed: time.Duration(fraction*float64(holds[0])) + time.Millisecond}
+	case p.at.Phase < len(holds):
+		p.at = Position{Step: p.at.Step, Phase: len(holds)}
+	}
+}
+
 // FindCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
 // It returns false if the schedule has no such step.
 //
 // A script that rewinds can visit a point several times. The first visit is used, unless the script continues
 // from the cursor. Then the latest visit that the session has played is used.
 func (p *Player) FindCursor() bool {
-	cursor := p.session.Time.Cursor()
-	if current := p.Step(); current != nil && p.toSessionPoint(current.Point) == cursor {
+	if p.IsAtCursor() {
 		return true
 	}
 
-	found := false
+	cursor, found := p.session.Time.Cursor(), false
 	for i := 0; p.Schedule.Step(i) != nil; i++ {
 		point := p.toSessionPoint(p.Schedule.Step(i).Point)
 		if point == cursor {
@@ -79,12 +112,21 @@ func (p *Player) Rewind() {
 // such as a breakpoint.
 func (p *Player) Elapse(d time.Duration) (result action.Result, on bool) {
 	to, on := p.Schedule.Advance(p.at, d)
-	for p.at.Step < to.Step {
+	for {
+		hasReadText := to.Step > p.at.Step || to.Phase > 0
+		if p.IsInteractive && hasReadText && (p.session.Pose() || p.session.Asks()) {
+			return action.Result{Kind: action.QuestionOpen, Text: run.MsgAsk}, false
+		}
+		if p.at.Step == to.Step {
+			break
+		}
+
 		p.settleQuestions(len(p.Step().Holds))
 		result, goesOn := p.takeStep()
-		if p.Schedule.Step(p.at.Step+1) == nil {
+		switch isLast := p.IsAtLastStep(); {
+		case isLast && !p.IsInteractive:
 			p.ending = result
-		} else if !goesOn {
+		case isLast || !goesOn:
 			return result, false
 		}
 	}
@@ -125,7 +167,7 @@ func (p *Player) settleQuestions(phase int) {
 func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	p.at = Position{Step: p.at.Step + 1}
 	target := p.Step().Point
-	if !p.canAutoplayTo(target) {
+	if !p.canAutoplayTo(p.Step()) {
 		p.jumpTo(target)
 		return action.Result{}, true
 	}
@@ -134,17 +176,30 @@ func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	result, goesOn = s.Autoplay()
 	p.jumpTo(target) // does nothing if autoplay has got there
 
-	// Autoplay pauses at a violated invariant, but playback shows a caption for it and goes on.
+	// Autoplay pauses at a violated invariant, but a replay shows a caption for it and goes on.
 	isViolation := s.Broke(s.Time.Cursor()) != ""
-	return result, goesOn || isViolation
+	return result, goesOn || (isViolation && !p.IsInteractive)
 }
 
-// canAutoplayTo reports whether the session is a replay whose autoplay can take the step to target. Autoplay can
-// either repeat a step that is already on the session's timeline, or play a new step from the script.
-func (p *Player) canAutoplayTo(target *timeline.Point) bool {
-	canPlayFromScript := p.session.AtScript()
-	canRedoStep := p.canRedoStepTo(target)
-	return p.session.Replay && (canRedoStep || canPlayFromScript)
+// canAutoplayTo reports whether the session's autoplay can make the move to st: by repeating a step that is already
+// on its timeline, or by playing its script. The editor's preview, which reports nothing, never uses autoplay.
+func (p *Player) canAutoplayTo(st *Step) bool {
+	return (p.session.Replay || p.IsInteractive) && (p.isNextInScript(st) || p.canRedoStepTo(st.Point))
+}
+
+// isNextInScript reports whether the session's script is about to make the move to st. It must then play that move,
+// even to a point that it knows, or it would never get past it.
+func (p *Player) isNextInScript(st *Step) bool {
+	s := p.session
+	if !s.AtScript() || st.isJump != (s.Coming().Kind == script.Back) {
+		return false
+	}
+	if !st.isForward {
+		return true
+	}
+
+	next, err := s.Time.Cursor().State().Resolve(s.Coming().Choice)
+	return err == nil && next == st.Point.Choice
 }
 
 // canRedoStepTo reports whether autoplay can reach target, the next point to show, by redoing a step that the
@@ -157,7 +212,7 @@ func (p *Player) canRedoStepTo(target *timeline.Point) bool {
 
 	// Autoplay stops at the script's final point. A script that rewinds may also pass through that point earlier,
 	// as in "1, 2, 3, back to 2". Using autoplay for the first visit to 2 would end the playback too soon.
-	wouldStopEarly := p.isFinalPointOfScript(afterRedo) && p.Schedule.Step(p.at.Step+1) != nil
+	wouldStopEarly := p.isFinalPointOfScript(afterRedo) && !p.IsAtLastStep()
 	return !wouldStopEarly
 }
 

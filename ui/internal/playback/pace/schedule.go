@@ -13,8 +13,8 @@ import (
 	"synod/ui/internal/playback/moments"
 )
 
-// Schedule decides what a viewer of a script sees, and when. The editor, replays, pages and animations
-// all follow it, so they have the same length. It is computed only as far as it is asked for.
+// Schedule decides what a viewer of a script sees, and when. Playing, the clicker, the editor, pages and
+// animations all follow it, so they agree. It is computed only as far as it is asked for.
 //
 // Steps keep their recorded time, or take a second, divided by the header's speed. The picture stands
 // still until the author's text can be read and, unless the header turns pauses off, at key moments.
@@ -57,6 +57,11 @@ func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 		return newTrimmedSchedule(s, start)
 	}
 	return NewSchedule(s, start, 0, ToEnd), nil
+}
+
+// LectureOf returns the schedule that a presenter clicks through.
+func LectureOf(s *script.Script, start *engine.World) (*Schedule, error) {
+	return ScheduleOf(s, start)
 }
 
 // newTrimmedSchedule returns the playback schedule for the range of steps in a script's header. It fails if
@@ -154,12 +159,21 @@ func (s *Schedule) planStep() {
 		return
 	}
 	s.reader.findMoment(st, next)
+	var previous *Step
+	if len(s.steps) > 0 {
+		previous = s.steps[len(s.steps)-1]
+		s.reader.announceRewind(st, moves)
+	}
+	st.IsStop = s.reader.isStop(previous, st, next)
+
 	st.Holds = readingTimes(st.Text)
-	if next != nil && next.isTimed() {
+	switch {
+	case next != nil && s.reader.isPassedOver(moves): // it takes no time
+	case next != nil && next.isTimed():
 		st.delay = time.Duration(next.Point.Timing.Delay) * time.Millisecond
 		st.Travel = s.scale(s.cutIdleTime(st))
 		s.motion += st.Travel
-	} else {
+	default:
 		st.Holds[0] = max(st.Holds[0], s.scale(untimedStep))
 		s.motion += s.scale(untimedStep)
 	}

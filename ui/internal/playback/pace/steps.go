@@ -26,6 +26,10 @@ type Step struct {
 	Caption  *moments.Moment // what is shown if there is no Text, or nil
 	Action   string          // a recent fault of the user's, with its key: "x  crash A1"
 
+	// Announcement tells the viewer that the run has gone back. It is nil, or the first entry of Text.
+	Announcement *script.Entry
+	IsStop       bool // a presenter's clicker pauses here
+
 	// Holds are the times for which the picture stands still. The first may be 0. Each question adds
 	// one to ask it, and one for the answer and the narration after it.
 	Holds []time.Duration
@@ -34,6 +38,8 @@ type Step struct {
 
 	delay        time.Duration   // the simulated time that passes during Travel
 	isForward    bool            // the move is a step, not a "back"
+	isJump       bool            // the move is a "back"
+	hasTrial     bool            // a lesson asks for a search here
 	latestMoment *moments.Moment // the last key moment up to Point
 }
 
@@ -56,7 +62,7 @@ type stepReader struct {
 	sim    *sim.Sim
 	steps  []Step // without times and captions
 
-	isNarrated, hasChapters bool
+	isNarrated, hasNotes, hasChapters bool
 }
 
 func newStepReader(s *script.Script, start *engine.World) *stepReader {
@@ -66,7 +72,7 @@ func newStepReader(s *script.Script, start *engine.World) *stepReader {
 	player := script.NewPlayer(s, start)
 	player.Timeline().EnableEviction()
 	r := &stepReader{player: player, index: moments.NewIndex(nil), sim: sim.New(player.Timeline())}
-	r.isNarrated, r.hasChapters = has(script.Narrate, script.Ask), has(script.Chapter)
+	r.isNarrated, r.hasNotes, r.hasChapters = has(script.Narrate, script.Ask), has(script.Narrate), has(script.Chapter)
 	r.addStep(Step{Point: player.At()})
 	return r
 }
@@ -82,7 +88,7 @@ func (r *stepReader) read(moves int) *Step {
 		}
 
 		isForward := event.Entry.Kind == script.Choose && event.Point != before
-		st := Step{Point: event.Point, isForward: isForward}
+		st := Step{Point: event.Point, isForward: isForward, isJump: event.Entry.Kind == script.Back}
 		if isForward {
 			st.latestMoment = r.index.At(st.Point)
 			st.Action = r.describeFault(st.Point)
@@ -153,6 +159,8 @@ func (st *Step) annotate(annotations []*script.Entry) {
 		switch e.Kind {
 		case script.Narrate, script.Ask, script.Evidence:
 			st.Text = append(st.Text, e)
+		case script.Try:
+			st.hasTrial = true
 		case script.Chapter:
 			st.Text = append(st.Text, e)
 			st.Chapters = append(st.Chapters, show.Clean(e.Text))

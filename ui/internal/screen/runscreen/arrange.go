@@ -132,7 +132,7 @@ func (p *plan) chooseText(in *situation, w int) textArea {
 	case showsOnlyKeyMoment:
 		text = textArea{pane: narrationPane, neededRows: 1, mustStayVisible: true}
 	default:
-		text = paginateNarration(v, w, usualRows, in.canTurnPages() && isPaused)
+		text = paginateNarration(v, w, usualRows, in.canTurnPages() && (isPaused || in.replayStep != nil))
 	}
 
 	text.rows = max(usualRows, text.neededRows)
@@ -160,9 +160,9 @@ func (p *plan) showsCheckerAnswer(r *runview.Run) bool {
 }
 
 // canTurnPages reports whether the user can page through a long text. That is not possible in a replay, in a
-// followed lecture, in the editor, or while the run plays for a viewer.
+// followed lecture, or in the editor.
 func (in *situation) canTurnPages() bool {
-	return !in.config.Replay && in.config.Follower == nil && !in.editing && in.replayStep == nil
+	return !in.config.Replay && in.config.Follower == nil && !in.editing
 }
 
 // usualTextRows returns the height that is reserved for text at every step. Where pages cannot be turned, it

@@ -6,13 +6,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/pace"
 )
 
 // This file has page down and page up. Every entry of a lecture is a series of stops, then its summary
-// and its contrast if it has them. The stops are the notes and decisive steps of a scenario (stops.go),
-// the key moments of a recording, or those that a demonstration lists.
+// and its contrast if it has them. The stops are those of the script's schedule, or those that a demonstration
+// lists. Off the script, they are the key moments.
 
 // clickerState is all that the meaning of a press depends on.
 type clickerState struct {
@@ -77,13 +77,47 @@ func (s *Screen) clickerState() clickerState {
 	// The user can put any run beside this one, but only the author's contrast is laid out as a slide.
 	c.showsContrast = s.showsTwoRuns() && s.plan.isSummary
 
-	if s.isOnPresentedScript() {
-		first, last := r.Extent()
-		step := r.Time.Cursor().Step
-		c.isAtStart = step <= first
-		c.isAtEnd = step >= last && !s.hasQuestionOrRecapLeft()
+	if player := s.findClickerPlayer(); player != nil {
+		_, hasEarlier := player.FindStop(-1, s.isClickerStop)
+		_, hasLater := player.FindStop(1, s.isClickerStop)
+		c.isAtStart = !hasEarlier
+		c.isAtEnd = !hasLater && !s.hasQuestionOrRecapLeft()
+	} else if s.isOnPresentedScript() { // outside the trim
+		begin, end := r.Trim()
+		c.isAtStart = r.Time.Cursor().Step <= begin
+		c.isAtEnd = s.isSceneOver() || (end > 0 && r.Time.Cursor().Step >= end)
 	}
 	return c
+}
+
+// findClickerPlayer returns the player of the presented script, at the cursor, or nil if the cursor is not at one
+// of the steps that are presented.
+func (s *Screen) findClickerPlayer() *pace.Player {
+	if !s.isOnPresentedScript() {
+		return nil
+	}
+	return s.findPlayer(&s.clicker, false, pace.LectureOf)
+}
+
+// isClickerStop reports whether the clicker pauses at a step. Some views need every step.
+func (s *Screen) isClickerStop(st *pace.Step) bool {
+	needsEveryStep := s.mode != nil || s.local || s.presenter.covering
+	switch demonstration := s.run.Demonstration; {
+	case s.run.Quizzing:
+		return true
+	case demonstration != nil:
+		return slices.Contains(demonstration.Stops, st.Point.Step)
+	case needsEveryStep && (s.mode != nil || !st.Point.Timing.Timed()):
+		return st.Length() > 0
+	}
+	return st.IsStop
+}
+
+// goToStep moves a player and the run to a step of the schedule, and announces a rewind there.
+func (s *Screen) goToStep(player *pace.Player, index int) tea.Cmd {
+	result := player.GoTo(index)
+	s.run.Announce(player)
+	return s.Notify(result.Text)
 }
 
 // hasQuestionOrRecapLeft reports whether a question or a lesson's recap remains at the current step.
@@ -109,15 +143,6 @@ func (s *Screen) hasAudience() bool {
 	scene := s.playlist.Current()
 	isLectureScenario := scene != nil && scene.LessonID() == ""
 	return s.IsPresenting() || s.run.Demonstration != nil || isLectureScenario
-}
-
-// listedStops returns the numbers of the steps at which a demonstration tells the clicker to pause. It returns nil
-// outside a demonstration's script, and during a quiz, which asks about every step.
-func (s *Screen) listedStops() []int {
-	if s.run.Demonstration == nil || s.run.Quizzing || !s.isOnPresentedScript() {
-		return nil
-	}
-	return s.run.Demonstration.Stops
 }
 
 // clicksByMoments reports whether a clicker moves between key moments, because no author has chosen the steps.
@@ -181,8 +206,14 @@ func (s *Screen) Retreat() tea.Cmd {
 // showLastFrame shows what a clicker shows last of an entry whose script has been played.
 func (s *Screen) showLastFrame() {
 	r := s.run
-	_, last := r.Extent()
-	r.Seek(last)
+	if _, end := r.Trim(); end > 0 {
+		r.Seek(end)
+	}
+	if player := s.findClickerPlayer(); player != nil {
+		for stop, ok := player.FindStop(1, s.isClickerStop); ok; stop, ok = player.FindStop(1, s.isClickerStop) {
+			player.GoTo(stop)
+		}
+	}
 	for r.Pose() || r.Tell() {
 	}
 	if next := s.clickerState().forward(); next == clickSummary || next == clickContrast {
@@ -190,59 +221,30 @@ func (s *Screen) showLastFrame() {
 	}
 }
 
-// advanceToStop goes to the next "stop", a step at which a presenter's clicker pauses. The stops depend on the
-// kind of run. A demonstration lists them, a guided challenge stops at each move, a recording at its key moments,
-// and an ordinary script at its notes.
+// advanceToStop goes to the next stop. A question at the cursor is first asked, and its result revealed.
 func (s *Screen) advanceToStop() tea.Cmd {
 	r := s.run
-	listedStop, hasListedStop := s.nextListedStop()
-	showsFoundRun := s.suspended != nil // a run that the model checker has found
+	if player := s.findClickerPlayer(); player != nil && !r.Quizzing {
+		if stop, ok := player.FindStop(1, s.isClickerStop); ok {
+			if s.advanceQuestion() {
+				return s.Notify("")
+			}
+			r.Free = false
+			return s.goToStep(player, stop)
+		}
+	}
 
 	switch {
-	case showsFoundRun:
+	case s.suspended != nil: // a run that the model checker has found
 		return s.forwardInFoundRun()
-	case hasListedStop:
-		return s.advanceToListedStop(listedStop)
 	case r.Concluded() != nil: // the demonstration is over, so offer the list of challenges
 		return s.challenges.openChallenges()
 	case r.Challenge().HasMove && !r.HasStepsToReplay():
 		return s.challenges.takeMove()
-	case s.isAtStartOfRecordingWithUndo():
-		return s.skipUndoneSteps()
 	case s.clicksByMoments():
-		return s.moveWithinTrim(s.nextMoment)
+		return s.nextMoment()
 	}
-	return s.advanceInScript()
-}
-
-// nextListedStop returns the first step after the cursor at which a demonstration tells the clicker to pause.
-func (s *Screen) nextListedStop() (step int, ok bool) {
-	stops := s.listedStops()
-	i, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step+1)
-	if i == len(stops) {
-		return 0, false
-	}
-	return stops[i], true
-}
-
-// isAtStartOfRecordingWithUndo reports whether the cursor is at the start of a recording that has yet to be
-// played, and that contains steps which its author undid.
-func (s *Screen) isAtStartOfRecordingWithUndo() bool {
-	return s.clickerState().isAtStart && s.run.HasMoreScript() && slices.ContainsFunc(s.run.Script.Entries, recfile.IsUndo)
-}
-
-// advanceToListedStop plays the script up to a step. If there is a question at the cursor, this press asks it or
-// reveals its result instead.
-func (s *Screen) advanceToListedStop(step int) tea.Cmd {
-	if s.askPendingQuestion() {
-		return s.Notify("")
-	}
-	if s.revealPoll() {
-		return s.Notify("")
-	}
-
-	s.run.ReturnToScript()
-	return s.seekAhead(step)
+	return s.advanceOneStep()
 }
 
 // revealPoll reveals the next part of the open poll: first the votes, and on the next call the right answer.
@@ -258,62 +260,26 @@ func (s *Screen) revealPoll() bool {
 	return s.run.RevealCorrectAnswer()
 }
 
-// skipUndoneSteps goes to the first stop of the line on which a recording ends.
-func (s *Screen) skipUndoneSteps() tea.Cmd {
-	from := s.run.Time.Cursor().Step
-	return s.playToEnd(func() {
-		if s.run.Coming() == nil {
-			s.run.Seek(from)
-			s.advanceToStop()
-		}
-	})
-}
-
-// retreatToStop goes back to the previous "stop", a step at which a presenter's clicker pauses. A demonstration
-// lists its stops. Other runs stop at their key moments, at their notes, or at every step.
+// retreatToStop goes back to the previous stop.
 func (s *Screen) retreatToStop() tea.Cmd {
-	stops := s.listedStops()
-	stopsBeforeCursor, _ := slices.BinarySearch(stops, s.run.Time.Cursor().Step)
+	if player := s.findClickerPlayer(); player != nil {
+		if stop, ok := player.FindStop(-1, s.isClickerStop); ok {
+			return s.goToStep(player, stop)
+		}
+		if s.run.Demonstration != nil {
+			return s.Notify(msgFirstScene)
+		}
+	}
 
-	switch {
-	case stopsBeforeCursor > 0:
-		return s.seekStep(stops[stopsBeforeCursor-1])
-	case stops != nil: // the cursor is at the first stop already
-		return s.Notify(msgFirstScene)
-	case s.clicksByMoments():
-		return s.moveWithinTrim(s.previousMoment)
-	case s.clickerSkipsToNotes():
-		return s.retreatToNote()
+	if s.clicksByMoments() {
+		return s.previousMoment()
 	}
 	return s.Back()
 }
 
-// moveWithinTrim calls move, which may skip many steps. If the author has trimmed the presented script to a range
-// of steps, a forward move never passes the last of them. A backward move stops at the first, but a further move
-// may go on into the steps before it.
-func (s *Screen) moveWithinTrim(move func() tea.Cmd) tea.Cmd {
-	if !s.isOnPresentedScript() {
-		return move()
-	}
-
-	from := s.run.Time.Cursor().Step
-	cmd := move()
-	to := s.run.Time.Cursor().Step
-
-	first, last := s.run.Extent()
-	skipsOverFirst := to < first && first < from
-	switch {
-	case to >= last:
-		return s.seekStep(last) // also clears any "end of run" message, because the presentation goes on
-	case skipsOverFirst:
-		return s.seekStep(first)
-	}
-	return cmd
-}
-
-// advanceInScript handles a clicker's forward button in an ordinary script. It does the first of the following
+// advanceOneStep handles a clicker's forward button where no stop is known. It does the first of the following
 // that applies.
-func (s *Screen) advanceInScript() tea.Cmd {
+func (s *Screen) advanceOneStep() tea.Cmd {
 	// Ask the question at the cursor, or reveal its answer.
 	if s.advanceQuestion() {
 		return s.clearStatusAndPause()
@@ -325,15 +291,8 @@ func (s *Screen) advanceInScript() tea.Cmd {
 	}
 
 	// After the script's end, open the next script of the playlist.
-	isAtEnd := s.isSceneOver()
-	if isAtEnd && s.playlist.Next() != nil {
+	if s.isSceneOver() && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
-	}
-
-	// Skip ahead to the author's next note. After a question, even an answered one, take only a single step, so that
-	// the audience sees the step that follows it.
-	if s.clickerSkipsToNotes() && !s.isAtQuestion() && !isAtEnd {
-		return s.advanceToNote()
 	}
 	return s.stepForward(s.describeEndUnlessPresenting)
 }
@@ -370,6 +329,9 @@ func (s *Screen) takeDefaultStepOffScript() (result action.Result, moved bool) {
 func (s *Screen) advanceQuestion() bool {
 	if s.askPendingQuestion() {
 		return true
+	}
+	if s.run.Demonstration != nil && !s.run.Quizzing && s.isOnPresentedScript() {
+		return s.revealPoll() // without votes, the next stop gives the answer
 	}
 	if s.run.IsCovered() && s.run.Question() != nil {
 		if s.run.RevealNext() {

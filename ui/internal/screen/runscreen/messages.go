@@ -45,8 +45,8 @@ const (
 
 // Key moments, and work that takes a while.
 const (
-	msgHoldsOn       = "At normal speed the picture holds at each key moment; {holds} switches that off."
-	msgHoldsOff      = "The picture no longer holds at key moments; {holds} switches that on."
+	msgHoldsOn       = "At normal speed the run slows down at each key moment; {holds} switches that off."
+	msgHoldsOff      = "The run no longer slows down at key moments; {holds} switches that on."
 	msgNoMoreMoments = "Nothing more happens by itself: the cluster is idle."
 	msgNoMomentSoon  = "There was no key moment in %d steps."
 	msgSeeking       = "Replaying: step %d of %d."

@@ -92,6 +92,10 @@ func (s *shared) isTooFastToRead() bool {
 	if step := s.currentReplayStep(); step != nil {
 		return step.Text == nil
 	}
+	if s.playing && !s.run.Timed() && !s.run.Quizzing && !s.config.NoHold {
+		return s.run.Says() == nil
+	}
+
 	held, _ := heldMoment(s.run)
 	return s.run.Running && (held == nil || held.Note == nil)
 }

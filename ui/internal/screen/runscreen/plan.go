@@ -307,7 +307,7 @@ func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesSt
 		return nil, false
 	case p.local: // the screen shows only what one node knows, and a key moment could tell more
 		return nil, false
-	case in.isTooFastToRead && r.Running:
+	case in.isTooFastToRead && in.replayStep == nil:
 		return momentWhileRunning(r), true
 	case presentsScript: // the lecturer talks about each step by itself
 		return nil, false
@@ -318,6 +318,10 @@ func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesSt
 // momentWhileRunning returns the key moment to show while the cluster runs, or nil. A caption stays for a while so
 // that it can be read, but a later intervention by the user replaces it at once.
 func momentWhileRunning(r *runview.Run) *moments.Moment {
+	if held, _ := heldMoment(r); held != nil {
+		return held
+	}
+
 	caption := r.Moments.Caption(r.View.Point)
 	intervention := r.LastIntervention().Point
 	if intervention != nil && caption != nil && caption.Step < intervention.Step {

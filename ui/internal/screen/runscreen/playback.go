@@ -9,9 +9,9 @@ import (
 	"synod/ui/internal/screen/runview"
 )
 
-// While the screen is playing, a script advances by one step at each tick, and a run in simulated
-// time by the time that has passed. There are no ticks while it is paused, while a dialog is open, or
-// while nothing can happen. A replay follows its schedule instead; see replay.go.
+// While the screen is playing, a script follows its schedule; see replay.go. Any other run advances by the time
+// that has passed or, outside simulated time, by one step at each tick. There are no ticks while it is paused,
+// while a dialog is open, or while nothing can happen.
 
 // stillFrameInterval is the time between ticks of a running cluster whose messages do not move.
 const stillFrameInterval = time.Second / 5
@@ -37,15 +37,14 @@ func (s *Screen) togglePlaying() tea.Cmd {
 	if s.playing {
 		s.scheduled = s.findReplay()
 	}
-	if s.playing && s.scheduled == nil && !s.playPage() && !s.run.RunOnIfUnscripted() {
+
+	switch {
+	case s.scheduled != nil && s.scheduled.IsInteractive:
+		s.skipReadText()
+	case s.playing && s.scheduled == nil && !s.run.RunOnIfUnscripted():
 		s.playStep()
 	}
 	return nil
-}
-
-// playPage turns the page, if a script plays slowly enough to be read, and reports whether it did.
-func (s *Screen) playPage() bool {
-	return !s.config.NoHold && s.run.AtScript() && !s.run.Timed() && s.turnPage(1)
 }
 
 // playStep takes one step and keeps playing, unless there is something to read or to do.
@@ -76,7 +75,7 @@ func (s *Screen) scheduleTick() tea.Cmd {
 	case idle: // one more tick removes the message
 		return s.clock.Schedule(noticeLifetime)
 	case !r.Running && !s.config.NoHold:
-		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed) / time.Duration(max(1, s.countPages())))
+		return s.clock.Schedule(r.Pace.StepInterval(r.View.Speed))
 	case !r.Running:
 		return s.clock.Schedule(time.Duration(float64(time.Second) / r.View.Speed))
 	case s.config.Env.Motion:
@@ -96,8 +95,7 @@ func (s *Screen) onTick(elapsed time.Duration) {
 		return
 	case s.scheduled != nil:
 		s.playScheduled(elapsed)
-	case s.playPage():
-		return
+		s.turnScheduledPage()
 	case !r.RunOnIfUnscripted():
 		s.playStep()
 		return

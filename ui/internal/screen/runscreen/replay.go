@@ -1,16 +1,22 @@
 package runscreen
 
 import (
+	"slices"
 	"time"
 
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/pane"
 )
 
-// This file plays a run along its schedule, as an export shows it: in a replay, in the editor's preview,
+// This file plays a run along its schedule, as an export shows it: on space, in the editor's preview,
 // and for the frames of an animation.
 
-// replay is the schedule of a run that is being replayed, with what it was made for.
+// replay is a player for the run on the screen, with what its schedule was made for.
 type replay struct {
 	run    *runview.Run
 	noHold bool
@@ -36,37 +42,103 @@ func (s *shared) currentReplayStep() *pace.Step {
 	return s.scheduled.Step()
 }
 
-// findReplay returns the player of a replay, at the cursor. It returns nil for any other run, and where
-// the schedule does not lead on from the cursor.
+// findReplay returns the player that playing follows, at the cursor. It returns nil where the script's schedule does
+// not lead on from the cursor.
 func (s *shared) findReplay() *pace.Player {
 	r := s.run
-	if !r.Replay || r.Free || r.Quizzing {
+	if r.Free || r.Quizzing || !(r.Replay || followsScriptNext(r)) {
 		return nil
 	}
-	wanted := replay{r, s.config.NoHold || r.View.Speed > 1, r.Edits(), s.replay.player}
-	if s.replay != wanted {
-		wanted.player = nil
-		if schedule, err := s.scheduleReplay(wanted.noHold); err == nil {
-			wanted.player = pace.NewPlayer(schedule, r.Session)
-		}
-		s.replay = wanted
-	}
-	player := s.replay.player
-	if player == nil || !player.FindCursor() || player.IsAtEnd() {
+
+	player := s.findPlayer(&s.replay, s.config.NoHold || r.View.Speed > 1, pace.ScheduleOf)
+	if player == nil || player.IsAtEnd() || (!r.Replay && player.IsAtLastStep()) {
 		return nil
 	}
+	player.IsInteractive = !r.Replay
 	return player
 }
 
-func (s *shared) scheduleReplay(noHold bool) (_ *pace.Schedule, err error) {
+// followsScriptNext reports whether the run is on its script, and the user has chosen no other way on from there.
+func followsScriptNext(r *runview.Run) bool {
+	at, next := r.Time.Cursor(), r.Time.Next()
+	switch {
+	case r.Unscripted, at == r.Inputs.RunsOnFrom, at.Parent != nil && !r.IsScripted(at), r.Inputs.PendingAt(at).LeavesScript:
+		return false
+	case next != nil:
+		return r.IsScripted(next) || (r.AtScript() && r.Inputs.Follows)
+	}
+	return r.AtScript() || at != r.Player.At() // the script may go back from the end of a branch
+}
+
+// findPlayer returns a player at the cursor, or nil if the schedule that plan makes of the script has no such step.
+// It keeps the player in cache.
+func (s *shared) findPlayer(cache *replay, noHold bool, plan func(*script.Script, *engine.World) (*pace.Schedule, error)) *pace.Player {
 	r := s.run
-	source := r.Script
-	if r.Edits() > 0 {
-		if source, err = r.Snapshot(); err != nil {
-			return nil, err
+	if *cache != (replay{r, noHold, r.Edits(), cache.player}) {
+		*cache = replay{run: r, noHold: noHold, edits: r.Edits()}
+
+		source, err := r.Script, error(nil)
+		if r.Edits() > 0 {
+			source, err = r.Snapshot()
+		}
+		if err != nil {
+			return nil
+		}
+		if schedule, err := plan(pace.AtSpeed(source, 1, noHold), r.Time.Start().State()); err == nil {
+			cache.player = pace.NewPlayer(schedule, r.Session)
 		}
 	}
-	return pace.ScheduleOf(pace.AtSpeed(source, 1, noHold), r.Time.Start().State())
+
+	if cache.player == nil || !cache.player.FindCursor() {
+		return nil
+	}
+	return cache.player
+}
+
+// skipReadText starts playing after the page that is on the screen, which the user has had time to read.
+func (s *Screen) skipReadText() {
+	s.scheduled.SkipRead(0) // so that the page is planned as it will be played
+	ends := s.measurePages()
+	s.scheduled.SkipRead(ends[min(s.run.View.Page, len(ends)-1)])
+	s.playScheduled(0)
+	s.turnScheduledPage()
+}
+
+// turnScheduledPage shows the page of a long note that is due. The pages share the note's time by their length.
+func (s *Screen) turnScheduledPage() {
+	step := s.currentReplayStep()
+	if step == nil || step.Text == nil || !s.scheduled.IsInteractive {
+		return
+	}
+	ends := s.measurePages()
+	s.run.View.Page, _ = slices.BinarySearch(ends, s.scheduled.ReadFraction())
+}
+
+// measurePages returns, for each page of the text on the screen, the fraction of the text that ends with it.
+func (s *Screen) measurePages() []float64 {
+	in := s.refreshSituation()
+	in.statusRows = 0 // a status message could hide the text
+	s.run.View.Cache.Changed()
+	p := planScreen(in)
+	i := slices.IndexFunc(p.panes, func(placed placedPane) bool { return placed.paneKind == narrationPane })
+	if i < 0 || p.pages < 2 {
+		return []float64{1}
+	}
+
+	const padding = 2
+	rect, total := p.panes[i].rect, 0.0
+	ends := make([]float64, p.pages)
+	for page := range ends {
+		c := canvas.New(rect.W-padding, rect.H, canvas.Mono(), false)
+		p.view.Page = page
+		pane.What(c, &p.view)
+		total += moments.ReadingTime(c.String()).Seconds()
+		ends[page] = total
+	}
+	for page := range ends {
+		ends[page] /= total
+	}
+	return ends
 }
 
 // staysOnSchedule reports whether playing follows a schedule. It leaves one that no longer applies, as
@@ -90,6 +162,7 @@ func (s *shared) viewerSpeed() float64 {
 func (s *shared) playScheduled(elapsed time.Duration) {
 	result, on := s.scheduled.Elapse(time.Duration(float64(elapsed) * s.viewerSpeed()))
 	s.playing = on
+	s.run.Announce(s.scheduled)
 	if !on && s.scheduled == s.replay.player {
 		s.host.SetStatus(s.describeResult(result))
 	}
@@ -100,6 +173,9 @@ func (s *shared) scheduledInterval() time.Duration {
 	interval, speed := stillFrameInterval, s.viewerSpeed()
 	if s.config.Env.Motion {
 		interval = runview.FrameInterval
+	}
+	if s.plan.pages > 1 {
+		return stillFrameInterval // a page may be due
 	}
 	frame := s.scheduled.Schedule.FrameLength(s.scheduled.Position(), time.Duration(float64(interval)*speed))
 	return min(time.Second, max(time.Millisecond, time.Duration(float64(frame)/speed)))

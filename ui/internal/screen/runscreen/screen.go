@@ -94,7 +94,8 @@ type shared struct {
 	noticeAge time.Duration // for how long it has been shown
 	isExport  bool          // the frames are exported; see ShowFrame
 	scheduled *pace.Player  // what playing follows, or nil if the run sets its own pace
-	replay    replay
+	replay    replay        // for playing
+	clicker   replay        // for page down and page up
 }
 
 // Screen is the run screen. It lives as long as the program, so that the user's view settings
@@ -225,6 +226,7 @@ func (s *Screen) closeStaleComparison() {
 // refreshRunView updates the run's view from the run itself, from a live lecture, and from the user's view settings.
 func (s *Screen) refreshRunView() {
 	r := s.run
+	r.Pace.ShowsAnswers = s.editor.isOpen()
 	if !s.host.IsAnimating() { // an animation may have put the previous step's view in place
 		r.Refresh()
 	}

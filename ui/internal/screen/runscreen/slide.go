@@ -35,18 +35,22 @@ var summaryNetworkPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, v *pan
 // minSummaryNetworkRows keeps the network out of a summary in a small window.
 const minSummaryNetworkRows = 15
 
-// openingSlide returns the title slide of a lecture's demonstration while the run is paused at its first stop,
+// openingSlide returns the title slide while a demonstration or a user's trimmed file is paused at its first stop,
 // and otherwise nil. The steps up to there only set the scene, so the slide replaces their narration.
 func openingSlide(r *runview.Run) *slide {
-	demo := r.Demonstration
-	if demo == nil || r.Running {
+	title := r.View.Title
+	begin, _ := r.Trim()
+	if demo := r.Demonstration; demo != nil {
+		title, begin = demo.Title, demo.Stops[0]
+	} else if r.Script.BuiltIn || r.HasOpenQuestion() || r.IsAnnouncing() {
 		return nil
 	}
 
-	if !r.IsAtScriptedStep() || r.Time.Cursor().Step != demo.Stops[0] {
+	if title == "" || begin == 0 || r.Running || !r.IsAtScriptedStep() || r.Time.Cursor().Step != begin {
 		return nil
 	}
-	return &slide{title: demo.Title, text: r.Annotation(script.Narrate)}
+	text := cmp.Or(r.Annotation(script.Narrate), r.Script.Head.Summary)
+	return &slide{title: title, text: show.Clean(strings.ReplaceAll(text, "\n", " "))}
 }
 
 // currentSummary returns the summary of the entry that ends at the cursor. It returns nil in a

@@ -77,6 +77,10 @@ func (p *plan) showsNetworkOrHistory() bool {
 // see them. While the presenter pauses at a fully revealed step, it highlights the note's subject in the picture.
 func (p *plan) adaptViewToClass(r *runview.Run) {
 	v := &p.view
+	if r.IsAnnouncing() { // the step that first led here is no longer the news
+		v.ForViewer = true
+	}
+
 	keepsNotes := p.showsPresenterNotes() || p.showsOnlyAuthorText()
 	if !keepsNotes {
 		isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }

@@ -506,7 +506,7 @@ func (f *frame) positionItems() (items []statusItem) {
 	}
 
 	// A built-in scenario explains its branches in its narration, and needs no names for them.
-	if len(r.Time.Branches()) > 1 && !r.FollowsScenario() {
+	if r.Moments.HasForks(r.Time) && !r.FollowsScenario() {
 		branch := textItem("branch "+r.Time.CurrentBranch().Name, network.Plain, rankCluster)
 		branch.action = "tree"
 		items = append(items, branch)

@@ -6,7 +6,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine/script"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
 )
 
@@ -34,11 +36,30 @@ func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
 	case !s.config.Follower.IsPolling() && s.run.Pass():
 		return s.Notify(msgQuestionPassed)
 	}
+	if player := s.findRewindingPlayer(); player != nil {
+		stop, _ := player.FindStop(1, func(st *pace.Step) bool { return st.Length() > 0 })
+		return s.goToStep(player, stop)
+	}
+
 	result := s.run.Step()
 	if result.IsEnd() {
 		return s.Notify(cmp.Or(s.describeUnfinished(result), atEnd(result)))
 	}
 	return s.Notify(result.Text)
+}
+
+// findRewindingPlayer returns the player at the cursor if the script goes back next, and otherwise nil.
+func (s *Screen) findRewindingPlayer() *pace.Player {
+	r := s.run
+	if !r.AtScript() || r.Coming().Kind != script.Back || !followsScriptNext(r) || s.config.Follower.HasStarted() {
+		return nil
+	}
+
+	player := s.findPlayer(&s.replay, s.config.NoHold || r.View.Speed > 1, pace.ScheduleOf)
+	if player == nil || !player.RewindsNext() {
+		return nil
+	}
+	return player
 }
 
 // askPendingQuestion asks a question that has waited for the step's outcome to be seen, and reports

@@ -34,11 +34,11 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	f.drawStepCounter(row, right, v.Point.Step, outline)
 }
 
-// drawStepCounter draws a text such as "step 3 of 9" that ends at column right. While a running cluster pauses
+// drawStepCounter draws a text such as "step 3 of 9" that ends at column right. While a running cluster slows down
 // to let the user read about a key moment, it draws a countdown instead.
 func (f *frame) drawStepCounter(row *canvas.Canvas, right, step int, outline moments.Outline) {
 	if held, fractionLeft := heldMoment(f.Run); held != nil {
-		countdown := fmt.Sprintf(" resumes in %.0fs", math.Ceil(fractionLeft*held.Hold().Seconds()))
+		countdown := fmt.Sprintf(" slow for %.0fs", math.Ceil(fractionLeft*held.Hold().Seconds()))
 		row.Aim(f.buttonFor("holds")).Text(right-len(countdown), 0, countdown, canvas.Select)
 		return
 	}

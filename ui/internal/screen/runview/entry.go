@@ -1,27 +1,14 @@
 package runview
 
 import (
-	"math"
 	"slices"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/pace"
 )
 
 // This file has what a clicker needs to know of a run that is an entry of a lecture.
-
-// Extent returns the first and the last step that are presented. The last is math.MaxInt until it is known.
-func (r *Run) Extent() (first, last int) {
-	first, last = r.Trim()
-	switch {
-	case last > 0:
-	case r.Coming() == nil:
-		last = r.Player.At().Step
-	default:
-		last = math.MaxInt
-	}
-	return first, last
-}
 
 // EndsOnHistory reports whether the history sums the run up: it has one, its author has not chosen a view,
 // and it does not end with an exercise.
@@ -51,16 +38,6 @@ func (r *Run) ShowsSummary() bool {
 // IsAtScriptedStep reports whether the cursor is at one of the script's steps, and not at a step added by the user.
 func (r *Run) IsAtScriptedStep() bool { return r.Time.Cursor() == r.LastScriptedUpToCursor() }
 
-// HasNoteOrQuestion reports whether the author has written something about the step at the cursor. A chapter
-// heading after the step does not count, because it introduces the next step.
-func (r *Run) HasNoteOrQuestion() bool {
-	isAboutStep := func(e *script.Entry) bool { return e.Kind != script.Chapter }
-	return slices.ContainsFunc(r.VisibleEntries(), isAboutStep) || r.HasDeferredQuestion()
-}
-
-// BeginsChapter reports whether the step at the cursor is the first of a chapter, and so shows its title.
-func (r *Run) BeginsChapter() bool { return len(r.Titles()) > 0 }
-
 // HasMoreScript reports whether the script has a next entry to play.
 func (r *Run) HasMoreScript() bool { return r.Coming() != nil }
 
@@ -68,4 +45,39 @@ func (r *Run) HasMoreScript() bool { return r.Coming() != nil }
 // script's, or the user has delayed a message at p. A delay is a pending input, and adds no step.
 func (r *Run) DeviatesFromScriptAt(p *timeline.Point) bool {
 	return !r.IsScripted(p) || r.Inputs.PendingAt(p).LeavesScript
+}
+
+// announcement is the text that says that the run has gone back to a point.
+type announcement struct {
+	at   *timeline.Point
+	step *pace.Step
+}
+
+// Announce shows the announcement of a player's step, if it has one, until the cursor moves.
+func (r *Run) Announce(player *pace.Player) {
+	announced := announcement{}
+	if step := player.Step(); step.Announcement != nil && player.IsAtCursor() {
+		announced = announcement{r.Time.Cursor(), step}
+	}
+	if announced != r.announced {
+		r.announced, r.View.Page = announced, 0
+		r.Turn++
+	}
+}
+
+// IsAnnouncing reports whether the text at the cursor announces a rewind.
+func (r *Run) IsAnnouncing() bool { return r.announced.at == r.Time.Cursor() }
+
+// textAtCursor returns the script's text at the cursor, after any announcement.
+func (r *Run) textAtCursor() []*script.Entry {
+	if r.announced.at != r.Time.Cursor() || r.DeviatesFromScriptAt(r.announced.at) {
+		r.announced = announcement{}
+		return r.Says()
+	}
+
+	// Without new text, any old note is about the first visit to the point.
+	if step := r.announced.step; len(step.Text) == 1 && !r.Asks() {
+		return step.Text
+	}
+	return append([]*script.Entry{r.announced.step.Announcement}, r.Says()...)
 }

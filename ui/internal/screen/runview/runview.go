@@ -90,6 +90,8 @@ type Run struct {
 	scriptedChoices map[engine.Choice]bool // set by ensureScriptScanned
 	previewed       engine.Choice          // the selected choice, with suggested arguments if it needs any
 
+	announced announcement
+
 	turn  int // the Session.Turn that View reflects
 	panel cachedPanel
 	tally cachedTally
@@ -178,7 +180,7 @@ func (r *Run) ExpandKeys(text string) string {
 // and the choice that the script takes next.
 func (r *Run) Refresh() {
 	v := &r.View
-	v.Script, v.Found, v.Record = r.Says(), r.Found, r.Record.Path()
+	v.Script, v.Found, v.Record = r.textAtCursor(), r.Found, r.Record.Path()
 	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Withholds(), r.AsksLater(), r.LeavesQuestion(), r.Titles()
 	v.Goal, v.Lost = r.ExpandKeys(r.Goal()), r.ExpandKeys(r.OutOfReach())
 	v.Waiting = ""

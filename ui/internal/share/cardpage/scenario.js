@@ -22,7 +22,10 @@
 	const showDeck = ({ cards, next: nextURL, then: nextTitle }, cardAt, prefix, firstStep) => {
 		/** @type {string[][]} */
 		const givenAnswers = cards.map(() => [])
-		const last = cards.length - 1, lastStep = cards.reduce((most, card) => Math.max(most, card.step ?? 0), 0)
+		const last = cards.length - 1
+		// lastSteps has, for each card, the step that the run reaches before it goes back or ends.
+		const lastSteps = cards.map(card => card.step ?? 0)
+		for (let at = last - 1; at >= 0; at--) if ((cards[at + 1].step ?? 0) >= lastSteps[at]) lastSteps[at] = lastSteps[at + 1]
 		const chapters = cards.flatMap((card, at) => card.title ? [at] : [])
 		let index = 0, addressTimer = 0, playTimer = 0, shownAt = 0, playing = false, speed = 1
 
@@ -42,7 +45,7 @@
 			const card = cardAt(index), open = questionView.isOpen(card, givenAnswers[index])
 			const state = !open && card.revealed || card
 			drawPicture(playing && (card.hold ?? 0) < MIN_ANIMATED_MS * speed ? { ...state, arrival: "" } : state)
-			showStatus([{ text: `step ${card.step ?? 0} of ${lastStep}`, tone: "step" }, ...state.status ?? []])
+			showStatus([{ text: `step ${card.step ?? 0} of ${lastSteps[index]}`, tone: "step" }, ...state.status ?? []])
 			box.replaceChildren()
 			const caption = playing ? card.caption : undefined // while it plays, the page shows only what can be read in time
 			if (card.title && caption === undefined) addElement("h2", card.title)
