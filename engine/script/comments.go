@@ -15,7 +15,7 @@ var (
 	// fingerprintLike matches a fingerprint, including one that was damaged or truncated.
 	fingerprintLike = regexp.MustCompile(`^#(?:[0-9a-fA-F]{12}|[0-9a-fA-F]{8,}$|[0-9a-zA-Z]*[0-9][0-9a-zA-Z]{11})`)
 	// recordedMessage matches the end of a recorded line whose message text may contain anything.
-	recordedMessage = regexp.MustCompile(`\)\s*#[0-9a-f]{16}(?: \+[^#]*)?$`)
+	recordedMessage = regexp.MustCompile(`\)\s*#[0-9a-f]{16}(?: (?:\+|draws=)[^#]*)?$`)
 	// keyBeforeText matches a message key that starts with #, followed by the message's text.
 	keyBeforeText = regexp.MustCompile(`^#\S+ \(.*\)$`)
 )
@@ -179,6 +179,10 @@ func (e *Entry) WithoutComments() Entry {
 	out.Comment, out.Claims, out.Answers = "", slices.Clone(e.Claims), slices.Clone(e.Answers)
 	for i, c := range out.Claims {
 		out.Claims[i] = bare(c)
+	}
+	out.Rest = slices.Clone(e.Rest)
+	for i := range out.Rest {
+		out.Rest[i].Comment = ""
 	}
 	for i, a := range out.Answers {
 		out.Answers[i].Claim = bare(a.Claim)

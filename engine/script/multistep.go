@@ -30,10 +30,19 @@ func (e *Entry) isMultiStep() bool { return e.Kind == All || e.Kind == Until }
 // Those steps depend on the state, so it plays the script from w as it goes. From the first error on, entries are
 // copied unchanged, and the error is reported when the result is played.
 func (s *Script) expandMultiSteps(w *engine.World) *Script {
-	if !slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.isMultiStep() }) {
+	// The delays of a script that a program has built are not attached to their steps yet.
+	needsWork := func(e Entry) bool { return e.isMultiStep() || (e.Kind == Delay && e.Hides == 0 && e.delays == nil) }
+	if !slices.ContainsFunc(s.Entries, needsWork) {
 		return s
 	}
 
+	expanded := s.expandEntries(w)
+	attachDelays(expanded)
+	return s.withEntries(expanded)
+}
+
+// expandEntries returns the entries of expandMultiSteps.
+func (s *Script) expandEntries(w *engine.World) []Entry {
 	player := newPlayer(s.withEntries(nil), w)
 	stepsLeft := maxExpandedSteps
 	var expanded []Entry
@@ -45,7 +54,7 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 			steps, err := player.expandEntry(&e, stepsLeft)
 			if err != nil {
 				e.expandErr = err
-				return s.withEntries(slices.Concat(expanded, []Entry{e}, rest))
+				return slices.Concat(expanded, []Entry{e}, rest)
 			}
 			stepsLeft -= len(steps)
 			replacement = e.toSingleSteps(steps)
@@ -56,10 +65,10 @@ func (s *Script) expandMultiSteps(w *engine.World) *Script {
 			continue // an expectation changes no state, and its failure must not end the expansion
 		}
 		if !player.appendAndPlay(replacement) {
-			return s.withEntries(append(expanded, rest...))
+			return append(expanded, rest...)
 		}
 	}
-	return s.withEntries(expanded)
+	return expanded
 }
 
 // appendAndPlay adds entries to the end of the player's script and plays them. It reports whether all succeeded.
@@ -77,7 +86,7 @@ func (p *Player) appendAndPlay(entries []Entry) bool {
 func (e *Entry) toSingleSteps(steps []engine.Choice) []Entry {
 	entries := make([]Entry, len(steps))
 	for i, c := range steps {
-		entries[i] = Entry{Kind: Choose, Line: e.Line, Choice: c, isOfUntil: e.Kind == Until}
+		entries[i] = Entry{Kind: Choose, Line: e.Line, Choice: c, Author: e.Author, isOfUntil: e.Kind == Until}
 	}
 	return entries
 }
@@ -95,9 +104,9 @@ func (p *Player) expandEntry(e *Entry, limit int) (steps []engine.Choice, err er
 	case e.Kind == Until:
 		steps, err = p.expandUntil(e)
 	case e.Choice == engine.Choice{Verb: e.Choice.Verb}: // a bare "all" may match nothing; a pattern must match
-		steps, _ = expandPattern(p.at.World, e.Choice)
+		steps, _ = expandPattern(p.at.World, e.Choice, p.heldBack())
 	default:
-		steps, err = expandPattern(p.at.World, e.Choice)
+		steps, err = expandPattern(p.at.World, e.Choice, p.heldBack())
 	}
 	if err == nil && len(steps) > limit {
 		err = fmt.Errorf("the lines with 'until' and 'all' take more than %d steps", maxExpandedSteps)
@@ -105,12 +114,14 @@ func (p *Player) expandEntry(e *Entry, limit int) (steps []engine.Choice, err er
 	return steps, err
 }
 
-// expandPattern returns the choices that match a pattern, skipping those that the earlier ones
-// disable.
-func expandPattern(w *engine.World, pattern engine.Choice) (steps []engine.Choice, err error) {
+// expandPattern returns the choices that match a pattern. It skips one copy of each delivery that is held back,
+// and the choices that the earlier ones disable.
+func expandPattern(w *engine.World, pattern engine.Choice, heldBack []engine.Choice) (steps []engine.Choice, err error) {
 	choices, err := w.All(pattern)
 	for _, c := range choices {
-		if next, _, bad := w.Take(c); bad == nil {
+		if i := slices.Index(heldBack, c); i >= 0 {
+			heldBack = slices.Delete(heldBack, i, i+1)
+		} else if next, _, bad := w.Take(c); bad == nil {
 			w, steps = next, append(steps, c)
 		}
 	}
@@ -126,14 +137,20 @@ func (p *Player) expandUntil(e *Entry) (steps []engine.Choice, err error) {
 	if err != nil {
 		return nil, err
 	}
-	steps, end, why, err := p.runUntil(x, p.menu, false)
+
+	menu := p.menu
+	for _, delivery := range p.heldBack() {
+		menu.Never = append(slices.Clip(menu.Never), engine.Ban{Choice: delivery})
+	}
+
+	steps, end, why, err := p.runUntil(x, menu, false)
 	if why != "" && err == nil {
-		steps, end, why, err = p.runUntil(x, p.menu, true)
+		steps, end, why, err = p.runUntil(x, menu, true)
 	}
 	if why == "" || err != nil {
 		return steps, err
 	}
-	steps, _, stillWhy, err := p.runUntil(x, withPatientClients(p.menu, p.at.World.System()), true)
+	steps, _, stillWhy, err := p.runUntil(x, withPatientClients(menu, p.at.World.System()), true)
 	if stillWhy != "" && err == nil {
 		err = untilError(x, e, end, why)
 	}
@@ -295,10 +312,18 @@ func untilError(x *Expr, e *Entry, at *timeline.Point, how string) error {
 	return errors.New(strings.Join(append([]string{"until " + e.Text + ": " + how}, x.Compared(at)...), "; "))
 }
 
-// Steps returns the choices that an All entry, such as "deliver all", expands to in w.
+// Steps returns the choices that an All entry, such as "deliver all", expands to in w. For a Delay entry, it returns
+// the delivery that is held back.
 func (e *Entry) Steps(w *engine.World) ([]engine.Choice, error) {
-	if e.Kind != All {
-		return nil, errors.New("'" + e.String() + "' is not a pattern for messages")
+	switch e.Kind {
+	case All:
+		return expandPattern(w, e.Choice, nil)
+	case Delay:
+		delivery, err := findDelivery(w, e.Choice)
+		if err != nil {
+			return nil, err
+		}
+		return []engine.Choice{delivery}, nil
 	}
-	return expandPattern(w, e.Choice)
+	return nil, errors.New("'" + e.String() + "' is not a pattern for messages")
 }

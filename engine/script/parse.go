@@ -68,6 +68,7 @@ func (p *parser) parseFile(src []byte) (headerEnd int) {
 	p.parseHeader(end)
 	p.cleanLines(end+1, len(p.lines), normalizeBodyLine)
 	p.parseEntries(end + 1)
+	attachDelays(p.s.Entries)
 	return end + 1
 }
 
@@ -87,6 +88,7 @@ func ParseEntry(line string) (Entry, error) {
 	if p.decodeLines([]byte(line), func(s string) string { return s }) {
 		p.cleanLines(0, len(p.lines), normalizeBodyLine)
 		p.parseEntries(0)
+		attachDelays(p.s.Entries)
 	}
 	err := p.errorList.sortedChain("")
 	switch {
@@ -250,8 +252,14 @@ func (p *parser) parseEntryAt(i int) (Entry, int, error) {
 		if e.Text == "" {
 			return e, 1, p.errorf(i+1, 0, "the chapter has no title; expected == title")
 		}
+	case strings.HasPrefix(l, restSign):
+		return e, 1, p.errorf(i+1, 0, "a line that starts with '%s' is a step of a what-if; expected it directly below the line what-if", restSign)
 	default:
-		return e, 1, p.parseKeywordLine(&e, i)
+		if err := p.parseLine(&e, i+1, p.lines[i]); err != nil || e.Kind != WhatIf {
+			return e, 1, err
+		}
+		used, err := p.parseRest(&e, i+1)
+		return e, 1 + used, err
 	}
 	return e, 1, nil
 }
@@ -374,7 +382,10 @@ func isExplanation(line string) bool {
 }
 
 // entryWords lists the keywords that start an entry and are not verbs of the engine.
-var entryWords = []string{"expect", "until", "mark", "back", "unlock", "try", "show", "answer", "highlight", "hide"}
+var entryWords = []string{
+	"expect", "until", "mark", "back", "unlock", "try", "show", "answer", "highlight", "hide",
+	"delay", "release", "queue", "undo", "remove", "keep", "what-if", "you", "scripted",
+}
 
 // Words returns all keywords that can start a line.
 func Words() []string { return slices.Concat(engine.Verbs(), entryWords) }

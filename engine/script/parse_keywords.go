@@ -26,17 +26,17 @@ func (l *lineParser) errorf(col int, format string, args ...any) error {
 	return l.p.errorf(l.lineNo, col, format, args...)
 }
 
-// cutLineComments stores the trailing comments of line index i in e, and returns the code before them. A
+// cutLineComments stores the trailing comments of a line in e, and returns the code before them. A
 // hand-written line may end with a semicolon, which is dropped.
-func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
-	line := e.timing.cutSchedulerComment(p.lines[i])
+func (p *parser) cutLineComments(e *Entry, lineNumber int, line string) (string, error) {
+	line = e.timing.cutSchedulerComment(line)
 	isExpression := startsWithWord(line, "expect", "until")
 	isRecording := p.s.Head.Encoding > 0 // only a recorded file has an encoding version
 
 	code, comment := cutComment(line, isExpression, isRecording)
 	commentWithSign := line[len(code):]
 	if isHashAttachedToValue(code, commentWithSign) {
-		return "", p.errorf(i+1, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
+		return "", p.errorf(lineNumber, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
 
@@ -46,14 +46,13 @@ func (p *parser) cutLineComments(e *Entry, i int) (string, error) {
 	return code, nil
 }
 
-// parseKeywordLine parses line index i, which should start with a keyword or a verb, into e.
-func (p *parser) parseKeywordLine(e *Entry, i int) error {
-	code, err := p.cutLineComments(e, i)
+// parseKeywordLine parses a line, which should start with a keyword or a verb, into e.
+func (p *parser) parseKeywordLine(e *Entry, lineNumber int, line string) error {
+	code, err := p.cutLineComments(e, lineNumber, line)
 	if err != nil {
 		return err
 	}
 
-	lineNumber := i + 1
 	l := p.newLineParser(e, lineNumber, code)
 	if err := l.checkSingleEntry(); err != nil {
 		return err
@@ -68,6 +67,17 @@ func (p *parser) parseKeywordLine(e *Entry, i int) error {
 		return l.parseMark()
 	case "back":
 		return l.parseBack()
+	case "undo":
+		return l.parseUndo()
+	case "remove":
+		e.Hides = Removed
+		return l.parseBack()
+	case "keep":
+		return l.parseBareKeyword(Keep)
+	case "what-if":
+		return l.parseBareKeyword(WhatIf)
+	case authorWords[You], authorWords[Scripted]:
+		return l.errorf(l.col, "unexpected '%s'; expected a step after '%s', such as crash A1, or narration that starts with '>'", abbreviate(l.rest), l.word)
 	case "unlock":
 		return l.parseUnlock()
 	case "try":
@@ -147,6 +157,7 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	step := l.text[:len(l.text)-len(suffix)-len("#")]
 
 	digits, _, _ := strings.Cut(suffix, " +")
+	digits, _, _ = strings.Cut(digits, " "+drawsKey)
 	digits = strings.TrimRight(digits, " ")
 	fingerprint, ok := parseFingerprint(digits)
 	if !ok {
@@ -159,7 +170,11 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	timing := strings.TrimSpace(suffix[len(digits):])
 	if timing != "" && !l.e.timing.parse(timing) {
 		column := indent + len(l.text) - len(timing) + 1
-		return "", l.errorf(column, "unexpected '%s'; expected the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s", abbreviate(timing))
+		expected := "the time since the previous step, such as +0.35s or +0.35s seed=7 latency=1s"
+		if _, draws, found := strings.Cut(timing, drawsKey); found && !validDraws.MatchString(draws) {
+			timing, expected = drawsKey+draws, drawsExample
+		}
+		return "", l.errorf(column, "unexpected '%s'; expected %s", abbreviate(timing), expected)
 	}
 	return strings.TrimRight(step, " \t"), nil
 }

@@ -289,6 +289,9 @@ func FuzzParse(f *testing.F) {
 	for _, line := range []string{"crash V2  #0123456789abcdef +0.35s seed=7 latency=1s", "deliver all", "drop all ask C1.1 (pear)", "dup all *>V1 * x", "deliver all>V1", "until steps() > 2", "C1 ask pear", "> a\n: up(\"V1\")\n>\n: no claim because b\n> c\n\n> d\n:true by e"} {
 		f.Add(fileWithBody(line))
 	}
+	for _, line := range experimentLines {
+		f.Add(fileWithBody(line))
+	}
 	f.Fuzz(func(t *testing.T, src []byte) {
 		s, err := script.Parse("x", src)
 		if err != nil {

@@ -39,6 +39,11 @@ type Player struct {
 	diverged  bool // a notice has said that fingerprints are no longer compared
 	corrected bool // a step has differed from the file because a rule was corrected
 	failed    bool // an entry failed, so no more can be played
+
+	delays []engine.Choice // the deliveries that have been delayed since the last move
+	// skipsDelayed is set by the first Delay entry. A file of an earlier release has none, and its lines with "all"
+	// and "until" keep their steps.
+	skipsDelayed bool
 }
 
 // NewPlayer returns a player that plays s on a new timeline from w. An "all" or "until" line is
@@ -80,7 +85,15 @@ func (p *Player) More(lines []byte) error {
 		more.cleanLines(0, len(more.lines), normalizeBodyLine)
 		more.parseEntries(0)
 	}
+
+	// A delay at the end of the earlier lines belongs to the first new step.
+	afterLastMove := len(p.script.Entries)
+	for afterLastMove > 0 && !p.script.Entries[afterLastMove-1].Moves() {
+		afterLastMove--
+	}
 	p.script.Entries = append(p.script.Entries, more.s.Entries...)
+	attachDelays(p.script.Entries[afterLastMove:])
+
 	if p.failed {
 		p.next = len(p.script.Entries)
 	}
@@ -178,6 +191,10 @@ func (p *Player) playEntry(e *Entry, ev *Event) error {
 		return p.wrapError(e, p.timeline.Mark(e.Text))
 	case Back:
 		return p.playBack(e)
+	case Delay:
+		return p.playDelay(e, ev)
+	case Queue, WhatIf:
+		return p.checkFutureSteps(e)
 	case Unlock:
 		applyUnlock(&p.menu, e, false)
 	}
@@ -211,6 +228,7 @@ func (p *Player) playChoice(e *Entry, ev *Event) error {
 	}
 
 	p.points.add(reached)
+	p.delays = nil
 
 	// In an exercise, p.shown has the points that the script has only demonstrated. This one is now the student's own.
 	delete(p.shown, reached)
@@ -243,6 +261,15 @@ func (p *Player) overrideError(e *Entry, problem string) error {
 // takeChoice takes an entry's choice. In lenient mode it falls back to the same message with any
 // text.
 func (p *Player) takeChoice(e *Entry) (*timeline.Point, error) {
+	if err := p.checkRelease(e); err != nil {
+		return nil, err
+	}
+	if len(p.delays) > 0 { // these are resolved, and include those of a step that was skipped
+		withDelays := *e
+		withDelays.delays = p.delays
+		e = &withDelays
+	}
+
 	timing := e.Timing(p.at)
 	q, err := p.timeline.TakeTimed(e.Choice, timing)
 	if err == nil || !p.isLenient() {
@@ -362,7 +389,12 @@ func (p *Player) playBack(e *Entry) error {
 	if err != nil {
 		return p.errorf(e, "%s", err)
 	}
+	if e.Hides != 0 && (to.Step >= p.at.Step || p.at.Up(p.at.Step-to.Step) != to) {
+		return p.errorf(e, "there are no steps to %s; expected a point on the way to step %d", jumpWords[e.Hides], p.at.Step)
+	}
+
 	p.timeline.Jump(to)
+	p.delays = nil
 	return nil
 }
 
@@ -380,4 +412,23 @@ func (p *Player) backTarget(e *Entry) (*timeline.Point, error) {
 		return to, nil
 	}
 	return nil, errors.New("the run so far has no point '" + abbreviate(e.Text) + "'; expected a mark or a point such as a11")
+}
+
+// checkFutureSteps returns an error if a queued request, or a step of a what-if, is invalid in every state. Such steps
+// are not played here. Under other settings they may have become impossible, and are skipped when their turn comes.
+func (p *Player) checkFutureSteps(e *Entry) error {
+	if e.Hides != 0 || p.isLenient() || p.script.Changed() {
+		return nil
+	}
+
+	steps := e.Rest
+	if e.Kind == Queue {
+		steps = []Entry{*e}
+	}
+	for i := range steps {
+		if err := checkStep(steps[i].Choice, p.at.World.System()); err != nil {
+			return p.wrapError(&steps[i], err)
+		}
+	}
+	return nil
 }

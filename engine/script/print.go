@@ -89,7 +89,11 @@ func (e *Entry) writeTo(b *strings.Builder) {
 		e.printChoice(b)
 		b.WriteString(formatComment(e.Comment) + "\n")
 	default:
-		b.WriteString(e.formatDirective() + formatComment(e.Comment) + "\n")
+		b.WriteString(e.formatAuthor() + e.formatDirective() + formatComment(e.Comment) + "\n")
+		for i := range e.Rest {
+			b.WriteString(restSign + " ")
+			e.Rest[i].writeTo(b)
+		}
 	}
 }
 
@@ -98,13 +102,44 @@ func (e *Entry) printChoice(b *strings.Builder) {
 	if e.ByUser {
 		b.WriteString("try ")
 	}
-	b.WriteString(e.Choice.Line())
+	b.WriteString(e.formatAuthor())
+	switch {
+	case e.EndsDelay && e.Choice.Verb == engine.DropMsg:
+		b.WriteString(e.formatChoiceAfter("drop delayed"))
+	case e.EndsDelay:
+		b.WriteString(e.formatChoiceAfter("release"))
+	default:
+		b.WriteString(e.Choice.Line())
+	}
 
 	if e.Printed {
 		fmt.Fprintf(b, "  #%016x%s", e.Print, e.timing)
 	}
 	b.WriteString(e.timing.formatSchedulerComment())
 }
+
+// formatAuthor returns the word that names the entry's author with a space after it, or "".
+func (e *Entry) formatAuthor() string {
+	if e.Author == 0 {
+		return ""
+	}
+	return authorWords[e.Author] + " "
+}
+
+// formatChoiceAfter returns the line of the entry's choice with a keyword in place of its verb.
+func (e *Entry) formatChoiceAfter(keyword string) string {
+	return keyword + strings.TrimPrefix(e.Choice.Line(), e.Choice.Verb.String())
+}
+
+// formatInput returns the line of a delay or a queued request, or of its cancellation.
+func (e *Entry) formatInput(keyword string) string {
+	if e.Hides == Undone {
+		return "undo " + keyword
+	}
+	return e.formatChoiceAfter(keyword) + e.timing.formatDraws()
+}
+
+var jumpWords = []string{0: "back", Undone: "undo", Removed: "remove"}
 
 // formatDirective returns the line of an entry that is neither a single step nor prose.
 func (e *Entry) formatDirective() string {
@@ -118,7 +153,15 @@ func (e *Entry) formatDirective() string {
 	case Mark:
 		return "mark " + e.Text
 	case Back:
-		return "back " + e.backArgument()
+		return jumpWords[e.Hides] + " " + e.backArgument()
+	case Delay:
+		return e.formatInput("delay")
+	case Queue:
+		return e.formatInput("queue")
+	case WhatIf:
+		return "what-if"
+	case Keep:
+		return "keep"
 	case Chapter:
 		return "== " + e.Text
 	case Unlock:
@@ -216,7 +259,7 @@ func (s *Script) Spell(protocols engine.Registry) {
 	p := NewPlayer(s, w)
 	for i := range s.Entries {
 		e := &s.Entries[i]
-		if e.Kind == Choose {
+		if e.Kind == Choose || e.Kind == Delay || e.Kind == Queue {
 			e.Choice = p.At().World.Spell(e.Choice)
 		}
 		p.Next()

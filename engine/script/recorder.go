@@ -20,6 +20,7 @@ type Recorder struct {
 	points    *pointIndex
 	last      EntryKind
 	responses *writtenResponses
+	delays    *[]engine.Choice // the deliveries that have been delayed since the last move; a pointer keeps Recorder comparable
 }
 
 // writtenResponses is the set of external programs' responses that are already in the recording.
@@ -35,7 +36,7 @@ func NewRecorder(out io.Writer, head Head, at *timeline.Point) (*Recorder, error
 	head.Version, head.Encoding = LanguageVersion, engine.EncodingVersion
 	head.Protocol = at.World.System().Protocol().Name
 	head.Config = at.World.System().Config()
-	r := &Recorder{out: out, at: start, points: newPointIndex(start), last: Blank, responses: &writtenResponses{map[string]bool{}}}
+	r := &Recorder{out: out, at: start, points: newPointIndex(start), last: Blank, responses: &writtenResponses{map[string]bool{}}, delays: new([]engine.Choice)}
 	err := r.writeText(head.format() + separator + "\n")
 	err = cmp.Or(r.writeResponses(start.World), err)
 	err = cmp.Or(r.writeMark(start), err)
@@ -72,12 +73,15 @@ func branchTips(start *timeline.Point) []*timeline.Point {
 // Move records that the user has moved to another point of the timeline. One step forward is written as that step.
 // Any other move is written as a "back" line that jumps to the nearest ancestor in the file, followed by the steps
 // from there.
-func (r *Recorder) Move(to *timeline.Point) error {
+func (r *Recorder) Move(to *timeline.Point) error { return r.MoveAs(to, 0) }
+
+// MoveAs is like Move, and names the author of the step to the point, if that step is written.
+func (r *Recorder) MoveAs(to *timeline.Point, author Author) error {
 	if to == r.at {
 		return nil
 	}
 	if to.Parent == r.at {
-		return r.writeStep(to)
+		return r.writeStep(to, author)
 	}
 
 	// A back entry can only name a point that the file has.
@@ -89,18 +93,25 @@ func (r *Recorder) Move(to *timeline.Point) error {
 	}
 
 	err := r.writeJump(ancestor)
-	for _, p := range slices.Backward(missing) {
-		err = cmp.Or(r.writeStep(p), err)
+	if len(missing) == 0 {
+		return err
 	}
-	return err
+	for _, p := range slices.Backward(missing[1:]) {
+		err = cmp.Or(r.writeStep(p, 0), err)
+	}
+	return cmp.Or(r.writeStep(to, author), err)
 }
 
-func (r *Recorder) writeStep(to *timeline.Point) error {
+// writeStep writes the step from the recording's position to a child, after the delays that precede it.
+func (r *Recorder) writeStep(to *timeline.Point, author Author) error {
+	e := stepEntry(to)
+	e.Author = author
+	err := r.writeDelays(e.delays)
+
 	fresh := !r.points.contains(to)
-	r.at = to
+	r.at, *r.delays = to, nil
 	r.points.add(to)
-	err := r.writeResponses(to.State()) // first, so that the step is never in the file without them
-	e := Entry{Kind: Choose, Choice: shortChoice(to), Print: to.State().Fingerprint(), Printed: true, timing: timingOf(to)}
+	err = cmp.Or(r.writeResponses(to.State()), err) // first, so that the step is never in the file without them
 	err = cmp.Or(r.writeEntry(&e), err)
 	if fresh {
 		err = cmp.Or(r.writeMark(to), err)
@@ -108,22 +119,68 @@ func (r *Recorder) writeStep(to *timeline.Point) error {
 	return err
 }
 
+// writeDelays cancels and adds delays until exactly the wanted ones are pending.
+func (r *Recorder) writeDelays(wanted []engine.Choice) (err error) {
+	kept := len(*r.delays)
+	for ; kept > len(wanted) || !slices.Equal((*r.delays)[:kept], wanted[:kept]); kept-- {
+		err = cmp.Or(r.writeEntry(&Entry{Kind: Delay, Hides: Undone}), err)
+	}
+	for _, delivery := range wanted[kept:] {
+		e := delayEntry(r.at, delivery)
+		err = cmp.Or(r.writeEntry(&e), err)
+	}
+	return err
+}
+
+// EntriesFor returns the entries that a recording has for the step to p: the delays that precede it, and the step
+// with its fingerprint and timing. They name no author.
+func EntriesFor(p *timeline.Point) (entries []Entry) {
+	step := stepEntry(p)
+	for _, delivery := range step.delays {
+		entries = append(entries, delayEntry(p.Parent, delivery))
+	}
+	entries = append(entries, step)
+	attachDelays(entries)
+	return entries
+}
+
+// stepEntry returns the entry for the step to p.
+func stepEntry(p *timeline.Point) Entry {
+	e := Entry{Kind: Choose, Choice: p.Choice, Print: p.State().Fingerprint(), Printed: true, timing: timingOf(p)}
+	if p.Choice.Verb.OfMessage() && len(p.Choice.Text) > maxRecordedText {
+		e.Choice = shortChoice(p.Parent.State(), p.Choice)
+	}
+	e.noteDelays(p)
+
+	// A program may put anything in a timing, and so may a damaged file. The comment of earlier releases holds that.
+	hasOddDraws := e.timing.hasDraws && p.Timing.Keyed != "" && !validDraws.MatchString(p.Timing.Keyed)
+	if hasOddDraws || e.listDelayed(p.Parent) != p.Timing.Delayed {
+		e.delays, e.EndsDelay, e.timing.hasDraws, e.timing.hasSchedulerComment = nil, false, false, true
+	}
+	return e
+}
+
+// delayEntry returns the entry that delays a delivery at p.
+func delayEntry(p *timeline.Point, delivery engine.Choice) Entry {
+	if len(delivery.Text) > maxRecordedText || strings.ContainsAny(delivery.Text, "#;") {
+		delivery = shortChoice(p.State(), delivery) // no fingerprint marks the end of the text
+	}
+	return Entry{Kind: Delay, Choice: delivery}
+}
+
 // maxRecordedText is the length above which a recording omits the text of a message.
 const maxRecordedText = 512
 
-// shortChoice returns the choice that led to p. It identifies a message with a long text, such as a
-// whole log, by its ordinal instead, so that the line stays within maxLine.
-func shortChoice(p *timeline.Point) engine.Choice {
-	if !p.Choice.Verb.OfMessage() || len(p.Choice.Text) <= maxRecordedText {
-		return p.Choice
-	}
-	before, short := p.Parent.State(), p.Choice
-	for short.Text = ""; short.N <= before.InFlight(); short.N++ {
-		if full, err := before.Resolve(short); err == nil && full == p.Choice {
+// shortChoice returns a choice that identifies the message of c by its ordinal instead of its text. A line thus stays
+// within maxLine even if the text is a whole log.
+func shortChoice(w *engine.World, c engine.Choice) engine.Choice {
+	short := c
+	for short.Text = ""; short.N <= w.InFlight(); short.N++ {
+		if full, err := findDelivery(w, asDelivery(short)); err == nil && full == asDelivery(c) {
 			return short
 		}
 	}
-	return p.Choice
+	return c
 }
 
 // writeResponses writes the responses of external programs in w that are not in the recording yet.
@@ -157,23 +214,33 @@ func (r *Recorder) writeJump(to *timeline.Point) error {
 	if up := r.at.Step - to.Step; up > 0 && r.at.Up(up) == to {
 		e = Entry{Kind: Back, N: up}
 	}
-	r.at = to
+	r.at, *r.delays = to, nil
 	return r.writeEntry(&e)
 }
 
 // ID returns the recording's ID, such as b7, of a point that it has recorded.
 func (r *Recorder) ID(p *timeline.Point) string { return r.points.idOf(p) }
 
-// Add records an entry that is not a move, such as narration, a mark or a question. It rejects
-// entries that would not parse back. Unlock entries are ignored, because the header's menu already
+// Add records an entry that is not a move, such as narration, a mark or a delay, or else a jump that undoes or
+// removes a number of steps. It rejects entries that would not parse back. Unlock entries are ignored, because the header's menu already
 // includes them.
 func (r *Recorder) Add(e Entry) error {
-	switch e.Kind {
-	case Choose, Back, All, Until:
+	delivery := e.Choice
+	switch {
+	case e.Kind == Back && e.Hides != 0 && e.N > 0 && e.N <= r.at.Step:
+		r.at, *r.delays = r.at.Up(e.N), nil
+	case e.Moves():
 		return &Error{Problem: "a step cannot be added as an entry; expected narration, a mark or a question"}
-	case Unlock:
+	case e.Kind == Unlock:
 		return nil
+	case e.Kind == Delay && e.Hides == 0:
+		var err error
+		if delivery, err = findDelivery(r.at.State(), e.Choice); err != nil {
+			return err
+		}
+		e.Choice = delayEntry(r.at, delivery).Choice
 	}
+
 	e = e.WithoutComments()
 	again, err := ParseEntry(e.String())
 	switch {
@@ -181,6 +248,8 @@ func (r *Recorder) Add(e Entry) error {
 		return err
 	case again.Kind != e.Kind:
 		return &Error{Problem: "'" + abbreviate(e.Text) + "' would be read as something else"}
+	case e.Kind == Delay:
+		*r.delays = e.addTo(*r.delays, delivery)
 	}
 	return r.writeEntry(&again)
 }
@@ -222,7 +291,7 @@ func Salvage(src []byte) []byte {
 }
 
 // isLastLineTruncated reports whether a recorder was interrupted in the last line of text, which has
-// no newline. The line is then invalid, or a step that lacks its fingerprint.
+// no newline. The line is then invalid, a step that lacks its fingerprint, or an input that may lack its end.
 func isLastLineTruncated(text string) bool {
 	if strings.Contains(text, "\n# "+endMark+"\n") {
 		return false // the user added the line to a complete recording
@@ -233,7 +302,8 @@ func isLastLineTruncated(text string) bool {
 	}
 	last := &s.Entries[len(s.Entries)-1]
 	byRecorder := s.CutOff() || slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.Printed })
-	return byRecorder && last.Kind == Choose && !last.Printed
+	isInput := last.Kind == Delay || last.Kind == Queue || last.Kind == WhatIf
+	return byRecorder && (isInput || (last.Kind == Choose && !last.Printed))
 }
 
 // A complete recording ends with endMark, and endPromise in its header says so. A file with the

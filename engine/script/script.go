@@ -111,6 +111,31 @@ const (
 	Answered  // answer N: the user's answer to the open question; it is asked again when the file is opened
 	Highlight // highlight NAME …: what the next narration or question is about
 	Hide      // hide NAME …: what the pictures of a lesson leave out from here on
+
+	Delay  // delay P1>A2 accept: holds the message back from the next step on; Choice is its delivery
+	Queue  // queue c1 get lunch: the client makes the call in Choice as soon as it is idle
+	WhatIf // what-if: the user departs from a script here, which still had the steps in Rest
+	Keep   // keep: the steps that lead here count again, although they were undone or removed
+)
+
+// Author is who has caused a step or an input, as its line says. The zero value means that it does not say: the step
+// is then the script's, or in simulated time the scheduler's.
+type Author uint8
+
+// The authors, with the word that precedes the line.
+const (
+	You      Author = iota + 1 // you: the user, who can undo it and compare the run without it
+	Scripted                   // scripted: the scenario that was being recorded
+)
+
+// Hiding is how an entry takes something back, so that replays and exports leave it out. The zero value means that
+// it does not.
+type Hiding uint8
+
+// The ways to take something back, with their syntax.
+const (
+	Undone  Hiding = iota + 1 // undo N, undo delay or undo queue
+	Removed                   // remove N
 )
 
 // Entry is an item of a script's body: one line, a block of narration or notes, or a question with
@@ -123,16 +148,21 @@ type Entry struct {
 	N          int    // Back: steps; Unlock: the budget or engine.Any; Answered: the 1-based answer
 	Comment    string // the trailing comment of a line that starts with a keyword
 	Answers    []Answer
-	Because    string     // Ask: the explanation shown after any answer
-	Claims     []*Claim   // Narrate: its claims, in paragraph order
-	Print      uint64     // Choose: the recorded fingerprint
-	Printed    bool       // Print is set
-	ByUser     bool       // Choose: written as "try crash HOST", so a lesson waits for the user to take it
-	timing     stepTiming // Choose: the recorded timing
-	col        int        // Expect, Until: column of the expression; 0 means as in canonical form
-	claimLines []int      // Ask, Narrate: the line of each claim
-	isOfUntil  bool       // Choose: it is one of the steps that an "until" line has taken
-	expandErr  error      // All, Until: why it could not be expanded into steps
+	Because    string          // Ask: the explanation shown after any answer
+	Claims     []*Claim        // Narrate: its claims, in paragraph order
+	Print      uint64          // Choose: the recorded fingerprint
+	Printed    bool            // Print is set
+	ByUser     bool            // Choose: written as "try crash HOST", so a lesson waits for the user to take it
+	Author     Author          // Choose, All, Delay, Queue
+	Hides      Hiding          // Back: what becomes of the steps that it leaves; Delay, Queue: Undone if it cancels the latest one
+	EndsDelay  bool            // Choose: written as "release" or "drop delayed"
+	Rest       []Entry         // WhatIf: steps and delays, which lead to no points
+	timing     stepTiming      // Choose: the recorded timing
+	delays     []engine.Choice // Choose: the deliveries that are delayed just before it; Delay: those pending after it
+	col        int             // Expect, Until: column of the expression; 0 means as in canonical form
+	claimLines []int           // Ask, Narrate: the line of each claim
+	isOfUntil  bool            // Choose: it is one of the steps that an "until" line has taken
+	expandErr  error           // All, Until: why it could not be expanded into steps
 }
 
 // Moves reports whether the entry moves the run to another point.

@@ -268,6 +268,8 @@ func isValidLine(line string, sys *engine.System) bool {
 	switch e.Kind {
 	case Choose:
 		err = checkStep(e.Choice, sys)
+	case Delay, Queue:
+		return e.Hides == 0 && checkStep(e.Choice, sys) == nil
 	case All:
 		_, err = sys.KnowsAll(e.Choice)
 	case Expect, Until:

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -10,26 +11,32 @@ import (
 	"synod/engine/timeline"
 )
 
-// stepTiming is the timing that follows the fingerprint of a step in simulated time:
+// stepTiming is what follows the fingerprint of a step in simulated time:
 //
-//	+0.35s seed=7 latency=1s
+//	+0.35s seed=7 latency=1s draws=clients=true&loss=0
 //
 // The seed and the latency are written only where they differ from those of the previous step. In
-// other lines, Latency is 0. So are the instructions to the scheduler, as a comment, which every
-// release can read:
-//
-//	# scheduler: keyed[clients=on&loss=0] delayed[P1>A2:accept:3f2a91c0]
+// other lines, Latency is 0. So is "draws", which is Timing.Keyed.
 type stepTiming struct {
 	timeline.Timing
 	hasTimeOffset       bool // the line has a time such as +0.35s
-	hasSchedulerComment bool // the line sets Keyed and Delayed
+	hasDraws            bool // the line sets Keyed
+	hasSchedulerComment bool // the line sets Keyed and Delayed, as earlier releases did
 }
+
+const (
+	drawsKey     = "draws="
+	noDraws      = "none" // the spelling of an empty Keyed
+	drawsExample = "the conditions at the first fault, such as draws=clients=true&loss=0.1"
+)
+
+var validDraws = regexp.MustCompile(`^(?:none|clients=(?:true|false)&loss=(?:0(?:\.\d+)?|1)(?:&slow=[\w%+.~-]+)*)$`)
 
 // schedulerComment matches a step, its instructions to the scheduler, and any further comment.
 var schedulerComment = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\] delayed\[(\S*)\](\s+# .*)?$`)
 
 // cutSchedulerComment removes a comment such as "# scheduler: keyed[loss=0] delayed[]" from the line of a step, and
-// stores its two settings in t. Recordings keep these settings in a comment so that older releases ignore them.
+// stores its two settings in t. Earlier releases wrote them so.
 func (t *stepTiming) cutSchedulerComment(line string) string {
 	if !strings.Contains(line, "# scheduler: ") || !startsWithWord(line, engine.Verbs()...) {
 		return line
@@ -63,6 +70,16 @@ var timingPattern = regexp.MustCompile(`^\+` + secondsPattern + `(?:\s+seed=(\d+
 
 // parse reads a timing such as "+0.35s" or "+0.35s seed=7 latency=1s" into t, and reports whether it is valid.
 func (t *stepTiming) parse(text string) bool {
+	text, draws, hasDraws := strings.Cut(text, drawsKey)
+	if hasDraws {
+		t.hasDraws = true
+		t.Keyed = strings.TrimPrefix(draws, noDraws)
+		text = strings.TrimSpace(text)
+		if !validDraws.MatchString(draws) || text == "" {
+			return validDraws.MatchString(draws)
+		}
+	}
+
 	m := timingPattern.FindStringSubmatch(text)
 	if m == nil {
 		return false
@@ -94,7 +111,16 @@ func formatSeconds(milliseconds int64) string {
 
 // String formats the timing for the end of a step's line: " +0.35s seed=7 latency=1s", or "" for a step that is
 // outside simulated time.
-func (t stepTiming) String() string {
+func (t stepTiming) String() string { return t.formatTime() + t.formatDraws() }
+
+func (t stepTiming) formatDraws() string {
+	if !t.hasDraws {
+		return ""
+	}
+	return " " + drawsKey + cmp.Or(t.Keyed, noDraws)
+}
+
+func (t stepTiming) formatTime() string {
 	switch {
 	case !t.hasTimeOffset:
 		return ""
@@ -106,18 +132,14 @@ func (t stepTiming) String() string {
 
 // timingOf returns the timing to write in a recording after the step that led to p. It has up to three parts:
 //
-//	+0.35s                                  the time offset, for every step in simulated time
-//	seed=7 latency=1s                       only if either differs from the previous step's
-//	# scheduler: keyed[loss=0] delayed[]    likewise
+//	+0.35s                       the time offset, for every step in simulated time
+//	seed=7 latency=1s            only if either differs from the previous step's
+//	draws=clients=true&loss=0    likewise
 func timingOf(p *timeline.Point) stepTiming {
 	current := p.Timing
 	previous := p.Parent.Timing
 
-	recorded := stepTiming{
-		Timing:              current,
-		hasTimeOffset:       current.Timed(),
-		hasSchedulerComment: !haveSameSchedulerSettings(current, previous),
-	}
+	recorded := stepTiming{Timing: current, hasTimeOffset: current.Timed(), hasDraws: current.Keyed != previous.Keyed}
 	if current.Seed == previous.Seed && current.Latency == previous.Latency {
 		// A real latency is positive, so zero can mean that this part is left out.
 		recorded.Seed = 0
@@ -126,15 +148,9 @@ func timingOf(p *timeline.Point) stepTiming {
 	return recorded
 }
 
-// haveSameSchedulerSettings reports whether two steps agree in how the scheduler draws random durations (Keyed) and
-// in which messages it holds back (Delayed).
-func haveSameSchedulerSettings(a, b timeline.Timing) bool {
-	return a.Keyed == b.Keyed && a.Delayed == b.Delayed
-}
-
 // Timing returns the complete timing of the entry's step if it is taken at the point from. A file states a setting
 // only where it changes, so the others are inherited from the previous step. The result is zero for a run that uses
-// neither simulated time nor scheduler settings.
+// neither simulated time nor scheduler settings. For a Delay entry, it has the settings that apply after it.
 func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 	written := e.timing // as far as the entry's line states it
 	previous := from.Timing
@@ -142,8 +158,10 @@ func (e *Entry) Timing(from *timeline.Point) timeline.Timing {
 
 	// The scheduler's settings apply with or without simulated time.
 	if !written.hasSchedulerComment {
-		complete.Keyed = previous.Keyed     // how it draws random durations
-		complete.Delayed = previous.Delayed // which messages it holds back
+		complete.Delayed = e.listDelayed(from)
+		if !written.hasDraws {
+			complete.Keyed = previous.Keyed
+		}
 	}
 
 	// A step without a time offset such as "+0.35s" is outside simulated time, and so has no seed or latency.

@@ -259,6 +259,10 @@ func (s *Script) checkSteps(sys *engine.System, from int, errs *errorList) {
 		switch e := &s.Entries[i]; e.Kind {
 		case Choose:
 			err = checkStep(e.Choice, sys)
+		case Delay, Queue:
+			if e.Hides == 0 {
+				err = checkStep(e.Choice, sys)
+			}
 		case All:
 			_, err = sys.KnowsAll(e.Choice)
 		case Highlight:

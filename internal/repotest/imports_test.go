@@ -17,6 +17,7 @@ var packages = map[string]importRule{
 	"docs":                         {},
 	"internal/testenv":             {outside: []string{"pgregory.net/rapid"}},
 	"internal/chart":               {},
+	"internal/delayname":           {},
 	"internal/progress":            {},
 	"internal/subject":             {},
 	"internal/verdict":             {},
@@ -29,7 +30,7 @@ var packages = map[string]importRule{
 	"engine/text":                  {outside: []string{"golang.org/x/text/unicode/norm"}},
 	"engine/pairs":                 {[]string{"engine/text"}, []string{"github.com/goccy/go-yaml"}},
 	"engine/timeline":              {inside: []string{"engine", "internal/persistent"}},
-	"engine/script":                {[]string{"engine", "engine/pairs", "engine/text", "engine/timeline"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
+	"engine/script":                {[]string{"engine", "engine/pairs", "engine/text", "engine/timeline", "internal/delayname"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
 	"engine/explore":               {inside: []string{"engine"}},
 	// Separate from enginetest, which engine/explore's own tests import: that would be a cycle.
 	"engine/explore/exploretest":     {inside: []string{"engine", "engine/explore", "engine/enginetest"}},
@@ -113,7 +114,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/delayname", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/solve/textbook/sat", "ui/internal/solve/textbook/raftlog", "ui/internal/solve/textbook/acceptors", "internal/consistency", "ui/internal/solve/textbook/clocks",
 		"ui/internal/solve/textbook/vectors", "ui/internal/solve/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}

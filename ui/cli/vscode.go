@@ -74,6 +74,7 @@ func textMateGrammar() any {
 	line := func(name, match string) jsonObject { return jsonObject{"name": name, "match": match} }
 	quoted := line("string.quoted.double.synod", `["“„][^"“”]*["“”]`)
 	any := func(words []string) string { return `\b(` + strings.Join(words, "|") + `)\b` }
+	const lineStart = `^\s*(?:(?:you|scripted|\|)\s*)?` // with an author, or the sign of a what-if's step
 	return jsonObject{
 		"name": "synod", "scopeName": "source.synod", "fileTypes": []string{"synod"},
 		"patterns": []jsonObject{
@@ -96,9 +97,9 @@ func textMateGrammar() any {
 				quoted,
 			}},
 			line("string.unquoted.because.synod", `^\s*=(?!=).*$`),
-			line("keyword.control.choice.synod", `^\s*`+any(t.Verbs)),
+			line("keyword.control.choice.synod", lineStart+any(t.Verbs)),
 			line("keyword.operator.arrow.synod", `[▸◂→←▼]|(?<=\w)>(?=\w)`),
-			line("keyword.other.entry.synod", `^\s*`+any(t.Words)),
+			line("keyword.other.entry.synod", lineStart+any(t.Words)),
 			line("support.function.synod", any(t.Functions)+`(?=\()`),
 			line("constant.numeric.fingerprint.synod", `#[0-9a-f]{16}\b`),
 			line("comment.line.trailing.synod", `\s(#|//) ([^()]|\([^()]*\))*$`),

@@ -15,8 +15,8 @@ syn match synodComment  "^\s*\(#\|//\|--\).*$"
 syn match synodComment  "\s\(#\|//\) \([^(]*)\)\@!.*$"
 syn region synodHead    start="\%1l" end="\%>1l^\(-\{3,}\|[—–-]*[—–][—–-]*\)\s*$" contains=synodHeadKey,synodKey,synodComment,synodString keepend
 
-syn match synodChoice   "^\s*\({{join .Verbs "\\|"}}\)\>"
-syn match synodEntry    "^\s*\({{join .Words "\\|"}}\)\>"
+syn match synodChoice   "\%(^\s*\%(you\|scripted\||\)\?\s*\)\@<=\({{join .Verbs "\\|"}}\)\>"
+syn match synodEntry    "\%(^\s*\%(you\|scripted\||\)\?\s*\)\@<=\({{join .Words "\\|"}}\)\>"
 syn match synodChapter  "^\s*==.*$"
 syn match synodSaid     "^\s*>.*$"
 syn match synodNote     "^\s*!.*$"

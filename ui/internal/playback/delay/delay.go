@@ -11,26 +11,21 @@
 package delay
 
 import (
-	"fmt"
-	"hash/fnv"
-	"net/url"
 	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/delayname"
 )
 
 // Set is a set of messages, in the notation of Timing.Delayed. Of several identical messages in flight,
 // it contains only the oldest.
 type Set string
 
-// identify returns the name of the message that c acts on. It is part of the file format. The key and
-// the text are hashed, because they may be long and may contain anything.
+// identify returns the name of the message that c acts on.
 func identify(c engine.Choice) string {
-	hash := fnv.New32a()
-	hash.Write([]byte(c.Key + "\x00" + c.Text))
-	return fmt.Sprintf("%s>%s:%s:%08x", c.From, c.To, url.QueryEscape(c.Kind), hash.Sum32())
+	return delayname.Of(string(c.From), string(c.To), c.Kind, c.Key, c.Text)
 }
 
 func (s Set) names() []string {
