@@ -54,7 +54,7 @@ func TestEnablingRuleRemovesViolation(t *testing.T) {
 func TestChangePromptReconfiguresCluster(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right").press("e", "space")
 	p.expect("change", "acceptors=3", "network=bag").submit("acceptors=5")
-	p.expect("acceptors is now 5, not 3", "A5", "of 3").press("e").submit("network=set acceptors=3")
+	p.expect("acceptors is now 5, not 3", "A5", "3 of 5").press("e").submit("network=set acceptors=3")
 	p.expect("the network is now set, not bag").expectNot("A5")
 	expectRecordingReplays(t, p.session())
 	p.press("e", "space")
@@ -185,7 +185,7 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear", "web-us's Accept 2.web-us apple reaches db-eu-2")
 	p.press("V").expect("db-eu-1", "web-us").press("V")
 	p.press("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
-	if log := p.session().Record.Text(); !strings.Contains(log, "\ncrash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
+	if log := p.session().Record.Text(); !strings.Contains(log, "\nyou crash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)
 	}
 	expectRecordingReplays(t, p.session())

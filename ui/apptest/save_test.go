@@ -33,7 +33,8 @@ func TestPromptOffersCopyOfReadOnlyFile(t *testing.T) {
 func TestDetourIsSavedAfterTheRecording(t *testing.T) {
 	withOwnFile(t, commentedRecording, func(p *program) {
 		p.press("right", "m", "ctrl+u").submit("other").runCommands("crash A1").press("r", "enter").expect("Saved mine.synod.", `this is branch "b"`)
-		want := strings.NewReplacer("begun", "other", "# the end of the recording\n", "back a1\ncrash A1  #").Replace(commentedRecording)
+		const detour = "back a1\nwhat-if\n| deliver P1>A1 prepare 1.P1\n| deliver P1>A2 prepare 1.P1\n| crash A3\nyou crash A1  #"
+		want := strings.NewReplacer("begun", "other", "# the end of the recording\n", detour).Replace(commentedRecording)
 		if got := readFile(t, "mine.synod"); !strings.HasPrefix(got, want) {
 			t.Errorf("got\n%s\nwant it to start with\n%s", got, want)
 		}

@@ -35,5 +35,5 @@ func (c *Cluster) shortenSteps(snapshot *script.Script) *script.Script {
 	for event, more := player.Next(); more; event, more = player.Next() {
 		events = append(events, event)
 	}
-	return recfile.WithShortSteps(snapshot.Head, events)
+	return recfile.Copy(snapshot, events, recfile.Selection{ShortSteps: true})
 }

@@ -42,6 +42,7 @@ type app struct {
 	bounds       []string      // the search bounds among --with
 	goOn         bool          // --go-on
 	allowDamaged bool          // load a damaged recording up to the damage
+	isResuming   bool          // the script of the recording that is being loaded is still to be found
 	lastWarning  string        // the last warning, which the screen repeats
 	quiet        bool          // do not warn when a recording's scenario has changed
 	inputFiles   []fs.FileInfo // the input files, which are never overwritten

@@ -169,8 +169,13 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 	if err != nil {
 		err = cmp.Or(script.Check(src.name, src.text, presets.Protocols()), err)
 	}
+
+	var warnings []string
 	if err == nil {
-		s, err = recfile.Resolve(s)
+		s, warnings, err = recfile.ResolveAndWarn(s)
+	}
+	if !a.isResuming {
+		a.warnOfUpgrade(warnings)
 	}
 	if err == nil {
 		s.GoOn, s.BuiltIn = a.goOn, src.preset
@@ -194,14 +199,22 @@ func parseBeforeDamage(src source, err error) *script.Script {
 	return s
 }
 
-// warnIfPresetChanged warns if s was recorded from an older version of a built-in scenario.
-func (a *app) warnIfPresetChanged(s *script.Script) {
-	if s.Head.From == "" || a.quiet {
-		return
+// warnOfUpgrade reports the comments of an earlier release that have no effect.
+func (a *app) warnOfUpgrade(warnings []string) {
+	const maxListed = 5
+	for _, warning := range warnings[:min(len(warnings), maxListed)] {
+		a.warnf("%s", warning)
 	}
-	name, digest, _ := strings.Cut(s.Head.From, " ")
-	if p, ok := presets.Find(name); ok && digest != p.Digest() {
-		a.warnf("the scenario %s has changed since this was recorded; the recording plays unchanged", p.Name)
+	if more := len(warnings) - maxListed; more > 0 {
+		a.warnf("%d more comments have no effect", more)
+	}
+}
+
+// warnIfPresetChanged warns if s was recorded from a built-in scenario that takes other steps today.
+func (a *app) warnIfPresetChanged(s *script.Script) {
+	if !a.quiet && recfile.HasOtherSteps(s) {
+		name, _, _ := strings.Cut(s.Head.From, " ")
+		a.warnf("the scenario %s has changed since this was recorded; the recording plays unchanged", name)
 	}
 }
 

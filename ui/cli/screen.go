@@ -276,7 +276,7 @@ func (a *app) continueLast(layoutGiven bool) error {
 	if err != nil {
 		return err
 	}
-	a.allowDamaged = true
+	a.allowDamaged, a.isResuming = true, true
 	var hangUp error
 	for i, r := range all {
 		s, err := a.loadPlayable(r.Path)
@@ -294,6 +294,8 @@ func (a *app) continueLast(layoutGiven bool) error {
 		}
 		a.screen.at = ui.AtEnd
 		a.screen.source = run.SourceOf(s, a.restoreSource(&r), r.Name, presets.Protocols())
+		_, warnings := recfile.Upgrade(s, nil, a.screen.source) // the source has the script of an old what-if
+		a.warnOfUpgrade(warnings)
 		if layout := store.KeptLayout(r.Path); !layoutGiven && slices.Contains(ui.Layouts, layout) {
 			a.screen.layout = layout
 		}

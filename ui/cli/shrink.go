@@ -15,6 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/lab/stress"
 	"synod/ui/own"
 )
@@ -199,17 +200,18 @@ func describeShrinking(before, after int, stopped error) string {
 	return "which shrinking did not shorten"
 }
 
-// droppedTextNotice returns a note that shrinking drops the narration, questions and expectations,
-// or "" if the script has none. They describe the longer run.
-func droppedTextNotice(all []script.Entry) string {
-	for i := range all {
-		switch all[i].Kind {
-		case script.Choose, script.Evidence, script.Back:
-		default:
-			return "; narration, questions and expectations were removed"
-		}
+// droppedTextNotice names what shrinking drops besides steps, or returns "". It all describes the longer run.
+func droppedTextNotice(all []script.Entry) (notice string) {
+	isOfExperiment := func(e script.Entry) bool { return e.Author == script.You || recfile.IsInput(e) }
+	isText := func(e script.Entry) bool { return !e.Moves() && e.Kind != script.Evidence && !recfile.IsInput(e) }
+
+	if slices.ContainsFunc(all, isText) {
+		notice = "; narration, questions and expectations were removed"
 	}
-	return ""
+	if slices.ContainsFunc(all, isOfExperiment) {
+		notice += "; the result is a script, without your delays, queued requests and what-ifs"
+	}
+	return notice
 }
 
 // restoreEvidence inserts each evidence line of all after its step, if that step is among left.

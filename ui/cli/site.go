@@ -129,10 +129,7 @@ func siteScene(s ui.Scene) site.Scene {
 func withoutPrivateText(s *script.Script) *script.Script {
 	public := *s
 	public.Head.Comments = nil
-	public.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
-		isAuthorsComment := e.Kind == script.Comment && !recfile.IsInputComment(e) // the others record the run's inputs
-		return e.Kind == script.Note || isAuthorsComment
-	})
+	public.Entries = slices.DeleteFunc(slices.Clone(s.Entries), recfile.IsPrivate)
 	for i := range public.Entries {
 		public.Entries[i] = public.Entries[i].WithoutComments()
 	}

@@ -34,7 +34,8 @@ func (a *app) trimCommand() *cobra.Command {
 		case x.To < x.From:
 			return usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", steps, r.End.Step)
 		}
-		if err := a.writeScript(&to, recfile.Cut(r.Script, r.Events, r.Line(), max(0, x.From-1), x.To)); err != nil {
+		trimmed := recfile.Copy(r.Script, r.Events, recfile.Steps(r.Line(), max(0, x.From-1), x.To))
+		if err := a.writeScript(&to, trimmed); err != nil {
 			return err
 		}
 		if x.From > 1 {

@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"synod/engine/script"
-	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 )
 
@@ -53,17 +52,18 @@ type Contents struct {
 	Second *script.Script // may be nil
 }
 
-// Of returns the link to a run: its configuration, steps, branches, marks and trim. The text
-// (summary, narration, chapters and questions) and the timing are included if they fit; the timing is
-// the first to go.
+// Of returns the link to a run: its configuration, steps, branches, marks and trim, with who has acted and what is
+// delayed or queued. The timing, the text (summary, narration, chapters and questions) and the rest of a what-if's
+// script are included if they fit, and go in that order.
 func Of(s *script.Script) (string, error) { return Contents{Run: s}.Encode() }
 
 // extras selects what a link carries besides the steps.
-type extras struct{ text, timing bool }
+type extras struct{ text, timing, rest bool }
 
 // Encode is like Of, but includes the comparison.
 func (c Contents) Encode() (link string, err error) {
-	for _, x := range []extras{{text: true, timing: true}, {text: true}, {timing: true}, {}} {
+	c.Run, _ = recfile.Upgrade(c.Run, nil)
+	for _, x := range []extras{{true, true, true}, {text: true, rest: true}, {timing: true, rest: true}, {rest: true}, {}} {
 		link, err = c.encode(x)
 		if !errors.Is(err, ErrLong) {
 			break
@@ -84,21 +84,20 @@ func (c Contents) encode(x extras) (string, error) {
 	return pack(comparisonPrefix, []byte(text))
 }
 
-// printSteps returns a short version of script s, to fit in a URL. It keeps the entries that a replay needs, and
-// the narration and timings only if include asks for them.
+// printSteps returns a short version of script s, to fit in a URL. It keeps the entries that affect the run, and
+// the extras that include asks for.
 func (c Contents) printSteps(s *script.Script, include extras) string {
-	keptKinds := []script.EntryKind{script.Choose, script.Back, script.Mark, script.All, script.Until, script.Unlock}
-	if include.text {
-		keptKinds = append(keptKinds, script.Narrate, script.Chapter, script.Ask)
+	entries := slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
+		if e.Kind == script.WhatIf {
+			return !include.rest
+		}
+		return !recfile.AffectsRun(e) && !(include.text && recfile.IsText(e))
+	})
+	if !include.timing {
+		entries = recfile.WithoutTiming(entries)
 	}
 
-	out := script.Script{Head: c.reduceHeader(s.Head, include)}
-	for _, e := range s.Entries {
-		isDelayComment := recfile.IsDelayComment(e) // lists the messages that the user is holding back
-		if slices.Contains(keptKinds, e.Kind) || isDelayComment {
-			out.Entries = append(out.Entries, shortenEntry(e, include.timing))
-		}
-	}
+	out := script.Script{Head: c.reduceHeader(s.Head, include), Entries: withoutFingerprints(entries)}
 	return out.Print()
 }
 
@@ -119,25 +118,16 @@ func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 	return out
 }
 
-// shortenEntry returns e without its fingerprint, a hash of the state that would not compress. Unless keepTiming is
-// set, the step's timing will not be written either.
-func shortenEntry(e script.Entry, keepTiming bool) script.Entry {
-	// A step's line may end with a suffix: the fingerprint (e.Print), followed by the timing. e.Printed switches
-	// that whole suffix on or off.
-	needsSuffix := keepTiming && hasTiming(e)
-	e.Printed = needsSuffix
-
-	// Any fingerprint will do in that suffix, because the fingerprints in a link are not checked.
-	const placeholderFingerprint = 0
-	e.Print = placeholderFingerprint
-	return e
-}
-
-// hasTiming reports whether e is a step that was recorded with its simulated time.
-func hasTiming(e script.Entry) bool {
-	// A step inherits details of its timing from the previous point. They do not matter here, so any point will do.
-	var previous timeline.Point
-	return e.Timing(&previous).Timed()
+// withoutFingerprints returns entries without the hashes of their states, which would not compress. A time can only
+// follow a fingerprint, so a timed step gets zeros. The fingerprints in a link are not checked.
+func withoutFingerprints(entries []script.Entry) []script.Entry {
+	entries = slices.Clone(entries)
+	for i := range entries {
+		e := &entries[i]
+		e.Print, e.Printed = 0, e.Printed && recfile.IsTimed(*e)
+		e.Rest = withoutFingerprints(e.Rest)
+	}
+	return entries
 }
 
 // pack returns the link for a text in an encoding.

@@ -167,10 +167,8 @@ func (s *Session) isNextInScript(c engine.Choice) bool {
 // takeUntimedChoice takes the step c outside simulated time. It returns the violation or the error, if any.
 func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	timing := s.timingOfUntimedStep(c)
-
-	isInjectedFault := author == whatif.User && whatif.IsFault(c, false)
-	if isInjectedFault && s.isLegal(c) {
-		s.prepareWhatIf() // the rest of the script plays on after the fault
+	if author == whatif.User && (whatif.IsFault(c, false) || c.Verb == engine.CallOp) && s.isLegal(c) {
+		s.keepRestOfScript(c)
 	}
 
 	msg, _ = s.takeStep(c, timing, author)
@@ -194,19 +192,22 @@ func (s *Session) isLegal(c engine.Choice) bool {
 // takeStep takes and records a step, without advancing the script. It returns the violation or the error, if any,
 // and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
-	// An injected fault can be recognized only in the state before the step.
-	looksInjected := s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing})
-
-	if s.releasesPendingDelay(timing) { // as when the user delays a message and then delivers it at once
-		s.cancelRecordedDelays()
+	// A reader of the recording would take such a step for the user's. A default step may be a restart, for example.
+	if author == whatif.Scheduler && s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing}) {
+		author = whatif.Script
 	}
+
+	replaced, inputs := s.Time.Next(), s.inputsAtCursor()
 	p, err := s.Time.TakeTimed(c, timing)
 	if err != nil {
 		return err.Error(), false
 	}
+	if replaced != nil && replaced != p {
+		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)
+	}
 
 	s.creditStudent(p)
-	s.recordStep(p, author, looksInjected)
+	s.recordStep(p, author)
 	s.chooseContinuation(p)
 	s.refresh()
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
@@ -28,10 +29,19 @@ func (s *Session) Delay(c engine.Choice) error {
 		return err
 	}
 
-	// A delay is no step, so it stays pending until the next step records it.
-	pending := s.pendingWithDelay(c)
-	s.Time.EndAtCursor() // any later steps were taken without this delay
-	s.setPending(s.Time.Cursor(), pending)
+	// With this key, the other messages get the same random latencies as in the run without the delay.
+	var latencyKey string
+	isFirstFault := s.Time.Cursor().Timing.Keyed == "" && !slices.ContainsFunc(s.inputsAtCursor(), isUsersDelay)
+	if s.Timed() && isFirstFault {
+		latencyKey = s.latencyKeyFor(c)
+	}
+
+	// The first delay leaves the script, whose remaining steps then play on as a what-if.
+	added := []script.Entry{recfile.UsersDelay(c, latencyKey)}
+	if whatIf, ok := s.newWhatIf(); ok {
+		added = append(added, whatIf)
+	}
+	s.addInputs(true, added...)
 
 	// Something has to drive the run on: either the rest of the script, played as a what-if, or the scheduler, which
 	// runs in simulated time.
@@ -41,33 +51,6 @@ func (s *Session) Delay(c engine.Choice) error {
 	}
 	s.refresh()
 	return nil
-}
-
-// pendingWithDelay returns the user's actions at the cursor with one more delayed delivery. Such actions are not
-// steps, so they are pending until the next step records them.
-func (s *Session) pendingWithDelay(delivery engine.Choice) whatif.Pending {
-	delays := append(s.delaysAddedAtCursor(), delivery)
-
-	// The first delay leaves the script, whose remaining steps then play on as a what-if. A second delay at the same
-	// point finds the run off the script already, and keeps the first one's what-if.
-	whatIf := s.newWhatIf()
-	if whatIf == nil {
-		whatIf = s.Inputs.PendingAt(s.Time.Cursor()).NewWhatIf
-	}
-
-	// With this key, the other messages get the same random latencies as in the run without the delay.
-	var latencyKey string
-	if s.Timed() {
-		latencyKey = s.latencyKeyFor(delivery)
-	}
-	return whatif.Pending{Delays: delays, NewWhatIf: whatIf, LatencyKey: latencyKey, LeavesScript: true}
-}
-
-// delaysAddedAtCursor returns the deliveries that the user has delayed at the cursor, rather than at an earlier
-// step. It asks the scheduler, which knows them even if the user has stepped on and then rewound.
-func (s *Session) delaysAddedAtCursor() []engine.Choice {
-	allDelayed := s.Sim.Instructions().Delayed
-	return allDelayed.AddedAt(s.Time.Cursor())
 }
 
 // checkDelay returns an error if the user cannot delay a delivery at the cursor.
@@ -82,13 +65,6 @@ func (s *Session) checkDelay(delivery engine.Choice) error {
 		return errAlreadyDelayed
 	}
 	return nil
-}
-
-// releasesPendingDelay reports whether a step with the given timing no longer holds back all the messages that
-// the user has just delayed at the cursor.
-func (s *Session) releasesPendingDelay(timing timeline.Timing) bool {
-	justDelayed := s.Inputs.PendingAt(s.Time.Cursor()).Delays
-	return !whatif.RecordsDelays(timing, justDelayed)
 }
 
 // cmdDelay delays the message that a pattern such as "P1>A2 accept" names. If that message is delayed already, it
@@ -115,70 +91,18 @@ func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 
 // parseDelivery returns the delivery of the message in flight that a pattern such as "P1>A2 accept" names.
 func (s *Session) parseDelivery(pattern string) (engine.Choice, error) {
-	typed, err := engine.ParseChoice("deliver " + pattern)
+	e, err := script.ParseEntry("delay " + pattern)
 	if err != nil {
 		return engine.Choice{}, errors.New("expected a message, such as delay P1>A2 accept")
 	}
 
-	canonical := s.Time.Cursor().World.Spell(typed) // translates the screen's names, such as "1a" for "prepare"
-	return s.resolveDelivery(canonical)
-}
-
-// resolveDelivery returns the one delivery that fits a pattern, whose empty parts match anything. Unlike
-// World.Resolve, it also finds a message that cannot arrive now.
-func (s *Session) resolveDelivery(pattern engine.Choice) (engine.Choice, error) {
-	fits := func(wanted, actual string) bool { return wanted == "" || wanted == actual }
-
-	var matches []engine.Choice
-	for _, m := range s.Sim.Frame().Messages {
-		delivery := m.Choice(engine.DeliverMsg)
-		isOnLink := m.From == pattern.From && m.To == pattern.To
-		hasContents := fits(pattern.Kind, m.Kind) && fits(pattern.Key, m.Key) && fits(pattern.Text, m.Text)
-		if isOnLink && hasContents && !slices.Contains(matches, delivery) {
-			matches = append(matches, delivery)
-		}
+	w := s.Time.Cursor().World
+	e.Choice = w.Spell(e.Choice) // translates the screen's names, such as "1a" for "prepare"
+	deliveries, err := e.Steps(w)
+	if err != nil {
+		return engine.Choice{}, err
 	}
-
-	if len(matches) == 1 {
-		return matches[0], nil
-	}
-	return s.Time.Cursor().World.Resolve(pattern) // it explains a pattern with no match, or with several
-}
-
-// setPending stores the user's inputs at p that no step has recorded yet. If the delayed messages have changed,
-// it writes them to the recording.
-func (s *Session) setPending(p *timeline.Point, pending whatif.Pending) {
-	if !slices.Equal(pending.Delays, s.Inputs.PendingAt(p).Delays) {
-		s.recordDelays(p, pending)
-	}
-	s.Inputs.SetPending(p, pending)
-}
-
-// recordDelays writes a comment that lists the messages delayed at p. The next step would record them too, but
-// the user may quit before there is one.
-func (s *Session) recordDelays(p *timeline.Point, pending whatif.Pending) {
-	var delayed delay.Set
-	for _, c := range pending.Delays {
-		delayed = delayed.With(c)
-	}
-	stepsLeft := recfile.NoWhatIf
-	if whatIf := pending.NewWhatIf; whatIf != nil { // the delay has started a what-if
-		stepsLeft = whatIf.StepsLeft()
-	}
-
-	s.Record.ensureFile()
-	s.Record.Move(p)
-	s.Record.addEntry(recfile.DelayComment(string(delayed), stepsLeft))
-}
-
-// cancelRecordedDelays records an empty list of delayed messages at the cursor, which overrides any earlier list there.
-func (s *Session) cancelRecordedDelays() { s.recordDelays(s.Time.Cursor(), whatif.Pending{}) }
-
-// dropPendingDelays forgets the delays with which the user has left the script at p.
-func (s *Session) dropPendingDelays(p *timeline.Point) {
-	if s.IsScripted(p) && s.Inputs.PendingAt(p).LeavesScript {
-		s.setPending(p, whatif.Pending{})
-	}
+	return deliveries[0], nil
 }
 
 // endsOnScript reports whether a run that ends at tip still follows the script: its last step is the script's,
@@ -230,4 +154,26 @@ func (s *Session) describeIdle() string {
 		return msgOnlyDelayed
 	}
 	return msgNothing
+}
+
+// isDelayed reports whether the message that a pattern names is delayed at the cursor. It is true if there is no such
+// message, which taking the step will explain.
+func (s *Session) isDelayed(pattern engine.Choice) bool {
+	w := s.Time.Cursor().World
+	c, err := w.Resolve(w.Spell(pattern))
+	return err != nil || s.Sim.Instructions().Delayed.Has(c)
+}
+
+// withoutDelayed returns the steps that are possible in turn from the cursor if no delayed message is delivered.
+func (s *Session) withoutDelayed(steps []engine.Choice) (others []engine.Choice) {
+	w, delayed := s.Time.Cursor().World, s.Sim.Instructions().Delayed
+	for _, c := range steps {
+		if c.Verb == engine.DeliverMsg && delayed.Has(c) {
+			continue
+		}
+		if next, _, err := w.Take(c); err == nil { // on a FIFO link, a delayed message blocks the later ones
+			w, others = next, append(others, c)
+		}
+	}
+	return others
 }

@@ -187,7 +187,8 @@ func (s *Session) Edits() int { return s.edits }
 
 // Changes returns everything that has been recorded, for saving it in the file that the run came from.
 func (s *Session) Changes() recfile.Changes {
-	return recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimAnchor: s.trimAnchor, End: s.endOfSavedFile()}
+	end := s.endOfSavedFile()
+	return recfile.Changes{List: s.Record.changes, Head: s.Header(), TrimAnchor: s.trimAnchor, End: end, Pending: s.Inputs.PendingAt(end).Lines}
 }
 
 // endOfSavedFile returns the point at which the run's file should end after saving, which is normally the tip of

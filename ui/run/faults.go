@@ -60,7 +60,7 @@ func (s *Session) needsSandboxForFault() bool {
 		return false
 	}
 
-	faultWouldStartWhatIf := s.newWhatIf() != nil
+	_, faultWouldStartWhatIf := s.newWhatIf()
 	return !faultWouldStartWhatIf
 }
 

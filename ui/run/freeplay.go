@@ -281,9 +281,13 @@ func (s *Session) takeTimedChoice(c engine.Choice, author whatif.Author) (msg st
 func (s *Session) takeNewTimedStep(c engine.Choice, author whatif.Author) (msg string) {
 	steps := s.Sim.Inject(c) // only plans them
 
-	if whatif.IsFault(c, true) && s.isLegal(c) {
+	switch {
+	case !s.isLegal(c):
+	case whatif.IsFault(c, true):
 		s.preserveLatencies(steps, c) // for comparing the runs with and without the fault
-		s.prepareWhatIf()             // the rest of the script plays on after the fault
+		s.keepRestOfScript(c)
+	case c.Verb == engine.CallOp && author == whatif.User && len(steps) == 1: // a wait would begin a what-if
+		s.keepRestOfScript(c)
 	}
 
 	for _, step := range steps {

@@ -1,178 +1,192 @@
 package run
 
 import (
-	"time"
+	"slices"
 
-	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 )
 
-// RepeatInputs reruns an experiment on this cluster, which has not run yet. It repeats the timed steps of source,
-// up to its cursor, at their original times, and stops early at a violation. It returns how many inputs (requests,
-// faults and steps forced by the user) were repeated, and how many were impossible here.
-func (s *Session) RepeatInputs(source *Session) (repeated, impossible int) {
-	s.RunOn() // switch to simulated time
-	r := newRepeater(s, source)
+// This file keeps the account of inputs and the recording in step. An input is a line of the language, whether the user
+// has just made it or a file has: both pass through setInputs, so a reopened run behaves as it did.
 
-	sourceSteps := source.Time.Cursor().Line()[1:] // the path begins with the initial state, which is not a step
-	for _, step := range sourceSteps {
-		r.selectSourceStep(step) // r tracks the source's state, which even a skipped step changes
-		if !step.Timing.Timed() {
-			continue
+// IsScripted reports whether the script has taken the step to p.
+func (s *Session) IsScripted(p *timeline.Point) bool { return s.Inputs.IsScripted(p) }
+
+// inputsAtCursor returns the inputs that a new step at the cursor builds on. After a rewind, these are the inputs of
+// the next step on the line.
+func (s *Session) inputsAtCursor() []script.Entry {
+	next := s.Time.Next()
+	if next == nil {
+		return s.Inputs.PendingAt(s.Time.Cursor()).Lines
+	}
+
+	before := s.Inputs.PendingBefore(next)
+	if before.Delays == nil { // a what-if then belongs to the step itself
+		return recfile.WithoutKind(before.Lines, script.WhatIf)
+	}
+	return before.Lines
+}
+
+// addInputs adds inputs of the user at the cursor, and ends the line there: any later steps were taken without them.
+func (s *Session) addInputs(leavesScript bool, added ...script.Entry) {
+	at, lines := s.Time.Cursor(), s.inputsAtCursor()
+	leavesScript = leavesScript || s.Inputs.PendingAt(at).LeavesScript
+	s.Time.EndAtCursor()
+	s.Record.ensureFile()
+
+	for _, e := range added {
+		if e.Hides != 0 {
+			s.setInputs(at, lines, leavesScript) // the line that it cancels must precede it
 		}
-
-		r.takeExtraSteps() // such as deliveries to a node that source lacks
-		if r.hasViolation() {
-			break
-		}
-		isRepeated := r.repeatStep(source.Inputs.AuthorOf(step))
-		r.issueQueuedAndResetScratch() // r tries each step on a scratch copy of this run, which is now out of date
-
-		if !source.isInput(step) {
-			continue
-		}
-		if isRepeated {
-			repeated++
-		} else {
-			impossible++
-		}
+		lines = recfile.AddInput(lines, e)
 	}
-	return repeated, impossible
+	s.setInputs(at, lines, leavesScript)
 }
 
-// repeater repeats the steps of one session, the source, in another, the target.
-type repeater struct {
-	target  *Session
-	start   *timeline.Point // of the target
-	scratch *sim.Replay     // a copy of the target at its cursor, on which the next step is tried
+// setInputs replaces the inputs at p that no step has followed. They are recorded at once, because the user may quit
+// before there is a step.
+func (s *Session) setInputs(p *timeline.Point, lines []script.Entry, leavesScript bool) {
+	old := s.Inputs.PendingAt(p).Lines
+	lines = s.Inputs.SetInputs(s.Sim, p, lines, leavesScript)
 
-	sourceBefore, sourceAfter sim.Fork // the source's scheduler around the step to repeat
-}
-
-// newRepeater returns a repeater that copies the steps of source to target. It reads source from its start, and
-// adds the steps at target's cursor.
-func newRepeater(target, source *Session) *repeater {
-	r := &repeater{target: target, start: target.Time.Cursor()}
-
-	// These are the source's states around the step to repeat. They are equal until the first step is selected.
-	r.sourceBefore = source.Sim.Fork(source.Time.Start())
-	r.sourceAfter = r.sourceBefore
-
-	r.issueQueuedAndResetScratch()
-	return r
-}
-
-// selectSourceStep moves on to the source run's next step, which leads to p.
-func (r *repeater) selectSourceStep(p *timeline.Point) {
-	r.sourceBefore = r.sourceAfter
-	r.sourceAfter.MoveTo(p)
-}
-
-// hasViolation reports whether the repeater has taken any step, and the latest has violated an invariant.
-func (r *repeater) hasViolation() bool {
-	at := r.target.Time.Cursor()
-	return at != r.start && r.target.Broke(at) != ""
-}
-
-// takeExtraSteps takes the steps that only the target run has, such as deliveries to an added node. It stops when no
-// more of them are due before the step that is being copied from the source run, or at a violation.
-func (r *repeater) takeExtraSteps() {
-	excludeNothing := func(engine.Choice) bool { return false }
-	for !r.hasViolation() {
-		// CatchUp takes one such step, if any is due, on a scratch copy of the target. It needs the source's states
-		// around the step being copied to know the deadline, and which messages both runs have.
-		isExtraStepDue := r.scratch.CatchUp(&r.sourceBefore, &r.sourceAfter, excludeNothing)
-		if !isExtraStepDue {
-			return
-		}
-
-		// The copy now ends with that step. Take it in the real run too.
-		extraStep := r.scratch.Point
-		isTaken := r.target.takeReplayed(extraStep, whatif.Scheduler)
-		if !isTaken {
-			return
-		}
-		r.issueQueuedAndResetScratch()
+	if len(lines) == 0 && len(old) > 0 {
+		s.Record.setInputs(p, old) // the recording may have left p, and can cancel only what it has just said
+	}
+	if len(lines) > 0 || len(old) > 0 {
+		s.Record.setInputs(p, lines)
 	}
 }
 
-// repeatStep takes the source run's current step in the target run, at the same simulated time, and reports whether it
-// could. It first delays the messages that the source delayed before that step. Afterwards r.scratch, a copy of the
-// target, may be out of date, and the caller must reset it.
-func (r *repeater) repeatStep(author whatif.Author) bool {
-	step := r.sourceAfter.Point
-	r.target.repeatDelays(step)
-	r.scratch.Instructions = r.target.Sim.Instructions() // gives the copy the same delayed messages
-
-	// A client's call goes straight to the target, which can queue it while that client is busy. The copy has no queue.
-	if step.Choice.Verb == engine.CallOp {
-		r.advanceClockTo(r.sourceAfter.Now())
-		_, err := r.target.request(step.Choice, author)
-		return err == nil
+// scriptInputsAt returns the inputs that the script has made at p for a step that it has yet to take.
+func (s *Session) scriptInputsAt(p *timeline.Point) []script.Entry {
+	if p != s.Player.At() {
+		return nil
 	}
-
-	// The clusters differ, so Repeat works out the equivalent step from the source's states before and after it. It
-	// takes that step on the copy, where a failed attempt is not recorded.
-	isPossible := r.scratch.Repeat(&r.sourceBefore, &r.sourceAfter)
-	if !isPossible {
-		return false
-	}
-	equivalentStep := r.scratch.Point
-	return r.target.takeReplayed(equivalentStep, author)
+	return s.playedInputs
 }
 
-// advanceClockTo lets simulated time pass in the target run until the time t, without taking a step.
-func (r *repeater) advanceClockTo(t time.Duration) {
-	// The scheduler counts from the last step. Until subtracts any time that has already passed since that step.
-	lastStepTime := r.scratch.Now()
-	afterLastStep := timeline.Timing{Delay: (t - lastStepTime).Milliseconds()}
-	remaining := r.target.Sim.Until(afterLastStep)
-	r.target.Sim.Pass(remaining)
-}
-
-// issueQueuedAndResetScratch issues the target run's queued requests, since the last step may have made their clients
-// idle. It then makes a new scratch copy of that run, on which the next step can be tried without recording it.
-func (r *repeater) issueQueuedAndResetScratch() {
-	s := r.target
-	if violation := s.Broke(s.Time.Cursor()); violation == "" { // the run must stop at a violation
-		s.issueQueued()
-	}
-
-	r.scratch = sim.NewReplay(s.Sim.Fork(s.Time.Cursor()))
-	r.scratch.Instructions = s.Sim.Instructions()
-}
-
-// repeatDelays delays the counterparts of the messages that another run has delayed before its step to p.
-func (s *Session) repeatDelays(p *timeline.Point) {
-	for _, delivery := range delay.Before(p) {
-		ownState := s.Time.Cursor().World
-		otherState := p.Parent.State()
-		if counterpart, err := ownState.Match(otherState, delivery); err == nil {
-			_ = s.Delay(counterpart) // it fails only if the message is delayed already
-		}
+// returnToScriptAt drops the inputs with which the user has left the script at p.
+func (s *Session) returnToScriptAt(p *timeline.Point) {
+	if s.IsScripted(p) && s.Inputs.PendingAt(p).LeavesScript {
+		s.setInputs(p, s.scriptInputsAt(p), false)
+		s.Inputs.SetLatencyKey(p, "")
 	}
 }
 
-// takeReplayed takes and records the steps from the cursor to p, which have been tried on a scratch copy of the
-// run. It reports whether the last of them was taken.
-func (s *Session) takeReplayed(p *timeline.Point, author whatif.Author) bool {
-	if p.Parent != s.Time.Cursor() {
-		s.takeReplayed(p.Parent, author)
+// recordStep notes who has caused the step to p, which has just been taken, and writes it to the recording.
+func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
+	s.Record.ensureFile()
+	wasByUser := s.Inputs.AuthorOf(p) == whatif.User
+
+	// In the sandbox the user picks every step, so a step there ends a what-if.
+	inputs := s.Inputs.Note(p, author, !s.Free)
+
+	isNewlyByUser := !wasByUser && s.Inputs.AuthorOf(p) == whatif.User
+	if isNewlyByUser {
+		s.Record.Move(p.Parent) // a mere jump to a known step could not name its author
 	}
-	_, ok := s.takeStep(p.Choice, p.Timing, author)
-	return ok
+	s.Record.prepareStep(p, inputs)
+	s.unhideSteps(p) // the step may have been undone earlier
+	s.Record.Move(p)
 }
 
-// isInput reports whether the step to p came from outside the cluster.
-func (s *Session) isInput(p *timeline.Point) bool {
-	switch p.Choice.Verb {
-	case engine.Wait:
-		return false
-	case engine.DeliverMsg, engine.DropMsg, engine.FireTimer:
-		return s.Inputs.AuthorOf(p) == whatif.User
+// advancePlayer plays the script's next entry, and leaves the cursor at the script's new position. It notes the
+// authors, the inputs and the undos that the script states. ok is false at the end of the script.
+func (s *Session) advancePlayer() (event script.Event, ok bool) {
+	e := s.Player.Upcoming()
+	if e == nil {
+		return event, false
 	}
-	return true
+
+	// The user may have moved the cursor away from the script.
+	before := s.Player.At()
+	s.Time.Jump(before)
+	s.adoptSettingsOf(e)
+	author := s.authorOf(e, s.isScriptARecording())
+
+	event, ok = s.Player.Next()
+	switch {
+	case e.Kind == script.Choose && event.Point != before:
+		s.playedInputs = nil
+		s.Record.prepareStep(event.Point, s.Inputs.NotePlayed(event.Point, author, e.Author != 0))
+	case event.Err != nil || event.Skipped:
+	case e.Kind == script.Back:
+		s.playedInputs = nil
+		s.notePlayedJump(e, before)
+	case recfile.IsInput(*e):
+		s.playedInputs = recfile.AddInput(s.playedInputs, *e)
+		s.setInputs(before, s.playedInputs, false)
+		s.Time.EndAtCursor() // any later steps were taken without this input
+	}
+	return event, ok
+}
+
+// notePlayedJump follows the script's jump e, which has led from a point to the cursor.
+func (s *Session) notePlayedJump(e *script.Entry, from *timeline.Point) {
+	at := s.Time.Cursor()
+	if e.Hides != 0 {
+		s.Record.hide(from, at, *e)
+	}
+	if e.Hides == script.Undone {
+		s.Inputs.SetLatencyKey(at, from.Up(from.Step-at.Step-1).Timing.Keyed)
+	}
+
+	// The run must not go on with steps that were undone, or were taken without a delay that is pending here.
+	if e.Hides == script.Undone || s.Inputs.PendingAt(at).Delays != nil {
+		s.Time.EndAtCursor()
+	}
+}
+
+// adoptSettingsOf gives the scheduler the settings with which the entry e at the cursor was recorded, so that the run
+// goes on as it would have. The first fault also states whether clients were automatic, and the rate of loss.
+func (s *Session) adoptSettingsOf(e *script.Entry) {
+	if e.Kind != script.Choose && e.Kind != script.Delay {
+		return
+	}
+
+	at := s.Time.Cursor()
+	timing := e.Timing(&timeline.Point{Timing: at.Timing}) // without a state, which only the delays need
+	if timing.Timed() {
+		s.Sim.Adopt(timing)
+	}
+	if timing.Keyed != at.Timing.Keyed && timing.Keyed != "" {
+		conditions := sim.ParseConditions(timing.Keyed, at.World.System())
+		s.Sim.Clients, s.Sim.Loss = conditions.Clients, conditions.Loss
+	}
+}
+
+// authorOf returns who has caused the step e, which is about to be taken at the cursor. The language defines that for a
+// line that does not say it: a hand-written step is the script's, and a recorded one is the scheduler's unless the
+// scheduler could not have taken it.
+func (s *Session) authorOf(e *script.Entry, isInRecording bool) whatif.Author {
+	switch {
+	case e.Author == script.You:
+		return whatif.User
+	case e.Author == script.Scripted, !e.Printed && !isInRecording:
+		return whatif.Script
+	case e.Kind != script.Choose || whatif.Noun(e.Choice) == "":
+		return whatif.Scheduler
+	}
+
+	at := s.Time.Cursor()
+	c, err := at.World.Resolve(e.Choice)
+	if err == nil && s.Sim.IsInjected(sim.Event{Choice: c, Timing: e.Timing(at)}) {
+		return whatif.User
+	}
+	return whatif.Scheduler
+}
+
+// isFromFile reports whether an input was played from the open script. One that the user has made has no line number.
+func isFromFile(e script.Entry) bool { return e.Line > 0 }
+
+// isUsersDelay reports whether e is a delay by the user, in this session or in a recorded one.
+func isUsersDelay(e script.Entry) bool { return e.Kind == script.Delay && e.Author == script.You }
+
+// withoutFileInputs returns the inputs that the user has made in this session.
+func withoutFileInputs(lines []script.Entry) []script.Entry {
+	return slices.DeleteFunc(slices.Clone(lines), isFromFile)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 )
@@ -35,16 +36,8 @@ func (s *Session) branches() *recfile.Branches {
 func (s *Session) unhideSteps(p *timeline.Point) {
 	if s.branches().IsHidden(p) {
 		s.Record.Move(p)
-		s.Record.addEntry(recfile.Kept.Entry())
+		s.Record.addEntry(script.Entry{Kind: script.Keep})
 	}
-}
-
-// recordRemoval records that a branch is removed. The comment for that names no branch: it applies to the
-// one that the recording has just come back from, so the recording visits the tip first.
-func (s *Session) recordRemoval(b *timeline.Branch) {
-	s.Record.Move(b.Tip())
-	s.Record.Move(b.Fork)
-	s.Record.addEntry(recfile.Removed.Entry())
 }
 
 // visibleLineEnd returns the end of the current branch. If that end was undone or removed, it returns the end of
@@ -106,7 +99,11 @@ func (s *Session) BranchStatus(b *timeline.Branch) string {
 	}
 
 	p := b.Points[first]
-	return fmt.Sprintf("%s from step %d on", s.branches().Status(p), p.Step)
+	status := "undone"
+	if s.branches().Status(p) == script.Removed {
+		status = "removed"
+	}
+	return fmt.Sprintf("%s from step %d on", status, p.Step)
 }
 
 // describeBranch returns the name and the status of a branch.

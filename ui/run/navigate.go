@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/explain"
 )
@@ -118,7 +119,7 @@ func (s *Session) Prune(b *timeline.Branch) (msg string) {
 	if err := s.Time.Prune(b); err != nil {
 		return err.Error()
 	}
-	s.recordRemoval(b)
+	s.Record.hide(b.Tip(), b.Fork, script.Entry{Hides: script.Removed})
 	s.avoidHiddenSteps()
 	s.dropReferencesTo(subtree)
 

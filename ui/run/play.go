@@ -7,7 +7,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
@@ -113,19 +112,15 @@ func (s *Session) storeEntry(event script.Event) {
 	}
 }
 
-// belongsInRecording reports whether a played entry of the script is copied to the session's recording. Steps and
-// jumps are not, because Recording.Move writes them.
+// belongsInRecording reports whether a played entry of the script is copied to the session's recording. Steps, jumps
+// and inputs are not, because the recording writes them as they take effect.
 func (s *Session) belongsInRecording(event script.Event) bool {
 	switch e := event.Entry; e.Kind {
-	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try:
+	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try, script.Keep:
 		return true
 
-	case script.Comment:
-		if e.Text == script.End().Text {
-			return false // the new recording writes its own
-		}
-		// A recording's comments store the user's actions. In a hand-written script, only delays affect the run.
-		return s.isScriptARecording() || recfile.IsDelayComment(*e)
+	case script.Comment: // the new recording writes its own end marker
+		return s.isScriptARecording() && e.Text != script.End().Text
 
 	case script.Mark, script.Expect, script.Note, script.Unlock:
 		failsUnderNewSettings := event.Err != nil && s.Script.Changed()

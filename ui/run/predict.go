@@ -176,7 +176,7 @@ func (r *toggledRuns) statesAt(p *timeline.Point) []*engine.World {
 
 // upcomingSteps returns the steps that the next dozen scheduled choices would take after c.
 func (s *Session) upcomingSteps(c engine.Choice) []*engine.Step {
-	choices, _, here := s.plannedChoices()
+	choices, here := s.plannedChoices()
 	from := s.Time.Cursor().World
 	w, _, err := from.Take(c)
 	var out []*engine.Step

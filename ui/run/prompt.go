@@ -57,9 +57,18 @@ func (s *Session) execScriptLine(line string) (msg, problem string) {
 		return "", debugger.FormatLineError(err, 0)
 	}
 
+	switch {
+	case e.Hides != 0, e.Kind == script.WhatIf, e.Kind == script.Keep, e.Author == script.Scripted:
+		return "", "that line belongs in a file; here, undo takes back your last fault or request"
+	case e.EndsDelay && !s.isDelayed(e.Choice):
+		return "", "that message is not delayed; expected " + e.Choice.Line()
+	}
+
 	switch e.Kind {
-	case script.Choose:
+	case script.Choose, script.Queue:
 		return s.cmdChoose(e.Choice)
+	case script.Delay:
+		return s.cmdDelay(strings.TrimPrefix(e.Choice.Line(), "deliver "))
 	case script.All: // such as "deliver all"
 		displayNames := s.Time.Cursor().World.System().Config().Names
 		e.Choice = e.Choice.ByID(displayNames) // the user may have typed display names for node IDs
@@ -110,6 +119,8 @@ func (s *Session) takeAll(e script.Entry) (msg, problem string) {
 	if err != nil {
 		return "", show.Clean(err.Error())
 	}
+
+	steps = s.withoutDelayed(steps)
 	for i, c := range steps {
 		before := s.Time.Cursor()
 		msg = s.Choose(c)

@@ -26,12 +26,14 @@ type Recording struct {
 	reported  bool  // News has reported Wrong
 	encodeErr error // the last entry that could not be written as a script line
 
-	at       *timeline.Point  // where the log ends
-	changes  []recfile.Change // see Session.Changes
-	partEnds []int            // the offsets in log at which a file is full
-	part     int              // the index of the file that Disk writes
-	partText []byte           // the text of that file, unless it is the first
-	partFrom int              // the offset in log up to which partText has been filled
+	at       *timeline.Point                     // where the log ends
+	inputs   []script.Entry                      // those that are pending there
+	authorOf func(*timeline.Point) script.Author // nil: steps name no author
+	changes  []recfile.Change                    // see Session.Changes
+	partEnds []int                               // the offsets in log at which a file is full
+	part     int                                 // the index of the file that Disk writes
+	partText []byte                              // the text of that file, unless it is the first
+	partFrom int                                 // the offset in log up to which partText has been filled
 }
 
 // ReadRecording parses a recording, even one that was truncated, with its earlier files and its edits.
@@ -145,11 +147,54 @@ func (r *Recording) ensureFile() {
 
 // Move records that the run went to point p.
 func (r *Recording) Move(p *timeline.Point) {
-	if r.out != nil && p != r.at {
-		r.noteError(r.out.Move(p))
-		r.changes = append(r.changes, recfile.Change{At: p})
-		r.at = p
+	if r.out == nil || p == r.at {
+		return
 	}
+
+	change := recfile.Change{At: p}
+	if r.authorOf != nil {
+		change.Author = r.authorOf(p)
+	}
+	if p.Parent == r.at {
+		change.Inputs = r.inputs
+	}
+
+	r.noteError(r.out.MoveAs(p, change.Author))
+	r.changes = append(r.changes, change)
+	r.at, r.inputs = p, nil
+}
+
+// setInputs goes to p, and records the lines that make exactly the given inputs pending there.
+func (r *Recording) setInputs(p *timeline.Point, inputs []script.Entry) {
+	if r.out == nil {
+		return
+	}
+
+	r.Move(p)
+	for _, e := range recfile.Transition(r.inputs, inputs) {
+		r.noteError(r.out.Add(e))
+	}
+	r.inputs = inputs
+}
+
+// prepareStep records the inputs of the step to p. If the recording has left their point since, it repeats them.
+func (r *Recording) prepareStep(p *timeline.Point, inputs []script.Entry) {
+	if len(inputs) > 0 || (len(r.inputs) > 0 && r.at == p.Parent) {
+		r.setInputs(p.Parent, inputs)
+	}
+}
+
+// hide records that the steps from fork to tip are undone or removed, as the jump e says.
+func (r *Recording) hide(tip, fork *timeline.Point, e script.Entry) {
+	if r.out == nil {
+		return
+	}
+
+	r.Move(tip)
+	jump := script.Entry{Kind: script.Back, N: tip.Step - fork.Step, Hides: e.Hides, Line: e.Line}
+	r.noteError(r.out.Add(jump))
+	r.changes = append(r.changes, recfile.Change{At: fork}, recfile.Change{At: fork, Entry: &jump})
+	r.at, r.inputs = fork, nil
 }
 
 // addEntry records an entry that is not a step, such as narration or a mark.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/playback/whatif"
 )
 
@@ -52,7 +53,7 @@ func findRefusal(w *engine.World, c engine.Choice) string {
 
 // Queued returns the user's calls that wait for their clients, oldest first.
 func (s *Session) Queued() (calls []engine.Choice) {
-	for _, q := range s.Inputs.Queued {
+	for _, q := range s.Inputs.Queued(s.Time) {
 		calls = append(calls, q.Choice)
 	}
 	return calls
@@ -101,38 +102,45 @@ func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
 		return "", errors.New(reason)
 	}
 
-	s.Inputs.Queued = append(s.Inputs.Queued, whatif.Request{Choice: call, Step: at.Step})
+	s.addInputs(false, queueLine(call))
+	s.refresh()
+
 	clientName := at.World.System().Protocol().NodeName(call.From)
 	return fmt.Sprintf(msgQueued, clientName), nil
 }
 
-// dueRequest returns the oldest queued call whose client is up and idle, or false if there is none.
+// queueLine returns the input with which the user queues a call.
+func queueLine(call engine.Choice) script.Entry {
+	return script.Entry{Kind: script.Queue, Author: script.You, Choice: call}
+}
+
+// dueRequest returns the oldest queued call that its client can make now, or false if there is none.
 func (s *Session) dueRequest() (engine.Choice, bool) {
-	for _, q := range s.Inputs.Queued {
-		if s.Time.Cursor().World.Up(q.Choice.From) && !s.isBusy(q.Choice.From) {
+	w := s.Time.Cursor().World
+	for _, q := range s.Inputs.Queued(s.Time) {
+		if whatif.IsIdle(w, q.Choice.From) && w.Legal(q.Choice) == nil {
 			return q.Choice, true
 		}
 	}
 	return engine.Choice{}, false
 }
 
-// issueQueued issues every queued call whose client has become idle, even if an earlier call fails. It returns only
-// the first problem for display: a violation, or why a call was not possible.
+// issueQueued issues every queued call whose client has become idle. It returns only the first problem for display: a
+// violation, or why an idle client refuses a call. The next step gives such a call up.
 func (s *Session) issueQueued() (msg string) {
-	queued := s.Inputs.Queued
-	s.Inputs.Queued = nil
-	for _, q := range queued {
-		if s.isBusy(q.Choice.From) {
-			s.Inputs.Queued = append(s.Inputs.Queued, q)
-		} else {
-			problem := s.Choose(q.Choice)
-			msg = cmp.Or(msg, problem)
+	for call, isDue := s.dueRequest(); isDue; call, isDue = s.dueRequest() {
+		before := s.Time.Cursor()
+		msg = cmp.Or(msg, s.Choose(call))
+		if s.Time.Cursor() == before {
+			return msg
+		}
+	}
+
+	w := s.Time.Cursor().World
+	for _, call := range s.Queued() {
+		if err := w.Legal(call); err != nil && whatif.IsIdle(w, call.From) {
+			msg = cmp.Or(msg, err.Error())
 		}
 	}
 	return msg
-}
-
-// cancelRewoundRequests forgets the calls that were queued after the cursor.
-func (s *Session) cancelRewoundRequests() {
-	s.Inputs.Queued = slices.DeleteFunc(s.Inputs.Queued, func(q whatif.Request) bool { return q.Step > s.Time.Cursor().Step })
 }

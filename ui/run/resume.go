@@ -7,20 +7,18 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/playback/whatif"
 )
 
 // SourceOf returns the script that a recording followed, for Session.Continue. That is file or, if
 // file is nil, the built-in scenario that the recording names or that is called name. Changes of
 // its settings, before or during the run, are applied again. It returns nil if the script differs
-// otherwise, or cannot take the recorded steps.
+// in more than that and its prose, or cannot take the recorded steps.
 func SourceOf(recording, file *script.Script, name string, protocols engine.Registry) *script.Script {
-	if from, digest, named := strings.Cut(recording.Head.From, " "); named {
+	if from, _, named := strings.Cut(recording.Head.From, " "); named {
 		p, ok := presets.Find(from)
-		if !ok || p.Digest() != digest {
+		if !ok || recfile.HasOtherSteps(recording) {
 			return nil
 		}
 		file = cmp.Or(file, p.Script)
@@ -109,8 +107,11 @@ func reapplyChanges(recording, file *script.Script, protocols engine.Registry) *
 	for most := -1; ; original.Follow() {
 		next := original.Coming()
 		if next == nil || next.Kind == script.Back {
-			if v, err := original.Under(recording.Head.Config, protocols); err == nil && countCommonSteps(v.Script, recording) > most {
-				best, most = v.Script, countCommonSteps(v.Script, recording)
+			for _, finishesRequests := range []bool{true, false} { // earlier releases left requests open
+				v, err := original.newVariant(recording.Head.Config, protocols, finishesRequests)
+				if err == nil && countCommonSteps(v.Script, recording) > most {
+					best, most = v.Script, countCommonSteps(v.Script, recording)
+				}
 			}
 		}
 		if next == nil {
@@ -140,147 +141,4 @@ func haveSameSystem(a, b *script.Head) bool {
 // one string.
 func isSameSetting(a, b engine.Setting) bool {
 	return a.Name == b.Name && strings.Join(a.Values, " ") == strings.Join(b.Values, " ")
-}
-
-// Continue restores a recorded run in a session of its SourceOf, which has just begun. The branches,
-// answers, marks, remarks and the trim are back, and the rest of the script is still to come. No file is
-// created until the next step.
-func (s *Session) Continue(recording *script.Script) {
-	create := s.Record.Create
-	s.Record.Create = nil
-	var left *timeline.Point
-	for i := range recording.Entries {
-		e := &recording.Entries[i]
-		if recfile.IsMoveToTrim(e) {
-			left = s.Time.Cursor()
-		}
-		s.retakeEntry(e)
-		if isAnnotation(e) && !hasEntry(s.Script, e) {
-			s.addRemark(*e)
-		}
-	}
-	if h := &recording.Head; initialTrim(h) != s.trim && (h.Begin > 0 || h.End > 0) {
-		s.SetTrim(h.Begin, h.End)
-	}
-	_ = s.EditHeader(recording.Head) // it comes from a file
-	if left != nil {
-		s.Jump(left)
-	}
-	s.Record.Create = create
-}
-
-// Retake replays a recording in this session, and reports whether every step was possible. It
-// starts at step 0, even if the script begins later.
-func (s *Session) Retake(of *script.Script) bool {
-	s.Seek(0)
-	for i := range of.Entries {
-		if !s.retakeEntry(&of.Entries[i]) {
-			return false
-		}
-	}
-	return true
-}
-
-// retakeEntry repeats what the user did in an entry of a recording, and reports whether it could.
-func (s *Session) retakeEntry(e *script.Entry) bool {
-	switch e.Kind {
-	case script.Choose:
-		before := s.Time.Cursor()
-		s.retakeStep(e)
-		return s.Time.Cursor() != before
-	case script.Back:
-		return s.retakeJump(e)
-	case script.Answered:
-		s.retakeAnswer(e)
-	case script.Comment:
-		s.retakeComment(e)
-	case script.Mark:
-		isNew := s.Time.Find(e.Text) == nil
-		if isNew {
-			s.cmdMark(e.Text)
-		}
-	}
-	return true
-}
-
-// retakeJump repeats a recorded "back" entry, and reports whether it could. If the open script is about to make
-// the same jump, the script advances. Otherwise the jump was the user's.
-func (s *Session) retakeJump(e *script.Entry) bool {
-	scriptJumpsNext := s.AtScript() && s.Coming().Kind == script.Back
-	if scriptJumpsNext && s.Player.Returns() == s.backTarget(*e) {
-		s.Follow()
-	} else if _, problem := s.cmdBack(*e); problem != "" {
-		return false
-	}
-
-	s.Record.Move(s.Time.Cursor()) // record it now: a later "undo" comment refers to the branch last visited
-	return true
-}
-
-// retakeAnswer opens the question that a recorded answer belongs to, and gives that answer again.
-func (s *Session) retakeAnswer(e *script.Entry) {
-	if !s.openQuestion() {
-		s.finishExerciseIfSolved() // the question may be in the text that follows an exercise
-	}
-
-	answerNumber := e.N // from 1
-	if q := s.Question(); q != nil && answerNumber <= len(q.Answers) {
-		s.Record.addEntry(*e)
-		s.applyAnswer(q, answerNumber)
-	}
-}
-
-// retakeComment applies a recorded comment about the user's input or about the status of a branch, and copies it
-// to the new recording.
-func (s *Session) retakeComment(e *script.Entry) {
-	switch {
-	case recfile.IsUndo(*e):
-		s.recordUndo()
-	case recfile.IsBranchStatus(*e):
-		s.Record.addEntry(*e)
-	default:
-		isNew := s.applyInputComment(*e, fromResumedRun)
-		if isNew { // retaking the step may have recorded the same comment already
-			s.Record.addEntry(*e)
-		}
-	}
-}
-
-// retakeStep repeats a recorded step, to resume a run. If the open script has the same step next, the script
-// advances. If the step is impossible, the cursor does not move.
-func (s *Session) retakeStep(e *script.Entry) {
-	at := s.Time.Cursor()
-	timing := e.Timing(at)
-	c, err := at.World.Resolve(e.Choice)
-	if err != nil {
-		return
-	}
-
-	// A step's timing also lists the messages that are held back. If a message that was just delayed is missing from
-	// that list, the user took this step without the delay.
-	if s.releasesPendingDelay(timing) {
-		s.dropPendingDelays(at)
-	}
-
-	nextScriptEntry := s.Coming()
-	if s.isNextInScript(c) && timing == nextScriptEntry.Timing(at) {
-		s.followScript() // the session adopts the timing of the script's steps by itself
-		return
-	}
-
-	if timing.Timed() {
-		s.Sim.Adopt(timing)     // go on with the recorded seed and latency
-		s.Time.EnableEviction() // a run in simulated time can be long
-	}
-	s.takeStep(c, timing, s.guessRetakenAuthor(e, timing))
-}
-
-// guessRetakenAuthor returns who has probably caused the recorded step e, which the script lacks and which is about
-// to be taken again. If the guess is wrong, a comment after the step corrects it.
-func (s *Session) guessRetakenAuthor(e *script.Entry, timing timeline.Timing) whatif.Author {
-	isManualRequest := e.Choice.Verb == engine.CallOp && !timing.Timed() // automatic clients need simulated time
-	if s.injectsFault(e) || isManualRequest {
-		return whatif.User
-	}
-	return whatif.Scheduler
 }

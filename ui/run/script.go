@@ -214,10 +214,10 @@ func (s *Session) resolveNextEntry(w *engine.World) (engine.Choice, bool) {
 	return c, err == nil
 }
 
-// scriptedChild returns the first child of p that the script has played, or nil.
+// scriptedChild returns the first child of p that the script has played and that is still in force, or nil.
 func (s *Session) scriptedChild(p *timeline.Point) *timeline.Point {
 	for _, child := range p.Children() {
-		if s.IsScripted(child) {
+		if s.IsScripted(child) && !s.branches().IsHidden(child) {
 			return child
 		}
 	}
@@ -241,11 +241,6 @@ func (s *Session) leavesScriptAt(p *timeline.Point) bool {
 // isScriptARecording reports whether the open script is a recording rather than hand-written. Only the header of a
 // recording has an encoding version.
 func (s *Session) isScriptARecording() bool { return s.Script.Head.Encoding > 0 }
-
-// isUnchangedBuiltIn reports whether the open script is a built-in scenario with its original settings.
-func (s *Session) isUnchangedBuiltIn() bool {
-	return !s.isScriptARecording() && s.Script.BuiltIn && !s.Script.Changed()
-}
 
 // isLessonOrExercise reports whether the script is a lesson of the course, or sets the user a goal.
 func (s *Session) isLessonOrExercise() bool {
@@ -282,8 +277,8 @@ func (s *Session) Home() string {
 	wasOffScript := s.Free || s.Away() || s.isOwnWhatIf()
 
 	// A message that the user has just delayed, here or at the destination, would keep the run off the script.
-	s.dropPendingDelays(s.Time.Cursor())
-	s.dropPendingDelays(s.Player.At())
+	s.returnToScriptAt(s.Time.Cursor())
+	s.returnToScriptAt(s.Player.At())
 
 	s.Free = false
 	if s.Coming() != nil {

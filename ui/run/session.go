@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/debugger"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
@@ -41,37 +42,37 @@ type Session struct {
 
 	kept keptState
 
-	notes              map[*timeline.Point][]*script.Entry // the narration and questions at each point
-	revealedAfter      map[string]*script.Entry            // revealed panes, with the question that was open before each
-	revisited          map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
-	loops              map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
-	lastVisited        map[*timeline.Branch]*timeline.Point
-	questions          []*script.Entry              // the questions that the script has reached
-	titles             map[*timeline.Point][]string // chapter titles, by the point at which they are shown
-	pendingTitles      []string                     // chapter titles not yet attached to a point
-	events             []script.Event               // the entries played so far
-	choices            []engine.Choice              // scratch buffer for Rows
-	deferral           deferral
-	skipped            *script.Entry // the last question skipped with Pass
-	followsPresenter   bool          // a presenter decides when questions are asked
-	openedQuestion     *script.Entry // the last deferred question that was opened
-	guest              guestQuestion
-	predicted          prediction // the latest prediction
-	exercise           exercise
-	challenge          *challenge // nil if there is none
-	slowdown           slowdown
-	stager             stager
-	candidateOriginals []*timeline.Point // see playCandidateOriginals
-	trim               trimRange
-	trimAnchor         *timeline.Point // see TrimPoint
-	hasClearedTrim     bool            // the recording has dropped the script's trim
-	editedHead         *script.Head    // nil until EditHeader is called
-	edits              int             // see Edits
-	hasTextEdit        bool            // the recording has an edit of a note or a chapter
-	debug              *debugger.Debugger
-	origin             *script.Script             // the script before its rules were changed, or nil
-	outlines           map[*timeline.Point]string // a cache of outlineOf, for Flip
-	toggled            toggledRuns                // for the wrong answers of predictions
+	notes            map[*timeline.Point][]*script.Entry // the narration and questions at each point
+	revealedAfter    map[string]*script.Entry            // revealed panes, with the question that was open before each
+	revisited        map[*timeline.Point]bool            // points that the script has returned to and not yet narrated again
+	loops            map[*timeline.Point]*timeline.Point // maps the end of a cycle to its start
+	lastVisited      map[*timeline.Branch]*timeline.Point
+	questions        []*script.Entry              // the questions that the script has reached
+	titles           map[*timeline.Point][]string // chapter titles, by the point at which they are shown
+	pendingTitles    []string                     // chapter titles not yet attached to a point
+	events           []script.Event               // the entries played so far
+	choices          []engine.Choice              // scratch buffer for Rows
+	deferral         deferral
+	skipped          *script.Entry // the last question skipped with Pass
+	followsPresenter bool          // a presenter decides when questions are asked
+	openedQuestion   *script.Entry // the last deferred question that was opened
+	guest            guestQuestion
+	predicted        prediction // the latest prediction
+	exercise         exercise
+	challenge        *challenge // nil if there is none
+	slowdown         slowdown
+	stager           stager
+	playedInputs     []script.Entry // the script's inputs since its last move
+	trim             trimRange
+	trimAnchor       *timeline.Point // see TrimPoint
+	hasClearedTrim   bool            // the recording has dropped the script's trim
+	editedHead       *script.Head    // nil until EditHeader is called
+	edits            int             // see Edits
+	hasTextEdit      bool            // the recording has an edit of a note or a chapter
+	debug            *debugger.Debugger
+	origin           *script.Script             // the script before its rules were changed, or nil
+	outlines         map[*timeline.Point]string // a cache of outlineOf, for Flip
+	toggled          toggledRuns                // for the wrong answers of predictions
 }
 
 // Open returns a session for script s, at its initial state. Call Begin to start it. Open fails if
@@ -81,6 +82,8 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	s, _ = recfile.Upgrade(s, w) // whoever has loaded the file has reported the warnings
 	return newSession(s, w), nil
 }
 
@@ -88,15 +91,16 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 func newSession(s *script.Script, w *engine.World) *Session {
 	player := script.NewPlayer(s, w)
 	notes := map[*timeline.Point][]*script.Entry{} // shared with the index of key moments
+	account := whatif.NewAccount(player.At())
 
 	session := &Session{
 		Script:  player.Script(),
 		Player:  player,
 		Time:    player.Timeline(),
 		Sim:     sim.New(player.Timeline()),
-		Inputs:  whatif.NewAccount(player.At()),
+		Inputs:  account,
 		Moments: moments.NewIndex(notes),
-		Record:  &Recording{},
+		Record:  &Recording{authorOf: account.StatedAuthor},
 		debug:   debugger.New(player.Timeline(), s.Head.Never),
 		trim:    initialTrim(&s.Head),
 
@@ -134,7 +138,6 @@ func (s *Session) refresh() {
 
 	s.Sim.NoteMove()
 	s.adoptRecordedTiming()
-	s.cancelRewoundRequests()
 	s.trackTrim()
 
 	s.updateExercise()

@@ -31,6 +31,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.repeatPendingInputs(whole, endID)
 
 	// The header gets the range of steps that replays show. An exercise keeps its recorded header.
 	isExercise := s.Script.Head.Lesson.Goal != ""
@@ -39,6 +40,15 @@ func (s *Session) Snapshot() (*script.Script, error) {
 		whole.Head.End = s.trim.end
 	}
 	return whole, nil
+}
+
+// repeatPendingInputs makes a snapshot end with the inputs that are pending at its final point. The recording may have
+// left that point since, or have cancelled them in order to add the rest of the script.
+func (s *Session) repeatPendingInputs(snapshot *script.Script, endID string) {
+	tip := s.replayedBranchEnd()
+	if pending := s.Inputs.PendingAt(tip).Lines; len(pending) > 0 && s.Record.ID(tip) == endID {
+		recfile.EndWithInputs(snapshot, pending)
+	}
 }
 
 // parseEndingAt parses the text of a recording, and makes it end at the point with the given ID, such as "b7".
@@ -70,8 +80,8 @@ func (s *Session) snapshotEnding() (unplayed, endID string, err error) {
 		return s.finishScriptedSnapshot(tip)
 	}
 
-	// The user has left the script, so the snapshot ends on their branch. A built-in script can be looked up
-	// later, but the rest of any other must be included.
+	// The user has left the script, so the snapshot ends on their branch. The what-if has the script's remaining steps,
+	// but not its text, which only a built-in script has elsewhere.
 	endID = s.Record.ID(tip)
 	if s.hasUnplayedEntries() && !s.Script.BuiltIn {
 		unplayed, _, err = s.recordRestOfScript() // the script's own final point is not wanted
@@ -136,7 +146,7 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 // as kept, or an export would leave them out.
 func endOnHiddenBranch(recording *script.Script, endID string) {
 	recfile.EndAt(recording, endID)
-	recording.Entries = append(recording.Entries, recfile.Kept.Entry())
+	recording.Entries = append(recording.Entries, script.Entry{Kind: script.Keep})
 }
 
 // endWithoutTrim makes a recording end at a point, and clears the range of steps to which replays are limited.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/whatif"
@@ -44,8 +45,9 @@ func (s *Session) Undo() string {
 		description = whatif.Describe(last.Point.Parent.State(), last.Point.Choice)
 		isBackOnScript = s.undoStep(last.Point)
 	default: // a request that still waits for its busy client
-		request := s.popQueuedRequest()
-		description = whatif.Describe(s.Time.Cursor().World, request)
+		queued := s.Queued()
+		description = whatif.Describe(s.Time.Cursor().World, queued[len(queued)-1])
+		s.addInputs(false, recfile.Cancel(script.Queue))
 	}
 
 	if isBackOnScript {
@@ -58,22 +60,20 @@ func (s *Session) Undo() string {
 // first of those steps, or nil if there is none. It reports whether the run follows the script again.
 func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 	// A delay is not a step. It is stored at the cursor until the next step is taken, and from then on with that step.
-	pending := s.Inputs.PendingAt(s.Time.Cursor())
+	lines := s.Inputs.PendingAt(s.Time.Cursor()).Lines
 	if stepAfter != nil {
-		pending = s.Inputs.PendingBefore(stepAfter)
+		lines = s.Inputs.PendingBefore(stepAfter).Lines
 		s.rewindBefore(stepAfter)
 	}
 
-	pending.Delays = pending.Delays[:len(pending.Delays)-1] // earlier delays at the same point stay in force
-	return s.resumeAfterUndo(pending, stepAfter)
-}
+	latest := len(lines) - 1
+	for !isUsersDelay(lines[latest]) {
+		latest--
+	}
 
-// popQueuedRequest removes and returns the most recent of the requests that wait for a busy client.
-func (s *Session) popQueuedRequest() engine.Choice {
-	last := len(s.Inputs.Queued) - 1
-	request := s.Inputs.Queued[last].Choice
-	s.Inputs.Queued = s.Inputs.Queued[:last]
-	return request
+	s.Record.ensureFile()
+	remaining := slices.Delete(slices.Clone(lines), latest, latest+1) // earlier delays at the same point stay in force
+	return s.resumeAfterUndo(remaining, stepAfter, isFromFile(lines[latest]))
 }
 
 // undoStep takes back the user's step to p, and all steps since. It reports whether the run follows the script again.
@@ -86,50 +86,68 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 		first = previous
 	}
 
-	pending := s.Inputs.PendingBefore(first) // messages that were delayed before the step stay delayed
+	// Messages that were delayed before the step stay delayed, and requests stay queued, except the one that it made.
+	remaining := s.Inputs.PendingBefore(first).Lines
+	for _, e := range dequeue(s.Inputs.QueuedBefore(first), p.Choice) {
+		remaining = recfile.AddInput(remaining, e)
+	}
+
 	s.rewindBefore(first)
-	return s.resumeAfterUndo(pending, first)
+	return s.resumeAfterUndo(remaining, first, s.IsScripted(first))
 }
 
-// rewindBefore moves the cursor to the parent of first, and records first and all later steps as undone.
+// dequeue returns the inputs that remove a call from a queue, if it is there.
+func dequeue(queue []whatif.Request, call engine.Choice) (inputs []script.Entry) {
+	i := slices.IndexFunc(queue, func(r whatif.Request) bool { return r.Choice == call })
+	if i < 0 {
+		return nil
+	}
+
+	for range queue[i:] {
+		inputs = append(inputs, recfile.Cancel(script.Queue))
+	}
+	for _, later := range queue[i+1:] {
+		inputs = append(inputs, queueLine(later.Choice))
+	}
+	return inputs
+}
+
+// rewindBefore moves the cursor to the parent of first, and records first and all later steps on the line as undone.
 func (s *Session) rewindBefore(first *timeline.Point) {
 	s.Record.ensureFile() // the file is created at the user's first action, which in a reopened run may be this undo
+	s.Record.hide(s.lineEnd(), first.Parent, script.Entry{Hides: script.Undone})
 
-	// An undo is recorded as a jump back from the tip of the undone branch, followed by a comment.
-	s.Record.Move(s.lineEnd())
 	s.Time.Jump(first.Parent)
-	s.recordUndo()
+	s.Time.EndAtCursor()
+	s.Inputs.SetLatencyKey(first.Parent, first.Timing.Keyed) // the undo must not change the random latencies
 }
 
 // resumeAfterUndo prepares the run to go on from the cursor. It rejoins the script if possible, and reports whether
-// it did. remaining has the user's actions at the cursor that were not undone, such as delaying another message.
-// undone is the first step taken back, or nil if the undo took back only a delay.
-func (s *Session) resumeAfterUndo(remaining whatif.Pending, undone *timeline.Point) (isBackOnScript bool) {
-	s.keepRemainingActions(remaining)
+// it did. remaining has the inputs at the cursor that were not undone, such as the delay of another message. undone
+// is the first step taken back, or nil if the undo took back only a delay. wasInFile is set if the open file has what
+// was undone, as a reopened recording does.
+func (s *Session) resumeAfterUndo(remaining []script.Entry, undone *timeline.Point, wasInFile bool) (isBackOnScript bool) {
+	at := s.Time.Cursor()
+	own := withoutFileInputs(remaining)
 
-	hasDelayedMessages := len(remaining.Delays) > 0 // the script does not expect them
-	if !hasDelayedMessages && s.rejoinScript(undone) {
+	// A what-if from the file has the script that its session followed. That script goes on, and not the file.
+	hasRecordedScript := slices.ContainsFunc(recfile.OfKind(remaining, script.WhatIf), isFromFile)
+	canRejoin := !wasInFile && !hasRecordedScript && !slices.ContainsFunc(own, isUsersDelay)
+	if canRejoin && s.rejoinScript() {
+		s.setInputs(at, slices.Concat(s.scriptInputsAt(at), recfile.OfKind(own, script.Queue)), false)
 		return true
 	}
 
-	if undone != nil && s.needsSchedulerAfterUndo(undone) {
+	hasDelays := slices.ContainsFunc(remaining, isUsersDelay)
+	if !hasDelays && !hasRecordedScript {
+		remaining = recfile.WithoutKind(remaining, script.WhatIf)
+	}
+	s.setInputs(at, remaining, hasDelays || hasRecordedScript || (wasInFile && undone == nil))
+
+	if undone != nil && !hasRecordedScript && s.needsSchedulerAfterUndo(undone) {
 		s.RunOn() // hand the run to the scheduler
 	}
-	return false
-}
-
-// keepRemainingActions stores the user's actions at the cursor that an undo has left in force. While a message stays
-// delayed, the run stays off the script.
-func (s *Session) keepRemainingActions(remaining whatif.Pending) {
-	at := s.Time.Cursor()
-	if len(remaining.Delays) > 0 {
-		remaining.LeavesScript = true
-		s.setPending(at, remaining)
-		return
-	}
-
-	// No action is left. Only the key that selects the random latencies is kept, so that the undo does not change them.
-	s.setPending(at, whatif.Pending{LatencyKey: remaining.LatencyKey})
+	return hasRecordedScript && !hasDelays && s.hasWhatIfStep()
 }
 
 // needsSchedulerAfterUndo reports whether the scheduler must choose the next step, now that the cursor is back before
@@ -142,7 +160,7 @@ func (s *Session) needsSchedulerAfterUndo(undone *timeline.Point) bool {
 		return false
 	}
 
-	scriptWouldRepeatStep := s.IsScripted(undone) // as in a reopened recording, which contains the user's faults
+	scriptWouldRepeatStep := s.IsScripted(undone) && !s.isWhatIf() // as in a reopened recording, which contains the user's faults
 
 	// If the undone step was the first in simulated time, the running cluster would now stop.
 	wasSimulating := undone.Timing.Timed()
@@ -155,19 +173,12 @@ func (s *Session) lineEnd() *timeline.Point {
 	return line[len(line)-1]
 }
 
-// recordUndo ends the current line at the cursor, also in the recording.
-func (s *Session) recordUndo() {
-	s.Time.EndAtCursor()
-	s.Record.Move(s.Time.Cursor())
-	s.Record.addEntry(recfile.Undo())
-}
-
 // rejoinScript makes the run follow the script again after an undo, and reports whether it could. It cannot if the
-// script ends at the cursor, if it has the undone step itself, or if the user has left it here for simulated time.
-func (s *Session) rejoinScript(undone *timeline.Point) bool {
+// script ends at the cursor, or if the user has left it here for simulated time.
+func (s *Session) rejoinScript() bool {
 	at := s.Time.Cursor()
-	scriptGoesOn := s.AtScript() || slices.ContainsFunc(at.Children(), s.IsScripted)
-	if !scriptGoesOn || s.IsScripted(undone) || at == s.Inputs.RunsOnFrom {
+	scriptGoesOn := (at == s.Player.At() && s.hasUnplayedEntries()) || s.scriptedChild(at) != nil
+	if !scriptGoesOn || at == s.Inputs.RunsOnFrom {
 		return false
 	}
 
@@ -181,7 +192,7 @@ func (s *Session) rejoinScript(undone *timeline.Point) bool {
 
 // scriptedLineEnd follows the script's steps from p, and returns the last one that has been played.
 func (s *Session) scriptedLineEnd(p *timeline.Point) *timeline.Point {
-	if p.On(s.Player.At().Line()) {
+	if p.On(s.Player.At().Line()) && !s.branches().IsHidden(s.Player.At()) {
 		return s.Player.At()
 	}
 

@@ -3,6 +3,8 @@ package run
 import (
 	"cmp"
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -12,38 +14,43 @@ import (
 	"synod/ui/show"
 )
 
-// Variant is a run replayed under another configuration, as a script. Its narration names the
-// choices that are no longer possible.
+// Variant is a run under another configuration. Its script is the run's own without the user's faults and requests,
+// which Session.Resume repeats. The narration names the choices that are no longer possible.
 type Variant struct {
 	Script     *script.Script
-	cursorStep int // number of choices up to the old cursor
-	Lost       int // how many choices before the cursor are no longer possible
+	cursorStep int // the step of Script at the old cursor, or at departure if that is earlier
+	Lost       int // how many choices before the cursor are no longer possible; Resume adds the user's
 	Change     string
+
+	departure  *timeline.Point // the point of the old run from which the user's inputs follow, or nil
+	stepsAfter []int           // see translation
 }
 
-// plannedChoices returns the choices of the current line followed by the script's remaining ones,
-// the marks of their points, and how many precede the cursor.
-func (s *Session) plannedChoices() (choices []engine.Choice, names []string, here int) {
-	line := s.Time.Line()
-	for _, p := range line[1:] {
-		choices, names = append(choices, p.Choice), append(names, p.Name)
+// plannedChoices returns the choices of the current line followed by the script's remaining ones, and how many
+// precede the cursor.
+func (s *Session) plannedChoices() (choices []engine.Choice, here int) {
+	for _, p := range s.Time.Line()[1:] {
+		choices = append(choices, p.Choice)
 	}
-	if line[len(line)-1] != s.Player.At() {
-		return choices, names, s.Time.Cursor().Step
-	}
-	coming, reached := s.Player.UpcomingChoice(), false
-	for i := range s.Script.Entries {
-		e := &s.Script.Entries[i]
-		reached = reached || e == coming
-		if !reached || (e.Kind != script.Choose && e.Kind != script.Back) {
-			continue
+	for _, e := range s.entriesAfterLine() {
+		if e.Kind == script.Choose {
+			choices = append(choices, e.Choice)
 		}
-		if e.Kind == script.Back {
-			break
-		}
-		choices, names = append(choices, e.Choice), append(names, "")
 	}
-	return choices, names, s.Time.Cursor().Step
+	return choices, s.Time.Cursor().Step
+}
+
+// entriesAfterLine returns the entries that the script has yet to play at the end of the current line, before it jumps.
+func (s *Session) entriesAfterLine() []script.Entry {
+	if s.lineEnd() != s.Player.At() {
+		return nil
+	}
+
+	entries := s.unplayedEntries()
+	if jump := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Kind == script.Back }); jump >= 0 {
+		return entries[:jump]
+	}
+	return entries
 }
 
 // Reconfigured returns a script without steps that has the run's header and configuration cfg, and
@@ -61,118 +68,54 @@ func (s *Session) Reconfigured(cfg engine.Config, protocols engine.Registry) (sc
 	return sc, describeChanges(old.Protocol(), old.Config(), cfg), nil
 }
 
-// Under replays the run's choices under configuration cfg. It fails if cfg is invalid.
+// Under returns the run under configuration cfg. It fails if cfg is invalid.
 func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant, error) {
+	return s.newVariant(cfg, protocols, true)
+}
+
+// newVariant implements Under. Without finishesRequests, it keeps to the script's steps even if requests stay open.
+func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finishesRequests bool) (*Variant, error) {
 	sc, change, err := s.Reconfigured(cfg, protocols)
 	if err != nil {
 		return nil, err
 	}
-	w, err := sc.World(protocols)
+	start, err := sc.World(protocols)
 	if err != nil {
 		return nil, err
 	}
 
-	v := &Variant{Script: sc, Change: change}
-	v.addNarration(variantOpening + v.Change + ".")
-	v.addMark(s.Time.Start().Name)
-	if err := s.repeatChoices(v, w); err != nil {
-		return nil, err
+	// In a reopened recording, the user's inputs may still be to come.
+	if slices.ContainsFunc(s.entriesAfterLine(), func(e script.Entry) bool { return e.Author == script.You }) {
+		s.playAhead(math.MaxInt)
 	}
-	return v, nil
-}
 
-// repeatChoices adds the run's steps to v, a variant with another configuration and the initial state start. It
-// also notes where the cursor is in the variant, and how many steps before the cursor are impossible there.
-func (s *Session) repeatChoices(v *Variant, start *engine.World) error {
+	departure, rest := s.findDeparture()
+	end := departure
+	if departure == nil {
+		end, rest = s.lineEnd(), slices.Concat(s.scriptInputsAt(s.lineEnd()), s.entriesAfterLine())
+	}
+
 	// Only the user's notes are copied. An author's were checked only for the old configuration.
 	notes := s.ownAnnotations()
-	v.addEntries(notes[s.Time.Start()])
-
-	steps, cursor := s.annotatedSteps(notes)
-	builder := variantBuilder{variant: v, oldState: s.Time.Start().World, newState: start}
-	impossibleCount, err := builder.addSteps(steps[:cursor])
+	steps := baselineSteps(end, rest, notes)
+	t, err := s.translateBaseline(steps, start, finishesRequests)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	v.Lost = impossibleCount
-	v.cursorStep = cursor - impossibleCount
 
-	_, err = builder.addSteps(steps[cursor:])
-	return err
-}
-
-// annotatedStep is a step with the name and the notes of the point that it leads to.
-type annotatedStep struct {
-	choice engine.Choice
-	mark   string
-	notes  []script.Entry
-}
-
-// annotatedSteps returns the steps of the current branch, with their marks and the given notes, followed by the
-// script's unplayed steps. It also returns how many steps precede the cursor.
-func (s *Session) annotatedSteps(notes map[*timeline.Point][]script.Entry) (steps []annotatedStep, beforeCursor int) {
-	choices, marks, beforeCursor := s.plannedChoices()
-	played := s.Time.Line()[1:] // the first point is the initial state
-
-	steps = make([]annotatedStep, len(choices))
-	for i, c := range choices {
-		steps[i] = annotatedStep{choice: c, mark: marks[i]}
-		if i < len(played) {
-			steps[i].notes = notes[played[i]]
-		}
-	}
-	return steps, beforeCursor
-}
-
-// variantBuilder runs the old and the new configuration side by side, to translate steps from one to the other.
-type variantBuilder struct {
-	variant            *Variant
-	oldState, newState *engine.World
-}
-
-// addSteps translates steps of the old configuration to the new one, and adds them to the variant. A step without
-// a counterpart, such as a delivery to a removed node, is skipped and named in the narration.
-func (b *variantBuilder) addSteps(steps []annotatedStep) (skipped int, err error) {
-	var missing []string // the steps skipped since the last narration
-	for _, step := range steps {
-		counterpart, found := b.advanceOldRun(step.choice)
-		if !found {
-			missing = append(missing, show.Choice(b.oldState.System().Protocol(), step.choice))
-			skipped++
-			continue
-		}
-
-		b.variant.narrateMissing(missing)
-		missing = nil
-		if err := b.advanceNewRun(counterpart, step); err != nil {
-			return skipped, err
+	cursor := min(s.Time.Cursor().Step, end.Step)
+	v := &Variant{Script: sc, Change: change, cursorStep: t.stepsAfter[cursor], departure: departure, stepsAfter: t.stepsAfter}
+	for i := range cursor {
+		if t.missing[i] {
+			v.Lost++
 		}
 	}
 
-	b.variant.narrateMissing(missing)
-	return skipped, nil
-}
-
-// advanceOldRun takes the step c under the old configuration, if it is possible there. It returns the matching step
-// under the new configuration, or false if there is none.
-func (b *variantBuilder) advanceOldRun(c engine.Choice) (counterpart engine.Choice, found bool) {
-	counterpart, matchErr := b.newState.Match(b.oldState, c) // needs the state before the step
-
-	if next, _, err := b.oldState.Take(c); err == nil {
-		b.oldState = next
-	}
-	return counterpart, matchErr == nil
-}
-
-// advanceNewRun takes the step c under the new configuration, and adds it to the variant's script with the mark and
-// the notes of the original step.
-func (b *variantBuilder) advanceNewRun(c engine.Choice, original annotatedStep) (err error) {
-	b.variant.addEntry(script.Entry{Kind: script.Choose, Choice: c})
-	b.variant.addMark(original.mark)
-	b.variant.addEntries(original.notes)
-
-	b.newState, _, err = b.newState.Take(c)
-	return err
+	v.addNarration(variantOpening + v.Change + ".")
+	v.addMark(s.Time.Start().Name)
+	v.addEntries(notes[s.Time.Start()])
+	v.addTranslation(t, steps, s.Time.Start().State().Protocol())
+	return v, nil
 }
 
 // addMark gives a name to the variant's latest point, unless name is empty.
@@ -264,26 +207,77 @@ func ChangeLines(sys *engine.System, line string) []string {
 }
 
 // Resume starts this session, opened on v.Script, at the position of session old and with its modes
-// and score. A run in simulated time runs on from there.
+// and score. It repeats the user's faults and requests. A run in simulated time runs on from there.
 func (s *Session) Resume(v *Variant, old *Session) {
 	s.origin = old.First() // the script before any change of configuration
 	s.Quizzing = old.Quizzing
 	s.Score = old.Score
-	s.Free = old.Free
 	s.Rest = old.Rest
+	s.Inputs.ContinuesScripts = old.Inputs.ContinuesScripts
+	s.Record.ensureFile()
 
-	// Play the variant up to the step that corresponds to the old cursor.
 	s.Begin()
-	for s.Time.Cursor().Step < v.cursorStep && s.Player.Upcoming() != nil {
-		s.Follow()
+	s.followScriptTo(v.cursorStep)
+	s.Sim.Settings = old.Sim.Settings
+	if v.departure != nil {
+		s.repeatExperiment(v, old)
 	}
 
-	s.Sim.Settings = old.Sim.Settings
-	if old.Timed() {
+	s.Free = old.Free
+	if old.simulationStartsAtCursor() || (old.Timed() && !s.IsReplaying()) {
 		s.RunOn()
 	}
-	s.Record.ensureFile()
 	s.refresh()
+}
+
+// followScriptTo plays a script without branches up to a step.
+func (s *Session) followScriptTo(step int) {
+	for s.Time.Cursor().Step < step && s.Player.Upcoming() != nil {
+		s.Follow()
+	}
+}
+
+// repeatExperiment repeats the steps of old's line after the variant's departure, with their marks and the user's notes.
+// The cursor ends at the counterpart of old's.
+func (s *Session) repeatExperiment(v *Variant, old *Session) {
+	cursor := s.Time.Cursor()
+	s.followScriptTo(v.stepsAfter[v.departure.Step])
+
+	r := newRepeater(s, old, v.departure)
+	r.stepsAfter = v.stepsAfter
+	defer func() { v.Lost += r.impossible }()
+
+	notes, end := old.ownAnnotations(), old.lineEnd()
+	canGoOn := true
+	for _, p := range old.Time.Line()[v.departure.Step+1:] {
+		r.selectSourceStep(p)
+		canGoOn = r.repeatStep()
+		if !canGoOn {
+			break
+		}
+
+		s.annotateCursor(p.Name, notes[p])
+		if p.Step <= old.Time.Cursor().Step {
+			cursor = s.Time.Cursor()
+		}
+	}
+	if canGoOn {
+		r.repeatInputs(old.Inputs.PendingAt(end).Lines, end)
+	}
+
+	if old.Time.Cursor() != end {
+		s.Seek(cursor.Step)
+	}
+}
+
+// annotateCursor gives the cursor a name, unless that is empty, and notes.
+func (s *Session) annotateCursor(name string, notes []script.Entry) {
+	if name != "" && s.Time.Mark(name) == nil {
+		s.Record.addEntry(script.Entry{Kind: script.Mark, Text: name})
+	}
+	for i := range notes {
+		s.appendRemark(&notes[i])
+	}
 }
 
 // First returns the original script, before any change of configuration.

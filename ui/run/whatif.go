@@ -2,16 +2,20 @@ package run
 
 import (
 	"cmp"
+	"fmt"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
-	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 )
 
-const msgWhatIfOver = "The what-if ends here. {script} returns to the script."
+const (
+	msgWhatIfOver     = "The what-if ends here. {script} returns to the script."
+	msgWhatIfCutShort = "The what-if ends here, since it keeps only %d steps of its script. {script} returns to the script."
+)
 
 // isWhatIf reports whether the cursor is in or after a what-if. The sandbox (s.Free) has no what-ifs.
 func (s *Session) isWhatIf() bool { return !s.Free && s.Inputs.IsWhatIf(s.Time.Cursor()) }
@@ -30,7 +34,7 @@ func (s *Session) isOwnWhatIf() bool {
 
 // hasWhatIfStep reports whether the current line ends at the cursor, and a what-if goes on from there.
 func (s *Session) hasWhatIfStep() bool {
-	if !s.isWhatIf() || s.Time.Next() != nil {
+	if s.Free || s.Time.Next() != nil {
 		return false
 	}
 	_, ok := s.Inputs.Upcoming(s.Time.Cursor())
@@ -62,71 +66,92 @@ func (s *Session) takeWhatIfStep() action.Result {
 	e, _ := s.Inputs.Upcoming(s.Time.Cursor())
 	msg, _ := s.takeStep(e.Choice, e.Timing, whatif.Script)
 
-	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(s.Time.Cursor(), true))
-	if msg == "" && !s.hasWhatIfStep() {
+	// The open file may have the same step, and go on differently.
+	s.Time.EndAtCursor()
+	s.refresh()
+
+	at := s.Time.Cursor()
+	msg = cmp.Or(msg, s.Inputs.DescribeSkipped(at, true))
+	switch {
+	case msg != "" || s.hasWhatIfStep() || s.AtScript():
+		return action.Report(msg)
+	case s.Inputs.IsCutShort(at):
+		return action.Report(fmt.Sprintf(msgWhatIfCutShort, recfile.MaxRest))
+	case s.isWhatIf():
 		return resultOf(action.WhatIfOver)
 	}
-	return action.Report(msg)
+	return resultOf(action.ScriptOver)
 }
 
-// newWhatIf returns the what-if for a fault at the cursor.
-// It returns nil if what-ifs are disabled, the user has left the script, or the user has a task to solve.
-func (s *Session) newWhatIf() *whatif.Run {
+// newWhatIf returns the entry for a what-if that begins at the cursor, with the rest of the script. ok is false if
+// what-ifs are disabled, the user has left the script, or the user has a task to solve.
+func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 	at := s.Time.Cursor()
-	isOnScript := s.IsScripted(at) && !s.Free && !s.leavesScriptAt(at)
 	hasTask := s.isLessonOrExercise() || s.isInChallenge()
-	if !s.Inputs.ContinuesScripts || !isOnScript || hasTask {
-		return nil
+	if !s.Inputs.ContinuesScripts || s.Free || hasTask || s.simulationStartsAtCursor() {
+		return whatIf, false
 	}
 
-	steps := s.scriptAfter(at)
-	isScriptEmpty := len(steps) == 0 && at.Parent == nil         // there is nothing to compare with
-	isRecordingOver := len(steps) == 0 && s.isScriptARecording() // the fault continues the recorded experiment
-	if isScriptEmpty || isRecordingOver {
-		return nil
+	if rest, isUndisturbed := s.Inputs.UndisturbedRest(at); isUndisturbed && !s.AtScript() {
+		return rest, true
 	}
-	return whatif.NewRun(s.Sim.Fork(at), steps)
+	if !s.IsScripted(at) || s.leavesScriptAt(at) {
+		return whatIf, false
+	}
+
+	whatIf = recfile.WhatIfOf(s.scriptAfter(at))
+	if len(whatIf.Rest) > 0 {
+		return whatIf, true
+	}
+
+	// After the last step of a recorded run, a fault continues that experiment. An empty script has nothing to compare with.
+	isRecordedRun := s.isScriptARecording() || at.Timing.Timed() || s.LastIntervention().Noun != ""
+	return whatIf, !isRecordedRun && at.Parent != nil
 }
 
-// prepareWhatIf is called just before a fault is taken. If the fault departs from a script, it arranges for the
-// rest of that script to play on afterwards, as a what-if.
-func (s *Session) prepareWhatIf() {
-	if start := s.newWhatIf(); start != nil {
-		pending := s.Inputs.PendingAt(s.Time.Cursor())
-		pending.NewWhatIf = start
-		s.Inputs.SetPending(s.Time.Cursor(), pending)
+// keepRestOfScript is called just before the user takes the fault or the request c. If c departs from a script, it
+// records the rest of that script. A fault makes it play on as a what-if, and undoing either returns to it.
+func (s *Session) keepRestOfScript(c engine.Choice) {
+	if whatIf, ok := s.newWhatIf(); ok && (c.Verb != engine.CallOp || len(whatIf.Rest) > 0) {
+		s.addInputs(false, whatIf)
 	}
 }
 
-// scriptAfter returns the steps that the script takes after p on one branch, that is, until it ends or has a "back"
-// line. If replays are trimmed to stop earlier, so is the result.
-func (s *Session) scriptAfter(p *timeline.Point) (steps []sim.Event) {
+// scriptAfter returns the entries that the script plays after p on one branch, that is, until it ends or has a "back"
+// line. If replays are trimmed to stop earlier, so is the result. It has no more steps than a what-if keeps.
+func (s *Session) scriptAfter(p *timeline.Point) (entries []script.Entry) {
+	stepsLeft := recfile.MaxRest
+	if s.trim.end > 0 && s.trim.end >= p.Step {
+		stepsLeft = min(stepsLeft, s.trim.end-p.Step)
+	}
+
 	lastPlayed := s.Player.At()
 	pathToLastPlayed := lastPlayed.Line() // helps nextScripted to pick a branch where the script has several
 
 	// The user may have rewound to p, so first collect the steps that have been played already.
-	branchEnd := p
-	for next := s.nextScripted(p, pathToLastPlayed); next != nil; next = s.nextScripted(next, pathToLastPlayed) {
-		steps = append(steps, sim.Event{Choice: next.Choice, Timing: next.Timing})
-		branchEnd = next
+	for next := s.nextScripted(p, pathToLastPlayed); next != nil && stepsLeft > 0; next = s.nextScripted(p, pathToLastPlayed) {
+		entries = append(entries, script.EntriesFor(next)...)
+		p = next
+		stepsLeft--
 	}
 
 	// The unplayed steps continue from lastPlayed. A branch that ends elsewhere is one that the script has finished.
-	if branchEnd == lastPlayed {
-		steps = append(steps, s.unplayedSteps()...)
+	if p != lastPlayed {
+		return entries
 	}
-	return s.cutAtTrimEnd(p, steps)
-}
 
-// cutAtTrimEnd shortens the steps that follow p, so that they stop where replays are trimmed to end. It keeps all
-// of them if no such end is set, or if p is already past it.
-func (s *Session) cutAtTrimEnd(p *timeline.Point, steps []sim.Event) []sim.Event {
-	hasEnd := s.trim.end > 0
-	stepsToEnd := s.trim.end - p.Step
-	if !hasEnd || stepsToEnd < 0 {
-		return steps
+	entries = append(entries, s.playedInputs...)
+	stepsLeft = min(stepsLeft, s.Player.Left())
+	for _, e := range s.unplayedEntries() {
+		if stepsLeft == 0 {
+			break
+		}
+		entries = append(entries, e)
+		if e.Kind == script.Choose {
+			stepsLeft--
+		}
 	}
-	return steps[:min(stepsToEnd, len(steps))]
+	return entries
 }
 
 // nextScripted returns the child of p through which the script continues, or nil if that step has not been played or
@@ -153,24 +178,6 @@ func (s *Session) scriptedSuccessor(path []*timeline.Point, p *timeline.Point) *
 		return next
 	}
 	return nil
-}
-
-// unplayedSteps returns the steps that the script has yet to take before it jumps back or ends.
-func (s *Session) unplayedSteps() (steps []sim.Event) {
-	entries := s.unplayedEntries()
-	stepsLeft := s.Player.Left()
-	timing := s.Player.At().Timing
-
-	for i := 0; i < len(entries) && len(steps) < stepsLeft; i++ {
-		if e := &entries[i]; e.Kind == script.Choose {
-			// A step inherits parts of its timing, such as the seed, from the previous point. That point may not
-			// exist yet, so a placeholder carries its timing.
-			previous := timeline.Point{Timing: timing}
-			timing = e.Timing(&previous)
-			steps = append(steps, sim.Event{Choice: e.Choice, Timing: timing})
-		}
-	}
-	return steps
 }
 
 // unplayedEntries returns the script's next entry and all later ones, or nil if there is no next entry.
@@ -240,9 +247,7 @@ func (s *Session) playAhead(step int) {
 	for hasStepsLeft() && s.Player.At().Step <= step {
 		s.playEntry()
 	}
-
-	// In a recording, a comment after the last step may mark that step as the user's, so play those entries too.
-	s.playNonStepEntries()
+	s.playNonStepEntries() // these may delay a message
 
 	s.Seek(cursor.Step) // playing has moved the cursor along
 }

@@ -68,6 +68,7 @@ func parseFile(source []byte, start *engine.World) (*file, error) {
 		return nil, errors.New("the file is the log of an automatic recording")
 	}
 
+	s, _ = recfile.Upgrade(s, start) // the new entries share the lines of the old ones
 	player := script.NewPlayer(s, start)
 	events, err := play(player)
 	if err != nil {

@@ -19,8 +19,9 @@ type merger struct {
 	recorder   *script.Recorder                    // formats new steps; nil until the first
 	output     bytes.Buffer                        // what recorder writes
 
-	fileBranches    recfile.Branches // empty if the session has hidden nothing
-	sessionBranches recfile.Branches // after all changes
+	fileBranches    recfile.Branches                   // empty if the session has hidden nothing
+	sessionBranches recfile.Branches                   // after all changes
+	steps           map[*timeline.Point]recfile.Change // the author and the inputs of each of the session's steps
 }
 
 // mergeInto edits f to contain a session's changes: new steps, notes, marks and header values. alreadyMerged is the
@@ -43,7 +44,9 @@ func mergeInto(f *file, alreadyMerged, changes recfile.Changes) (*Update, error)
 	head := m.mergeHeader(alreadyMerged.Head, changes.Head, changes.TrimAnchor)
 
 	newFinalPoint := m.chooseEnd(oldFinalPoint, head, changes)
-	m.restoreEnding(newFinalPoint, closingComment)
+	m.appendJumpTo(newFinalPoint)
+	m.mergePendingInputs(changes)
+	m.last().blocks = append(m.last().blocks, closingComment...)
 
 	// An ID such as "b7" is a branch name and a step number. Only the name can differ between the two timelines.
 	tipOnScreen := changes.End
@@ -66,9 +69,17 @@ func (m *merger) mergeNotes() {
 
 // newMerger returns a merger for f. It reads all changes in advance, to know which steps end up undone or removed.
 func newMerger(f *file, changes []recfile.Change) *merger {
-	m := &merger{file: f, filePoints: map[*timeline.Point]*timeline.Point{}}
+	m := &merger{file: f, filePoints: map[*timeline.Point]*timeline.Point{}, steps: map[*timeline.Point]recfile.Change{}}
 	for _, c := range changes {
 		m.sessionBranches.Apply(c)
+		if c.IsStepOrJump() {
+			step := m.steps[c.At]
+			step.Author = cmp.Or(c.Author, step.Author)
+			if len(c.Inputs) > 0 {
+				step.Inputs = c.Inputs
+			}
+			m.steps[c.At] = step
+		}
 	}
 	return m
 }
@@ -117,7 +128,7 @@ func (m *merger) isRecording() bool { return m.head.Encoding > 0 }
 func (m *merger) isHandWritten() bool { return !m.isRecording() }
 
 // cutEnding removes the lines that close a recording, so that more can be appended: the end marker, which is a
-// comment, and a final jump such as "back b7". It returns the marker, if any, for restoreEnding.
+// comment, and a final jump such as "back b7". It returns the marker, if any.
 func (m *merger) cutEnding() (endMarker []*block) {
 	last := m.last()
 	if n := len(last.blocks) - 1; n >= 0 && last.blocks[n].Kind == script.Comment && last.blocks[n].Text == script.End().Text {
@@ -133,13 +144,6 @@ func (m *merger) cutEnding() (endMarker []*block) {
 		m.visitsAt[last.point] = visitsOfPoint[:len(visitsOfPoint)-1]
 	}
 	return endMarker
-}
-
-// restoreEnding makes the file end at the given point, and appends the end marker that cutEnding has removed.
-func (m *merger) restoreEnding(end *timeline.Point, endMarker []*block) {
-	m.appendJumpTo(end)
-	last := m.last()
-	last.blocks = append(last.blocks, endMarker...)
 }
 
 // chooseEnd returns the point at which the saved file should end, and appends any steps to it that a recording lacks.
@@ -225,23 +229,64 @@ func (m *merger) appendStep(from, step *timeline.Point) *timeline.Point {
 	}
 
 	// Add the step to the file's text.
-	lines := m.formatStep(from, to)
 	m.appendJumpTo(from)
-	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: lines})
+	inputs := m.steps[step].Inputs
+	m.appendInputs(inputs)
+	m.addVisit(to, &block{Entry: script.Entry{Kind: script.Choose}, lines: m.formatStep(to, m.steps[step].Author, inputs)})
 	return to
 }
 
-// formatStep returns the lines that a recording has for the step from a point to its child.
-func (m *merger) formatStep(from, to *timeline.Point) []string {
+// appendInputs adds the lines that make exactly the given inputs pending at the end of the file.
+func (m *merger) appendInputs(inputs []script.Entry) {
+	last := m.last()
+	var pending []script.Entry
+	isUpgraded := false
+	for _, b := range last.blocks {
+		if recfile.IsInput(b.Entry) {
+			pending = recfile.AddInput(pending, b.Entry)
+			isUpgraded = isUpgraded || len(b.lines) == 0 || strings.HasPrefix(strings.TrimSpace(b.lines[0]), "#")
+		}
+	}
+
+	// New lines cannot refer to the comment of an earlier release, so they first say the same.
+	lines := recfile.Transition(pending, inputs)
+	if isUpgraded {
+		lines = append(pending, lines...)
+	}
+	for _, e := range lines {
+		last.blocks = append(last.blocks, newBlock(e))
+	}
+}
+
+// mergePendingInputs saves what the user has done since the last step, such as delaying a message. That alters the run
+// as a step does, so a hand-written file needs a copy.
+func (m *merger) mergePendingInputs(changes recfile.Changes) {
+	switch {
+	case m.isHandWritten():
+		m.NeedsCopy = m.NeedsCopy || slices.ContainsFunc(changes.Pending, isNewInput)
+	case m.findOrAppendPoint(changes.End) == m.last().point:
+		m.appendInputs(changes.Pending)
+	}
+}
+
+// isNewInput reports whether the user has made an input in this session.
+func isNewInput(e script.Entry) bool { return !isFromScript(&e) }
+
+// formatStep returns the lines that a recording has for the step to a point, after the lines of its inputs.
+func (m *merger) formatStep(to *timeline.Point, author script.Author, inputs []script.Entry) []string {
 	// Errors are ignored, because writing to a buffer does not fail.
-	_ = m.recorder.Move(from)
+	_ = m.recorder.Move(to.Parent)
+	for _, e := range recfile.OfKind(inputs, script.Delay) {
+		_ = m.recorder.Add(e)
+	}
 	m.output.Reset() // discard the lines that lead up to the step
-	_ = m.recorder.Move(to)
+	_ = m.recorder.MoveAs(to, author)
 	return strings.Split(strings.TrimSpace(m.output.String()), "\n")
 }
 
 // apply makes one change of the session in the file. cameFrom is where the session was before its latest move.
 func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
+	visitsBefore := len(m.visits)
 	at := m.findOrAppendPoint(c.At)
 	if at == nil {
 		if m.isRecording() { // a missing step could not be appended
@@ -250,32 +295,35 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		m.noteMissingStep(c) // a hand-written file never gets new steps
 		return nil
 	}
-	if c.IsStepOrJump() {
-		return nil // findOrAppendPoint has added any new step
+	if !c.IsStepOrJump() {
+		return m.applyEntry(c, at, cameFrom)
 	}
-	return m.applyEntry(c, at, cameFrom)
+
+	// A queued request does not alter the steps that follow it, so the file may have those already.
+	isOldStep := len(m.visits) == visitsBefore
+	if isOldStep && m.isRecording() && slices.ContainsFunc(recfile.OfKind(c.Inputs, script.Queue), isNewInput) {
+		m.appendStep(at.Parent, c.At)
+	}
+	return nil
 }
 
 // applyEntry writes the note, comment or other entry of a session's change to the file, at filePoint.
 // previousInSession is where the session was before its latest step or jump. For an undo, that point identifies the
 // undone branch.
 func (m *merger) applyEntry(c recfile.Change, filePoint, previousInSession *timeline.Point) error {
-	// Delaying a message is recorded as a comment, but it alters the run as a step does. A hand-written file accepts
-	// no changes to its run, so a delay has to be saved to a second file.
-	listsDelayedMessages := recfile.IsDelayComment(*c.Entry)
-	isUsersDelay := listsDelayedMessages && !isFromScript(c.Entry)
-
 	switch {
-	case isUsersDelay && m.isHandWritten():
-		m.NeedsCopy = true
 	case !m.needsEntry(filePoint, c.Entry):
 		// There is nothing to write.
 	case c.IsEdit:
 		return m.applyEdit(filePoint, c)
-	case recfile.IsBranchStatus(*c.Entry):
-		m.appendStatus(c.Entry, m.findOrAppendPoint(previousInSession), filePoint)
+	case recfile.HidesBranch(*c.Entry):
+		m.appendJumpTo(m.findOrAppendPoint(previousInSession))
+		m.addVisit(filePoint, newBlock(*c.Entry))
+	case isFromScript(c.Entry), c.Entry.Kind == script.Keep: // these must be replayed in order
+		m.appendEntry(filePoint, c.Entry)
 	default:
-		m.insertEntry(filePoint, c.Entry)
+		// A file can visit a point several times. A user's note joins the text that the screen shows there.
+		shownVisit(m.visitsAt[filePoint]).addEntry(c.Entry)
 	}
 	return nil
 }
@@ -291,9 +339,12 @@ func (m *merger) needsEntry(at *timeline.Point, e *script.Entry) bool {
 		return false
 	}
 
-	// Only a recording keeps the user's answers, undos, and who took which step.
-	if m.isHandWritten() && (e.Kind == script.Answered || recfile.IsBranchStatus(*e) || recfile.IsAboutStep(*e)) {
+	// Only a recording keeps the user's answers and undos.
+	if m.isHandWritten() && (e.Kind == script.Answered || recfile.IsBranchStatus(*e)) {
 		return false
+	}
+	if recfile.HidesBranch(*e) {
+		return !isFromScript(e)
 	}
 
 	// The session also lists the entries that it has played from the script, which the file may have. An entry that
@@ -312,8 +363,8 @@ func (m *merger) noteMissingStep(c recfile.Change) {
 
 	m.NeedsCopy = true
 
-	// Comments do not count as edits. The session generates them itself, for example to name a step's author.
-	isEdit := !c.IsStepOrJump() && c.Entry.Kind != script.Comment
+	// A comment or an undo is no edit.
+	isEdit := !c.IsStepOrJump() && c.Entry.Kind != script.Comment && !recfile.IsBranchStatus(*c.Entry)
 	if isEdit {
 		m.omitsEdits = true
 	}
@@ -338,52 +389,30 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 	return nil
 }
 
-// insertEntry adds an entry for the point p to the file. A user's note joins the text that is shown at p. Entries
-// of a script and comments about the user's inputs must be replayed in order, so they go to the end of the file.
-func (m *merger) insertEntry(p *timeline.Point, e *script.Entry) {
-	if isFromScript(e) || recfile.IsInputComment(*e) {
-		m.appendEntry(p, e)
-		return
-	}
-
-	// A file can visit p several times through "back" lines. The screen shows the text of only one of those visits.
-	shownVisit(m.visitsAt[p]).addEntry(e)
-}
-
 // appendEntry adds an entry for the point p to the end of the file, after a jump to p if necessary.
 func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
 	m.appendJumpTo(p)
 	m.last().addEntry(e)
 }
 
-// appendStatus adds an "undo", "removed" or "kept" comment at a point. The first two name no branch: when the file
-// is read, they hide the branch that was visited last. So a jump to onBranch, a point on the branch to hide, is
-// written first. onBranch may be nil.
-func (m *merger) appendStatus(comment *script.Entry, onBranch, at *timeline.Point) {
-	if recfile.HidesBranch(*comment) && onBranch != nil {
-		m.appendJumpTo(onBranch)
-	}
-	m.appendEntry(at, comment)
-}
-
 // restoreRedoneSteps handles steps that the user has undone and then taken again. The file still has the "undo"
-// comment that hides them, so it gets a "kept" comment that makes them visible again. To find those steps, it loads
+// line that hides them, so it gets a "keep" line that makes them visible again. To find those steps, it loads
 // m.fileBranches, which tracks the steps that the file hides.
 func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
 	if m.isHandWritten() {
 		return // only recordings store undos
 	}
 
-	// Nothing can be redone before the first "undo", "removed" or "kept" comment.
-	isStatusComment := func(c recfile.Change) bool { return c.Entry != nil && recfile.IsBranchStatus(*c.Entry) }
-	first := slices.IndexFunc(changes, isStatusComment)
+	// Nothing can be redone before the first "undo", "remove" or "keep".
+	isStatus := func(c recfile.Change) bool { return c.Entry != nil && recfile.IsBranchStatus(*c.Entry) }
+	first := slices.IndexFunc(changes, isStatus)
 	if first < 0 {
 		return
 	}
 	m.fileBranches = m.file.readBranches()
 
-	// Keeping a step also keeps its ancestors, so going backward needs the fewest comments.
-	kept := recfile.Kept.Entry()
+	// Keeping a step also keeps its ancestors, so going backward needs the fewest lines.
+	kept := script.Entry{Kind: script.Keep}
 	for _, c := range slices.Backward(changes[first:]) {
 		inFile := m.findOrAppendPoint(c.At) // the file has all steps by now
 		isRedone := m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At)

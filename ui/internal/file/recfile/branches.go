@@ -9,53 +9,36 @@ import (
 )
 
 // A branch is kept, undone or removed. Replays and exports show only what is kept. A recording has all
-// steps, and says what became of them in comments, so that every release can read it:
+// steps, and says what became of them:
 //
-//	crash A1
+//	you crash A1
 //	deliver P1>A2 prepare
-//	back 2
-//	# undo: the run goes on from here
+//	undo 2
 //
-// That comment, or the one for a removal, hides the branch that the move before it has left. It names no
-// point, because the names change when a run is merged into a file. A later step on a hidden branch
-// keeps it again, and so does keptComment. Going there only to look does not.
-const (
-	removedComment = "removed: the branch that the last move left"
-	keptComment    = "kept: the steps that lead here"
-)
+// That line, or "remove 2", hides the branch that it leaves. A later step on a hidden branch keeps it
+// again, and so does the line "keep". Going there only to look does not.
 
-// Status is what has become of a step.
-type Status uint8
+// HidesBranch reports whether e is a jump that undoes or removes the steps that it leaves.
+func HidesBranch(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 }
 
-// The statuses.
-const (
-	Kept Status = iota
-	Undone
-	Removed
-)
-
-var statusComments = []string{Kept: keptComment, Undone: undoComment, Removed: removedComment}
-
-// String returns the status as a word.
-func (s Status) String() string { return []string{"kept", "undone", "removed"}[s] }
-
-// Entry returns the comment that gives a branch the status.
-func (s Status) Entry() script.Entry {
-	return script.Entry{Kind: script.Comment, Text: statusComments[s]}
-}
-
-// IsBranchStatus reports whether e is a comment that marks a branch as undone, removed or kept.
-func IsBranchStatus(e script.Entry) bool {
-	return e.Kind == script.Comment && slices.Contains(statusComments, e.Text)
-}
-
-// HidesBranch reports whether e is a comment that marks a branch as undone or removed.
-func HidesBranch(e script.Entry) bool { return IsBranchStatus(e) && e.Text != keptComment }
+// IsBranchStatus reports whether e marks a branch as undone, removed or kept.
+func IsBranchStatus(e script.Entry) bool { return HidesBranch(e) || e.Kind == script.Keep }
 
 // HidesBranches reports whether s has an undone or a removed branch to hide. The recording of a lesson never does,
 // because it shows all that the student has tried.
 func HidesBranches(s *script.Script) bool {
 	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, HidesBranch)
+}
+
+// branchesOf returns the statuses of the steps of a played script.
+func branchesOf(events []script.Event) *Branches {
+	var branches Branches
+	for _, ev := range events {
+		if !ev.Skipped && ev.Err == nil {
+			branches.Add(ev.Entry, ev.Point)
+		}
+	}
+	return &branches
 }
 
 // Branches follows a recording, and knows the status of each of its steps. The zero value is ready.
@@ -68,45 +51,44 @@ type Branches struct {
 // hiddenGroup identifies the steps that one undo or removal has hidden. A visible step has the zero value.
 type hiddenGroup struct {
 	id     int
-	status Status
+	status script.Hiding
 }
 
-// Status returns the status of the step to p. It is Kept for nil.
-func (b *Branches) Status(p *timeline.Point) Status { return b.hidden[p].status }
+// Status returns how the step to p is hidden. It is zero if the step is kept, and for nil.
+func (b *Branches) Status(p *timeline.Point) script.Hiding { return b.hidden[p].status }
 
 // IsHidden reports whether the step to p is undone or removed. Then so are all that follow it.
-func (b *Branches) IsHidden(p *timeline.Point) bool { return b.Status(p) != Kept }
+func (b *Branches) IsHidden(p *timeline.Point) bool { return b.Status(p) != 0 }
 
 // Add updates the statuses for the next entry of a recording. at is the recording's position after that entry.
-// An "undo" or "removed" comment hides the branch that the recording has just come back from. Taking a hidden step
-// again, or a "kept" comment, restores it. Merely jumping there does not.
 func (b *Branches) Add(e *script.Entry, at *timeline.Point) {
 	if e.Moves() { // a step or a jump
 		b.visited = append(b.visited, at)
 	}
+	b.updateStatus(e, at)
+}
 
-	isStep := e.Kind == script.Choose
+// updateStatus is Add for an entry whose move, if any, is the latest visit.
+func (b *Branches) updateStatus(e *script.Entry, at *timeline.Point) {
 	switch {
-	case isComment(e, undoComment):
-		b.hide(b.lastVisitedChild(at), Undone)
-	case isComment(e, removedComment):
-		b.hide(b.lastVisitedChild(at), Removed)
-	case isStep, isComment(e, keptComment):
+	case HidesBranch(*e) && len(b.visited) > 1:
+		cameFrom := b.visited[len(b.visited)-2]
+		b.hide(childToward(at, cameFrom), e.Hides)
+	case e.Kind == script.Choose, e.Kind == script.Keep:
 		b.restore(at)
 	}
 }
 
-// isComment reports whether e is a comment with the given text.
-func isComment(e *script.Entry, text string) bool { return e.Kind == script.Comment && e.Text == text }
-
 // isEndMarker reports whether e is the comment that ends a complete recording.
-func isEndMarker(e *script.Entry) bool { return isComment(e, script.End().Text) }
+func isEndMarker(e *script.Entry) bool {
+	return e.Kind == script.Comment && e.Text == script.End().Text
+}
 
 // Apply updates which steps are hidden (undone or removed) after a change in a live session. Taking a step makes the
 // whole path to it visible again. Jumping to a hidden step, just to look at it, does not.
 func (b *Branches) Apply(c Change) {
 	if !c.IsStepOrJump() {
-		b.Add(c.Entry, c.At) // the entry may be a comment such as "undo"
+		b.updateStatus(c.Entry, c.At) // an undo is listed as a move, followed by its entry
 		return
 	}
 
@@ -126,22 +108,6 @@ func (b *Branches) isReachedByStep(p *timeline.Point) bool {
 	return isChildOfCurrent || !slices.Contains(b.visited, p)
 }
 
-// lastVisitedChild returns the child of fork whose subtree the recording has visited most recently, or nil.
-func (b *Branches) lastVisitedChild(fork *timeline.Point) *timeline.Point {
-	// The point visited before p is usually p's parent. If p is outside fork's subtree, so is that parent, and
-	// the next iteration can skip childToward's walk up the tree.
-	var knownOutside *timeline.Point
-	for _, p := range slices.Backward(b.visited) {
-		if p != knownOutside {
-			if child := childToward(fork, p); child != nil {
-				return child
-			}
-		}
-		knownOutside = p.Parent
-	}
-	return nil
-}
-
 // childToward returns the child of fork on the path to p, or nil if p is not a descendant of fork.
 func childToward(fork, p *timeline.Point) *timeline.Point {
 	childDepth := fork.Step + 1
@@ -156,7 +122,7 @@ func childToward(fork, p *timeline.Point) *timeline.Point {
 
 // hide marks the subtree of root, which may be nil, as Undone or Removed. Its steps form a group, so that a redo
 // can restore them together. An undo leaves steps alone that are hidden already.
-func (b *Branches) hide(root *timeline.Point, status Status) {
+func (b *Branches) hide(root *timeline.Point, status script.Hiding) {
 	if root == nil {
 		return
 	}
@@ -167,7 +133,7 @@ func (b *Branches) hide(root *timeline.Point, status Status) {
 	b.groups++
 	group := hiddenGroup{id: b.groups, status: status}
 	walkSubtree(root, func(p *timeline.Point) {
-		if !b.IsHidden(p) || status == Removed {
+		if !b.IsHidden(p) || status == script.Removed {
 			b.hidden[p] = group
 		}
 	})
@@ -178,7 +144,7 @@ func (b *Branches) hide(root *timeline.Point, status Status) {
 func (b *Branches) restore(p *timeline.Point) {
 	// Repeating a wait is not a redo. A fault may begin with a wait that advances the clocks, so the user can undo
 	// "wait, crash A1" and then take "wait, crash A2". The first crash must stay undone.
-	isRedo := b.Status(p) == Undone && p.Choice.Verb != engine.Wait
+	isRedo := b.Status(p) == script.Undone && p.Choice.Verb != engine.Wait
 	if isRedo {
 		b.restoreGroupFrom(p)
 	}

@@ -11,6 +11,7 @@ type Changes struct {
 	Head       script.Head     // with the user's edits
 	TrimAnchor *timeline.Point // the file must end on a line through it; may be nil
 	End        *timeline.Point // where a recording should end; nil if that is up to its script
+	Pending    []script.Entry  // the inputs at End that no step has followed
 }
 
 // Change is a move to a point, an entry that is added there, or an edit of its note or chapter title.
@@ -19,6 +20,10 @@ type Change struct {
 	Entry  *script.Entry // nil for a move; its Line is 0 unless it comes from a script
 	IsEdit bool
 	Before []string // the paragraphs that an edit replaces
+
+	// A move that is a step has these too.
+	Author script.Author
+	Inputs []script.Entry
 }
 
 // IsStepOrJump reports whether the change only moves the run to the point At, by a step or a jump.

@@ -11,7 +11,7 @@ import (
 	"synod/engine/script"
 )
 
-// An edit is a comment, so that every release can read the file:
+// An edit is a comment, which is applied and removed on loading:
 //
 //	# edit a39 note "We kill the leader."
 //	# edit a39 chapter ""

@@ -1,107 +1,171 @@
 package recfile
 
 import (
-	"regexp"
-	"strconv"
+	"slices"
 	"strings"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 )
 
-// The comments that name the author of the step before them, where its verb and timing would mislead.
-const (
-	ScriptedFault = "this fault is part of the scenario"
-	OwnStep       = "the user took this step"
-)
+// The inputs at a point are the lines between it and the next step. A recording is append-only, so it takes an input
+// back with a further line. This file keeps such lists short, by letting each cancellation remove its line:
+//
+//	what-if                     what-if
+//	| deliver P1>A1             | deliver P1>A1
+//	you delay P1>A2      →      you delay P1>A2
+//	you delay P1>A3
+//	undo delay
 
-// NoWhatIf stands for the steps left in a script where no what-if begins.
-const NoWhatIf = -1
+// AddInput returns a list of inputs after one more line. It leaves the list intact.
+func AddInput(inputs []script.Entry, e script.Entry) []script.Entry {
+	inputs = slices.Clone(inputs)
+	latest := lastIndexOf(inputs, e.Kind)
 
-var (
-	whatIfComment  = regexp.MustCompile(`^what-if: steps left in the script: (\d{1,9})$`)
-	pendingComment = regexp.MustCompile(`^scheduler: delayed\[(\S*)\](?: (what-if: .*))?$`)
-)
-
-// WhatIf returns the comment that marks the step before it as the start of a what-if, in which the user departs
-// from a script that still had stepsLeft steps.
-func WhatIf(stepsLeft int) script.Entry {
-	return script.Entry{Kind: script.Comment, Text: "what-if: steps left in the script: " + strconv.Itoa(stepsLeft)}
-}
-
-// ParseWhatIf is the inverse of WhatIf.
-func ParseWhatIf(e script.Entry) (stepsLeft int, ok bool) {
-	m := whatIfComment.FindStringSubmatch(e.Text)
-	if e.Kind != script.Comment || m == nil {
-		return NoWhatIf, false
+	switch {
+	case e.Kind == script.WhatIf: // it replaces an earlier one, and precedes the delays that begin it
+		return slices.Insert(WithoutKind(inputs, script.WhatIf), 0, e)
+	case e.Hides == 0:
+		return append(inputs, e)
+	case e.Kind == script.Queue && (latest < 0 || inputs[latest].Hides != 0):
+		return append(inputs, e) // the request was queued at an earlier point
+	case latest < 0:
+		return inputs
 	}
-	stepsLeft, _ = strconv.Atoi(m[1]) // the pattern admits only small numbers
-	return stepsLeft, true
-}
 
-// DelayComment returns the comment that lists the messages that the user has delayed since the last step. If the delay
-// departs from a script, stepsLeft is the number of steps that the script had left. Otherwise it is NoWhatIf.
-func DelayComment(delayed string, stepsLeft int) script.Entry {
-	text := "scheduler: delayed[" + delayed + "]"
-	if stepsLeft != NoWhatIf {
-		text += " " + WhatIf(stepsLeft).Text
+	inputs = slices.Delete(inputs, latest, latest+1)
+	if e.Kind == script.Delay && lastIndexOf(inputs, script.Delay) < 0 {
+		return WithoutKind(inputs, script.WhatIf) // nothing departs from the script any more
 	}
-	return script.Entry{Kind: script.Comment, Text: text}
+	return inputs
 }
 
-// IsDelayComment reports whether e is a comment that lists the messages that the user has delayed since the last step.
-func IsDelayComment(e script.Entry) bool {
-	return e.Kind == script.Comment && pendingComment.MatchString(e.Text)
+func lastIndexOf(entries []script.Entry, kind script.EntryKind) int {
+	for i, e := range slices.Backward(entries) {
+		if e.Kind == kind {
+			return i
+		}
+	}
+	return -1
 }
 
-// ParseDelayComment is the inverse of DelayComment, for an entry of which IsDelayComment is true.
-func ParseDelayComment(e script.Entry) (delayed string, stepsLeft int) {
-	m := pendingComment.FindStringSubmatch(e.Text)
-	delayed, whatIf := m[1], m[2]
-
-	stepsLeft, _ = ParseWhatIf(script.Entry{Kind: script.Comment, Text: whatIf}) // NoWhatIf if that part is missing
-	return delayed, stepsLeft
+// OfKind returns the entries of one kind.
+func OfKind(entries []script.Entry, kind script.EntryKind) []script.Entry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e script.Entry) bool { return e.Kind != kind })
 }
 
-// isWhatIf reports whether e is the comment that marks the start of a what-if.
-func isWhatIf(e script.Entry) bool {
-	_, ok := ParseWhatIf(e)
-	return ok
+// WithoutKind returns the entries of all other kinds.
+func WithoutKind(entries []script.Entry, kind script.EntryKind) []script.Entry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e script.Entry) bool { return e.Kind == kind })
 }
 
-// IsAboutStep reports whether e is a comment about the preceding step: who has caused it, or that it starts a what-if.
-func IsAboutStep(e script.Entry) bool {
-	return isWhatIf(e) || isComment(&e, ScriptedFault) || isComment(&e, OwnStep)
+// Cancel returns the line that takes back the latest delay or queued request.
+func Cancel(kind script.EntryKind) script.Entry {
+	return script.Entry{Kind: kind, Hides: script.Undone}
 }
 
-// IsInputComment reports whether e is a comment that records the user's input: who took a step, where a what-if
-// begins, or which messages are delayed. Unlike an author's comment, it affects a replay.
-func IsInputComment(e script.Entry) bool { return IsAboutStep(e) || IsDelayComment(e) }
-
-// findNeededDelays returns, by point, the "delayed[...]" comments that a copy of the script must keep. Such a comment
-// records that the user has delayed messages. It becomes obsolete once the user releases them, or once the next
-// step records the same delays in its timing.
-func findNeededDelays(events []script.Event) map[*timeline.Point]*script.Entry {
-	needed := map[*timeline.Point]*script.Entry{}
-	for _, ev := range events {
-		p := ev.Point
-		isDelayComment := IsDelayComment(*ev.Entry)
-		isStepAfterDelay := ev.Entry.Kind == script.Choose && needed[p.Parent] != nil
-
-		switch {
-		case isDelayComment:
-			if delayed, _ := ParseDelayComment(*ev.Entry); delayed != "" {
-				needed[p] = ev.Entry
-			} else { // an empty list releases the messages
-				delete(needed, p)
-			}
-
-		case isStepAfterDelay:
-			delayed, _ := ParseDelayComment(*needed[p.Parent])
-			if strings.HasSuffix(p.Timing.Delayed, delayed) { // the step's list may start with older delays
-				delete(needed, p.Parent)
+// Transition returns the lines that turn one list of inputs into another.
+func Transition(have, want []script.Entry) (lines []script.Entry) {
+	for _, kind := range []script.EntryKind{script.Delay, script.Queue} {
+		old := OfKind(have, kind)
+		for _, surplus := range slices.Backward(old[countCommon(old, OfKind(want, kind)):]) {
+			if surplus.Hides == 0 {
+				lines = append(lines, Cancel(kind))
+				have = AddInput(have, Cancel(kind))
 			}
 		}
 	}
-	return needed
+
+	for _, kind := range []script.EntryKind{script.WhatIf, script.Delay, script.Queue} {
+		wanted := OfKind(want, kind)
+		lines = append(lines, wanted[countCommon(OfKind(have, kind), wanted):]...)
+	}
+	return lines
+}
+
+// countCommon returns the number of lines with which two lists begin alike.
+func countCommon(a, b []script.Entry) (n int) {
+	for n < min(len(a), len(b)) && formatBare(a[n]) == formatBare(b[n]) {
+		n++
+	}
+	return n
+}
+
+func formatBare(e script.Entry) string {
+	e.Comment = ""
+	return e.String()
+}
+
+// IsByUser reports whether an input says more than the timing of its step does. Whenever a recording repeats a step,
+// it repeats the delays too, but without their author.
+func IsByUser(e script.Entry) bool { return e.Author == script.You || e.Kind != script.Delay }
+
+// MaxRest is the most steps that a what-if keeps of its script.
+const MaxRest = 2000
+
+// WhatIfOf returns the entry for a what-if whose script had the given entries left. It keeps only their steps and
+// delays, so that it gives away no narration and no answer.
+func WhatIfOf(rest []script.Entry) script.Entry {
+	whatIf := script.Entry{Kind: script.WhatIf}
+	var delays []script.Entry
+	steps := 0
+	for _, e := range rest {
+		e.Author, e.ByUser, e.Comment = 0, false, ""
+		switch {
+		case steps == MaxRest:
+			return whatIf
+		case e.Kind == script.Delay:
+			delays = AddInput(delays, e)
+		case e.Kind == script.Choose:
+			// A time can only follow a fingerprint, which also marks the end of an unusual text.
+			e.Printed = e.Printed && (IsTimed(e) || strings.ContainsAny(e.Choice.Text, "#;"))
+			whatIf.Rest = append(append(whatIf.Rest, delays...), e)
+			delays = nil
+			steps++
+		}
+	}
+	return whatIf
+}
+
+// IsTimed reports whether e is a step that was recorded with its simulated time.
+func IsTimed(e script.Entry) bool { return e.Timing(&timeline.Point{}).Timed() }
+
+// IsEvidentFault reports whether a step is a fault or a repair that no scheduler takes by itself. In simulated time, a
+// drop or a timeout may be either, and only the scheduler can tell.
+func IsEvidentFault(c engine.Choice, isTimed bool) bool {
+	switch c.Verb {
+	case engine.CrashHost, engine.RestartHost, engine.DupMsg, engine.CutLink, engine.HealLink, engine.PartitionHosts:
+		return true
+	}
+	return c.Verb == engine.DropMsg && !isTimed
+}
+
+// UsersDelay returns the line with which the user delays a delivery. latencyKey is Timing.Keyed if the delay is the
+// first fault in simulated time, and otherwise "".
+func UsersDelay(delivery engine.Choice, latencyKey string) script.Entry {
+	e := script.Entry{Kind: script.Delay}
+	if withKey, err := script.ParseEntry("delay A>B draws=" + latencyKey); err == nil {
+		e = withKey
+	}
+	e.Choice, e.Author = delivery, script.You
+	return e
+}
+
+// EndWithInputs makes exactly the given inputs pending at the end of a script.
+func EndWithInputs(s *script.Script, inputs []script.Entry) {
+	var pending []script.Entry
+	for _, e := range s.Entries {
+		if e.Moves() {
+			pending = nil
+		} else if IsInput(e) {
+			pending = AddInput(pending, e)
+		}
+	}
+
+	end := len(s.Entries)
+	if end > 0 && isEndMarker(&s.Entries[end-1]) {
+		end--
+	}
+	s.Entries = slices.Insert(s.Entries, end, Transition(pending, inputs)...)
 }

@@ -11,11 +11,12 @@ import (
 // outline is the tree of a recording's steps, built from its text alone. It names points as
 // script.Player does, without the cost of simulating them.
 type outline struct {
-	visits   []*visit
-	byName   map[string]*point // by ID and by mark
-	branches int
-	trimmed  *point // the point that the last edit of the trim belongs to, or nil
-	ended    bool   // the recording has its end mark
+	visits    []*visit
+	byName    map[string]*point // by ID and by mark
+	branches  int
+	trimmed   *point         // the point that the last edit of the trim belongs to, or nil
+	endMarker []script.Entry // empty if the recording lacks it
+	inputs    []script.Entry // since the last move
 }
 
 // point is a node of an outline.
@@ -23,6 +24,7 @@ type point struct {
 	parent         *point
 	children       []*point
 	arrival        script.Entry // the step that leads here
+	delays         string       // the lines of the delays that precede that step
 	branch, step   int
 	visits         []*visit
 	firstKeptChild int // an index into children; the earlier ones may be undone or removed
@@ -41,8 +43,8 @@ func (p *point) ancestorAt(step int) *point {
 // leadsTo reports whether the way to another point passes through p.
 func (p *point) leadsTo(other *point) bool { return other.ancestorAt(p.step) == p }
 
-// markChildrenPossiblyHidden notes that one of p's children has been undone or removed. The comment in a recording
-// does not say which, so only children that are added later are known to be kept.
+// markChildrenPossiblyHidden notes that one of p's children has been undone or removed. A later step may keep it
+// again, so only children that are added later are known to be kept.
 func (p *point) markChildrenPossiblyHidden() { p.firstKeptChild = len(p.children) }
 
 // keptChildren returns the children that were added after the last undo or removal at p.
@@ -64,7 +66,9 @@ func newOutline() *outline {
 func (o *outline) current() *visit { return o.visits[len(o.visits)-1] }
 
 // isBareMoveBack reports whether the visit is a "back" with nothing after it.
-func (v *visit) isBareMoveBack() bool { return len(v.entries) == 1 && v.entries[0].Kind == script.Back }
+func (v *visit) isBareMoveBack() bool {
+	return len(v.entries) == 1 && v.entries[0].Kind == script.Back && v.entries[0].Hides == 0
+}
 
 // lastWritten returns the point of the last step or text.
 func (o *outline) lastWritten() *point {
@@ -76,6 +80,7 @@ func (o *outline) lastWritten() *point {
 }
 
 func (o *outline) moveTo(p *point) {
+	o.inputs = nil
 	v := &visit{at: p}
 	o.visits, p.visits = append(o.visits, v), append(p.visits, v)
 }
@@ -83,7 +88,7 @@ func (o *outline) moveTo(p *point) {
 // add appends the next entry of a recording to the outline, and updates the tree of steps and the current position.
 func (o *outline) add(e script.Entry) {
 	if isEndMarker(&e) {
-		o.ended = true
+		o.endMarker = []script.Entry{e}
 		return
 	}
 
@@ -95,8 +100,11 @@ func (o *outline) add(e script.Entry) {
 		o.moveTo(o.backTarget(e))
 	case e.Kind == script.Mark:
 		o.byName[e.Text] = at
-	case HidesBranch(e):
-		at.markChildrenPossiblyHidden()
+	case IsInput(e):
+		o.inputs = AddInput(o.inputs, e)
+	}
+	if HidesBranch(e) {
+		o.current().at.markChildrenPossiblyHidden()
 	}
 
 	v := o.current()
@@ -117,13 +125,22 @@ func (o *outline) backTarget(e script.Entry) *point {
 	return p
 }
 
-// childOf returns the point to which a step leads from p, and adds it if it is new.
+// childOf returns the point to which a step leads from p, and adds it if it is new. As in a timeline, the delays
+// before the step tell branches apart, and its author does not.
 func (o *outline) childOf(p *point, step script.Entry) *point {
-	step.Comment = ""
-	if i := slices.IndexFunc(p.children, func(c *point) bool { return c.arrival.String() == step.String() }); i >= 0 {
+	step.Comment, step.Author = "", 0
+	delays := ""
+	for _, e := range o.inputs {
+		if e.Kind == script.Delay {
+			delays += e.Choice.Line() + "\n"
+		}
+	}
+
+	isSameStep := func(c *point) bool { return c.delays == delays && c.arrival.String() == step.String() }
+	if i := slices.IndexFunc(p.children, isSameStep); i >= 0 {
 		return p.children[i]
 	}
-	child := &point{parent: p, arrival: step, branch: p.branch, step: p.step + 1}
+	child := &point{parent: p, arrival: step, delays: delays, branch: p.branch, step: p.step + 1}
 	if len(p.children) > 0 {
 		child.branch = o.branches
 		o.branches++
@@ -148,10 +165,7 @@ func (o *outline) entries() (all []script.Entry) {
 	for _, v := range o.visits {
 		all = append(all, v.entries...)
 	}
-	if o.ended {
-		all = append(all, script.End())
-	}
-	return all
+	return append(all, o.endMarker...)
 }
 
 // EndAt makes a recording end at the point with the given ID. If that is "", it ends at the tip of the
@@ -188,4 +202,28 @@ func (p *point) tipToward(last *point) *point {
 		p = p.keptChildren()[0]
 	}
 	return p
+}
+
+// WithoutTiming returns entries without their fingerprints and times. Branches that differed only in those merge, so
+// the jumps get new names.
+func WithoutTiming(entries []script.Entry) []script.Entry {
+	timed, untimed := newOutline(), newOutline()
+	counterparts := map[*point]*point{timed.current().at: untimed.current().at}
+	for _, e := range entries {
+		timed.add(e)
+		reached := timed.current().at
+
+		e.Printed = false
+		e.Rest = slices.Clone(e.Rest)
+		for i := range e.Rest {
+			e.Rest[i].Printed = false
+		}
+		if e.Kind == script.Back && e.Text == reached.id() {
+			e.Text = counterparts[reached].id()
+		}
+
+		untimed.add(e)
+		counterparts[reached] = untimed.current().at
+	}
+	return untimed.entries()
 }

@@ -1,6 +1,7 @@
 // Package recfile reads recordings as the recorder leaves them. A recording is append-only, so its
 // last line may be truncated, the user's edits follow the steps that they apply to, and a long one
-// continues in further files. This package turns that into one ordinary script.
+// continues in further files. This package turns that into one ordinary script, and [Upgrade] translates what earlier
+// releases wrote. Whatever needs a part of a run gets it from [Copy].
 package recfile
 
 import (
@@ -55,26 +56,34 @@ func Parse(name string, src []byte) (s *script.Script, truncated bool, err error
 }
 
 // Resolve returns s with the entries of the files that it continues, which it reads from the folder
-// of s.File, and with its edits applied. It may modify s.
+// of s.File, upgraded and with its edits applied. It may modify s.
 func Resolve(s *script.Script) (*script.Script, error) {
+	s, _, err := ResolveAndWarn(s)
+	return s, err
+}
+
+// ResolveAndWarn is like Resolve, and also returns the warnings of Upgrade.
+func ResolveAndWarn(s *script.Script) (_ *script.Script, warnings []string, _ error) {
 	seen := map[string]bool{}
 	for name := s.Head.Continues; name != ""; name = s.Head.Continues {
 		if seen[name] || filepath.Base(name) != name {
-			return nil, &script.Error{File: s.File, Problem: fmt.Sprintf("it cannot continue '%s'; expected an earlier recording in the same folder", name)}
+			return nil, nil, &script.Error{File: s.File, Problem: fmt.Sprintf("it cannot continue '%s'; expected an earlier recording in the same folder", name)}
 		}
 		seen[name] = true
 		earlier, err := parseFile(filepath.Join(filepath.Dir(s.File), name))
 		if err != nil {
-			return nil, &script.Error{File: s.File, Problem: fmt.Sprintf("its earlier steps are in '%s', which cannot be read: %s", name, err)}
+			return nil, nil, &script.Error{File: s.File, Problem: fmt.Sprintf("its earlier steps are in '%s', which cannot be read: %s", name, err)}
 		}
 		s.Entries = append(earlier.Entries, s.Entries...)
 		s.Head.Config.Heard = append(earlier.Head.Config.Heard, s.Head.Config.Heard...)
 		s.Head.Continues = earlier.Head.Continues
 	}
+
+	s, warnings = Upgrade(s, nil)
 	if s.Head.Encoding > 0 {
 		applyEdits(s)
 	}
-	return s, nil
+	return s, warnings, nil
 }
 
 // ContinuationHeader returns the header, with its separator line, of the file that continues the

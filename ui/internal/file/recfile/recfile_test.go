@@ -9,9 +9,9 @@ import (
 
 const (
 	header  = "synod: 1\nprotocol: paxos\nencoding: 4\n---\n"
-	crashA1 = "crash A1  #0000000000000001\n"
-	crashA2 = "crash A2  #0000000000000002\n"
-	crashA3 = "crash A3  #0000000000000003\n"
+	crashA1 = "you crash A1  #0000000000000001\n"
+	crashA2 = "you crash A2  #0000000000000002\n"
+	crashA3 = "you crash A3  #0000000000000003\n"
 )
 
 func resolveText(t *testing.T, body string) *script.Script {

@@ -51,7 +51,8 @@ func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedu
 // and trimmed to the range of steps in its header. It fails if that range is empty.
 func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 	if recfile.HidesBranches(s) {
-		s = recfile.Shown(s, playAll(script.NewPlayer(s, start)))
+		events := playAll(script.NewPlayer(s, start))
+		s = recfile.Copy(s, events, recfile.Visible(events))
 	}
 	if recfile.IsTrimmed(&s.Head) {
 		return newTrimmedSchedule(s, start)
@@ -85,7 +86,7 @@ func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error
 	}
 
 	// The cut script stops at end, but still has the steps that lead up to begin. The schedule skips those.
-	cut := recfile.CutForReplay(expanded, events, final.Line(), begin, end)
+	cut := recfile.Copy(expanded, events, recfile.Replayed(expanded, final.Line(), begin, end))
 	return NewSchedule(cut, start, begin, ToEnd), nil
 }
 

@@ -8,7 +8,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
@@ -91,6 +90,8 @@ func (r *stepReader) read(moves int) *Step {
 		st := Step{Point: event.Point, isForward: isForward, isJump: event.Entry.Kind == script.Back}
 		if isForward {
 			st.latestMoment = r.index.At(st.Point)
+		}
+		if isForward && event.Entry.Author != script.Scripted { // the script presses no key
 			st.Action = r.describeFault(st.Point)
 		}
 		r.addStep(st)
@@ -108,8 +109,8 @@ func (r *stepReader) addStep(st Step) {
 	r.steps = append(r.steps, st)
 }
 
-// delaysAfter returns the messages that are delayed after p, the step that has just been read. A recording stores
-// them with the next step. Where no step follows, it lists them in the annotations of p, and the last list counts.
+// delaysAfter returns the messages that are delayed after p, the step that has just been read. The next step
+// lists them, and where none follows, the last delay among the annotations of p does.
 func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry) delay.Set {
 	next := r.player.Upcoming()
 	isStep := next != nil && next.Kind == script.Choose
@@ -118,9 +119,8 @@ func (r *stepReader) delaysAfter(p *timeline.Point, annotations []*script.Entry)
 	}
 
 	for _, e := range slices.Backward(annotations) {
-		if recfile.IsDelayComment(*e) {
-			delayed, _ := recfile.ParseDelayComment(*e)
-			return delay.Set(delayed)
+		if e.Kind == script.Delay {
+			return delay.Set(e.Timing(p).Delayed)
 		}
 	}
 	return ""
@@ -153,7 +153,6 @@ func (r *stepReader) readAnnotations() (annotations []*script.Entry) {
 }
 
 // annotate gives the step the text and the chapter titles from the entries that follow it in the script.
-// If a comment attributes the step's fault to the script, the step shows no key press of the user.
 func (st *Step) annotate(annotations []*script.Entry) {
 	for _, e := range annotations {
 		switch e.Kind {
@@ -164,10 +163,6 @@ func (st *Step) annotate(annotations []*script.Entry) {
 		case script.Chapter:
 			st.Text = append(st.Text, e)
 			st.Chapters = append(st.Chapters, show.Clean(e.Text))
-		case script.Comment:
-			if e.Text == recfile.ScriptedFault {
-				st.Action = ""
-			}
 		}
 	}
 }

@@ -211,7 +211,7 @@ func (c Conditions) String() string {
 }
 
 // ParseConditions is the inverse of Conditions.String. It ignores malformed parts, because the text comes from
-// a comment in a recording, and the recorded steps can be replayed without it.
+// a recording, and the recorded steps can be replayed without it.
 func ParseConditions(text string, sys *engine.System) Conditions {
 	values, _ := url.ParseQuery(text)
 	c := Conditions{Clients: values.Get("clients") == "true"}

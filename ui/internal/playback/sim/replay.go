@@ -61,28 +61,34 @@ func (r *Replay) Repeat(before, after *Fork) bool {
 	}
 
 	isReleasedInOriginal := before.Delayed.Has(step.Choice) && !after.Delayed.Has(step.Choice)
-	if isReleasedInOriginal {
-		r.Delayed = r.Delayed.Without(c)
-	}
-	if r.isHeldBack(c) { // the user has delayed this message, but only in the replay
+	copiesDelayed := c.Verb == engine.DupMsg && after.Delayed.Has(step.Choice)
+	if !isReleasedInOriginal && !copiesDelayed && r.isHeldBack(c) { // the user has delayed this message, but only in the replay
 		return false
 	}
-	return r.takeAtTimeOf(c, after)
+	return r.takeAtTimeOf(c, after, isReleasedInOriginal)
 }
 
 // takeAtTimeOf takes c with the time, the seed and the latency of the original run's last step, and reports whether
 // c was possible. If the replay has fallen behind the original, as by waiting for a timeout, c is later by that
-// amount (r.Lag).
-func (r *Replay) takeAtTimeOf(c engine.Choice, original *Fork) bool {
+// amount (r.Lag). If endsDelay is set, c's message is no longer delayed after c.
+func (r *Replay) takeAtTimeOf(c engine.Choice, original *Fork, endsDelay bool) bool {
+	release := func() {
+		if endsDelay {
+			r.Delayed = r.Delayed.Without(c)
+		}
+	}
+
 	timing := original.Point.Timing
 	if !timing.Timed() {
 		r.Lag = 0 // an untimed step resets simulated time in both runs
+		release()
 		return r.take(c, timing)
 	}
 
 	r.Adopt(timing) // copies the seed and the latency
 	at := max(r.Now(), original.Now()+r.Lag)
 	r.advanceClocksIfReadBy(c, at) // a host that checks a lease while handling c must see the new time
+	release()
 	return r.takeAt(c, at)
 }
 

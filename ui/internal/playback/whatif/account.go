@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/sim"
 )
@@ -26,7 +28,6 @@ type Account struct {
 	ContinuesScripts bool
 	Follows          bool            // stepping forward prefers the script to the current line
 	RunsOnFrom       *timeline.Point // where the run leaves its untimed steps for simulated time, or nil
-	Queued           []Request
 
 	steps     map[*timeline.Point]stepRecord
 	userSteps []*timeline.Point // the steps that have, or have had, an input of the user
@@ -38,24 +39,24 @@ type Account struct {
 type stepRecord struct {
 	author        Author
 	isInOpenFile  bool            // the open file has the step; in a recording, its author may still be the user
+	inputs        []script.Entry  // the lines that precede the step
+	queue         []Request       // the requests that wait after the step
 	userDelays    []engine.Choice // the deliveries that the user has delayed just before the step
 	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
 	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
 }
 
-// Request is a call of the user that waits until its client is idle.
-type Request struct {
-	Choice engine.Choice
-	Step   int // at which it was queued; going back further cancels it
-}
-
-// Pending is what the user has done at a point that the next step has yet to record.
+// Pending is what has been done at a point since the step to it.
 type Pending struct {
-	LatencyKey string // see sim.Instructions
-	Delays     []engine.Choice
-	NewWhatIf  *Run // the what-if that begins here, or nil
-	// LeavesScript is set unless it comes from the open file, whose next step then records it.
+	Lines      []script.Entry  // the inputs as a recording has them; the next two fields follow from these
+	Delays     []engine.Choice // the deliveries that the user has delayed
+	NewWhatIf  *Run            // the what-if that those delays begin, or nil
+	LatencyKey string          // see sim.Instructions
+	// LeavesScript is set if the open file's next step does not expect these inputs.
 	LeavesScript bool
+
+	rest      *Run // what the script has left, even if nothing has departed from it yet
+	setsQueue bool // a request has been queued or cancelled here
 }
 
 // forecast is the result of looking one step ahead in a what-if.
@@ -77,49 +78,40 @@ func NewAccount(start *timeline.Point) *Account {
 // AuthorOf returns who has caused the step to p.
 func (a *Account) AuthorOf(p *timeline.Point) Author { return a.steps[p].author }
 
-// SetAuthor corrects the author of the step to p.
-func (a *Account) SetAuthor(p *timeline.Point, author Author) {
-	s := a.steps[p]
-	s.author = author
-	a.store(p, s)
+// StatedAuthor returns the author that a recording names for the step to p. It names the user, and the script where a
+// reader could take a fault for the user's.
+func (a *Account) StatedAuthor(p *timeline.Point) script.Author {
+	author, isTimed := a.steps[p].author, p.Timing.Timed()
+	mayBeFault := isTimed && (p.Choice.Verb == engine.DropMsg || p.Choice.Verb == engine.FireTimer)
+
+	switch {
+	case author == User:
+		return script.You
+	case author == Script && (mayBeFault || recfile.IsEvidentFault(p.Choice, isTimed)):
+		return script.Scripted
+	}
+	return 0
 }
 
 // IsScripted reports whether the step to p has been played from the open scenario or recording.
 func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
 
-// NoteScripted records that the open scenario has taken the step to p. The step consumes the user's pending
-// actions at its parent, unless they belong to another branch.
-func (a *Account) NoteScripted(p *timeline.Point) {
-	if !a.isPendingForOtherBranch(p) {
+// NotePlayed is like Note for a step of the open file. A step that the file repeats keeps its author, unless isStated.
+func (a *Account) NotePlayed(p *timeline.Point, author Author, isStated bool) (used []script.Entry) {
+	// A file may delay a message, jump away, and later take a step from there without the delay. The delay stays
+	// pending, because the file may still end at that point.
+	if setAside := a.pending[p.Parent]; !RecordsDelays(p.Timing, setAside.Delays) {
 		delete(a.pending, p.Parent)
+		defer func() { a.pending[p.Parent] = setAside }()
 	}
-	a.store(p, stepRecord{author: Script, isInOpenFile: true})
-}
-
-// NoteRecorded records the author of the step to p, which is replayed from a recording, and marks the step as part
-// of the open file. Recordings do not name the author of every step, so the caller supplies a guess.
-func (a *Account) NoteRecorded(p *timeline.Point, guess Author) {
-	// Noting a step clears the user's pending actions before it, such as a message's delay. But a recording may
-	// take this step without the delay, and later rewind to branch off with it. The actions must survive for that branch.
-	if a.isPendingForOtherBranch(p) {
-		setAside := a.removePending(p.Parent)
-		defer a.SetPending(p.Parent, setAside)
-	}
-
-	a.Note(p, guess, true)
 
 	record := a.steps[p]
-	record.isInOpenFile = true
-	a.store(p, record)
-}
-
-// isPendingForOtherBranch reports whether a message is delayed at p's parent, but the step to p was taken without
-// that delay. It is called when the step is replayed from a file.
-//
-// For example, a file delays a message at step 5, and then has a step 6 without the delay. The delay has to stay
-// pending, because the file may go back to step 5 and continue from there with the delay.
-func (a *Account) isPendingForOtherBranch(p *timeline.Point) bool {
-	return !RecordsDelays(p.Timing, a.pending[p.Parent].Delays)
+	if !record.isInOpenFile { // it does not matter whether the user has taken the same step before
+		record = stepRecord{author: author, isInOpenFile: true}
+	} else if isStated {
+		record.author = author
+	}
+	return a.consumePending(p, record, true)
 }
 
 // RecordsDelays reports whether a step's timing lists all the given deliveries as delayed.
@@ -133,39 +125,88 @@ func RecordsDelays(timing timeline.Timing, deliveries []engine.Choice) bool {
 	return true
 }
 
-// Note records who has taken the step to p and which messages the user has delayed just before it, for undo and for
-// comparisons. The record replaces the user's actions that were pending before the step.
+// Note records who has taken the step to p, for undo and for comparisons. The step uses up the inputs that were pending
+// before it, and Note returns those that took effect.
 //
-// If staysInWhatIf is set, the record also stores how far the what-if's script has got, so that the next step can
-// continue it. Otherwise the script is abandoned.
-func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) {
-	pending := a.removePending(p.Parent)
-
-	// After a rewind, a step may be taken again. A step of the file keeps its record, and a step of the user its author.
-	oldRecord := a.steps[p]
-	if oldRecord.isInOpenFile {
-		return
-	}
-	if oldRecord.author == User {
-		author = User
+// If staysInWhatIf is set, the record also stores how far a what-if has got, so that the next step can continue it.
+// Otherwise its script is abandoned.
+func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) (used []script.Entry) {
+	// After a rewind, a step may be taken again. A step of the file or of the user keeps its author.
+	record := a.steps[p]
+	if !record.isInOpenFile && record.author != User {
+		record.author = author
 	}
 
-	record := stepRecord{author: author, userDelays: delay.Before(p)}
-	if staysInWhatIf {
-		record.startedWhatIf = pending.NewWhatIf // nil unless a what-if begins with this step
-		ongoingWhatIf := a.steps[p.Parent].whatIfAfter
-		record.advanceWhatIf(cmp.Or(record.startedWhatIf, ongoingWhatIf), p)
+	// Picking a step of the file departs from nothing, and a what-if that the file begins there stays as it is.
+	keepsWhatIf := record.isInOpenFile && (author == User || record.startedWhatIf != nil)
+	if pending := a.pending[p.Parent]; keepsWhatIf && pending.Delays == nil {
+		pending.Lines, pending.rest = recfile.WithoutKind(pending.Lines, script.WhatIf), nil
+		a.pending[p.Parent] = pending
 	}
-	a.store(p, record)
+	return a.consumePending(p, record, staysInWhatIf || record.isInOpenFile)
 }
 
-// RestoreWhatIf marks the step to p as the first step of the what-if start. It is used in loading a recording,
-// where that fact is in a comment after the step.
-func (a *Account) RestoreWhatIf(p *timeline.Point, start *Run) {
-	record := a.steps[p]
-	record.startedWhatIf = start
-	record.advanceWhatIf(start, p)
+// consumePending completes the record of the step to p with the inputs that were pending before it, and stores it. It
+// returns those that took effect. A step that is taken again keeps its old inputs, except where new ones replace them.
+func (a *Account) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
+	pending := a.pending[p.Parent]
+	delete(a.pending, p.Parent)
+
+	// A message that is delayed and then delivered at once was never delayed.
+	for _, e := range pending.Lines {
+		if e.Kind != script.Delay || delay.Set(p.Timing.Delayed).Has(e.Choice) {
+			used = append(used, e)
+		}
+	}
+
+	queued, departure := recfile.OfKind(record.inputs, script.Queue), recfile.WithoutKind(record.inputs, script.Queue)
+	if pending.setsQueue {
+		queued = recfile.OfKind(used, script.Queue)
+	}
+	rest := record.startedWhatIf
+	if fresh := recfile.WithoutKind(used, script.Queue); len(departure) == 0 || slices.ContainsFunc(fresh, recfile.IsByUser) {
+		departure, rest = fresh, pending.rest
+	}
+
+	record.inputs = append(departure, queued...)
+	record.queue = queueAfterStep(a.queueAt(p.Parent, queued), p)
+	record.userDelays = usersDelays(departure)
+	record.startedWhatIf, record.whatIfAfter = nil, nil
+	if staysInWhatIf {
+		record.continueWhatIf(rest, a.steps[p.Parent].whatIfAfter, p)
+	}
 	a.store(p, record)
+	return used
+}
+
+// usersDelays returns the deliveries that the user delays among some inputs.
+func usersDelays(inputs []script.Entry) (deliveries []engine.Choice) {
+	for _, e := range inputs {
+		if e.Kind == script.Delay && e.Author == script.You {
+			deliveries = append(deliveries, e.Choice)
+		}
+	}
+	return deliveries
+}
+
+// continueWhatIf stores the what-if after the step to p. rest is the script that the step may depart from, and ongoing
+// the what-if that has led to the step. Either may be nil.
+//
+// Only a fault makes a script play on as a what-if. Until there is one, the script merely goes on as it is written,
+// and any other step leaves it.
+func (record *stepRecord) continueWhatIf(rest, ongoing *Run, p *timeline.Point) {
+	isFault := record.userDelays != nil || IsFault(p.Choice, p.Timing.Timed())
+	precedesFault := p.Choice.Verb == engine.Wait && record.author == User
+	if rest != nil && (isFault || precedesFault) {
+		record.startedWhatIf = rest
+		record.advanceWhatIf(rest, p)
+		return
+	}
+
+	whatIf := cmp.Or(rest, ongoing)
+	if whatIf != nil && (whatIf.isDisturbed || (whatIf.stepsLeft() > 0 && whatIf.wouldStepTo(p))) {
+		record.advanceWhatIf(whatIf, p)
+	}
 }
 
 // advanceWhatIf moves a copy of whatIf over the step to p, and saves the copy in the step's record. whatIf is the run
@@ -177,8 +218,7 @@ func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 		return
 	}
 
-	// So far, the record blames the user for every message that was delayed just before the step. But scripts
-	// delay messages too. If the script reaches p before the user's delays are applied, the delays are its own.
+	// Earlier releases blamed the user for every delay. If the script reaches p without them, they are its own.
 	areDelaysScripted := record.userDelays != nil && whatIf.wouldStepTo(p)
 	if areDelaysScripted {
 		record.userDelays = nil
@@ -188,11 +228,13 @@ func (record *stepRecord) advanceWhatIf(whatIf *Run, p *timeline.Point) {
 	advanced := *whatIf
 	advanced.delayAll(record.userDelays)
 	isScriptedStep := advanced.moveIfScripted(p)
-	if isScriptedStep {
-		record.author = Script
-	} else {
+	isUsersInFile := record.isInOpenFile && record.author == User // the script may be a recording of that step
+	if !isScriptedStep {
 		advanced.moveByInput(p)
+	} else if !isUsersInFile {
+		record.author = Script
 	}
+	advanced.isDisturbed = advanced.isDisturbed || !isScriptedStep || record.userDelays != nil
 	record.whatIfAfter = &advanced
 }
 
@@ -204,7 +246,8 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 	}
 
 	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
-	needsEntry := involvesUser || record.author == Script || record.isInOpenFile || record.whatIfAfter != nil
+	needsEntry := involvesUser || record.author == Script || record.isInOpenFile || record.whatIfAfter != nil ||
+		len(record.inputs) > 0 || record.queue != nil
 	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
 		a.steps[p] = record
 	}
@@ -218,7 +261,7 @@ func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
 // a message. It rebuilds them from the step's record.
 func (a *Account) PendingBefore(p *timeline.Point) Pending {
 	s := a.steps[p]
-	return Pending{LatencyKey: p.Timing.Keyed, Delays: s.userDelays, NewWhatIf: s.startedWhatIf}
+	return Pending{Lines: s.inputs, LatencyKey: p.Timing.Keyed, Delays: s.userDelays, NewWhatIf: s.startedWhatIf}
 }
 
 // actionsBetween returns the user's actions, such as delaying a message, between the point p and its successor next.
@@ -230,18 +273,48 @@ func (a *Account) actionsBetween(p, next *timeline.Point) Pending {
 	return a.PendingBefore(next)
 }
 
-// SetPending replaces the user's actions at p that no step has recorded yet.
-func (a *Account) SetPending(p *timeline.Point, pending Pending) {
-	a.pending[p] = pending
-	a.forecast = forecast{} // the cached next step may no longer be right
+// SetInputs replaces the inputs at p that no step has followed, and returns them with each delayed message named in
+// full. s is the scheduler of p's timeline.
+func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
+	old := a.pending[p]
+	pending := Pending{LatencyKey: old.LatencyKey, LeavesScript: leavesScript, setsQueue: old.setsQueue}
+	for _, e := range lines {
+		switch e.Kind {
+		case script.Delay:
+			deliveries, err := e.Steps(p.State())
+			if err != nil {
+				continue
+			}
+			e.Choice = deliveries[0]
+			pending.LatencyKey = cmp.Or(e.Timing(&timeline.Point{}).Keyed, pending.LatencyKey)
+		case script.Queue:
+			pending.setsQueue = true
+		case script.WhatIf:
+			if a.ContinuesScripts {
+				pending.rest = newWhatIf(s.Fork(p), e)
+			}
+		}
+		pending.Lines = append(pending.Lines, e)
+	}
+
+	pending.Delays = usersDelays(pending.Lines)
+	if pending.Delays != nil {
+		pending.NewWhatIf = pending.rest
+	}
+	a.setPending(p, pending)
+	return pending.Lines
 }
 
-// removePending removes and returns the user's actions at p that no step has recorded yet.
-func (a *Account) removePending(p *timeline.Point) Pending {
+// SetLatencyKey selects the table of random latencies for the steps after p, unless the run has one already.
+func (a *Account) SetLatencyKey(p *timeline.Point, key string) {
 	pending := a.pending[p]
-	delete(a.pending, p)
+	pending.LatencyKey = key
+	a.setPending(p, pending)
+}
+
+func (a *Account) setPending(p *timeline.Point, pending Pending) {
+	a.pending[p] = pending
 	a.forecast = forecast{} // the cached next step may no longer be right
-	return pending
 }
 
 // InstructionsAt returns the scheduler's instructions for a new step after p: those that are already in force,
@@ -252,23 +325,64 @@ func (a *Account) InstructionsAt(p *timeline.Point) sim.Instructions {
 
 	// LatencyKey selects the run's table of random latencies. The first fault sets it, and later faults keep it.
 	instructions.LatencyKey = cmp.Or(instructions.LatencyKey, pending.LatencyKey)
-	for _, delivery := range pending.Delays {
-		instructions.Delayed = instructions.Delayed.With(delivery)
+	for _, e := range pending.Lines {
+		if e.Kind == script.Delay {
+			instructions.Delayed = instructions.Delayed.With(e.Choice)
+		}
 	}
 	return instructions
 }
 
 // whatIfAt returns the what-if that is about to start at p, or else the what-if that has led to p, or nil.
 func (a *Account) whatIfAt(p *timeline.Point) *Run {
-	return cmp.Or(a.pending[p].NewWhatIf, a.steps[p].whatIfAfter)
+	return cmp.Or(a.pending[p].rest, a.steps[p].whatIfAfter)
 }
 
 // IsWhatIf reports whether p is in a what-if, or after its end.
-func (a *Account) IsWhatIf(p *timeline.Point) bool { return a.whatIfAt(p) != nil }
+func (a *Account) IsWhatIf(p *timeline.Point) bool {
+	ongoing := a.steps[p].whatIfAfter
+	return a.pending[p].NewWhatIf != nil || (ongoing != nil && ongoing.isDisturbed)
+}
+
+// UndisturbedRest returns what the script of a what-if has left at p, if no fault of that what-if is in force. That is
+// so when the user has undone them in a reopened run, whose file is not that script.
+func (a *Account) UndisturbedRest(p *timeline.Point) (whatIf script.Entry, ok bool) {
+	r := a.whatIfAt(p)
+	if r == nil || r.isDisturbed || a.pending[p].Delays != nil {
+		return whatIf, false
+	}
+	return r.restOfScript(), true
+}
+
+// IsCutShort reports whether the what-if at p has kept only the first steps of its script.
+func (a *Account) IsCutShort(p *timeline.Point) bool {
+	r := a.whatIfAt(p)
+	return r != nil && len(r.script.steps) == recfile.MaxRest
+}
+
+// IsByWhatIf reports whether a what-if has taken the step to p.
+func (a *Account) IsByWhatIf(p *timeline.Point) bool {
+	record := a.steps[p]
+	return record.author == Script && record.whatIfAfter != nil
+}
+
+// ScriptPosition returns how far the script has got at p, as a step number of the run without the user's faults.
+// ahead is the same after the what-if's next step.
+func (a *Account) ScriptPosition(p *timeline.Point) (position, ahead int) {
+	r := a.whatIfAt(p)
+	if r == nil {
+		return p.Step, p.Step + 1
+	}
+	if !r.isScriptActive() {
+		return r.position(), r.position()
+	}
+	return r.position(), a.forecastFrom(p).whatIf.position()
+}
 
 // Upcoming returns the next step of the what-if at p, without taking it. It returns false if there is none.
 func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
-	if !a.whatIfAt(p).isScriptActive() {
+	r := a.whatIfAt(p)
+	if !r.isScriptActive() || (!a.IsWhatIf(p) && r.stepsLeft() == 0) { // an undisturbed script just ends
 		return sim.Event{}, false
 	}
 

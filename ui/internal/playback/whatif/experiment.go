@@ -167,7 +167,8 @@ func (x *experiment) addPendingDelays() {
 // addQueuedRequests adds the requests that the user has queued for busy clients to the comparison. No run has made
 // them yet, so they become inputs both for the replays with fewer faults (x.inputs) and for the user's own side.
 func (x *experiment) addQueuedRequests() {
-	for i, request := range x.account.Queued {
+	end := x.window.last()
+	for i, request := range x.account.queueAt(end, x.account.PendingAt(end).Lines) {
 		queued := input{at: x.userEndTime, choice: request.Choice, kind: queuedInput, queuePosition: i + 1}
 		x.inputs = append(x.inputs, queued)
 		x.userSide.inputs = append(x.userSide.inputs, queued)

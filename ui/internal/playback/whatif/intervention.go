@@ -64,12 +64,13 @@ func (a *Account) userStepsSinceWhatIfStart(line []*timeline.Point) (steps []*ti
 // Last returns the user's last fault or request on the way to the cursor, which is the action that undo takes back.
 func (a *Account) Last(t *timeline.Timeline) Intervention {
 	last := a.lastApplied(t)
-	if len(a.Queued) == 0 {
+	queue := a.Queued(t)
+	if len(queue) == 0 {
 		return last
 	}
 
 	// A request that is queued for a busy client has no step yet, but may be more recent.
-	queued := a.Queued[len(a.Queued)-1]
+	queued := queue[len(queue)-1]
 	if at := last.appliedAt(); at != nil && at.Step > queued.Step {
 		return last
 	}

@@ -25,8 +25,9 @@ const (
 // Run is a position in a run, together with the script that it follows, if any. A copy is independent of the original.
 type Run struct {
 	sim.Replay
-	script *scriptRun // nil if the scheduler chooses all steps
-	phase  phase
+	script      *scriptRun // nil if the scheduler chooses all steps
+	phase       phase
+	isDisturbed bool // an input has made it depart from its script
 
 	logicalTime logicalTime   // of the last step
 	timeOrigin  time.Duration // the simulated time from which logicalTime.elapsed counts

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/playback/outlook"
@@ -17,6 +18,10 @@ import (
 type scriptRun struct {
 	steps  []sim.Event
 	states []*sim.Fork // after 0, 1, 2, … of the steps
+
+	// If the steps come from a what-if's entry, their timings are completed as they are played.
+	whatIf script.Entry
+	lines  []int // the index of each step in whatIf.Rest
 }
 
 // scriptStep is a step of a scriptRun, with the states around it.
@@ -31,6 +36,9 @@ func (s *scriptRun) stateAfter(n int) *sim.Fork {
 	for len(s.states) <= min(n, len(s.steps)) {
 		played := len(s.states) - 1 // states[0] is the initial state
 		next := *s.states[played]
+		if s.lines != nil {
+			s.steps[played].Timing = s.whatIf.Rest[s.lines[played]].Timing(next.Point)
+		}
 		if !next.Take(s.steps[played]) {
 			s.steps = s.steps[:played] // a script ends at a step that is impossible
 			break
@@ -90,10 +98,42 @@ func usesSameMessage(c, other engine.Choice) bool {
 	return c.Verb.OfMessage() && c == other
 }
 
-// NewRun returns a new run that starts at from and follows the given steps as its script.
-func NewRun(from sim.Fork, steps []sim.Event) *Run {
-	r := newScriptedRun(from, steps)
+// newWhatIf returns a run that starts at from and follows the steps of a what-if's entry.
+func newWhatIf(from sim.Fork, whatIf script.Entry) *Run {
+	r := newScriptedRun(from, nil)
+	r.script.whatIf = whatIf
+	for i, e := range whatIf.Rest {
+		if e.Kind == script.Choose {
+			r.script.steps = append(r.script.steps, sim.Event{Choice: e.Choice, Timing: e.Timing(&timeline.Point{})})
+			r.script.lines = append(r.script.lines, i)
+		}
+	}
 	return &r
+}
+
+// restOfScript returns the entry of a what-if that begins where the run is.
+func (r *Run) restOfScript() script.Entry {
+	whatIf := r.script.whatIf
+	if done := r.logicalTime.scriptSteps; done > 0 {
+		whatIf.Rest = whatIf.Rest[r.script.lines[done-1]+1:]
+	}
+	return whatIf
+}
+
+// Visit is a point of a run that follows a script, with the number of the script's steps that are done there.
+type Visit struct {
+	Point       *timeline.Point
+	ScriptSteps int
+}
+
+// FollowOn plays the steps that lead on from one state on another cluster, which begins at start. As in a what-if,
+// the scheduler finishes the requests that the steps would leave open. skipped has the impossible requests and faults.
+func FollowOn(start, from sim.Fork, steps []script.Entry) (visits []Visit, skipped []*timeline.Point) {
+	r := newWhatIf(from, script.Entry{Rest: steps}).onCluster(start)
+	for len(visits) < 3*len(steps)+2*MaxRequestSteps && r.stepAlongScript() {
+		visits = append(visits, Visit{r.Point, r.logicalTime.scriptSteps})
+	}
+	return visits, r.skipped
 }
 
 // newScriptedRun returns a run that starts at from and follows the given steps as its script.
@@ -113,8 +153,11 @@ func (r *Run) onCluster(start sim.Fork) Run {
 	return moved
 }
 
-// StepsLeft returns the number of steps of its script that a run has yet to take or skip.
-func (r *Run) StepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
+// stepsLeft returns the number of steps of its script that a run has yet to take or skip.
+func (r *Run) stepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
+
+// position returns the step number that the script reaches without the user's faults, when it has got as far as this run.
+func (r *Run) position() int { return r.script.states[0].Point.Step + r.logicalTime.scriptSteps }
 
 // undisturbedState returns the state that the script reaches without the user's faults, when it has got as far as this run.
 func (r *Run) undisturbedState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }

@@ -257,8 +257,8 @@ func FuzzCommentsAboutInputs(f *testing.F) {
 	f.Fuzz(func(t *testing.T, keyed, delayed, comment string) {
 		s := play(t, "paxos", 1)
 		do(t, s, "call P1 propose pear; crash A1")
-		steps, _, _ := strings.Cut(s.Record.Text(), "# scheduler:")
-		source, err := script.Parse("fuzz", fmt.Appendf(nil, "%s# scheduler: keyed[%s] delayed[%s]\n# %s\n", steps, keyed, delayed, comment))
+		steps, _, _ := strings.Cut(strings.ReplaceAll(s.Record.Text(), "you ", ""), " draws=")
+		source, err := script.Parse("fuzz", fmt.Appendf(nil, "%s  # scheduler: keyed[%s] delayed[%s]\n# %s\n", steps, keyed, delayed, comment))
 		if err != nil {
 			return
 		}

@@ -7,16 +7,15 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/cards"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/live"
@@ -275,19 +274,14 @@ func (l *Lecture) updatePoll(r *runview.Run) int {
 	return number
 }
 
-var (
-	speakerNoteLine = regexp.MustCompile(`(?m)^[!#].*\n`)
-	stepLine        = regexp.MustCompile(`(?m)^(back|` + strings.Join(engine.Verbs(), "|") + `) `)
-)
-
-// takeUnsentText returns the new part of the recording, with questions masked and speaker notes
-// and comments removed, and marks it as sent. It stops after an open question, because the narration that
+// takeUnsentText returns the new part of the recording, with questions masked and without what is not
+// for the audience, and marks it as sent. It stops after an open question, because the narration that
 // follows may give the answer away.
 func (l *Lecture) takeUnsentText(r *runview.Run) string {
 	text := r.Record.Text()[l.sent:]
 	if q := cmp.Or(r.Question(), r.Later()); q != nil {
 		question := q.String() + "\n"
-		if i := strings.LastIndex(text, question); i >= 0 && !stepLine.MatchString(text[i+len(question):]) {
+		if i := strings.LastIndex(text, question); i >= 0 && !recfile.HasMove(text[i+len(question):]) {
 			text = text[:i+len(question)]
 		}
 	}
@@ -295,7 +289,7 @@ func (l *Lecture) takeUnsentText(r *runview.Run) string {
 	for _, q := range r.Questions() {
 		text = strings.ReplaceAll(text, q.String()+"\n", cards.Masked(q).String()+"\n")
 	}
-	return speakerNoteLine.ReplaceAllString(text, "")
+	return recfile.ForAudience(text)
 }
 
 // takeRevealedAnswers returns the unmasked text of the questions answered since the last call, by index.

@@ -71,7 +71,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	// Remember the way back to the original script.
 	r.Original = original
 	r.Origin = findReturnPoint(old)
-	return describeVariant(variant, r.Record.Path()), nil
+	return describeVariant(variant), nil
 }
 
 // findReturnPoint returns the ID of the point in r's original script to which the user can return after trying
@@ -104,13 +104,10 @@ func (s *setup) switchToVariant(r *runview.Run, variant *run.Variant) {
 	r.Resume(variant, old.Session) // replays the steps
 }
 
-func describeVariant(v *run.Variant, recording string) string {
+func describeVariant(v *run.Variant) string {
 	text := "Changed: " + v.Change + ". This is a new run of the same steps"
 	if v.Lost > 0 {
 		text += fmt.Sprintf("; steps left out as impossible: %d", v.Lost)
-	}
-	if recording != "" {
-		text += "; saved in " + recording
 	}
 	return text + "."
 }

@@ -28,7 +28,7 @@ func Kept(r *plain.Run) (*plain.Run, error) {
 	if !recfile.HidesBranches(r.Script) {
 		return r, nil
 	}
-	return plain.Play(recfile.Shown(r.Script, r.Events), presets.Protocols())
+	return plain.Play(recfile.Copy(r.Script, r.Events, recfile.Visible(r.Events)), presets.Protocols())
 }
 
 // Of returns what a replay of r shows: the run without its undone branches, cut to the steps that the user has
@@ -62,7 +62,8 @@ func trim(r *plain.Run) (*Clip, error) {
 	}
 
 	// The cut keeps the steps up to begin, since the later ones depend on them. Step numbers thus stay valid.
-	cut, err := plain.Play(recfile.CutForReplay(r.Script, r.Events, r.Line(), begin, end), presets.Protocols())
+	selection := recfile.Replayed(r.Script, r.Line(), begin, end)
+	cut, err := plain.Play(recfile.Copy(r.Script, r.Events, selection), presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
@@ -98,6 +99,7 @@ const (
 	Questions
 	Timing
 	Branches
+	restOfScript // what a what-if still has to do; only a link can play on
 
 	Everything = Notes | Chapters | Questions | Timing | Branches
 )
@@ -111,7 +113,7 @@ func contentOf(e *script.Entry) Content {
 		return Chapters
 	case e.Kind == script.Ask:
 		return Questions
-	case e.Timing(&timeline.Point{}).Timed():
+	case recfile.IsTimed(*e):
 		return Timing
 	}
 	return 0

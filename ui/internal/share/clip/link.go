@@ -32,24 +32,27 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 		return "", "", err
 	}
 	const text = Notes | Chapters | Questions
-	has := c.content(false) &^ Branches
+	has := c.content(false)&^Branches | contentOfScript(c.Run.Script)&restOfScript
 	contents.Run = c.Run.Script
 	fragment, lost, err := encodeLink(contents, has)
 	if err != nil || lost != 0 {
-		contents.Run = recfile.WithShortSteps(c.Run.Script.Head, c.Run.Events)
+		contents.Run = recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true})
 		fragment, lost, err = encodeLink(contents, has)
 	}
 	if err != nil {
 		return "", "", err
 	}
 	var parts []string
-	if own := withoutScenarioText(contents.Run); lost&text != 0 && own != nil {
-		contents.Run = own
-		fragment, lost, err = encodeLink(contents, has&contentOfScript(own))
+	if isOfScenario := matchScenarioText(c.Run.Script); lost&text != 0 && isOfScenario != nil {
+		contents.Run = recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true, Omits: isOfScenario})
+		fragment, lost, err = encodeLink(contents, has&contentOfScript(contents.Run))
 		parts = append(parts, "the link has no room for the scenario's own text")
 	}
-	if lost != 0 {
-		parts = append(parts, "the link has no room for "+lost.String()+"; an html export has")
+	if shown := lost &^ restOfScript; shown != 0 {
+		parts = append(parts, "the link has no room for "+shown.String()+"; an html export has")
+	}
+	if lost&restOfScript != 0 {
+		parts = append(parts, "the link has no room for the rest of the script, so its what-if cannot play on; share the file instead")
 	}
 	if c.cutBranches {
 		parts = append(parts, msgCutBranches)
@@ -76,24 +79,25 @@ func encodeLink(c link.Contents, has Content) (fragment string, lost Content, er
 func contentOfScript(s *script.Script) (has Content) {
 	for i := range s.Entries {
 		has |= contentOf(&s.Entries[i])
+		if s.Entries[i].Kind == script.WhatIf {
+			has |= restOfScript
+		}
 	}
 	return has
 }
 
-// withoutScenarioText returns a recording without the text of the built-in scenario that it started
-// from, or nil if there is no such scenario.
-func withoutScenarioText(s *script.Script) *script.Script {
+// matchScenarioText returns a function that reports whether a text comes from the built-in scenario that a recording
+// started from. It returns nil if there is no such scenario.
+func matchScenarioText(s *script.Script) func(script.Entry) bool {
 	name, _, _ := strings.Cut(s.Head.From, " ")
 	p, ok := presets.Find(name)
 	if !ok {
 		return nil
 	}
-	own := *s
-	own.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
-		isSame := func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text }
-		return contentOf(&e)&^Timing != 0 && slices.ContainsFunc(p.Script.Entries, isSame)
-	})
-	return &own
+
+	return func(e script.Entry) bool {
+		return slices.ContainsFunc(p.Script.Entries, func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text })
+	}
 }
 
 // HasEdits reports whether a snapshot of a run has another trim or header, or other notes or chapters, than the

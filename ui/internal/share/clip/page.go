@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/cards"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/share/cardpage"
 )
@@ -25,20 +26,22 @@ const maxCards = 1500
 
 // PageWriter returns the function that writes the clip as a self-contained page of cards.
 func (c *Clip) PageWriter(o PageOptions) (func(io.Writer) error, error) {
-	shown, first := &script.Script{File: c.Run.Script.File, Head: c.Run.Script.Head, GoOn: c.Run.Script.GoOn}, "0"
+	events, first := c.Run.Events, "0"
 	moment := 0
-	for _, ev := range c.Run.Events {
+	for i, ev := range c.Run.Events {
 		if ev.Entry.Moves() {
 			moment++
 		}
 		if moment > c.Stretch.Last {
+			events = events[:i]
 			break
 		}
 		if moment == c.Stretch.First {
 			first = ev.Point.ID()
 		}
-		shown.Entries = append(shown.Entries, *ev.Entry)
 	}
+
+	shown := recfile.Copy(c.Run.Script, events, recfile.Selection{})
 	scenario, err := cards.OpenScenario("", pace.AtSpeed(shown, o.Speed, o.NoHold))
 	if err != nil {
 		return nil, err

@@ -1,0 +1,70 @@
+package recfile
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine/script"
+)
+
+// role is what an entry means to a copy of a run. Whatever filters entries asks for their role, and never lists kinds,
+// so that a new kind cannot be lost on one path and kept on another.
+type role uint8
+
+const (
+	move    role = iota + 1 // a step or a jump
+	input                   // it belongs to the next step
+	status                  // it says what has become of a branch
+	setup                   // later entries depend on it
+	text                    // what the audience reads
+	detail                  // an assertion, or an instruction for lessons and pictures
+	private                 // for the author alone
+)
+
+var roles = map[script.EntryKind]role{
+	script.Choose: move, script.Back: move, script.All: move, script.Until: move,
+	script.Delay: input, script.Queue: input, script.WhatIf: input,
+	script.Keep: status,
+	script.Mark: setup, script.Unlock: setup,
+	script.Narrate: text, script.Chapter: text, script.Ask: text,
+	script.Expect: detail, script.Evidence: detail, script.Try: detail, script.Answered: detail,
+	script.Show: detail, script.Highlight: detail, script.Hide: detail, script.Blank: detail,
+	script.Note: private, script.Comment: private,
+}
+
+// IsInput reports whether e is a delay, a queued request or the start of a what-if.
+func IsInput(e script.Entry) bool { return roles[e.Kind] == input }
+
+// AffectsRun reports whether a run would behave differently without e.
+func AffectsRun(e script.Entry) bool {
+	r := roles[e.Kind]
+	return r == move || r == input || r == status || r == setup
+}
+
+// IsText reports whether e is narration, a chapter title or a question.
+func IsText(e script.Entry) bool { return roles[e.Kind] == text }
+
+// IsPrivate reports whether e is a speaker's note or a comment.
+func IsPrivate(e script.Entry) bool { return roles[e.Kind] == private }
+
+// ForAudience returns a part of a recording without the lines that a lecture's audience must not receive: private
+// entries, and what a script has yet to do.
+func ForAudience(recorded string) string {
+	var public strings.Builder
+	for line := range strings.Lines(recorded) {
+		isPrivate := line[0] == '!' || line[0] == '#'
+		isRestOfScript := line[0] == '|' || line == "what-if\n"
+		if !isPrivate && !isRestOfScript {
+			public.WriteString(line)
+		}
+	}
+	return public.String()
+}
+
+// HasMove reports whether a part of a recording has a step or a jump.
+func HasMove(recorded string) bool {
+	return slices.ContainsFunc(strings.Split(recorded, "\n"), func(line string) bool {
+		e, err := script.ParseEntry(line)
+		return err == nil && e.Moves()
+	})
+}

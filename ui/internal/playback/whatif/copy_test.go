@@ -1,0 +1,354 @@
+package whatif_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/internal/file/document"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/internal/share/clip"
+	"synod/ui/link"
+	"synod/ui/plain"
+	"synod/ui/run"
+)
+
+const ownScenario = `synod: 1
+title: A late Accept
+protocol: paxos
+params: proposers=2
+---
+> P1 begins.
+call P1 propose pear
+deliver all prepare
+deliver all promise
+delay P1>A2 accept
+drop P1>A3 accept
+deliver all accept
+call P2 propose fig
+until learnt() != ""
+release P1>A2 accept
+> The end.
+`
+
+// walkStarts are the runs that walks begin in: running clusters, built-in scenarios, and a user's own file.
+var walkStarts = []string{"paxos", "quorum", "quorum without clients", "raft", "basic-paxos", "stale-read", "promise-lost", "own file"}
+
+func beginWalk(t *testing.T, start string, seed uint64) (s *run.Session, source *script.Script) {
+	if p, isScenario := presets.Find(start); isScenario && strings.Contains(start, "-") {
+		return openScenario(t, start, "1"), p.Script
+	}
+	if start == "own file" {
+		s = open(t, parse(t, ownScenario), "")
+		s.PlayTo(fmt.Sprint(1 + seed%9))
+		return s, parse(t, ownScenario)
+	}
+
+	protocol, withoutClients := strings.CutSuffix(start, " without clients")
+	s = play(t, protocol, seed)
+	s.Inputs.ContinuesScripts = true
+	s.Sim.Clients = !withoutClients
+	forward(s, int(seed%7))
+	return s, nil
+}
+
+// walk does random things that a user can do, and returns them. It ends at the end of the current line.
+func walk(s *run.Session, random *rand.Rand) (log []string) {
+	for range 3 + random.IntN(9) {
+		switch action := random.IntN(16); {
+		case action < 2:
+			if all := s.Requests(); len(all) > 0 {
+				call := all[random.IntN(min(4, len(all)))].Choice
+				for range 1 + random.IntN(2) {
+					log = append(log, call.Line())
+					_, _ = s.Request(call)
+				}
+			}
+		case action < 6:
+			n := 1 + random.IntN(5)
+			log = append(log, fmt.Sprint("next ", n))
+			forward(s, n)
+		case action == 6:
+			log = append(log, "back")
+			s.Back()
+		case action < 9:
+			log = append(log, "undo")
+			s.Undo()
+		case action == 9:
+			all := s.Time.Branches()
+			if b := all[random.IntN(len(all))]; s.Keeps(b) == "" && !b.Points[0].On(s.Time.Line()) {
+				log = append(log, "remove "+b.Name)
+				s.Prune(b)
+			}
+		default:
+			log = append(log, injectRandomFault(s, random))
+		}
+	}
+
+	s.Seek(len(s.Time.Line()) - 1)
+	return log
+}
+
+// injectRandomFault injects a fault or a repair, or delays or releases a message. It returns what it did.
+func injectRandomFault(s *run.Session, random *rand.Rand) string {
+	verbs := []engine.Verb{engine.CrashHost, engine.DropMsg, engine.DupMsg, engine.RestartHost, engine.DeliverMsg, engine.DeliverMsg, engine.FireTimer}
+	verb := verbs[random.IntN(len(verbs))]
+	menu := engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any}
+	all := slices.DeleteFunc(s.Time.Cursor().World.Enabled(&menu, nil), func(c engine.Choice) bool { return c.Verb != verb })
+	if len(all) == 0 || (verb == engine.FireTimer && !s.Timed()) {
+		return "nothing"
+	}
+
+	c := all[random.IntN(len(all))]
+	if verb == engine.DeliverMsg && s.Delay(c) == nil {
+		return "delay " + c.Line()
+	}
+	s.Choose(c)
+	return c.Line()
+}
+
+// observe returns what a user can find out about a run at its cursor: its steps, who took them, what is pending, the
+// verdict of the comparison, and how the run goes on with and without an undo. It changes the session.
+func observe(s *run.Session, stepsBeforeUndo int) (facts []string) {
+	describe := func(when string) {
+		for _, p := range s.Time.Cursor().Line()[1 : s.Time.Cursor().Step+1] {
+			facts = append(facts, fmt.Sprintf("%s: step %d is %s #%x, by the user: %t, delayed: %s",
+				when, p.Step, p.Choice.Line(), p.State().Fingerprint(), s.Inputs.AuthorOf(p) == whatif.User, p.Timing.Delayed))
+		}
+		facts = append(facts, fmt.Sprintf("%s: queued: %v, undo takes back: %s", when, s.Queued(), s.LastIntervention().Noun))
+	}
+
+	describe("at first")
+	if s.LastIntervention().Noun == "" {
+		return facts // there is no experiment
+	}
+
+	facts = append(facts, fmt.Sprint("delayed: ", s.Sim.Instructions().Delayed))
+	if c := s.CompareWithoutFaults(); c != nil {
+		facts = append(facts, fmt.Sprintf("%d faults: %s %s", len(c.Faults), c.Headline, c.Reason))
+	}
+
+	playTo(s, s.Time.Cursor().Step+stepsBeforeUndo)
+	describe("after playing on")
+
+	s.Undo()
+	playTo(s, s.Time.Cursor().Step+6)
+	describe("after an undo")
+	return facts
+}
+
+var commentOrOrigin = regexp.MustCompile(`(?m)^(#|from:).*\n|  # .*$`)
+
+// withoutComments returns a script as it is read from a file that has no comments, and does not name its scenario.
+func withoutComments(t *testing.T, s *script.Script) *script.Script {
+	return parse(t, commentOrOrigin.ReplaceAllString(s.Print(), ""))
+}
+
+func reopen(t *testing.T, s *script.Script) *run.Session {
+	reopened := open(t, withoutComments(t, s), "")
+	if problem := reopened.PlayTo(run.AtEnd); problem != "" {
+		t.Fatalf("%s, in:\n%s", problem, s.Print())
+	}
+	return reopened
+}
+
+func snapshotOfLine(t *testing.T, s *run.Session) *plain.Run {
+	saved, err := s.SnapshotOfLine()
+	if err != nil {
+		t.Fatal(err)
+	}
+	played, err := plain.Play(saved, presets.Protocols())
+	if err != nil || played.Err != nil {
+		t.Fatalf("%v, %v, in:\n%s", err, played.Err, saved.Print())
+	}
+	return played
+}
+
+// copyPaths are the ways in which a run is copied. source is the script that it follows, or nil.
+var copyPaths = map[string]func(t *testing.T, s *run.Session, source *script.Script) *run.Session{
+	"saved": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		return reopen(t, snapshotOfLine(t, s).Script)
+	},
+	"saved twice": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		return reopen(t, snapshotOfLine(t, reopen(t, snapshotOfLine(t, s).Script)).Script)
+	},
+	"replayed from the log": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		log := parse(t, s.Record.Whole())
+		recfile.EndAt(log, s.Record.ID(s.Time.Cursor()))
+		return reopen(t, log)
+	},
+	"resumed": func(t *testing.T, s *run.Session, source *script.Script) *run.Session {
+		s.Record.Move(s.Time.Cursor())
+		log := withoutComments(t, parse(t, s.Record.Whole()))
+		if source == nil {
+			return reopen(t, log)
+		}
+		resumed := open(t, run.SourceOf(log, source, "", presets.Protocols()), "")
+		resumed.Continue(log)
+		return resumed
+	},
+	"trimmed": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		r := snapshotOfLine(t, s)
+		return reopen(t, recfile.Copy(r.Script, r.Events, recfile.Steps(r.Line(), r.End.Step/2, r.End.Step)))
+	},
+	"linked": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		address, omitted, err := clip.Link(snapshotOfLine(t, s), link.Contents{})
+		if err != nil || strings.Contains(omitted, "timing") || strings.Contains(omitted, "what-if") {
+			t.Fatalf("got the error %v and %q, want the whole experiment", err, omitted)
+		}
+		fragment, _, _ := strings.Cut(address, "@")
+		linked, err := link.Read(fragment)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return reopen(t, linked)
+	},
+	"with the same settings": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		return changeSettings(t, s, "")
+	},
+}
+
+// changeSettings does what the setup form does.
+func changeSettings(t *testing.T, s *run.Session, overrides string) *run.Session {
+	t.Helper()
+	config, err := script.Changed(s.Time.Cursor().World.System(), overrides)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v, err := s.Under(config, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	changed, err := run.Open(v.Script, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	changed.Hushed = true
+	changed.StartRecording("test", "", nil)
+	changed.Resume(v, s)
+	return changed
+}
+
+func forEachWalk(t *testing.T, check func(t *testing.T, start string, seed uint64)) {
+	all := make([]uint64, cmp.Or(*seeds, 10))
+	for i := range all {
+		all[i] = uint64(i)
+	}
+	if *seeds == 0 {
+		all = testenv.Sample(t, all, 10)
+	}
+
+	for _, start := range walkStarts {
+		for _, seed := range all {
+			t.Run(fmt.Sprint(start, " ", seed), func(t *testing.T) { check(t, start, seed) })
+		}
+	}
+}
+
+// wantSameBehaviour compares a copy with what was observed in the original. Unless a fault states them, the switches
+// for clients and loss are the viewer's, and no part of the run.
+func wantSameBehaviour(t *testing.T, path string, copied, original *run.Session, want []string, seed uint64, log []string) {
+	t.Helper()
+	if original.LastIntervention().Fault == nil {
+		copied.Sim.Settings = original.Sim.Settings
+	}
+
+	text := copied.Script.Print()
+	got := observe(copied, int(seed%2*8))
+	for i := range max(len(got), len(want)) {
+		if i >= len(got) || i >= len(want) || got[i] != want[i] {
+			_, body, _ := strings.Cut(text, "---\n")
+			t.Errorf("%s, after %s:\n got %s\nwant %s\nfrom:\n%s", path, strings.Join(log, "; "), got[min(i, len(got)-1)], want[min(i, len(want)-1)], body)
+			return
+		}
+	}
+}
+
+func TestCopyBehavesAsTheRunDid(t *testing.T) {
+	forEachWalk(t, func(t *testing.T, start string, seed uint64) {
+		experiment := func() (s *run.Session, source *script.Script, log []string) {
+			s, source = beginWalk(t, start, seed)
+			return s, source, walk(s, rand.New(rand.NewPCG(seed, uint64(len(start)))))
+		}
+		observed, _, _ := experiment()
+		want := observe(observed, int(seed%2*8))
+
+		for path, copyOf := range copyPaths {
+			s, source, log := experiment()
+			if s.LastIntervention().Noun == "" && source != nil {
+				return // the copy of a script has the whole script
+			}
+			wantSameBehaviour(t, path, copyOf(t, s, source), s, want, seed, log)
+		}
+	})
+}
+
+func TestFileSavedInPlaceBehavesAsTheRunDid(t *testing.T) {
+	forEachWalk(t, func(t *testing.T, start string, seed uint64) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		first, _ := beginWalk(t, start, seed)
+		log := walk(first, random)
+		before := snapshotOfLine(t, first).Script.Print()
+
+		s, after := continueInPlace(t, before, func(s *run.Session) {
+			log = slices.Concat(log, []string{"reopen"}, walk(s, random))
+		})
+		if s.LastIntervention().Noun == "" {
+			return
+		}
+
+		copied := reopen(t, after)
+		copied.Sim.Settings = s.Sim.Settings
+		wantSameBehaviour(t, "saved in place", copied, s, observe(s, int(seed%2*8)), seed, log)
+	})
+}
+
+// continueInPlace opens a file at its end, lets the user act, and returns the session and the file as it is then saved.
+func continueInPlace(t *testing.T, text string, act func(*run.Session)) (*run.Session, *script.Script) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "mine.synod")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	source, err := recfile.Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	s := open(t, source, "")
+	file := document.Open(source, s.Time.Start().State())
+	s.PlayTo(run.AtEnd)
+	act(s)
+
+	update, err := file.Prepare(s.Changes())
+	if err == nil {
+		err = file.Write(update)
+	}
+	if err != nil {
+		t.Fatalf("%v, in:\n%s", err, text)
+	}
+
+	// Saving may move the final jump and the end marker, and changes no other line.
+	written, _ := os.ReadFile(path)
+	if kept := regexp.MustCompile(`(back \w+\n)?(# the end of the recording\n)?$`).ReplaceAllString(text, ""); !strings.HasPrefix(string(written), kept) {
+		t.Errorf("got:\n%swant it to begin with:\n%s", written, kept)
+	}
+
+	saved, err := recfile.Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s, saved
+}

@@ -1,0 +1,214 @@
+package run
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/show"
+)
+
+// This file translates a run's baseline, the script without the user's inputs, to another configuration. The baseline
+// keeps the author's order of messages. Only if that leaves requests unfinished does the scheduler help, because it
+// may deliver what the author has withheld.
+
+// baselineStep is a step of the baseline, with the delays before it, and the name and the notes of its point.
+type baselineStep struct {
+	delays []script.Entry
+	step   script.Entry
+	mark   string
+	notes  []script.Entry
+}
+
+// findDeparture returns the point of the current line from which the user's inputs follow, or nil if there are none.
+// rest has the entries that the script had left there.
+func (s *Session) findDeparture() (departure *timeline.Point, rest []script.Entry) {
+	line := s.Time.Line()
+	isInWhatIf := false
+	for _, p := range line {
+		next, inputs := successorOn(line, p), s.Inputs.PendingAt(p).Lines
+		if next != nil {
+			inputs = s.Inputs.PendingBefore(next).Lines
+		}
+
+		if whatIfs := recfile.OfKind(inputs, script.WhatIf); len(whatIfs) > 0 {
+			departure, rest, isInWhatIf = p, whatIfs[0].Rest, true // it takes all earlier steps as given
+		} else if departure == nil && (slices.ContainsFunc(inputs, recfile.IsByUser) || s.isIntervention(next)) {
+			departure = p
+		}
+	}
+
+	// A running cluster has no script, so all of its steps are repeated with the inputs.
+	for !isInWhatIf && departure != nil && departure.Timing.Timed() {
+		departure = departure.Parent
+	}
+	return departure, rest
+}
+
+// isIntervention reports whether the step to p, which may be nil, is a fault or a request of the user.
+func (s *Session) isIntervention(p *timeline.Point) bool {
+	if p == nil || s.Inputs.AuthorOf(p) != whatif.User {
+		return false
+	}
+	return p.Choice.Verb == engine.CallOp || whatif.IsFault(p.Choice, p.Timing.Timed())
+}
+
+// baselineSteps returns the steps that lead to end, with their marks and the given notes, and then those of rest.
+func baselineSteps(end *timeline.Point, rest []script.Entry, notes map[*timeline.Point][]script.Entry) (steps []baselineStep) {
+	for _, p := range end.Line()[1 : end.Step+1] {
+		entries := script.EntriesFor(p)
+		last := len(entries) - 1
+		steps = append(steps, baselineStep{delays: entries[:last], step: entries[last], mark: p.Name, notes: notes[p]})
+	}
+
+	var delays []script.Entry
+	for _, e := range rest {
+		switch e.Kind {
+		case script.Delay:
+			delays = recfile.AddInput(delays, e)
+		case script.Choose:
+			steps = append(steps, baselineStep{delays: delays, step: e})
+			delays = nil
+		}
+	}
+	return steps
+}
+
+// translation is a baseline under another configuration.
+type translation struct {
+	steps      [][]script.Entry // each with the delays before it
+	stepsAfter []int            // how many of these correspond to the first 0, 1, 2, … steps of the baseline
+	missing    map[int]bool     // the indexes of the baseline's steps that are impossible
+	end        *engine.World
+}
+
+// translateBaseline translates the steps that lead on from the state old to the initial state of another
+// configuration. If finishesRequests is set, the scheduler may help.
+func (s *Session) translateBaseline(steps []baselineStep, start *engine.World, finishesRequests bool) (*translation, error) {
+	isTimed := slices.ContainsFunc(steps, func(b baselineStep) bool { return recfile.IsTimed(b.step) })
+	if isTimed && finishesRequests { // no author has chosen this order
+		return s.translateWithScheduler(steps, start), nil
+	}
+
+	inOrder, oldEnd, err := translateInOrder(steps, s.Time.Start().State(), start)
+	if err != nil || !finishesRequests || countFinished(inOrder.end) >= countFinished(oldEnd) {
+		return inOrder, err
+	}
+
+	if scheduled := s.translateWithScheduler(steps, start); countFinished(scheduled.end) > countFinished(inOrder.end) {
+		return scheduled, nil
+	}
+	return inOrder, nil
+}
+
+func countFinished(w *engine.World) int { return w.History().Len() - len(w.History().AllPending()) }
+
+// translateInOrder runs the old and the new configuration side by side, and takes the counterpart of each step that
+// has one. It also returns the final state of the old run.
+func translateInOrder(steps []baselineStep, old, start *engine.World) (t *translation, oldEnd *engine.World, err error) {
+	t = &translation{stepsAfter: []int{0}, missing: map[int]bool{}, end: start}
+	var entries []script.Entry
+	for i, b := range steps {
+		for _, e := range b.delays {
+			if delivery, found := matchDelay(e, old, t.end); found {
+				entries = append(entries, script.Entry{Kind: script.Delay, Choice: delivery})
+			}
+		}
+
+		counterpart, matchErr := t.end.Match(old, b.step.Choice)
+		if next, _, err := old.Take(b.step.Choice); err == nil {
+			old = next
+		}
+
+		t.missing[i] = matchErr != nil
+		if matchErr == nil {
+			t.end, _, err = t.end.Take(counterpart)
+			if err != nil {
+				return nil, nil, err
+			}
+			t.steps = append(t.steps, append(entries, script.Entry{Kind: script.Choose, Choice: counterpart}))
+			entries = nil
+		}
+		t.stepsAfter = append(t.stepsAfter, len(t.steps))
+	}
+	return t, old, nil
+}
+
+// matchDelay returns the delivery in the state w that corresponds to the one which e delays in the state old.
+func matchDelay(e script.Entry, old, w *engine.World) (engine.Choice, bool) {
+	deliveries, err := e.Steps(old)
+	if err != nil {
+		return engine.Choice{}, false
+	}
+	if w.SentAt(deliveries[0]) >= 0 { // Match would reject a message whose receiver is down
+		return deliveries[0], true
+	}
+
+	counterpart, err := w.Match(old, deliveries[0])
+	return counterpart, err == nil
+}
+
+// translateWithScheduler follows the steps as a what-if does, so that each request waits for the earlier ones.
+func (s *Session) translateWithScheduler(steps []baselineStep, start *engine.World) *translation {
+	var entries []script.Entry
+	for _, b := range steps {
+		entries = append(append(entries, b.delays...), b.step)
+	}
+	other := timeline.New(start)
+	visits, skipped := whatif.FollowOn(s.Sim.Fork(other.Start()), s.Sim.Fork(s.Time.Start()), entries)
+
+	t := &translation{stepsAfter: []int{0}, missing: map[int]bool{}, end: start}
+	for _, v := range visits {
+		t.steps = append(t.steps, scriptEntriesFor(v.Point))
+		t.end = v.Point.State()
+		for len(t.stepsAfter) <= v.ScriptSteps {
+			t.stepsAfter = append(t.stepsAfter, len(t.steps))
+		}
+	}
+
+	// The script's end includes the steps that finish its requests.
+	t.stepsAfter = t.stepsAfter[:min(len(t.stepsAfter), len(steps))]
+	for len(t.stepsAfter) <= len(steps) {
+		t.stepsAfter = append(t.stepsAfter, len(t.steps))
+	}
+	for _, p := range skipped {
+		t.missing[p.Step-1] = true
+	}
+	return t
+}
+
+// scriptEntriesFor returns the entries with which a script takes the step to p.
+func scriptEntriesFor(p *timeline.Point) []script.Entry {
+	entries := script.EntriesFor(p)
+	step := &entries[len(entries)-1]
+	step.Printed = p.Timing.Timed() // a time can only follow a fingerprint
+	if step.Printed && whatif.IsFault(p.Choice, true) {
+		step.Author = script.Scripted
+	}
+	return entries
+}
+
+// addTranslation adds the translated steps to the variant, with the marks and the notes of the original ones. The
+// narration names those that are impossible.
+func (v *Variant) addTranslation(t *translation, steps []baselineStep, protocol *engine.Protocol) {
+	var missing []string // since the last narration
+	for i, b := range steps {
+		added := t.steps[t.stepsAfter[i]:t.stepsAfter[i+1]]
+		if len(added) > 0 {
+			v.narrateMissing(missing)
+			missing = nil
+		}
+		v.addEntries(slices.Concat(added...))
+
+		if t.missing[i] {
+			missing = append(missing, show.Choice(protocol, b.step.Choice))
+		} else {
+			v.addMark(b.mark)
+		}
+		v.addEntries(b.notes)
+	}
+	v.narrateMissing(missing)
+}
