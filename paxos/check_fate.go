@@ -19,7 +19,9 @@ func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 
 		switch {
 		case was.voted != now.voted:
-			return progress.Fate{Risk: a.c.describeLostVote(after, was.voted.Value)}
+			isChosen := card.LatestChosen(after).Value == was.voted.Value
+			canBeMissed := a.c.quorum1.Has(a.c.acceptors.All() &^ a.c.findHolders(after, was.voted.Value))
+			return progress.Fate{Risk: a.c.describeLostVote(after, was.voted.Value), IsGrave: isChosen && canBeMissed}
 		case now.promised.Less(was.promised):
 			return progress.Fate{Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk."}
 		}

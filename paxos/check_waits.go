@@ -87,6 +87,7 @@ func (c *cluster) proposerWait(w *engine.World, id engine.NodeID) progress.Wait 
 	wait.Node = string(id)
 	wait.Goal = "get its quorum"
 	wait.CanFinish = finalPhase > p.phase
+	wait.Round = "ballot"
 	wait.IsRival = true // ballots compete, and one winner is enough
 	wait.Otherwise = "It will time out and try a higher ballot."
 	if !c.retry {

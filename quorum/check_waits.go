@@ -444,6 +444,23 @@ func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
 	return fmt.Sprintf("%s misses this write until it is repaired.", displayName(w, r.id))
 }
 
+// DescribeDelay implements [progress.DelaySource] for a put that would change the replica's copy.
+func (r replica) DescribeDelay(w *engine.World, m *engine.Message) string {
+	body, isPut := m.Body.(put)
+	if !isPut {
+		return ""
+	}
+	if held := r.store.lookup(body.key, body.seat); r.reconcile(held, body.object).Equal(held) {
+		return ""
+	}
+
+	text := displayName(w, r.id) + " lacks this write until it arrives or is repaired"
+	if readQuorum := r.quorumSize(&operation{key: body.key}); readQuorum == 1 {
+		text += ", so a read with R = 1 can miss it"
+	}
+	return text + "."
+}
+
 // describeLateResponse explains why the coordinator can do without the ack or reply m. It returns "" while the
 // client is still waiting for its answer, because m may then be needed.
 func (r replica) describeLateResponse(w *engine.World, m *engine.Message) string {

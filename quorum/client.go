@@ -167,8 +167,7 @@ func (c client) completeCall(result version.Object, captionID string, fx *engine
 	}
 
 	if fx.Explaining() {
-		coordinator := string(c.pending.via)
-		fx.Why(captionID, key, listWords(values), coordinator)
+		c.narrateSuccess(captionID, result, fx)
 		c.narrateSiblingsOrTombstone(result, fx)
 		if needsContext {
 			fx.Why("keep-context", key, result.Clock.String())

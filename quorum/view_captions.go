@@ -275,6 +275,24 @@ func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
 	fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
 }
 
+// narrateSuccess narrates the result of the client's pending call with the rule captionID.
+func (c client) narrateSuccess(captionID string, result version.Object, fx *engine.Effects) {
+	key, values, coordinator := c.pending.key, listWords(result.Live()), string(c.pending.via)
+	if c.pending.isWrite() {
+		fx.Why(captionID, key, values, coordinator)
+		return
+	}
+
+	sent := "the newest that it found"
+	switch siblings := len(listLive(result)); {
+	case siblings == 2:
+		sent = "both siblings, because neither is newer. The client has to merge them"
+	case siblings > 2:
+		sent = "all siblings, because none is newer than another. The client has to merge them"
+	}
+	fx.Why(captionID, key, values, coordinator, sent)
+}
+
 // narrateSiblingsOrTombstone adds a caption if the result of a write has siblings, or the result of a read has a
 // tombstone. They matter because the client has now seen them, so its next write is meant to replace them.
 func (c client) narrateSiblingsOrTombstone(result version.Object, fx *engine.Effects) {

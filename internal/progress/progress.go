@@ -30,6 +30,21 @@ type Surprise struct {
 	Reason   string // sentences: why it can happen
 }
 
+// StakeSource is implemented by a node of a protocol that can name the value which an ordinary step decides against,
+// saves or leaves unharmed. State is *engine.World.
+type StakeSource[State any] interface {
+	// DescribeStake returns sentences about the step between two states, or "". It is called for every delivery,
+	// so it has to dismiss most of them quickly.
+	DescribeStake(before, after State) string
+}
+
+// DelaySource is implemented by a node that can say what it lacks while a message to it is delayed. State is
+// *engine.World, and Message is *engine.Message.
+type DelaySource[State, Message any] interface {
+	// DescribeDelay returns a sentence, or "" if the waits say all.
+	DescribeDelay(now State, m Message) string
+}
+
 // LossSource is implemented by a node that can say what it misses with a message. State is
 // *engine.World, and Message is *engine.Message.
 type LossSource[State, Message any] interface {
@@ -54,6 +69,8 @@ type FateSource[State any] interface {
 type Fate struct {
 	Risk  string // whether data is lost, or may now be missed; it matters more than any attempt
 	State string // what survives, or who has to catch up
+	// IsGrave is set if Risk matters more than a property that the same step violates.
+	IsGrave bool
 }
 
 // Report is what can still happen in one state.
@@ -92,6 +109,8 @@ type Wait struct {
 	IsPassive bool
 	// IsRival is set if it competes with the other such attempts, as ballots do, so one winner is enough.
 	IsRival bool
+	// Round is what the protocol calls the attempt, such as "ballot", if the node goes on with another. It may be empty.
+	Round string
 
 	Reply   Noun     // what it counts; zero if it waits for a single answer
 	Missing int      // how many more it needs; 0 if size alone does not make a quorum

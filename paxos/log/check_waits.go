@@ -70,6 +70,7 @@ func (s server) electionWait(w *engine.World, comingPromises set) progress.Wait 
 	wait.Goal = "lead in this ballot"
 	wait.Reply = progress.Noun{One: "promise", Many: "promises"}
 	wait.Otherwise = "Unless another server leads, it will time out and try again."
+	wait.Round = "ballot"
 	wait.IsRival = true // candidates compete, and one winner is enough
 
 	refusing := voters & s.findRefusingAcceptors(w)

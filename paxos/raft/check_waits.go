@@ -74,6 +74,7 @@ func (s server) electionWait(w *engine.World) progress.Wait {
 	if s.role == preCandidate {
 		wait.Goal = "win this pre-vote"
 	}
+	wait.Round = "term"
 	wait.IsRival = true // candidates compete, and one winner is enough
 	wait.Otherwise = "Unless another server wins, it will time out and try again."
 	return wait

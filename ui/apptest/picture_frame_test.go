@@ -114,7 +114,7 @@ func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
 	})
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2)
 	p.runCommands("crash A3").expect(entries, "B compare", "home script")
-	p.press("B").expect(entries+"network", "esc back").press("tab").expect("ACCEPTORS")
+	p.press("B").expect("←→ step  backspace undo", "esc back").press("tab").expect("ACCEPTORS")
 }
 
 func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {

@@ -58,7 +58,7 @@ func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 // DescribeDelay explains the effect of holding back the message that c would deliver in w, such as "Meanwhile, P1 can
 // still …". earlier has the messages that are delayed already.
 func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
-	const lesson = "No node can tell a slow message from a lost one."
+	lesson := cmp.Or(describeMissedContent(w, c), "No node can tell a slow message from a lost one.")
 	sys := w.System()
 	if sys.Config().Network == engine.Fifo {
 		return "This link keeps its order, so later messages wait behind it. " + lesson
@@ -78,6 +78,16 @@ func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 	}
 	whatHappensInstead := attempt.Otherwise
 	return show.Clean("Meanwhile, " + node + " cannot " + attempt.Goal + ". " + cmp.Or(whatHappensInstead, lesson))
+}
+
+// describeMissedContent returns the protocol's sentence on what the receiver lacks while the delivery c is delayed, or "".
+func describeMissedContent(w *engine.World, c engine.Choice) string {
+	receiver, ok := w.Node(c.To).(progress.DelaySource[*engine.World, *engine.Message])
+	messages := delay.Set("").With(c).In(w)
+	if !ok || len(messages) == 0 {
+		return ""
+	}
+	return show.Clean(receiver.DescribeDelay(w, messages[0]))
 }
 
 // findDelayedAttempt returns the attempt, such as a ballot, that waits for a delivery, or nil. Nodes cannot tell a

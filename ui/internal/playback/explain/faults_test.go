@@ -88,7 +88,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 }
 
 func TestCrashDoesNotCountOnDelayedMessage(t *testing.T) {
-	const want = "P1 cannot get its quorum until a delayed message is released. It needs 2 more promises, and only 1 can arrive (A3)."
+	const want = "P1 cannot get its quorum in this ballot until a delayed message is released. It needs 2 more promises, and only 1 can arrive (A3)."
 	at := play(t, enginetest.Setup{}, "call P1 propose pear\ncrash A2").Cursor()
 	prepareToA1 := at.State().Flight()[0].Choice(engine.DeliverMsg)
 	at.Timing.Delayed = string(delay.Set("").With(prepareToA1))

@@ -70,10 +70,25 @@ func findMoment(p *timeline.Point, s *engine.Step) (Moment, bool) {
 	for _, find := range byImportance {
 		m, found := find()
 		if found {
-			return m, true
+			return f.withStake(m), true
 		}
 	}
 	return Moment{}, false
+}
+
+// withStake returns a decision or a declared moment with the value at stake in its step, if there is one. That
+// replaces all but the first sentence of its reason.
+func (f momentFinder) withStake(m Moment) Moment {
+	if !m.IsDeclared || (m.Kind != Decided && m.Kind != Declared) {
+		return m
+	}
+
+	if stake := outlook.DescribeStake(f.step.From, f.at.State(), f.step.Choice); stake != "" {
+		first, _ := cutSentence(m.Reason)
+		m.Reason = strings.TrimSpace(first + " " + show.Clean(stake))
+		m.plural = nil
+	}
+	return m
 }
 
 // Merge returns the one moment that two like ones make, such as "A1 and A2 refuse pear", or false if
@@ -121,10 +136,16 @@ func (f momentFinder) findViolation() (Moment, bool) {
 	property := &f.sys.Properties()[i]
 	explanation := show.Clean(show.OnScreenIn(f.at.State(), f.at.Score[i].Broken)) + "."
 	first, rest := cutSentence(explanation)
-	return Moment{
-		Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode(),
-		Headline: nameViolation(property) + ": " + first, Reason: f.completeViolationReason(rest),
-	}, true
+	m := Moment{Kind: Violation, ID: property.ID, Mark: "✗ violation", Nodes: f.actingNode(), Headline: nameViolation(property) + ": " + first}
+
+	// A crash may break a lesser property, and thereby put the one at risk that matters.
+	if consequence := outlook.DescribeAt(f.at); consequence.IsGrave {
+		m.Headline, m.Reason = show.Clean(consequence.Risk), strings.TrimSpace(m.Headline+" "+rest)
+		return m, true
+	}
+
+	m.Reason = f.completeViolationReason(rest)
+	return m, true
 }
 
 // completeViolationReason adds the step's other news to the reason for a violation: a change of leader, and the data

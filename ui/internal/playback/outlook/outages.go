@@ -35,6 +35,7 @@ func (ch *change) addEffectOnData(c Consequence) Consequence {
 	}
 	data := source.DescribeFate(ch.before, ch.after)
 	c.Risk = relabel(ch.after, data.Risk)
+	c.IsGrave = data.IsGrave
 
 	// If the cluster worked even before a repair, the main news is who has to catch up.
 	repairsWorkingCluster := !ch.isOutage && !ch.oldReport.LacksQuorum

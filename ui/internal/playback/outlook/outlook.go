@@ -54,10 +54,11 @@ func hasProgressReports(w *engine.World) bool { return findSource(w) != nil }
 
 // Consequence is what a step means. Its texts have the names of the picture.
 type Consequence struct {
-	Text   string         // sentences, the most important first; may be empty
-	Risk   string         // the sentences of Text about data that is lost or in danger
-	Blocks bool           // the cluster is blocked from now on
-	Wait   *progress.Wait // the attempt that Text is about, after the step; may be nil
+	Text    string         // sentences, the most important first; may be empty
+	Risk    string         // the sentences of Text about data that is lost or in danger
+	IsGrave bool           // Risk matters more than a violation in the same step
+	Blocks  bool           // the cluster is blocked from now on
+	Wait    *progress.Wait // the attempt that Text is about, after the step; may be nil
 
 	waiter string // the name of Wait.Node
 }
@@ -68,7 +69,7 @@ func DescribeAt(p *timeline.Point) Consequence {
 }
 
 // Describe explains what the step c, which leads from before to after, means for the cluster. The result is zero
-// unless c is a fault or a repair, or has an outcome that the protocol calls surprising. delayed has the messages
+// unless c is a fault or a repair, or has an outcome that the protocol calls surprising, or a value at stake. delayed has the messages
 // that the user is holding back.
 func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
 	consequence := describeStep(before, after, c, delayed)
@@ -86,7 +87,7 @@ func Describe(before, after *engine.World, c engine.Choice, delayed delay.Set) C
 	if surprise.Headline != "" {
 		consequence.Risk = ""
 	}
-	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Risk, consequence.Text)
+	consequence.Text = join(surprise.Headline, surprise.Reason, consequence.Risk, consequence.Text, DescribeStake(before, after, c))
 	return consequence
 }
 
@@ -115,6 +116,21 @@ func FindSurprise(before, after *engine.World) progress.Surprise {
 		}
 	}
 	return progress.Surprise{}
+}
+
+// DescribeStake returns the protocol's sentences on the value that the step c decides against, saves or leaves
+// unharmed. It returns "" for most steps.
+func DescribeStake(before, after *engine.World, c engine.Choice) string {
+	if c.Verb != engine.DeliverMsg {
+		return ""
+	}
+	for _, spec := range after.System().Nodes() {
+		if source, ok := spec.Node.(progress.StakeSource[*engine.World]); ok {
+			text := source.DescribeStake(before, after)
+			return relabel(after, after.Reword(text, HostWords(after.System(), text)))
+		}
+	}
+	return ""
 }
 
 // describeStep explains how a fault or a repair affects the cluster's progress. It returns zero for any other step.

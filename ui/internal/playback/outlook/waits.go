@@ -119,6 +119,9 @@ func (ch *change) withoutDelayedReplies(attempt *progress.Wait) *progress.Wait {
 func (ch *change) describeDelayed(attempt *progress.Wait) string {
 	// The attempt's own goal may say that the result "is on its way", which is untrue while the result is delayed.
 	goal := ch.withoutDelayedReplies(attempt).Goal
+	if attempt.Round != "" { // a later one may succeed without the message
+		goal += " in this " + attempt.Round
+	}
 	return ch.name(attempt.Node) + " cannot " + goal + " until a delayed message is released."
 }
 

@@ -23,8 +23,16 @@ func (s Situation) DelayOrRelease() Action {
 	}
 	picker, listed := s.newMessagePicker(question, messages, s.offerDelay)
 
-	// The cursor starts on a delayed message, unless the user has selected a step by hand.
-	if i := slices.IndexFunc(listed, s.Run.Delayed().Has); i >= 0 && !s.Run.Browsing {
+	if hasDelayed {
+		picker.NumberHint = "pick" // some numbers delay, and others release
+	}
+
+	// The cursor starts on a delayed message, unless the user has selected a step by hand. But right after a delay
+	// it starts on another message, so that repeating the keys does not take that delay back.
+	last := s.Run.LastIntervention()
+	hasJustDelayed := last.IsDelay() && last.Fault == s.Run.Time.Cursor()
+	isPreferred := func(c engine.Choice) bool { return s.Run.Delayed().Has(c) != hasJustDelayed }
+	if i := slices.IndexFunc(listed, isPreferred); i >= 0 && hasDelayed && !s.Run.Browsing {
 		picker.Cursor = i
 	}
 	return s.withConfirmKeyAndPreview("delay", picker)

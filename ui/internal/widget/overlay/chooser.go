@@ -22,6 +22,7 @@ type Chooser struct {
 	Multiple bool // a number or a click marks an option instead of choosing it
 	// OnlySelected shows just the option at the cursor, for long ones that the picture has numbered.
 	OnlySelected bool
+	NumberHint   string // if set, what the key bar says that the number keys do
 	// Preview, if set, returns what the first action would do.
 	Preview func() string
 	// Actions returns what can be done with the options as they are now. A number or a click performs
@@ -203,9 +204,12 @@ func (ch *Chooser) layOut(w int) (rendered []string, rects []canvas.Rect) {
 func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
 	if n := min(len(ch.Options), len(keymap.Digits)); n > 1 {
 		hint := keymap.Hint{Label: "1-" + strconv.Itoa(n), Text: "choose"}
-		if ch.Multiple {
+		switch {
+		case ch.NumberHint != "":
+			hint.Text = ch.NumberHint
+		case ch.Multiple:
 			hint.Text = "mark"
-		} else if ch.OnlySelected {
+		case ch.OnlySelected:
 			hint.Text, _, _ = strings.Cut(ch.Actions()[0].Name, " ") // its verb
 		}
 		hints = append(hints, hint)

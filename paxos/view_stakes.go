@@ -1,0 +1,53 @@
+package paxos
+
+import (
+	"fmt"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/paxos/internal/card"
+)
+
+// DescribeStake implements [progress.StakeSource]. It names the value that a vote beats or replaces, and says that
+// a late vote for a losing value is harmless.
+func (a acceptor) DescribeStake(before, after *engine.World) string {
+	for _, id := range a.c.acceptors {
+		was, now := before.Node(id).(acceptor).voted, after.Node(id).(acceptor).voted
+		if !was.Ballot.Less(now.Ballot) {
+			continue
+		}
+
+		wasChosen, chosen := card.LatestChosen(before), card.LatestChosen(after)
+		isFinal := chosen.Cast() && !mayChooseAgain(after)
+		switch {
+		case isFinal && !wasChosen.Cast():
+			return a.c.describeBeatenVote(after, chosen)
+		case isFinal && now.Value != chosen.Value:
+			return fmt.Sprintf("This vote is harmless: %s is already chosen, in the higher ballot %s, so %s can never get a quorum.",
+				chosen.Value, chosen.Ballot, now.Value)
+		case was.Cast() && was.Value != now.Value:
+			return a.c.describeReplacedVote(after, was)
+		}
+	}
+	return ""
+}
+
+// describeBeatenVote returns a sentence about the latest vote for another value than the chosen one, or "".
+func (c *cluster) describeBeatenVote(w *engine.World, chosen Vote) string {
+	for f := range w.Facts().Of(factVote) { // newest first
+		if f.Value != chosen.Value {
+			voters := card.Names(w, c.acceptors.List(c.findVoters(w.Facts(), f.Value)))
+			return fmt.Sprintf("So %s can never be chosen, although %s accepted it.", f.Value, prose.List(voters))
+		}
+	}
+	return ""
+}
+
+// describeReplacedVote returns the sentences about a vote that an acceptor has just replaced with one for another value.
+func (c *cluster) describeReplacedVote(w *engine.World, replaced Vote) string {
+	text := fmt.Sprintf("That replaces its vote for %s, from the lower ballot %s.", replaced.Value, replaced.Ballot)
+	if c.findHolders(w, replaced.Value) == 0 {
+		text += " No acceptor has a vote for " + replaced.Value + " now."
+	}
+	return text
+}
