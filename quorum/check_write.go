@@ -52,6 +52,8 @@ func (r replica) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.S
 	switch n := len(replicas); {
 	case reached == 0 && isStored:
 		return progress.NewWrite(progress.Undecided, value, "only in a hint")
+	case reached == 0 && isInFlight:
+		return progress.NewWrite(progress.Undecided, value, "only in flight")
 	case reached == 0:
 		return progress.NewWrite(progress.Undecided, value, "on no replica")
 	case withSiblings > 0:

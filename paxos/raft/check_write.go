@@ -36,7 +36,10 @@ func (s server) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engin
 	}
 
 	canArriveAgain := slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool { return isRequestOf(e.Message, op) })
-	if write.Status == progress.Lost && canArriveAgain {
+	switch {
+	case canArriveAgain && write.Position == 0:
+		return progress.NewWrite(progress.Undecided, value, "only in flight")
+	case canArriveAgain && write.Status == progress.Lost:
 		return progress.NewWrite(progress.Undecided, value, "still possible")
 	}
 	return write

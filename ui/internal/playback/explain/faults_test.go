@@ -81,7 +81,8 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"quorum", acked + "drop dev1>c1", "dev1 has already carried out the put."},
 		{"multi-paxos", "call c1 put x a; drop c1>S1", "S1 never sees this request. c1 will time out, and resend"},
 	} {
-		if got := momentAt(t, playWithFaults(t, row.protocol, row.choices)).Reason; !strings.Contains(got, row.want) {
+		m := momentAt(t, playWithFaults(t, row.protocol, row.choices))
+		if got := m.Headline + " " + m.Reason; !strings.Contains(got, row.want) {
 			t.Errorf("%s, %s:\ngot  %q\nwant %q in it", row.protocol, row.choices, got, row.want)
 		}
 	}

@@ -112,7 +112,7 @@ func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *C
 func (x *experiment) initialHorizon() horizon {
 	// Every comparison covers the requests so far, and a bounded part of the remaining script.
 	user := x.userSide
-	h := horizon{requestCount: len(user.requests), scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps}
+	h := horizon{requestCount: user.countRequests(), scriptSteps: user.logicalTime.scriptSteps + MaxRequestSteps}
 	if user.isScriptActive() {
 		return h
 	}
@@ -186,7 +186,7 @@ func (p *runPair) playToExposeDamage() {
 		}
 
 		extended := p.horizon
-		extended.requestCount = len(p.changed.requests) + 1
+		extended.requestCount = p.changed.countRequests() + 1
 		p.playTo(extended)
 	}
 }

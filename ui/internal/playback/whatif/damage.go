@@ -44,7 +44,10 @@ func (p *runPair) findDamage() damage {
 		description := "At the end: " + show.OnScreenIn(changed, warning)
 		return damage{description: description, canAffectRequests: true}
 	}
-	if wait, found := findNewStuckWait(changedOutlook.Waits, baselineOutlook.Waits); found {
+
+	// While a leader can commit, a candidate that is cut off harms no request.
+	hasWorkingLeader := hasLeaders(changed) && !p.changed.lacksLeader() && !changedOutlook.IsLeaderStuck
+	if wait, found := findNewStuckWait(changedOutlook.Waits, baselineOutlook.Waits); found && !hasWorkingLeader {
 		return damageOfStuckWait(changed, wait)
 	}
 	if len(p.changed.Delayed.In(changed)) > len(p.baseline.Delayed.In(baseline)) {

@@ -131,8 +131,8 @@ const (
 )
 
 // findDifference returns the most important difference between the two runs. A violated guarantee ranks first,
-// then two different chosen values, then a different result of a request, then a value that only one run has
-// chosen, and last a value that only one run has lost.
+// then two different chosen values, a different result of a write, a value that only one run has lost, any other
+// different result, and last a value that only one run has chosen.
 func (p *runPair) findDifference() difference {
 	chosen := chosenValues(p.changed.World())
 	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
@@ -157,13 +157,13 @@ func (p *runPair) findDifference() difference {
 		d.property = avoided
 	case choseDifferentValues:
 		d.kind = otherDecision
+	case lostWrite != nil && p.firstRequest(requestResults.isWriteWithOtherAnswer) == nil:
+		d.kind = otherFate
+		d.request = lostWrite
 	case differingRequest != nil:
 		d.kind = otherResult
 	case hasOnlyOneChosen && !isTooEarlyToTell:
 		d.kind = otherDecision
-	case lostWrite != nil:
-		d.kind = otherFate
-		d.request = lostWrite
 	}
 	return d
 }
@@ -207,7 +207,10 @@ func finishedOpOfReceiver(p *timeline.Point) *engine.Op {
 // It does if it ends like the changed run, which has all the faults, in the respect that d is about.
 func (d difference) appearsIn(replay *side) bool {
 	violatesProperty := func() bool { return slices.Contains(violatedAt(replay.Point), d.property.ID) }
-	hasResultOfChangedRun := func() bool { return replay.endingOf(d.request.key).result == d.request.changed.result }
+	hasResultOfChangedRun := func() bool { // the headline gives the fate too
+		got, want := replay.endingOf(d.request.key), d.request.changed
+		return got.result == want.result && got.write.Label == want.write.Label
+	}
 
 	switch d.kind {
 	case causedViolation:
@@ -217,7 +220,7 @@ func (d difference) appearsIn(replay *side) bool {
 	case otherResult:
 		return hasResultOfChangedRun()
 	case otherFate:
-		return replay.endingOf(d.request.key).write.Status == d.request.changed.write.Status
+		return replay.endingOf(d.request.key).write.Label == d.request.changed.write.Label
 	case avoidedViolation:
 		// If a request ends differently too, as when a stale read fails instead, the user is shown that result
 		// as the effect of the faults. So the replay has to reproduce the result.

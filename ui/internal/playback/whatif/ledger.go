@@ -40,14 +40,17 @@ type LedgerCell struct {
 // prefers cited, which may be nil, then the writes that the faults have affected, then other changed answers.
 func (p *runPair) selectRequests(cited *requestResults) (listed []requestResults, rest string) {
 	sys := p.changed.World().System()
-	firstOtherFate := p.firstRequest(requestResults.hasOtherFate)
+	is := func(wanted *requestResults) func(requestResults) bool {
+		return func(r requestResults) bool { return wanted != nil && r.key == wanted.key }
+	}
 	preferences := []func(requestResults) bool{
-		func(r requestResults) bool { return cited != nil && r.key == cited.key },
+		is(cited),
 		func(r requestResults) bool {
 			return isProposal(sys, r.call.From) && r.changed.write.Status == progress.Kept
 		},
 		requestResults.isWriteWithOtherAnswer,
-		func(r requestResults) bool { return firstOtherFate != nil && r.key == firstOtherFate.key },
+		is(p.firstRequest(requestResults.isWrite)), // the one that the faults have hit, even if it has got over them
+		is(p.firstRequest(requestResults.hasOtherFate)),
 		requestResults.endsDifferently,
 		requestResults.isAffected,
 		requestResults.isWrite,

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/progress"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
@@ -25,6 +26,9 @@ func (p *runPair) explainDifference(d difference, cited *requestResults, damage 
 	}
 
 	takeover := show.OnScreenIn(p.changed.World(), cited.changed.write.Why)
+	if d.kind == otherFate {
+		return takeover
+	}
 	return joinSentences(p.changed.explainAnswer(cited.changed), takeover)
 }
 
@@ -73,7 +77,7 @@ func (s *side) explainAnswer(e ending) string {
 	case succeeded, neverSent, inProgress:
 		return ""
 	case blocked, delayed:
-		return cmp.Or(findObstacle(w, e.op.Client), describeDelayedMessage(s.Point, e.op))
+		return cmp.Or(findObstacle(outlook.Of(w).Waits, e.op.Client), describeDelayedMessage(s.Point, e.op))
 	}
 
 	// Only the steps while the request was open can have doomed it.
@@ -94,9 +98,9 @@ func (s *side) explainAnswer(e ending) string {
 	return cmp.Or(explainSilence(open, e.op), describeDelayedMessage(last, e.op), describeLackOfQuorum(last.Parent.State(), e.op))
 }
 
-// findObstacle returns why no attempt of a node can finish in w, or "".
-func findObstacle(w *engine.World, node engine.NodeID) string {
-	for _, wait := range outlook.Of(w).Waits {
+// findObstacle returns why no attempt of a node can finish, according to the waits of a report, or "".
+func findObstacle(waits []progress.Wait, node engine.NodeID) string {
+	for _, wait := range waits {
 		if wait.Node == string(node) && wait.Obstacle != "" {
 			return wait.Obstacle
 		}
@@ -186,7 +190,7 @@ func describeDelayedMessage(p *timeline.Point, op *engine.Op) string {
 // describeLackOfQuorum returns the protocol's report on w if it shows that op cannot get a quorum, and else "".
 func describeLackOfQuorum(w *engine.World, op *engine.Op) string {
 	report := outlook.Of(w)
-	reason := findObstacle(w, op.Client)
+	reason := findObstacle(report.Waits, op.Client)
 	if reason == "" && (report.LacksQuorum || report.IsLeaderStuck) {
 		reason = report.Capacity
 	}

@@ -7,8 +7,8 @@ import (
 	"synod/engine"
 )
 
-// maxAttempts is the number of calls after which a further retry counts as a new request.
-const maxAttempts = 3
+// maxAttempts is how many attempts of an automatic client count as one request towards a horizon.
+const maxAttempts = 6
 
 // trackedRequest is a client's request in one run.
 type trackedRequest struct {
@@ -56,8 +56,25 @@ func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
 	}
 
 	last := r.requests[len(r.requests)-1]
-	isRetry = last.retries+1 < maxAttempts && isSameRequest(last.choice, call) && r.hasFailed(last.key)
-	return last.key, isRetry
+	return last.key, isSameRequest(last.choice, call) && r.hasFailed(last.key)
+}
+
+// canRetry reports whether the latest request has been refused, and has attempts left.
+func (r *Run) canRetry() bool {
+	if len(r.requests) == 0 {
+		return false
+	}
+	last := r.requests[len(r.requests)-1]
+	return last.retries+1 < maxAttempts && r.hasFailed(last.key)
+}
+
+// countRequests returns how far the run has got towards the requests of a horizon. A client may retry for ever,
+// so many attempts count as several requests.
+func (r *Run) countRequests() (n int) {
+	for _, request := range r.requests {
+		n += 1 + request.retries/maxAttempts
+	}
+	return n
 }
 
 // hasFailed reports whether the last attempt at a request has been refused.

@@ -291,6 +291,12 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	wantVerdict(t, s, whatif.Unchanged, "the script adds the crash of A2")
 }
 
+func TestWhatIfIsPlayedThroughItsElection(t *testing.T) {
+	s := openScenario(t, "etcd-leader-loss", "10")
+	do(t, s, "crash S2")
+	wantVerdict(t, s, whatif.Changed, "Without your crash, fig is lost. With it, fig is committed.", "had fig in its log")
+}
+
 func TestWaitLetsClientsRetry(t *testing.T) {
 	s := openScenario(t, "leader-change", "5")
 	do(t, s, "crash S2; drop S1>A2")

@@ -85,7 +85,7 @@ func (s *side) reachedHorizon(planned horizon) horizon {
 
 	// The script may have made further requests.
 	reached := planned
-	reached.requestCount = max(planned.requestCount, len(s.requests))
+	reached.requestCount = max(planned.requestCount, s.countRequests())
 
 	// If the faults have changed the script's outcome, the scheduler has played on to finish the open requests.
 	if s.endsUnlikeScript {
@@ -171,13 +171,13 @@ func (s *side) configureScheduler() {
 // aftermath, such as delivering the last messages.
 func (s *side) previewSchedulerStep(h horizon) stepPreview {
 	hasOpenRequests := slices.ContainsFunc(s.World().History().AllPending(), s.canProgress) && !s.isHopeless(h)
-	wantsRequest := len(s.requests) < h.requestCount
+	wantsRequest := s.countRequests() < h.requestCount
 	isRefused := func(c engine.Choice) bool {
 		if c.Verb != engine.CallOp || wantsRequest {
 			return false
 		}
 		_, isRetry := s.findRetried(c)
-		return !isRetry
+		return !isRetry || !s.canRetry()
 	}
 
 	trial := s.Run
@@ -233,15 +233,6 @@ func (s *side) awaitsAutomaticCall(wantsRequest bool) bool {
 		return false
 	}
 	return s.Now() < s.lastBusyAt+electionTime || (wantsRequest && !isClusterBlocked(s.World()))
-}
-
-// canRetry reports whether the latest request has been refused, and another attempt would continue it.
-func (s *side) canRetry() bool {
-	if len(s.requests) == 0 {
-		return false
-	}
-	_, isRetry := s.findRetried(s.requests[len(s.requests)-1].choice)
-	return isRetry
 }
 
 // useCurrentSettings configures the scheduler on this side of a comparison as the user has configured it now.

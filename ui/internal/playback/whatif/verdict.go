@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -105,6 +106,10 @@ func (p *runPair) describeDifference(d difference, words wording, damage damage)
 		return words.aboutChangedRun(describeChoice(d.chosenInChanged) + " instead of " + prose.List(chosenInBaseline))
 	case d.kind == otherDecision:
 		return words.aboutChangedRun(describeChoice(d.chosenInChanged))
+	case d.kind == otherFate:
+		changed, baseline := d.request.changed.write, d.request.baseline.write
+		return show.Capital(words.baselineHeading) + ", " + baseline.Value + " " + baseline.Predicate + ". " +
+			show.Capital(words.changedHeading) + ", " + changed.Value + " " + changed.Predicate
 	case chosenInBaseline != nil && d.chosenInChanged != nil: // the same value, or d would be about the values
 		return joinSentences("Either way, "+describeChoice(chosenInBaseline), words.aboutChangedRun(p.describeAnswer(d.request)))
 	case damage.isBlocked:
@@ -223,6 +228,10 @@ func (p *runPair) describeSharedViolation() string {
 // timeouts than the baseline.
 func (p *runPair) findExtraTimeout() engine.NodeID {
 	extraTimeouts, baselineTimeouts := p.changed.listTimeouts(), p.baseline.listTimeouts()
+
+	// A node that is cut off times out for ever, but the others do not wait for it.
+	waits := outlook.Of(p.changed.World()).Waits
+	extraTimeouts = slices.DeleteFunc(extraTimeouts, func(node engine.NodeID) bool { return findObstacle(waits, node) != "" })
 	if len(extraTimeouts) <= len(baselineTimeouts) {
 		return ""
 	}
