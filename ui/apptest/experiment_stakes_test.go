@@ -44,7 +44,7 @@ func TestLostDiskLeadsWithTheChosenValue(t *testing.T) {
 
 func TestNewLeaderNamesWhatItCommitsOrDisplaces(t *testing.T) {
 	for commands, want := range map[string]string{
-		"deliver S1>S2; crash S1":                   "That also commits fig, from an earlier term.",
+		"deliver S1>S2; crash S1":          "That also commits fig, from an earlier term.",
 		"drop S1>S2; drop S1>S3; crash S1": "That displaces fig on S1, which can no longer be committed.",
 	} {
 		const elected = "fire S1 election; until flight() == 0; call c1 append fig via S1; deliver c1>S1; "

@@ -103,3 +103,16 @@ func TestLongLineIsSkipped(t *testing.T) {
 		t.Errorf("want an error for the long line and an answer to the next, got:\n%s", out)
 	}
 }
+
+func TestCompareReadsOutTheLedger(t *testing.T) {
+	out := transcript(t, "basic-paxos", "compare", "", "", "crash P1", "compare")
+	for _, want := range []string{
+		"No: there is no fault to compare.",
+		"P1's propose(pear), without your crash: returns pear, pear is chosen; with it: no result, pear is ",
+		"Fault 1 is the crash of P1.",
+	} {
+		if !strings.Contains(out, want) {
+			t.Errorf("no %q in\n%s", want, out)
+		}
+	}
+}
