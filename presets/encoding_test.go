@@ -36,6 +36,7 @@ var derivedFields = map[string]string{
 	"quorum.replica.ops[].seats[].For":           "follows from the seat's name",
 	"quorum.replica.ops[].seats[].Part":          "follows from the seat's name",
 	"quorum.replica.pendingAcks[].inMemory":      "always false there",
+	"raft.client.lastVia":                        "read only by the scheduler, in simulated time",
 	"raft.server.cache":                          "follows from the log",
 	"raft.server.config":                         "follows from the log",
 	"raft.server.learners":                       "follows from the log",

@@ -205,6 +205,7 @@ func (r replica) compareDigests(i int, op operation, lastResponder engine.NodeID
 	// A digest does not show which version is newer, so discard the digests and ask again.
 	op.responses = fullReplies
 	op.needsFull = true
+	fx.Rearm(requestTimer(op.id))
 	for _, sender := range digestSenders {
 		r.sendGet(&op, sender, false, fx)
 	}

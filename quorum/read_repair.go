@@ -12,6 +12,7 @@ func (r replica) finishRead(i int, op operation, fx *engine.Effects) replica {
 	case r.repair == RepairBefore && len(stale) > 0:
 		r.sendRepairs(&op, stale, "repair-before", fx)
 		op.phase, op.responses = repairing, op.responses.upToDate(r.Scheme, op.object)
+		fx.Rearm(requestTimer(op.id))
 		return r.updateOp(i, op)
 	case r.repair == RepairAfter:
 		r.sendReadResult(&op, fx)

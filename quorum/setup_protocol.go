@@ -104,7 +104,7 @@ func roles() []engine.Role {
 		{ID: "replica", Plural: "replicas", Column: 0, Peers: true, Hub: true, Clock: true, Calls: operatorCalls(), Strip: newStrip(), Says: replicaCaptions,
 			Losses: []engine.Loss{{ID: diskLoss, Help: "everything on its disk"}},
 			Timers: replicaTimers(), Implied: impliedTimers, Suspends: isSuspended},
-		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 1, Hue: true, Client: true, Calls: clientCalls(),
+		{ID: "client", Plural: "clients", Workload: clientWorkload(), Suspends: suspendsClientTimeout, Column: 1, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   clientCaptions,
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{90, 90}, Bar: true, Help: "stop waiting for the coordinator"}}},
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/quorum/ring"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -34,6 +35,10 @@ func isWriteNext(last *engine.Op) bool {
 func nextRequest(t engine.Turn) string {
 	history := t.World.History()
 	key, via := currentKey(history), " via "+string(pickCoordinator(t))
+	if t.World.Node(t.Node).(client).IsIndependent() && !t.Suggested {
+		key = pickKey(t)
+	}
+
 	switch {
 	case t.Retry() != "":
 		return t.Retry() + via
@@ -41,6 +46,21 @@ func nextRequest(t engine.Turn) string {
 		return "put " + key + " " + t.Value + via
 	}
 	return "get " + key + via
+}
+
+// IsIndependent reports whether the clients ignore each other, as those of Cassandra and Riak do, instead of
+// taking turns. They do on the rings of those systems.
+func (c client) IsIndependent() bool { return c.shape.Kind != ring.Dynamo }
+
+// pickKey returns the key that an independent client has just read, or else mostly the first of two keys.
+func pickKey(t engine.Turn) string {
+	switch {
+	case t.Last != nil && isWriteNext(t.Last):
+		return t.Last.Args[0]
+	case t.Random%7 < 2: // 7 is prime to the usual numbers of coordinators
+		return "dinner"
+	}
+	return cmp.Or(initialKey(t.World.History()), "lunch")
 }
 
 // pickCoordinator returns a random node. It avoids the one that has just failed the client, and those

@@ -70,6 +70,16 @@ func isSuspended(w *engine.World, id engine.NodeID, timer string) bool {
 	return !slices.ContainsFunc(w.Node(id).(replica).store.list(), func(e entry) bool { return e.owner != "" && reaches(e.owner) })
 }
 
+// suspendsClientTimeout gives a read the time for its further round trips, in which the coordinator fetches full
+// data or repairs. The timeouts are chosen for a read with one.
+func suspendsClientTimeout(w *engine.World, id engine.NodeID, _ string) bool {
+	pending := w.Node(id).(client).pending
+	isProlonged := func(op operation) bool {
+		return op.id == pending.id && (op.phase == repairing || (op.phase == asking && op.needsFull))
+	}
+	return pending.via != "" && w.Connected(id, pending.via) && slices.ContainsFunc(w.Node(pending.via).(replica).ops, isProlonged)
+}
+
 func (r replica) onTimer(timer string, now int64, fx *engine.Effects) replica {
 	switch timer {
 	case timeoutTimer:

@@ -5,9 +5,11 @@ import "synod/engine"
 // This file declares how the protocol runs in simulated time.
 
 // proposerWorkload lets the proposers alternate after each request. A proposer that sat out two
-// ballots would start below the acceptors' promises, and fail.
+// ballots, or has restarted, starts below the acceptors' promises and fails. It then keeps the turn for one
+// read, with the higher ballot that it has learned.
 func proposerWorkload() engine.Workload {
-	return engine.Workload{Think: [2]int{10, 30}, Next: nextRequest, KeepsTurn: func(*engine.Op) bool { return false }}
+	wasRefused := func(last *engine.Op) bool { return last.Outcome == engine.Failed && last.Name != "read" }
+	return engine.Workload{Think: [2]int{10, 30}, Next: nextRequest, KeepsTurn: wasRefused}
 }
 
 // nextRequest replaces the state that the latest request returned, or reads it if that one failed.

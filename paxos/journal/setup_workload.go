@@ -10,7 +10,8 @@ import (
 
 // nextRequest has the active NameNode write edits and sometimes roll the log, which lets a
 // restarted JournalNode rejoin. Another NameNode takes over when it can reach none that is active or
-// taking over. This models the failover controller.
+// taking over. This models the failover controller. It needs ZooKeeper's lock, so a NameNode that is cut off
+// from the majority stays standby.
 func nextRequest(t engine.Turn) string {
 	n := t.World.Node(t.Node).(namenode)
 	isInCharge := func(id engine.NodeID) bool {
@@ -22,7 +23,7 @@ func nextRequest(t engine.Turn) string {
 		return opRoll
 	case n.phase == phaseActive:
 		return opEdit
-	case slices.ContainsFunc(n.namenodes, isInCharge):
+	case slices.ContainsFunc(n.namenodes, isInCharge), !n.quorum.Has(n.journalnodes.Linked(t.World, t.Node)):
 		return ""
 	}
 	return opActive

@@ -16,6 +16,11 @@ type client struct {
 	lastResult string
 	lastTag    int // delivery tag of the last queue message received
 	grants
+
+	// server is where the client has reconnected to, or "" if it never has.
+	server engine.NodeID
+	// lastVia is the server of the latest call. Only the scheduler reads it, so it is not encoded.
+	lastVia engine.NodeID
 }
 
 // pendingOp is the operation that a client is waiting for.
@@ -66,6 +71,7 @@ func (g grants) token() int {
 const (
 	timerTimeout   = "timeout"
 	timerKeepAlive = "keep-alive"
+	timerReconnect = "reconnect"
 )
 
 func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
@@ -73,8 +79,11 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Call:
 		return c.onCall(in.Op, fx)
 	case engine.Fire:
-		if in.Timer == timerKeepAlive {
+		switch in.Timer {
+		case timerKeepAlive:
 			return c.sendKeepAlive(fx)
+		case timerReconnect:
+			return c.reconnect(fx)
 		}
 		return c.onTimeout(fx)
 	case engine.Crash:
@@ -102,6 +111,7 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 		fx.Send(guarded.ID, guarded.Write{ID: op.ID, Token: c.token(), Value: words[0]})
 		return c
 	}
+	c.lastVia = via
 	if op.Name == opLock && lockPrefix(words[0]) != words[0] {
 		fx.Why("escape-slash", words[0], lockPrefix(words[0]))
 	}
@@ -157,6 +167,9 @@ func (c client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) c
 	switch {
 	case m.id != c.currentRequestID():
 		fx.Why("client-late")
+		return c
+	case m.refused && c.isInLine():
+		fx.Why("keep-waiting", string(from), m.value)
 		return c
 	case m.refused:
 		fx.Why("client-refused", string(from), m.value)
@@ -233,6 +246,10 @@ func (c client) onWrote(m guarded.Wrote, fx *engine.Effects) client {
 
 // onTimeout abandons the operation. The outcome of a write is unknown: its entry may yet commit.
 func (c client) onTimeout(fx *engine.Effects) client {
+	if c.isInLine() {
+		return c.leaveLine(fx)
+	}
+
 	outcome, reason := engine.Unknown, "The outcome is unknown: the request may have taken effect, or may still do so"
 	if slices.Contains(readOps, c.pending.name) {
 		outcome, reason = engine.Failed, "A read changes nothing, so it has simply failed"
@@ -261,7 +278,11 @@ func (c client) AppendTo(b []byte) []byte {
 	if c.machine == machineQueue {
 		b = engine.AppendInt(b, int64(c.lastTag))
 	}
-	return engine.AppendBool(engine.AppendInt(engine.AppendInt(b, int64(c.createRevision)), int64(c.tag)), c.locked)
+	b = engine.AppendBool(engine.AppendInt(engine.AppendInt(b, int64(c.createRevision)), int64(c.tag)), c.locked)
+	if c.server != "" {
+		b = engine.AppendString(b, string(c.server))
+	}
+	return b
 }
 
 func (c client) Fields() []engine.Field {

@@ -22,10 +22,10 @@ func (c client) onLockReply(value string, fx *engine.Effects) client {
 	switch {
 	case c.pending.followUps == 0:
 		return c.onLockKeyCreated(value, fx)
-	case c.pending.followUps == 1 && !c.rereadOwnKey:
+	case c.isWatching() && !c.rereadOwnKey:
 		fx.Why("trust-the-wait", c.key, itoa(c.createRevision))
 		return c.acquireLock(fx)
-	case c.pending.followUps == 1:
+	case c.isWatching():
 		fx.Why("reread-own-key", c.key)
 		return c.sendFollowUp(opOwn, c.key, fx)
 	case value == absentValue:
@@ -34,6 +34,12 @@ func (c client) onLockReply(value string, fx *engine.Effects) client {
 	}
 	return c.acquireAsOldest(fx)
 }
+
+// isInLine reports whether the client has created its key for a lock, and waits for its turn.
+func (c client) isInLine() bool { return c.pending.name == opLock && c.pending.followUps > 0 }
+
+// isWatching reports whether the outstanding request is a watch. Watches and checks of the key alternate.
+func (c client) isWatching() bool { return c.pending.followUps%2 == 1 }
 
 // onLockKeyCreated handles the result of creating the key with which the client queues for a lock. The client takes
 // the lock if its key is the oldest, and otherwise watches the older keys. The call fails if its lease has expired.
@@ -49,14 +55,46 @@ func (c client) onLockKeyCreated(result string, fx *engine.Effects) client {
 	// machine has formatted both numbers, so parsing them cannot fail.
 	ownRevision, oldestRevision, _ := parseLockResult(result)
 	c.createRevision, _ = strconv.Atoi(ownRevision)
-	prefix := lockPrefix(c.pending.args) // shared by all keys of this lock
-	c.key = lockKey(prefix, c.lease)
+	c.key = lockKey(lockPrefix(c.pending.args), c.lease)
 
 	if ownRevision == oldestRevision {
 		return c.acquireAsOldest(fx)
 	}
 	fx.Why("wait-for-older", c.key, ownRevision, oldestRevision)
-	return c.sendFollowUp(opWatch, prefix+" "+ownRevision, fx)
+	return c.watchOlderKeys(fx)
+}
+
+// watchOlderKeys asks to be told when no key of the lock is older than the client's.
+func (c client) watchOlderKeys(fx *engine.Effects) client {
+	if c.isWatching() {
+		c.pending.followUps++ // skips the check that the previous watch would have led to
+	}
+	return c.sendFollowUp(opWatch, lockPrefix(c.pending.args)+" "+itoa(c.createRevision), fx)
+}
+
+// leaveLine gives up waiting for a lock. The client deletes its key, which would otherwise get the lock for a
+// client that does not know it.
+func (c client) leaveLine(fx *engine.Effects) client {
+	fx.Why("leave-line", c.key, string(c.pending.via))
+	c = c.sendFollowUp(entryDelete, c.key, fx)
+	c.grants = grants{lease: c.lease}
+	return c.complete(engine.Failed, "", fx)
+}
+
+// reconnect moves the client to the next server, where it renews its lease and resumes its wait for a lock.
+func (c client) reconnect(fx *engine.Effects) client {
+	previous := c.keepAliveServer()
+	c.server = c.servers[(c.servers.Index(previous)+1)%len(c.servers)]
+	fx.Why("reconnect", string(previous), string(c.server))
+	if c.ttl > 0 {
+		fx.Rearm(timerKeepAlive)
+		fx.Send(c.server, keepAlive{c.lease})
+	}
+	if c.isInLine() {
+		c.pending.via = c.server
+		c = c.watchOlderKeys(fx)
+	}
+	return c
 }
 
 // sendFollowUp sends the next request of the pending operation.
@@ -99,9 +137,9 @@ func (c client) sendKeepAlive(fx *engine.Effects) client {
 	return c
 }
 
-// keepAliveServer returns the server of the pending operation, or S1 if there is none.
+// keepAliveServer returns the server that the client has reconnected to, or else that of the pending operation, or S1.
 func (c client) keepAliveServer() engine.NodeID {
-	return cmp.Or(c.pending.via, c.servers[0])
+	return cmp.Or(c.server, c.pending.via, c.servers[0])
 }
 
 // onKeepAliveReply drops the lease and the lock if the leader no longer knows the lease.
@@ -111,6 +149,10 @@ func (c client) onKeepAliveReply(from engine.NodeID, m keepAliveReply, fx *engin
 		return c
 	}
 	fx.Why("lease-lost", m.lease, string(from))
+	if c.isInLine() {
+		fx.Why("place-lost", c.key)
+		return c.failExpired("session expired", fx)
+	}
 	c.grants = grants{}
 	fx.Disarm(timerKeepAlive)
 	return c

@@ -80,7 +80,7 @@ func (kv kvStore) apply(index int, value string) (stateMachine, string) {
 // lock runs the transaction of the lock recipe: it creates the lease's key if that is absent, and
 // returns the key's create revision and the lowest create revision under the lock.
 func (kv kvStore) lock(name, leaseID string) (stateMachine, string) {
-	if !slices.ContainsFunc(kv.leases, func(l lease) bool { return l.id == leaseID }) {
+	if !kv.hasLease(leaseID) {
 		return kv, resultNoLease
 	}
 	key := lockKey(name, leaseID)
@@ -163,6 +163,10 @@ func (kv kvStore) trackedClients() (out []engine.NodeID) {
 		}
 	}
 	return out
+}
+
+func (kv kvStore) hasLease(id string) bool {
+	return slices.ContainsFunc(kv.leases, func(l lease) bool { return l.id == id })
 }
 
 // leaseOf returns the ID of a client's oldest lease, or "" if it has none.

@@ -20,9 +20,23 @@ func (s server) syncExpiryTimers(before, after stateMachine, fx *engine.Effects)
 			s.armExpiry(id, fx)
 		}
 	}
+	if store, ok := after.(kvStore); ok {
+		s.armNextLeases(before.(kvStore), store, fx)
+	}
 	for _, id := range tracked {
 		if !slices.Contains(after.trackedClients(), id) {
 			fx.Disarm(expiryTimerPrefix + string(id))
+		}
+	}
+}
+
+// armNextLeases passes a client's timer on to its next lease once the oldest is revoked. A client that has
+// restarted has two leases for a while.
+func (s server) armNextLeases(before, after kvStore, fx *engine.Effects) {
+	for _, id := range after.trackedClients() {
+		if old := before.leaseOf(id); old != "" && old != after.leaseOf(id) {
+			fx.Why("next-lease", string(id), after.leaseOf(id))
+			s.armExpiry(id, fx)
 		}
 	}
 }
@@ -81,9 +95,12 @@ func (s server) onKeepAlive(_ engine.NodeID, m keepAlive, fx *engine.Effects) se
 		s.forwardToLeader("the renewal of lease "+m.lease, m, fx)
 	case s.role != leader:
 		fx.Why("not-the-leader", "to renew lease "+m.lease, rolePhrases[s.role])
-	case !ok || k.leaseOf(from) != m.lease:
+	case !ok || !k.hasLease(m.lease):
 		fx.Why("no-lease", string(from), m.lease)
 		fx.Send(from, keepAliveReply{m.lease, false})
+	case k.leaseOf(from) != m.lease:
+		fx.Why("second-lease", string(from), m.lease, k.leaseOf(from))
+		fx.Send(from, keepAliveReply{m.lease, true})
 	default:
 		fx.Why("keep-alive", string(from), m.lease)
 		s.armExpiry(from, fx)

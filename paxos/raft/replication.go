@@ -85,7 +85,8 @@ func (s server) updateProgress(from engine.NodeID, m appendEntriesReply, fx *eng
 	return s.onAppendAccepted(from, m, fx)
 }
 
-// onAppendRejected lowers the follower's nextIndex and retries, if the logs are inconsistent.
+// onAppendRejected lowers the follower's nextIndex and retries, if the logs are inconsistent. If nextIndex stays,
+// the retry is left to the next heartbeat, or else each heartbeat would start another endless exchange.
 func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *engine.Effects) server {
 	stale := m.rejectsTerm()
 	stale = s.faultyMismatchAtZero(stale)
@@ -97,10 +98,12 @@ func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *e
 		return next
 	}
 	i := s.servers.Index(from)
-	s.nextIndex[i] = max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
-	fx.Why("go-back", string(from), itoa(m.index), itoa(s.nextIndex[i]))
+	lowered := max(s.matchIndex[i]+1, min(s.nextIndex[i], cmp.Or(m.retryFrom, m.index)))
+	hasMoved := lowered != s.nextIndex[i]
+	s.nextIndex[i] = lowered
+	s.explainRejection(from, m.index, hasMoved, fx)
 	s.finishSite("appendRejected", subject{peer: from})
-	if s.decideIf("appendRejected.retries", true) {
+	if s.decideIf("appendRejected.retries", hasMoved) {
 		s = s.sendAppend(from, fx)
 	}
 	return s

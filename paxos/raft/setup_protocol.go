@@ -104,9 +104,12 @@ func clientRole() engine.Role {
 		Client:   true,
 		Calls:    callSpecs(),
 		Workload: clientWorkload(),
+		Implied:  impliedClientTimers,
+		Suspends: suspendsClientTimer,
 		Timers: []engine.TimerSpec{
 			{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "give up waiting for a reply"},
 			{Name: timerKeepAlive, Ticks: [2]int{30, 30}, Help: "renew the lease"},
+			{Name: timerReconnect, Ticks: [2]int{15, 15}, Help: "renew the lease and wait for the lock at the next server"},
 		},
 
 		Column: 0,

@@ -272,3 +272,16 @@ func (s *server) explainRestart(fx *engine.Effects) {
 		fx.Why("back", itoa(s.term), s.logText(), s.log.lastEntryID().describeLogEnd())
 	}
 }
+
+// explainRejection narrates a follower's rejection at index, which has lowered its nextIndex if hasMoved is set.
+func (s server) explainRejection(from engine.NodeID, index int, hasMoved bool, fx *engine.Effects) {
+	i := s.servers.Index(from)
+	switch {
+	case hasMoved:
+		fx.Why("go-back", string(from), itoa(index), itoa(s.nextIndex[i]))
+	case index <= s.matchIndex[i]:
+		fx.Why("rejects-acknowledged", string(from), itoa(index))
+	default:
+		fx.Why("repeated-rejection", string(from), itoa(index), itoa(s.nextIndex[i]))
+	}
+}

@@ -110,6 +110,7 @@ func (c lockClient) onCall(op engine.Op, fx *engine.Effects) lockClient {
 func (c lockClient) sendRequest(s recipeStep, name string, args []string, fx *engine.Effects) lockClient {
 	c.step = s
 	c.requests++
+	fx.Rearm(timerTimeout)
 	value := command.Join(append([]string{c.session}, args...)...)
 	fx.Send(c.via, clientRequest{id: c.currentRequestID(), op: name, value: value})
 	return c

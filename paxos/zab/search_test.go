@@ -79,9 +79,8 @@ deliver p1>c1
 deliver c1>p1
 deliver p1>c1`
 
-// The rule guid-in-name covers a server that crashes before it replies. The last row shows that it
-// is not enough if the server is only slow, and forwards the first create after the client has
-// moved to another server.
+// The rule guid-in-name covers a server that crashes before it replies. The last row covers one that
+// is only slow, and forwards the first create after the client has moved to another server.
 func TestEveryLockRuleIsNeeded(t *testing.T) {
 	lock := func(misses, reconnects int) *engine.Menu {
 		return &engine.Menu{NoRepair: true, Bounds: []engine.Bound{{Limit: "rounds", N: 0}, {Limit: "epochs", N: 1}, {Limit: "misses", N: misses}, {Limit: "reconnects", N: reconnects}}}
@@ -91,7 +90,7 @@ func TestEveryLockRuleIsNeeded(t *testing.T) {
 		{Off: "guid-in-name", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Length: 10},
 		{Off: "check-token", Settings: "peers=1 clients=2 tree=true resource=true", Before: lockHeld, Calls: "c1 store pear, c2 lock door, c2 store fig", Menu: lock(1, 0), Property: "MUTEX", Length: 10, Right: 397},
 		{Name: "all that is promised", Settings: "peers=1 clients=3 tree=true", Calls: "c1 lock door, c2 lock door, c1 unlock", Menu: lock(1, 0), Property: "all", Worlds: 2_042, Never: "SOME-LEADER"},
-		{Name: "a server that is only slow", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Length: 12},
+		{Name: "a server that is only slow", Settings: "tree=true", Calls: "c1 lock door via p2", Menu: lock(0, 1), Property: "ONE-NODE", Worlds: 741},
 	}}.Run(t)
 }
 

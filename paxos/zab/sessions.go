@@ -82,10 +82,14 @@ func (p peer) answerExists(from engine.NodeID, id, path string, state dataTree, 
 func (p peer) applyToTree(t txn, fx *engine.Effects) (peer, string) {
 	before := p.currentTree()
 	after, result := before.apply(t)
+	if n := before.findDuplicate(t); n.seq > 0 {
+		fx.Why("create-once", n.path())
+	}
+
 	var remaining []watch
 	for _, w := range p.watches {
 		switch {
-		case !after.hasSessionFor(w.client):
+		case after.oldestSessionOf(string(w.client)) == "":
 			continue
 		case after.lookup(w.path).seq > 0:
 			remaining = append(remaining, w)
@@ -96,12 +100,25 @@ func (p peer) applyToTree(t txn, fx *engine.Effects) (peer, string) {
 		fx.Send(w.client, watchEvent{w.path})
 	}
 	p.watches = remaining
-	for _, s := range after.sessions {
-		if p.isLeader() && !before.isLive(s) {
-			fx.Arm(expiryTimerPrefix + sessionOwner(s))
-		}
+	if p.isLeader() {
+		p.armNewSessions(before, after, fx)
 	}
 	return p, result
+}
+
+// armNewSessions arms the timer of each client that has a new session, or whose oldest session has made way for a
+// later one. A client that has restarted has two sessions for a while.
+func (p peer) armNewSessions(before, after dataTree, fx *engine.Effects) {
+	for _, s := range after.sessions {
+		client := sessionOwner(s)
+		switch {
+		case !before.isLive(s):
+			fx.Arm(expiryTimerPrefix + client)
+		case s == after.oldestSessionOf(client) && s != before.oldestSessionOf(client):
+			fx.Why("next-session", client, s)
+			fx.Arm(expiryTimerPrefix + client)
+		}
+	}
 }
 
 // sessionOwner returns the client named in a session ID.
@@ -129,14 +146,13 @@ func (p peer) cancelSessionTimers(fx *engine.Effects) {
 
 // expireSession proposes closing the session of a silent client. The client is not notified.
 func (p peer) expireSession(client string, fx *engine.Effects) peer {
-	sessions := p.currentTree().sessions
-	i := slices.IndexFunc(sessions, func(s string) bool { return sessionOwner(s) == client })
-	if !p.isLeader() || p.phase != phaseBroadcast || i < 0 {
+	session := p.currentTree().oldestSessionOf(client)
+	if !p.isLeader() || p.phase != phaseBroadcast || session == "" {
 		fx.Why("nobody-to-miss", client, p.describeRole())
 		return p
 	}
-	fx.Why("expire", client, sessions[i])
-	return p.proposeTxn(writeRequest{value: command.Join(cmdClose, sessions[i])}, fx)
+	fx.Why("expire", client, session)
+	return p.proposeTxn(writeRequest{value: command.Join(cmdClose, session)}, fx)
 }
 
 // countExpiries returns the number of transactions that close a session.

@@ -62,7 +62,7 @@ func paramSpecs() []engine.Param {
 
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: "client", Plural: "clients", Workload: clientWorkload(), Column: 0, Hue: true, Client: true, Calls: append(registerCallSpecs(), lockCallSpecs()...),
+		{ID: "client", Plural: "clients", Workload: clientWorkload(), Suspends: suspendsTimeout, Column: 0, Hue: true, Client: true, Calls: append(registerCallSpecs(), lockCallSpecs()...),
 			Says:   clientCaption,
 			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "stop waiting for a reply; with tree: true, connect to the next server"}}},
 		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},

@@ -1,6 +1,7 @@
 package zab
 
 import (
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -31,14 +32,14 @@ func nextRequest(t engine.Turn) string {
 			return opUnlock
 		}
 	}
-	return opLock + " x"
+	return opLock + " door"
 }
 
 // suspendsTimer replaces ZooKeeper's pings, which the model leaves out. A session does not
 // expire while its client is reachable, and a peer keeps an established leadership while it works.
 func suspendsTimer(w *engine.World, id engine.NodeID, timer string) bool {
 	if client, isExpiry := strings.CutPrefix(timer, expiryTimerPrefix); isExpiry {
-		return w.Connected(id, engine.NodeID(client))
+		return w.Node(engine.NodeID(client)).(lockClient).pings(w, w.Node(id).(peer))
 	}
 	p := w.Node(id).(peer)
 	switch {
@@ -55,6 +56,22 @@ func suspendsTimer(w *engine.World, id engine.NodeID, timer string) bool {
 		}
 	}
 	return p.quorum.Has(followers)
+}
+
+// pings reports whether the client keeps alive its oldest session at a leader, which is the next to expire.
+func (c lockClient) pings(w *engine.World, leader peer) bool {
+	isRelayed := w.Connected(c.id, c.via) && w.Connected(c.via, leader.id)
+	session := leader.currentTree().oldestSessionOf(string(c.id))
+	return (session == c.session || session == "") && (isRelayed || w.Connected(c.id, leader.id))
+}
+
+// suspendsTimeout keeps a client that waits for a lock at its server, while that is reachable and has its watch.
+func suspendsTimeout(w *engine.World, id engine.NodeID, _ string) bool {
+	c, isLockClient := w.Node(id).(lockClient)
+	if !isLockClient || c.step != stepWait {
+		return false
+	}
+	return w.Connected(id, c.via) && slices.Contains(w.Node(c.via).(peer).watches, watch{id, c.watchedPath})
 }
 
 // isSyncingWith reports whether the message m shows progress in discovery or synchronization.

@@ -87,6 +87,9 @@ func (t dataTree) apply(x txn) (dataTree, string) {
 	case !t.isLive(session):
 		return t, resultSessionExpired
 	case words[0] == cmdCreate:
+		if n := t.findDuplicate(x); n.seq > 0 {
+			return t, n.path()
+		}
 		return t.create(znode{lock: words[2], guid: words[3], session: session})
 	case words[0] == cmdClose:
 		t.sessions = slices.DeleteFunc(slices.Clone(t.sessions), func(s string) bool { return s == session })
@@ -100,9 +103,26 @@ func (t dataTree) apply(x txn) (dataTree, string) {
 
 func (t dataTree) isLive(session string) bool { return slices.Contains(t.sessions, session) }
 
-// hasSessionFor reports whether a client has a live session.
-func (t dataTree) hasSessionFor(client engine.NodeID) bool {
-	return slices.ContainsFunc(t.sessions, func(s string) bool { return sessionOwner(s) == string(client) })
+// oldestSessionOf returns the oldest live session of a client, or "" if it has none.
+func (t dataTree) oldestSessionOf(client string) string {
+	for _, s := range t.sessions {
+		if sessionOwner(s) == client {
+			return s
+		}
+	}
+	return ""
+}
+
+// findDuplicate returns the znode that an earlier attempt of the create x has made. Its sequence number is 0 if
+// there is none.
+func (t dataTree) findDuplicate(x txn) znode {
+	words := append(command.Split(x.value), "", "", "")
+	for _, n := range t.nodes {
+		if words[0] == cmdCreate && n.guid != "" && n.session == words[1] && n.lock == words[2] {
+			return n
+		}
+	}
+	return znode{}
 }
 
 // create adds n with the next sequence number under its lock, and returns its path.

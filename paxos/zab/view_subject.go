@@ -108,7 +108,7 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 // for a lagging tree, whose sequence numbers have not reached n yet.
 func (t dataTree) hasExpired(n znode, owner engine.NodeID) bool {
 	wasCreated := slices.ContainsFunc(t.lastSeq, func(last znode) bool { return last.lock == n.lock && last.seq >= n.seq })
-	return wasCreated && !t.hasSessionFor(owner)
+	return wasCreated && t.oldestSessionOf(string(owner)) == ""
 }
 
 // describeWatch returns a phrase such as " watches lock-1" for the client that waits with znode n. It returns ""

@@ -252,8 +252,14 @@ func (a authority) markAlive(id engine.NodeID, fx *engine.Effects) authority {
 	return a
 }
 
-// renewLease extends the leader's lease.
+// renewLease extends the leader's lease. It lets the lease expire if a member in sync is lost, because only the
+// next lease can leave that member out.
 func (a authority) renewLease(now int64, fx *engine.Effects) authority {
+	if lost := a.conf.inSync & a.lost; lost != 0 && a.epochPerChange {
+		fx.Why("let-expire", string(a.conf.leader), a.formatSet(lost))
+		return a
+	}
+
 	a.conf.leaseExpiry = max(a.conf.leaseExpiry, now+a.lease)
 	fx.Why("renew", string(a.conf.leader), strconv.FormatInt(a.conf.leaseExpiry, 10))
 	return a

@@ -144,7 +144,7 @@ func (m member) onRecords(sender engine.NodeID, batch records, fx *engine.Effect
 		return m
 	}
 
-	if m.inPlace { // GFS writes each record at a given offset, even if that leaves a gap
+	if batch.isSingleWrite() { // GFS writes each record at a given offset, even if that leaves a gap
 		return m.applyInPlace(sender, batch, fx)
 	}
 	return m.appendBatch(sender, batch, fx)
@@ -176,6 +176,12 @@ func (m member) appendBatch(sender engine.NodeID, batch records, fx *engine.Effe
 func (m member) mergeBatch(sender engine.NodeID, batch records, fx *engine.Effects) (_ member, hasChanged bool) {
 	firstOffset := batch.from
 	merged := m.log.mergeAt(firstOffset, batch.log)
+	if m.inPlace { // a new replica may already have later records, which must stay
+		merged = m.log
+		for i, r := range batch.log {
+			merged = merged.withRecordAt(firstOffset+i, r)
+		}
+	}
 
 	// An epoch has one leader, so the offset and the epoch of the last record identify a log.
 	if len(merged) == len(m.log) && merged.lastEpoch() == m.log.lastEpoch() {

@@ -17,7 +17,7 @@ var padding = record{value: "pad"}
 
 // writeInPlace sends the leader's record to the rest of the ISR, to be written at the same offset.
 func (m member) writeInPlace(w pendingAppend, fx *engine.Effects) member {
-	for _, id := range m.idsOf(m.conf.inSync &^ m.setOf(m.id)) {
+	for _, id := range m.idsOf(m.effectiveISR() &^ m.setOf(m.id)) {
 		fx.Send(id, records{true, m.conf.epoch, w.offset, m.log[w.offset : w.offset+1 : w.offset+1], -1})
 	}
 	w.writtenBy = m.setOf(m.id)
@@ -57,22 +57,26 @@ func (es entries) withRecordAt(offset int, r record) entries {
 // onInPlaceAck notes that a follower has written one record, and answers the clients whose appends are now complete.
 func (m member) onInPlaceAck(from engine.NodeID, ack position, fx *engine.Effects) member {
 	offset := ack.end - 1 // the end is exclusive
-
-	m.pending = slices.Clone(m.pending) // earlier states share the slice
-	for i := range m.pending {
-		if m.pending[i].offset == offset {
-			m.pending[i].writtenBy |= m.setOf(from)
-		}
-	}
-
+	m = m.markWritten(from, func(w pendingAppend) bool { return w.offset == offset })
 	m.explainInPlaceAck(from, offset, fx)
 	return m.ackCompletedWrites(fx)
+}
+
+// markWritten notes that a member has the records of the matching pending appends.
+func (m member) markWritten(id engine.NodeID, match func(pendingAppend) bool) member {
+	m.pending = slices.Clone(m.pending) // earlier states share the slice
+	for i, w := range m.pending {
+		if match(w) {
+			m.pending[i].writtenBy |= m.setOf(id)
+		}
+	}
+	return m
 }
 
 // ackCompletedWrites acknowledges the appends that the whole ISR has written.
 func (m member) ackCompletedWrites(fx *engine.Effects) member {
 	m.pending = slices.DeleteFunc(slices.Clone(m.pending), func(w pendingAppend) bool {
-		all := m.conf.inSync&^w.writtenBy == 0 || !m.waitForAll
+		all := m.effectiveISR()&^w.writtenBy == 0 || !m.waitForAll
 		if all {
 			m.ackReplicated(w, fx)
 		}

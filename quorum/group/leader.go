@@ -80,7 +80,7 @@ func (m member) onPosition(from engine.NodeID, report position, fx *engine.Effec
 		return m
 	}
 
-	if m.inPlace { // GFS acknowledges single records, not a prefix of the log
+	if report.single { // GFS acknowledges single records, not a prefix of the log
 		return m.onInPlaceAck(from, report, fx)
 	}
 	return m.onFollowerProgress(from, report, fx)
@@ -99,7 +99,9 @@ func (m member) onFollowerProgress(follower engine.NodeID, report position, fx *
 	m = m.trackPosition(i, report)
 	m.explainPosition(follower, report, fx)
 	m = m.maybeExpandISR(follower, fx)
-	m = m.advanceHighWatermark(fx)
+	if !m.inPlace { // there, only a new replica reports a prefix, and no record waits for it
+		m = m.advanceHighWatermark(fx)
+	}
 
 	// Every fetch gets a reply. An ack gets one only to push the missing records to a member outside the ISR.
 	isFetch := !report.ack
@@ -157,6 +159,9 @@ func (m member) maybeExpandISR(id engine.NodeID, fx *engine.Effects) member {
 	case !m.wantsReplica():
 		fx.Why("not-wanted", string(id), strconv.Itoa(m.conf.inSync.Size()), strconv.Itoa(m.copies))
 		return m
+	case m.inPlace && !m.hasAllCommitted(id):
+		fx.Why("copy-unfinished", string(id), strconv.Itoa(len(m.log)))
+		return m
 	case !m.isCaughtUp(id, fx):
 		fx.Why("behind", string(id), strconv.Itoa(m.logEnds[m.indexOf(id)]), strconv.Itoa(m.committed), strconv.Itoa(m.epochStart))
 		return m
@@ -166,12 +171,18 @@ func (m member) maybeExpandISR(id engine.NodeID, fx *engine.Effects) member {
 		rule = "let-in-behind"
 	}
 	fx.Why(rule, string(id), strconv.Itoa(m.logEnds[m.indexOf(id)]), m.formatSet(m.conf.inSync|one))
+	if m.inPlace {
+		m = m.markWritten(id, func(w pendingAppend) bool { return w.offset < m.logEnds[m.indexOf(id)] })
+	}
 	return m.sendAlter(m.conf.inSync|one, fx)
 }
 
 // hasAllCommitted reports whether a member has every committed record. A new leader's high
 // watermark may lag, but its log at the start of the epoch contains them all.
 func (m member) hasAllCommitted(id engine.NodeID) bool {
+	if m.inPlace { // there is no high watermark, so any record may be acknowledged
+		return m.logEnds[m.indexOf(id)] >= len(m.log)
+	}
 	return m.logEnds[m.indexOf(id)] >= max(m.committed, m.epochStart)
 }
 

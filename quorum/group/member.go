@@ -64,6 +64,7 @@ const (
 	alterTimer     = "alter"
 	heartbeatTimer = "heartbeat"
 	flushTimer     = "flush"
+	reconnectTimer = "reconnect"
 )
 
 func newMember(s *settings, id engine.NodeID) member {
@@ -133,7 +134,7 @@ func (m member) onTimer(timer string, fx *engine.Effects) member {
 		return m.onPushTimer(fx)
 	case alterTimer:
 		return m.onAlterTimer(fx)
-	case heartbeatTimer:
+	case heartbeatTimer, reconnectTimer:
 		fx.Why("send-heartbeat", strconv.Itoa(m.epoch))
 		fx.Arm(heartbeatTimer)
 		fx.Send(m.authority, heartbeat{m.epoch, m.incarnation})
@@ -180,7 +181,7 @@ func (m member) adoptConfig(conf config, fx *engine.Effects) member {
 
 	// GFS and HDFS recognize a stale copy by its old epoch, so a member that is out of sync must not update m.epoch.
 	if m.deleteStale && !m.isInSync(m.id) {
-		return m.joinAsNewReplica(fx)
+		return m.joinAsNewReplica(before, fx)
 	}
 
 	m.epoch = conf.epoch

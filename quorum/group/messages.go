@@ -54,6 +54,9 @@ type records struct {
 	committed int // negative if absent
 }
 
+// isSingleWrite reports whether m is an in-place write, rather than a part of the leader's log.
+func (m records) isSingleWrite() bool { return m.committed < 0 }
+
 func (m records) Kind() string {
 	if m.push {
 		return "push"
@@ -62,7 +65,7 @@ func (m records) Kind() string {
 }
 func (m records) Key() string { return strconv.Itoa(m.epoch) }
 func (m records) Text() string {
-	if m.committed < 0 {
+	if m.isSingleWrite() {
 		return "at " + strconv.Itoa(m.from) + ": " + m.log.String()
 	}
 	return "from " + strconv.Itoa(m.from) + ": " + m.log.String() + ", committed " + strconv.Itoa(m.committed)

@@ -114,8 +114,8 @@ func TestEpochsExposeStaleCopies(t *testing.T) {
 		{Off: "stale-stays-out", Settings: "members=3", Menu: faultModel("epochs=2"), Property: "EPOCH-CURRENT", Length: 3},
 		{Off: "wait-for-all", Settings: "members=3", Menu: faultModel("epochs=2 heartbeats=0"), Property: "ACK-DURABLE", Length: 4, Right: 7_007},
 		{Settings: "members=4 copies=3", Menu: faultModel("epochs=2 heartbeats=0"), Property: "ACK-DURABLE", Worlds: 28_183},
-		{Settings: "members=2", Menu: faultModel("epochs=2"), Property: "all", Never: "SOME-BACK SOME-CUT", Worlds: 4_536},
-		{Settings: "members=2", Menu: faultModel("epochs=1 crashes=1"), Property: "all", Never: "SOME-BACK SOME-CUT", Worlds: 10_794},
+		{Settings: "members=2", Menu: faultModel("epochs=2"), Property: "all", Never: "SOME-BACK SOME-CUT", Worlds: 8_172},
+		{Settings: "members=2", Menu: faultModel("epochs=1 crashes=1"), Property: "all", Never: "SOME-BACK SOME-CUT", Worlds: 19_884},
 	}}.Run(t)
 }
 

@@ -137,6 +137,7 @@ func roles() []engine.Role {
 		{Name: pushTimer, Ticks: [2]int{45, 45}, Help: "send each member the records it may be missing"},
 		{Name: alterTimer, Ticks: [2]int{40, 40}, Help: "resend the request to the authority"},
 		{Name: heartbeatTimer, Periodic: true, Ticks: [2]int{30, 30}, Help: "send a heartbeat to the authority"},
+		{Name: reconnectTimer, Ticks: [2]int{30, 30}, Help: "resume the heartbeats, which the model leaves out while they would change nothing"},
 		{Name: flushTimer, Ticks: [2]int{5, 10}, Help: "flush unwritten data to disk"},
 		{Name: lagPrefix + engine.AnyNode, Ticks: [2]int{70, 80}, Bar: true, Help: engine.AnyNode + " has lagged for too long: ask the authority to remove it"},
 	}
@@ -144,7 +145,7 @@ func roles() []engine.Role {
 		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   engine.Phrases("pending: {waits}", "result: {told}"),
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
-		{ID: roleMember, Plural: "members", Suspends: suspendsDetector, Early: isEarly, Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
+		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly, Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
 			Losses:  []engine.Loss{{ID: lossDisk, Help: "the disk is replaced by an empty one"}},
 			Summary: []string{"log", "committed", "role"}, Says: engine.Phrases("{role}", "in sync: {in-sync}"), Strip: newStrip(), Leads: func(n engine.Node) bool { return n.(member).isLeader() }},
 		{ID: roleAuthority, Plural: "authority", Suspends: suspendsDetector, Early: isEarly, Column: 2, Clock: true, Timers: authorityTimers,

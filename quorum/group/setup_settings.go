@@ -181,6 +181,9 @@ func (s *settings) configNotes() []string {
 	if s.lease > 0 {
 		notes = append(notes, fmt.Sprintf("Leases last %d ticks and are only as reliable as the clocks. 'wait N' advances all clocks, and 'clock %s +N' one of them.", s.lease, s.members[0]))
 	}
+	if s.lease == 1 {
+		notes = append(notes, "A lease of 1 tick cannot be renewed before it expires, so some requests fail at every tick.")
+	}
 	switch {
 	case s.followerReads && s.inPlace:
 		notes = append(notes, "Every member serves reads from its whole log, including records that the others lack.")

@@ -1,6 +1,7 @@
 package group
 
 import (
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -8,19 +9,28 @@ import (
 
 // This file declares how the protocol runs in simulated time.
 
-// nextRequest returns three appends for each read. After a failure, the client asks the authority
-// who leads, and then repeats the request if it had no effect.
+// nextRequest returns three appends for each read, or only reads for a consumer. After a failure, the client asks
+// the authority who leads, and then repeats the request if it had no effect.
 func nextRequest(t engine.Turn) string {
+	c := t.World.Node(t.Node).(client)
 	switch {
-	case t.World.Node(t.Node).(client).conf.leader == "", t.Last != nil && !t.Succeeded():
+	case c.conf.leader == "", t.Last != nil && !t.Succeeded():
 		return opLocate
 	case retryAfterLocate(t) != "":
 		return retryAfterLocate(t)
-	case t.Last != nil && t.Last.Name == opAppend && t.Random%4 == 0:
+	case c.isConsumer():
+		return opRead
+	case t.Last != nil && t.Last.Name == opAppend && t.Random%4 == 0 && !c.hasConsumers():
 		return opRead
 	}
 	return opAppend + " " + t.Value
 }
+
+// hasConsumers reports whether c1 is the only writer, and the other clients read: a Kafka producer feeds its
+// consumers, and an HDFS block has one writer. GFS and mirrored queues take concurrent appends.
+func (s *settings) hasConsumers() bool { return len(s.clients) > 1 && (s.chain || !s.push) }
+
+func (c client) isConsumer() bool { return c.hasConsumers() && c.id != c.clients[0] }
 
 // retryAfterLocate returns the failed request that made the client look for the leader, or "".
 func retryAfterLocate(t engine.Turn) string {
@@ -42,4 +52,24 @@ func suspendsDetector(w *engine.World, id engine.NodeID, timer string) bool {
 		}
 	}
 	return false
+}
+
+// impliedTimers lets a member resume its heartbeats at any time. A real member never stops sending them.
+func impliedTimers(engine.Node) []engine.ImpliedTimer {
+	return []engine.ImpliedTimer{{Name: reconnectTimer}}
+}
+
+// suspendsMemberTimer extends suspendsDetector to the messages that would change nothing.
+func suspendsMemberTimer(w *engine.World, id engine.NodeID, timer string) bool {
+	m := w.Node(id).(member)
+	a := w.Node(m.authority).(authority)
+	switch timer {
+	case reconnectTimer:
+		sendsHeartbeats := slices.ContainsFunc(w.Timers(id), func(t engine.Timer) bool { return t.Name == heartbeatTimer })
+		isUpToDate := a.lost&a.setOf(id) == 0 && a.conf.leader != "" && a.conf.sameNumber(m.conf)
+		return sendsHeartbeats || isUpToDate
+	case fetchTimer: // a spare that another has overtaken is not told so, and would be fenced for ever
+		return m.deleteStale && !m.isInSync(id) && m.conf.epoch < a.conf.epoch
+	}
+	return suspendsDetector(w, id, timer)
 }

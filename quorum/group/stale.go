@@ -14,6 +14,7 @@ import (
 func (a authority) onOutOfSyncHeartbeat(from engine.NodeID, m heartbeat, fx *engine.Effects) authority {
 	if m.epoch == 0 {
 		fx.Why("no-copy", string(from))
+		a.maybeReplicateTo(from, fx)
 		return a
 	}
 	if m.epoch >= a.conf.epoch {
@@ -26,6 +27,18 @@ func (a authority) onOutOfSyncHeartbeat(from engine.NodeID, m heartbeat, fx *eng
 	fx.Send(from, discard(m))
 	return a
 }
+
+// maybeReplicateTo tells a member without a copy to make one, if copies are missing and it is the first spare.
+func (a authority) maybeReplicateTo(id engine.NodeID, fx *engine.Effects) {
+	lacksCopies := a.conf.inSync.Size() < a.copies && a.replacement != "never"
+	if lacksCopies && a.conf.leader != "" && id == a.firstOf(a.spares()) {
+		fx.Why("re-replicate", string(id), strconv.Itoa(a.conf.inSync.Size()), strconv.Itoa(a.copies), string(a.conf.leader))
+		a.sendConfig(id, fx)
+	}
+}
+
+// spares returns the members outside the ISR that the authority believes to be up.
+func (a authority) spares() set { return a.allMembers() &^ a.conf.inSync &^ a.lost }
 
 // onDiscard deletes the copy if the epoch and incarnation match. The member starts a new
 // incarnation, so that it ignores earlier messages.
@@ -58,8 +71,8 @@ func (m member) wantsReplica() bool {
 	return m.replacement == "always"
 }
 
-// maybeRecruit asks the authority for a replacement replica. That is needed only if members outside
-// the ISR receive no configurations.
+// maybeRecruit asks the authority for a replacement replica, as an HDFS pipeline does. Otherwise the authority
+// chooses one when a spare member reports.
 func (m member) maybeRecruit(fx *engine.Effects) {
 	if m.deleteStale && !m.inPlace && m.wantsReplica() {
 		fx.Why("seek", strconv.Itoa(m.conf.inSync.Size()), strconv.Itoa(m.copies))
@@ -69,7 +82,7 @@ func (m member) maybeRecruit(fx *engine.Effects) {
 
 // onRecruit sends the configuration to a spare member, which then starts to follow the leader.
 func (a authority) onRecruit(from engine.NodeID, b recruit, fx *engine.Effects) authority {
-	spare := a.allMembers() &^ a.conf.inSync &^ a.lost
+	spare := a.spares()
 	if from != a.conf.leader || b.number != a.conf.number() || spare == 0 {
 		reason := "The request is for another configuration than " + a.conf.number()
 		if spare == 0 {
@@ -85,7 +98,7 @@ func (a authority) onRecruit(from engine.NodeID, b recruit, fx *engine.Effects) 
 }
 
 // joinAsNewReplica starts copying the leader's log. An old copy has to be deleted first.
-func (m member) joinAsNewReplica(fx *engine.Effects) member {
+func (m member) joinAsNewReplica(before config, fx *engine.Effects) member {
 	conf := m.conf
 	m = m.stepDown(fx)
 	fx.Arm(heartbeatTimer)
@@ -99,6 +112,14 @@ func (m member) joinAsNewReplica(fx *engine.Effects) member {
 		fx.Why("config-nobody", conf.number())
 		return m
 	}
+
+	// An unfinished copy may end in records that the leader of this epoch lacks.
+	if len(m.log) > 0 && before.epoch != conf.epoch {
+		fx.Why("copy-again", m.log.String(), strconv.Itoa(conf.epoch))
+		m = m.withLog(nil)
+		m.flushed, m.committed = 0, 0
+	}
+
 	m.aligned = true
 	fx.Why("join", string(conf.leader), conf.number())
 	fx.Arm(fetchTimer)

@@ -55,7 +55,7 @@ func (m member) uncommittedRemark() string {
 	// A record can be committed once it is in every in-sync log, so the first blocked record is at the end of
 	// the shortest log. Records that are committed already wait for no follower, so skip those.
 	blockedOffset := max(m.minLogEnd(), m.committed)
-	if blockedOffset >= len(m.log) {
+	if blockedOffset >= len(m.log) || m.inPlace { // in-place writes are not committed in order
 		return ""
 	}
 
@@ -79,7 +79,7 @@ func (m member) explainInPlaceAck(from engine.NodeID, offset int, fx *engine.Eff
 	var lacking set
 	for _, w := range m.pending {
 		if w.offset == offset {
-			lacking = m.conf.inSync &^ w.writtenBy
+			lacking = m.effectiveISR() &^ w.writtenBy
 		}
 	}
 	fx.Why("applied", string(from), strconv.Itoa(offset), m.waitingRemark(lacking, offset))
