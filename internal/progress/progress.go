@@ -76,7 +76,8 @@ type Fate struct {
 // Report is what can still happen in one state.
 type Report struct {
 	Waits []Wait // the most important first
-	// Subject is what the waits cover, such as "election or commit".
+	// Subject is what the waits cover, such as "election or commit". If it is empty, a message that no wait
+	// counts may matter all the same.
 	Subject string
 	// Capacity says in sentences whether a new request can get a quorum. If it is empty, the protocol's
 	// needs say what blocks it; see engine.Need.

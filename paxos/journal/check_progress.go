@@ -2,8 +2,11 @@ package journal
 
 import (
 	"fmt"
+	"strings"
 
 	"synod/engine"
+	"synod/internal/progress"
+	"synod/paxos/internal/card"
 	"synod/paxos/members"
 )
 
@@ -50,15 +53,59 @@ func (c *cluster) missingQuorum(w *engine.World) (out []string) {
 // supersededWriters reports each waiting NameNode that has lost its majority to a higher epoch.
 func (c *cluster) supersededWriters(w *engine.World) (out []string) {
 	c.forEachWaiting(w, func(id engine.NodeID, n namenode) {
-		var lost nodeSet
-		for _, jn := range c.journalnodes {
-			if n.phase != phaseGetState && n.phase != phaseFencing && w.Node(jn).(journalnode).lastPromisedEpoch > n.epoch {
-				lost |= c.journalnodes.Bit(jn)
-			}
-		}
-		if !c.quorum.Has(c.journalnodes.All() &^ lost) {
+		if n.phase != phaseGetState && n.phase != phaseFencing && n.isSuperseded(w) {
+			lost := n.promisedHigher(w)
 			out = append(out, fmt.Sprintf("%s of epoch %d is superseded: %s promised a higher epoch", id, n.epoch, members.SaidText(c.journalnodes.Names(lost))))
 		}
 	})
 	return out
+}
+
+// Progress implements [progress.Source]. It says which NameNode can write the edit log, or can take over.
+func (n namenode) Progress(w *engine.World) progress.Report {
+	var sentences []string
+	canWrite := false
+	for _, id := range n.namenodes {
+		if !w.Up(id) {
+			continue
+		}
+
+		name := card.Name(w, id)
+		hasMajority := n.quorum.Has(n.journalnodes.Linked(w, id))
+		canWrite = canWrite || hasMajority
+		switch other := w.Node(id).(namenode); {
+		case other.isWriter() && !hasMajority:
+			sentences = append(sentences, name+" reaches no majority of the JournalNodes, so its next write will stop it.")
+		case other.isWriter() && other.isSuperseded(w):
+			sentences = append(sentences, name+" still acts as the writer, but a later epoch has fenced it.")
+		case other.isWriter():
+			sentences = append(sentences, name+" reaches a majority of the JournalNodes, so it can write.")
+		case !hasMajority:
+			sentences = append(sentences, name+" reaches no majority of the JournalNodes, so it cannot take over.")
+		case n.useFencing && n.namenodes.Linked(w, id) != n.namenodes.All():
+			sentences = append(sentences, name+" cannot take over, because it has to fence a NameNode that it cannot reach.")
+		default:
+			sentences = append(sentences, name+" reaches a majority, so it could take over.")
+		}
+	}
+
+	if sentences == nil {
+		sentences = []string{"No NameNode is running."}
+	}
+	return progress.Report{Capacity: strings.Join(sentences, " "), CapacityFirst: true, LacksQuorum: !canWrite, IsBlocked: !canWrite}
+}
+
+// isSuperseded reports whether too many JournalNodes have promised a higher epoch for this NameNode to write.
+func (n namenode) isSuperseded(w *engine.World) bool {
+	return !n.quorum.Has(n.journalnodes.All() &^ n.promisedHigher(w))
+}
+
+// promisedHigher returns the JournalNodes that have promised an epoch above this NameNode's.
+func (n namenode) promisedHigher(w *engine.World) (lost nodeSet) {
+	for _, id := range n.journalnodes {
+		if w.Node(id).(journalnode).lastPromisedEpoch > n.epoch {
+			lost |= n.journalnodes.Bit(id)
+		}
+	}
+	return lost
 }

@@ -86,22 +86,31 @@ func (c *cluster) diagnoseMissingVotes(w *engine.World) []string {
 // the outcome.
 func (c *cluster) diagnoseBlocked(w *engine.World) (out []string) {
 	for _, id := range c.databases {
-		if !w.Up(id) || w.Node(id).(database).state != inDoubt || isOutcomeInFlight(w, id) {
-			continue
-		}
-		all := members.Group(c.peersOf(id))
-		unreachable := all.All() &^ all.Linked(w, id)
-		doubt := all.All() &^ unreachable
-		for _, other := range all.List(doubt) {
-			if other == coordinatorID || c.outcomeIfAsked(w, other) != undecided {
-				doubt &^= all.Bit(other)
-			}
-		}
-		if unreachable|doubt == all.All() {
-			out = append(out, fmt.Sprintf("%s is blocked in doubt, because %s", id, describeBlockers(all, unreachable, doubt)))
+		if reason := c.describeBlocking(w, id); reason != "" {
+			out = append(out, reason)
 		}
 	}
 	return out
+}
+
+// describeBlocking explains why a database is blocked in doubt, or returns "" if it is not.
+func (c *cluster) describeBlocking(w *engine.World, id engine.NodeID) string {
+	if !w.Up(id) || w.Node(id).(database).state != inDoubt || isOutcomeInFlight(w, id) || c.informantOf(w, id) != "" {
+		return ""
+	}
+	all := members.Group(c.peersOf(id))
+	doubt := all.Linked(w, id)
+	return fmt.Sprintf("%s is blocked in doubt, because %s", id, describeBlockers(all, all.All()&^doubt, doubt))
+}
+
+// informantOf returns a node that a database reaches, and that can tell it the outcome, or "".
+func (c *cluster) informantOf(w *engine.World, id engine.NodeID) engine.NodeID {
+	for _, other := range c.peersOf(id) {
+		if w.Connected(id, other) && (other == coordinatorID || c.outcomeIfAsked(w, other) != undecided) {
+			return other
+		}
+	}
+	return ""
 }
 
 // isOutcomeInFlight reports whether a deliverable Outcome message is on its way to the database.

@@ -105,18 +105,19 @@ type cluster struct {
 	databases    members.Group
 	commitQuorum sets.System // the sets of yes votes that suffice to commit
 	// Rules that can be switched off; see rules.txt.
-	waitInDoubt, persistVote, persistDecision bool
+	allVoteYes, waitInDoubt, persistVote, persistDecision bool
 }
 
 func newCluster(cfg engine.Config) *cluster {
 	c := &cluster{
 		databases:       members.Named("D", cfg.Int("databases")),
+		allVoteYes:      cfg.On("all-vote-yes"),
 		waitInDoubt:     cfg.On("wait-in-doubt"),
 		persistVote:     cfg.On("persist-vote"),
 		persistDecision: cfg.On("persist-decision"),
 	}
 	c.commitQuorum = sets.Threshold(len(c.databases), len(c.databases))
-	if !cfg.On("all-vote-yes") {
+	if !c.allVoteYes {
 		c.commitQuorum = sets.Majority(len(c.databases))
 	}
 	return c

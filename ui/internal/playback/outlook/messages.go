@@ -69,6 +69,9 @@ func (ch *change) describeDropOutsideQuorum(remark string) Consequence {
 	m := ch.message
 	isClient := func(id engine.NodeID) bool { return ch.after.System().Role(id).Client }
 	if !isClient(m.From) && !isClient(m.To) {
+		if ch.report.Subject == "" { // the waits do not cover every message
+			return Consequence{Text: join(remark, ch.report.Decided)}
+		}
 		harmless := "No " + ch.report.Subject + " depends on it." // "No election or commit depends on it."
 		decidedText := ch.report.Decided                          // such as "fig stays chosen.", or ""
 		return Consequence{Text: join(harmless, remark, decidedText)}

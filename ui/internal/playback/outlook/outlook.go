@@ -273,7 +273,7 @@ func (ch *change) describeNewlyUnmetNeed() string {
 		}
 		for _, line := range missingAfter {
 			if !slices.Contains(missingBefore, line) {
-				return "Blocked now: " + ch.nameAll(line) + "."
+				return "For now, " + ch.nameAll(line) + "."
 			}
 		}
 	}
