@@ -159,11 +159,15 @@ func Bounded(m engine.Menu, offered []engine.Choice, bounds []string) (engine.Me
 }
 
 // isMenuOverride reports whether word overrides the menu and not the protocol's configuration. A
-// parameter may also be named repair, so for a switch the value decides.
+// parameter may be named like a switch or a limit, such as repair or epochs, so the value decides.
 func isMenuOverride(p *engine.Protocol, word string) bool {
 	name, value, assigns := strings.Cut(word, "=")
 	if slices.Contains(menuSwitches, name) {
 		return value == "true" || value == "false"
+	}
+	isChoice := func(param engine.Param) bool { return param.Name == name && slices.Contains(param.Choices, value) }
+	if slices.ContainsFunc(p.Params, isChoice) {
+		return false
 	}
 	limit := func(l engine.Limit) bool { return l.Name == name }
 	return assigns && (slices.Contains(menuKeys, name) || slices.ContainsFunc(p.Limits, limit))

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"synod/presets"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/widget/layout"
 )
 
@@ -42,7 +43,7 @@ func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 	played := map[string]bool{}
 	play := func(keys ...string) {
 		p.press(keys...).expect("▶ running")
-		played[p.session().Script.Head.Protocol] = true
+		played[p.session().Script.Head.Title] = true
 		p.press("q")
 	}
 	const featured = 4
@@ -50,7 +51,7 @@ func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 		play(append(slices.Repeat([]string{"right"}, i), "enter")...)
 	}
 	p.press("left", "enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc", "right")
-	playable := len(presets.Protocols()) - 1 // all but that of external programs
+	playable := len(playbook.Systems()) + len(presets.Protocols()) - 1 // all but that of external programs
 	for i := range playable - featured {
 		play(slices.Concat([]string{"left", "enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)
 	}

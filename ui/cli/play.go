@@ -12,6 +12,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/run"
 )
@@ -63,14 +64,29 @@ func (f playFlags) validate() error {
 	return nil
 }
 
-// playableProtocols returns the names of the protocols that need no external program.
+// playableProtocols returns the names of the protocols that need no external program, and of the real systems.
 func playableProtocols() (names []string) {
 	for _, p := range presets.Protocols() {
 		if !p.Outside {
 			names = append(names, p.Name)
 		}
 	}
+	for _, system := range playbook.Systems() {
+		names = append(names, system.Name)
+	}
 	return names
+}
+
+// clusterProtocol returns the protocol that arg names, itself or through a real system such as etcd, or nil. A
+// scenario or a file has priority over a system.
+func clusterProtocol(arg string) *engine.Protocol {
+	if p := presets.Protocols().Find(arg); p != nil {
+		return p
+	}
+	if system := playbook.FindSystem(arg); system != nil && !namesScript(arg) && !isRegularFile(arg+scriptExt) {
+		return presets.Protocols().Find(system.Protocol)
+	}
+	return nil
 }
 
 // namesOnlyProtocol reports whether arg is the name of a protocol, and of no scenario or file.
@@ -100,7 +116,7 @@ func (a *app) playCluster(arg string, flags playFlags) error {
 		a.screen.play.AvoidSplitVote(s, presets.Protocols())
 	}
 	a.screen.plain = a.screen.plain || !a.hasScreen()
-	if a.screen.plain && presets.Protocols().Find(arg) != nil {
+	if a.screen.plain && clusterProtocol(arg) != nil {
 		s.Head.Config.Names = nil // programs know the nodes by their IDs; a terminal gets the names from usePlayNames
 	}
 	return a.presentScript(s, name)
@@ -109,7 +125,7 @@ func (a *app) playCluster(arg string, flags playFlags) error {
 // loadCluster returns the script that a cluster starts from. A protocol's name has priority over a
 // scenario's.
 func (a *app) loadCluster(arg string) (*script.Script, string, error) {
-	p := presets.Protocols().Find(arg)
+	p := clusterProtocol(arg)
 	if p == nil {
 		source := a.splitStartPoint(arg)
 		if !namesScript(source) {
@@ -125,9 +141,9 @@ func (a *app) loadCluster(arg string) (*script.Script, string, error) {
 		return nil, "", usageErrorf("%s runs your own programs; start them with synod own -- PROGRAM", p.Name)
 	}
 	words := strings.Join(a.with, " ")
-	session, err := run.Play(p.Name, words, 0, presets.Protocols())
+	session, err := run.Play(arg, words, 0, presets.Protocols())
 	if err != nil {
 		return nil, "", usageErrorf("--with '%s': %w", words, err)
 	}
-	return session.Script, p.Name, a.applyLabels(session.Script)
+	return session.Script, arg, a.applyLabels(session.Script)
 }

@@ -98,8 +98,8 @@ func (a *app) expandName(root, play *cobra.Command, word string, rest []string, 
 	switch {
 	case protocolOfAlias(word) != "": // a second pass resolves the alias
 		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest)), true
-	case presets.Protocols().Find(lower) != nil:
-		a.addParameterFlags(play, lower)
+	case clusterProtocol(lower) != nil:
+		a.addParameterFlags(play, protocolOf(lower))
 		return slices.Concat([]string{"play", lower}, rest), true
 	case namesScript(source):
 		return slices.Concat([]string{"open", word}, rest), true
@@ -189,8 +189,8 @@ func findParam(params []engine.Param, name string) *engine.Param {
 // protocolOf returns the name of the protocol that an argument of synod play runs, or "". Errors are
 // left to the command.
 func protocolOf(arg string) string {
-	if presets.Protocols().Find(arg) != nil {
-		return arg
+	if p := clusterProtocol(arg); p != nil {
+		return p.Name
 	}
 	source, _ := cutPoint(arg)
 	if preset, ok := presets.Find(source); ok {

@@ -8,36 +8,25 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 )
 
-// Play returns a session with an unscripted cluster of the named protocol, in simulated time. All faults are allowed,
-// and clients issue requests by themselves. overrides changes the protocol's default settings for free play, in the
-// notation of Script.Under. Call Begin to start the session.
+// Play returns a session with an unscripted cluster of the named protocol or real system, such as "raft" or "etcd", in
+// simulated time. All faults are allowed, and clients issue requests by themselves. overrides changes the default
+// settings for free play, in the notation of Script.Under. Call Begin to start the session.
 func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*Session, error) {
-	p := protocols.Find(protocol)
-	if p == nil {
-		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", protocol, engine.Nearest(protocol, protocols.Names()))
+	defaults, err := defaultCluster(protocol, protocols)
+	if err != nil {
+		return nil, err
 	}
-
-	// A session needs a script, so build one that has only a header.
-	cfg := engine.Config{
-		Settings: p.Play.Settings,
-		Network:  p.Play.Network,
-		Promised: p.Play.Promised,
-		About:    p.Play.About,
-		Names:    p.Play.Names,
-		Menu:     unlimitedMenuWithoutTicks(engine.Menu{}), // the fault model
-	}
-	head := script.Head{Version: script.LanguageVersion, Title: p.Title, Protocol: p.Name, Config: cfg}
-	defaults := &script.Script{File: p.Name, Head: head}
 	changed, _, err := defaults.Under(overrides, protocols)
 	if err != nil {
 		return nil, err
 	}
 
-	s, err := Open(&script.Script{File: p.Name, Head: changed.Head}, protocols)
+	s, err := Open(&script.Script{File: protocol, Head: changed.Head}, protocols)
 	if err != nil {
 		return nil, err
 	}
@@ -49,6 +38,49 @@ func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*
 	s.Sim.Clients = true
 	s.RunOn() // switches to simulated time
 	return s, nil
+}
+
+// defaultCluster returns a script that has only a header: that of a protocol's or a real system's free play.
+func defaultCluster(name string, protocols engine.Registry) (*script.Script, error) {
+	p := protocols.Find(name)
+	if system := playbook.FindSystem(name); p == nil && system != nil {
+		return systemCluster(system, protocols)
+	}
+	if p == nil {
+		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", name, engine.Nearest(name, protocols.Names()))
+	}
+
+	cfg := engine.Config{
+		Settings: p.Play.Settings,
+		Network:  p.Play.Network,
+		Promised: p.Play.Promised,
+		About:    p.Play.About,
+		Names:    p.Play.Names,
+		Menu:     unlimitedMenuWithoutTicks(engine.Menu{}), // the fault model
+	}
+	head := script.Head{Version: script.LanguageVersion, Title: p.Title, Protocol: p.Name, Config: cfg}
+	return &script.Script{File: p.Name, Head: head}, nil
+}
+
+// systemCluster returns the default cluster of a real system's protocol, with the system's settings and labels.
+func systemCluster(system *playbook.System, protocols engine.Registry) (*script.Script, error) {
+	plain, err := defaultCluster(system.Protocol, protocols)
+	if err != nil {
+		return nil, err
+	}
+	changed, _, err := plain.Under(system.Overrides(), protocols)
+	if err != nil {
+		return nil, err
+	}
+
+	head := changed.Head
+	head.Title = system.Title
+	head.Config.Labels = system.Name
+	if system.Properties != nil {
+		head.Config.Promised = system.Properties
+		head.Config.About = system.Properties[0]
+	}
+	return &script.Script{File: system.Name, Head: head}, nil
 }
 
 // unlimitedMenuWithoutTicks returns the fault model of a run in simulated time. It lifts m's fault budgets, but offers

@@ -3,10 +3,7 @@ package runscreen
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
-	"synod/engine"
 	"synod/internal/prose"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
@@ -69,7 +66,9 @@ func (f *frame) findTimingProblem() (item network.StatusItem, found bool) {
 	if waitsForEver {
 		return conditionItem(network.Blocked, network.Danger, long, short), true
 	}
-	return findShortTimeout(r.View.World, r.Sim.Latency)
+
+	long, short = sim.DescribeShortTimeout(r.View.World, r.Sim.Latency)
+	return conditionItem(network.AtRisk, network.Select, long, short), long != ""
 }
 
 func conditionItem(c network.Condition, style network.Style, long, short string) network.StatusItem {
@@ -80,31 +79,3 @@ func conditionItem(c network.Condition, style network.Style, long, short string)
 	}
 }
 
-// findShortTimeout finds an armed timeout that can fire before a reply is due at the given latency.
-func findShortTimeout(w *engine.World, latency time.Duration) (network.StatusItem, bool) {
-	roundTrip := 2 * latency
-	for _, node := range w.System().Nodes() {
-		for _, timer := range w.Timers(node.ID) {
-			spec := w.System().Role(node.ID).Timer(timer.Name)
-			least, most := time.Duration(spec.Ticks[0])*sim.Tick, time.Duration(spec.Ticks[1])*sim.Tick
-			followsClock := timer.At >= 0
-			if !spec.Bar || followsClock || least == 0 || roundTrip <= least {
-				continue
-			}
-			name := "the " + timer.Name + " timeout"
-			if strings.Contains(timer.Name, "timeout") {
-				name = "the timeout"
-			}
-			verb, span := "exceeds", fmt.Sprintf("%g–%g", least.Seconds(), most.Seconds())
-			if roundTrip <= most {
-				verb = "can exceed"
-			}
-			if least == most {
-				span = fmt.Sprintf("%g", least.Seconds())
-			}
-			long := fmt.Sprintf("a round trip (%g s) %s %s (%s s)", roundTrip.Seconds(), verb, name, span)
-			return conditionItem(network.AtRisk, network.Select, long, "a round trip "+verb+" "+name), true
-		}
-	}
-	return network.StatusItem{}, false
-}

@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
@@ -143,6 +144,8 @@ func (s *setup) showSystemDifferences() tea.Cmd {
 	if len(set.Differs) == 0 {
 		return s.Notify(msgNoSystem)
 	}
+	set.Differs = slices.Concat(playbook.CompareWithDefaults(s.run.View.World.System()), set.Differs)
+
 	var text []widget.Paragraph
 	if set.Version != "" {
 		text = append(text, widget.Paragraph{Text: show.Say("version-of", set.Version) + "\n", Style: canvas.Plain})

@@ -104,13 +104,19 @@ func (s *Screen) openOtherProtocols(choose func(protocol string) tea.Cmd) tea.Cm
 	})
 }
 
-// otherProtocolItems returns a menu item for each protocol that is not featured and needs no external program.
-// Those with a warning come last.
+// otherProtocolItems returns a menu item for each protocol that is not featured and needs no external program,
+// after one for each real system. Those with a warning come last.
 func (s *Screen) otherProtocolItems(choose func(protocol string) tea.Cmd) []keymap.Command {
 	const titleWidth = 24
 	listings := playbook.Listings()
+	newItem := func(name, title, remark string) keymap.Command {
+		return keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, title, remark), Run: keymap.With(choose, name)}
+	}
 
 	var ordinary, withWarning []keymap.Command
+	for _, system := range playbook.Systems() {
+		ordinary = append(ordinary, newItem(system.Name, system.Title, system.About))
+	}
 	for _, p := range s.config.Env.Protocols {
 		listing := findListing(listings, p.Name)
 		isFeatured := listing.Name != "" // only featured protocols have a short name
@@ -119,9 +125,7 @@ func (s *Screen) otherProtocolItems(choose func(protocol string) tea.Cmd) []keym
 			continue
 		}
 
-		title := cmp.Or(listing.Title, p.Title)
-		remark := cmp.Or(listing.Warning, listing.About)
-		item := keymap.Command{Name: fmt.Sprintf("%-*s  %s", titleWidth, title, remark), Run: keymap.With(choose, p.Name)}
+		item := newItem(p.Name, cmp.Or(listing.Title, p.Title), cmp.Or(listing.Warning, listing.About))
 		if listing.Warning == "" {
 			ordinary = append(ordinary, item)
 		} else {

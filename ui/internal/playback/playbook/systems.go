@@ -1,0 +1,84 @@
+package playbook
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"synod/engine"
+)
+
+// System is a real system that runs as a cluster: a protocol with the system's defaults and labels.
+type System struct {
+	Name     string // on the command line, and that of its label set
+	Title    string
+	About    string // what its clients do, in half a line
+	Protocol string
+	// With has the overrides that the system does not prescribe, such as the number of clients.
+	With       string
+	Defaults   []Default
+	Properties []string // those that it promises, the main one first; nil means those of the protocol's free play
+}
+
+// Default is a default of a real system, with the overrides that model it.
+type Default struct{ With, Text, Source string }
+
+// Systems returns the real systems, in the order of the start screen.
+var Systems = sync.OnceValue(func() (systems []System) {
+	decode("systems", &systems)
+	return systems
+})
+
+// FindSystem returns the real system with the given name, or nil.
+func FindSystem(name string) *System {
+	if i := slices.IndexFunc(Systems(), func(s System) bool { return s.Name == name }); i >= 0 {
+		return &Systems()[i]
+	}
+	return nil
+}
+
+// Overrides returns how the system differs from its protocol's free play, in the notation of Script.Under.
+func (s *System) Overrides() string {
+	words := []string{s.With}
+	for _, d := range s.Defaults {
+		words = append(words, d.With)
+	}
+	return strings.Join(words, " ")
+}
+
+// CompareWithDefaults returns the defaults of the real system whose labels a cluster uses, starting with those
+// that the cluster departs from. It returns nil if no such system runs as a cluster.
+func CompareWithDefaults(sys *engine.System) []engine.Difference {
+	s := FindSystem(sys.Labels())
+	if s == nil || s.Protocol != sys.Protocol().Name {
+		return nil
+	}
+
+	var departures, kept []engine.Difference
+	for _, d := range s.Defaults {
+		if actual := d.findDepartures(sys.Config()); actual != nil {
+			text := fmt.Sprintf("This run departs from a default, with %s. %s", strings.Join(actual, " and "), d.Text)
+			departures = append(departures, engine.Difference{Text: text, Source: d.Source})
+		} else {
+			kept = append(kept, engine.Difference{Text: "A default that this run keeps: " + d.Text, Source: d.Source})
+		}
+	}
+	return append(departures, kept...)
+}
+
+// findDepartures returns the settings of a configuration that differ from the default.
+func (d Default) findDepartures(cfg engine.Config) (actual []string) {
+	for word := range strings.FieldsSeq(d.With) {
+		name, value, isParam := strings.Cut(word, "=")
+		switch {
+		case isParam && cfg.Word(name) != value:
+			actual = append(actual, name+": "+cfg.Word(name))
+		case word[0] == '-' && cfg.On(word[1:]):
+			actual = append(actual, "the rule "+word[1:]+" on")
+		case word[0] == '+' && !cfg.On(word[1:]):
+			actual = append(actual, "the rule "+word[1:]+" off")
+		}
+	}
+	return actual
+}
