@@ -78,4 +78,3 @@ func conditionItem(c network.Condition, style network.Style, long, short string)
 		Condition: c,
 	}
 }
-
