@@ -13,6 +13,11 @@ import (
 //go:embed course/*.synod
 var courseFiles embed.FS
 
+// tourFiles has a tour of real systems that was once part of lesson 27. Its scenes still open by name.
+//
+//go:embed course/tour/*.synod
+var tourFiles embed.FS
+
 // Lesson is a unit of the course: a sequence of scenarios, one of which sets an exercise.
 type Lesson struct {
 	ID     string // such as L3
@@ -137,6 +142,9 @@ func courseFileNames() []string {
 // loadCourseFile parses the course file with the given name.
 func loadCourseFile(name string) (Preset, bool) {
 	source, err := courseFiles.ReadFile("course/" + name + fileExt)
+	if err != nil {
+		source, err = tourFiles.ReadFile("course/tour/" + name + fileExt)
+	}
 	if err != nil {
 		return Preset{}, false
 	}
