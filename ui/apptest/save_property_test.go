@@ -111,7 +111,10 @@ func (r *reviser) act() {
 		if kept == "" || !strings.Contains(text, kept) {
 			rest = old
 		}
-		r.replaced = append(r.replaced, rest)
+		r.replaced = append(r.replaced, rest, s.Annotation(script.Ask))
+		if word[len(word)-1]%2 == 0 {
+			text = strings.Trim(text, " ¶") + " ? Why " + word + " | +yes | no"
+		}
 		r.keyThenText(`"`, strings.Trim(text, " ¶"))
 	case 4:
 		r.pressLogged("_")
@@ -214,7 +217,7 @@ func describeReplay(t *testing.T, s *run.Session) string {
 }
 
 var (
-	editableLine = regexp.MustCompile(`^(?:> ?(.*)|== (.*)|(mark \w+).*|(title|begin|end|speed|pauses):.*)$`)
+	editableLine = regexp.MustCompile(`^([?+-] .*)|^(?:> ?(.*)|== (.*)|(mark \w+).*|(title|begin|end|speed|pauses):.*)$`)
 	ownEnding    = regexp.MustCompile(`(back [a-z]\d+\r?\n)?(# the end of the recording\r?\n)?$`)
 )
 
@@ -262,7 +265,8 @@ func describeRun(s *run.Session) (texts, names map[string]string) {
 			return
 		}
 		s.Jump(p)
-		texts[path] = fmt.Sprintf("mark %q, chapter %q, note %q, trim %t", p.Name, s.Annotation(script.Chapter), s.Annotation(script.Narrate), p == s.TrimPoint())
+		texts[path] = fmt.Sprintf("mark %q, chapter %q, note %q, question %q, trim %t",
+			p.Name, s.Annotation(script.Chapter), s.Annotation(script.Narrate), s.Annotation(script.Ask), p == s.TrimPoint())
 		names[path] = p.ID()
 		for _, child := range p.Children() {
 			visit(child, fmt.Sprint(path, "; ", child.Choice.Line(), child.Timing))

@@ -96,7 +96,8 @@ func publicInterface(t *testing.T) []string {
 func addChapterTitles(t *testing.T, add func(string, ...any)) {
 	files, _ := filepath.Glob("../../presets/scenarios/*/*.synod")
 	lessons, _ := filepath.Glob("../../presets/course/*.synod")
-	for _, file := range append(files, lessons...) {
+	tour, _ := filepath.Glob("../../presets/course/tour/*.synod")
+	for _, file := range slices.Concat(files, lessons, tour) {
 		for _, line := range readLines(t, file) {
 			if title, ok := strings.CutPrefix(line, "== "); ok {
 				add("chapter %s: %s", scriptBaseName(file), title)
