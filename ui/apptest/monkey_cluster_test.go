@@ -13,6 +13,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/playback/playbook"
 )
 
 // Random keys, clicks, commands and waits in a running cluster never panic, never draw outside the
@@ -24,6 +25,9 @@ func TestRandomInputInFreePlay(t *testing.T) {
 		if testenv.Pick(false, true) && !p.Outside && !slices.Contains(protocols, p.Name) {
 			protocols = append(protocols, p.Name)
 		}
+	}
+	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
+		protocols = append(protocols, system.Name)
 	}
 	for i, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {

@@ -4,7 +4,7 @@ import "testing"
 
 func TestMoreStartsARealSystem(t *testing.T) {
 	p := startScreen(t, 80, 24, Options{NoRecord: true}).press("left", "enter").expect("GFS", "wrong on purpose: no acks")
-	p.press("down", "down", "enter").expect("Kafka", "controller").press("S").expect("A default that this run keeps")
+	p.press("down", "down", "enter").expect("Kafka", "controller").expectNot("rule off", "Kafka · Kafka").press("S").expect("A default that this run keeps")
 }
 
 func TestRunThatDepartsFromTheDefaultsSaysSo(t *testing.T) {

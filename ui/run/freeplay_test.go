@@ -329,9 +329,8 @@ func TestIsolatedMemberRejoinsTheInSyncSet(t *testing.T) {
 }
 
 // fragile lists the configurations that some faults defeat: the naive protocols, a sloppy quorum, a
-// pmmc replica that misses a decision, a lock client that changes servers with a create in flight, and
-// the teaching registers, which assume reliable links.
-var fragile = []string{"naive", "stand-in", "pmmc", "tree=true", "replicas"}
+// pmmc replica that misses a decision, and the teaching registers, which assume reliable links.
+var fragile = []string{"naive", "stand-in", "pmmc", "replicas"}
 
 // Random crashes, partitions and losses break no invariant, and requests succeed again once the user
 // has repaired them.

@@ -47,11 +47,26 @@ func (s *System) Overrides() string {
 	return strings.Join(words, " ")
 }
 
+// systemOf returns the real system whose labels and protocol a cluster uses, or nil.
+func systemOf(sys *engine.System) *System {
+	if s := FindSystem(sys.Labels()); s != nil && s.Protocol == sys.Protocol().Name {
+		return s
+	}
+	return nil
+}
+
+// HasDefaultRules reports whether a cluster is a real system, and has only those rules off that the system has.
+func HasDefaultRules(sys *engine.System) bool {
+	s := systemOf(sys)
+	isDeparture := func(rule string) bool { return !slices.Contains(strings.Fields(s.Overrides()), "-"+rule) }
+	return s != nil && !slices.ContainsFunc(sys.Config().Off, isDeparture)
+}
+
 // CompareWithDefaults returns the defaults of the real system whose labels a cluster uses, starting with those
 // that the cluster departs from. It returns nil if no such system runs as a cluster.
 func CompareWithDefaults(sys *engine.System) []engine.Difference {
-	s := FindSystem(sys.Labels())
-	if s == nil || s.Protocol != sys.Protocol().Name {
+	s := systemOf(sys)
+	if s == nil {
 		return nil
 	}
 

@@ -11,6 +11,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/pane"
@@ -106,6 +107,10 @@ func (f *frame) fitTitle(all []statusItem, room int) (title string, items []stat
 // returned title is still too wide, the caller truncates it.
 func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (string, []statusItem) {
 	prefix := system + statusSeparator
+	if name, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle); name == system { // it runs as a cluster
+		prefix = ""
+	}
+
 	fullTitle := prefix + f.Run.View.Title
 	short, reserved := f.shortTitle()
 	shortTitle := prefix + short
@@ -352,6 +357,10 @@ func (f *frame) showsSystemName() bool { return f.Run.Network().SystemName() != 
 // showsClusterItem reports whether the status line shows an item about the cluster. condition is the kind of
 // warning that the item gives, if any. A warning that the protocol has been altered is always shown.
 func (f *frame) showsClusterItem(condition network.Condition) bool {
+	if condition == network.RuleOff && f.Run.Scenario == "" && playbook.HasDefaultRules(f.Run.View.World.System()) {
+		return false // that is how the real system works; only a scenario makes a lesson of it
+	}
+
 	altersProtocol := condition == network.RuleOff || condition == network.Mutated
 	if altersProtocol {
 		return true
