@@ -57,7 +57,9 @@ func (r replica) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.S
 	case reached == 0:
 		return progress.NewWrite(progress.Undecided, value, "on no replica")
 	case withSiblings > 0:
-		return newCountedWrite(value, "sibling on", "is a sibling on", withSiblings, n)
+		write := newCountedWrite(value, "sibling on", "is a sibling on", withSiblings, n)
+		write.IsSibling = true
+		return write
 	case isReplaced || kept == reached:
 		return newCountedWrite(value, "reached", "reached", reached, n)
 	case isStored:

@@ -17,6 +17,7 @@ type Write struct {
 	Label     string // for a table, such as "★ committed"
 	Predicate string // completes "fig …", such as "is committed"
 	Why       string // a sentence on the takeover that has saved or displaced the value; may be empty
+	IsSibling bool   // it is kept beside a concurrent value, which a client has yet to merge with it
 	Position  int    // its index in the log, or 0
 }
 

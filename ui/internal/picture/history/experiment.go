@@ -121,6 +121,7 @@ func (x *experiment) quoteArgument() {
 	c := x.runs[withFaults].chart
 	switch {
 	case len(c.Notes) == 0:
+	case c.IsViolation() && x.Verdict != whatif.Changed: // the faults have no part in it
 	case c.IsViolation():
 		x.reason = c.Notes[0][0].Words()
 	case c.Table != nil && c.Table.Argued != nil:

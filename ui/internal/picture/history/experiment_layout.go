@@ -253,6 +253,10 @@ func (l *experimentLayout) newStack(run, bandCount int) stack {
 // The room goes first to the columns that main hides, then to the other run, and then to the columns that that hides.
 func (l *experimentLayout) fillHeight(main stack, spare int) ([]stack, int) {
 	main, spare = l.unfold(main, spare)
+	if l.h == Unlimited { // a slide would shrink to fit a second picture, and a phone would scroll
+		return []stack{main}, spare
+	}
+
 	other := l.newStack(withoutFaults, 1)
 	if other.height+l.r.Line > spare {
 		return []stack{main}, spare

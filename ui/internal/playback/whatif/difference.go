@@ -52,6 +52,11 @@ func (r requestResults) isLostOnOneSide() bool {
 	return slices.Contains(statuses, progress.Lost) && slices.Contains(statuses, progress.Kept)
 }
 
+// isNewSibling reports whether the request's value ends as a sibling in the changed run only.
+func (r requestResults) isNewSibling() bool {
+	return r.changed.write.IsSibling && !r.baseline.write.IsSibling
+}
+
 // isAffected reports whether the request's row in the ledger differs between the two runs.
 func (r requestResults) isAffected() bool {
 	return r.baseline.result != r.changed.result || r.baseline.isRetried != r.changed.isRetried || r.hasOtherFate()

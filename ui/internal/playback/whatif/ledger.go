@@ -49,6 +49,7 @@ func (p *runPair) selectRequests(cited *requestResults) (listed []requestResults
 			return isProposal(sys, r.call.From) && r.changed.write.Status == progress.Kept
 		},
 		requestResults.isWriteWithOtherAnswer,
+		requestResults.isNewSibling,
 		is(p.firstRequest(requestResults.isWrite)), // the one that the faults have hit, even if it has got over them
 		is(p.firstRequest(requestResults.hasOtherFate)),
 		requestResults.endsDifferently,

@@ -276,8 +276,8 @@ func TestQueuedRequestIsOnBothSides(t *testing.T) {
 	}
 }
 
-// BenchmarkCompareAfterAnHour measures from B to the page. The target is under a second.
-func BenchmarkCompareAfterAnHour(b *testing.B) {
+// BenchmarkThreeFaultsAfterAnHour measures a comparison with its search of subsets, and its page. The target is under a second.
+func BenchmarkThreeFaultsAfterAnHour(b *testing.B) {
 	for _, config := range []string{"quorum", "raft", "multi-paxos"} {
 		b.Run(config, func(b *testing.B) {
 			s := play(b, config, 1)

@@ -57,7 +57,7 @@ func (p *runPair) newComparison(words wording) *Comparison {
 	case d.kind != noDifference:
 		c.Verdict = Changed
 		c.cited = p.chooseCited(d)
-		c.Headline = joinSentences(p.describeDifference(d, words, damage), words.sufficientFaults)
+		c.Headline = joinSentences(p.describeDifference(d, words, damage), words.sufficientFaults, p.describeNewSibling(d))
 		c.Reason = p.explainDifference(d, c.cited, damage)
 		c.PrefersHistory = d.kind == causedViolation || c.Reason == ""
 	case unfinished != nil:
@@ -66,7 +66,7 @@ func (p *runPair) newComparison(words wording) *Comparison {
 		c.Headline = p.describeUnfinished(unfinished, words)
 		c.Reason = damage.description
 	default:
-		c.cited = p.firstRequest(requestResults.hasOtherFate)
+		c.cited = cmp.Or(p.firstRequest(requestResults.isNewSibling), p.firstRequest(requestResults.hasOtherFate))
 		c.Verdict, c.Headline = p.judgeSameAnswers(c.cited, words, damage)
 		c.Reason = p.explainSameAnswers(damage)
 		c.PrefersHistory = !damage.isBlocked
@@ -116,6 +116,16 @@ func (p *runPair) describeDifference(d difference, words wording, damage damage)
 		return joinSentences(words.aboutChangedRun("the cluster is blocked"), p.describeEnding(d.request))
 	}
 	return words.aboutChangedRun(p.describeEnding(d.request))
+}
+
+// describeNewSibling returns a sentence about a conflict that only the changed run leaves, if d is merely about a read.
+// Otherwise it returns "".
+func (p *runPair) describeNewSibling(d difference) string {
+	sibling := p.firstRequest(requestResults.isNewSibling)
+	if sibling == nil || d.kind != otherResult || d.request.isWrite() {
+		return ""
+	}
+	return "At the end, " + sibling.changed.write.Value + " " + sibling.changed.write.Predicate
 }
 
 // describeAnswer returns a clause about a request in the changed run, such as "c1's get(k) fails".
