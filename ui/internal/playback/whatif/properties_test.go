@@ -234,11 +234,13 @@ func TestDroppingAMessageWithoutEffectChangesNoOutcome(t *testing.T) {
 	}
 }
 
-// With all faults at one step, a subset can be injected by hand, without the code under test.
+// With all faults at one step, a subset can be injected by hand, without the code under test. It is enough only for
+// the same requests, so the automatic clients stop at that step.
 func TestNamedFaultsAloneReproduceTheOutcome(t *testing.T) {
 	named := 0
 	forEachRun(t, func(t *testing.T, begin func() *run.Session, random *rand.Rand) {
 		s := begin()
+		s.Sim.Clients = false
 		for range 2 + random.IntN(3) {
 			faults := s.Time.Cursor().World.Enabled(&engine.Menu{Crashes: engine.Any, Drops: engine.Any}, nil)
 			next, _ := s.Upcoming()
@@ -255,6 +257,7 @@ func TestNamedFaultsAloneReproduceTheOutcome(t *testing.T) {
 		}
 
 		alone := begin()
+		alone.Sim.Clients = false
 		for _, fault := range all.Faults {
 			if fault.IsEnough {
 				alone.Choose(fault.Choice)
