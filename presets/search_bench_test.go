@@ -55,9 +55,13 @@ func heapBytes() uint64 {
 // It reports the percentage whose first answer arrives within a second, and whose final answer
 // arrives within ten. With SYNOD_SAID=1 it prints the slower ones.
 func BenchmarkAnswers(b *testing.B) {
+	scenarios := presets.All()
+	if testing.Short() {
+		scenarios = scenarios[:2]
+	}
 	for b.Loop() {
 		var asked, soon, settled float64
-		for _, p := range presets.All() {
+		for _, p := range scenarios {
 			w := searchStart(b, p)
 			m := w.System().Config().Menu
 			m.Crashes, m.Cuts, m.AnyVia = 2, 1, true

@@ -23,10 +23,11 @@ func crowdedRun(t testing.TB, steps int) *fixture {
 			t.Fatal(err)
 		}
 	}
-	flip := []engine.Choice{{Verb: engine.CrashHost, From: "A1"}, {Verb: engine.RestartHost, From: "A1"}}
+
+	// The padding is no crash: the caption of each fault looks ahead, which would take a millisecond per step.
 	for s.run.Cursor().Step < steps {
-		if _, err := s.run.Take(flip[s.run.Cursor().Step%2]); err != nil {
-			s.run.Take(flip[1-s.run.Cursor().Step%2])
+		if _, err := s.run.Take(engine.Choice{Verb: engine.AdvanceClock, From: "A1", N: 1}); err != nil {
+			t.Fatal(err)
 		}
 	}
 	return s

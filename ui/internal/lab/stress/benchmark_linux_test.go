@@ -126,7 +126,11 @@ func BenchmarkDeepSearch(b *testing.B) {
 // BenchmarkPlantedBugs reports the CPU seconds to find, shrink and confirm each bug in a Go program.
 func BenchmarkPlantedBugs(b *testing.B) {
 	exe := buildProgram(b)
-	for _, program := range slices.Concat(consensusBugs, benchmarkedBugs) {
+	programs := slices.Concat(consensusBugs, benchmarkedBugs)
+	if testing.Short() {
+		programs = programs[:1]
+	}
+	for _, program := range programs {
 		b.Run(program, func(b *testing.B) {
 			before := cpuSeconds(b)
 			for b.Loop() {
