@@ -66,3 +66,31 @@ func TestReadDecisionsMatchRiak(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnObjectAddsToADigest(t *testing.T) {
+	digest := response{from: "dev1", digest: "1234abcd"}
+	object := response{from: "dev1", object: version.ParseObject(version.Dotted, "soup {dev1:1}")}
+	earlier := responses{digest}
+	if !earlier.isRedundant(digest) || earlier.isRedundant(object) {
+		t.Errorf("after a digest, got redundant = %t for a digest and %t for an object, want true and false", earlier.isRedundant(digest), earlier.isRedundant(object))
+	}
+}
+
+func TestReadWaitsForAnObjectAmongItsDigests(t *testing.T) {
+	s := &settings{n: 3, r: 2, notfoundOK: true, shape: &ring.Shape{}}
+	op := &operation{
+		seats: []ring.Seat{{Node: "dev1"}, {Node: "dev2"}, {Node: "dev3"}}, asked: 3,
+		responses: responses{{from: "dev2", digest: "1234abcd"}, {from: "dev3", digest: "1234abcd"}},
+	}
+	if got := s.decideRead(op); got != readPending {
+		t.Errorf("got the outcome %d, want %d, pending", got, readPending)
+	}
+}
+
+// The encoding is part of every recorded fingerprint, and the model checker merges states in which it is the same.
+func TestOperationKeepsItsEncoding(t *testing.T) {
+	op := operation{id: "c1.1", key: "lunch", level: "one", asked: 1, seats: []ring.Seat{{Node: "dev1"}, {Node: "dev4", Name: "for dev2"}}}
+	if got, want := version.Digest(op.appendTo(nil)), "1ee5bd6c"; got != want {
+		t.Errorf("got the digest %s, want %s", got, want)
+	}
+}
