@@ -118,3 +118,55 @@ func TestFigureNamesDelayAndDiagramDrawsIt(t *testing.T) {
 		}
 	}
 }
+
+const experimentHead = "synod: 1\nprotocol: paxos\nmenu: {crashes: any}\n---\n"
+
+func TestWrittenDelayIsInEveryListingOfSteps(t *testing.T) {
+	const start = experimentHead + "call P1 propose pear\ndeliver P1>A1\ndelay P1>A2 prepare\n"
+	for body, kinds := range map[string][]*fault.Kind{
+		"":                                       {fault.Delay},
+		"deliver P1>A3\nrelease P1>A2 prepare\n": {fault.Delay, fault.Release},
+	} {
+		for name, text := range listingsOf(t, start+body) {
+			for _, kind := range kinds {
+				if !regexp.MustCompile(faultWords[kind]).MatchString(text) {
+					t.Errorf("with %q after the delay, %s does not show the %s", body, name, kind.Noun)
+				}
+			}
+			if n := strings.Count(text, "is delayed"); strings.HasPrefix(name, "run") && n != 1 {
+				t.Errorf("%s shows the delay %d times, want once", name, n)
+			}
+		}
+	}
+}
+
+const experiment = experimentHead + `call P1 propose pear
+what-if
+| deliver P1>A1 prepare
+| deliver P1>A2 prepare
+you crash A3
+undo 1
+you crash A2
+you queue P1 propose fig
+you delay P1>A3 prepare
+undo delay
+you delay P1>A1 prepare
+`
+
+func TestRunShowsTheWholeExperiment(t *testing.T) {
+	outputs := listingsOf(t, experiment)
+	for name, texts := range map[string][]string{
+		"run -": {
+			"A what-if begins. The script still had 2 steps", "back to 1; the steps since then are undone",
+			"P1 queues propose(fig) as its next request. (by you)", "The last delay is undone.", "Prepare to A1 is delayed. (by you)",
+		},
+		"md":           {"(by you)", "P1 queues propose(fig)", "Prepare to A1 is delayed."},
+		"run - --json": {`"kind": "what-if"`, `"kind": "queue"`, `"author": "you"`, `"hides": "undone"`},
+	} {
+		for _, want := range texts {
+			if !strings.Contains(outputs[name], want) {
+				t.Errorf("%s lacks %q:\n%s", name, want, outputs[name])
+			}
+		}
+	}
+}

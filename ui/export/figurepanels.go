@@ -13,6 +13,7 @@ import (
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/svg"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/plain"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"
@@ -144,7 +145,7 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 		c.addText(p.Title, ink.Black, boldType)
 		c.addText(p.note, ink.Black, regularType)
 		if p.side == notCompared && p.fromScreen == nil { // the others have their own text about delays
-			c.addText(listDelays(p.Since, p.At), ink.Black, regularType)
+			c.addText(f.listDelays(p.Since, p.At), ink.Black, regularType)
 		}
 		if !f.statesViolationElsewhere(p) {
 			c.addText(describeViolations(p.At, cmp.Or(p.Since, p.At.Parent)), ink.Bad, boldType)
@@ -161,16 +162,20 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 }
 
 // listDelays names the delays and releases on the way from since, or from the start if that is nil, to end.
-func listDelays(since, end *timeline.Point) string {
+func (f *Figure) listDelays(since, end *timeline.Point) string {
 	var sentences []string
-	for _, at := range end.Line() {
-		if since != nil && at.Step <= since.Step {
-			continue
-		}
-		for _, d := range explain.DelaysBefore(at) {
-			sentences = append(sentences, fmt.Sprintf("%s after step %d.", strings.TrimSuffix(d.Text, "."), at.Parent.Step))
+	add := func(delays []explain.DelayEvent, after *timeline.Point) {
+		for _, d := range delays {
+			sentences = append(sentences, fmt.Sprintf("%s after step %d.", strings.TrimSuffix(d.Text, "."), after.Step))
 		}
 	}
+
+	for _, at := range end.Line() {
+		if since == nil || at.Step > since.Step {
+			add(explain.DelaysBefore(at), at.Parent)
+		}
+	}
+	add(delaysAfter(f.Run, end), end)
 	return strings.Join(sentences, " ")
 }
 
@@ -344,4 +349,12 @@ func usedRows(pic *network.Picture) (rows int) {
 		}
 	}
 	return rows
+}
+
+// delaysAfter returns the delays that follow p if that is the end of r, which may be nil.
+func delaysAfter(r *plain.Run, p *timeline.Point) []explain.DelayEvent {
+	if r == nil || p != r.End {
+		return nil
+	}
+	return explain.DelaysAtEnd(r.Events)
 }

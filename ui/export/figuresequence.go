@@ -24,6 +24,7 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 		t.Under = delayedArrows(&t)
 	}
 	relabelSequence(&t)
+	f.noteFinalDelays(&t)
 	key.addSequenceSigns(&t)
 	draw := func(paint func(*vector.Writer, *scene.Time, int) (int, int), width int) (d drawing) {
 		w := &vector.Writer{Ink: ink}
@@ -45,7 +46,7 @@ func (f *Figure) drawSequence(ink *vector.Ink, key *legend, down bool) drawing {
 	}
 
 	// This direction has no room for notes beside the steps.
-	delays := listDelays(t.Moments[0].Point.Parent, t.Moments[len(t.Moments)-1].Point)
+	delays := f.listDelays(t.Moments[0].Point.Parent, t.Moments[len(t.Moments)-1].Point)
 	if delays == "" {
 		return best
 	}
@@ -72,6 +73,18 @@ func delayedArrows(t *scene.Time) (arrows []scene.Arrow) {
 		}
 	}
 	return arrows
+}
+
+// noteFinalDelays adds a note to the last moment of t for each delay that follows it at the end of the run.
+func (f *Figure) noteFinalDelays(t *scene.Time) {
+	if len(t.Moments) == 0 {
+		return
+	}
+
+	last := &t.Moments[len(t.Moments)-1]
+	for _, d := range delaysAfter(f.Run, last.Point) {
+		last.Notes = append(slices.Clip(last.Notes), t.Note("", strings.TrimSuffix(d.Text, "."), d.Delivery.From))
+	}
 }
 
 // relabelSequence gives messages, values and operations the labels of the network view.

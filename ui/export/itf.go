@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
@@ -87,7 +88,11 @@ func ITF(out io.Writer, r *plain.Run, s Stretch) error {
 	w.Write(bytes.TrimSuffix(head, []byte("null\n}")))
 	// Stream the states: their total size can be quadratic in the length of the run.
 	for i, p := range r.Line()[max(0, s.From-1) : min(s.To, r.End.Step)+1] {
-		state, err := json.MarshalIndent(newITFState(p, i), "  ", " ")
+		st := newITFState(p, i)
+		if delays := delaysAfter(r, p); delays != nil {
+			st.Meta["after"] = strings.Join(prose.FormatEach(delays, func(d explain.DelayEvent) string { return d.Text }), " ")
+		}
+		state, err := json.MarshalIndent(st, "  ", " ")
 		if err != nil {
 			return err
 		}

@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/show"
@@ -29,8 +30,11 @@ func (p Page) Markdown(out io.Writer) error {
 	m.To = min(m.To, len(m.line)-1)
 	m.From = max(1, m.From)
 	m.writeHeader()
-	for i := range p.Run.Events {
+	for i, inputs := range explain.ListInputs(p.Run.Events) {
 		if ev := &p.Run.Events[i]; ev.Point != nil && m.includesEvent(ev) {
+			for _, input := range inputs {
+				m.printf("**%s**\n\n", m.escapeText(input.String()))
+			}
 			m.writeEvent(ev)
 		}
 	}
@@ -62,7 +66,8 @@ func (m *markdownWriter) includesEvent(ev *script.Event) bool {
 		m.afterHeading = true
 	}
 	step := ev.Point.Step
-	if m.afterHeading && step < len(m.line)-1 {
+	precedesStep := ev.Entry.Kind == script.Delay || ev.Entry.Kind == script.Queue || ev.Entry.Kind == script.WhatIf
+	if (m.afterHeading || precedesStep) && step < len(m.line)-1 {
 		step++
 	}
 	return step <= m.To && (step >= m.From || m.From == 1)
@@ -98,7 +103,7 @@ func (m *markdownWriter) writeHeader() {
 func (m *markdownWriter) writeEvent(ev *script.Event) {
 	switch e := ev.Entry; e.Kind {
 	case script.Choose:
-		m.writeStep(ev.Point)
+		m.writeStep(ev.Point, e.Author == script.You)
 	case script.Chapter:
 		m.printf("## %s\n\n", m.escapeHeading(e.Text))
 	case script.Narrate:
@@ -114,13 +119,12 @@ func (m *markdownWriter) writeEvent(ev *script.Event) {
 	}
 }
 
-func (m *markdownWriter) writeStep(p *timeline.Point) {
+func (m *markdownWriter) writeStep(p *timeline.Point, byUser bool) {
 	report := show.Tell(p)
 	if report.Step == nil {
 		return
 	}
-	m.writeDelays(explain.DelaysBefore(p))
-	m.printf("**%d. %s**", p.Step, m.escapeText(report.Did))
+	m.printf("**%d. %s**", p.Step, m.escapeText(explain.WithAuthor(report.Did, byUser)))
 	if report.Why != "" {
 		m.printf(" %s", m.escapeText(report.Why))
 	}
@@ -137,12 +141,6 @@ func (m *markdownWriter) writeStep(p *timeline.Point) {
 	}
 	if len(lines) > 0 {
 		m.printf("\n")
-	}
-}
-
-func (m *markdownWriter) writeDelays(delays []explain.DelayEvent) {
-	for _, d := range delays {
-		m.printf("**%s**\n\n", m.escapeText(d.Text))
 	}
 }
 
@@ -194,7 +192,11 @@ func (m *markdownWriter) writeProperties() {
 func (m *markdownWriter) writeScript() {
 	m.printf("```synod\n")
 	for i := m.From; i <= m.To; i++ {
-		m.WriteString(m.line[i].Choice.Line() + "\n")
+		p := m.line[i]
+		for _, delivery := range delay.Before(p) {
+			m.WriteString((&script.Entry{Kind: script.Delay, Choice: delivery}).String() + "\n")
+		}
+		m.WriteString((&script.Entry{Kind: script.Choose, Choice: p.Choice, EndsDelay: delay.IsRelease(p)}).String() + "\n")
 	}
 	m.printf("```\n")
 }

@@ -67,8 +67,11 @@ func (d Diagram) Mermaid(out io.Writer) error {
 		m.writeNote([]string{altered})
 	}
 	line := r.Line()
-	for i := range r.Events {
+	for i, inputs := range explain.ListInputs(r.Events) {
 		if ev := &r.Events[i]; ev.Entry != nil && ev.Point.On(line) && s.containsEvent(ev) {
+			for _, input := range inputs {
+				m.writeNote([]string{input.Text})
+			}
 			m.writeEvent(ev)
 		}
 	}
@@ -112,8 +115,6 @@ func (m *mermaidWriter) writeEvent(ev *script.Event) {
 }
 
 func (m *mermaidWriter) writeStep(p *timeline.Point) {
-	m.writeDelays(explain.DelaysBefore(p))
-
 	report := show.Tell(p)
 	c, label := report.Step.Choice, ""
 	if taken := report.Step.Taken; taken != nil {
@@ -130,12 +131,6 @@ func (m *mermaidWriter) writeStep(p *timeline.Point) {
 		m.writeNote([]string{report.Did}, m.affectedParticipants(c)...)
 	}
 	m.writeOutcomes(report.Events)
-}
-
-func (m *mermaidWriter) writeDelays(delays []explain.DelayEvent) {
-	for _, d := range delays {
-		m.writeNote([]string{d.Text}, m.participantIndex(d.Delivery.From), m.participantIndex(d.Delivery.To))
-	}
 }
 
 // writeOutcomes writes a step's outcomes as notes, each over its node or else across all nodes.

@@ -64,7 +64,11 @@ func ShiViz(out io.Writer, r *plain.Run, s Stretch) error {
 				counts = append(counts, fmt.Sprintf("%q:%d", names[h], n-before[h]))
 			}
 		}
-		fmt.Fprintf(b, "%s\n%s {%s}\n", show.Clean(shivizEvent(line[step])), at, strings.Join(counts, ", "))
+		text := shivizEvent(line[step])
+		for _, d := range delaysAfter(r, line[step]) {
+			text += " " + d.Text
+		}
+		fmt.Fprintf(b, "%s\n%s {%s}\n", show.Clean(text), at, strings.Join(counts, ", "))
 	}
 	return b.Flush()
 }

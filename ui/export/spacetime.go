@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"synod/engine/timeline"
+	"synod/ui/plain"
 	"synod/ui/scene"
 )
 
@@ -14,6 +15,8 @@ type Picture struct {
 	From, To int               // the first and last step, inclusive, counting from 1
 	ASCII    bool              // write only ASCII
 	Messages bool              // also show the messages that are still in flight at the end
+
+	Run *plain.Run // if set, the picture also names the delays after its last step
 
 	network bool    // draw the network after the last step instead
 	asks    bool    // see Panel
@@ -29,7 +32,7 @@ func (p Picture) SVG(out io.Writer) error {
 	if p.figure != nil {
 		return p.figure.writeScaled(out, p.Title, true)
 	}
-	f, to := &Figure{ASCII: p.ASCII, Messages: p.Messages}, min(p.To, len(p.Line)-1)
+	f, to := &Figure{Run: p.Run, ASCII: p.ASCII, Messages: p.Messages}, min(p.To, len(p.Line)-1)
 	if p.network {
 		f.Panels = []Panel{{At: p.Line[to], Since: p.Line[to], showsStep: true, asks: p.asks}}
 	} else {

@@ -80,6 +80,8 @@ type EventInfo struct {
 	Facts       []FactInfo `json:"facts,omitempty"`
 	Came        []CameInfo `json:"came,omitempty"` // the step's outcomes other than facts
 	Fingerprint string     `json:"fingerprint,omitempty"`
+	Author      string     `json:"author,omitempty"` // you or scripted, if the line says
+	Hides       string     `json:"hides,omitempty"`  // undone or removed, if the line takes something back
 }
 
 // CameInfo is an outcome of a step, such as a response to a client.
@@ -222,8 +224,10 @@ func (r *Run) Document() Document {
 		}
 		d.Nodes = append(d.Nodes, info)
 	}
-	for i := range r.Events {
-		d.Events = append(d.Events, delayInfos(&r.Events[i])...)
+	for i, inputs := range explain.ListInputs(r.Events) {
+		for _, input := range inputs {
+			d.Events = append(d.Events, newInputInfo(input, &r.Events[i]))
+		}
 		if e, ok := newEventInfo(&r.Events[i]); ok {
 			d.Events = append(d.Events, e)
 		}
@@ -281,6 +285,7 @@ func newEventInfo(ev *script.Event) (EventInfo, bool) {
 		return EventInfo{Kind: "notice", Notice: ev.Notice}, ev.Notice != ""
 	}
 	out := EventInfo{Kind: eventKinds[e.Kind], Line: e.Line, Notice: ev.Notice, Because: e.Reason()}
+	out.Author, out.Hides = authorWords[e.Author], hidingWords[e.Hides]
 	if ev.Point != nil {
 		out.Point = ev.Point.ID()
 	}
@@ -309,16 +314,23 @@ func newEventInfo(ev *script.Event) (EventInfo, bool) {
 	return out, out.Kind != ""
 }
 
-// delayInfos returns the delays and the release that precede an event, if it is a step.
-func delayInfos(ev *script.Event) (infos []EventInfo) {
-	if ev.Entry == nil || ev.Entry.Kind != script.Choose || ev.Err != nil || ev.Skipped {
-		return nil
+// newInputInfo converts an input that belongs to the event ev.
+func newInputInfo(input explain.Input, ev *script.Event) EventInfo {
+	e := ev.Entry
+	info := EventInfo{Kind: input.Word, Line: e.Line, Point: ev.Point.ID(), Did: input.Text, Author: authorWords[e.Author], Hides: hidingWords[e.Hides]}
+	if e.Kind == script.Choose {
+		info.Point = ev.Point.Parent.ID()
 	}
-	for _, d := range explain.DelaysBefore(ev.Point) {
-		infos = append(infos, EventInfo{Kind: d.Kind.Noun, Line: ev.Entry.Line, Point: ev.Point.Parent.ID(), Choice: d.Delivery.Line(), Did: d.Text})
+	if input.Choice.Verb != engine.NoVerb {
+		info.Choice = input.Choice.Line()
 	}
-	return infos
+	return info
 }
+
+var (
+	authorWords = map[script.Author]string{script.You: "you", script.Scripted: "scripted"}
+	hidingWords = map[script.Hiding]string{script.Undone: "undone", script.Removed: "removed"}
+)
 
 func countSuffix(n int) string {
 	if n == engine.Any {

@@ -28,7 +28,10 @@ const wrapWidth = 80
 func (r *Run) Text(out io.Writer, o Options) error {
 	t := &textPrinter{out: bufio.NewWriter(out), Options: o, run: r}
 	t.printHeader()
-	for i := range r.Events {
+	for i, inputs := range explain.ListInputs(r.Events) {
+		for _, input := range inputs {
+			t.printLine("   -  %s", input)
+		}
 		t.printEvent(&r.Events[i])
 	}
 	t.printSummary()
@@ -122,7 +125,7 @@ func (t *textPrinter) printEvent(ev *script.Event) {
 	case script.Expect:
 		t.printExpectation(ev)
 	case script.Back:
-		t.printLine("  <-  %s", show.Say("back", labelWithMark(ev.Point)))
+		t.printLine("  <-  %s", show.Say(jumpPhrases[e.Hides], labelWithMark(ev.Point)))
 	case script.Mark:
 		t.printLine("      mark %s", e.Text)
 	case script.Unlock:
@@ -130,6 +133,9 @@ func (t *textPrinter) printEvent(ev *script.Event) {
 	}
 	t.printProblems(ev)
 }
+
+// jumpPhrases has the phrase in words.txt for each kind of jump.
+var jumpPhrases = [...]string{0: "back", script.Undone: "back-undone", script.Removed: "back-removed"}
 
 // printExpectation prints an expectation that holds. printProblems reports a failed one.
 func (t *textPrinter) printExpectation(ev *script.Event) {
@@ -157,21 +163,12 @@ func (t *textPrinter) printProblems(ev *script.Event) {
 }
 
 func (t *textPrinter) printStep(ev *script.Event) {
-	if ev.Err != nil {
-		return
-	}
-
-	t.printDelays(explain.DelaysBefore(ev.Point))
-	if t.Why {
+	switch {
+	case ev.Err != nil:
+	case t.Why:
 		t.printStory(ev)
-	} else {
+	default:
 		t.printAction(ev)
-	}
-}
-
-func (t *textPrinter) printDelays(delays []explain.DelayEvent) {
-	for _, d := range delays {
-		t.printLine("%4s  %s", d.Kind.Key, d.Text)
 	}
 }
 
@@ -182,7 +179,7 @@ func (t *textPrinter) printAction(ev *script.Event) {
 		return
 	}
 
-	t.printLine("%4s  %s", pointLabel(ev.Point), account.Did)
+	t.printLine("%4s  %s", pointLabel(ev.Point), explain.WithAuthor(account.Did, ev.Entry.Author == script.You))
 	if comparison := show.Refusal(account.Step); comparison != "" {
 		t.printLine("      refused: %s", comparison)
 	}
@@ -198,7 +195,7 @@ func (t *textPrinter) printStory(ev *script.Event) {
 		return
 	}
 
-	t.printLine("%4s  %s", pointLabel(ev.Point), story.Headline)
+	t.printLine("%4s  %s", pointLabel(ev.Point), explain.WithAuthor(story.Headline, ev.Entry.Author == script.You))
 	t.printLine("        %s", story.Step.Choice.Line())
 	for _, paragraph := range []string{story.Reason, story.Details} {
 		if paragraph != "" {

@@ -9,8 +9,8 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/sim"
-	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -86,7 +86,7 @@ func (s *Session) cmdDelay(pattern string) (msg, problem string) {
 	if err := s.Delay(delivery); err != nil {
 		return "", err.Error()
 	}
-	return show.Clean("You delayed " + whatif.NameMessage(w, delivery) + ". The same command releases it."), ""
+	return show.Clean("You delayed " + explain.NameMessage(w, delivery) + ". The same command releases it."), ""
 }
 
 // parseDelivery returns the delivery of the message in flight that a pattern such as "P1>A2 accept" names.

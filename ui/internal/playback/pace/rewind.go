@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
@@ -35,16 +36,16 @@ func DescribeRewind(from, to, next *timeline.Point) string {
 func describeDeparture(p *timeline.Point) string {
 	c, w := p.Choice, p.Parent.State()
 	if delays := delay.Set(p.Timing.Delayed).AddedAt(p.Parent); len(delays) > 0 {
-		return show.Clean(whatif.NameMessage(w, delays[0])) + " is " + fault.Delay.Mark
+		return show.Clean(explain.NameMessage(w, delays[0])) + " is " + fault.Delay.Mark
 	}
 
 	node := show.OnScreen(w.System(), string(c.From))
 	var clause string
 	switch c.Verb {
 	case engine.DeliverMsg:
-		clause = whatif.NameMessage(w, c) + " arrives next"
+		clause = explain.NameMessage(w, c) + " arrives next"
 	case engine.DropMsg, engine.DupMsg:
-		clause = whatif.NameMessage(w, c) + " is " + fault.Of(c.Verb).Mark
+		clause = explain.NameMessage(w, c) + " is " + fault.Of(c.Verb).Mark
 	case engine.CrashHost:
 		clause = node + " crashes"
 	case engine.RestartHost:

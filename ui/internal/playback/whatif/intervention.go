@@ -189,9 +189,9 @@ func Describe(w *engine.World, c engine.Choice) string {
 	case c.Verb == engine.CallOp:
 		return nameRequest(w, c)
 	case c.Verb == engine.DeliverMsg: // of a message that the user had delayed
-		return "the " + fault.Release.Noun + " of " + NameMessage(w, c)
+		return "the " + fault.Release.Noun + " of " + explain.NameMessage(w, c)
 	case c.Verb.OfMessage():
-		return phrase + " of " + NameMessage(w, c)
+		return phrase + " of " + explain.NameMessage(w, c)
 	case c.Verb == engine.PartitionHosts:
 		names := prose.FormatEach(smallestGroup(c), func(host engine.NodeID) string { return nameNode(w, host) })
 		return phrase + " that cuts off " + prose.List(names)
@@ -207,7 +207,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 
 // DescribeDelay is like Describe for the delay of the delivery c.
 func DescribeDelay(w *engine.World, c engine.Choice) string {
-	return "the " + fault.Delay.Noun + " of " + NameMessage(w, c)
+	return "the " + fault.Delay.Noun + " of " + explain.NameMessage(w, c)
 }
 
 func nameNode(w *engine.World, id engine.NodeID) string { return show.OnScreen(w.System(), string(id)) }
@@ -250,6 +250,3 @@ func (i Intervention) CompareHint() string {
 	}
 	return "compare with the run without your fault"
 }
-
-// NameMessage returns the message that a choice in w acts on, such as "P1's Prepare to A1".
-func NameMessage(w *engine.World, c engine.Choice) string { return explain.NameMessage(w, c) }

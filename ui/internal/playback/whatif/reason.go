@@ -8,6 +8,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/progress"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
@@ -181,7 +182,7 @@ func describeDelayedMessage(p *timeline.Point, op *engine.Op) string {
 	for _, m := range delay.After(p).In(w) {
 		isAboutOp := m.Key == op.ID || !w.System().Role(op.Client).Client // a proposer's messages name only ballots
 		if isAboutOp && (m.From == op.Client || m.To == op.Client) {
-			return NameMessage(w, m.Choice(engine.DeliverMsg)) + " was delayed"
+			return explain.NameMessage(w, m.Choice(engine.DeliverMsg)) + " was delayed"
 		}
 	}
 	return ""

@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
@@ -272,7 +273,7 @@ func (r *Run) nameWithheld(node engine.NodeID) string {
 	for _, m := range r.World().Flight() {
 		c := m.Choice(engine.DeliverMsg)
 		if (c.From == node || c.To == node) && r.CanArrive(c) && r.isReservedForScript(c) {
-			return NameMessage(r.World(), c)
+			return explain.NameMessage(r.World(), c)
 		}
 	}
 	return ""

@@ -46,7 +46,7 @@ var Formats = []Format{
 	{Name: "svg", WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
 		line := r.Line()
 		title := explain.TitleWithSystem(line[0].State().System(), r.Script.Head.Title)
-		return export.Picture{Title: title, Line: line, From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
+		return export.Picture{Run: r, Title: title, Line: line, From: s.From, To: s.To, ASCII: o.ASCII, Messages: o.Messages}.SVG(out)
 	}, WriteFilm: (*export.Film).SVG},
 	{Name: "png", Still: true, Binary: true, WriteFilm: (*export.Film).PNG},
 	{Name: "gif", Holds: Everything, Timed: true, Animated: true, Binary: true, WriteFilm: (*export.Film).GIF},
