@@ -233,7 +233,7 @@ type stack struct {
 // minGraphLines is the height below which a graph of versions loses its shape.
 const minGraphLines = 8
 
-// newStack measures the picture of a run in so many bands.
+// newStack measures the picture of a run in the given number of bands.
 func (l *experimentLayout) newStack(run, bandCount int) stack {
 	st := stack{run: run, bands: l.runs[run].splitTable(bandCount), height: l.r.Line}
 	for _, band := range st.bands {
@@ -249,7 +249,7 @@ func (l *experimentLayout) newStack(run, bandCount int) stack {
 	return st
 }
 
-// fillHeight returns the pictures that fit if there is so much spare height below main, and the height left over.
+// fillHeight returns the pictures that fit into main and the spare height below it, and the height left over.
 // The room goes first to the columns that main hides, then to the other run, and then to the columns that that hides.
 func (l *experimentLayout) fillHeight(main stack, spare int) ([]stack, int) {
 	main, spare = l.unfold(main, spare)
@@ -307,7 +307,7 @@ func (p *Picture) splitTable(count int) (bands []*Picture) {
 	return bands
 }
 
-// placeStack places the title and the bands of a run, which may take so much spare height. It leaves out whatever
+// placeStack places the title and the bands of a run, which may also take the spare height. It leaves out whatever
 // lies below bottom.
 func (l *experimentLayout) placeStack(st stack, spare, bottom int) {
 	if st.run == withoutFaults {
