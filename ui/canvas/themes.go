@@ -45,7 +45,7 @@ func Contrast() *Theme {
 
 // ContrastLight is like Contrast, for light backgrounds.
 func ContrastLight() *Theme {
-	return Theme{light: true, colours: newPalette("16", "16", "19", "124", "23", "236", "21", "130", "54", "29", "52", "242")}.withNewCache()
+	return Theme{light: true, colours: newPalette("16", "16", "127", "124", "23", "236", "21", "130", "54", "29", "52", "242")}.withNewCache()
 }
 
 // Sixteen returns t for a terminal with 16 colours, keeping the user's overrides. The colours are
@@ -69,7 +69,7 @@ func (t *Theme) Sixteen() *Theme {
 			few[s] = t.colours[s]
 		}
 	}
-	return Theme{colours: few, light: t.light, overridden: t.overridden, mono: t.mono}.withNewCache()
+	return Theme{colours: few, light: t.light, overridden: t.overridden, mono: t.mono, dims: t.dims || t.colours[Muted] != nil}.withNewCache()
 }
 
 // With returns a copy of t in which role has the colour value: 0 to 255, or #rrggbb.
@@ -104,6 +104,7 @@ type Theme struct {
 	colours    [numRoles]color.Color
 	codes      *[numRoles * attributeCombos]atomic.Pointer[string] // cache for SGR
 	mono       bool                                                // no colours except the user's overrides
+	dims       bool                                                // it has no grey, and uses the faint attribute instead
 	light      bool                                                // for light backgrounds
 	overridden [numRoles]bool                                      // the roles that the user has overridden
 }
@@ -116,11 +117,11 @@ func (t *Theme) Other() *Theme {
 	other := Light()
 	switch {
 	case t.mono:
-		other = Theme{mono: true, light: !t.light}.withNewCache()
+		other = Theme{mono: true, dims: true, light: !t.light}.withNewCache()
 	case t.light:
 		other = Dark()
 	}
-	if t.colours[Muted] == nil {
+	if t.colours[Muted] == nil && !t.dims {
 		other = other.Bright()
 	}
 	return other
@@ -155,9 +156,9 @@ func (t Theme) withNewCache() *Theme {
 func (t *Theme) Lipgloss(s Style) lipgloss.Style {
 	st := lipgloss.NewStyle().Bold(s&boldBit != 0).Reverse(s&reverseBit != 0).Underline(s&underlineBit != 0)
 	if c := t.colours[s.Role()]; c != nil {
-		st = st.Foreground(c)
+		return st.Foreground(c)
 	}
-	return st
+	return st.Faint(t.dims && (s.Role() == Muted || s.Role() == Faint) && !s.IsBold())
 }
 
 // SGR returns the escape sequence that switches s on, or "" if none is needed.
@@ -174,6 +175,7 @@ func (t *Theme) SGR(s Style) string {
 // Bright returns t without grey text and with stronger lines, for a projector.
 func (t *Theme) Bright() *Theme {
 	b := *t
+	b.dims = false
 	b.colours[Frame], b.colours[Muted], b.colours[Faint] = nil, nil, t.colours[Frame]
 	return b.withNewCache()
 }
@@ -197,11 +199,11 @@ func Dark() *Theme {
 
 // Light returns the default theme for light backgrounds.
 func Light() *Theme {
-	return Theme{light: true, colours: newPalette("240", "241", "20", "124", "23", "236", "27", "130", "54", "29", "52", "246")}.withNewCache()
+	return Theme{light: true, colours: newPalette("240", "241", "127", "124", "23", "236", "27", "130", "54", "29", "52", "246")}.withNewCache()
 }
 
 // Mono returns a theme without colours. Weight and glyphs carry the same information.
-func Mono() *Theme { return Theme{mono: true}.withNewCache() }
+func Mono() *Theme { return Theme{mono: true, dims: true}.withNewCache() }
 
 // The default background and foreground colours of exported pictures. A terminal has its own.
 var (
