@@ -113,9 +113,14 @@ func (r replica) storeRows(w *engine.World) (rows []engine.Row) {
 	}
 
 	if omitted := otherKeys - maxOtherKeys; omitted > 0 {
-		rows = append(rows, engine.Row{Label: prose.Count(omitted, "more key", "more keys"), Rank: maxCardKeys})
+		rows = append(rows, moreKeysRow(omitted))
 	}
 	return rows
+}
+
+// moreKeysRow returns the row that counts the keys which a card does not list.
+func moreKeysRow(n int) engine.Row {
+	return engine.Row{Label: prose.Count(n, "more key", "more keys"), Field: subject.MoreKeysField(n), Rank: maxCardKeys}
 }
 
 // chooseMainKey returns the key that has priority on the replica's card: the key that the clients are using, or
@@ -267,6 +272,9 @@ func (c client) cardWith(request engine.Request, keyInUse string) engine.Card {
 			row.Rank = optionalRank
 		}
 		card.Rows = append(card.Rows, row)
+	}
+	if omitted := len(contexts) - maxCardKeys; omitted > 0 {
+		card.Rows = append(card.Rows, moreKeysRow(omitted))
 	}
 	return card
 }

@@ -7,6 +7,7 @@ package subject
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 )
 
@@ -94,6 +95,24 @@ func KeyOf(field string) string {
 	}
 	return ""
 }
+
+// moreKeysPrefix has a space, like keyPrefix.
+const moreKeysPrefix = "more keys "
+
+// MoreKeysField returns the engine.Row.Field of a row that stands for n keys which the card does not list. A card
+// without room for the row still counts them.
+func MoreKeysField(n int) string { return moreKeysPrefix + strconv.Itoa(n) }
+
+// MoreKeysOf is the inverse of MoreKeysField. It returns 0 for any other field.
+func MoreKeysOf(field string) (n int) {
+	if digits, found := strings.CutPrefix(field, moreKeysPrefix); found {
+		n, _ = strconv.Atoi(digits)
+	}
+	return n
+}
+
+// Disputed is the engine.Verdict.Evidence of a violation that concerns a range of indexes in the logs.
+type Disputed struct{ First, Last int }
 
 // Keyed is implemented by the body of a message that reads or writes one key of a store.
 type Keyed interface{ StoredKey() string }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/paxos/ballot"
 	"synod/paxos/votes"
 )
@@ -100,11 +101,24 @@ func (c *cluster) properties() []engine.Property {
 func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factDecided, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("segment %s is decided as %s%s, and as %s%s",
+			verdict := engine.Breaks(fmt.Sprintf("segment %s is decided as %s%s, and as %s%s",
 				fresh.Key, f.Value, finalizersText(before, f), fresh.Value, finalizersText(before, fresh)))
+			verdict.Evidence = findDisputed(f.Value, fresh.Value)
+			return verdict
 		}
 	}
 	return engine.Holds()
+}
+
+// findDisputed returns the transactions that only the longer of two decisions on a segment has.
+func findDisputed(a, b string) subject.Disputed {
+	lastOf := func(decision string) (last int) {
+		for _, r := range parseTxRanges(decision) {
+			last = max(last, r.last)
+		}
+		return last
+	}
+	return subject.Disputed{First: min(lastOf(a), lastOf(b)) + 1, Last: max(lastOf(a), lastOf(b))}
 }
 
 // finalizersText returns a note such as " (finalized by JN1)", or "" if no node has finalized the

@@ -192,7 +192,7 @@ func (m Promise) Chip() engine.Chip {
 	switch {
 	case len(m.Votes) == 1:
 		vote := m.Votes[0]
-		chip.Payload, chip.PayloadTint = slotPayload(vote.Slot, vote.Value), engine.Tint(vote.Ballot)
+		chip.Payload, chip.PayloadTint = card.WithBallot(slotPayload(vote.Slot, vote.Value), vote.Ballot), engine.Tint(vote.Ballot)
 	case len(m.Votes) > 1:
 		chip.Payload = []string{strconv.Itoa(len(m.Votes)) + " votes"}
 	}

@@ -79,7 +79,7 @@ func (m p1b) Chip() engine.Chip {
 	switch {
 	case len(m.accepted) == 1:
 		v := m.accepted[0]
-		chip.Payload, chip.PayloadTint = slotPayload(v.Slot, describeCommand(v.Value)), engine.Tint(v.Ballot)
+		chip.Payload, chip.PayloadTint = card.WithBallot(slotPayload(v.Slot, describeCommand(v.Value)), v.Ballot), engine.Tint(v.Ballot)
 	case len(m.accepted) > 1:
 		chip.Payload = []string{strconv.Itoa(len(m.accepted)) + " pvalues"}
 	}

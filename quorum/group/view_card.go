@@ -38,23 +38,19 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	c := m.cardComparedTo(w.Node(s.authority).(authority).conf)
 
 	now := w.Clock(engine.HostID(id))
-	if m.isLeader() && m.lease > 0 {
-		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(now)) // after the epoch
-	}
-	if m.HasLostLease(now) {
-		c.State = "no lease"
+	switch {
+	case m.HasLostLease(now):
+		c.State = "lease expired"
 		c.Tint = engine.Tint{} // only an acting leader has a coloured frame
+	case m.isLeader() && m.lease > 0:
+		c.Rows = slices.Insert(c.Rows, 1, m.leaseRow(now)) // after the epoch
 	}
 	return c
 }
 
-// leaseRow shows how long a leader's lease lasts by its own clock.
+// leaseRow shows how long a leader's lease, which must not have expired, lasts by its own clock.
 func (m member) leaseRow(now int64) engine.Row {
-	text := "expired"
-	if left := int(m.conf.leaseExpiry - now); left > 0 {
-		text = prose.Count(left, "tick", "ticks")
-	}
-	return engine.Row{Label: "lease", Text: text, Inline: true}
+	return engine.Row{Label: "lease", Text: prose.Count(int(m.conf.leaseExpiry-now), "tick", "ticks"), Inline: true}
 }
 
 // Card shows the member's role and epoch, the ISR if it leads, and its log.

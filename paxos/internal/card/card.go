@@ -118,10 +118,18 @@ func Payload(b ballot.Ballot, value string) engine.Chip {
 func Promise(b ballot.Ballot, voted ballot.Vote) engine.Chip {
 	chip := Chip(b, "")
 	if voted.Cast() {
-		chip.Payload = []string{voted.Ballot.String() + " " + voted.Value, voted.Value}
+		chip.Payload = []string{voted.Ballot.String() + " " + voted.Value}
 		chip.PayloadTint = engine.Tint(voted.Ballot)
 	}
 	return chip
+}
+
+// WithBallot returns the wordings of a reported vote, each followed by its ballot, as a log shows them.
+func WithBallot(wordings []string, b ballot.Ballot) (full []string) {
+	for _, text := range wordings {
+		full = append(full, text+" "+b.String())
+	}
+	return full
 }
 
 // Nack returns the chip of a rejection of ballot b by an acceptor that has promised another.

@@ -424,6 +424,12 @@ func (a *arranger) linesAt(g *group, width int) (usual, most, reserved int) {
 	return lines[0], lines[1], lines[2]
 }
 
+// maxBottomMargin is the number of empty rows below the cards, beyond which the caption would seem far away.
+const maxBottomMargin = 6
+
+// topMargin returns how many of the spare rows of a picture go above its cards.
+func topMargin(spareRows int) int { return max(spareRows/2, spareRows-maxBottomMargin) }
+
 // gridCandidates returns plain grids of equal cards, for clusters that fit in no other way. The last
 // one has the smallest cards.
 func (a *arranger) gridCandidates() (candidates []arrangement) {

@@ -11,9 +11,11 @@ const (
 	maxGap = 38
 	// laneGap is the gap that holds the trunks and a label with its payload.
 	laneGap = 25
+	// ampleGap is what the gap before a sink leaves to each of the others, and sinkLaneGap holds a value.
+	ampleGap, sinkLaneGap = laneGap + 5, minLaneCapacity + 1
 	// shortGap holds a label without one, and trunkGap only the trunks.
 	shortGap, trunkGap = 15, 3
-	// maxRowGap is the number of rows between two cards of a column on a tall screen.
+	// maxRowGap is the number of rows between two cards of a column, unless the screen is very tall.
 	maxRowGap = 3
 	// minCardWidth is the width of the narrowest card with a frame.
 	minCardWidth = 10
@@ -50,6 +52,12 @@ func (a *arranger) columnCandidates() (candidates []arrangement) {
 				candidates = append(candidates, a.arrangeColumns(widths, hasHeadings, omitRows, true))
 			}
 		}
+	}
+
+	// Narrower cards may leave room for labels on the links to a sink too.
+	if last := len(a.groups) - 1; last > 1 && a.groups[last].role.Sink {
+		widths := a.shareWidth(a.groups, a.w-(last-1)*ampleGap-sinkLaneGap)
+		candidates = append(candidates, a.arrangeColumns(widths, true, omitRows, false))
 	}
 	return candidates
 }
@@ -118,7 +126,7 @@ func (a *arranger) shareGaps(free int) []int {
 	count := len(a.groups) - 1
 	if count > 1 && a.groups[count].role.Sink {
 		count--
-		gaps[count] = min(free/(count+1), max(minSinkGap, free-(laneGap+5)*count))
+		gaps[count] = min(free/(count+1), max(minSinkGap, free-ampleGap*count))
 		free -= gaps[count]
 	}
 	hub := slices.IndexFunc(a.groups, func(g *group) bool { return g.role.Hub }) - 1
@@ -161,10 +169,21 @@ func (a *arranger) arrangeColumns(widths map[*group]int, headed bool, style card
 		}
 		x += widths[g] + gaps[i]
 	}
+	if !overhead {
+		c.lowerCards(a.h)
+	}
 	if headed {
 		a.addHeadings(&c)
 	}
 	return c
+}
+
+// lowerCards moves the columns, which are centred, towards the caption of a tall picture.
+func (c *arrangement) lowerCards(bottom int) {
+	lowest := slices.MaxFunc(c.slots, func(a, b slot) int { return a.Y + a.H - b.Y - b.H })
+	for i := range c.slots {
+		c.slots[i].Y += max(0, bottom-lowest.Y-lowest.H-maxBottomMargin)
+	}
 }
 
 // laneLoss returns the cost of lanes between two columns that are too short for a label, or too few.
@@ -183,6 +202,9 @@ func (a *arranger) laneLoss(c *arrangement, left, right *group, gap int) (cost f
 		cost += 2 * float64(max(0, len(owners.hosts)-s.H))
 	}
 	if right.role.Sink {
+		if gap < sinkLaneGap { // its messages are only dots
+			cost += 2
+		}
 		return cost + 0.01*float64(max(0, laneGap-gap))
 	}
 	short := 0.3*float64(max(0, laneGap-6-gap)) + 0.45*float64(max(0, laneGap-gap)) + 0.03*float64(max(0, laneGap+6-gap))
@@ -209,15 +231,15 @@ func (a *arranger) stack(c *arrangement, g *group, area Rect, style cardStyle) {
 	spareLines := area.H - count*card.H
 	gap := 0
 	if count > 1 {
-		gap = max(0, min(spareLines/(count-1), maxRowGap))
+		gap = max(0, min(spareLines/(count-1), max(maxRowGap, area.H/5)))
 		if gap == 0 {
 			c.penalty += costTouching
 		}
 	}
 
-	topMargin := (spareLines - gap*(count-1)) / 2
-	card.Y = area.Y + topMargin
-	if topMargin < 0 { // the cards do not fit, and isValid rejects a position outside the picture
+	margin := (spareLines - gap*(count-1)) / 2
+	card.Y = area.Y + margin
+	if margin < 0 { // the cards do not fit, and isValid rejects a position outside the picture
 		card.Y = -1
 	}
 	for _, h := range g.hosts {

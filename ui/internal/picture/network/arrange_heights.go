@@ -9,29 +9,45 @@ const (
 	acceptableCost, negligibleCost = 3.5, 0.5
 	// smallHeight is the picture of an 80x24 terminal. It is enough unless it costs more than tolerableCost.
 	smallHeight, tolerableCost = 16, 25
+	// mediumHeight is the picture of a 100x30 terminal. Rows use every line up to it.
+	mediumHeight = 23
 )
 
-// Heights returns the fewest rows in which a picture of width w shows about as much as a tall one,
-// and the rows beyond which it gains nothing.
+// Heights returns the fewest rows in which a picture of width w is acceptable, and the rows beyond which it gains
+// nothing.
 func (n *Network) Heights(w int) (least, ideal int) {
-	if known, ok := n.heights[w]; ok {
-		return known[0], known[1]
-	}
-	a := &arranger{Network: n, w: max(w, 0), wraps: wrapCache{}}
-	if a.needsRows() {
-		least, ideal = a.rowHeights()
-	} else {
-		least, ideal = a.searchHeights()
-	}
-	if n.heights == nil || len(n.heights) == maxPlans {
-		n.heights = map[int][2]int{}
-	}
-	n.heights[w] = [2]int{least, ideal}
-	return least, ideal
+	h := n.measureHeights(w)
+	return h.least, h.ideal
 }
 
-// searchHeights finds the results of Heights by comparing the best arrangement of each height.
-func (a *arranger) searchHeights() (least, ideal int) {
+// FullHeight returns the fewest rows in which a picture of width w has its cards in full, although with small gaps.
+func (n *Network) FullHeight(w int) int { return n.measureHeights(w).full }
+
+// heights holds the results of Heights and FullHeight.
+type heights struct{ least, full, ideal int }
+
+func (n *Network) measureHeights(w int) (h heights) {
+	if known, ok := n.heights[w]; ok {
+		return known
+	}
+
+	a := &arranger{Network: n, w: max(w, 0), wraps: wrapCache{}}
+	if a.needsRows() {
+		h = a.rowHeights()
+	} else {
+		h = a.searchHeights()
+	}
+
+	if n.heights == nil || len(n.heights) == maxPlans {
+		n.heights = map[int]heights{}
+	}
+	n.heights[w] = h
+	return h
+}
+
+// searchHeights finds the heights by comparing the best arrangement of each height.
+func (a *arranger) searchHeights() heights {
+	var least, ideal int
 	var costs [maxHeight + 1]float64
 	best := math.Inf(1)
 	for a.h = minHeight; a.h <= maxHeight; a.h++ {
@@ -46,9 +62,14 @@ func (a *arranger) searchHeights() (least, ideal int) {
 			ideal = h
 		}
 	}
+	full := least
+	a.h = full
+	if a.chooseBest().shape == rowShape { // their cost ignores their height
+		full = a.rowHeights().full
+	}
 	ideal++
 	if costs[smallHeight] <= best+tolerableCost {
 		least = min(least, smallHeight)
 	}
-	return least, ideal
+	return heights{least, full, ideal}
 }

@@ -339,7 +339,10 @@ func (s *rowStack) fillSpareLines() {
 		return
 	}
 	s.grow(s.isMainGroup, upTo(airyHeight))
-	s.widenGap()
+	const rowsPerGap = 25 // of the picture, for each further blank line between the cards
+	for range max(1, s.h/rowsPerGap) {
+		s.widenGap()
+	}
 }
 
 // serverLines scores a layout by the number of lines that show the servers' state. The caller squeezes the clients
@@ -448,7 +451,7 @@ func (s *rowStack) keepClientRoom(small *rowStack) {
 	}
 }
 
-// place turns the stack's sizes into positions, centred vertically in the picture. The gutter is the room for links,
+// place turns the stack's sizes into positions. The gutter is the room for links,
 // and the rail is a bracket that marks a set of servers:
 //
 //	box with the service's state
@@ -461,7 +464,7 @@ func (s *rowStack) place() arrangement {
 	layout.gutter = Rect{X: s.left, W: s.gutterWidth, H: pictureHeight}
 	layout.rail = Rect{X: s.left + s.gutterWidth + s.cardWidth, W: s.railWidth, H: pictureHeight}
 
-	y := (pictureHeight - s.height()) / 2
+	y := topMargin(pictureHeight - s.height())
 	layout.service.Rect = Rect{X: s.left, Y: y, W: s.gutterWidth + s.cardWidth, H: s.serviceHeight}
 	layout.service.framed = s.serviceHeight > s.extras.serviceLines // it has more lines than its text needs
 	y += s.serviceHeight
@@ -616,9 +619,9 @@ func (s *rowStack) logIndent() int {
 	return indent
 }
 
-// rowHeights returns the least and the ideal height of a picture in rows. The ideal one leaves nothing out, and has
+// rowHeights returns the heights of a picture in rows. The ideal one leaves nothing out, and has
 // gaps between the cards.
-func (a *arranger) rowHeights() (least, ideal int) {
+func (a *arranger) rowHeights() heights {
 	a.h = maxHeight // measure as if the window were tall
 	s := a.newRowStack(stackedClients)
 	for _, g := range a.groups {
@@ -626,10 +629,11 @@ func (a *arranger) rowHeights() (least, ideal int) {
 	}
 	s.gap = 1
 	s.reserveExtras()
-	ideal = min(s.height(), maxHeight)
+	ideal := min(s.height(), maxHeight)
 
-	least = a.leastRowsHeight()
-	return least, max(least, ideal)
+	least := a.leastRowsHeight()
+	ideal = max(least, ideal)
+	return heights{least: least, full: max(least, min(ideal, mediumHeight)), ideal: ideal}
 }
 
 // leastRowsHeight returns the minimum height that a row layout asks for. It is the largest of three needs: those of

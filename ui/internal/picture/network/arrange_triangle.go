@@ -57,8 +57,8 @@ func (a *arranger) arrangeTriangle(width, height int) (c arrangement, fits bool)
 		maxChannel = 14
 		c.penalty = 1
 	}
-	channel := min(a.h-topHeight-height, maxChannel)
-	top := (a.h - topHeight - channel - height) / 2
+	channel := min(a.h-topHeight-height, max(maxChannel, a.h/3))
+	top := topMargin(a.h - topHeight - channel - height)
 	c.channel = Rect{left, top + topHeight, span, channel}
 	c.penalty += 2*float64(max(0, goodChannel-channel)) + 0.3*float64(max(0, goodChannel+2-channel))
 	c.penalty += 0.1 * float64(max(0, min(24, a.w/4)-baseGap))

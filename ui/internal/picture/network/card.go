@@ -11,6 +11,7 @@ import (
 type cardLayer struct {
 	*surface
 	decided map[*host]string // the word for what a host's quorum has just decided, such as "chosen"
+	cutOff  map[*host]Style  // the smaller side of a partition that has no wall
 
 	// The rest is only for rows.
 	logs  *logColumns
@@ -66,7 +67,7 @@ func (cl *cardLayer) fitCardsOfGroup(g *group, cards []*content) []fitted {
 
 	if ft.width < minInnerWidth { // too narrow for any row
 		for i := range fits {
-			fits[i] = fitted{hidden: len(cards[i].rows)}
+			fits[i] = omitAll(cards[i])
 		}
 	}
 	return fits
@@ -94,14 +95,38 @@ func (cl *cardLayer) addCards(contents []*content, fits []fitted, footers []Mark
 
 		look := cl.lookOfCard(c)
 		fit := &fits[i]
-		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Hidden: fit.hidden, Cut: fit.cut, Footer: footers[i]}
+		card := Card{Host: c.host.id, Rect: box, Frame: look.frame, Style: look.edge, Footer: footers[i]}
+		card.recordFit(fit)
 		if cl.plan.shape == rowShape {
 			cl.drawWideCard(&card, c, look, fit)
 		} else {
 			cl.drawNarrowCard(&card, c, look, fit)
 		}
+		cl.addRemarks(&card, c)
 		cl.pic.Cards = append(cl.pic.Cards, card)
 	}
+}
+
+// recordFit records what a layout of the card's content truncates or leaves out. A key counts once, with all its rows.
+func (c *Card) recordFit(fit *fitted) {
+	c.Cut = fit.cut
+	c.Hidden, c.HiddenKeys = 0, 0
+
+	var hiddenKeys []string
+	for _, r := range fit.omitted {
+		isOfShownKey := slices.ContainsFunc(fit.rows, func(shown *row) bool { return shown.key == r.key && shown.isVersion() })
+		switch {
+		case r.moreKeys > 0:
+			c.HiddenKeys += r.moreKeys
+		case r.key != "" && !isOfShownKey:
+			if !slices.Contains(hiddenKeys, r.key) {
+				hiddenKeys = append(hiddenKeys, r.key)
+			}
+		case r.countsIfHidden() && !r.empty:
+			c.Hidden++
+		}
+	}
+	c.HiddenKeys += len(hiddenKeys)
 }
 
 // drawWideCard writes a host's content into its card in the row layout, where cards lie one below the other. The
@@ -124,7 +149,7 @@ func (cl *cardLayer) drawWideCard(card *Card, c *content, look cardLook, fit *fi
 func (cl *cardLayer) drawNarrowCard(card *Card, c *content, look cardLook, fit *fitted) {
 	if cl.plan.slots[c.host.index].framed {
 		cl.addNote(card, &cl.notes[c.host.index])
-		cl.addEdges(card, c, look, fit)
+		cl.addEdges(card, c, look)
 	} else {
 		cl.addTab(card, c, look)
 		cl.addTabBar(card, c, look)
@@ -213,6 +238,9 @@ func (cl *cardLayer) lookOfState(c *content) cardLook {
 	case c.leads:
 		look = cardLook{frame: Heavy, edge: c.hue, name: c.hue | Filled | Bold, unmarkedState: c.state}
 		look.state = Span{Text: leaderMark + c.state, Style: c.hue | Bold}
+		if cl.ASCII { // it has nothing like a crown
+			look.state.Text = c.state
+		}
 		if cl.highlightsLastStep { // the leader must not outshine the host that took that step
 			look.frame = Light
 			look.name &^= Filled
@@ -266,8 +294,8 @@ func (cl *cardLayer) addNote(card *Card, note *cardNote) {
 }
 
 // addEdges writes the texts in a card's frame. The top edge has the name, the badge and the state. The bottom edge
-// has the state if the top is full, the number of omitted rows, and a timer.
-func (cl *cardLayer) addEdges(card *Card, c *content, look cardLook, fit *fitted) {
+// has the state if the top is full, and a timer.
+func (cl *cardLayer) addEdges(card *Card, c *content, look cardLook) {
 	top := freeStretch{left: card.X + 1, right: card.X + card.W - 1, y: card.Y}
 	bottom := freeStretch{left: top.left, right: top.right, y: card.Y + card.H - 1}
 	hasFooter := card.Footer.Line != nil
@@ -292,18 +320,9 @@ func (cl *cardLayer) addEdges(card *Card, c *content, look cardLook, fit *fitted
 		}
 	}
 
-	if cl.showsHiddenCount(fit) {
-		bottom.add(card, Muted, " "+itoa(card.Hidden)+" more ", "…")
-	}
 	if !hasFooter {
 		cl.addTimer(card, c.host, bottom)
 	}
-}
-
-// showsHiddenCount reports whether a card's bottom edge shows how many rows were omitted. In simulated time a timer
-// needs that room, so the count appears only if an important row is missing.
-func (cl *cardLayer) showsHiddenCount(fit *fitted) bool {
-	return fit.hidden > 0 && (!cl.isSimulated() || fit.hidesMain)
 }
 
 // freeStretch is the free part of one line, such as the top or bottom edge of a card.
@@ -354,7 +373,9 @@ func (cl *cardLayer) formatTabSign(c *content, nameStyle Style) Span {
 		return Span{Text: sanitize(key), Style: Select | Filled | Bold}
 	case c.down:
 		return Span{Text: "✗", Style: Danger | Bold | nameStyle&Filled}
-	case c.leads:
+	case cl.cutOff[c.host] != Plain && cl.shape != rowShape: // a wide card has room for words
+		return Span{Text: cutMark, Style: cl.cutOff[c.host] | Bold}
+	case c.leads && !cl.ASCII:
 		return Span{Text: "♛", Style: nameStyle}
 	}
 	return Span{Text: " ", Style: nameStyle}

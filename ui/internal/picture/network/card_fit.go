@@ -6,11 +6,21 @@ import "slices"
 type fitted struct {
 	lines     []Line
 	rows      []*row // those that are shown
+	omitted   []*row
 	form      form
 	hidden    int  // the number of rows that are left out
 	hidesMain bool // one of them has no rank
 	wrapped   bool // a row takes more than one line
 	cut       bool // text is truncated, or a word is broken
+}
+
+// omitAll returns the layout of a card that has no room for any row.
+func omitAll(c *content) fitted {
+	fit := fitted{hidden: len(c.rows)}
+	for i := range c.rows {
+		fit.omitted = append(fit.omitted, &c.rows[i])
+	}
+	return fit
 }
 
 // showsAllOf reports whether the layout has every row of a card, with its label. The bare form omits labels.
@@ -123,7 +133,7 @@ func (ft *fitter) fit(c *content, f form) fitted {
 			out.hidden++
 			out.hidesMain = out.hidesMain || r.isEssential()
 		}
-		out.rows = withoutRow(out.rows, nextToDrop)
+		out.omitRow(nextToDrop)
 	}
 
 	ft.truncateLines(&out)
@@ -193,21 +203,21 @@ func (ft *fitter) truncateLines(out *fitted) {
 	}
 }
 
-// withoutRow removes the row at an index from a card that is too small. If the row is a version of a stored key, the
+// omitRow removes the row at an index from a card that is too small. If the row is a version of a stored key, the
 // key's heading, notes and other versions go too, so that no heading is left without a value. The exception is an
 // essential row: it goes alone as long as its key has another version to show.
-func withoutRow(rows []*row, index int) []*row {
-	removed := rows[index]
-	rows = slices.Delete(rows, index, index+1)
+func (fit *fitted) omitRow(index int) {
+	removed := fit.rows[index]
+	fit.rows = slices.Delete(fit.rows, index, index+1)
+	fit.omitted = append(fit.omitted, removed)
 	if removed.key == "" || !removed.isVersion() {
-		return rows
+		return
 	}
 
-	hasOtherVersion := slices.ContainsFunc(rows, func(r *row) bool { return r.key == removed.key && r.isVersion() })
-	if removed.isEssential() && hasOtherVersion {
-		return rows
+	hasOtherVersion := slices.ContainsFunc(fit.rows, func(r *row) bool { return r.key == removed.key && r.isVersion() })
+	if !removed.isEssential() || !hasOtherVersion {
+		fit.rows = slices.DeleteFunc(fit.rows, func(r *row) bool { return r.key == removed.key })
 	}
-	return slices.DeleteFunc(rows, func(r *row) bool { return r.key == removed.key })
 }
 
 // dropVectors removes the version vector from each stored value: "soup [1 0]" becomes "soup". Such a row has
@@ -216,7 +226,7 @@ func withoutRow(rows []*row, index int) []*row {
 func dropVectors(rows []*row) {
 	for i, r := range rows {
 		if r.kind == storedValueRow {
-			rows[i] = &row{label: r.label, values: [forms]Line{}, kind: storedValueRow, rank: r.rank}
+			rows[i] = &row{label: r.label, values: [forms]Line{}, kind: storedValueRow, rank: r.rank, key: r.key}
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
+	"synod/ui/show"
 )
 
 // This file aligns the logs on the cards under one heading of indexes.
@@ -62,6 +64,7 @@ func (cl *cardLayer) newLogColumns(contents []*content) *logColumns {
 			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i)
 		}
 	}
+	t.findWrongEntries()
 	t.columns = t.chooseColumns(cl.plan.heading.W)
 	return t
 }
@@ -76,7 +79,7 @@ func (t *logColumns) chooseColumns(width int) []logColumn {
 
 	// The important indexes are tried first. The remaining width goes to the latest entries.
 	picker := indexPicker{logs: t, width: width, last: last}
-	importantIndexes := append(t.listRemarked(), last, t.findConflict())
+	importantIndexes := slices.Concat(t.listWrong(), t.listRemarked(), []int{last, t.findConflict()})
 	for _, index := range importantIndexes {
 		picker.tryIndex(index, true)
 	}
@@ -121,6 +124,16 @@ func (p *indexPicker) tryIndex(index int, isImportant bool) bool {
 	p.shown = shown
 	p.columns = columns
 	return true
+}
+
+// listWrong returns the first index of each log that a violation is about.
+func (t *logColumns) listWrong() (indexes []int) {
+	for _, c := range t.cards {
+		if i := slices.IndexFunc(c.log.entries, func(e logEntry) bool { return e.fault != "" }); i >= 0 {
+			indexes = append(indexes, c.log.first+i)
+		}
+	}
+	return indexes
 }
 
 // listRemarked returns the log indexes that have a remark, such as "was fig" for an overwritten entry, in the order
@@ -263,7 +276,7 @@ func (t *logColumns) entryText(e engine.Entry) string {
 // namesConflict reports whether a log entry gets the words "≠ committed", and not only the sign. The first of
 // consecutive conflicting entries does, unless remarks need the room on its line.
 func (t *logColumns) namesConflict(log *logTail, index int) bool {
-	return !t.hasInlineRemarks && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
+	return !t.hasInlineRemarks && log.at(index).fault == "" && log.at(index).fate == conflictingEntry && log.at(index-1).fate != conflictingEntry
 }
 
 // formatEntry returns the text for one index of a card's log: the entry, or a placeholder if it is missing.
@@ -291,6 +304,11 @@ func (t *logColumns) formatValue(log *logTail, index int) Line {
 	value := Span{Text: t.entryLabel(log, index), Style: e.hue}
 	if e.changed {
 		value.Style |= Bold | Underlined
+	}
+
+	if e.fault != "" {
+		value.Style = Danger | Filled | Bold
+		return Line{{Text: " "}, value, {Text: refusedMark, Style: Danger | Bold}}
 	}
 
 	var mark Span
@@ -465,4 +483,63 @@ func (t *logColumns) committedWord() string {
 		return "chosen"
 	}
 	return cmp.Or(t.words.Committed, "committed")
+}
+
+// listUnapplied returns the committed entries that the host whose service is shown does not know to be committed.
+func (t *logColumns) listUnapplied() (texts []string) {
+	service := t.subject.Service
+	if service == nil || service.Node == "" {
+		return nil
+	}
+
+	own := t.contents[t.byID[engine.NodeID(service.Node)].index].log
+	if own == nil {
+		return nil
+	}
+	for index := own.first; index <= own.last()+maxLogEntries; index++ {
+		isIntact := func(c *content) bool { return c.log.at(index).fate == committedEntry && c.log.at(index).fault == "" }
+		i := slices.IndexFunc(t.cards, isIntact)
+		if i >= 0 && !own.at(index).Committed && own.at(index).fate != conflictingEntry {
+			texts = append(texts, truncateText(t.cards[i].log.at(index).Text, maxEntryWidth))
+		}
+	}
+	return texts
+}
+
+// findWrongEntries marks the entries that a violation is about: those that the violated property names, those that
+// are committed but differ from another committed entry, and those that are committed but missing on the leader.
+func (t *logColumns) findWrongEntries() {
+	if !t.hasViolation() {
+		return
+	}
+	disputed, _ := t.At.Score[show.Violations(t.At)[0]].Evidence.(subject.Disputed)
+
+	leader := t.findSoleLeader()
+	for _, c := range t.cards {
+		for i := range c.log.entries {
+			e, index := &c.log.entries[i], c.log.first+i
+			contradicts := func(other *content) bool {
+				rival := other.log.at(index)
+				return rival.fate != openEntry && (rival.Committed || rival.fate == committedEntry) && conflicts(e.Entry, rival.Entry)
+			}
+
+			switch {
+			case e.Text == "" || (e.fate != committedEntry && !e.Committed):
+			case disputed.First <= index && index <= disputed.Last, slices.ContainsFunc(t.cards, contradicts):
+				e.fault = "disputed"
+			case leader != nil && (index > leader.log.last() || conflicts(e.Entry, leader.log.at(index).Entry)):
+				e.fault = "lost"
+			}
+		}
+	}
+}
+
+// findSoleLeader returns the card of the only leader that must have every committed entry, or nil. A log that has
+// ballots may have gaps, and with several leaders the picture cannot tell which is deposed.
+func (t *logColumns) findSoleLeader() *content {
+	leaders := slices.DeleteFunc(slices.Clone(t.cards), func(c *content) bool { return !c.leads })
+	if len(leaders) != 1 || t.hasBallots() {
+		return nil
+	}
+	return leaders[0]
 }

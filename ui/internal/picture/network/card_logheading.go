@@ -88,7 +88,7 @@ func (cl *cardLayer) addToBottomEdge(box Rect, line Line) bool {
 	card := &cl.pic.Cards[i]
 	text := Text{box.X + box.W - 1 - line.Width(), box.Y + box.H - 1, line}
 	for x := text.X; x < box.X+box.W; x++ {
-		if card.usesBottomEdge(x, text.Y) {
+		if card.hasTextAt(x, text.Y) {
 			return false
 		}
 	}
@@ -113,7 +113,13 @@ func (t *logColumns) formatLegend() (items []Line) {
 		items = append(items, Line{{Text: " " + mark, Style: style}, {Text: " " + meaning + " ", Style: Muted}})
 	}
 
-	hasCommitMark := func(e logEntry) bool { return e.fate == committedEntry }
+	for _, fault := range []string{"lost", "disputed"} {
+		if t.hasEntry(func(e logEntry) bool { return e.fault == fault }) {
+			add(refusedMark, Danger|Bold, t.committedWord()+", but "+fault)
+		}
+	}
+
+	hasCommitMark := func(e logEntry) bool { return e.fate == committedEntry && e.fault == "" }
 	isCommittedUnknowingly := func(e logEntry) bool {
 		hostKnows := e.Committed
 		return hasCommitMark(e) && !hostKnows

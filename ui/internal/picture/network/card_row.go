@@ -3,8 +3,6 @@ package network
 import (
 	"slices"
 	"strings"
-
-	"synod/internal/prose"
 )
 
 // This file draws the card of a host that has a row. Its first line, the head, has the name and the
@@ -166,9 +164,7 @@ func (r *rowCard) drawFramed(proposedLayout fitted) {
 	roomInTopEdge := region{width: top.width() - title.Width() - Width(beforeFields+afterFields), separator: " · "}
 	fieldsAfterTitle, interior := r.fitFramed(proposedLayout, roomInTopEdge)
 
-	// The card records what did not fit: the number of omitted fields, for "2 more fields", and any truncation.
-	card.Hidden = interior.hidden
-	card.Cut = interior.cut
+	card.recordFit(&interior)
 
 	if fieldsAfterTitle != nil {
 		dot := Line{{Text: beforeFields, Style: Muted}}
@@ -177,7 +173,24 @@ func (r *rowCard) drawFramed(proposedLayout fitted) {
 	r.add(top.left, top.y, top.right, title)
 
 	freeBottom := r.drawInterior(interior.lines, bottom)
-	r.drawBottomEdge(freeBottom, r.showsHiddenCount(&interior))
+	r.drawBottomEdge(freeBottom)
+	r.addOnlyOmittedField(interior.omitted)
+}
+
+// addOnlyOmittedField writes a single omitted field into the bottom edge if there is room, in place of its count.
+func (r *rowCard) addOnlyOmittedField(omitted []*row) {
+	i := slices.IndexFunc(omitted, func(field *row) bool { return field.countsIfHidden() && !field.empty })
+	if r.card.Hidden != 1 || r.card.HiddenKeys > 0 || r.card.Timer > 0 {
+		return
+	}
+
+	space := Line{{Text: " "}}
+	line := greyIf(r.content.down, slices.Concat(space, omitted[i].format(shortForm, noPadding), space))
+	y := r.card.Y + r.card.H - 1
+	if x, found := r.card.findGap(r.writableColumns(r.card), y, line.Width()); found {
+		r.card.Texts = append(r.card.Texts, Text{x, y, line})
+		r.card.Hidden = 0
+	}
 }
 
 // drawInterior writes a framed card's log, if it has one, and the lines of its fields below that. Remarks on the log
@@ -306,17 +319,9 @@ func (e freeStretch) widestPartBeside(texts []Text) freeStretch {
 }
 
 // drawBottomEdge fills a card's bottom edge. Each item narrows the free part, so the most important come first: a choice
-// or a note, the host's side of a partition, the number of omitted rows, and the timer.
-func (r *rowCard) drawBottomEdge(bottom freeStretch, showsHiddenCount bool) {
+// or a note, and then the timer.
+func (r *rowCard) drawBottomEdge(bottom freeStretch) {
 	hasFooter := r.placeFooter(&bottom)
-	for _, wording := range r.rowSides.formatSideMark(r.content.host) {
-		if r.addRight(&bottom, wording) {
-			break
-		}
-	}
-	if showsHiddenCount {
-		bottom.add(r.card, Muted, " "+describeHidden(r.card.Hidden)+" ", "…")
-	}
 
 	timer := r.findTimer(r.content.host)
 	if timer == nil || r.card.Frame == Unknown {
@@ -345,9 +350,6 @@ func (r *rowCard) drawTimerWithBar(timer *shownTimer, bottom freeStretch) {
 	r.card.Timer = barLength
 	r.card.TimerStyle = timer.style()
 }
-
-// describeHidden returns the words for the rows that a card leaves out.
-func describeHidden(rows int) string { return prose.Count(rows, "more field", "more fields") }
 
 // placeFooter puts a text at the left end of the free part of a card's bottom edge, shrinks that part, and reports
 // whether it did. The text is the user's choice if the footer already holds one, and otherwise the host's note. Without
@@ -499,12 +501,12 @@ func (r *rowCard) logEndsBefore(x int) bool {
 	return logStart+values.Width() <= x
 }
 
-// addPartitionSide writes a frameless card's side of a partition, such as "S1's side", at the right of firstLine. It
+// addPartitionSide writes that a frameless card is cut off at the right of firstLine. It
 // uses a longer wording only if that leaves room for the card's fields.
 func (r *rowCard) addPartitionSide(firstLine *freeStretch, showsLog bool) {
 	const roomForFields = minClientWidth // as much as a client needs on a shared line
 
-	wordings := r.rowSides.formatSideMark(r.content.host)
+	wordings := r.formatCutOff(r.content.host)
 	hasSecondLine := r.card.H > 1
 	for i, wording := range wordings {
 		fieldsFitBeside := !showsLog && firstLine.width()-wording.Width() >= roomForFields
@@ -582,7 +584,9 @@ func (r *rowCard) areFieldsLegible(fit *fitted) bool {
 func (r *rowCard) drawCompactFields(firstLine *freeStretch) {
 	secondLine := r.lineAfterName(r.card.Y + 1)
 	state, fields := r.fitStateAndFields(firstLine.width(), secondLine.width())
-	r.card.Hidden = fields.hidden
+	wasCut := r.card.Cut
+	r.card.recordFit(&fields)
+	r.card.Cut = wasCut
 
 	if len(fields.lines) > 1 {
 		r.add(secondLine.left, secondLine.y, secondLine.right, greyIf(r.content.down, fields.lines[1]))
@@ -593,6 +597,9 @@ func (r *rowCard) drawCompactFields(firstLine *freeStretch) {
 	hasChoiceOrDecision := r.card.Footer.Line != nil
 	lacksLabels := fields.form == bareForm
 	if hasChoiceOrDecision && lacksLabels {
+		if len(fields.lines) == 1 {
+			r.card.recordFit(new(omitAll(r.content)))
+		}
 		return
 	}
 	r.drawFirstLine(firstLine, state, &fields)

@@ -268,12 +268,16 @@ func (t *versionTable) addHeading() {
 	}
 	t.addOmittedKeyCount(y)
 
-	// The label goes just left of the table. addMark skips it if the count has taken those cells.
-	if t.columns != nil {
-		label := Line{{Text: " key ", Style: Muted}}
-		gutterEnd := t.plan.gutter.X + t.plan.gutter.W
-		t.addMark(Mark{Text: Text{gutterEnd - label.Width(), y, label}})
+	// The labels go just left of the table. addMark skips them if the count has taken those cells.
+	x := t.plan.gutter.X + t.plan.gutter.W
+	role := Line{{Text: " " + t.peers.heading + " ", Style: Muted}}
+	if t.columns == nil {
+		t.addMark(Mark{Text: Text{x + 1, y, role}})
+		return
 	}
+	label := Line{{Text: " key ", Style: Muted}}
+	t.addMark(Mark{Text: Text{x - label.Width(), y, label}})
+	t.addMark(Mark{Text: Text{x - label.Width() - role.Width(), y, role}})
 }
 
 // formatHeading returns a column's heading, with a space at each end. It has the key and, if there is room, each

@@ -15,7 +15,7 @@ const topLine = 0
 // drawTableRow draws one replica in the table of a store: its name, its versions of each key, and remarks.
 func (r *rowCard) drawTableRow() {
 	card := r.card
-	card.Hidden = 0 // the table has its own layout, so it counts again what is hidden or cut
+	card.Hidden, card.HiddenKeys = 0, 0 // the table has its own layout, so it counts again what is hidden or cut
 	card.Cut = false
 	r.addTab(card, r.content, r.look)
 
@@ -25,6 +25,9 @@ func (r *rowCard) drawTableRow() {
 		column := &r.table.columns[i]
 		t.drawVersions(column)
 		notes = append(notes, t.listNotes(column)...)
+	}
+	if t.storesNothing() {
+		t.write(topLine, t.table.left, Line{{Text: "empty", Style: Muted}})
 	}
 	t.drawRemarks(notes)
 
@@ -39,6 +42,11 @@ func (r *rowCard) drawTableRow() {
 	if touchesNextCard {
 		t.drawBracket()
 	}
+}
+
+// storesNothing reports whether the replica is known to have no key at all.
+func (t *tableRow) storesNothing() bool {
+	return !t.content.isUnseen && !slices.ContainsFunc(t.content.rows, func(r row) bool { return r.key != "" })
 }
 
 // drawBracket draws a bracket from a replica's name down to the last line of its card. The bracket shows that the text
@@ -66,7 +74,7 @@ type tableNote struct {
 // few, the last one lists the remaining values without their vectors.
 func (t *tableRow) drawVersions(column *keyColumn) {
 	versions := column.versions[t.content.host.index]
-	if versions == nil && !t.content.isUnseen {
+	if versions == nil && !t.content.isUnseen && !t.storesNothing() {
 		t.write(topLine, column.x, Line{{Text: "–", Style: Muted}})
 	}
 
@@ -123,6 +131,9 @@ func (t *tableRow) write(line, x int, text Line) {
 // drawRemarks fills the free room beside a replica's versions with the rest of its card, most important first. An item
 // that finds no room is counted in card.Hidden. versionNotes are texts such as "hint for C".
 func (t *tableRow) drawRemarks(versionNotes []tableNote) {
+	if cutOff := t.formatCutOff(t.content.host); cutOff != nil {
+		t.addRemark(topLine, cutOff...)
+	}
 	t.addRemark(topLine, t.formatReplicaState())
 	for _, note := range versionNotes {
 		t.addRemark(note.line, greyIf(t.content.down, note.text))
@@ -139,15 +150,9 @@ func (t *tableRow) drawRemarks(versionNotes []tableNote) {
 	isReplyCount := func(field *row) bool { return field.kind == countRow }
 	t.addFieldRemarks(isReplyCount)
 	t.drawDecisionOrQuorum()
-	if partitionSide := t.rowSides.formatSideMark(t.content.host); partitionSide != nil {
-		t.addRemark(topLine, partitionSide...)
-	}
 	t.addFieldRemarks(func(field *row) bool { return !isReplyCount(field) })
 
-	// The last two items are optional. Unlike addRemark, tryRemark does not count them as hidden if they do not fit.
-	if t.card.Hidden > 0 {
-		t.tryRemark(topLine, Line{{Text: describeHidden(t.card.Hidden), Style: Muted}}, Line{{Text: "…", Style: Muted}})
-	}
+	// Unlike addRemark, tryRemark does not count the timer as hidden if it does not fit.
 	if timer := t.findTimer(t.content.host); timer != nil && !t.content.isUnseen {
 		t.tryRemark(topLine, timer.format())
 	}

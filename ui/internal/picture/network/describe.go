@@ -17,7 +17,9 @@ func (n *Network) Describe(v *View) (sentences []string) {
 	view := n.completeView(v)
 	var status []string
 	for _, item := range n.Status(&view) {
-		status = append(status, cmp.Or(item.words, item.Long.String()))
+		if !item.isPartition {
+			status = append(status, cmp.Or(item.words, item.Long.String()))
+		}
 	}
 	if status != nil {
 		sentences = append(sentences, "Status: "+strings.Join(status, "; ")+".")
@@ -79,13 +81,9 @@ func (n *Network) describeRoleAndState(c *content) string {
 func (f *facts) describeCuts() (sentences []string) {
 	sides := f.sidesOf(f.cuts)
 	if count := slices.Max(sides); count > 1 {
-		members := make([][]string, count+1)
-		for _, h := range f.hosts {
-			members[sides[h.index]] = append(members[sides[h.index]], h.name)
-		}
 		var parts []string
-		for _, names := range members[1:] {
-			parts = append(parts, strings.Join(names, ", "))
+		for side := range count {
+			parts = append(parts, strings.Join(namesOnSide(f.hosts, sides, side+1), ", "))
 		}
 		sentences = append(sentences, "A partition separates "+strings.Join(parts, " from ")+".")
 	}

@@ -35,8 +35,8 @@ func listFilled(pic *network.Picture) (texts []string) {
 
 func TestOnlyTheLastStepIsFilledInALargePicture(t *testing.T) {
 	for _, c := range []struct{ header, choices, want string }{
-		{fiveServersHeader, "fire S2 election, deliver S2>S4", "S4 | S4→S2: vote granted"},
-		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2 | S4→S2: vote granted arrived"},
+		{fiveServersHeader, "fire S2 election, deliver S2>S4", "S4 | vote granted"},
+		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2 | S4's vote granted arrived"},
 		{fiveServersHeader, "fire S2 election, crash S3", "S3"},
 		{fiveAcceptorsHeader, "call P1 propose fig, deliver P1>A2", "A2 | Promise 1.P1"},
 		{fiveAcceptorsHeader, "call P1 propose fig, drop P1>A2", "Prepare 1.P1 lost"},
@@ -63,17 +63,15 @@ func TestOnlyTheLastStepsLinkIsBrightAmongFiveAcceptors(t *testing.T) {
 
 func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
-	pic := r.net.Layout(r.view(), 80, 17)
-	for _, receiver := range []engine.HostID{"S1", "S3", "S4", "S5"} {
-		wantText(t, linesOf(pic, receiver), "── RequestVote from S2 ▶")
-	}
-	wantText(t, linesOf(pic, "S5"), "S3→S5:")
-	wantText(t, r.screen(r.view()), "S2→S5:", "S3→S5:")
+	small := paint(r.net.Layout(r.view(), 80, 17), false).String()
+	wantText(t, small, "4 older messages in flight", "─ RequestVote term 1 ▶")
+	wantNoText(t, small, "S2's", "S3's") // the only line is S3's
+	wantText(t, r.screen(r.view()), "S2's RequestVote", "S3's RequestVote")
 
 	v := r.view()
 	v.Next = parseChoice(t, "deliver S2>S5")
 	v.IsSelection = true
-	wantText(t, paint(r.net.Layout(v, 80, 17), false).String(), "S2→S5:")
+	wantText(t, linesOf(r.net.Layout(v, 80, 17), "S5"), "S2's RequestVote")
 }
 
 func TestIdleNodesGiveTheirLinesToTheReplicas(t *testing.T) {
@@ -114,7 +112,7 @@ func TestFiveAcceptorsHaveTheirValuesUnderOneHeading(t *testing.T) {
 
 func TestReplyArrivesAtItsReceiverEvenFromACrashedSender(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "deliver S2>S4", "crash S4", "deliver S4>S2")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S2"), "S4→S2: vote granted arrived ▸", "sent before the crash")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S2"), "S4's vote granted arrived ▸", "sent before the crash")
 }
 
 func TestCardRecallsItsLostDisk(t *testing.T) {
@@ -136,7 +134,7 @@ func TestTwoClientsOfFiveServersHaveALineEach(t *testing.T) {
 func TestCutOffNodeIsNotIdle(t *testing.T) {
 	r := play(t, strings.Replace(fiveNodesHeader, "nodes: 5", "nodes: 6", 1), "call c1 get lunch via dev1", "partition dev1")
 	pic := network.New(r.last.Parent.Parent.State()).Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "dev1"), "not a replica", "╰   cut off")
+	wantText(t, linesOf(pic, "dev1"), "not a replica", "✂ cut off")
 }
 
 func TestCallShowsOperandsWithoutOptions(t *testing.T) {

@@ -55,7 +55,7 @@ func (f *frame) build() {
 
 	f.messages.addDotKey()
 	f.addTally()
-	f.messages.addSetAsideCounts()
+	f.messages.addTotal()
 	slices.SortStableFunc(f.pic.Links, compareLinks)
 }
 
@@ -76,6 +76,7 @@ func (f *frame) prepareRows(contents []*content) {
 	// Overwritten log entries are found first, because their remarks, such as "was fig", widen the columns.
 	f.cards.noteReplaced(contents)
 	f.cards.logs = f.cards.newLogColumns(contents)
+	f.addUnapplied(f.cards.logs.listUnapplied())
 	f.cards.logs.addHeading()
 	f.cards.logs.addPosition() // a marker such as the high watermark
 
@@ -87,4 +88,5 @@ func (f *frame) prepareRows(contents []*content) {
 	}
 	f.assignTrunks(contents)
 	f.addTrunks(contents)
+	f.releaseUnusedTrunks()
 }

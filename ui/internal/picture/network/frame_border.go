@@ -15,20 +15,36 @@ type border struct {
 // maxBorders bounds the cache of borders.
 const maxBorders = 16
 
-// borderOf returns the border between the sides, or nil if there is only one or no line can part them.
+// borderOf returns a wall that gives each side one region, and that no link within a side crosses. It returns nil if
+// there is no such wall, or only one side.
 func (f *frame) borderOf(sides []byte) *border {
 	p := f.plan
-	if slices.Max(sides) < 2 || f.areInterleaved(sides) {
+	if slices.Max(sides) < 2 {
 		return nil
 	}
-	if b := p.borders[string(sides)]; b != nil {
+
+	b, known := p.borders[string(sides)]
+	if known {
 		return b
 	}
 	if len(p.borders) == maxBorders {
 		clear(p.borders)
 	}
-	sideAt := f.chooseDivision(sides)
-	b := &border{w: p.area.W, h: p.area.H, corners: make([]byte, (p.area.W+1)*(p.area.H+1))}
+
+	for _, sideAt := range f.listDivisions(sides) {
+		candidate := newBorder(p.area, sideAt)
+		if candidate.countRegions() == int(slices.Max(sides)) && !f.isCrossedByWorkingLink(candidate, sides) {
+			b = candidate
+			break
+		}
+	}
+	p.borders[string(sides)] = b
+	return b
+}
+
+// newBorder returns the border that a division draws through an area.
+func newBorder(area Rect, sideAt division) *border {
+	b := &border{w: area.W, h: area.H, corners: make([]byte, (area.W+1)*(area.H+1))}
 	for i := range b.corners {
 		b.corners[i] = sideAt(float64(i%(b.w+1)), float64(i/(b.w+1)))
 	}
@@ -39,8 +55,35 @@ func (f *frame) borderOf(sides []byte) *border {
 			}
 		}
 	}
-	p.borders[string(sides)] = b
 	return b
+}
+
+// countRegions returns the number of connected areas into which the border divides the picture.
+func (b *border) countRegions() (regions int) {
+	isSeen := make([]bool, len(b.corners))
+	for start, side := range b.corners {
+		if isSeen[start] {
+			continue
+		}
+
+		regions++
+		for stack := []cell{{start % (b.w + 1), start / (b.w + 1)}}; len(stack) > 0; {
+			at := stack[len(stack)-1]
+			stack = stack[:len(stack)-1]
+			i := at.y*(b.w+1) + at.x
+			if at.x < 0 || at.y < 0 || at.x > b.w || at.y > b.h || isSeen[i] || b.corners[i] != side {
+				continue
+			}
+			isSeen[i] = true
+			stack = append(stack, cell{at.x - 1, at.y}, cell{at.x + 1, at.y}, cell{at.x, at.y - 1}, cell{at.x, at.y + 1})
+		}
+	}
+	return regions
+}
+
+// isCrossedBy reports whether a path passes through a cell of the wall.
+func (b *border) isCrossedBy(path Path) bool {
+	return slices.ContainsFunc(path, func(at Point) bool { return b.armsAt(at.Cell()) != 0 })
 }
 
 // armsAt returns the edges of a cell whose corners are on different sides.
@@ -71,62 +114,38 @@ func (b *border) encloses(text Rect, side byte) bool {
 // division returns the side on which a point lies. Its coordinates are in cells.
 type division func(x, y float64) byte
 
-// chooseDivision returns the simplest division that crosses the fewest links within a side.
-func (f *frame) chooseDivision(sides []byte) (best division) {
+// listDivisions returns ways to divide the picture between the sides, the simplest first.
+func (f *frame) listDivisions(sides []byte) (divisions []division) {
 	var cards []sidedCard
 	for i, s := range f.plan.slots {
-		if sides[i] > 0 {
+		if sides[i] != noSide {
 			cards = append(cards, sidedCard{s.Rect, sides[i]})
 		}
 	}
-	var candidates []division
+
 	for _, across := range []float64{0.5, 0.2, 0.8} {
 		for _, down := range []float64{0.5, 0.2, 0.8} {
-			candidates = append(candidates, divideSquarely(cards, [2]float64{across, down}))
+			divisions = append(divisions, divideSquarely(cards, [2]float64{across, down}))
 		}
 	}
-	slanting := len(candidates)
 	if f.plan.shape == columnShape {
-		slanting = -1
-		candidates = append(candidates, f.divideColumns(sides, true), f.divideColumns(sides, false))
-	} else {
-		candidates = append(candidates, divideSlanting(cards), divideByNearest(cards))
+		divisions = append(divisions, f.divideColumns(sides, true), f.divideColumns(sides, false))
 	}
-	least := math.MaxInt
-	for i, d := range candidates {
-		if d == nil {
-			continue
-		}
-		crossings := f.countCrossings(d, sides)
-		switch {
-		case f.plan.shape == columnShape && i < len(candidates)-2:
-			crossings *= len(f.hosts) * len(f.hosts) // it may part a lane from both of its ends
-		case f.plan.shape != columnShape && i > slanting:
-			crossings += 2 // a jagged wall must be worth it
-		}
-		if crossings < least {
-			best, least = d, crossings
-		}
-	}
-	return best
+	return slices.DeleteFunc(divisions, func(d division) bool { return d == nil })
 }
 
-// countCrossings returns how many of the links within a side leave its territory. In a large cluster
-// only the permanent ones count.
-func (f *frame) countCrossings(sideAt division, sides []byte) (count int) {
-	const smallCluster = 8
-	matters := func(a, b *host) bool {
-		return f.isPermanent(a, b) || (len(f.hosts) <= smallCluster && (a.group == f.peers || b.group == f.peers))
-	}
-	for i, a := range f.hosts {
-		for _, b := range f.hosts[:i] {
-			if side := sides[i]; side == sides[b.index] && matters(a, b) &&
-				slices.ContainsFunc(f.plan.route(a, b).Path, func(at Point) bool { return sideAt(at.X/2, at.Y/4) != side }) {
-				count++
+// isCrossedByWorkingLink reports whether a link that the partition leaves intact would pass through a border.
+func (f *frame) isCrossedByWorkingLink(b *border, sides []byte) bool {
+	for _, from := range f.hosts {
+		for _, to := range f.hosts {
+			isIntact := sides[from.index] == sides[to.index] || sides[from.index] == noSide || sides[to.index] == noSide
+			isUsed := f.isPermanent(from, to) || f.talks[[2]*group{from.group, to.group}] || from.group == f.peers || to.group == f.peers
+			if from != to && isIntact && isUsed && b.isCrossedBy(f.plan.route(from, to).Path) {
+				return true
 			}
 		}
 	}
-	return count
+	return false
 }
 
 type sidedCard struct {
@@ -226,51 +245,6 @@ func (f *frame) divideColumns(sides []byte, withTrunks bool) division {
 			above = float64(s.Y + s.H)
 		}
 		return max(side, 1)
-	}
-}
-
-// divideSlanting separates two sides by one straight line, or returns nil.
-func divideSlanting(cards []sidedCard) (sideAt division) {
-	if slices.ContainsFunc(cards, func(c sidedCard) bool { return c.side > 2 }) {
-		return nil
-	}
-	widest := 0.0
-	for degrees := 0; degrees < 360; degrees += 5 {
-		sin, cos := math.Sincos(float64(degrees) * math.Pi / 180)
-		nx, ny := cos, 2*sin
-		first, second := math.Inf(-1), math.Inf(1) // the end of side 1 and the start of side 2
-		for _, c := range cards {
-			for _, corner := range [][2]int{{c.X, c.Y}, {c.X + c.W, c.Y}, {c.X, c.Y + c.H}, {c.X + c.W, c.Y + c.H}} {
-				if d := nx*float64(corner[0]) + ny*float64(corner[1]); c.side == 1 {
-					first = max(first, d)
-				} else {
-					second = min(second, d)
-				}
-			}
-		}
-		if second-first > widest {
-			widest, sideAt = second-first, func(x, y float64) byte {
-				if nx*x+ny*y < (first+second)/2 {
-					return 1
-				}
-				return 2
-			}
-		}
-	}
-	return sideAt
-}
-
-// divideByNearest gives each point the side of the nearest card.
-func divideByNearest(cards []sidedCard) division {
-	return func(x, y float64) (side byte) {
-		least := math.Inf(1)
-		for _, c := range cards {
-			dx, dy := max(float64(c.X)-x, x-float64(c.X+c.W), 0), 2*max(float64(c.Y)-y, y-float64(c.Y+c.H), 0)
-			if d := dx*dx + dy*dy; d < least {
-				least, side = d, c.side
-			}
-		}
-		return side
 	}
 }
 

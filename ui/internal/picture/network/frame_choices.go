@@ -161,6 +161,7 @@ func (f *frame) previewPartition(c engine.Choice) cell {
 		f.addWall(b, Select, nil)
 		return cell{b.walls[0].X, b.walls[0].Y}
 	}
+	f.markSmallerSides(sides, Select)
 	return cell{x: f.plan.area.W / 2}
 }
 

@@ -91,13 +91,13 @@ func layOutCircle(box Rect, legendRows int) circleLayout {
 	radius := min(diameterByWidth, diameterByHeight) / 2
 
 	rowsAboveLegend := titleRows + 2*radius + centreRows + gapRows
-	topMargin := max(0, box.H-rowsAboveLegend-usualLegendRows) / 2
+	margin := max(0, box.H-rowsAboveLegend-usualLegendRows) / 2
 	isTooTall := rowsAboveLegend+max(usualLegendRows, legendRows) > box.H
 	if isTooTall {
 		rowsAboveLegend -= gapRows
 	}
 
-	top := box.Y + topMargin
+	top := box.Y + margin
 	return circleLayout{radius: radius, titleY: top, centreY: top + titleRows + radius, legendY: top + rowsAboveLegend}
 }
 

@@ -3,10 +3,9 @@ package network
 import (
 	"math"
 	"slices"
-	"strings"
 )
 
-// addPartition adds the wall between the sides, and marks the cut links within a side.
+// addPartition shows the sides of a partition, and marks the cut links within a side.
 func (f *frame) addPartition() {
 	if f.sides == nil {
 		return
@@ -17,11 +16,14 @@ func (f *frame) addPartition() {
 		}
 		return
 	}
+
 	f.border = f.borderOf(f.sides)
-	if f.areInterleaved(f.sides) {
-		f.noteSides()
+	if f.border == nil || slices.ContainsFunc(f.traffic, f.crossesWall) {
+		f.border = nil
+		f.markSmallerSides(f.sides, Danger)
 	}
 	f.addWall(f.border, Danger, Line{{Text: " partition ", Style: Danger | Bold}})
+
 	for _, link := range f.loneCuts(f.sides) {
 		route := f.route(link[0], link[1])
 		f.addIdleLink(route)
@@ -29,48 +31,19 @@ func (f *frame) addPartition() {
 	}
 }
 
-// areInterleaved reports whether the sides alternate within a column, so that a wall would be a maze.
-func (f *frame) areInterleaved(sides []byte) bool {
-	const maxWallsInColumn = 2
-	hasEdges := !slices.ContainsFunc(f.plan.slots, func(s slot) bool { return !s.framed }) // for the marks
-	return f.plan.shape == columnShape && hasEdges && slices.ContainsFunc(f.groups, func(g *group) bool {
-		walls := 0
-		for i, h := range g.hosts[1:] {
-			if sides[h.index] != sides[g.hosts[i].index] {
-				walls++
-			}
-		}
-		return walls > maxWallsInColumn
-	})
+// crossesWall reports whether a message is on a working link that passes through the wall. The wall allows only for
+// the links that a protocol usually has.
+func (f *frame) crossesWall(m message) bool {
+	return m.from != m.to && !f.cuts.has(m.from, m.to) && f.border.isCrossedBy(f.plan.route(m.from, m.to).Path)
 }
 
-// noteSides writes on each card which side of the partition it is on, such as "side A1 A2". A side is named after
-// its quorum members. A card keeps a more urgent note: a notable decision of the last step, or a violation.
-func (f *frame) noteSides() {
-	members := map[byte][]string{}
+// markSmallerSides has the cards of all hosts outside the main side say that they are cut off.
+func (f *frame) markSmallerSides(sides []byte, style Style) {
+	main := f.findMainSide(sides)
+	f.cards.cutOff = map[*host]Style{}
 	for _, h := range f.hosts {
-		isQuorumMember := h.group.role.Hub
-		if isQuorumMember {
-			side := f.sides[h.index]
-			members[side] = append(members[side], h.name)
-		}
-	}
-
-	for i, side := range f.sides {
-		note := &f.notes[i]
-		isNewDecision := note.notable && note.style != Muted // older decisions have been greyed
-		isViolation := note.frame == Danger
-		if side == noSide || isNewDecision || isViolation {
-			continue
-		}
-
-		texts := []string{cutMark + " cut off", cutMark} // wordings, longest first
-		if names := members[side]; names != nil {
-			texts = []string{cutMark + " side " + strings.Join(names, " "), "with " + names[0]}
-		}
-		*note = cardNote{texts: texts, style: Danger | Bold}
-		if side%2 == 0 { // alternate, so that two sides look different
-			note.style |= Filled
+		if side := sides[h.index]; side != noSide && side != main {
+			f.cards.cutOff[h] = style
 		}
 	}
 }

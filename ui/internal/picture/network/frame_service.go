@@ -2,6 +2,7 @@ package network
 
 import (
 	"slices"
+	"strings"
 
 	"synod/internal/subject"
 )
@@ -48,8 +49,38 @@ func (f *frame) addService() {
 		f.addServiceLines(lines, betweenMargins, remarkStart)
 	}
 
+}
+
+// addUnapplied completes the box with the committed entries that its state does not reflect yet, which would otherwise
+// seem to be lost.
+func (f *frame) addUnapplied(entries []string) {
+	box := f.plan.service
+	if box.H == 0 || f.subject.Service == nil || f.hidesOutcome() {
+		return
+	}
+
+	if len(entries) > 0 {
+		var wordings []Line
+		for _, text := range []string{strings.Join(entries, ", ") + ": committed, not applied yet", itoa(len(entries)) + " not applied yet"} {
+			wordings = append(wordings, Line{{Text: " " + text + " ", Style: Good}})
+		}
+		f.addToLastLine(box.Rect, wordings)
+	}
+
 	f.room.take(box.Rect)     // no later text may be placed in the box
 	f.reserved.take(box.Rect) // and no moving label may pass through it
+}
+
+// addToLastLine writes the first wording that has room in the last line of a box, as far right as possible.
+func (f *frame) addToLastLine(box Rect, wordings []Line) {
+	y := box.Y + box.H - 1
+	for _, line := range wordings {
+		for x := box.X + box.W - 1 - line.Width(); x > box.X; x-- {
+			if f.addMark(Mark{Text: Text{x, y, line}}) {
+				return
+			}
+		}
+	}
 }
 
 // addServiceLines writes as many lines as fit into an area, with their labels aligned. The caller has already

@@ -93,6 +93,22 @@ func (f *frame) listTrunkOwners(contents []*content) (owners, busy []*host) {
 	return owners, busy
 }
 
+// releaseUnusedTrunks frees the lanes of the trunks that a picture at rest does not draw. The plan keeps their numbers
+// for the next frame.
+func (f *frame) releaseUnusedTrunks() {
+	if f.Running {
+		return
+	}
+
+	var noCoordinators []*content
+	requesters, _ := f.listTrunkOwners(noCoordinators)
+	f.trunks = maps.Clone(f.trunks)
+	maps.DeleteFunc(f.trunks, func(h *host, _ int) bool {
+		hasLink := slices.ContainsFunc(f.pic.Links, func(l Link) bool { return l.from == h })
+		return !hasLink && !slices.Contains(requesters, h)
+	})
+}
+
 // stillShowsMessageOf reports whether the message that a recent step delivered or dropped may still be drawn. It may
 // while the step is fresh, or while the note on the receiver's card shows a decision from that step.
 func (f *frame) stillShowsMessageOf(s recentStep) bool {
@@ -184,7 +200,7 @@ func (f *frame) markCutLinks() {
 		}
 
 		isCut := l.isInRowLayout() && (f.cuts.has(l.from, l.to) || f.cuts.has(l.to, l.from))
-		if !isCut || f.areSeparated(l.from, l.to) {
+		if !isCut || f.areOnTwoSides(l.from, l.to) {
 			continue
 		}
 		if f.labelCutLink(&l.Route) {

@@ -201,7 +201,7 @@ func findOverlap(pic *network.Picture) string {
 // findDefect describes the first defect of a picture of a state, or returns "".
 func findDefect(pic *network.Picture, w *engine.World) string {
 	drawn := 0
-	count := regexp.MustCompile(fmt.Sprintf(`^%d (other|more)`, len(pic.Undrawn)))
+	count := regexp.MustCompile(fmt.Sprintf(`^ %d (older|other|more)`, len(pic.Undrawn)))
 	if slices.ContainsFunc(pic.Marks, func(m network.Mark) bool { return count.MatchString(m.Line.String()) }) {
 		drawn = len(pic.Undrawn)
 	}
@@ -251,7 +251,7 @@ func findMisplacedLabel(pic *network.Picture) string {
 			x, y := at.Cell()
 			return c.X <= x && x < c.X+c.Line.Width() && max(y-c.Y, c.Y-y) <= 3
 		})
-		if c.Labelled && (touchesThirdCard(c.Text, c.Route.From, c.Route.To) || (!isOnLink && !strings.Contains(c.Line.String(), "▸"))) {
+		if c.Labelled && (touchesThirdCard(c.Text, c.Route.From, c.Route.To) || (!isOnLink && !strings.Contains(c.Line.String(), "'s "))) {
 			return fmt.Sprintf("%q from %s to %s is at a wrong card", c.Line, c.Route.From, c.Route.To)
 		}
 	}

@@ -28,7 +28,7 @@ func TestPrimaryIsShownUntilItsLeaseExpires(t *testing.T) {
 			wantText(t, statusText(r.net, r.view()), c.status)
 
 			screen := paint(r.net.Layout(r.view(), 120, 28), false).String()
-			for text, want := range map[string]int{"♛": c.crowns, "no lease": c.expired} {
+			for text, want := range map[string]int{"♛": c.crowns, "lease expired": c.expired} {
 				if got := strings.Count(screen, text); got != want {
 					t.Errorf("got %q %d times, want %d:\n%s", text, got, want, screen)
 				}

@@ -203,7 +203,7 @@ func (sf *surface) reserve(t track, width int) {
 }
 
 // findFixedPlace returns where on a link a text that does not move can start. fraction is the preferred position,
-// from 0 at the sender to 1 at the receiver. The place is clear of cards and labels, but may hold a dot or a stub.
+// from 0 at the sender to 1 at the receiver. The place is clear of cards and labels, but may hold a dot.
 func (sf *surface) findFixedPlace(r *Route, width int, fraction float64) (at cell, found bool) {
 	freeTrack, index := sf.findPlace(r, width, fraction)
 	if freeTrack == nil {

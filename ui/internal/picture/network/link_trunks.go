@@ -24,11 +24,12 @@ const (
 
 // trunkLink is a link between rows: from the owner of a trunk to a peer, or back.
 type trunkLink struct {
-	owner, peer *host
-	trunk       int
-	isReversed  bool
-	chained     bool // it is a link of a chain
-	severed     bool // a partition is in the way, so it is only the lane in front of its sender
+	owner, peer   *host
+	trunk         int
+	isReversed    bool
+	entryY, exitY int  // where it meets the cards of its peer and its owner
+	chained       bool // it is a link of a chain
+	severed       bool // a partition is in the way, so it is only the lane in front of its sender
 }
 
 // routeOf returns the way that a message takes.
@@ -133,7 +134,17 @@ func (sf *surface) newTrunkLink(from, to, requester *host) trunkLink {
 	} else {
 		link.owner, link.peer = from, to
 	}
+	link.entryY = sf.avoidWall(link.peer, sf.plan.laneRow(sf.boxes[link.peer.index], link.trunk))
+	link.exitY = sf.avoidWall(link.owner, sf.plan.exitRow(link))
 	return link
+}
+
+// avoidWall returns the row in which a link meets a host's card: y, unless a wall has replaced that edge of the card.
+func (sf *surface) avoidWall(h *host, y int) int {
+	if sf.rowSides != nil && slices.Contains(sf.rowSides.wallRows, y) {
+		return sf.boxes[h.index].Y
+	}
+	return y
 }
 
 // laneRow returns the y at which a link enters a card from a trunk, one of the numbered vertical lines at its left.
@@ -200,7 +211,7 @@ func (sf *surface) lanePath(r *Route) Path {
 //	         spare lane   ╰──────╯
 func (p *plan) newTrunkRoute(link trunkLink) *Route {
 	peer := p.boxes[link.peer.index]
-	mainLaneY := p.laneRow(peer, link.trunk)
+	mainLaneY := link.entryY
 	entry := cell{peer.X, mainLaneY}
 	r := p.newBracketRoute(link, entry)
 
@@ -235,7 +246,7 @@ func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
 		return r
 	}
 
-	exit := p.exitCell(link)
+	exit := cell{p.boxes[link.owner.index].X, link.exitY}
 	exitCorner := cell{trunkX, exit.y}
 	r := newSquareRoute(trunkName, exit, exitCorner, entryCorner, entry)
 	r.Port = straightPath(exitCorner.centre(), exit.centre())
@@ -248,16 +259,16 @@ func (p *plan) newBracketRoute(link trunkLink, entry cell) *Route {
 	return r
 }
 
-// exitCell returns where a link leaves the left edge of its owner's card.
-func (p *plan) exitCell(link trunkLink) cell {
+// exitRow returns the y at which a link leaves its owner's card.
+func (p *plan) exitRow(link trunkLink) int {
 	card := p.boxes[link.owner.index]
 	switch {
 	case link.chained: // a replication chain enters a card in the middle, and leaves by its last line
-		return cell{card.X, card.Y + card.H - 1}
+		return card.Y + card.H - 1
 	case link.trunk == clientTrunk: // a client has only this link, so it uses the card's main line
-		return cell{card.X, p.mainRow(card)}
+		return p.mainRow(card)
 	}
-	return cell{card.X, p.laneRow(card, link.trunk)}
+	return p.laneRow(card, link.trunk)
 }
 
 // otherRows returns the rows of a card but one, those nearest to it first.
@@ -326,10 +337,7 @@ func (sf *surface) areChained(a, b *host) bool {
 
 // areSeparated reports whether two servers in rows are on different sides of a partition.
 func (sf *surface) areSeparated(a, b *host) bool {
-	if sf.sides == nil || sf.plan.shape != rowShape || sf.isClientGroup(a.group) || sf.isClientGroup(b.group) {
-		return false
-	}
-	return sf.sides[a.index] != sf.sides[b.index] && sf.sides[a.index] != 0 && sf.sides[b.index] != 0
+	return sf.areOnTwoSides(a, b) && sf.shape == rowShape && !sf.isClientGroup(a.group) && !sf.isClientGroup(b.group)
 }
 
 // leavesMajority reports whether a link leads from the largest side of a partition between rows to another.

@@ -12,15 +12,14 @@ import (
 // messageLayer draws the messages.
 type messageLayer struct {
 	*surface
-	labelsOutsideLanes int       // the number of labels that are not on a lane
-	withoutRoom        []message // those that found no place on their links
+	drafts             []*messageDraft // the most important first
+	labelsOutsideLanes int             // the number of labels that are not on a lane
+	withoutRoom        []message       // those that found no place on their links
 }
 
 const (
 	// restingPlace is how far along its link a message rests.
 	restingPlace = 0.6
-	// maxLinkLabels is the number of resting messages on one link that may have a label.
-	maxLinkLabels = 2
 	// cellsPerLabel is the area that each label needs among links that have no lanes.
 	cellsPerLabel = 200
 )
@@ -34,13 +33,13 @@ type messageDraft struct {
 }
 
 // addMessages draws the messages. Labels compete for room, so they are placed in order of importance. The messages
-// that get no label become dots or counts.
+// that get no label become dots, or part of the total.
 func (ml *messageLayer) addMessages() {
-	drafts := ml.newDrafts()
+	drafts := ml.newDrafts(ml.traffic)
+	ml.drafts = drafts
 
 	ml.placeUrgentLabels(drafts)
 	ml.addArrival(refusedArrival)
-	ml.addSlotRanges(drafts)
 	ml.placeLabels(drafts, func(d *messageDraft) bool { return !ml.isDimmed(&d.message) })
 	ml.addArrival(ordinaryArrival)
 	ml.addLosses()
@@ -49,13 +48,18 @@ func (ml *messageLayer) addMessages() {
 	ml.addDelayNotes(drafts)
 	ml.moveOntoLanes(drafts)
 
-	unlabelled := slices.DeleteFunc(drafts, func(d *messageDraft) bool { return d.placed })
-	if ml.countsMessages() {
-		ml.addCounts(unlabelled)
-	} else {
+	unlabelled := slices.DeleteFunc(slices.Clone(drafts), func(d *messageDraft) bool { return d.placed })
+	if ml.drawsDots() {
 		ml.addDots(unlabelled)
+		return
+	}
+	for _, d := range unlabelled {
+		ml.withoutRoom = append(ml.withoutRoom, d.message)
 	}
 }
+
+// drawsDots reports whether a message without a label becomes a dot. Between rows at rest, it is only counted.
+func (ml *messageLayer) drawsDots() bool { return ml.shape != rowShape || ml.Running }
 
 // placeDimmedLabels labels the messages from earlier steps, starting with the one that the next step takes.
 func (ml *messageLayer) placeDimmedLabels(drafts []*messageDraft) {
@@ -70,7 +74,7 @@ func (ml *messageLayer) placeDimmedLabels(drafts []*messageDraft) {
 func (ml *messageLayer) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft) bool) {
 	for _, mayRepeat := range []bool{false, true} {
 		for _, d := range drafts {
-			if d.placed || !isChosen(d) || !d.isLabelCandidate() {
+			if d.placed || !isChosen(d) || d.tier == stuckTier || ml.hasListLabel(d) {
 				continue
 			}
 
@@ -79,57 +83,6 @@ func (ml *messageLayer) placeLabels(drafts []*messageDraft, isChosen func(*messa
 				ml.placeLabel(d)
 			}
 		}
-	}
-}
-
-// isLabelCandidate reports whether a message may compete for the room for a label. A dot or a count is enough for a
-// message that will have no effect soon, because it is blocked, obsolete or far back in its link's queue.
-func (m *message) isLabelCandidate() bool {
-	isBlockedOrObsolete := m.tier == stuckTier
-	isFarBackInQueue := !m.isMoving() && m.queuePosition >= maxLinkLabels
-	return !isBlockedOrObsolete && !isFarBackInQueue
-}
-
-// addSlotRanges gives each batch of messages about log slots one label, such as "Accept slots 2–11", if the messages
-// are too many to label singly.
-func (ml *messageLayer) addSlotRanges(drafts []*messageDraft) {
-	for i, first := range drafts {
-		if first.placed || first.isMoving() || first.tier == stuckTier {
-			continue
-		}
-		isAboutLogSlot := ml.lookOf(first.Message).slot != 0
-		if !isAboutLogSlot {
-			continue
-		}
-
-		if batch := collectBatch(first, drafts[i:]); len(batch) > maxLinkLabels {
-			ml.placeBatchLabel(batch)
-		}
-	}
-}
-
-// collectBatch returns the candidates that can share a label with first. They have its kind, were sent in the same
-// step, rest on the same link, and are not drawn yet.
-func collectBatch(first *messageDraft, candidates []*messageDraft) []*messageDraft {
-	batch := make([]*messageDraft, 0, len(candidates))
-	for _, d := range candidates {
-		isSameBatch := d.route == first.route && d.Kind == first.Kind && d.Sent == first.Sent
-		if isSameBatch && !d.placed && !d.isMoving() {
-			batch = append(batch, d)
-		}
-	}
-	return batch
-}
-
-// placeBatchLabel draws one label, such as "Accept slots 2–11", for several messages on a link, if there is room.
-func (ml *messageLayer) placeBatchLabel(batch []*messageDraft) {
-	first, others := batch[0], batch[1:]
-	first.look = ml.newRangeLook(batch) // the first message carries the label for all
-	label := ml.formatBestLabel(first)
-
-	freeTrack, index := ml.findPlace(first.route, label.Width(), ml.positionOnLink(&first.message))
-	if freeTrack != nil {
-		ml.commitLabel(first, label, freeTrack, index, others...)
 	}
 }
 
@@ -169,9 +122,9 @@ func (r *Route) isBesideLane(label cell) bool {
 	return r.isInRowLayout() && r.hasLane() && !r.isOnLane(label)
 }
 
-// newDrafts returns the messages to draw, each with its route but without a place yet.
-func (ml *messageLayer) newDrafts() (drafts []*messageDraft) {
-	for _, m := range ml.traffic {
+// newDrafts returns the messages with their routes, but without places yet.
+func (ml *messageLayer) newDrafts(messages []message) (drafts []*messageDraft) {
+	for _, m := range messages {
 		drafts = append(drafts, &messageDraft{message: m, route: ml.routeOf(m.Message)})
 	}
 	return drafts
@@ -186,7 +139,7 @@ func (ml *messageLayer) placeUrgentLabels(drafts []*messageDraft) {
 	}
 
 	for _, d := range drafts {
-		if ml.isPostponedNextMessage(d) {
+		if d.placed || ml.isPostponedNextMessage(d) {
 			continue // placeDimmedLabels labels it after the messages of the last step
 		}
 
@@ -202,7 +155,7 @@ func (ml *messageLayer) placeUrgentLabels(drafts []*messageDraft) {
 // advanceLabel moves a message's label along the track that it followed in the previous frame, so that it does not
 // jump. It does nothing if the message is stopped or cut off, or if the new place is taken.
 func (ml *messageLayer) advanceLabel(d *messageDraft, previous track) {
-	if !d.isMoving() || ml.areSeparated(d.from, d.to) {
+	if !ml.Running || !d.isMoving() || ml.areSeparated(d.from, d.to) {
 		return
 	}
 
@@ -216,7 +169,7 @@ func (ml *messageLayer) advanceLabel(d *messageDraft, previous track) {
 
 // formatBestLabel returns a message's label in the longest wording that fits on its link.
 func (ml *messageLayer) formatBestLabel(d *messageDraft) Line {
-	return ml.formatLabel(d, ml.bestForm(d.look, d.route), noHostNames)
+	return ml.formatLabel(d, ml.bestForm(d.look, d.route))
 }
 
 // bestForm returns the longest wording of a label that fits on a route, or the shortest if none fits.
@@ -265,10 +218,19 @@ func (ml *messageLayer) isClutter(d *messageDraft) bool {
 	if !d.route.isInRowLayout() {
 		return false
 	}
-	if ml.hasSameLabel(d) || ml.isLeftOverFromCrash(d) || ml.isOverdue(d) {
+	if ml.isLeftOverFromCrash(d) || ml.isOverdue(d) {
 		return true
 	}
 	return ml.isSimulated() && !ml.mattersInSimulation(d)
+}
+
+// overdueSteps is the age from which a message loses its label while a question is open.
+const overdueSteps = 8
+
+// isOverdue reports whether a message is too old to be shown with an open question. View.Abandoned cannot be used
+// then, because what the script does later might be the answer.
+func (ml *messageLayer) isOverdue(d *messageDraft) bool {
+	return ml.Asks && d.tier == olderTier && ml.World.Steps()-int(d.Sent) >= overdueSteps
 }
 
 // isWorthFollowing reports whether a message may have a label during an animation, where the eye can follow only a
@@ -304,18 +266,8 @@ func (ml *messageLayer) mattersInSimulation(d *messageDraft) bool {
 	if d.look.isRoutine && !ml.isAwaited(d) {
 		return false
 	}
-	linkHasLabel := slices.ContainsFunc(ml.pic.Chips, func(c Chip) bool {
-		isOppositeDirection := c.Route.from == d.to && c.Route.to == d.from
-		return c.Route == d.route || isOppositeDirection
-	})
-	return !linkHasLabel
-}
-
-// hasSameLabel reports whether a message's link already shows its label, as after a retransmission.
-func (ml *messageLayer) hasSameLabel(d *messageDraft) bool {
-	return slices.ContainsFunc(ml.pic.Chips, func(c Chip) bool {
-		return c.Route == d.route && ml.lookOf(c.Messages[0].Message).labels[0] == d.look.labels[0]
-	})
+	isOppositeDirection := func(c Chip) bool { return c.Route.from == d.to && c.Route.to == d.from }
+	return !slices.ContainsFunc(ml.pic.Chips, isOppositeDirection)
 }
 
 // isLeftOverFromCrash reports whether a message needs no label because it is a request from, or a reply to, a host
@@ -341,20 +293,37 @@ func (ml *messageLayer) isCrowded() bool {
 // fittingForms returns the wordings of a message's label, longest first, from the first that fits on its link. If none
 // fits, it returns the shortest. It ignores other labels, so that the wording does not change during a flight.
 func (ml *messageLayer) fittingForms(look *messageLook, r *Route) []labelForm {
+	return ml.fittingFormsNaming(look, r, ml.endsToName(r))
+}
+
+// fittingFormsNaming is fittingForms with the ends of the link that the longest wordings should name.
+func (ml *messageLayer) fittingFormsNaming(look *messageLook, r *Route, ends linkEnds) []labelForm {
 	maxWidth := ml.plan.labelWidthLimit(r)
-	forms := look.forms
-	if r.hasLane() && r.isInRowLayout() { // these links are hard to trace, so prefer "S1→S2: Append" to "Append"
-		forms = append(ml.namedForms(look, r, maxWidth), forms...)
+	fits := func(form labelForm) bool {
+		width := form.width()
+		return width <= maxWidth && ml.plan.tracksFor(r, width) != nil
 	}
 
-	for i, form := range forms {
-		width := form.width()
-		fitsOnLink := width <= maxWidth && ml.plan.tracksFor(r, width) != nil
-		if fitsOnLink {
-			return forms[i:]
+	first := slices.IndexFunc(look.forms, fits)
+	if first < 0 {
+		return look.forms[len(look.forms)-1:]
+	}
+	forms := look.forms[first:]
+	if ends == (linkEnds{}) {
+		return forms
+	}
+
+	// The data matters more than the name, except at a partition, where the link is not drawn up to the receiver.
+	var named []labelForm
+	for _, form := range forms {
+		keepsData := form.dataKey == forms[0].dataKey || ml.areSeparated(r.from, r.to)
+		longer := form.naming(ends)
+		coversTrunk := r.hasLane() && longer.width() > r.lanes[0].right-r.lanes[0].left
+		if keepsData && !form.nameless && fits(longer) && (!coversTrunk || ml.areSeparated(r.from, r.to)) {
+			named = append(named, longer)
 		}
 	}
-	return forms[len(forms)-1:]
+	return append(named, forms...)
 }
 
 // labelWidthLimit returns how many cells wide a label on a route may be, or math.MaxInt if it may fill its link.
@@ -371,29 +340,13 @@ func (p *plan) labelWidthLimit(r *Route) int {
 	return math.MaxInt
 }
 
-// namedForms returns the wordings of a message's label with a prefix that names its hosts, such as "S1→S2:" or "S1:".
-// It takes the longest prefix that leaves room for all the message's data. It returns nil if no prefix is better.
-func (ml *messageLayer) namedForms(look *messageLook, r *Route, maxWidth int) (named []labelForm) {
-	fullest := look.forms[0]
-	fitsWithAllData := func(form labelForm) bool { return form.width() <= maxWidth && form.dataKey == fullest.dataKey }
-	for _, prefix := range ml.senderPrefixes(r) {
-		named = look.prefixed(prefix)
-		if slices.ContainsFunc(named, fitsWithAllData) {
-			return named
-		}
-	}
-
-	// The data matters more than the prefix, except at a partition, where the link is not drawn up to the receiver.
-	fitsWithoutPrefix := fullest.width() <= maxWidth
-	if fitsWithoutPrefix && !ml.areSeparated(r.from, r.to) {
-		return nil
-	}
-	return named // with the shortest prefix
-}
-
 // placeLabel labels a message on its link, if there is room. During an animation, the label needs a free track for
 // its whole flight. Otherwise one free place is enough.
 func (ml *messageLayer) placeLabel(d *messageDraft) {
+	if ml.placeList(d) {
+		return
+	}
+
 	line := ml.formatBestLabel(d)
 	if !ml.Running {
 		ml.placeOnLink(d, line)
@@ -406,8 +359,8 @@ func (ml *messageLayer) placeLabel(d *messageDraft) {
 }
 
 // placeOnLink puts a label on its link, at the free place that is nearest to its message's position. It reports
-// whether it found a suitable place.
-func (ml *messageLayer) placeOnLink(d *messageDraft, label Line) bool {
+// whether it found a suitable place. others are messages that share the label.
+func (ml *messageLayer) placeOnLink(d *messageDraft, label Line, others ...*messageDraft) bool {
 	freeTrack, index := ml.findPlace(d.route, label.Width(), ml.positionOnLink(&d.message))
 	if freeTrack == nil {
 		return false
@@ -418,7 +371,7 @@ func (ml *messageLayer) placeOnLink(d *messageDraft, label Line) bool {
 		return false
 	}
 
-	ml.commitLabel(d, label, freeTrack, index)
+	ml.commitLabel(d, label, freeTrack, index, others...)
 	return true
 }
 
@@ -439,7 +392,9 @@ func (ml *messageLayer) placeChoiceLabel(d *messageDraft) {
 		return
 	}
 
-	ml.placeLongestForm(d)
+	if !ml.placeList(d) {
+		ml.placeLongestForm(d)
+	}
 
 	// If the link is full, only the most important messages may take the room around it.
 	isTakenByNextStep := d.tier == nextTier
@@ -464,11 +419,11 @@ func (ml *messageLayer) placeLongestForm(d *messageDraft) {
 		}
 
 		if namesReceiver {
-			if ml.placeOnLink(d, ml.formatLabel(d, form, d.to.name)) {
+			if ml.placeOnLink(d, ml.formatLabel(d, form.naming(linkEnds{receiver: d.to.name}))) {
 				return
 			}
 		}
-		if ml.placeOnLink(d, ml.formatLabel(d, form, noHostNames)) {
+		if ml.placeOnLink(d, ml.formatLabel(d, form)) {
 			return
 		}
 	}
@@ -480,7 +435,7 @@ func (ml *messageLayer) placeNearLink(d *messageDraft) {
 	isClear := func(label Rect) bool { return ml.plan.isClear(label, d.from, d.to) }
 
 	for _, form := range d.look.forms {
-		line := ml.formatLabel(d, form, d.from.name+"▸"+d.to.name)
+		line := ml.formatLabel(d, form.naming(linkEnds{d.from.name, d.to.name}))
 		if at, found := ml.reserved.findNear(x, y, line.Width(), isClear); found {
 			ml.commitFixedLabel(d, line, at)
 			return
@@ -517,7 +472,7 @@ func (ml *messageLayer) fitLabelOnEdge(d *messageDraft, card *Card) (body, arrow
 	bottom := card.Y + card.H - 1
 
 	for _, form := range d.look.forms {
-		spans := ml.formatLabel(d, form, noHostNames)
+		spans := ml.formatLabel(d, form)
 		words, tip := spans[:len(spans)-1], spans[len(spans)-1:]
 
 		left := right - words.Width()
@@ -598,7 +553,7 @@ func (ml *messageLayer) commitFixedLabel(d *messageDraft, label Line, at cell) {
 	ml.commitLabel(d, label, track{at}, 0)
 }
 
-// commitFixedChip draws the dots or the count for a group of resting messages, and keeps labels away from that place.
+// commitFixedChip draws the dots for a group of resting messages, and keeps labels away from that place.
 func (ml *messageLayer) commitFixedChip(group []*messageDraft, line Line, at cell) {
 	width := line.Width()
 	fixed := track{at} // the chip does not move, so its track is one cell
@@ -606,7 +561,7 @@ func (ml *messageLayer) commitFixedChip(group []*messageDraft, line Line, at cel
 	ml.commitChip(Chip{Text: Text{at.x, at.y, line}, Track: fixed.centres(width)}, group...)
 }
 
-// commitChip adds a chip (a label, dots or a count) to the picture, and marks the messages that it represents as
+// commitChip adds a chip to the picture, and marks the messages that it represents as
 // placed. They must share one link. It draws that link too.
 func (ml *messageLayer) commitChip(chip Chip, drafts ...*messageDraft) {
 	for _, d := range drafts {
@@ -681,6 +636,14 @@ func (ml *messageLayer) addDots(drafts []*messageDraft) {
 	}
 }
 
+// joinChip attaches a message that has no room of its own to a label or a dot in the picture: one on its link if
+// possible, and else the first.
+func (ml *messageLayer) joinChip(d *messageDraft) {
+	i := slices.IndexFunc(ml.pic.Chips, func(c Chip) bool { return c.Route == d.route })
+	chip := &ml.pic.Chips[max(0, i)]
+	chip.Messages = append(chip.Messages, d.Envelope)
+}
+
 // groupDots puts the messages that rest on one link into one group, and each moving message into its own.
 func groupDots(drafts []*messageDraft) (groups [][]*messageDraft) {
 	groupOfLink := map[*Route]int{}
@@ -700,7 +663,7 @@ func groupDots(drafts []*messageDraft) (groups [][]*messageDraft) {
 
 // addDotKey explains the symbols of the messages that have no label, if the view asks for that.
 func (ml *messageLayer) addDotKey() {
-	if !ml.NamesDots || ml.countsMessages() {
+	if !ml.NamesDots || !ml.drawsDots() {
 		return
 	}
 

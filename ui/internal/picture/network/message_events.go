@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/sim"
 )
 
 // This file marks what has just happened to messages: arrivals, refusals and losses.
@@ -27,7 +28,7 @@ func (ml *messageLayer) addArrival(kind arrivalKind) {
 	}
 
 	delivery := ml.recent[i].Step
-	isRefused := explain.Refused(delivery)
+	isRefused := explain.Refused(delivery) || ml.isWrongReply(delivery)
 	wantsRefused := kind == refusedArrival
 	if isRefused == wantsRefused {
 		ml.placeArrival(delivery.Taken, isRefused)
@@ -105,15 +106,14 @@ func formatArrivalTip(route *Route, hue Style, refused bool) Span {
 // placeArrivalLabel puts the label of a message that has arrived at the end of its link, and reports whether there
 // was room. tip is the label's arrowhead, or a cross if the receiver has refused the message.
 func (ml *messageLayer) placeArrivalLabel(m *engine.Message, route *Route, tip Span, refused bool) bool {
-	wordings := ml.formatArrival(m, route, refused)
 
 	// In the row layout, a reply's usual place is beside its sender. Once it has arrived, the receiver is preferred.
-	for _, body := range wordings {
+	for _, body := range ml.formatArrival(m, route, linkEnds{sender: route.from.name}, refused) {
 		if ml.placeReplyAtReceiver(route, body, tip) {
 			return true
 		}
 	}
-	for _, body := range wordings {
+	for _, body := range ml.formatArrival(m, route, ml.endsToName(route), refused) {
 		if ml.placeStoppedLabel(m, pointAlong(route, body, tip), atReceiver) {
 			return true
 		}
@@ -122,9 +122,9 @@ func (ml *messageLayer) placeArrivalLabel(m *engine.Message, route *Route, tip S
 }
 
 // formatArrival returns the wordings of the label of a message that has arrived, longest first.
-func (ml *messageLayer) formatArrival(m *engine.Message, route *Route, refused bool) []Line {
+func (ml *messageLayer) formatArrival(m *engine.Message, route *Route, ends linkEnds, refused bool) []Line {
 	look := ml.lookOf(m)
-	form := ml.bestForm(look, route)
+	form := ml.fittingFormsNaming(look, route, ends)[0]
 	if refused {
 		return []Line{formatBody(form, Danger|Bold, Danger|Bold)}
 	}
@@ -280,8 +280,11 @@ func (ml *messageLayer) addLosses() {
 
 	// The simulation knows how far along its link each message had travelled.
 	if simulation := ml.Time; simulation != nil {
-		for _, loss := range slices.Backward(simulation.Losses) { // the newest gets the best place
-			ml.addLoss(loss.Message, loss.Progress)
+		for i, loss := range slices.Backward(simulation.Losses) { // the newest gets the best place
+			isCopy := func(newer sim.Loss) bool { return newer.Same(loss.Message) }
+			if !slices.ContainsFunc(simulation.Losses[i+1:], isCopy) {
+				ml.addLoss(loss.Message, loss.Progress)
+			}
 		}
 	}
 }

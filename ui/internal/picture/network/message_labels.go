@@ -3,6 +3,7 @@ package network
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"synod/engine"
 )
@@ -67,25 +68,6 @@ func (ml *messageLayer) arrivalWeight() Style {
 	return Filled | Bold
 }
 
-// newRangeLook returns the look of messages for several slots, such as "Accept slots 2–11".
-func (ml *messageLayer) newRangeLook(group []*messageDraft) *messageLook {
-	var slots []int
-	for _, d := range group {
-		slots = append(slots, ml.lookOf(d.Message).slot)
-	}
-
-	first, last := slices.Min(slots), slices.Max(slots)
-	text := "slots " + itoa(first) + "–" + itoa(last)
-	areConsecutive := last-first+1 == len(slots)
-	if !areConsecutive {
-		text = itoa(len(slots)) + " slots"
-	}
-
-	look := *ml.lookOf(group[0].Message) // a copy, because the original is cached
-	look.forms = []labelForm{{text: look.name + " " + text}, {text: text, nameless: true}}
-	return &look
-}
-
 // currentLook returns the wordings and the colours of a message in this frame. A new message is normally bright. But
 // in a recording of external programs the future is fixed, so a new message that will never arrive is grey at once.
 func (ml *messageLayer) currentLook(d *messageDraft) *messageLook {
@@ -121,36 +103,76 @@ func formatBody(form labelForm, text, payload Style) (body Line) {
 }
 
 // pointAlong returns a body with a tip on the side towards which a route leads.
-func pointAlong(r *Route, body Line, tip ...Span) Line {
+func pointAlong(r *Route, body Line, tip Span) Line {
 	if math.Cos(r.heading()) > -0.05 {
-		return append(body, tip...)
+		return append(body, tip)
 	}
-	slices.Reverse(tip)
-	return append(tip, body...)
+	return append(Line{tip}, body...)
 }
 
-// noHostNames is the argument of formatLabel for a label that names neither its sender nor its receiver.
-const noHostNames = ""
+// linkEnds is the hosts that a label names. Either may be empty.
+type linkEnds struct{ sender, receiver string }
 
-// formatLabel returns the label of a message in flight: its number key, its text and a tip, which is usually an
-// arrowhead. hostNames, such as "P1▸A2", follows the tip, and may be empty.
-func (ml *messageLayer) formatLabel(d *messageDraft, form labelForm, hostNames string) Line {
+// naming returns the wording with the hosts' names, as a caption would have them: "S2's RequestVote to S4".
+func (l labelForm) naming(ends linkEnds) labelForm {
+	if ends.sender != "" {
+		l.text = strings.TrimSpace(ends.sender + "'s " + l.text)
+	}
+	if ends.receiver != "" {
+		return l.followedBy("to " + ends.receiver)
+	}
+	return l
+}
+
+// followedBy returns the wording with further words at its end.
+func (l labelForm) followedBy(words string) labelForm {
+	if l.payload != "" {
+		l.payload += " " + words
+	} else {
+		l.text += " " + words
+	}
+	return l
+}
+
+// endsToName returns the far end of a link between rows, if the line does not show which host that is. A moving label
+// needs the room to move.
+func (ml *messageLayer) endsToName(r *Route) linkEnds {
+	if !r.isInRowLayout() || !r.hasLane() || ml.areChained(r.from, r.to) {
+		return linkEnds{}
+	}
+
+	isAmbiguous := len(ml.trunks) > 1 || ml.hasChain
+	for _, end := range []*host{r.from, r.to} {
+		if ml.isClientGroup(end.group) { // they share a trunk
+			isAmbiguous = len(end.group.hosts) > 1
+		}
+	}
+	switch {
+	case !ml.areSeparated(r.from, r.to) && (ml.Running || !isAmbiguous):
+		return linkEnds{}
+	case r.leftwards: // the label is beside its sender
+		return linkEnds{receiver: r.to.name}
+	}
+	return linkEnds{sender: r.from.name}
+}
+
+// formatLabel returns the label of a message in flight: its number key, its text and a tip.
+func (ml *messageLayer) formatLabel(d *messageDraft, form labelForm) Line {
 	textStyle, payloadStyle := ml.labelStyles(d)
 	body := formatBody(form, textStyle, payloadStyle)
 	if d.number > 0 {
 		body = slices.Insert(body, 0, Span{Text: itoa(d.number), Style: Select | Filled | Bold})
 	}
+	return ml.addTip(d, form, body)
+}
 
-	tip := ml.formatTip(d, textStyle.Role())
+// addTip completes the body of a message's label with a tip, which is usually an arrowhead.
+func (ml *messageLayer) addTip(d *messageDraft, form labelForm, body Line) Line {
 	if ml.isMarkedAsNext(d) {
-		body = ml.prefixNextVerb(body)
-		tip = ml.formatNextArrow(d.route, form)
+		return pointAlong(d.route, ml.prefixNextVerb(body), ml.formatNextArrow(d.route, form))
 	}
-
-	if hostNames == noHostNames {
-		return pointAlong(d.route, body, tip)
-	}
-	return pointAlong(d.route, body, tip, Span{Text: " "}, Span{Text: hostNames})
+	textStyle, _ := ml.labelStyles(d)
+	return pointAlong(d.route, body, ml.formatTip(d, textStyle.Role()))
 }
 
 // formatTip returns the symbol at the front of a message's label. It is an arrowhead in the given colour, unless the
@@ -240,19 +262,4 @@ func (ml *messageLayer) formatDots(group []*messageDraft) (line Line) {
 	firstDot := line[0]
 	arrowhead := Span{Text: arrowFor(first.route.heading(), ml.ASCII), Style: firstDot.Style | Arrow}
 	return pointAlong(first.route, line, arrowhead)
-}
-
-// senderPrefixes returns the prefixes that save the user from tracing a label's link, longest first: "S1→S2:", and then
-// only the end that is far from the label, as in "S1:" or "to S2:".
-func (ml *messageLayer) senderPrefixes(r *Route) []string {
-	both := r.from.name + "→" + r.to.name + ":"
-	farEnd := r.from.name + ":"
-	if r.leftwards { // the label is beside its sender
-		farEnd = "to " + r.to.name + ":"
-	}
-
-	if Width(farEnd) >= Width(both) {
-		return []string{both}
-	}
-	return []string{both, farEnd}
 }

@@ -19,7 +19,7 @@ type Picture struct {
 	Marks    []Mark
 	Chips    []Chip
 
-	Undrawn []engine.Envelope // the messages in flight that have no room even for a count on their link; one mark counts them all
+	Undrawn []engine.Envelope // the messages in flight that have no chip; one mark counts them all
 }
 
 // Target is what a click on a part of the picture refers to: a card (Host), a link (Host and Peer),
@@ -156,8 +156,9 @@ type Card struct {
 	Timer      float64 // the length of the bar that shows a timer's remaining time in the bottom edge, in cells
 	TimerStyle Style
 
-	Hidden int  // the number of rows that are left out
-	Cut    bool // some text is truncated
+	Hidden     int  // the number of fields that are left out
+	HiddenKeys int  // the number of stored keys that are left out
+	Cut        bool // some text is truncated
 }
 
 // Frame is the kind of a card's frame.
@@ -188,7 +189,7 @@ type Mark struct {
 // Chip is one or more messages on the same link.
 type Chip struct {
 	Text
-	Messages []engine.Envelope // the first is the one that the label describes
+	Messages []engine.Envelope // the most important first
 	Labelled bool              // false for dots
 	Route    *Route
 	Track    Path    // the way that its middle takes, on which a label covers no card

@@ -57,7 +57,7 @@ func (f *facts) readState() {
 		f.sides = f.sidesOf(f.cuts)
 	}
 
-	f.traffic = f.sortTraffic(f.readTraffic())
+	f.traffic = f.sortTraffic(f.setAsideAbandoned(f.readTraffic()))
 	f.contents = f.readContents(f.View, f) // the frame supplies the notes and the size of the picture
 
 	// A crowded picture only counts the messages that are unrelated to the last step.

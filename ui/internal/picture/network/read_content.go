@@ -55,6 +55,7 @@ type row struct {
 
 	key          string // the stored key that it belongs to, or ""
 	isKeyHeading bool   // it names that key
+	moreKeys     int    // the number of keys that it only counts
 	counters     int    // the number of components of the vector with which its value starts
 
 	spoken  string // the value in words
@@ -282,9 +283,12 @@ func demote(rows []row) {
 	}
 }
 
-// isClockSkewed reports whether a host's clock differs from that of another host of its group.
+// isClockSkewed reports whether a host's clock differs from that of another host of its group, or of another server.
 func (r *reader) isClockSkewed(w *engine.World, h *host) bool {
-	return slices.ContainsFunc(h.group.hosts, func(other *host) bool { return w.Clock(other.id) != w.Clock(h.id) })
+	hasClock := func(h *host) bool { return r.sys.Role(h.nodes[0]).Clock }
+	return slices.ContainsFunc(r.hosts, func(other *host) bool {
+		return w.Clock(other.id) != w.Clock(h.id) && (other.group == h.group || (hasClock(h) && hasClock(other)))
+	})
 }
 
 // stateWord returns a card's state in the vocabulary of the label set.

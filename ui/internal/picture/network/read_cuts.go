@@ -26,48 +26,83 @@ func (n *Network) cutsOf(w *engine.World) cutMatrix {
 	return m
 }
 
-// sidesOf numbers the connected parts of the network from 1, by host. Clients forward nothing, so
-// they connect no parts. A client that reaches several parts has side 0.
+// sidesOf numbers the connected parts of the network from 1, by host. A host that is only a client of the
+// others, or a resource, connects no parts. If it reaches several, it has noSide.
 func (n *Network) sidesOf(cuts cutMatrix) []byte {
 	sides, count := make([]byte, len(n.hosts)), byte(0)
-	isClient := func(h *host) bool { return n.sys.Role(h.nodes[0]).Client }
-	reaches := func(a, b *host) bool { return !isClient(b) && (!cuts.has(a, b) || !cuts.has(b, a)) }
-	var fill func(h *host)
-	fill = func(h *host) {
+	areLinked := func(a, b *host) bool { return !cuts.has(a, b) || !cuts.has(b, a) }
+
+	var fill func(h *host, members []*host)
+	fill = func(h *host, members []*host) {
 		sides[h.index] = count
-		for _, other := range n.hosts {
-			if sides[other.index] == 0 && reaches(h, other) {
-				fill(other)
+		for _, other := range members {
+			if sides[other.index] == noSide && areLinked(h, other) {
+				fill(other, members)
 			}
 		}
 	}
-	for _, h := range n.hosts {
-		if sides[h.index] == 0 && !isClient(h) {
-			count++
-			fill(h)
+	number := func(members []*host) {
+		for _, h := range members {
+			if sides[h.index] == noSide {
+				count++
+				fill(h, members)
+			}
 		}
 	}
+
+	servers := slices.DeleteFunc(slices.Clone(n.hosts), n.isOutsider)
+	if len(servers) == 0 {
+		return sides
+	}
+	number(servers)
+
+	var stranded []*host
 	for _, h := range n.hosts {
-		if !isClient(h) {
+		if !n.isOutsider(h) {
 			continue
 		}
 		var reached []byte
-		for _, other := range n.hosts {
-			if reaches(h, other) && !slices.Contains(reached, sides[other.index]) {
-				reached = append(reached, sides[other.index])
+		for _, server := range servers {
+			if areLinked(h, server) && !slices.Contains(reached, sides[server.index]) {
+				reached = append(reached, sides[server.index])
 			}
 		}
-		if len(reached) == 0 && count > 0 {
-			count++
-			sides[h.index] = count
-		} else if len(reached) == 1 {
+		switch len(reached) {
+		case 0:
+			stranded = append(stranded, h)
+		case 1:
 			sides[h.index] = reached[0]
 		}
 	}
+	number(stranded)
 	return sides
 }
 
-// noSide is the side of a client that reaches several parts of a partitioned network.
+// isOutsider reports whether a host is a client, or serves a cluster of peers without being a part of it.
+func (n *Network) isOutsider(h *host) bool {
+	role := n.sys.Role(h.nodes[0])
+	return role.Client || (n.peers != nil && h.group != n.peers && !role.Hub && !h.group.hasLog)
+}
+
+// listVoters returns the hosts of which quorums consist, such as the acceptors.
+func (n *Network) listVoters() []*host {
+	return slices.DeleteFunc(slices.Clone(n.hosts), func(h *host) bool { return !h.group.role.Hub && h.group != n.peers })
+}
+
+// findMainSide returns the side of a partition that has the most voters, or in a tie the most hosts.
+func (n *Network) findMainSide(sides []byte) byte {
+	weights := make([]int, int(slices.Max(sides))+1)
+	for _, side := range sides {
+		weights[side]++
+	}
+	for _, h := range n.listVoters() {
+		weights[sides[h.index]] += len(n.hosts)
+	}
+	weights[noSide] = 0
+	return byte(slices.Index(weights, slices.Max(weights)))
+}
+
+// noSide is the side of a host that reaches several parts of a partitioned network.
 const noSide = 0
 
 // loneCuts returns the cut links that no wall stands for. A link that is cut both ways is listed once.
@@ -81,4 +116,9 @@ func (f *facts) loneCuts(sides []byte) (links [][2]*host) {
 		}
 	}
 	return links
+}
+
+// areOnTwoSides reports whether a partition lies between two hosts.
+func (f *facts) areOnTwoSides(a, b *host) bool {
+	return f.sides != nil && f.sides[a.index] != f.sides[b.index] && f.sides[a.index] != noSide && f.sides[b.index] != noSide
 }

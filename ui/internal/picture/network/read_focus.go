@@ -46,6 +46,21 @@ func (f *facts) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
+// setAsideAbandoned moves the older messages that the script has abandoned to f.setAside, and returns the others.
+func (f *facts) setAsideAbandoned(all []message) (kept []message) {
+	if f.Abandoned == nil {
+		return all
+	}
+	for _, m := range all {
+		if m.tier >= olderTier && !f.isJustSent(&m) && f.Abandoned(m.Message) {
+			f.setAside = append(f.setAside, m)
+		} else {
+			kept = append(kept, m)
+		}
+	}
+	return kept
+}
+
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
 const maxEarlierMessages = 2
 
@@ -65,11 +80,11 @@ func (f *facts) setAsideTraffic() {
 	}
 
 	f.traffic = relevant
-	f.setAside = others
+	f.setAside = append(f.setAside, others...)
 }
 
 // splitTraffic separates the messages that are relevant to the last step from the others. While few messages from
-// earlier steps are in flight, all count as relevant.
+// earlier steps are in flight, all but the routine ones count as relevant.
 func (f *facts) splitTraffic() (relevant, others []message) {
 	activeRequesters, earlierCount := f.findActiveRequesters()
 
@@ -78,15 +93,14 @@ func (f *facts) splitTraffic() (relevant, others []message) {
 	if f.isAfterFault() {
 		keepAllLimit = calmTraffic
 	}
-	if earlierCount <= keepAllLimit {
-		return f.traffic, nil
-	}
 
 	isCrowded := earlierCount > calmTraffic
 	for _, m := range f.traffic {
 		isRelevant := f.isPartOfExchange(m.Message, activeRequesters)
-		if isCrowded && f.isDimmed(&m) && f.lookOf(m.Message).isRoutine {
-			isRelevant = false // a crowded picture has no room for old heartbeats
+		if f.isDimmed(&m) && f.lookOf(m.Message).isRoutine {
+			isRelevant = isRelevant && !isCrowded // an old heartbeat is worth neither a line nor scarce room
+		} else if earlierCount <= keepAllLimit {
+			isRelevant = true
 		}
 
 		isTakenByNextStep := m.tier == nextTier

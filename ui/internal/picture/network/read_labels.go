@@ -62,6 +62,7 @@ type messageLook struct {
 	isRoutine       bool // it is routine, and has no label while time runs
 	isReply         bool // it travels on its receiver's trunk
 	name            string
+	shortName       string // stands for it in a list
 	slot            int    // the slot of a log that it is about, or 0
 	symbol          string // stands for it where it has no label
 }
@@ -90,6 +91,11 @@ func (n *Network) newLook(m *engine.Message) *messageLook {
 		symbol:    dotMark,
 		isRoutine: declared.Quiet,
 		isReply:   declared.Reply || messageType.Reply,
+	}
+
+	look.shortName = strings.TrimSuffix(n.displayText(cmp.Or(declared.Short, declared.Name)), ":")
+	if declared.Denied && !strings.Contains(look.shortName, refusedMark) {
+		look.shortName = refusedMark + " " + look.shortName
 	}
 
 	// declared.Reply only selects the line that a message is drawn on. The type tells a heartbeat from its ack.
@@ -121,17 +127,6 @@ func (n *Network) newLook(m *engine.Message) *messageLook {
 // fullWording returns the longest wording of the message's label, such as "Prepare 1.P1". The wordings are sorted
 // longest first, and there is always at least one.
 func (look *messageLook) fullWording() string { return look.labels[0] }
-
-// prefixed returns the labels that have the message's name, each after a prefix.
-func (look *messageLook) prefixed(prefix string) (forms []labelForm) {
-	for _, form := range look.forms {
-		if form.text != "" && !form.nameless {
-			form.text = prefix + " " + form.text
-			forms = append(forms, form)
-		}
-	}
-	return forms
-}
 
 // addForms lists the wordings of a message's label in look, longest first. A label has a name, details such as a
 // ballot, and a payload such as a value. The payload matters most, so it is shortened last.
@@ -184,17 +179,16 @@ func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payl
 	detailedNames := namesWithDetails(chip)
 	bareNames := []string{chip.Name, cmp.Or(chip.Short, chip.Name)}
 
-	for i, payload := range payloads {
+	for _, payload := range payloads {
 		for _, name := range detailedNames {
 			n.addLabelForm(look, chip, name, payload)
 		}
 
 		// A promise for ballot 2.P2 may report the vote "1.P1 fig". With the bare name, "Promise 1.P1 fig" would
-		// seem to promise the wrong ballot. Skip that wording if a shorter payload can take its place.
+		// seem to promise the wrong ballot. The name is shortened instead.
 		startsWithBallot := strings.HasPrefix(payload, itoa(chip.PayloadTint.Round)+".")
-		isMisleading := chip.Details != nil && startsWithBallot
-		hasShorterPayload := i < len(payloads)-1
-		if isMisleading && hasShorterPayload {
+		if chip.Details != nil && startsWithBallot {
+			n.addLabelForm(look, chip, abbreviate(chip.Name)+" "+chip.Details[0], payload)
 			continue
 		}
 
@@ -204,8 +198,17 @@ func (n *Network) addFormsWithPayload(look *messageLook, chip *engine.Chip, payl
 	}
 }
 
-// addPayloadOnlyForms adds the shortest wordings of a label, which omit the message's name: "pear" for a Promise that
-// reports pear. payloads are sorted longest first. A long list of concurrent versions becomes "3 siblings".
+// abbreviate returns the start of a long name, such as "Prom." for "Promise".
+func abbreviate(name string) string {
+	const kept = 4
+	if Width(name) <= kept+1 {
+		return name
+	}
+	return prefixWithin(name, kept) + "."
+}
+
+// addPayloadOnlyForms adds the shortest wordings of a label, which omit the message's name: "pear" for an Accept that
+// carries pear. payloads are sorted longest first. A long list of concurrent versions becomes "3 siblings".
 func (n *Network) addPayloadOnlyForms(look *messageLook, chip *engine.Chip, payloads []string) {
 	hasSiblings := len(chip.Versions) > 1
 	for _, payload := range payloads {

@@ -32,6 +32,7 @@ type logEntry struct {
 	hue     Style
 	changed bool // by the last step
 	fate    entryFate
+	fault   string // what a violation says of it, such as "lost"; usually empty
 }
 
 // entryFate is how an entry compares with the one that is committed at its index.

@@ -64,6 +64,7 @@ func (r *reader) newLabelledRow(declared *engine.Row) row {
 		rank:         declared.Rank,
 		inline:       declared.Inline,
 		key:          key,
+		moreKeys:     subject.MoreKeysOf(declared.Field),
 		isKeyHeading: key != "" && declared.Value == nil && declared.Label != "",
 	}
 }
@@ -132,12 +133,14 @@ func (r *reader) formatCount(out *row, c engine.Count, hue Style) {
 	case need <= 0:
 		numbers = itoa(have) + ", no quorum"
 		pips = Line{{Text: strings.Repeat("●", min(have, maxPips)), Style: hue}, {Text: "○…", Style: Muted}}
+	case r.ASCII: // it has nothing like a full and an empty circle
+		pips = Line{{Text: itoa(have) + "/" + itoa(need), Style: hue}}
 	case need <= maxPips:
 		pips = Line{{Text: strings.Repeat("●", min(have, need)), Style: hue}, {Text: strings.Repeat("○", max(0, need-have)), Style: Muted}}
 	}
 	out.kind, out.spoken, out.empty = countRow, numbers, have == 0
 	out.values = [forms]Line{pips, pips, pips, pips}
-	if need > 0 && need <= 2 && !out.inline && !r.Asks { // "2 of 3" would look like a majority
+	if need > 0 && need <= 2 && !out.inline && !r.Asks && !r.ASCII { // "2 of 3" would look like a majority
 		out.values[fullForm] = append(slices.Clip(pips), Span{Text: " " + numbers, Style: Muted})
 	}
 }
@@ -315,8 +318,25 @@ func (r *reader) formatOpResult(w *engine.World, op *engine.Op, request engine.R
 
 // formatCall returns an operation without its options, such as put(x, 1).
 func (n *Network) formatCall(id engine.NodeID, name string, args []string) string {
-	args = n.operandsOf(id, name, n.sys.Protocol().NamedCall(name, args))
+	args = n.operandsOf(id, name, n.sys.Protocol().NamedCall(name, n.nameHosts(id, name, args)))
 	return sanitize(name + "(" + strings.Join(args, ", ") + ")")
+}
+
+// nameHosts returns the arguments of a call with each acceptor replaced by the host whose card shows it.
+func (n *Network) nameHosts(id engine.NodeID, name string, args []string) []string {
+	specs := n.sys.CallSpecs(id)
+	call := slices.IndexFunc(specs, func(spec engine.CallSpec) bool { return spec.Name == name })
+	if call < 0 {
+		return args
+	}
+
+	args = slices.Clone(args)
+	for i, arg := range args[:min(len(args), len(specs[call].Args))] {
+		if h := n.byID[engine.NodeID(arg)]; h != nil && specs[call].Args[i].Name == "acceptor" {
+			args[i] = h.name
+		}
+	}
+	return args
 }
 
 // operandsOf returns the arguments that determine what a call does, without the options that determine how it is sent.

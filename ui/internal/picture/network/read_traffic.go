@@ -26,6 +26,7 @@ type message struct {
 	from, to      *host
 	tier          tier
 	number        int     // its number key, or 0
+	order         int     // of sending, among the messages in flight
 	queuePosition int     // how many more important messages rest on its link
 	progress      float64 // in simulated time; negative if it rests
 
@@ -137,7 +138,7 @@ func (f *facts) isFresh(m *message) bool {
 	return f.isJustSent(m) && f.Before != nil
 }
 
-// isDrawnAsStuck reports whether a message is drawn as stuck, which means as a grey dot or in a count, without a label. That
+// isDrawnAsStuck reports whether a message is drawn as stuck, which means as a grey dot or in the total, without a label. That
 // applies to blocked and obsolete messages, except those that the text below the picture is about.
 func (f *facts) isDrawnAsStuck(m *message) bool {
 	isLesson := f.NamesDots // only lessons set this option
@@ -190,6 +191,10 @@ func (m *message) matchesChoice(c *engine.Choice) bool {
 // sortTraffic sorts messages, given oldest first, into the order in which they get room for a label, and sets their
 // queue positions. They are sorted by tier of importance, and within a tier the links take turns.
 func (f *facts) sortTraffic(all []message) []message {
+	for i := range all {
+		all[i].order = i
+	}
+
 	// The newest message on a link usually matters most. But on a FIFO link only the oldest can be delivered, and
 	// in simulated time the oldest already has a place, which it should keep.
 	prefersNewest := !f.isSimulated() && f.sys.Config().Network != engine.Fifo

@@ -71,3 +71,9 @@ func (f *facts) findEvidence() (marks []chart.Mark) {
 	}
 	return append(marks, chart.Mark{Node: string(show.Actor(f.sys, step.Choice))})
 }
+
+// isWrongReply reports whether a step has delivered a reply to a client, and so violated a property.
+func (f *facts) isWrongReply(s *engine.Step) bool {
+	isLastStep := f.showsViolation() && s == f.lastStep() && show.NewViolation(f.At) >= 0
+	return isLastStep && f.isClientGroup(f.byID[s.Taken.To].group)
+}

@@ -32,8 +32,8 @@ func TestSplitVoteShowsTalliesAndWhoIsDenied(t *testing.T) {
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "S2"), "S2 candidate · term 1", "votes 2, needs 3")
 	wantText(t, linesOf(pic, "S3"), "votes 1, needs 3", "━━━━━━━━━━")
-	wantText(t, linesOf(pic, "S4"), "voted for S2", "✗ denies S3: has voted for S2", "◀ S4→S3: ✗ vote denied")
-	wantText(t, linesOf(pic, "S5"), "S3→S5: RequestVote term 1 ▶")
+	wantText(t, linesOf(pic, "S4"), "voted for S2", "✗ denies S3: has voted for S2", "◀ ✗ vote denied")
+	wantText(t, linesOf(pic, "S5"), "RequestVote term 1 ▶")
 }
 
 func TestOverwrittenEntryStaysBelowItsSuccessor(t *testing.T) {
@@ -55,7 +55,7 @@ func TestNewLeaderShowsWhatWasReported(t *testing.T) {
 		"deliver S1>A2 accept 1.S1/2", "crash S1", "fire S3 lead", "deliver S3>A2 prepare", "deliver A2>S3 promise")
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "S3"), "no-op", "y=pear", "1.S3", "no report", "S2 reported")
-	wantText(t, linesOf(pic, "S2"), "1.S1", "slot 1: no-op", "quorum")
+	wantText(t, linesOf(pic, "S2"), "1.S1", "Accept slots 1, 2", "quorum")
 }
 
 func TestPartitionShowsLineAndBothLeaders(t *testing.T) {
@@ -63,7 +63,7 @@ func TestPartitionShowsLineAndBothLeaders(t *testing.T) {
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "S1"), "♛ leader · term 1")
 	wantText(t, linesOf(pic, "S2"), "♛ leader · term 2")
-	wantText(t, r.rowsScreen(), "━ partition: S1 cut off ━")
+	wantText(t, r.rowsScreen(), "━ partition ━")
 	wantText(t, statusText(r.net, r.view()), "S1 and S2 think they lead")
 }
 

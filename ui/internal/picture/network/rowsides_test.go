@@ -35,27 +35,23 @@ func TestHealthyLogsHaveStarsAndNoConflict(t *testing.T) {
 	}
 }
 
-func TestPartitionIsALineOrNamesTheSides(t *testing.T) {
-	adjacent := play(t, fiveServersHeader, "partition c1 S1 S2 | S3 S4 S5")
-	wantText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S2"), " partition: S1 S2 cut off ")
-	wantNoText(t, linesOf(adjacent.net.Layout(adjacent.view(), 80, 17), "S1"), "cut off")
-	wantNoText(t, adjacent.rowsScreen(), "side")
-
-	apart := play(t, fiveServersHeader, "partition S2 S4 | c1 S1 S3 S5")
-	pic := apart.net.Layout(apart.view(), 80, 17)
-	for host, want := range map[engine.HostID]string{"c1": "S1's side", "S1": "side S1 S3 S5", "S2": "side S2 S4", "S4": "side S2 S4", "S5": "side S1 S3 S5"} {
-		wantText(t, linesOf(pic, host), want)
-	}
-	if pic.Walls != nil {
-		t.Errorf("got a line, want none:\n%s", apart.rowsScreen())
-	}
-}
-
-func TestInterleavedAcceptorsNameTheirSides(t *testing.T) {
-	r := play(t, "protocol: paxos\nparams: {proposers: 2, acceptors: 5}", "partition A1 A3 A4")
-	pic := r.net.Layout(r.view(), 80, 17)
-	for host, want := range map[engine.HostID]string{"P1": "side A2 A5", "A2": "side A2 A5", "A3": "side A1 A3 A4"} {
-		wantText(t, cardOf(pic, host).Footer.Line.String(), want)
+func TestPartitionIsAWallOrMarksTheSmallerSide(t *testing.T) {
+	for _, c := range []struct {
+		header, partition, status string
+		marked                    []engine.HostID
+	}{
+		{fiveServersHeader, "c1 S1 S2", "✂ c1 S1 S2 cut off", nil},
+		{fiveServersHeader, "S1 S2", "S3 S4 S5 are still a majority", []engine.HostID{"S1", "S2"}}, // c1 is above them
+		{fiveServersHeader, "S2 S4", "✂ S2 S4 cut off", []engine.HostID{"S2", "S4"}},
+		{fiveAcceptorsHeader, "A1 A4", "A2 A3 A5 are still a majority", []engine.HostID{"A1", "A4"}},
+		{"protocol: quorum", "dev3 c2", "cut off", []engine.HostID{"dev3", "c2"}},
+	} {
+		r := play(t, c.header, "partition "+c.partition)
+		pic := r.net.Layout(r.view(), 80, 17)
+		if got := listCutOff(pic); !slices.Equal(got, c.marked) || (pic.Walls == nil) == (c.marked == nil) {
+			t.Errorf("marked hosts = %v, want %v or else a wall:\n%s", got, c.marked, paint(pic, false))
+		}
+		wantText(t, statusText(r.net, r.view()), c.status)
 	}
 }
 
@@ -64,7 +60,7 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 	v := r.view()
 	v.Next = parseChoice(t, "drop S1>S4 vote")
 	pic := r.net.Layout(v, 80, 17)
-	wantText(t, linesOf(pic, "S1"), "S1→S4:")
+	wantText(t, linesOf(pic, "S1"), " to S4")
 	if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Y > pic.Walls[len(pic.Walls)-1].Y }) {
 		t.Errorf("got a message beyond the line:\n%s", paint(pic, false))
 	}
@@ -72,21 +68,15 @@ func TestMessageDoesNotCrossThePartition(t *testing.T) {
 
 func TestReplyLostAtAPartitionIsOnALane(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S1 election", "deliver S1>S3", "partition S1", "drop S3>S1")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "S3→S1: vote granted lost ╌")
-}
-
-func TestClientAboveThePartitionSaysWhomItCannotReach(t *testing.T) {
-	r := play(t, fiveServersHeader, "partition S1 S2")
-	wantText(t, r.rowsScreen(), "S3's side")
-	wantText(t, r.screen(r.view()), "cannot reach S1 S2")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "vote granted to S1 lost")
 }
 
 func TestIsolatedServerIsEnclosed(t *testing.T) {
 	for _, server := range []string{"S1", "S3"} {
 		r := play(t, fiveServersHeader, "partition "+server)
 		pic := r.net.Layout(r.view(), 80, 17)
-		wantText(t, linesOf(pic, engine.HostID(server)), " ┃ ", " ┗━", "partition: "+server+" cut off")
+		wantText(t, linesOf(pic, engine.HostID(server)), " ┃ ", " ┗━", " partition ")
 		wantText(t, r.rowsScreen(), " ┏━━━")
-		wantNoText(t, r.rowsScreen(), "side", "cannot reach")
+		wantNoText(t, r.rowsScreen(), "cut off")
 	}
 }

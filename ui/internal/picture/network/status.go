@@ -22,6 +22,8 @@ type StatusItem struct {
 	Condition Condition
 	// IsRoutine is set if the item only repeats what the cards show, such as a single leader.
 	IsRoutine bool
+
+	isPartition bool // a description has a sentence of its own for that
 }
 
 // Condition classifies an item that says why the cluster is blocked or may answer wrongly.
@@ -58,9 +60,62 @@ func (n *Network) Status(v *View) []StatusItem {
 		}
 	}
 
+	if partition := n.describePartition(&view, conditions); n.extras.hasTable { // it must not displace N, R and W
+		others = append(others, partition...)
+	} else {
+		others = append(partition, others...)
+	}
 	conditions = append(conditions, Departures(n.sys)...)
 	slices.SortStableFunc(conditions, func(a, b StatusItem) int { return cmp.Compare(a.Condition, b.Condition) })
 	return append(conditions, others...)
+}
+
+// describePartition returns the items that say who is cut off, and whether the others are still a majority. It leaves
+// the consequence to a store, whose quorums need not be majorities, and to a protocol that reports a blockage.
+func (n *Network) describePartition(v *View, conditions []StatusItem) (items []StatusItem) {
+	if v.isLocalView() || len(v.World.Cuts()) == 0 {
+		return nil
+	}
+	sides := n.sidesOf(n.cutsOf(v.World))
+	main := n.findMainSide(sides)
+	add := func(long, short string, style Style) {
+		items = append(items, StatusItem{Long: Line{{Text: long, Style: style}}, Short: Line{{Text: short, Style: style}}, isPartition: true})
+	}
+
+	var smaller []string
+	for side := range slices.Max(sides) {
+		if side+1 != main {
+			smaller = append(smaller, strings.Join(namesOnSide(n.hosts, sides, side+1), " "))
+		}
+	}
+	if smaller == nil {
+		return nil
+	}
+	cutOff := cutMark + " " + strings.Join(smaller, " | ") + " cut off"
+	add(cutOff, cutOff, Danger)
+
+	voters := n.listVoters()
+	areVotersSplit := len(namesOnSide(voters, sides, main)) < len(voters)
+	isBlocked := slices.ContainsFunc(conditions, func(c StatusItem) bool { return c.Condition == Blocked })
+	if !areVotersSplit || isBlocked || v.hidesOutcome() || n.extras.hasTable {
+		return items
+	}
+
+	running := slices.DeleteFunc(slices.Clone(voters), func(h *host) bool { return !v.World.HostUp(h.id) })
+	if names := namesOnSide(running, sides, main); 2*len(names) > len(voters) {
+		add(strings.Join(names, " ")+" are still a majority", "a majority remains", Plain)
+	}
+	return items
+}
+
+// namesOnSide returns the names of those of the hosts that are on one side of a partition.
+func namesOnSide(hosts []*host, sides []byte, side byte) (names []string) {
+	for _, h := range hosts {
+		if sides[h.index] == side {
+			names = append(names, h.name)
+		}
+	}
+	return names
 }
 
 // Settings returns the items of the status that hold throughout the runs from a start, such as the sizes

@@ -36,7 +36,7 @@ func (sf *surface) addMark(m Mark) bool {
 // longest first. It prefers a shorter wording to a place among the links.
 func (sf *surface) addFootnote(forms ...Line) {
 	if sf.plan.shape == rowShape {
-		sf.addGutterNote(forms, avoidMainLanes)
+		sf.addGutterNote(forms)
 		return
 	}
 
@@ -73,62 +73,29 @@ func (sf *surface) findFootnotePlace(width int, isLastResort bool) (at cell, fou
 	return sf.room.findNear(centre, bottom, width, isAllowed)
 }
 
-// clearance says which links a note in the gutter keeps away from.
-type clearance uint8
-
-const (
-	avoidMainLanes clearance = iota // those of the first trunk and of the clients, even while they are not drawn
-	avoidAllLinks                   // all that are drawn so far
-)
-
-// addGutterNote writes a remark about the whole network into the gutter, the space for links at the left of the
-// cards. It takes the lowest free line and the first of the wordings that fits there, and reports whether it could.
-func (sf *surface) addGutterNote(forms []Line, avoid clearance) bool {
+// addGutterNote writes a remark about the whole network into the gutter. It takes the lowest line that no main lane
+// uses, and the first of the wordings that fits there.
+func (sf *surface) addGutterNote(forms []Line) {
 	gutter := sf.plan.gutter
-	left := gutter.X
-	if avoid == avoidAllLinks {
-		left = sf.firstLaneColumn()
-	}
-
 	for y := gutter.H - 1; y >= 0; y-- {
-		if sf.hasLinkToAvoid(y, avoid) {
+		if sf.isMainLane(y) {
 			continue
 		}
 		for _, line := range forms {
 			x := gutter.X + gutter.W - 1 - line.Width() // right-aligned
-			if x < left {
-				continue
-			}
-			if sf.addMark(Mark{Text: Text{x, y, line}}) {
-				return true
+			if x >= gutter.X && sf.addMark(Mark{Text: Text{x, y, line}}) {
+				return
 			}
 		}
 	}
-	return false
 }
 
-// hasLinkToAvoid reports whether a note at the left of the cards must stay out of screen row y, because a link runs
-// horizontally into a card there. avoid selects which links count.
-func (sf *surface) hasLinkToAvoid(y int, avoid clearance) bool {
-	if avoid == avoidAllLinks {
-		return slices.ContainsFunc(sf.pic.Links, func(l Link) bool { return l.isInRowLayout() && l.endsInRow(y) })
-	}
-
-	// Otherwise only the busiest links count: those from the clients and from the first server that sends requests.
-	// Their rows stay free even while they are not drawn, so the rows are computed from the cards.
-	for _, card := range sf.boxes {
-		isBesideCard := card.W > 0 && card.Y <= y && y < card.Y+card.H
-		if !isBesideCard {
-			continue
-		}
-
-		serverLinkY := sf.plan.laneRow(card, firstTrunk)
-		clientLinkY := sf.plan.laneRow(card, clientTrunk)
-		if y == serverLinkY || y == clientLinkY {
-			return true
-		}
-	}
-	return false
+// isMainLane reports whether the clients' trunk or the first trunk enters a card in row y. Those rows stay free even
+// while their links are not drawn.
+func (sf *surface) isMainLane(y int) bool {
+	return slices.ContainsFunc(sf.boxes, func(card Rect) bool {
+		return card.contains(card.X, y) && (y == sf.plan.laneRow(card, firstTrunk) || y == sf.plan.laneRow(card, clientTrunk))
+	})
 }
 
 // hasWallAt reports whether the wall of a partition passes through a cell.

@@ -51,7 +51,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 				pic := r.net.Layout(v, size[0], size[1])
 				defect := cmp.Or(findDefect(pic, p.World), findMovedCard(first, pic))
 				if size != smallestSize {
-					defect = cmp.Or(defect, findCutCard(pic), findUnlabelledNext(pic, v.Next), findMisplacedLabel(pic), findLostPayload(pic, p.World), seen.findChangedNotation(pic))
+					defect = cmp.Or(defect, findBrokenRule(pic, v), findCutCard(pic), findUnlabelledNext(pic, v.Next), findMisplacedLabel(pic), findLostPayload(pic, p.World), seen.findChangedNotation(pic))
 				}
 				if i == 1 {
 					defect = cmp.Or(defect, internalName.FindString(paint(pic, false).String()))
@@ -81,8 +81,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 
 func findUnlabelledNext(pic *network.Picture, next engine.Choice) string {
 	if !next.Verb.OfMessage() || slices.ContainsFunc(pic.Chips, func(c network.Chip) bool {
-		m := c.Messages[0]
-		return c.Labelled && m.From == next.From && m.To == next.To && m.Kind == next.Kind
+		return c.Labelled && slices.ContainsFunc(c.Messages, func(m engine.Envelope) bool { return m.From == next.From && m.To == next.To && m.Kind == next.Kind })
 	}) {
 		return ""
 	}
@@ -143,7 +142,7 @@ func runThroughFaults(t *testing.T, p *engine.Protocol, cfg engine.Config) {
 			pic := c.net.Layout(v, size[0], size[1])
 			first[i] = cmp.Or(first[i], pic)
 			defect := cmp.Or(findDefect(pic, v.At.World), findMovedCard(first[i], pic), findCutCard(pic))
-			defect = cmp.Or(defect, findMisplacedLabel(pic), findLostPayload(pic, v.At.World), seen[i].findChangedNotation(pic))
+			defect = cmp.Or(defect, findBrokenRule(pic, v), findMisplacedLabel(pic), findLostPayload(pic, v.At.World), seen[i].findChangedNotation(pic))
 			if v.Running {
 				defect = cmp.Or(defect, seen[i].findChangedLabel(pic))
 			}

@@ -104,7 +104,7 @@ func (r *reading) checkStore() string {
 				case columns != nil:
 					isRight = strings.Contains(heading, "more key")
 				default:
-					isRight = isCounted || card.Hidden > 0 || strings.Contains(whole, value)
+					isRight = isCounted || card.Hidden+card.HiddenKeys > 0 || strings.Contains(whole, value)
 				}
 				if !isRight {
 					return fmt.Sprintf("%s of %s is neither shown nor counted on %s", value, key, card.Host)

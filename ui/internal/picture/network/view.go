@@ -33,6 +33,9 @@ type View struct {
 	Queued []engine.Choice
 	// Awaited has the steps that a page is about to describe. Their messages keep a label even if they are blocked.
 	Awaited []engine.Choice
+	// Abandoned reports whether a script has no further use for a message. Once it is no longer new, such a message is
+	// only counted. It may be nil.
+	Abandoned func(*engine.Message) bool
 	// Running is set while simulated time passes: routine messages become symbols, and nothing is
 	// marked as new.
 	Running bool
@@ -78,7 +81,7 @@ type Network struct {
 	// talks holds the pairs of groups that exchange messages in the measured states.
 	talks map[[2]*group]bool
 
-	heights      map[int][2]int // the results of Heights, by width
+	heights      map[int]heights // by width
 	plans        map[planKey]*plan
 	losses       map[lossKey]float64              // a cache of group.lossAt
 	lines        map[lossKey][3]int               // a cache of group.linesAt

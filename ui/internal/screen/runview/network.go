@@ -30,9 +30,9 @@ func (r *Run) ensureScriptScanned() {
 		return
 	}
 
-	states, choices := r.playScript()
+	states, use := r.playScript()
 	r.network = network.New(states...)
-	r.scriptedChoices = choices
+	r.scriptUse = use
 }
 
 // MessageLabel returns the label of a message at the cursor, and reports whether it is routine.
@@ -42,25 +42,29 @@ func (r *Run) MessageLabel(m *engine.Message) (label string, routine bool) {
 
 // playScript returns the states on all branches of the script, up to its first step in simulated
 // time. A recording of a running cluster thus looks as the cluster did. If that is the whole script,
-// it also returns its choices.
-func (r *Run) playScript() (states []*engine.World, taken map[engine.Choice]bool) {
-	states = []*engine.World{r.Time.Start().World}
-	taken = map[engine.Choice]bool{}
+// it also returns what the script uses.
+func (r *Run) playScript() ([]*engine.World, scriptUse) {
+	states := []*engine.World{r.Time.Start().World}
+	use := scriptUse{choices: map[engine.Choice]bool{}, lastStep: map[engine.Choice]int{}}
 	player := script.NewPlayer(r.Script, states[0])
 	for range maxMeasuredEntries {
 		event, more := player.Next()
 		if !more {
-			return states, taken
+			return states, use
 		}
 		if event.Point.Timing.Timed() {
 			break
 		}
+
 		if w := event.Point.World; w != states[len(states)-1] {
 			states = append(states, w)
-			taken[event.Point.Choice] = true
+			use.addStep(event.Point)
+		}
+		if e := event.Entry; e != nil && (e.Kind == script.Narrate || e.Kind == script.Ask) {
+			use.addNote(event.Point, e.Text)
 		}
 	}
-	return states, nil
+	return states, scriptUse{}
 }
 
 // MeasureBeside returns the measurements of a second run. Of one that takes this run's steps on the
@@ -80,11 +84,6 @@ func (r *Run) MeasureBeside(second *run.Second) *network.Network {
 		states = append(states, own[1:]...) // New skips those of other nodes
 	}
 	return network.New(states...)
-}
-
-// isNeverTaken reports whether the script neither delivers nor drops a message.
-func (r *Run) isNeverTaken(m *engine.Message) bool {
-	return !r.scriptedChoices[m.Choice(engine.DeliverMsg)] && !r.scriptedChoices[m.Choice(engine.DropMsg)]
 }
 
 // NetworkView returns the input for drawing the network of the run in v. It leaves out anything that the user
@@ -181,11 +180,12 @@ func showBeforeStep(view *network.View, v *pane.View) {
 
 // markMessages tells the view which messages are unimportant, delayed or selected.
 func (r *Run) markMessages(view *network.View, v *pane.View) {
-	// The script for a user's program may be a shrunk counterexample, which leaves many messages in flight
-	// for ever. Those are marked as unimportant ("spare"), so that they do not distract.
-	isUsersProgram := v.World.System().Protocol().Outside
-	if isUsersProgram && r.showsScriptedChoice(v) {
-		view.Spare = r.isNeverTaken
+	// What a script does later might answer an open question.
+	if r.showsScriptedChoice(v) && !view.Asks {
+		view.Abandoned = func(m *engine.Message) bool { return r.scriptUse.isAbandoned(m, v.Point.Step) }
+		if v.World.System().Protocol().Outside { // a shrunk counterexample abandons so many that even new ones are grey
+			view.Spare = view.Abandoned
+		}
 	}
 
 	if v.Point == r.Time.Cursor() {
@@ -208,7 +208,7 @@ func (r *Run) showsScriptedChoice(v *pane.View) bool {
 	}
 
 	r.ensureScriptScanned()
-	return r.scriptedChoices[v.Point.Choice]
+	return r.scriptUse.choices[v.Point.Choice]
 }
 
 // addSimulatedTime gives the view the scheduler's state. With motion off, messages rest halfway along their links.

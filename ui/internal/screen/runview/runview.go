@@ -84,11 +84,11 @@ type Run struct {
 	Demonstration *playbook.Demonstration // what the script plays out, or nil
 	SummaryAt     *timeline.Point         // the cursor, while a clicker shows the summary of any other script there
 
-	env             *Env
-	network         *network.Network
-	histories       []*history.Picture     // the latest ones
-	scriptedChoices map[engine.Choice]bool // set by ensureScriptScanned
-	previewed       engine.Choice          // the selected choice, with suggested arguments if it needs any
+	env       *Env
+	network   *network.Network
+	histories []*history.Picture // the latest ones
+	scriptUse scriptUse          // set by ensureScriptScanned
+	previewed engine.Choice      // the selected choice, with suggested arguments if it needs any
 
 	announced announcement
 
@@ -106,9 +106,32 @@ type Run struct {
 
 // Stable is the space that the panes have needed so far. It keeps them from moving between steps.
 type Stable struct {
-	Panes  pane.Still
-	Stage  StageRows
-	Script Caption // the script's text below the timeline
+	Panes    pane.Still
+	Stage    StageRows
+	Script   Caption // the script's text below the timeline
+	Question QuestionRows
+}
+
+// QuestionRows is the height of the text of the last open question. Its answer gets pages of the same height, so that
+// the picture stays as it is.
+type QuestionRows struct {
+	question    *script.Entry
+	width, rows int
+}
+
+// Record notes the rows of the text at a width, if it has an open question.
+func (q *QuestionRows) Record(v *pane.View, width, rows int) {
+	if open := v.Question(); open != nil {
+		*q = QuestionRows{open, width, rows}
+	}
+}
+
+// RowsOfAnswer returns the recorded rows if v shows the answer to that question at the same width, and otherwise 0.
+func (q *QuestionRows) RowsOfAnswer(v *pane.View, width int) int {
+	if q.width != width || v.Answers[q.question] == 0 || !slices.Contains(v.Script, q.question) {
+		return 0
+	}
+	return q.rows
 }
 
 // StageRows is the most rows that the presenter's narration has needed in a window of W by H cells.

@@ -1,0 +1,156 @@
+package network
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+)
+
+// This file adds short remarks to a finished card, wherever it has room.
+
+// addRemarks says that a host is cut off, counts what its card leaves out, and names its role.
+func (cl *cardLayer) addRemarks(card *Card, c *content) {
+	if card.Frame != NoFrame { // other cards have reserved room for it
+		cl.writeInGap(card, cl.formatCutOff(c.host), topFirst)
+	}
+	cl.writeInGap(card, card.describeHidden(), bottomFirst)
+	cl.addRoleName(card, c.host)
+}
+
+// formatCutOff returns the wordings for a host on the smaller side of a partition, or nil.
+func (cl *cardLayer) formatCutOff(h *host) []Line {
+	style, isCutOff := cl.cutOff[h]
+	if !isCutOff {
+		return nil
+	}
+	return []Line{{{Text: " " + cutMark + " cut off ", Style: style | Bold}}, {{Text: cutMark, Style: style | Bold}}}
+}
+
+// describeHidden returns the wordings for what the card leaves out, longest first, or nil if it is complete.
+func (c *Card) describeHidden() (wordings []Line) {
+	var parts []string
+	if c.HiddenKeys > 0 {
+		parts = append(parts, prose.Count(c.HiddenKeys, "more key", "more keys"))
+	}
+	if c.Hidden > 0 {
+		parts = append(parts, prose.Count(c.Hidden, "more field", "more fields"))
+	}
+	if parts == nil {
+		return nil
+	}
+
+	total := itoa(c.HiddenKeys + c.Hidden)
+	for _, text := range []string{" " + strings.Join(parts, ", ") + " ", " " + total + " more ", " +" + total} {
+		wordings = append(wordings, Line{{Text: text, Style: Muted}})
+	}
+	return wordings
+}
+
+// lineOrder is the order in which the lines of a card are searched for room.
+type lineOrder bool
+
+const topFirst, bottomFirst lineOrder = true, false
+
+// writeInGap writes the longest wording for which the card has room, as far right as possible. The edges come before
+// the lines between them. As a last resort, it shortens the text at the end of the card's first line.
+func (cl *cardLayer) writeInGap(card *Card, wordings []Line, order lineOrder) {
+	if wordings == nil {
+		return
+	}
+
+	top, bottom := card.Y, card.Y+card.H-1
+	lines := []int{top, bottom}
+	switch {
+	case card.Timer > 0: // the room beside its bar keeps changing
+		lines = lines[:1]
+	case order == bottomFirst && card.Frame != NoFrame:
+		slices.Reverse(lines)
+	}
+	for y := bottom - 1; y > top; y-- {
+		lines = append(lines, y)
+	}
+
+	inner := cl.writableColumns(card)
+	for _, wording := range wordings {
+		for _, y := range lines {
+			if x, found := card.findGap(inner, y, wording.Width()); found {
+				card.Texts = append(card.Texts, Text{x, y, wording})
+				return
+			}
+		}
+	}
+
+	shortest := wordings[len(wordings)-1]
+	if x := inner.right - shortest.Width(); x > inner.left {
+		card.truncateLine(top, x)
+		card.Texts = append(card.Texts, Text{x, top, shortest})
+	}
+}
+
+// writableColumns returns the columns of a card without its frame, or else without its name.
+func (cl *cardLayer) writableColumns(card *Card) freeStretch {
+	g, right := cl.byID[engine.NodeID(card.Host)].group, card.X+card.W
+	switch {
+	case card.Frame != NoFrame:
+		return freeStretch{left: card.X + 1, right: right - 1}
+	case cl.table != nil && cl.isTableGroup(g):
+		right-- // the table's outline
+	}
+	return freeStretch{left: card.X + g.tabWidth(), right: right}
+}
+
+// findGap returns the start of the rightmost free cells of a width in line y of the card.
+func (c *Card) findGap(columns freeStretch, y, width int) (x int, found bool) {
+	free := 0
+	for x = columns.right - 1; x >= columns.left; x-- {
+		free++
+		if c.hasTextAt(x, y) {
+			free = 0
+		}
+		if free == width {
+			return x, true
+		}
+	}
+	return 0, false
+}
+
+// truncateLine shortens the card's texts in line y so that they end before column right.
+func (c *Card) truncateLine(y, right int) {
+	shorten := func(t *Text) {
+		switch {
+		case t.Y != y:
+		case t.X >= right:
+			t.Line = nil
+		default:
+			t.Line = t.Line.truncate(right - t.X)
+		}
+	}
+	shorten(&c.Footer.Text)
+	for i := range c.Texts {
+		shorten(&c.Texts[i])
+	}
+}
+
+// addRoleName writes "client" or "replica" on a store's card, because its layouts have no room for headings above the
+// cards. The table has a heading of its own.
+func (cl *cardLayer) addRoleName(card *Card, h *host) {
+	isInTable := cl.table != nil && cl.isTableGroup(h.group)
+	if !cl.extras.hasTable || isInTable {
+		return
+	}
+
+	name := Line{{Text: sanitize(cl.sys.Role(h.nodes[0]).Label()) + " ", Style: Muted}}
+	place := cl.writableColumns(card)
+	if card.Frame == NoFrame {
+		name[0].Text = "  " + strings.ToUpper(name[0].Text)
+		place.left = place.right - name.Width()
+	} else {
+		place.left = card.Texts[0].X + card.Texts[0].Line.Width() // after the title
+		place.right = min(place.right, place.left+name.Width())
+	}
+	if x, found := card.findGap(place, card.Y, name.Width()); found {
+		card.Texts = append(card.Texts, Text{x, card.Y, name})
+	}
+}
