@@ -362,14 +362,16 @@ func (p *program) locate(text string) (x, y int) {
 	return 0, 0
 }
 
-// locateNode returns the first cell that belongs to a node.
+// locateNode returns the first cell of a node's card, or else the first that belongs to the node.
 func (p *program) locateNode(id engine.NodeID) (x, y int) {
 	p.t.Helper()
 	c := p.m.Canvas()
-	for y := range p.height() {
-		for x := range p.width() {
-			if t := c.At(x, y); t == pane.NodeTarget(id) || t == (network.Target{Host: engine.HostID(id)}) {
-				return x, y
+	for _, target := range []canvas.Target{network.Target{Host: engine.HostID(id)}, pane.NodeTarget(id)} {
+		for y := range p.height() {
+			for x := range p.width() {
+				if c.At(x, y) == target {
+					return x, y
+				}
 			}
 		}
 	}

@@ -27,10 +27,11 @@ func TestTabGoesThroughTheViews(t *testing.T) {
 func TestTabMovesTheFocusInALargeWindow(t *testing.T) {
 	for _, size := range [][2]int{{90, 40}, {120, 40}, {140, 26}, {140, 36}, {240, 70}} {
 		p := openPreset(t, size[0], size[1], "half-accepted").stepTo(6)
-		for _, title := range []string{"History", "Sequence", "What can happen next", "Network"} {
+		for _, title := range []string{"History", "Sequence", "What can happen next"} {
 			p.press("tab").expect("╭─ > "+title, "accepted 1.P1 pear ", "ACCEPTORS")
 		}
-		p.press("tab", "z").expect("ballot 1.P1").expectNot("ACCEPTORS").press("esc", "esc").expect("> Network")
+		p.press("tab").expect("ACCEPTORS").expectNot("What can happen next")
+		p.press("tab", "z").expect("ballot 1.P1").expectNot("ACCEPTORS").press("esc", "esc").expect("ACCEPTORS")
 	}
 }
 
@@ -168,7 +169,7 @@ func TestViolationIsToldOnceAndWholeInEachView(t *testing.T) {
 }
 
 func TestSequencePaneHasLabelsOnTheirArrows(t *testing.T) {
-	p := openPreset(t, 140, 37, "basic-paxos").runCommands("call P2 propose fig", "deliver P2>A1")
+	p := openPreset(t, 160, 37, "basic-paxos").runCommands("call P2 propose fig", "deliver P2>A1")
 	p.expect("├─ Prepare 1.P2 ─")
 	p.runCommands("call P1 propose pear").expect("├─ Prepare 1.P2 ─")
 }
@@ -176,7 +177,7 @@ func TestSequencePaneHasLabelsOnTheirArrows(t *testing.T) {
 func TestShortenedPromiseKeepsItsOwnBallot(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig", "deliver P2>A1", "deliver P2>A2", "deliver A1>P2", "deliver A2>P2",
 		"deliver P2>A2 accept", "fire P2 retry", "deliver P2>A2 prepare", "drop A2>P2 promise")
-	p.expect("⊘ Promise 2.P2").expectNot("Promise 1.P2 fig")
+	p.expect("⊘ Prom. 2.P2 1.P2 fig").expectNot("Promise 1.P2 fig")
 }
 
 func TestDropNeverHealsAFIFOLink(t *testing.T) {
@@ -203,8 +204,8 @@ func TestInterleavedPartitionMarksTheCards(t *testing.T) {
 	const run = "synod: 1\nprotocol: paxos\nparams: {acceptors: 5}\n---\npartition P1 A1 A3 | P2 A2 A4 A5 L1\n"
 	withOwnFile(t, run, func(p *program) {
 		screen := p.resize(80, 24).press("G").expectNot("┃").screenText()
-		if got := strings.Count(screen, "✂ side A1 A3"); got != 3 {
-			t.Errorf("%d cards are marked with A1's side, want 3:\n%s", got, screen)
+		if got := strings.Count(screen, "✂ cut off"); got != 3 {
+			t.Errorf("%d cards are cut off, want 3:\n%s", got, screen)
 		}
 	})
 }

@@ -29,7 +29,7 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
 	p.expect("space play   ←→ step  x crash  d drop  # delay  n request  tab ", "? menu")
-	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear", "if taken: A2 promises").expectNot("◉ here", "(1)")
+	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear").press("shift+tab").expect("if taken: A2 promises").expectNot("◉ here", "(1)")
 }
 
 func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
@@ -150,7 +150,7 @@ func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 }
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
-	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂A", "side A E F")
+	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂ B C D c1 cut off", "✂ cut off")
 }
 
 // expectOnPages turns to the last page of the text, and checks that the pages have each paragraph in full.

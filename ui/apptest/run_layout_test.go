@@ -15,17 +15,17 @@ import (
 )
 
 func TestKeysResizePanes(t *testing.T) {
-	p := openSample(t, 180, 50).repeat(3, "right")
+	p := openSample(t, 180, 50).repeat(3, "right").press("shift+tab")
 	x0, _ := p.locate("╭─ History")
-	_, y0 := p.locate("╭─ What can")
+	_, y0 := p.locate("╭─ > What can")
 	expectBorders := func(wantX, wantY int) {
 		t.Helper()
 		x, _ := p.locate("╭─ History")
-		if _, y := p.locate("╭─ What can"); x != wantX || y != wantY {
+		if _, y := p.locate("╭─ > What can"); x != wantX || y != wantY {
 			t.Errorf("got the borders at column %d and row %d, want %d and %d", x, y, wantX, wantY)
 		}
 	}
-	p.repeat(3, "shift+right").repeat(2, "shift+up")
+	p.repeat(3, "shift+right").repeat(2, "shift+down")
 	expectBorders(x0+6, y0+2)
 	p.repeat(20, "shift+left").expect("The border cannot move further.")
 	expectBorders(84, y0+2)

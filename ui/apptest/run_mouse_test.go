@@ -9,12 +9,12 @@ import (
 )
 
 func TestClickSelectsAndSecondClickTakes(t *testing.T) {
-	p := openSample(t, 200, 60).press("right", "right", "shift+tab")
+	p := openFile(t, 200, 60, "testdata/lesson.synod", Options{Layout: "study"}).press("right", "right")
 	p.clickNode("A3").press("esc").expect("A3 · acceptor")
-	x, y := p.locate("Prepare 1.P1 ▶─")
+	x, y := p.locate("Promise 1.P1 ─")
 	p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
-	p.expect("> P1's Prepare 1.P1 reaches A3")
-	p.click("reaches A3").expect("step 3", "off the script")
+	p.expect("> A1's Promise 1.P1 reaches P1")
+	p.click("reaches P1").expect("step 3", "off the script")
 	p.m.Update(tea.MouseWheelMsg{X: x, Y: p.height() - 6, Button: tea.MouseWheelUp})
 	p.expect("step 2")
 }
@@ -87,7 +87,7 @@ func TestDragTimeline(t *testing.T) {
 }
 
 func TestContextMenus(t *testing.T) {
-	p := openSample(t, 200, 60).repeat(3, "right")
+	p := openSample(t, 200, 60).repeat(3, "right").press("shift+tab")
 	x, y := p.locate("Prepare 1.P1 reaches A3")
 	p.rightClick(x+2, y).expect("╭─ P1's Prepare 1.P1 to A3", "d drop", "cut link P1–A3", "what is this?")
 	dx, dy := p.locate("> d drop")

@@ -66,7 +66,7 @@ func TestLayoutKeyCycles(t *testing.T) {
 }
 
 func TestCoverRevealsPartByPart(t *testing.T) {
-	p := openPresetWith(t, 200, 60, "chosen-but-unknown", Options{}).press("C").repeat(7, "right")
+	p := openPresetWith(t, 200, 60, "chosen-but-unknown", Options{Layout: "study"}).press("C").repeat(7, "right")
 	p.expect("What just happened, and why?", "Which properties", "if taken: what will happen?").expectNot("A2 accepts", "★ chosen", "Pear is chosen", "· chosen")
 	p.press("b").expect("A1 and A2 have accepted it").expectNot("★ pear")
 	p.press("b").expect("★ pear").expectNot("agreement ✓")
@@ -93,6 +93,9 @@ func TestCoveredStepLeaksNoNewWord(t *testing.T) {
 			a := show.Tell(s.Time.Cursor())
 			if a.Step == nil {
 				continue
+			}
+			if m := a.Step.Taken; m != nil { // the audience guesses what this message will do
+				known = append(known, strings.Fields(m.Text)...)
 			}
 			fresh := ""
 			for _, e := range a.Events {

@@ -86,7 +86,7 @@ func TestFindGoesFromMatchToMatch(t *testing.T) {
 }
 
 func TestGuidedScriptOffersOneChoice(t *testing.T) {
-	p := openFile(t, 150, 44, "testdata/guided.synod", Options{})
+	p := openFile(t, 160, 44, "testdata/guided.synod", Options{Layout: "study"})
 	p.expect("next: P1 calls propose(pear)").expectNot("P2 calls")
 	p.press("x", "1").expect("A1 crashes", "what-if").press("home")
 	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d", "d")
@@ -114,7 +114,7 @@ func TestLostQuorumIsReported(t *testing.T) {
 }
 
 func TestWaitingForATimerIsAChoice(t *testing.T) {
-	p := openPreset(t, 200, 60, "fixed-pause").press("right").expect("time passes")
+	p := openPresetWith(t, 200, 60, "fixed-pause", Options{Layout: "study"}).press("right").expect("time passes")
 	for range 40 {
 		p.press("right")
 	}

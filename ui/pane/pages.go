@@ -11,7 +11,7 @@ import (
 )
 
 // Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
-// text that has to be seen at once, such as a question with its answers.
+// text that has to be seen at once, such as an open question with its answers.
 func Pages(v *View, w, h int) int { return len(cachedWhatContent(v, w).pagesFor(v, w, h)) }
 
 // hasNote reports whether an author has written about the step at the cursor.
@@ -26,10 +26,11 @@ func (v *View) needsWholeReason() bool {
 }
 
 // pagesFor divides the caption below a picture into pages of h lines, and caches them. It returns nil if the text is
-// not such a caption, or has a question, which must be seen together with its answers.
+// not such a caption, or has an open question, which must be seen together with its answers.
 func (wc *whatContent) pagesFor(v *View, w, h int) [][]line {
 	isCaption := v.Terse || v.Running
-	if !isCaption || wc.hasQuestion() || h < 1 {
+	isAnswered := len(wc.blocks[questionBlock].lines) == 0 && slices.ContainsFunc(v.Script, v.isAnsweredQuestion)
+	if !isCaption || (wc.hasQuestion() && !isAnswered) || h < 1 {
 		return nil
 	}
 	return wc.pages.get(h, func() [][]line { return wc.buildPages(v, w, h) })
@@ -71,9 +72,12 @@ func paginateCaption(v *View, w, h int) [][]line {
 
 	for i, b := range cachedWhatContent(v, unlimitedWidth).blocks {
 		for _, paragraph := range b.lines {
-			if i == reasonBlock && !v.needsWholeReason() {
+			switch {
+			case paragraph.beside != nil:
+				p.addAnswers(paragraph)
+			case i == reasonBlock && !v.needsWholeReason():
 				p.fillPage(paragraph)
-			} else {
+			default:
 				p.addParagraph(paragraph)
 			}
 		}
@@ -112,6 +116,23 @@ func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest stri
 	}
 	p.page = append(p.page, fitting...)
 	return rest
+}
+
+// addAnswers adds the answers to a question, which were laid out side by side for an unlimited width.
+func (p *paginator) addAnswers(first line) {
+	var answers []line
+	for l := &first; l != nil; l = l.beside {
+		answer := *l
+		answer.at, answer.x, answer.beside = 0, l.x-l.at, nil
+		answers = append(answers, answer)
+	}
+
+	for _, l := range arrangeItems(answers, p.w) {
+		if len(p.page) == p.h {
+			p.full, p.page = append(p.full, p.page), nil
+		}
+		p.page = append(p.page, l)
+	}
 }
 
 // addParagraph adds a whole paragraph. Only a sentence that is longer than a page is broken.

@@ -85,8 +85,10 @@ func (t *timelineView) drawLabels(c *canvas.Canvas) {
 	}
 	hidesOutcome := t.v.hidesStep(t.v.Point) || t.v.isCovered(CoverObserver) || t.v.isCovered(CoverProperties)
 	hues := newPalette(t.v.World.System())
+	cursor := t.row.Column(t.v.Point.Step)
 	for _, l := range t.row.Labels {
-		if hidesOutcome && l.Step == t.v.Point.Step {
+		isUnderCursor := l.Width > 1 && l.X <= cursor && cursor < l.X+l.Width // a later one, of which only a part would remain
+		if isUnderCursor || (hidesOutcome && l.Step == t.v.Point.Step) {
 			continue
 		}
 		style := labelStyle(&l, &hues)
@@ -100,18 +102,10 @@ func (t *timelineView) drawLabels(c *canvas.Canvas) {
 	}
 }
 
-// drawCursor draws a block at the current step. It follows a label that it would hide, if there is room.
+// drawCursor draws a block at the current step.
 func (t *timelineView) drawCursor(c *canvas.Canvas) {
-	x := t.row.Column(t.v.Point.Step)
-	for _, l := range t.row.Labels {
-		if l.Step == t.v.Point.Step {
-			x = l.X // of several, the last
-		}
-	}
-	if l := t.row.LabelAt(x); l != nil && l.X+l.Width < t.row.Width && t.row.LabelAt(l.X+l.Width) == nil {
-		x = l.X + l.Width
-	}
-	t.aimAt(c, t.row.StepAt(x)).Put(x, 0, "█", canvas.Select)
+	step := t.v.Point.Step
+	t.aimAt(c, step).Put(t.row.Column(step), 0, "█", canvas.Select)
 }
 
 func labelStyle(l *moments.Label, hues *palette) canvas.Style {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sort"
 	"strings"
 
 	"synod/engine/script"
@@ -162,15 +163,16 @@ type Label struct {
 	Moment   *Moment // nil for a fork
 }
 
-// Row is a run laid out in one row of cells. Steps are spread evenly, except that labels push their
-// neighbours aside.
+// Row is a run laid out in one row of cells. Steps are spread evenly, and a label ends before its step's column. Crowded
+// labels push later steps aside, except in a scenario, whose cursor must never move back when a label is added.
 type Row struct {
 	Width  int
 	End    int     // the last step that is known
 	Span   int     // the step at the right end; at least End
 	Labels []Label // from left to right
 
-	trial []Label // reused by newTrial
+	isStrict bool    // it is a scenario
+	trial    []Label // reused by newTrial
 }
 
 const (
@@ -214,7 +216,7 @@ func (c *RowCache) LayOut(o *Outline, width int) Row {
 
 // LayOut returns the outline as a row of that width.
 func (o *Outline) LayOut(width int) Row {
-	r := Row{Width: max(1, width), End: o.End, Span: o.Span()}
+	r := Row{Width: max(1, width), End: o.End, Span: o.Span(), isStrict: o.isNarrated}
 	essential, optional := r.collectLabels(o)
 	r.Labels = essential
 	r.place(r.Labels)
@@ -289,7 +291,7 @@ func (r *Row) collectLabels(o *Outline) (essential, optional []Label) {
 			l.Text = cutSymbol
 		}
 
-		best := &optional[r.evenColumn(l.Step)] // in the step's column if all steps were evenly spaced
+		best := &optional[r.evenColumn(l.Step)]
 		if class <= Recovery {
 			essential = append(essential, l)
 		} else if class <= best.Class {
@@ -329,9 +331,6 @@ func demoteMiddleDecisions(labels []Label) {
 	}
 }
 
-// evenColumn returns the column of a step if there were no labels.
-func (r *Row) evenColumn(step int) int { return min(step, r.Span) * (r.Width - 1) / r.Span }
-
 // gapBetween returns the cells of track that must stay between two neighbouring labels.
 func gapBetween(a, b *Label) int {
 	switch {
@@ -345,31 +344,39 @@ func gapBetween(a, b *Label) int {
 	return 0
 }
 
-// place sets the columns of the labels, and returns how far the worst is from its even column. It is
-// more than the width if they do not fit.
+// place sets the columns of the labels, and returns how far the worst is from its step. It is more than the width if
+// they do not fit.
 func (r *Row) place(labels []Label) (shift int) {
-	for i := range labels {
-		l := &labels[i]
-		l.X = max(0, r.evenColumn(l.Step)-l.Width/2)
-		if i > 0 {
-			before := &labels[i-1]
-			l.X = max(l.X, before.X+before.Width+gapBetween(before, l))
-		}
-	}
-	end := r.Width
-	if len(labels) < r.Width {
-		end-- // for the cursor
-	}
 	for i := range slices.Backward(labels) {
 		l := &labels[i]
-		l.X = min(l.X, end-l.Width)
+		own := max(r.evenColumn(l.Step), r.margin())
+		end := own
 		if i+1 < len(labels) {
-			l.X = min(l.X, labels[i+1].X-l.Width-gapBetween(l, &labels[i+1]))
+			end = min(end, labels[i+1].X-gapBetween(l, &labels[i+1]))
 		}
-		even := r.evenColumn(l.Step)
-		shift = max(shift, l.X-even, even-(l.X+l.Width-1))
+		l.X = end - l.Width
+		shift = max(shift, own-end)
 	}
-	if len(labels) > 0 && labels[0].X < 0 {
+	if len(labels) == 0 || labels[0].X > 0 { // the first cell is for the cursor
+		return shift
+	}
+
+	// The first ones have to follow their steps.
+	shift = 0
+	end := 0
+	if len(labels) < r.Width {
+		end = 1
+	}
+	for i := range labels {
+		l := &labels[i]
+		if i > 0 {
+			end += gapBetween(&labels[i-1], l)
+		}
+		l.X = max(l.X, end)
+		end = l.X + l.Width
+		shift = max(shift, l.X-r.evenColumn(l.Step), r.evenColumn(l.Step)-end)
+	}
+	if r.isStrict || end >= r.Width {
 		return r.Width + 1
 	}
 	return shift
@@ -393,7 +400,7 @@ func (r *Row) tryLabels(labels []Label) bool {
 	for i := range labels {
 		words += labels[i].Width - 1
 	}
-	if words > r.Width/2 || r.place(labels) > max(r.Width/2, r.place(r.Labels)) {
+	if words > r.Width/2 || r.place(labels) > r.Width/2 {
 		return false
 	}
 	r.Labels, r.trial = labels, r.Labels
@@ -403,7 +410,7 @@ func (r *Row) tryLabels(labels []Label) bool {
 // tryInsert is tryLabels with one more label. A repetition is not worth moving another label for.
 func (r *Row) tryInsert(l Label) bool {
 	i, _ := slices.BinarySearchFunc(r.Labels, l.Step+1, func(other Label, step int) int { return cmp.Compare(other.Step, step) })
-	l.X = r.evenColumn(l.Step)
+	l.X = r.evenColumn(l.Step) - l.Width
 	if l.Class == Repetition {
 		touchesLeft := i > 0 && r.Labels[i-1].X+r.Labels[i-1].Width+gapBetween(&r.Labels[i-1], &l) > l.X
 		touchesRight := i < len(r.Labels) && l.X+l.Width+gapBetween(&l, &r.Labels[i]) > r.Labels[i].X
@@ -414,64 +421,52 @@ func (r *Row) tryInsert(l Label) bool {
 	return r.tryLabels(slices.Insert(r.newTrial(), i, l))
 }
 
-// stretch is the track between two labels: so many cells from x, for so many steps from step.
-type stretch struct{ x, cells, step, steps int }
-
-// stretchBefore returns the track before label i, or after the last label if there is none.
-func (r *Row) stretchBefore(i int) stretch {
-	var s stretch
-	if i > 0 {
-		before := &r.Labels[i-1]
-		s.x, s.step = before.X+before.Width, before.Step+1
-	}
-	s.cells, s.steps = r.Width-s.x, r.Span+1-s.step
-	if i < len(r.Labels) {
-		s.cells, s.steps = r.Labels[i].X-s.x, r.Labels[i].Step-s.step
-	}
-	return s
-}
-
-// Column returns the column of a step: that of its label, if it has one.
+// Column returns the column of a step, which is after the labels up to that step and before the later ones.
 func (r *Row) Column(step int) int {
-	i, hasLabel := slices.BinarySearchFunc(r.Labels, step, func(l Label, step int) int { return cmp.Compare(l.Step, step) })
-	if hasLabel {
-		return r.Labels[i].X
+	x := r.evenColumn(step)
+	if r.isStrict {
+		return x
 	}
-	if step >= r.Span {
-		return r.Width - 1
+
+	next := sort.Search(len(r.Labels), func(i int) bool { return r.Labels[i].Step > step })
+	if next > 0 {
+		x = max(x, r.Labels[next-1].X+r.Labels[next-1].Width)
 	}
-	s := r.stretchBefore(i)
-	offset := ((step-s.step)*s.cells + s.steps - 1) / s.steps
-	return max(0, s.x+min(offset, s.cells-1))
+	if next < len(r.Labels) { // between two symbols that touch, it covers the first
+		x = min(x, r.Labels[next].X-1)
+	}
+	return max(0, min(x, r.Width-1))
 }
 
-// LabelAt returns the label that covers a column, or nil.
-func (r *Row) LabelAt(x int) *Label {
-	for i := range r.Labels {
-		if l := &r.Labels[i]; x >= l.X && x < l.X+l.Width {
-			return l
-		}
+// evenColumn returns the column of a step if no label is in the way. A margin is left for the first labels.
+func (r *Row) evenColumn(step int) int {
+	if step <= 0 {
+		return 0
 	}
-	return nil
+	return r.margin() + min(step, r.Span)*(r.Width-1-r.margin())/r.Span
 }
+
+// margin returns the number of cells between the start of the run and the steps.
+func (r *Row) margin() int { return r.Width / 6 }
 
 // StepAt returns the step that a column stands for. Beyond the known steps it is the last of them.
 func (r *Row) StepAt(x int) int {
 	x = max(0, min(x, r.Width-1))
-	i := slices.IndexFunc(r.Labels, func(l Label) bool { return x < l.X+l.Width })
-	switch {
-	case i >= 0 && x >= r.Labels[i].X:
-		return r.Labels[i].Step
-	case x == r.Width-1:
-		return r.End
-	case i < 0:
-		i = len(r.Labels)
+	next := slices.IndexFunc(r.Labels, func(l Label) bool { return x < l.X+l.Width })
+	if next >= 0 && x >= r.Labels[next].X {
+		return r.Labels[next].Step
 	}
-	s := r.stretchBefore(i)
-	if s.steps <= 0 {
-		return min(r.End, s.step+s.steps)
+
+	step := sort.Search(r.End, func(step int) bool { return r.Column(step+1) > x })
+	if next >= 0 { // the track between two labels leads to no step beyond them
+		step = min(step, r.Labels[next].Step)
+	} else {
+		next = len(r.Labels)
 	}
-	return min(r.End, s.step+(x-s.x)*s.steps/s.cells)
+	if next > 0 {
+		step = max(step, r.Labels[next-1].Step)
+	}
+	return step
 }
 
 // Ahead is the click target of a step that the script has yet to play.

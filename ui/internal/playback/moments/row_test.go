@@ -40,8 +40,9 @@ func TestEveryFaultHasACell(t *testing.T) {
 		o := randomOutline(random, 40)
 		row := o.LayOut(60)
 		for _, m := range o.Moments {
-			if got := row.StepAt(row.Column(m.Stop)); m.Kind == explain.Fault && got != m.Stop {
-				t.Fatalf("the cell of the fault at step %d leads to step %d; labels: %v", m.Stop, got, row.Labels)
+			leadsThere := func(l Label) bool { return row.StepAt(l.X) == m.Stop }
+			if m.Kind == explain.Fault && !slices.ContainsFunc(row.Labels, leadsThere) {
+				t.Fatalf("no cell leads to the fault at step %d; labels: %v", m.Stop, row.Labels)
 			}
 		}
 	}
@@ -73,7 +74,7 @@ func TestRowKeepsOrderAtAnyWidth(t *testing.T) {
 
 func TestLabelsAreWordsWhereTheyFit(t *testing.T) {
 	o := Outline{End: 40, Moments: []*Moment{momentAt(10, explain.Decided, "★ chosen"), momentAt(30, explain.Fault, "A1 down")}}
-	for width, want := range map[int][2]string{60: {"★ chosen", "A1 down"}, 12: {"★", "A1 down"}, 7: {"★", "▼"}} {
+	for width, want := range map[int][2]string{60: {"★ chosen", "A1 down"}, 16: {"★", "A1 down"}, 7: {"★", "▼"}} {
 		labels := o.LayOut(width).Labels
 		if len(labels) != 2 || labels[0].Text != want[0] || labels[1].Text != want[1] {
 			t.Errorf("labels at width %d = %+v, want %q", width, labels, want)
@@ -92,5 +93,19 @@ func TestCloseMomentsKeepTheirWordsWhileThereIsRoom(t *testing.T) {
 	}
 	if want := []string{"★ pear", "A1 down", "partition", "A2 down", "★ fig", "┳b"}; !slices.Equal(got, want) {
 		t.Errorf("labels = %q, want %q", got, want)
+	}
+}
+
+func TestColumnOfAScenariosStepDoesNotDependOnTheLabels(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 6))
+	for range 50 {
+		o := randomOutline(random, 10)
+		o.isNarrated = true
+		labelled, bare := o.LayOut(64), (&Outline{End: o.End, Growing: o.Growing}).LayOut(64)
+		for step := range o.End {
+			if got, want := labelled.Column(step), bare.Column(step); got != want {
+				t.Fatalf("column of step %d = %d, want %d", step, got, want)
+			}
+		}
 	}
 }

@@ -132,10 +132,12 @@ func (p *plan) chooseText(in *situation, w int) textArea {
 	case showsOnlyKeyMoment:
 		text = textArea{pane: narrationPane, neededRows: 1, mustStayVisible: true}
 	default:
-		text = paginateNarration(v, w, usualRows, in.canTurnPages() && (isPaused || in.replayStep != nil))
+		pageRows := max(usualRows, r.Stable.Question.RowsOfAnswer(v, w))
+		text = paginateNarration(v, w, pageRows, in.canTurnPages() && (isPaused || in.replayStep != nil))
+		r.Stable.Question.Record(v, w, text.neededRows)
 	}
 
-	text.rows = max(usualRows, text.neededRows)
+	text.rows = max(usualRows, text.rows, text.neededRows)
 	return text
 }
 
@@ -186,10 +188,10 @@ func paginateNarration(v *pane.View, w, pageRows int, canTurnPages bool) textAre
 	pages := pane.Pages(v, w, pageRows)
 
 	switch {
-	case pages == 0: // the text cannot be divided, like a question with its answers
+	case pages == 0: // the text cannot be divided, like an open question with its answers
 		return textArea{pane: narrationPane, neededRows: allRows, mustStayVisible: true}
 	case pages == 1:
-		return textArea{pane: narrationPane, neededRows: essentialRows, pages: 1}
+		return textArea{pane: narrationPane, rows: pageRows, neededRows: essentialRows, pages: 1}
 	case !canTurnPages: // nobody would get to see a second page
 		return textArea{pane: narrationPane, neededRows: allRows, pages: 1}
 	}
@@ -236,6 +238,12 @@ func (p *plan) fitPanes(in *situation, area canvas.Rect) (panes layout.Panes, ha
 	halves.history, halves.diagram, halves.areLargeEnough = panes.SplitSide()
 
 	// The panes were sized for the usual amount of text below them. A longer text shrinks the area.
+	if panes.HasSideAbove() { // it gives way, so that the picture keeps its size
+		lost := min(panes.Side.H, max(0, panes.Main.Y+panes.Main.H-area.Y-area.H))
+		panes.Main.Y -= lost
+		above := canvas.Rect{Y: area.Y, H: panes.Side.H - lost}
+		clipToBottom(above, &panes.Side, &halves.history, &halves.diagram)
+	}
 	clipToBottom(area, &panes.Main, &panes.Side, &panes.Details, &halves.history, &halves.diagram)
 	return panes, halves
 }
@@ -254,7 +262,7 @@ type sideHalves struct {
 	areLargeEnough   bool // each half has room for its view
 }
 
-// choosePanes returns a main pane and, if there is room, a side pane and a pane for details. A view that is zoomed,
+// choosePanes returns a main pane and, if there is room, a side pane. The details get a pane on request. A view that is zoomed,
 // or that replaces the picture, gets all of area. Otherwise the panes are sized from the window and may extend below
 // area, so the caller must clip them.
 func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
@@ -266,8 +274,14 @@ func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
 	// The division assumes the usual height of the text, so that panes do not come and go with its length.
 	const nextStepRows = 1
 	usualArea := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
-	withDetails := !in.isExport || p.layoutMode == layout.Study // an export has them only on request
-	return layout.Divide(usualArea, p.offsets, withDetails, in.run.Network().Heights)
+	request := layout.NoRequest
+	switch {
+	case p.layoutMode == layout.Study || p.mainView == detailsView:
+		request = layout.DetailsRequest
+	case p.isSideViewFocused:
+		request = layout.SideRequest
+	}
+	return layout.Divide(usualArea, p.offsets, request, in.run.Network())
 }
 
 // placeWithSidePane places the views of a large window: the picture, the details, and a side pane that has

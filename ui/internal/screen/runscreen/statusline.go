@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
@@ -64,7 +66,11 @@ func (f *frame) drawStatusLine(c *canvas.Canvas) {
 	if badge != "" {
 		room -= gapBeforeBadge + canvas.Width(badge)
 	}
-	title, items := f.fitTitle(f.statusItems(cluster), room)
+	fitTitle := f.fitTitle
+	if badge != "" {
+		fitTitle = f.fitSteadyTitle
+	}
+	title, items := fitTitle(f.statusItems(cluster), room)
 	itemsWidth := statusWidth(items)
 
 	titleEnd := c.TextMax(margin, 0, room-itemsWidth, title, canvas.Plain.Bold())
@@ -100,6 +106,24 @@ func (f *frame) fitTitle(all []statusItem, room int) (title string, items []stat
 
 	items, _ = line.fitBeside(short, all)
 	return short, items
+}
+
+// fitSteadyTitle is fitTitle for a title that the playback badge follows. The title depends only on the window, so
+// that the badge stays in place while the items change.
+func (f *frame) fitSteadyTitle(all []statusItem, room int) (title string, items []statusItem) {
+	const roomForItems = 66 // and the badge
+	full, system := f.Run.View.Title, f.Run.Network().SystemName()
+	short, minWidth := f.shortTitle()
+	if system != "" {
+		full, short = system+statusSeparator+full, system
+	}
+
+	title = full
+	if maxWidth := max(minWidth, f.W-roomForItems); canvas.Width(full) > maxWidth {
+		title = ansi.Truncate(short, maxWidth, "…")
+	}
+	room -= canvas.Width(title)
+	return title, fitStatusItems(all, room, room)
 }
 
 // fitTitleWithSystem returns the title and the status items for a run that models a real system, in a line that is

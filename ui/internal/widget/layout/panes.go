@@ -5,8 +5,10 @@ import "synod/ui/canvas"
 // The sizes of panes, with their boxes.
 const (
 	boxColumns, boxRows = 4, 2
-	// The main pane never has less room than the picture of an 80×24 window.
+	// The main pane never has less room than the picture of an 80×24 window. It gives up columns to another view only
+	// beyond those of a window of 100.
 	minMainW, minMainH = 80 + boxColumns, 17 + boxRows
+	usualMainW         = 100 + boxColumns
 	// A history or a sequence diagram.
 	minViewW, minViewH, idealViewH = 54, MinHistoryRows + boxRows, IdealHistoryRows + boxRows
 	// The details, side by side.
@@ -19,42 +21,72 @@ type Offsets struct{ W, H int }
 // Panes is how the views share a window. A rectangle of height 0 is not shown.
 type Panes struct {
 	Main    canvas.Rect
-	Side    canvas.Rect // for the history and the sequence diagram: at the right, or else below
+	Side    canvas.Rect // for the history and the sequence diagram: at the right, or else above
 	Details canvas.Rect // below the main pane, if Side is at the right
 	Offsets Offsets     // limited to what fits
 }
 
-// Divide gives the other views what the main pane can spare of an area. heights returns the least and
-// the ideal height of the picture at a width.
-func Divide(area canvas.Rect, wanted Offsets, withDetails bool, heights func(w int) (least, ideal int)) Panes {
+// Picture reports the rows that a picture needs at a width.
+type Picture interface {
+	Heights(w int) (least, ideal int)
+	FullHeight(w int) int
+}
+
+// Request is the view that the user has asked for besides the picture. It may take rows that the picture could use.
+type Request uint8
+
+// The requests.
+const (
+	NoRequest   Request = iota
+	SideRequest         // for the history or the sequence diagram
+	DetailsRequest
+)
+
+// Divide gives the other views what the picture does not need of an area. They never come between the picture and its
+// caption, except for the details.
+func Divide(area canvas.Rect, wanted Offsets, request Request, picture Picture) Panes {
 	p := Panes{Main: area}
 	if area.W < minMainW || area.H < minMainH {
 		return p
 	}
-	if area.W >= minMainW+minViewW {
-		usual := max(minMainW, area.W*3/5)
+
+	if area.W >= usualMainW+minViewW || (request != NoRequest && area.W >= minMainW+minViewW) {
+		usual := min(max(usualMainW, area.W*5/8), area.W-minViewW)
 		w := max(minMainW, min(usual+wanted.W, area.W-minViewW))
-		if least, _ := heights(w - boxColumns); least+boxRows <= area.H {
+		if least, _ := picture.Heights(w - boxColumns); least+boxRows <= area.H {
 			p.Main, p.Side = CutRight(area, area.W-w)
 			p.Offsets.W = w - usual
 		}
 	}
-	below, minRows, idealRows := &p.Side, minViewH, idealViewH
+
+	minRows, idealRows := minViewH, idealViewH
 	if p.Side.H > 0 {
-		below, minRows, idealRows = &p.Details, minDetailsH, idealDetailsH
+		minRows, idealRows = minDetailsH, idealDetailsH
 	}
-	if area.H < minMainH+minRows || (p.Side.H > 0 && !withDetails) {
+	if area.H < minMainH+minRows || (p.Side.H > 0 && request != DetailsRequest) {
 		return p
 	}
-	least, ideal := heights(p.Main.W - boxColumns)
-	if spare := area.H - max(minMainH, least+boxRows); spare >= minRows {
-		usual := max(minRows, min(area.H-ideal-boxRows, idealRows, spare))
-		rows := max(minRows, min(usual-wanted.H, spare))
-		p.Main, *below = CutBottom(p.Main, rows)
-		p.Offsets.H = usual - rows
+
+	least, ideal := picture.Heights(p.Main.W - boxColumns)
+	spare := area.H - max(minMainH, least+boxRows)
+	unneeded := area.H - picture.FullHeight(p.Main.W-boxColumns) - boxRows
+	if spare < minRows || (unneeded < minRows && request == NoRequest) {
+		return p
+	}
+
+	usual := max(minRows, min(area.H-ideal-boxRows, idealRows, spare))
+	rows := max(minRows, min(usual-wanted.H, spare))
+	p.Offsets.H = usual - rows
+	if p.Side.H > 0 {
+		p.Main, p.Details = CutBottom(p.Main, rows)
+	} else {
+		p.Side, p.Main = CutBottom(p.Main, area.H-rows)
 	}
 	return p
 }
+
+// HasSideAbove reports whether the side pane is above the main pane.
+func (p Panes) HasSideAbove() bool { return p.Side.H > 0 && p.Side.X == 0 }
 
 // SplitSide returns the halves of Side, and reports whether it has room for two views.
 func (p Panes) SplitSide() (first, second canvas.Rect, ok bool) {
@@ -66,14 +98,15 @@ func (p Panes) SplitSide() (first, second canvas.Rect, ok bool) {
 	return first, second, second.H >= minViewH
 }
 
-// BorderAt returns the direction in which the border of the main pane at a cell can be dragged, or zero.
+// BorderAt returns the direction in which dragging the border at a cell enlarges the main pane, or zero.
 func (p Panes) BorderAt(x, y int) (direction Offsets) {
-	hasPaneBelow := p.Details.H > 0 || (p.Side.H > 0 && p.Side.X == 0)
 	switch bottom := p.Main.Y + p.Main.H; {
 	case p.Side.X > 0 && (x == p.Side.X || x == p.Side.X-1) && p.Side.Contains(p.Side.X, y):
 		direction.W = 1
-	case hasPaneBelow && x < p.Main.W && (y == bottom || y == bottom-1):
+	case p.Details.H > 0 && x < p.Main.W && (y == bottom || y == bottom-1):
 		direction.H = 1
+	case p.HasSideAbove() && (y == p.Main.Y || y == p.Main.Y-1):
+		direction.H = -1
 	}
 	return direction
 }
