@@ -85,12 +85,12 @@ func (p *parser) parseLine(e *Entry, lineNumber int, line string) error {
 	return err
 }
 
-// delayDraws matches the suffix of a delay that is the first fault in simulated time, and a comment after it.
-var delayDraws = regexp.MustCompile(`\s+(draws=[^\s()]*)(\s+#.*)?$`)
+// inputDraws matches the suffix of an input that sets Timing.Keyed before any step does, and a comment after it.
+var inputDraws = regexp.MustCompile(`\s+(draws=[^\s()]*)(\s+#.*)?$`)
 
 // parseInputLine parses the result of spellAsStep into e.
 func (p *parser) parseInputLine(e *Entry, lineNumber int, step string, kind EntryKind) error {
-	if m := delayDraws.FindStringSubmatch(step); m != nil && kind == Delay {
+	if m := inputDraws.FindStringSubmatch(step); m != nil && kind != Choose {
 		if !e.timing.parse(m[1]) {
 			return p.errorf(lineNumber, 0, "unexpected '%s'; expected %s", abbreviate(m[1]), drawsExample)
 		}

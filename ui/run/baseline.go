@@ -36,7 +36,7 @@ func (s *Session) findDeparture() (departure *timeline.Point, rest []script.Entr
 
 		if whatIfs := recfile.OfKind(inputs, script.WhatIf); len(whatIfs) > 0 {
 			departure, rest, isInWhatIf = p, whatIfs[0].Rest, true // it takes all earlier steps as given
-		} else if departure == nil && (slices.ContainsFunc(inputs, recfile.IsByUser) || s.isIntervention(next)) {
+		} else if departure == nil && (slices.ContainsFunc(inputs, recfile.IsByUser) || s.Inputs.AuthorOf(next) == whatif.User) {
 			departure = p
 		}
 	}
@@ -46,14 +46,6 @@ func (s *Session) findDeparture() (departure *timeline.Point, rest []script.Entr
 		departure = departure.Parent
 	}
 	return departure, rest
-}
-
-// isIntervention reports whether the step to p, which may be nil, is a fault or a request of the user.
-func (s *Session) isIntervention(p *timeline.Point) bool {
-	if p == nil || s.Inputs.AuthorOf(p) != whatif.User {
-		return false
-	}
-	return p.Choice.Verb == engine.CallOp || whatif.IsFault(p.Choice, p.Timing.Timed())
 }
 
 // baselineSteps returns the steps that lead to end, with their marks and the given notes, and then those of rest.

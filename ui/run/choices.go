@@ -202,8 +202,8 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 	if err != nil {
 		return err.Error(), false
 	}
-	if replaced != nil && replaced != p {
-		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)
+	if replaced != p {
+		s.replaceInputsOf(p, inputs)
 	}
 
 	s.creditStudent(p)

@@ -37,7 +37,7 @@ func (s *Session) Delay(c engine.Choice) error {
 	}
 
 	// The first delay leaves the script, whose remaining steps then play on as a what-if.
-	added := []script.Entry{recfile.UsersDelay(c, latencyKey)}
+	added := []script.Entry{recfile.WithLatencyKey(recfile.UsersDelay(c), latencyKey)}
 	if whatIf, ok := s.newWhatIf(); ok {
 		added = append(added, whatIf)
 	}

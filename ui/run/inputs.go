@@ -61,6 +61,19 @@ func (s *Session) setInputs(p *timeline.Point, lines []script.Entry, leavesScrip
 	}
 }
 
+// replaceInputsOf makes the given inputs those of the step to p, which has just been taken off the current line. If
+// that step was taken before, the requests that were queued then are cancelled.
+func (s *Session) replaceInputsOf(p *timeline.Point, inputs []script.Entry) {
+	stale := recfile.OfKind(s.Inputs.PendingBefore(p).Lines, script.Queue)
+	if len(stale) > 0 && len(recfile.OfKind(inputs, script.Queue)) == 0 {
+		s.setInputs(p.Parent, slices.Concat(inputs, stale), false)
+		s.setInputs(p.Parent, inputs, false)
+	}
+	if len(inputs) > 0 || len(s.Inputs.PendingAt(p.Parent).Lines) > 0 {
+		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)
+	}
+}
+
 // scriptInputsAt returns the inputs that the script has made at p for a step that it has yet to take.
 func (s *Session) scriptInputsAt(p *timeline.Point) []script.Entry {
 	if p != s.Player.At() {
@@ -136,7 +149,11 @@ func (s *Session) notePlayedJump(e *script.Entry, from *timeline.Point) {
 	}
 
 	// The run must not go on with steps that were undone, or were taken without a delay that is pending here.
-	if e.Hides == script.Undone || s.Inputs.PendingAt(at).Delays != nil {
+	// Nor does a link go on with a fault that its author has left. Only a recording jumps to where the user was looking.
+	next := s.Time.Next()
+	leadsToHidden := s.branches().IsHidden(next) && !s.branches().IsHidden(at)
+	leadsToLeftFault := s.Inputs.AuthorOf(next) == whatif.User && !s.isScriptARecording()
+	if e.Hides == script.Undone || leadsToHidden || leadsToLeftFault || s.Inputs.PendingAt(at).Delays != nil {
 		s.Time.EndAtCursor()
 	}
 }
@@ -144,7 +161,7 @@ func (s *Session) notePlayedJump(e *script.Entry, from *timeline.Point) {
 // adoptSettingsOf gives the scheduler the settings with which the entry e at the cursor was recorded, so that the run
 // goes on as it would have. The first fault also states whether clients were automatic, and the rate of loss.
 func (s *Session) adoptSettingsOf(e *script.Entry) {
-	if e.Kind != script.Choose && e.Kind != script.Delay {
+	if e.Kind != script.Choose && !recfile.IsInput(*e) {
 		return
 	}
 

@@ -25,7 +25,10 @@ func (s *Session) RepeatInputs(source *Session) (repeated, impossible int) {
 			return r.repeated, r.impossible
 		}
 	}
-	r.repeatInputs(source.inputsAtCursor(), end)
+
+	pending := source.Inputs.PendingAt(end)
+	pending.Lines = source.inputsAtCursor()
+	r.repeatInputs(pending, end)
 	return r.repeated, r.impossible
 }
 
@@ -66,12 +69,7 @@ func (r *repeater) repeatStep() bool {
 		return false
 	}
 
-	// The user's first fault selects the table of random latencies.
-	if step.Timing.Keyed != "" && s.Sim.Instructions().LatencyKey == "" {
-		s.Inputs.SetLatencyKey(s.Time.Cursor(), step.Timing.Keyed)
-		s.instructScheduler()
-	}
-	r.repeatInputs(r.source.Inputs.PendingBefore(step).Lines, step.Parent)
+	r.repeatInputs(r.source.Inputs.PendingBefore(step), step.Parent)
 
 	wasQueued := slices.ContainsFunc(r.source.Inputs.QueuedBefore(step), func(q whatif.Request) bool { return q.Choice == step.Choice })
 	switch {
@@ -101,15 +99,22 @@ func (r *repeater) count(isRepeated bool) {
 }
 
 // repeatInputs repeats the user's delays and queued requests at a point of the source run.
-func (r *repeater) repeatInputs(inputs []script.Entry, at *timeline.Point) {
+func (r *repeater) repeatInputs(inputs whatif.Pending, at *timeline.Point) {
 	s := r.target
-	for _, e := range inputs {
+
+	// The user's first fault selects the table of random latencies.
+	if inputs.LatencyKey != "" && s.Sim.Instructions().LatencyKey == "" {
+		s.Inputs.SetLatencyKey(s.Time.Cursor(), inputs.LatencyKey)
+		s.instructScheduler()
+	}
+
+	for _, e := range inputs.Lines {
 		switch {
 		case isUsersDelay(e):
 			delivery, found := matchDelay(e, at.State(), s.Time.Cursor().World)
 			r.count(found && s.Delay(delivery) == nil)
 		case e.Kind == script.Queue && e.Hides == 0:
-			_, err := s.Request(e.Choice)
+			_, err := s.queueRequest(e.Choice)
 			r.count(err == nil)
 		case e.Kind == script.Queue && len(s.Queued()) > 0:
 			s.addInputs(false, e)
@@ -196,7 +201,7 @@ func (r *repeater) takeCounterpart(author whatif.Author) bool {
 	if !scratch.Repeat(&r.sourceBefore, &r.sourceAfter) {
 		return false
 	}
-	if r.source.isIntervention(step) && r.source.Inputs.IsWhatIf(step) {
+	if author == whatif.User && whatif.IsFault(step.Choice, step.Timing.Timed()) && r.source.Inputs.IsWhatIf(step) {
 		s.keepRestOfScript(scratch.Point.Choice)
 	}
 	return s.takeReplayed(scratch.Point, author)

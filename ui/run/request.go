@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/whatif"
 )
 
@@ -98,11 +99,19 @@ func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, er
 // client would refuse the call even then.
 func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
 	at := s.Time.Cursor()
+	if err := at.World.System().Knows(call); err != nil { // the call may come from another cluster
+		return "", err
+	}
 	if reason := findRefusal(at.World, call); reason != "" {
 		return "", errors.New(reason)
 	}
 
-	s.addInputs(false, queueLine(call))
+	// A fault that has been undone here has still selected the table of random latencies.
+	line := queueLine(call)
+	if at.Timing.Keyed == "" {
+		line = recfile.WithLatencyKey(line, s.Sim.Instructions().LatencyKey)
+	}
+	s.addInputs(false, line)
 	s.refresh()
 
 	clientName := at.World.System().Protocol().NodeName(call.From)

@@ -178,7 +178,8 @@ func (s *Session) lineEnd() *timeline.Point {
 func (s *Session) rejoinScript() bool {
 	at := s.Time.Cursor()
 	scriptGoesOn := (at == s.Player.At() && s.hasUnplayedEntries()) || s.scriptedChild(at) != nil
-	if !scriptGoesOn || at == s.Inputs.RunsOnFrom {
+	whatIfGoesOn := s.Inputs.HasFaultInWhatIf(at) && !s.hasUnplayedEntries() // as it did before it was saved
+	if !scriptGoesOn || whatIfGoesOn || at == s.Inputs.RunsOnFrom {
 		return false
 	}
 

@@ -262,7 +262,7 @@ func (s *Session) repeatExperiment(v *Variant, old *Session) {
 		}
 	}
 	if canGoOn {
-		r.repeatInputs(old.Inputs.PendingAt(end).Lines, end)
+		r.repeatInputs(old.Inputs.PendingAt(end), end)
 	}
 
 	if old.Time.Cursor() != end {

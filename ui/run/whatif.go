@@ -84,11 +84,11 @@ func (s *Session) takeWhatIfStep() action.Result {
 }
 
 // newWhatIf returns the entry for a what-if that begins at the cursor, with the rest of the script. ok is false if
-// what-ifs are disabled, the user has left the script, or the user has a task to solve.
+// what-ifs are disabled, one is under way, the user has left the script, or the user has a task to solve.
 func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 	at := s.Time.Cursor()
 	hasTask := s.isLessonOrExercise() || s.isInChallenge()
-	if !s.Inputs.ContinuesScripts || s.Free || hasTask || s.simulationStartsAtCursor() {
+	if !s.Inputs.ContinuesScripts || s.Free || hasTask || s.isWhatIf() || s.simulationStartsAtCursor() {
 		return whatIf, false
 	}
 
@@ -172,9 +172,10 @@ func (s *Session) nextScripted(p *timeline.Point, pathToPlayer []*timeline.Point
 	return onScreen // the "back" was only a rewind, as when the user rewound a recording before quitting
 }
 
-// scriptedSuccessor returns the point after p on a path if the script has taken that step, and otherwise nil.
+// scriptedSuccessor returns the point after p on a path if the script has taken that step and it is still in force,
+// and otherwise nil.
 func (s *Session) scriptedSuccessor(path []*timeline.Point, p *timeline.Point) *timeline.Point {
-	if next := successorOn(path, p); next != nil && s.IsScripted(next) {
+	if next := successorOn(path, p); next != nil && s.IsScripted(next) && !s.branches().IsHidden(next) {
 		return next
 	}
 	return nil

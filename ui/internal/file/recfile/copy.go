@@ -28,9 +28,8 @@ func Visible(events []script.Event) Selection {
 	last := events[len(events)-1].Point
 	path := last.Line()
 
-	// Any steps after pending inputs were taken without them.
 	end := branches.VisibleEnd(last)
-	if !branches.IsHidden(last) && len(readExperiment(events).pending[last]) > 0 {
+	if end != last && !branches.IsHidden(last) && !readExperiment(events).goesOnUnchanged(last, end) {
 		end = last
 	}
 
@@ -181,6 +180,17 @@ func readExperiment(events []script.Event) experiment {
 		}
 	}
 	return x
+}
+
+// goesOnUnchanged reports whether a run that stops at a point would go on to a later one by itself. It would not if
+// inputs are pending there, or if the user has had a part in the steps between them.
+func (x experiment) goesOnUnchanged(from, to *timeline.Point) bool {
+	for p := to; p != from; p = p.Parent {
+		if x.authors[p] == script.You || slices.ContainsFunc(x.before[p], IsByUser) {
+			return false
+		}
+	}
+	return len(x.pending[from]) == 0
 }
 
 // isStep reports whether an event has led from a point's parent to the point.

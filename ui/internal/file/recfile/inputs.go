@@ -141,15 +141,19 @@ func IsEvidentFault(c engine.Choice, isTimed bool) bool {
 	return c.Verb == engine.DropMsg && !isTimed
 }
 
-// UsersDelay returns the line with which the user delays a delivery. latencyKey is Timing.Keyed if the delay is the
-// first fault in simulated time, and otherwise "".
-func UsersDelay(delivery engine.Choice, latencyKey string) script.Entry {
-	e := script.Entry{Kind: script.Delay}
-	if withKey, err := script.ParseEntry("delay A>B draws=" + latencyKey); err == nil {
-		e = withKey
+// UsersDelay returns the line with which the user delays a delivery.
+func UsersDelay(delivery engine.Choice) script.Entry {
+	return script.Entry{Kind: script.Delay, Author: script.You, Choice: delivery}
+}
+
+// WithLatencyKey returns a delay or a queued request that also states Timing.Keyed for the next step, unless key is "".
+func WithLatencyKey(input script.Entry, key string) script.Entry {
+	withKey, err := script.ParseEntry("delay A>B draws=" + key)
+	if err != nil {
+		return input
 	}
-	e.Choice, e.Author = delivery, script.You
-	return e
+	withKey.Kind, withKey.Author, withKey.Choice = input.Kind, input.Author, input.Choice
+	return withKey
 }
 
 // EndWithInputs makes exactly the given inputs pending at the end of a script.

@@ -233,7 +233,7 @@ func (u *upgrader) delayLine(delivery engine.Choice) script.Entry {
 			return e
 		}
 	}
-	return UsersDelay(delivery, "")
+	return UsersDelay(delivery)
 }
 
 // withDrawsSuffix returns a step whose scheduler comment lists no delay with a suffix in place of that comment.

@@ -286,7 +286,6 @@ func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry,
 				continue
 			}
 			e.Choice = deliveries[0]
-			pending.LatencyKey = cmp.Or(e.Timing(&timeline.Point{}).Keyed, pending.LatencyKey)
 		case script.Queue:
 			pending.setsQueue = true
 		case script.WhatIf:
@@ -295,6 +294,7 @@ func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry,
 			}
 		}
 		pending.Lines = append(pending.Lines, e)
+		pending.LatencyKey = cmp.Or(e.Timing(&timeline.Point{}).Keyed, pending.LatencyKey)
 	}
 
 	pending.Delays = usersDelays(pending.Lines)
@@ -340,8 +340,13 @@ func (a *Account) whatIfAt(p *timeline.Point) *Run {
 
 // IsWhatIf reports whether p is in a what-if, or after its end.
 func (a *Account) IsWhatIf(p *timeline.Point) bool {
+	return a.pending[p].NewWhatIf != nil || a.HasFaultInWhatIf(p)
+}
+
+// HasFaultInWhatIf is like IsWhatIf, but ignores the inputs that are pending at p.
+func (a *Account) HasFaultInWhatIf(p *timeline.Point) bool {
 	ongoing := a.steps[p].whatIfAfter
-	return a.pending[p].NewWhatIf != nil || (ongoing != nil && ongoing.isDisturbed)
+	return ongoing != nil && ongoing.isDisturbed
 }
 
 // UndisturbedRest returns what the script of a what-if has left at p, if no fault of that what-if is in force. That is
