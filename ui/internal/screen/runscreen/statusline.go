@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
@@ -120,7 +118,10 @@ func (f *frame) fitSteadyTitle(all []statusItem, room int) (title string, items 
 
 	title = full
 	if maxWidth := max(minWidth, f.W-roomForItems); canvas.Width(full) > maxWidth {
-		title = ansi.Truncate(short, maxWidth, "…")
+		title = short
+		if canvas.Width(short) > maxWidth {
+			title = short[:canvas.Fitting(short, maxWidth-1)] + "…"
+		}
 	}
 	room -= canvas.Width(title)
 	return title, fitStatusItems(all, room, room)
