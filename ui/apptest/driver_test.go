@@ -518,6 +518,9 @@ func expectRecordingReplays(t *testing.T, s *run.Session) {
 	if got, want := replay.Time.Cursor().World.Fingerprint(), s.Time.Cursor().World.Fingerprint(); got != want {
 		t.Errorf("replay ends in state %x, want %x", got, want)
 	}
+	if strings.Contains(string(text), "# scheduler:") {
+		t.Errorf("the recording needs a comment for its delays:\n%s", text)
+	}
 }
 
 func countPoints(root *timeline.Point) int {

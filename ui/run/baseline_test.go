@@ -3,12 +3,14 @@ package run
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/file/recfile"
 )
 
 // changesOf returns the changes that users make to a scenario of Paxos or the store: larger quorums, more acceptors,
@@ -195,5 +197,36 @@ func TestRecordingResumesAfterItsScenarioIsReworded(t *testing.T) {
 	recording.Entries[first], _ = script.ParseEntry("scripted crash A")
 	if SourceOf(recording, nil, "", presets.Protocols()) != nil {
 		t.Error("got a script to resume, although its steps differ")
+	}
+}
+
+func TestWhatIfKeepsALimitedNumberOfStepsAndSaysSo(t *testing.T) {
+	long, err := script.Parse("", []byte("synod: 1\nprotocol: paxos\n---\n"+strings.Repeat("crash A1\nrestart A1\n", recfile.MaxRest/2+1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := beginSession(t, long)
+	s.Inputs.ContinuesScripts = true
+	s.StartRecording("test", "", nil)
+	s.Say("crash A2")
+
+	var last string
+	for s.IsReplaying() {
+		last = s.Step().Text
+	}
+	if kept := strings.Count(s.Record.Text(), "\n| "); kept != recfile.MaxRest || !strings.Contains(last, "keeps only 2000 steps") {
+		t.Errorf("got %d steps in the recording and the message %q, want %d and a notice", kept, last, recfile.MaxRest)
+	}
+}
+
+func TestDeliverAllAtThePromptLeavesDelayedMessagesOut(t *testing.T) {
+	s := beginScenarioAt(t, "basic-paxos", "1")
+	for _, line := range []string{"delay P1>A2", "deliver all prepare", "release P1>A2"} {
+		if _, problem := s.Say(line); problem != "" {
+			t.Fatalf("%s: %s", line, problem)
+		}
+	}
+	if at := s.Time.Cursor(); at.Step != 4 || at.Choice.To != "A2" || s.LastIntervention().Noun != "release" {
+		t.Errorf("got %s as step %d, want the release to A2 as step 4", at.Choice.Line(), at.Step)
 	}
 }
