@@ -70,7 +70,7 @@ func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
 		p := failReview(t, "L14").expect("Next: Decide").press("enter").expect("decision 1 of")
 
 		// Replacing is wrong for most versions, and every round has all kinds.
-		for !strings.Contains(p.press("1").wait(time.Minute).screenText(), "Right answer:") {
+		for !strings.Contains(p.click("Replace your version").wait(time.Minute).screenText(), "Right answer:") {
 			p.press("enter")
 		}
 		p.press("q").expect("what to remember", "some counter", "Next: lesson 27").expectNot("Lesson L14")

@@ -19,8 +19,8 @@ import (
 func (p *program) skipToLowerAccept() *program {
 	for !strings.Contains(p.screenText(), "crashed and restarted") {
 		p.expectValidFrame()
-		p.press("2").wait(time.Minute)
-		p.press("enter").expectNot("not saved")
+		p.click("Refuse it")
+		p.wait(time.Minute).press("enter").expectNot("not saved")
 	}
 	return p
 }

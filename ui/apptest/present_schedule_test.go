@@ -2,6 +2,8 @@ package apptest
 
 import (
 	"fmt"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -113,6 +115,39 @@ func TestLectureMadeOnTheScreenStopsAtItsQuestionAndBothEndings(t *testing.T) {
 	}
 	if strings.Contains(stops, "A3 crashes") {
 		t.Errorf("the stops have the undone crash:\n%s", stops)
+	}
+}
+
+func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
+	original := readFile(t, prepareLecture(t))
+	want := presentFile(t, "lecture.synod").listStops()
+
+	for presses := range len(want) - 1 {
+		if !testenv.Pick(presses == 5, true) {
+			continue
+		}
+		for _, endsLecture := range []bool{false, true} {
+			if err := os.WriteFile("lecture.synod", []byte(original), 0o600); err != nil {
+				t.Fatal(err)
+			}
+
+			p := presentFile(t, "lecture.synod").repeat(presses, "pgdown")
+			left := p.session().Time.Cursor()
+			p.runCommands("crash A2").pressUntil("pgdown", "Back at the script")
+			if at := p.session().Time.Cursor(); at != left {
+				t.Errorf("after %d presses: back at %s, want %s", presses, at.ID(), left.ID())
+			}
+			if endsLecture {
+				if rest := p.press("pgdown").listStops(); !slices.Equal(rest[1:], want[presses+2:]) {
+					t.Errorf("after %d presses, the lecture goes on with\n%s", presses, strings.Join(rest, "\n"))
+				}
+			}
+
+			p.press("r", "enter").expect("Saved")
+			if got := presentFile(t, "lecture.synod").listStops(); !slices.Equal(got, want) {
+				t.Fatalf("after %d presses: got the stops\n%s\nwant\n%s", presses, strings.Join(got, "\n"), strings.Join(want, "\n"))
+			}
+		}
 	}
 }
 

@@ -106,7 +106,7 @@ func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 
 	// After the last step of a recorded run, a fault continues that experiment. An empty script has nothing to compare with.
 	isRecordedRun := s.isScriptARecording() || at.Timing.Timed() || s.LastIntervention().Noun != ""
-	return whatIf, !isRecordedRun && at.Parent != nil
+	return whatIf, (!isRecordedRun || s.Inputs.IsPresented) && at.Parent != nil
 }
 
 // keepRestOfScript is called just before the user takes the fault or the request c. If c departs from a script, it

@@ -83,7 +83,12 @@ func (r *stepReader) announceRewind(st *Step, moves int) {
 	if st.Text == nil {
 		next = r.findNextStep(moves)
 	}
-	st.Announcement = &script.Entry{Kind: script.Narrate, Text: DescribeRewind(from, st.Point, next)}
+	text := DescribeRewind(from, st.Point, next)
+	if r.whatIfs[from] && !r.whatIfs[st.Point] && !r.whatIfs[next] {
+		text = "That was a what-if. " + DescribeRewind(from, st.Point, nil)
+	}
+
+	st.Announcement = &script.Entry{Kind: script.Narrate, Text: text}
 	st.Text = slices.Concat([]*script.Entry{st.Announcement}, st.Text)
 }
 

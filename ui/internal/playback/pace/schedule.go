@@ -60,8 +60,13 @@ func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
 	return NewSchedule(s, start, 0, ToEnd), nil
 }
 
-// LectureOf returns the schedule that a presenter clicks through.
+// LectureOf is ScheduleOf for a presenter's clicker, which passes over the what-ifs of earlier classes.
 func LectureOf(s *script.Script, start *engine.World) (*Schedule, error) {
+	hasBranches := slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
+	if hasBranches && s.Head.Lesson.ID == "" {
+		events := playAll(script.NewPlayer(s, start))
+		s = recfile.Copy(s, events, recfile.Presented(s, events))
+	}
 	return ScheduleOf(s, start)
 }
 

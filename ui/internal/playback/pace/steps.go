@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
@@ -61,6 +62,9 @@ type stepReader struct {
 	sim    *sim.Sim
 	steps  []Step // without times and captions
 
+	inputs  []script.Entry           // the user's, for the next step
+	whatIfs map[*timeline.Point]bool // the points that are part of a what-if
+
 	isNarrated, hasNotes, hasChapters bool
 }
 
@@ -70,7 +74,7 @@ func newStepReader(s *script.Script, start *engine.World) *stepReader {
 	}
 	player := script.NewPlayer(s, start)
 	player.Timeline().EnableEviction()
-	r := &stepReader{player: player, index: moments.NewIndex(nil), sim: sim.New(player.Timeline())}
+	r := &stepReader{player: player, index: moments.NewIndex(nil), sim: sim.New(player.Timeline()), whatIfs: map[*timeline.Point]bool{}}
 	r.isNarrated, r.hasNotes, r.hasChapters = has(script.Narrate, script.Ask), has(script.Narrate), has(script.Chapter)
 	r.addStep(Step{Point: player.At()})
 	return r
@@ -90,6 +94,9 @@ func (r *stepReader) read(moves int) *Step {
 		st := Step{Point: event.Point, isForward: isForward, isJump: event.Entry.Kind == script.Back}
 		if isForward {
 			st.latestMoment = r.index.At(st.Point)
+			if r.whatIfs[before] || len(recfile.OfKind(r.inputs, script.WhatIf)) > 0 {
+				r.whatIfs[st.Point] = true
+			}
 		}
 		if isForward && event.Entry.Author != script.Scripted { // the script presses no key
 			st.Action = r.describeFault(st.Point)
@@ -105,6 +112,13 @@ func (r *stepReader) read(moves int) *Step {
 func (r *stepReader) addStep(st Step) {
 	annotations := r.readAnnotations()
 	st.annotate(annotations)
+
+	r.inputs = nil
+	for _, e := range annotations {
+		if recfile.IsInput(*e) {
+			r.inputs = recfile.AddInput(r.inputs, *e)
+		}
+	}
 	r.showNewDelay(&st, r.delaysAfter(st.Point, annotations))
 	r.steps = append(r.steps, st)
 }

@@ -26,6 +26,7 @@ const (
 type Account struct {
 	// ContinuesScripts is set if a fault turns a script into a what-if. Otherwise the fault leaves it.
 	ContinuesScripts bool
+	IsPresented      bool            // a class is watching, so a fault after the last step of a recording is a what-if too
 	Follows          bool            // stepping forward prefers the script to the current line
 	RunsOnFrom       *timeline.Point // where the run leaves its untimed steps for simulated time, or nil
 

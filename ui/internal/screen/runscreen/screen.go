@@ -227,6 +227,7 @@ func (s *Screen) closeStaleComparison() {
 func (s *Screen) refreshRunView() {
 	r := s.run
 	r.Pace.ShowsAnswers = s.editor.isOpen()
+	r.Inputs.IsPresented = s.hasAudience() && !r.Unscripted
 	if !s.host.IsAnimating() { // an animation may have put the previous step's view in place
 		r.Refresh()
 	}

@@ -60,8 +60,8 @@ func (s *Screen) hasLeftScriptByFault() bool {
 		return false
 	}
 
-	// A fault usually starts a what-if, which plays the rest of the script. But if a lecture has played a recording
-	// to its end, nothing is left to play, and the fault starts no what-if.
+	// A fault usually starts a what-if, which plays the rest of the script. But if the lecturer has let the
+	// cluster run on after the script, nothing is left to play, and the fault starts no what-if.
 	return r.IsInWhatIf() || s.hasInjectedFaultInLecture()
 }
 
@@ -127,7 +127,10 @@ func (s *Screen) leaveWhatIf() tea.Cmd {
 	r.ReturnToScript()
 	r.Time.EndAtCursor()
 
-	r.Jump(departure) // the user may have stepped back before injecting the fault
+	r.Jump(departure)                                              // the user may have stepped back before injecting the fault
+	if next := r.Time.Next(); next != nil && !r.IsScripted(next) { // the what-if continues one of the script's endings
+		r.Time.EndAtCursor()
+	}
 	return tea.Batch(s.CloseMode(), s.Notify(msgBackFromWhatIf))
 }
 
