@@ -74,7 +74,7 @@ func (ml *messageLayer) placeDimmedLabels(drafts []*messageDraft) {
 func (ml *messageLayer) placeLabels(drafts []*messageDraft, isChosen func(*messageDraft) bool) {
 	for _, mayRepeat := range []bool{false, true} {
 		for _, d := range drafts {
-			if d.placed || !isChosen(d) || d.tier == stuckTier || ml.hasListLabel(d) {
+			if d.placed || !isChosen(d) || !ml.isLabelCandidate(d) {
 				continue
 			}
 
@@ -84,6 +84,15 @@ func (ml *messageLayer) placeLabels(drafts []*messageDraft, isChosen func(*messa
 			}
 		}
 	}
+}
+
+// isLabelCandidate reports whether a message may get a label of its own. A dot is enough for one that is stuck. Rows have
+// no dots, so a calm picture labels one that waits for a crashed host.
+func (ml *messageLayer) isLabelCandidate(d *messageDraft) bool {
+	if ml.hasListLabel(d) {
+		return false
+	}
+	return d.tier != stuckTier || (ml.isCalm && !ml.drawsDots() && !ml.cuts.has(d.from, d.to) && !ml.isObsolete(d.Message))
 }
 
 // moveOntoLanes puts displaced labels back on their links. A moving label travels above or below its link's line
@@ -215,7 +224,7 @@ func (ml *messageLayer) isClutter(d *messageDraft) bool {
 	}
 
 	// The row layout is stricter, because all its links share one narrow gutter.
-	if !d.route.isInRowLayout() {
+	if !d.route.isInRowLayout() || ml.isCalm {
 		return false
 	}
 	if ml.isLeftOverFromCrash(d) || ml.isOverdue(d) {

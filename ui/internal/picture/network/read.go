@@ -23,6 +23,7 @@ type facts struct {
 	sides              []byte // by host; see sidesOf
 	recent             []recentStep
 	highlightsLastStep bool // see shouldHighlightLastStep
+	isCalm             bool // see hasRoomForAll
 	overlap            explain.Overlap
 	notes              []cardNote // by host
 	status             []engine.Status
@@ -57,7 +58,9 @@ func (f *facts) readState() {
 		f.sides = f.sidesOf(f.cuts)
 	}
 
-	f.traffic = f.sortTraffic(f.setAsideAbandoned(f.readTraffic()))
+	traffic := f.readTraffic()
+	f.isCalm = f.hasRoomForAll(traffic)
+	f.traffic = f.sortTraffic(f.setAsideAbandoned(traffic))
 	f.contents = f.readContents(f.View, f) // the frame supplies the notes and the size of the picture
 
 	// A crowded picture only counts the messages that are unrelated to the last step.

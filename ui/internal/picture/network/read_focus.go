@@ -46,9 +46,22 @@ func (f *facts) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
+// hasRoomForAll reports whether a scripted picture has so few messages that leaving one out would hide more than it
+// clears up.
+func (f *facts) hasRoomForAll(all []message) bool {
+	if f.isSimulated() {
+		return false
+	}
+	if !f.highlightsLastStep {
+		return len(all) <= calmTraffic
+	}
+	earlier := slices.DeleteFunc(slices.Clone(all), func(m message) bool { return f.isJustSent(&m) })
+	return len(earlier) <= maxEarlierMessages
+}
+
 // setAsideAbandoned moves the older messages that the script has abandoned to f.setAside, and returns the others.
 func (f *facts) setAsideAbandoned(all []message) (kept []message) {
-	if f.Abandoned == nil {
+	if f.Abandoned == nil || f.isCalm {
 		return all
 	}
 	for _, m := range all {

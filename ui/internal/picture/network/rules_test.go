@@ -197,3 +197,14 @@ func TestASCIIHasNoCrownAndCountsInDigits(t *testing.T) {
 	wantText(t, screen, " leader", "acks 1")
 	wantNoText(t, screen, "W leader", "o.")
 }
+
+func TestCalmPictureDrawsEvenAbandonedMessages(t *testing.T) {
+	for scenario, step := range map[string]int{"no-first-phase": 3, "one-vote-decides": 7, "hdfs-pipeline-recovery": 16} {
+		r := playScenario(t, scenario)
+		v := r.viewAt(step)
+		v.Abandoned = func(*engine.Message) bool { return true }
+		if pic := r.net.Layout(v, 80, 17); pic.Undrawn != nil {
+			t.Errorf("%s: got %d messages only counted, want all drawn:\n%s", scenario, len(pic.Undrawn), paint(pic, false))
+		}
+	}
+}

@@ -410,6 +410,9 @@ func (r *Row) tryLabels(labels []Label) bool {
 // tryInsert is tryLabels with one more label. A repetition is not worth moving another label for.
 func (r *Row) tryInsert(l Label) bool {
 	i, _ := slices.BinarySearchFunc(r.Labels, l.Step+1, func(other Label, step int) int { return cmp.Compare(other.Step, step) })
+	for i > 0 && r.Labels[i-1].Step == l.Step && r.Labels[i-1].Class == Note { // a chapter begins after its step
+		i--
+	}
 	l.X = r.evenColumn(l.Step) - l.Width
 	if l.Class == Repetition {
 		touchesLeft := i > 0 && r.Labels[i-1].X+r.Labels[i-1].Width+gapBetween(&r.Labels[i-1], &l) > l.X
