@@ -127,8 +127,10 @@ func (s *Screen) leaveWhatIf() tea.Cmd {
 	r.ReturnToScript()
 	r.Time.EndAtCursor()
 
-	r.Jump(departure)                                              // the user may have stepped back before injecting the fault
-	if next := r.Time.Next(); next != nil && !r.IsScripted(next) { // the what-if continues one of the script's endings
+	r.Jump(departure) // the user may have stepped back before injecting the fault
+
+	// A what-if that continues one of the script's endings is on that ending's branch.
+	if next := r.Time.Next(); next != nil && !r.IsScripted(next) {
 		r.Time.EndAtCursor()
 	}
 	return tea.Batch(s.CloseMode(), s.Notify(msgBackFromWhatIf))
