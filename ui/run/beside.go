@@ -44,7 +44,7 @@ func (sec *Second) Narration(p *timeline.Point, answers map[*script.Entry]int) (
 	return entries
 }
 
-// ScriptTo returns a script with only the header and the steps that lead to a point of the second
+// ScriptTo returns a script with only the header, and the steps and delays that lead to a point of the second
 // run, or nil if that run does not begin at the start of a script.
 func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {
 	if sec.head == nil {
@@ -53,7 +53,7 @@ func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {
 	h := sec.head
 	s := &script.Script{Head: script.Head{Version: h.Version, Title: sec.Title, Protocol: h.Protocol, Config: h.Config}}
 	for _, at := range p.Line()[1 : p.Step+1] {
-		s.Entries = append(s.Entries, script.Entry{Kind: script.Choose, Choice: at.Choice})
+		s.Entries = append(s.Entries, script.EntriesFor(at)...)
 	}
 	return s
 }

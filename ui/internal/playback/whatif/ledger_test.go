@@ -251,6 +251,15 @@ func TestLedgerTellsTwoWritesOfOneValueApart(t *testing.T) {
 	}
 }
 
+func TestHeadlineSaysThatTheLastWriteDiffers(t *testing.T) {
+	s := play(t, "multi-paxos", 1)
+	s.Sim.Clients = false
+	do(t, s, "20s")
+	leader := string(findLeader(t, s))
+	do(t, s, "call c1 put x fig via "+leader+"; drop c1>"+leader+"; 1s; call c2 put x rice via "+leader)
+	wantVerdict(t, s, whatif.Slower, "The order differs: the last write is fig, not rice.")
+}
+
 func findLeader(t testing.TB, s *run.Session) engine.NodeID {
 	t.Helper()
 	w := s.Time.Cursor().World

@@ -47,7 +47,7 @@ func (r result) label() string {
 		return "→ " + r.value
 	}
 	return [...]string{
-		inProgress: "pending", succeeded: "→ ok", failed: "failed", unanswered: "no result",
+		inProgress: "no answer yet", succeeded: "→ ok", failed: "failed", unanswered: "no result",
 		blocked: "blocked", delayed: "waiting", neverSent: "not sent",
 	}[r.state]
 }

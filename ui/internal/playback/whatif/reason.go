@@ -96,7 +96,12 @@ func (s *side) explainAnswer(e ending) string {
 	case engine.DeliverMsg:
 		return explainErrorReply(last)
 	}
-	return cmp.Or(explainSilence(open, e.op), describeDelayedMessage(last, e.op), describeLackOfQuorum(last.Parent.State(), e.op))
+
+	delayedMessage := describeDelayedMessage(last, e.op)
+	if delayedMessage != "" { // the user may have released or dropped it since
+		delayedMessage += " when " + nameNode(w, e.op.Client) + " timed out"
+	}
+	return cmp.Or(explainSilence(open, e.op), delayedMessage, describeLackOfQuorum(last.Parent.State(), e.op))
 }
 
 // findObstacle returns why no attempt of a node can finish, according to the waits of a report, or "".
@@ -119,7 +124,8 @@ func explainErrorReply(p *timeline.Point) string {
 }
 
 // explainSilence returns why the client of op has heard nothing during the given steps, which begin with its call:
-// its request or the response was lost, or the server that had the request has crashed. Otherwise it returns "".
+// its request or the response was lost, or the server that had the request has crashed or was cut off.
+// Otherwise it returns "".
 func explainSilence(points []*timeline.Point, op *engine.Op) (reason string) {
 	call := points[0].Explain()
 	if call == nil || len(call.Sent) != 1 { // the client asks several nodes, and no single message is to blame
@@ -143,6 +149,8 @@ func explainSilence(points []*timeline.Point, op *engine.Op) (reason string) {
 			reason = describeLoss(w, c, op)
 		case w.Up(holder) && !p.State().Up(holder) && !isHandedOn(w, holder, request):
 			reason = cmp.Or(reason, nameNode(w, holder)+" crashed before it could answer")
+		case w.Connected(holder, op.Client) && !p.State().Connected(holder, op.Client) && !isHandedOn(w, holder, request):
+			reason = cmp.Or(reason, nameNode(w, holder)+" was cut off from "+nameNode(w, op.Client)+" before it could answer")
 		}
 	}
 	return reason
@@ -182,7 +190,7 @@ func describeDelayedMessage(p *timeline.Point, op *engine.Op) string {
 	for _, m := range delay.After(p).In(w) {
 		isAboutOp := m.Key == op.ID || !w.System().Role(op.Client).Client // a proposer's messages name only ballots
 		if isAboutOp && (m.From == op.Client || m.To == op.Client) {
-			return explain.NameMessage(w, m.Choice(engine.DeliverMsg)) + " was delayed"
+			return explain.NameMessage(w, m.Choice(engine.DeliverMsg)) + " was still delayed"
 		}
 	}
 	return ""

@@ -17,6 +17,7 @@ import (
 type wording struct {
 	cause            string // such as "your drop"
 	subject          string // the cause at the start of a sentence
+	firstFault       string // "It" or "The first"; "" if the cause is no fault
 	baselineHeading  string // such as "without your drop"
 	changedHeading   string // such as "with it"
 	sufficientFaults string // such as "Fault 2 is enough for that.", or ""
@@ -25,9 +26,9 @@ type wording struct {
 // wordingFor returns the words with which a verdict refers to the user's faults. There must be at least one.
 func wordingFor(faults []Fault) wording {
 	cause := "your " + cmp.Or(Noun(faults[0].Choice), delayNoun) // the choice of a delay is a delivery, which has no noun
-	words := wording{cause: cause, baselineHeading: "without " + cause, changedHeading: "with it"}
+	words := wording{cause: cause, baselineHeading: "without " + cause, changedHeading: "with it", firstFault: "It"}
 	if len(faults) > 1 {
-		words = wording{cause: fmt.Sprintf("your %d faults", len(faults)), baselineHeading: "without your faults", changedHeading: "with them"}
+		words = wording{cause: fmt.Sprintf("your %d faults", len(faults)), baselineHeading: "without your faults", changedHeading: "with them", firstFault: "The first"}
 	}
 
 	words.subject = show.Capital(words.cause)
@@ -68,6 +69,11 @@ func (p *runPair) newComparison(words wording) *Comparison {
 	default:
 		c.cited = cmp.Or(p.firstRequest(requestResults.isNewSibling), p.firstRequest(requestResults.hasOtherFate))
 		c.Verdict, c.Headline = p.judgeSameAnswers(c.cited, words, damage)
+		if c.cited == nil {
+			var remark string
+			c.cited, remark = p.pointOutWrite(words)
+			c.Headline = joinSentences(c.Headline, remark)
+		}
 		c.Reason = p.explainSameAnswers(damage)
 		c.PrefersHistory = !damage.isBlocked
 	}
@@ -76,6 +82,34 @@ func (p *runPair) newComparison(words wording) *Comparison {
 	c.Headline = show.Clean(joinSentences(c.Headline))
 	c.Reason = show.Clean(joinSentences(c.Reason))
 	return c
+}
+
+// pointOutWrite returns the write to look at if the ledger is the same on both sides, and a sentence that names it.
+// That is a write which ends the log in the changed run only, or else the one that the first fault has hit.
+func (p *runPair) pointOutWrite(words wording) (write *requestResults, remark string) {
+	changed := p.findLastWrite(func(r requestResults) progress.Write { return r.changed.write })
+	baseline := p.findLastWrite(func(r requestResults) progress.Write { return r.baseline.write })
+	if changed != nil && baseline != nil && changed != baseline {
+		return changed, "The order differs: the last write is " + changed.changed.write.Value + ", not " + baseline.baseline.write.Value
+	}
+
+	w := p.changed.World()
+	hit := p.firstRequest(func(r requestResults) bool { return r.isWrite() && r.key.earlierOpID != "" })
+	if hit == nil || words.firstFault == "" || isSingleValueConsensus(w.System()) { // its headline names the value already
+		return nil, ""
+	}
+	return hit, words.firstFault + " came during " + nameRequest(w, hit.call)
+}
+
+// findLastWrite returns the request whose value is kept at the highest position of a log, or nil. writeOf selects the run.
+func (p *runPair) findLastWrite(writeOf func(requestResults) progress.Write) (last *requestResults) {
+	position := 0
+	for i, request := range p.requests {
+		if write := writeOf(request); write.Status == progress.Kept && write.Position > position {
+			last, position = &p.requests[i], write.Position
+		}
+	}
+	return last
 }
 
 // chooseCited returns the request that the verdict on runs that differ by d is about, or nil.

@@ -59,6 +59,9 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk", "v is left on 2 of 3 replicas"},
 		{"quorum", "call c1 put k v via A; 9s; crash A lose=disk; crash B lose=disk; crash C lose=disk", "no disk holds it"},
 		{"quorum", "call c1 put k v via A; 9s; call c2 get k via B; drop c2>B; 30s; call c2 put k w via B", "c2's get(k) fails. At the end, v is a sibling on 3 of 3 replicas."},
+		{"quorum", "call c1 put k v via A; dup c1>A; drop c1>A", "The first came during c1's put(k, v)."},
+		{"quorum", "call c1 put k v via A; delay c1>A", "c1's put to A was still delayed when c1 timed out."},
+		{"quorum", "call c1 put k v via A; 1400ms; partition A; crash A", "A was cut off from c1 before it could answer."},
 		{"abd", "call W1 write pear; 9s; crash S1; crash S2; call W1 write tea", "W1's write(tea) gets no result"},
 		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen."},
 	} {
