@@ -207,7 +207,7 @@ func (r *repeater) takeCounterpart(author whatif.Author) bool {
 	return s.takeReplayed(scratch.Point, author)
 }
 
-// advanceClock lets simulated time pass in the target run until it is so long after the last step.
+// advanceClock sets the target's simulated time to the given duration after its last step.
 func (r *repeater) advanceClock(sinceLastStep time.Duration) {
 	s := r.target
 	if !s.Timed() {

@@ -83,7 +83,7 @@ func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
 		return nil, err
 	}
 
-	s, _ = recfile.Upgrade(s, w) // whoever has loaded the file has reported the warnings
+	s, _ = recfile.Upgrade(s, w) // the caller that has loaded the file reports the warnings
 	return newSession(s, w), nil
 }
 
