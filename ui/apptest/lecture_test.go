@@ -374,3 +374,22 @@ func TestAttendeesAreAskedWithPresenter(t *testing.T) {
 	p.press("right").expect("Which of these")
 	ann.receive().expect("a stale read", "Which of these").expectNot("· right")
 }
+
+func TestAttendeeFollowsAWhatIfWithoutReceivingItsScript(t *testing.T) {
+	scenario, _ := presets.Find("basic-paxos")
+	p := startLecture(t, Options{Open: scenario.Script, Name: scenario.Name})
+	p.press("esc").stepTo(1)
+	attendee := p.join("early")
+	for _, command := range []string{"delay P1>A2", "crash A3", "undo", "deliver P1>A1", "release P1>A2"} {
+		p.runCommands(command)
+		attendee.receive().expectInSync()
+		p.join("late, at " + command).expectInSync()
+	}
+
+	// P2 proposes apple only near the end of the script, and the header's calls have no verb.
+	const future = "call P2 propose apple"
+	sent, _, _ := p.feed.From("")
+	if recorded := p.session().Record.Text(); !strings.Contains(recorded, future) || strings.Contains(string(sent), future) {
+		t.Errorf("want %q in the recording only, got the feed:\n%s", future, sent)
+	}
+}
