@@ -80,7 +80,7 @@ var groups = []struct {
 	name            string
 	inside, outside []string
 }{
-	{"text", nil, []string{"github.com/charmbracelet/x/ansi", "github.com/kljensen/snowball/english"}},
+	{"text", nil, []string{"github.com/charmbracelet/x/ansi", "github.com/clipperhouse/displaywidth", "github.com/kljensen/snowball/english"}},
 	{"lab", nil, nil},
 	{"file", []string{"presets", "ui/store"}, nil},
 	{"playback", []string{"ui/ask", "ui/run", "ui/show"}, []string{"github.com/charmbracelet/x/ansi", "github.com/expr-lang/expr", "github.com/goccy/go-yaml"}},

@@ -3,14 +3,14 @@ package canvas
 import (
 	"strings"
 
-	"github.com/charmbracelet/x/ansi"
+	"synod/ui/internal/text/textwidth"
 )
 
 // ASCII returns s with each character replaced by its ASCII fallback, keeping its width.
 func ASCII(s string) string {
 	var b strings.Builder
 	for len(s) > 0 {
-		cluster, w := ansi.FirstGraphemeCluster(s, ansi.GraphemeWidth)
+		cluster, w := textwidth.FirstCluster(s)
 		for range max(1, w) {
 			b.WriteString(asciiFallback(cluster))
 		}

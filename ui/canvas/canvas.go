@@ -181,7 +181,7 @@ func (c *Canvas) drawClipped(x, y, end int, s string, st Style) int {
 			x, s = x+1, s[n:]
 			continue
 		}
-		cluster, w := ansi.FirstGraphemeCluster(s, ansi.GraphemeWidth)
+		cluster, w := textwidth.FirstCluster(s)
 		s = s[len(cluster):]
 		if isControl(cluster) {
 			continue

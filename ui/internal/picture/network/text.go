@@ -6,8 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"synod/internal/styled"
 	"synod/ui/internal/text/textwidth"
 )
@@ -83,7 +81,10 @@ func truncateText(s string, width int) string {
 	if Width(s) <= width {
 		return s
 	}
-	return ansi.Truncate(s, max(0, width), "…")
+	if width < 1 {
+		return ""
+	}
+	return prefixWithin(s, width-1) + "…"
 }
 
 // truncate returns the line, or as much of it as fits with an ellipsis.
@@ -195,7 +196,7 @@ func prefixWithin(s string, width int) string {
 	}
 
 	for end := 0; end < len(s); {
-		cluster, w := ansi.FirstGraphemeCluster(s[end:], ansi.GraphemeWidth)
+		cluster, w := textwidth.FirstCluster(s[end:])
 		width -= w
 		if width < 0 {
 			return s[:end]

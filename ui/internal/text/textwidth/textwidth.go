@@ -1,10 +1,12 @@
-// Package textwidth measures text in terminal cells.
+// Package textwidth measures text in terminal cells. A character of ambiguous width always takes one cell, so that
+// exports are the same everywhere. The widths of package ansi depend on RUNEWIDTH_EASTASIAN instead.
 package textwidth
 
 import (
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
+	"github.com/clipperhouse/displaywidth"
 )
 
 // Cells returns the number of cells that s takes.
@@ -17,11 +19,20 @@ func Cells(s string) int {
 		}
 		n := SimpleGlyphLen(s[i:])
 		if n == 0 {
-			return ansi.StringWidth(s)
+			return displaywidth.String(ansi.Strip(s))
 		}
 		i += n
 	}
 	return cells
+}
+
+// FirstCluster returns the first grapheme cluster of s, and the number of cells that it takes.
+func FirstCluster(s string) (cluster string, cells int) {
+	clusters := displaywidth.StringGraphemes(s)
+	if !clusters.Next() {
+		return "", 0
+	}
+	return clusters.Value(), clusters.Width()
 }
 
 // SimpleGlyphLen returns the length in bytes of the first character of s if it is known to be one
