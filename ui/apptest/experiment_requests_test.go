@@ -39,7 +39,7 @@ func TestLateProposalCanStartOver(t *testing.T) {
 
 func TestQueuedRequestIsCheckedShownAndUndone(t *testing.T) {
 	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
-		p.press("n", "1").submit("tea").press("n", "1").submit("ice cream").expect("'cream' is not a round")
+		p.press("n", "1").submit("tea").press("n", "1").submit("ice cream").expect("one word, such as ice-cream")
 		p.press("ctrl+u").submit("ice").expect("then: propose ice")
 		p.press("backspace").expectNot("then: propose ice").expectTaken("call P1 propose tea")
 	})

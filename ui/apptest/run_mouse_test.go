@@ -8,13 +8,13 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-func TestClickSelectsAndSecondClickTakes(t *testing.T) {
+func TestClickSelectsAMessageAndOpensItsMenu(t *testing.T) {
 	p := openFile(t, 200, 60, "testdata/lesson.synod", Options{Layout: "study"}).press("right", "right")
 	p.clickNode("A3").press("esc").expect("A3 · acceptor")
 	x, y := p.locate("Promise 1.P1 ─")
 	p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft})
-	p.expect("> A1's Promise 1.P1 reaches P1")
-	p.click("reaches P1").expect("step 3", "off the script")
+	p.expect("deliver now").press("esc").expect("> A1's Promise 1.P1 reaches P1")
+	p.click("reaches P1").click("deliver now").expect("step 3", "off the script")
 	p.m.Update(tea.MouseWheelMsg{X: x, Y: p.height() - 6, Button: tea.MouseWheelUp})
 	p.expect("step 2")
 }

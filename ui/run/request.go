@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -33,13 +34,30 @@ func (s *Session) Requests() (requests []Request) {
 		specs, busy := sys.CallSpecs(n.ID), s.isBusy(n.ID)
 		for i := range specs {
 			c := engine.Choice{Verb: engine.CallOp, From: n.ID, Kind: specs[i].Name}
-			c = withDummyArgs(c, &specs[i])
+			c = withServerArg(w, withDummyArgs(c, &specs[i]), &specs[i])
 			if (busy && findRefusal(w, c) == "") || w.Legal(c) == nil {
-				requests = append(requests, Request{s.Sim.Suggest(n.ID, &specs[i], queued...), &specs[i], busy})
+				suggestion := withServerArg(w, s.Sim.Suggest(n.ID, &specs[i], queued...), &specs[i])
+				requests = append(requests, Request{suggestion, &specs[i], busy})
 			}
 		}
 	}
 	return requests
+}
+
+// withServerArg returns a call that names a real server, if its operation is about one, as add-member is. That is the
+// last server, because spare ones come last. Any other call is returned as it is.
+func withServerArg(w *engine.World, call engine.Choice, spec *engine.CallSpec) engine.Choice {
+	if spec.Via == nil || len(spec.Args) == 0 || spec.Args[0] != (engine.ArgSpec{Name: "server"}) {
+		return call
+	}
+	servers := spec.Via(w.Node(call.From))
+	if len(servers) == 0 {
+		return call
+	}
+
+	otherArgs := call.Args()[1:]
+	call.Key = strings.Join(append([]string{string(servers[len(servers)-1])}, otherArgs...), " ")
+	return call
 }
 
 // findRefusal returns why a node would refuse a call even if it were idle, or "".

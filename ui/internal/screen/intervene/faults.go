@@ -168,6 +168,11 @@ func (s Situation) Partition() Action {
 	return s.askForMessage(action, "Cut or heal the link of which message?", offerCutOrHeal)
 }
 
+// CutLink returns a picker that asks for the two ends of a link, to cut it or else to heal it.
+func (s Situation) CutLink() Action {
+	return s.withConfirmKeyAndPreview("cut link", pickLink(s.Run.View.World))
+}
+
 // Isolate asks for a node to cut off from all others.
 func (s Situation) Isolate() Action {
 	w := s.Run.View.World

@@ -57,6 +57,7 @@ const (
 	nothingCut        Refusal = "No link is cut."
 	refusalAlreadyCut Refusal = "Its link is already cut."
 	onlyOneSide       Refusal = "A partition needs nodes on both sides."
+	needsTwoEnds      Refusal = "A link has two ends: mark exactly two nodes."
 	onlyClients       Refusal = "There are only clients here, and they do not crash."
 	noDisks           Refusal = "No node of this protocol can lose its disk."
 	noRequests        Refusal = "No client can send a request now."

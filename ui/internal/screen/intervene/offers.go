@@ -123,6 +123,24 @@ func offerLink(w *engine.World, a, b engine.HostID) Offer {
 	return Offer{Text: fmt.Sprintf("%s link %s–%s", c.Verb, hostName(w, a), hostName(w, b)), Action: c}
 }
 
+// pickLink returns a picker of the two ends of a link. While only one is marked, the cursor is the other.
+func pickLink(w *engine.World) *Picker {
+	hosts := pickableHosts(w.System(), withClients)
+	p := newHostPicker(w, "Cut or heal a link: mark its two ends.", hosts)
+	p.Multiple = true
+	p.Offers = func() []Offer {
+		ends := p.Marked()
+		if len(ends) == 1 && ends[0] != p.Cursor {
+			ends = append(ends, p.Cursor)
+		}
+		if len(ends) != 2 {
+			return []Offer{{Action: needsTwoEnds}}
+		}
+		return []Offer{offerLink(w, hosts[ends[0]], hosts[ends[1]])}
+	}
+	return p
+}
+
 // pickPartition returns a picker of one side of a partition. If no host is marked, enter heals the network
 // if it is cut, and else isolates the host at the cursor. linkKey cuts only the link between two marked
 // hosts, or else that of the message, which may be zero.

@@ -36,7 +36,7 @@ const (
 )
 
 // interpretClick returns the action for a click on a target. The right button opens a menu, and so does
-// the left one on what cannot be selected: a link, a moving message, and a card in the frame.
+// the left one on a message, a link, and a card in the frame.
 func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target, inNetwork bool) clickAction {
 	if at.Button == tea.MouseRight {
 		return openMenu
@@ -55,14 +55,14 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 		return answerQuestion
 	case pane.RowTarget:
 		switch {
-		case r.Running:
+		case r.Running, int(t) < len(r.View.Rows) && r.View.Rows[t].Choice.Verb == engine.DeliverMsg:
 			return openMenu
 		case r.View.Selected == int(t):
 			return takeChoice
 		}
 		return selectChoice
 	case network.Target:
-		if t.Peer != "" {
+		if t.Peer != "" || isInFlight(r.View.World, t.Choice) {
 			return openMenu
 		}
 	}
@@ -73,6 +73,16 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 		return explainStep
 	}
 	return ignoreClick
+}
+
+// isInFlight reports whether c is the delivery of a message that is in flight.
+func isInFlight(w *engine.World, c engine.Choice) bool {
+	for _, e := range w.Flight() {
+		if e.Choice(engine.DeliverMsg) == c {
+			return true
+		}
+	}
+	return false
 }
 
 // Click handles a click of the mouse, which may start a drag.

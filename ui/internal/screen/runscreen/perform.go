@@ -123,6 +123,8 @@ func (s *Screen) openMenu(at tea.Mouse, target canvas.Target) tea.Cmd {
 	case network.Target:
 		if t.Peer != "" {
 			menu.Title, menu.Items = "link", s.menuItems(offers.LinkMenu(t.Host, t.Peer))
+		} else if isInFlight(r.View.World, t.Choice) { // it has no row among the next steps
+			menu.Title, menu.Items = offers.DescribeMessage(t.Choice), s.menuItems(offers.MessageMenu(t.Choice))
 		}
 	case pane.PointTarget:
 		menu.Title = fmt.Sprintf("step %d", t.Step)

@@ -19,6 +19,7 @@ import (
 const (
 	msgClientsOff    = "Automatic clients are now off; {clients} turns them on again."
 	msgTooLate       = "Too late for %s: %s {reset} starts over with %[1]s."
+	msgOneWord       = "The %s must be one word, such as %s."
 	msgRestartedWith = "Started over: %s is the first proposal."
 )
 
@@ -38,8 +39,53 @@ func (s *Screen) promptRequest(r run.Request) tea.Cmd {
 		Value:     strings.Join(suggestedArgs, " "),
 		Suggested: true,
 		Hint:      requestHint(r.Spec),
-		Submit:    func(args string) prompt.Result { return s.sendTypedRequest(r.Choice, args) },
+		Submit: func(args string) prompt.Result {
+			if problem := checkLastArgument(r.Spec, args); problem != "" {
+				return prompt.Result{Problem: problem}
+			}
+			return s.sendTypedRequest(r.Choice, args)
+		},
 	})
+}
+
+// freeTextArgs are the names of the arguments in which a user may well type several words.
+var freeTextArgs = []string{"key", "value", "new", "lock", "message", "op"}
+
+// splitArgs returns the required and the optional arguments of an operation.
+func splitArgs(spec *engine.CallSpec) (required, optional []engine.ArgSpec) {
+	if i := slices.IndexFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Optional }); i >= 0 {
+		return spec.Args[:i], spec.Args[i:]
+	}
+	return spec.Args, nil
+}
+
+func endsInFreeText(args []engine.ArgSpec) bool {
+	return len(args) > 0 && slices.Contains(freeTextArgs, args[len(args)-1].Name)
+}
+
+// checkLastArgument returns a refusal if the typed key or value has several words, or else "". It ends at the first
+// keyword, such as "via". The scenario language would take the 101 in "room 101" for a round, and propose "room".
+func checkLastArgument(spec *engine.CallSpec, typed string) string {
+	required, optional := splitArgs(spec)
+	words := strings.Fields(typed)
+	if !endsInFreeText(required) || len(words) <= len(required) {
+		return ""
+	}
+
+	isKeyword := func(word string) bool {
+		return slices.Contains(optional, engine.ArgSpec{Name: word, Optional: true})
+	}
+	last := len(required) - 1
+	end := last + 1
+	for end < len(words) && !isKeyword(words[end]) {
+		end++
+	}
+	if end == last+1 {
+		return ""
+	}
+
+	joined := strings.Trim(strings.Join(words[last:end], "-"), `"'`)
+	return show.Clean(fmt.Sprintf(msgOneWord, required[last].Name, joined))
 }
 
 // sendTypedRequest sends the suggested client request, but with the arguments that the user has typed. It goes to the
@@ -72,10 +118,15 @@ func (s *Screen) sendTypedRequest(suggested engine.Choice, args string) prompt.R
 // requestHint returns the usage of an operation. If it has many options, it names only the server.
 func requestHint(spec *engine.CallSpec) string {
 	const maxOptions = 2
+	required, optional := splitArgs(spec)
 	brief := *spec
-	brief.Args = slices.DeleteFunc(slices.Clone(spec.Args), func(a engine.ArgSpec) bool { return a.Optional })
-	if spec.Via != nil && len(spec.Args)-len(brief.Args) > maxOptions {
+	brief.Args = required
+
+	switch {
+	case spec.Via != nil && len(optional) > maxOptions:
 		return show.Usage(&brief) + " [via <node>]" + hintRequest
+	case spec.Via == nil && len(optional) > 0 && endsInFreeText(required): // see checkLastArgument
+		return show.Usage(&brief) + hintRequest
 	}
 	return show.Usage(spec) + " · " + spec.Help + hintRequest
 }

@@ -14,7 +14,8 @@ import (
 )
 
 // Chooser is a row of numbered options at the bottom of the window. It asks for the target of a key,
-// and leaves the picture above it visible. It needs at least one option.
+// and leaves the picture above it visible. It needs at least one option. The user can also type an option's name;
+// see chooser_names.go.
 type Chooser struct {
 	Question string
 	Options  []Option
@@ -31,7 +32,10 @@ type Chooser struct {
 	// OptionAt returns the option that a click on the screen below stands for, or -1.
 	OptionAt func(target canvas.Target) int
 
-	bar keymap.KeyBar
+	typed     string // the name that is being typed
+	refused   string // the name that matched no option, until the next key
+	usesNames bool   // an option has been marked by its name
+	bar       keymap.KeyBar
 }
 
 // Option is an item of a Chooser.
@@ -76,7 +80,14 @@ func (ch *Chooser) Scroll(by int) {
 func (ch *Chooser) HandleKey(h Host, msg tea.KeyPressMsg) tea.Cmd { return ch.press(h, msg.String()) }
 
 func (ch *Chooser) press(h Host, key string) tea.Cmd {
-	for _, a := range ch.Actions() {
+	ch.refused = ""
+	if ch.typed != "" {
+		if cmd, handled := ch.editName(h, key); handled {
+			return cmd
+		}
+	}
+
+	for _, a := range ch.keyedActions() {
 		if a.Key == key {
 			h.CloseOverlay()
 			return a.Run()
@@ -85,6 +96,8 @@ func (ch *Chooser) press(h Host, key string) tea.Cmd {
 	switch option := slices.Index(keymap.Digits, key); {
 	case option >= 0 && option < len(ch.Options):
 		return ch.choose(h, option)
+	case ch.beginsName(key):
+		ch.setTyped(key)
 	case key == "space":
 		return ch.choose(h, ch.Cursor)
 	case key == "right" || key == "down" || key == "tab" || key == "j":
@@ -93,16 +106,23 @@ func (ch *Chooser) press(h Host, key string) tea.Cmd {
 		ch.Scroll(-1)
 	case key == "esc" || key == "q":
 		return h.CloseOverlay()
+	case isLetter(key):
+		ch.setTyped(key)
 	}
 	return nil
 }
 
 func (ch *Chooser) choose(h Host, option int) tea.Cmd {
-	ch.Cursor = option
+	ch.Cursor, ch.typed = option, ""
 	if ch.Multiple {
 		ch.Options[option].Marked = !ch.Options[option].Marked
 		return nil
 	}
+	return ch.confirm(h)
+}
+
+// confirm closes the chooser and performs its first action.
+func (ch *Chooser) confirm(h Host) tea.Cmd {
 	action := ch.Actions()[0]
 	h.CloseOverlay()
 	return action.Run()
@@ -134,7 +154,7 @@ func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
 	c.Blank(canvas.Rect{Y: top, W: w, H: rows + 1})
 	if ch.Preview != nil {
 		rows -= previewRows
-		for i, line := range wrapSentences(ch.Preview(), w-2, previewRows) {
+		for i, line := range wrapSentences(ch.previewText(), w-2, previewRows) {
 			c.Text(1, top+rows+i, line, canvas.Plain)
 		}
 	}
@@ -202,6 +222,12 @@ func (ch *Chooser) layOut(w int) (rendered []string, rects []canvas.Rect) {
 }
 
 func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
+	if ch.typed != "" {
+		return ch.typingHints()
+	}
+	if ch.refused != "" {
+		hints = append(hints, keymap.Hint{Label: ch.refused, Text: "is not listed."})
+	}
 	if n := min(len(ch.Options), len(keymap.Digits)); n > 1 {
 		hint := keymap.Hint{Label: "1-" + strconv.Itoa(n), Text: "choose"}
 		switch {
@@ -214,7 +240,7 @@ func (ch *Chooser) hints(h Host) (hints []keymap.Hint) {
 		}
 		hints = append(hints, hint)
 	}
-	for _, a := range ch.Actions() {
+	for _, a := range ch.keyedActions() {
 		if a.Name != "" {
 			hints = append(hints, keymap.Hint{Label: a.Key, Text: show.Clean(a.Name), Key: keymap.Button(a.Key)})
 		}
@@ -241,7 +267,7 @@ func (ch *Chooser) ScreenReaderText() (text []string, selected string) {
 		selected = ch.Options[ch.Cursor].Label + ". " + selected
 	}
 	if ch.Preview != nil {
-		selected += ". " + ch.Preview()
+		selected += ". " + ch.previewText()
 	}
 	return text, selected
 }
