@@ -41,7 +41,9 @@ type app struct {
 
 	unpark    func() // brings back the run that waits behind the start screen; nil if there is none
 	listPlace scenariolist.Place
-	fromStart bool // the user came to the screen in front from the start screen, not from the list
+	// showOrigin shows the list or the start screen that the user last left, and selects the named scenario in a
+	// list. It is nil until the user has left one.
+	showOrigin func(name string) tea.Cmd
 
 	overlay overlay.Overlay // nil if none is open
 	prompts *prompt.Editor
@@ -57,6 +59,9 @@ type app struct {
 	animator *animation.Animator
 
 	darkBackground, sixteenColors, highContrast, mouseOff bool
+
+	assumesLight      bool // the environment names a light background, and the terminal has not reported its own
+	asciiOnScreenOnly bool // the terminal needs ASCII, but exports do not
 
 	// Reporting base keys changes how a terminal sends all text, so they are requested only once the
 	// user has pressed a non-Latin letter.

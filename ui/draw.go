@@ -141,7 +141,7 @@ func (a *app) SetHighContrast(on bool) {
 }
 
 func (a *app) applyTheme() {
-	theme := a.options.chooseTheme(a.darkBackground)
+	theme := a.options.chooseTheme(a.darkBackground && !a.assumesLight)
 	if a.sixteenColors {
 		theme = theme.Sixteen()
 	}

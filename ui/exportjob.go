@@ -85,7 +85,7 @@ func (a *app) newExportJob(file, subject string) (*exportJob, error) {
 func (a *app) optionsForExport() Options {
 	return Options{
 		Colours:  a.options.chooseTheme(a.darkBackground),
-		ASCII:    a.options.ASCII,
+		ASCII:    a.options.ASCII && !a.asciiOnScreenOnly,
 		BoxLinks: a.options.BoxLinks,
 		Site:     a.options.Site,
 		Speed:    1,

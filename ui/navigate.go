@@ -112,6 +112,7 @@ func (a *app) Activate(s screen.Screen) {
 }
 
 func (a *app) CloseScreens() {
+	a.rememberOrigin()
 	a.undelivered = nil
 	if s, ok := a.front.(*rolescreen.Screen); ok { // a run may wait behind it
 		s.Close()
@@ -123,6 +124,18 @@ func (a *app) CloseScreens() {
 	}
 	if s, ok := a.front.(screen.Closer); ok {
 		s.Close()
+	}
+}
+
+// rememberOrigin notes how to return to the screen in front, if that is one from which runs are opened.
+func (a *app) rememberOrigin() {
+	switch front := a.front.(type) {
+	case *startscreen.Screen:
+		selection := front.Selection()
+		a.showOrigin = func(string) tea.Cmd { return a.showStart(selection) }
+	case *scenariolist.Screen:
+		recordings := front.ListsRecordings()
+		a.showOrigin = func(name string) tea.Cmd { return a.showList(name, recordings) }
 	}
 }
 
@@ -142,7 +155,6 @@ func (a *app) ShowRecordings() tea.Cmd      { return a.showList("", true) }
 func (a *app) showList(name string, recordings bool) tea.Cmd {
 	o := &a.options
 	config := scenariolist.Config{Offer: toCatalog(o.Offer), Recordings: recordings, NoRecord: o.NoRecord, Browser: o.inBrowser(), Follower: a.follower, Place: &a.listPlace}
-	a.fromStart = recordings // the list of recordings is an item of the start screen
 	return a.switchTo(func() screen.Screen { return scenariolist.New(a, config, name) })
 }
 
@@ -165,12 +177,17 @@ func (a *app) TryChallenge(protocol string, index int) tea.Cmd {
 	return a.runScreen.TryChallenge(index)
 }
 
-func (a *app) ShowStart() tea.Cmd {
-	a.fromStart = true
-	return a.switchTo(func() screen.Screen { return a.newStartScreen(nil) })
+func (a *app) ShowStart() tea.Cmd { return a.showStart(startscreen.Selection{}) }
+
+func (a *app) showStart(selection startscreen.Selection) tea.Cmd {
+	return a.switchTo(func() screen.Screen {
+		start := a.newStartScreen(nil)
+		start.Select(selection)
+		return start
+	})
 }
 
-func (a *app) newStartScreen(back keymap.Handler) screen.Screen {
+func (a *app) newStartScreen(back keymap.Handler) *startscreen.Screen {
 	return startscreen.New(a, startscreen.Config{Env: &a.env, Browser: a.options.inBrowser(), Back: back})
 }
 
@@ -189,10 +206,24 @@ func (a *app) Leave(name string) tea.Cmd {
 		return a.switchTo(func() screen.Screen { return a.practice })
 	case a.options.Open != nil || a.practice != nil:
 		return tea.Quit
-	case a.fromStart:
-		return a.ShowStart()
+	case a.showOrigin != nil:
+		return a.showOrigin(name)
 	}
 	return a.ShowList(name)
+}
+
+func (a *app) GoBack(name string) (cmd tea.Cmd, ok bool) {
+	switch {
+	case a.lecture != nil || a.follower != nil:
+		return nil, false
+	case a.lesson != nil && a.front == a.runScreen:
+		return a.returnToLessonOrStart(), true
+	case a.practice != nil:
+		return a.switchTo(func() screen.Screen { return a.practice }), true
+	case a.showOrigin != nil:
+		return a.showOrigin(name), true
+	}
+	return nil, false
 }
 
 func (a *app) PlayCluster(s *script.Script, slow *playbook.Slowdown, clients bool) tea.Cmd {

@@ -24,7 +24,7 @@ func (a *app) probe() probe.Shell {
 		Lesson:  func() *lesson.Screen { return a.lesson },
 		Overlay: func() overlay.Overlay { return a.overlay },
 
-		UpToDate: &a.upToDate, FromStart: &a.fromStart, Motion: &a.options.Motion, UnsavedEdits: &a.unsavedEdits,
+		UpToDate: &a.upToDate, Motion: &a.options.Motion, UnsavedEdits: &a.unsavedEdits,
 		Unsaved: func() any { return a.unsaved },
 
 		IsLessonInFront:    a.isLessonInFront,

@@ -11,6 +11,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 	"golang.org/x/term"
+
+	"synod/ui/internal/text/termenv"
 )
 
 // ErrInterrupted is the error of Run after Ctrl+C or SIGINT.
@@ -23,6 +25,8 @@ func Run(o Options) error {
 	if err != nil {
 		return err
 	}
+	m.app.adaptToEnvironment()
+
 	options := []tea.ProgramOption{tea.WithFPS(30)}
 	if o.NoColor {
 		options = append(options, tea.WithColorProfile(colorprofile.ASCII))
@@ -38,6 +42,13 @@ func Run(o Options) error {
 		o.Recorded(m.app.lastRecording)
 	}
 	return wrapUnsaved(m.app.unsaved, err)
+}
+
+// adaptToEnvironment applies what the environment says about the terminal. That affects the screen, but no export.
+func (a *app) adaptToEnvironment() {
+	a.assumesLight = termenv.HasLightBackground()
+	a.asciiOnScreenOnly = termenv.NeedsASCII()
+	a.applyTheme()
 }
 
 // runInTerminal runs a model until it quits, a signal arrives, or the terminal is gone. After a signal it returns

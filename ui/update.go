@@ -89,7 +89,7 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		a.canvas.Resize(msg.Width, msg.Height)
 		cmd = a.openFirstItem()
 	case tea.BackgroundColorMsg:
-		a.darkBackground = msg.IsDark()
+		a.darkBackground, a.assumesLight = msg.IsDark(), false
 		a.applyTheme()
 	case tea.ColorProfileMsg:
 		a.sixteenColors = msg.Profile == colorprofile.ANSI
@@ -175,6 +175,8 @@ func (a *app) handleKey(msg tea.KeyPressMsg) tea.Cmd {
 	switch key := msg.String(); {
 	case key == "ctrl+c":
 		return tea.Interrupt
+	case key == "ctrl+l" && a.Keys().Lookup(key) == nil: // unless the user has bound it
+		return tea.ClearScreen
 	case !a.HasDialog():
 		return a.runKey(key)
 	case key == "ctrl+z" && canSuspend:

@@ -101,7 +101,7 @@ func BenchmarkLectureRunning(b *testing.B) {
 func BenchmarkLectureKeys(b *testing.B) {
 	sequences := []struct{ name, keys string }{
 		{"step", "left right right"}, {"moments", "; ; ' '"}, {"ends", "g G"}, {"crash", "x 1 x 1"},
-		{"grid", "F F"}, {"log", "L L"}, {"sequence", "v v"}, {"zoom-out", "- esc - esc - esc + esc + esc + esc"}, {"clocks", "V esc"}, {"causes", "a esc"},
+		{"grid", "F F"}, {"log", "L L"}, {"sequence", "v v"}, {"zoom-out", "v - - - + + + esc"}, {"clocks", "v V V esc"}, {"causes", "v a a esc"},
 		{"panes", "tab tab tab esc"}, {"layouts", "P P P"}, {"tree", "T T"}, {"history", "I I"}, {"panels", "p esc"},
 		{"rule", "y esc"}, {"fog", "f esc"}, {"compare", "B enter esc"}, {"copy", "Y esc"}, {"find", "/ z z z enter esc"}, {"save", "r esc"},
 		{"names", "t"}, {"editor", "ctrl+e up esc"}, {"setup", "e esc"}, {"try", "! esc"}, {"help", "? esc"},

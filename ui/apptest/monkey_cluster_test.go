@@ -52,7 +52,8 @@ type monkey struct {
 }
 
 var (
-	monkeyKeys     = strings.Fields("x x x d d # # # c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc")
+	monkeyKeys     = strings.Fields("x x x d d # # # c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc ctrl+l")
+	monkeyAnswers  = []string{"P1", "a2", "S3", "C c2", "c1 get", "A9", "room 101", "水"}
 	monkeyCommands = []string{"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
 )
 
@@ -61,7 +62,6 @@ func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {
 	o := clusterOptions(t, protocol, Options{Motion: random.IntN(4) == 0, ASCII: random.IntN(6) == 0, Play: &ui.Simulation{Seed: seed + 1, Clients: true}})
 	t.Setenv("TMUX", "") // or copying would fill its buffer
 	m := &monkey{startWithHolds(t, 76+random.IntN(60), 20+random.IntN(25), o), random}
-	*m.m.app.FromStart = true // so that leaving the run does not end the program
 	return m
 }
 
@@ -74,10 +74,10 @@ func (m *monkey) pressLiveKey() {
 	}
 }
 
-// pressEscape presses esc as often as things can be open.
+// pressEscape presses esc as often as things can be open. If that leaves the run, a new cluster starts.
 func (m *monkey) pressEscape() {
 	for range 10 {
-		m.press("esc")
+		m.actBy(func() { m.press("esc") })
 	}
 }
 
@@ -111,10 +111,12 @@ func (m *monkey) doAnything() {
 	case n < 7:
 		m.send(tea.MouseWheelMsg{X: x, Y: y, Button: tea.MouseWheelUp})
 	case n < 8:
-		m.press("esc", "esc").runCommands(m.pick(monkeyCommands))
+		if m.press("esc", "esc").session() != nil {
+			m.runCommands(m.pick(monkeyCommands))
+		}
 	case n < 10:
 		m.press("esc", "esc")
-		if !m.m.app.CurrentRun().Running {
+		if r := m.m.app.CurrentRun(); r != nil && !r.Running {
 			m.press("G", "space")
 		}
 		m.wait(4 * time.Second)
@@ -122,6 +124,10 @@ func (m *monkey) doAnything() {
 		m.wait(time.Duration(100+m.random.IntN(900)) * time.Millisecond)
 	case n < 20:
 		m.pressLiveKey()
+	case n < 22:
+		if m.press(m.pick([]string{"x", "c", "d", "n"})).m.app.HasDialog() {
+			m.submit(m.pick(monkeyAnswers))
+		}
 	default:
 		m.press(m.pick(monkeyKeys))
 	}

@@ -183,7 +183,7 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 	}
 	p := start(t, 200, 60, Options{Open: s, NoRecord: true}).stepTo(13).press("shift+tab", "right")
 	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear", "web-us's Accept 2.web-us apple reaches db-eu-2")
-	p.press("V").expect("db-eu-1", "web-us").press("V")
+	p.press("v", "V").expect("db-eu-1", "web-us").press("V")
 	p.press("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
 	if log := p.session().Record.Text(); !strings.Contains(log, "\nyou crash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)

@@ -73,7 +73,7 @@ func TestFogComparesIndistinguishableStates(t *testing.T) {
 
 func TestDiagramShowsCausesAndVectorClocks(t *testing.T) {
 	p := openSample(t, 120, 40).press("right", "right", "right", "right", "2", "right", "right", "right")
-	p.expect("chosen: pear").press("a").expect("> Sequence · time runs down · causes")
+	p.expect("chosen: pear").press("v", "a").expect("> Sequence · time runs down · causes")
 	p.expect("step 7: → 5 before it · ← 0 after it · 1 concurrent with it", "↑ ↓ select another step")
 	p.press("up").expect("6 at A1 and 7 at A2 are concurrent: 6 is event 2 at A1, but 7 knows").expectWrapped("7 is event 2 at A2, but 6 knows of only 1 there.")
 	p.press("up", "up").expect("4 at P1, then 5 at P1, whose message arrives in 7 at A2, so the first", "could have led to the last.")

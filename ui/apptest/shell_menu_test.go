@@ -50,11 +50,12 @@ func TestMenuNeedsOnlyArrowsAndEnter(t *testing.T) {
 
 func TestMenuRunsEveryAction(t *testing.T) {
 	for _, c := range testenv.Sample(t, openSample(t, 80, 24).keys().Commands(), 10) {
-		if slices.Contains([]string{"help", "commands"}, c.Action) {
+		p := openSample(t, 80, 24).press("right", "right")
+		p.m.View()
+		if slices.Contains(append(p.m.app.RunScreen.MenuState().Hidden, "help", "commands"), c.Action) {
 			continue
 		}
-		p := openSample(t, 80, 24).press("right", "right").selectInMenu(c.Key + " " + c.Name)
-		p.expect(c.Name).press("enter").expectNot("enter do it").expectValidFrame()
+		p.selectInMenu(c.Key + " " + c.Name).expect(c.Name).press("enter").expectNot("enter do it").expectValidFrame()
 	}
 }
 
@@ -69,7 +70,7 @@ func TestMenuSearchFindsEverydayWords(t *testing.T) {
 		"kill": "Crash", "revive": "Crash", "crsh": "Crash", "kill a node": "Crash", "propose": "request", "write": "request", "read": "request",
 		"speed": "Slower", "lose message": "Drop", "bad network": "Drop", "partition": "Partition", "save": "Save", "quit": "Quit",
 		"undo": "Undo", "trim": "Trim", "note": "a note", "export": "Export",
-		"why": "rule", "bug": "Model-check", "history": "History", "gif": "Export", "fog": "local view", "open prom lost": "promise-lost",
+		"cut link": "one link", "add server": "request", "why": "rule", "bug": "Model-check", "history": "History", "gif": "Export", "fog": "local view", "open prom lost": "promise-lost",
 	} {
 		if got := p.press("?", "/", "down").typeText(query).menuSelection(); !strings.Contains(got, want) {
 			t.Errorf("%q selects %q, want %q", query, got, want)
@@ -121,7 +122,7 @@ func TestKeyBarEntriesKeepTheirPlaces(t *testing.T) {
 
 func TestEscapeReturnsFromEveryViewAndMode(t *testing.T) {
 	want := openPreset(t, 80, 24, "basic-paxos").stepTo(3).press("esc").screenText()
-	for key := range strings.FieldsSeq("tab F v L p z T I f a V o + P C Q") {
+	for key := range strings.FieldsSeq("tab F v L p z T I f P C Q") {
 		p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).press(key, "esc")
 		if p.session().Quizzing {
 			t.Fatalf("after %s and esc, steps are still predicted", key)

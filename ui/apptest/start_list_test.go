@@ -95,7 +95,7 @@ func TestEveryListItemOpens(t *testing.T) {
 					if n := strings.Count(p.expect("step ").screenText(), "■ disk"); n > 1 {
 						t.Errorf("%s shows its legend %d times, want at most once", name, n)
 					}
-					p.press("right", "v", "right", "L", "z", "p", "esc", "esc", "esc", "q").expect("Topics", " "+name+" ─")
+					p.press("right", "v", "right", "L", "z", "p", "esc", "q").expect("Topics", " "+name+" ─")
 				}
 				p.press("down")
 			}

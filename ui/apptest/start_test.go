@@ -47,13 +47,14 @@ func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 		p.press("q")
 	}
 	const featured = 4
-	for i := range featured {
-		play(append(slices.Repeat([]string{"right"}, i), "enter")...)
+	for range featured {
+		play("enter")
+		p.press("right")
 	}
-	p.press("left", "enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc", "right")
+	p.press("enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc")
 	playable := len(playbook.Systems()) + len(presets.Protocols()) - 1 // all but that of external programs
 	for i := range playable - featured {
-		play(slices.Concat([]string{"left", "enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)
+		play(slices.Concat([]string{"enter"}, slices.Repeat([]string{"down"}, i), []string{"enter"})...)
 	}
 	if len(played) != playable {
 		t.Errorf("played %d protocols, want %d", len(played), playable)
@@ -77,6 +78,6 @@ func TestRecordedClusterIsReplayedFromStartScreen(t *testing.T) {
 		p := startScreen(t, 120, 40, Options{}).press("enter").wait(2*time.Second).press("x", "3").wait(time.Second)
 		p.press("i").expect("> Play", "esc back to the run").press("esc").expect("‖ paused", "✗ down")
 		p.press("q").click("Replay").expect("> paxos").press("enter").expect("step 0 of", "▶ replaying").expectNot("✗ down")
-		p.waitFor("✗ down").press("q").expect("> Play")
+		p.waitFor("✗ down").press("q").expect("> paxos").press("esc").expect("> Play")
 	})
 }

@@ -65,7 +65,7 @@ func (a *app) applyConfig(flags *pflag.FlagSet) (resolvedConfig, error) {
 		return resolvedConfig{}, usageError{err}
 	}
 	keys, keysErr := validateKeyBindings(f)
-	values, valuesErr := f.Resolve(settingDefinitions(f.ThemeNames(), isLinuxConsole() && a.hasScreen()), settingsFromFlags(flags), os.Getenv)
+	values, valuesErr := f.Resolve(settingDefinitions(f.ThemeNames(), a.defaultsToASCII()), settingsFromFlags(flags), os.Getenv)
 	if err := config.Join(err, keysErr, valuesErr); err != nil {
 		return resolvedConfig{}, usageError{err}
 	}

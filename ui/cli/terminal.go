@@ -11,6 +11,7 @@ import (
 
 	"synod/engine/explore"
 	"synod/ui/ask"
+	"synod/ui/internal/text/termenv"
 )
 
 // hasScreen reports whether standard output is a terminal that supports the full-screen interface.
@@ -36,6 +37,11 @@ func colourDisabled() bool { return os.Getenv("NO_COLOR") != "" || os.Getenv("CL
 // isLinuxConsole reports whether the terminal is the Linux console, whose fonts draw ★, ✓, ◉ and □
 // alike.
 func isLinuxConsole() bool { return os.Getenv("TERM") == "linux" }
+
+// defaultsToASCII reports whether standard output is a terminal that cannot show synod's symbols.
+func (a *app) defaultsToASCII() bool {
+	return isTerminal(a.out) && (isLinuxConsole() || termenv.NeedsASCII())
+}
 
 func isTerminal(stream any) bool {
 	f, ok := stream.(*os.File)

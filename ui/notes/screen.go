@@ -77,7 +77,7 @@ func (s *Screen) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		s.canvas.SetTheme(s.theme(msg.IsDark()))
 	case tea.KeyPressMsg:
 		switch msg.String() {
-		case "q", "esc":
+		case "q":
 			return s, tea.Quit
 		case "down", "j", "pgdown", "space":
 			s.top += max(1, s.h/2)

@@ -149,4 +149,6 @@ type Host interface {
 	ShowList(name string) tea.Cmd
 	// Leave returns to the list or the start screen, whichever the user came from, or else quits.
 	Leave(name string) tea.Cmd
+	// GoBack is like Leave, but never ends the program or a live lecture. It reports whether it has left the screen.
+	GoBack(name string) (cmd tea.Cmd, ok bool)
 }

@@ -100,7 +100,7 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.Run, "script", "home", "Start the exercise again", s.restart),
 		keymap.New(keymap.Teach, "try", "!", "A Decide exercise, if offered", s.startRound),
 		keymap.New(keymap.More, "begin", "i", "All panes, and back here", s.openPanes),
-		keymap.New(keymap.More, "close", "esc", "All lessons, at the end", s.cancelOrShowList),
+		keymap.New(keymap.More, "close", "esc", "Go back; at the end, all lessons", s.cancelOrShowList),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
@@ -486,7 +486,8 @@ func (s *Screen) expandKeys(text string) string {
 	})
 }
 
-// cancelOrShowList shows the list from the last card. On others it clears the mark, the fault mode and the hint.
+// cancelOrShowList shows the list from the last card. On others it clears the mark, the fault mode and the hint,
+// or else returns to the screen that the lesson came from.
 func (s *Screen) cancelOrShowList() tea.Cmd {
 	switch {
 	case s.reader.Card().Kind == run.Closing:
@@ -494,6 +495,9 @@ func (s *Screen) cancelOrShowList() tea.Cmd {
 	case s.card.marked > 0 || s.card.faults || s.card.hint != "":
 		s.card = cardState{}
 		return nil
+	}
+	if cmd, ok := s.host.GoBack(s.reader.Lesson.ID); ok {
+		return cmd
 	}
 	return s.remindOfOptions()
 }

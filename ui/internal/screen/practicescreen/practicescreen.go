@@ -73,7 +73,7 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),
-		keymap.New(keymap.More, "leave", "q esc", "Leave", func() tea.Cmd { return s.host.Leave("") }).InFooter(9),
+		keymap.New(keymap.More, "leave", "q", "Leave", func() tea.Cmd { return s.host.Leave("") }).InFooter(9),
 		keymap.New(keymap.More, "quit", "ctrl+c", "Quit at once", keymap.Global),
 	}
 }

@@ -40,9 +40,9 @@ type Shell struct {
 	Lesson  func() *lesson.Screen
 	Overlay func() overlay.Overlay
 
-	UpToDate, FromStart, Motion *bool
-	UnsavedEdits                *[]string
-	Unsaved                     func() any
+	UpToDate, Motion *bool
+	UnsavedEdits     *[]string
+	Unsaved          func() any
 
 	IsLessonInFront    func() bool
 	AfterUpdate        func() tea.Cmd

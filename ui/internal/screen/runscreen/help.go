@@ -19,7 +19,7 @@ var basicActions = []string{"play", "forward", "back", "crash/restart", "drop", 
 // actions of the current mode.
 func (s *Screen) MenuState() overlay.MenuState {
 	if s.plan.layers.readOnly {
-		return overlay.MenuState{Basics: append(s.editor.editBindings().Actions(), basicActions...)}
+		return overlay.MenuState{Basics: append(s.editor.editBindings().Actions(), basicActions...), Hidden: s.inapplicableActions()}
 	}
 	var first []string
 	if s.run.Exercising() || s.plan.layers.challenge {
@@ -37,7 +37,12 @@ func (s *Screen) MenuState() overlay.MenuState {
 	} else if s.local || s.isOutsideViews() {
 		first = append(first, "close")
 	}
-	return overlay.MenuState{Basics: slices.Concat(first, basicActions), Values: s.settingValues(), Unavailable: s.unavailableActions()}
+	return overlay.MenuState{
+		Basics:      slices.Concat(first, basicActions),
+		Values:      s.settingValues(),
+		Unavailable: s.unavailableActions(),
+		Hidden:      s.inapplicableActions(),
+	}
 }
 
 func (s *Screen) settingValues() map[string]string {
@@ -68,30 +73,43 @@ func (s *Screen) unavailableActions() map[string]string {
 	add(len(r.View.World.Flight()) == 0, "nothing is in flight", "drop", "delay", "dup")
 	add(len(r.View.World.Cuts()) == 0, "no link is cut", "heal")
 	add(r.LastIntervention().Noun == "", "nothing to undo", "take back")
-	add(s.run.HasFIFOLinks(), "the links are reliable", "loss")
 	add(r.RestrictsFaults() && !r.OffersCrash(), "not allowed here", "crash/restart")
 	add(r.RestrictsFaults() && !r.OffersDrop(), "not allowed here", "drop")
-	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "isolate")
+	add(r.RestrictsFaults() && !r.OffersCut(), "not allowed here", "cut/heal", "cut link", "isolate")
 	add(r.RestrictsFaults(), "not allowed here", "delay")
-	_, lacksDisks := s.interventionSituation().LoseDisk().(intervene.Refusal)
-	add(lacksDisks, "not in this protocol", "lose disk")
 	add(s.plan.inFog, "not in the local view", "drop", "delay", "dup", "cut/heal", "take")
 
-	// Branches, questions and searches.
+	// Branches, searches and views.
 	add(len(pane.Tree(r.Time)) < 2, "there is one branch", "branch before", "branch after", "prune")
-	add(r.Script.Choices() == 0 && !r.CanGoHome(), "there is no script", "script", "sandbox")
-	add(!r.Asks(), "no question is open", "answer")
-	add(!r.IsCovered(), "nothing is hidden", "show")
 	add(r.Found == "", "no search is open", "match before")
-
-	// Lessons, lectures and real systems.
-	add(r.Script.Head.Lesson.Aim == "" && r.Script.Head.Lesson.Goal == "", "this is not a lesson", "lesson")
-	add(r.Script.Head.Lesson.Goal == "" && r.Challenge().Challenge == nil, "no exercise is open", "hint")
-	add(len(s.playlist.Scenes) == 0, "no lecture is open", "previous", "next")
-	add(!s.IsPresenting(), "only when presenting", "caption")
-	add(s.config.Lecture == nil, "needs --live", "live")
-	add(len(s.setup.labelSet().Differs) == 0, "not a real system", "differs")
+	add(s.mainView != diagramView, "only in the diagram", "causes", "clocks", "turn", "nearer", "further")
 	return reasons
+}
+
+// inapplicableActions returns the actions that mean nothing in this kind of run, which the menu hides.
+func (s *Screen) inapplicableActions() (hidden []string) {
+	r, lesson := s.run, &s.run.Script.Head.Lesson
+	hideIf := func(applies bool, actions ...string) {
+		if applies {
+			hidden = append(hidden, actions...)
+		}
+	}
+
+	_, lacksDisks := s.interventionSituation().LoseDisk().(intervene.Refusal)
+	hideIf(lacksDisks, "lose disk")
+	hideIf(r.HasFIFOLinks(), "loss")
+	hideIf(len(s.setup.labelSet().Differs) == 0, "differs")
+	hideIf(r.Script.Choices() == 0 && !r.CanGoHome(), "script", "sandbox")
+
+	// Lessons and lectures.
+	hideIf(!r.Asks(), "answer")
+	hideIf(!r.IsCovered(), "show")
+	hideIf(lesson.Aim == "" && lesson.Goal == "", "lesson")
+	hideIf(lesson.Goal == "" && r.Challenge().Challenge == nil, "hint")
+	hideIf(len(s.playlist.Scenes) == 0, "previous", "next")
+	hideIf(!s.IsPresenting(), "caption")
+	hideIf(s.config.Lecture == nil, "live")
+	return hidden
 }
 
 // Explain replaces the overlay with an explanation of the focused pane.

@@ -142,6 +142,7 @@ func (s *Screen) faultBindings() keymap.Table {
 		keymap.New(keymap.Faults, "dup", "u", "Duplicate a message…", s.interventionHandler(intervene.Situation.Duplicate)).ChangesRun(),
 		keymap.New(keymap.Faults, "cut/heal", "c", "Partition the network…", s.interventionHandler(intervene.Situation.Partition)).
 			InFooterIf(slotSuggested, lessonOffersCut).WithFooterWord("cut").ChangesRun(),
+		keymap.New(keymap.Faults, "cut link", "", "Cut or heal one link…", s.interventionHandler(intervene.Situation.CutLink)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "isolate", "|", "Isolate a node…", s.interventionHandler(intervene.Situation.Isolate)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "heal", "&", "Heal all links", s.interventionHandler(intervene.Situation.Heal)).
 			InFooterIf(slotSuggested, clusterHasCutLinks).Yielding().ChangesRun(),
@@ -262,7 +263,7 @@ func (s *Screen) generalBindings() keymap.Table {
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "begin", "i", "Start screen, or the lesson", keymap.Global),
 		keymap.New(keymap.More, "mouse", "M", "Turn the mouse off or on", keymap.Global),
-		keymap.New(keymap.More, "close", "esc", "Close what is open", s.closeInnermost).
+		keymap.New(keymap.More, "close", "esc", "Close what is open, or go back", s.closeInnermost).
 			InFooterIf(slotUrgent, s.isOutsideViews).WithFooterWord("back"),
 		keymap.New(keymap.More, "page up", "pgup ctrl+u", "Page up", keymap.With(s.moveSelection, -pageRows)),
 		keymap.New(keymap.More, "page down", "pgdown ctrl+d", "Page down", s.pageDown),

@@ -60,6 +60,7 @@ const (
 	msgPresenterLayout       = "Presenter layout, for a clicker. {layout}: log layout."
 	msgPresenterLayoutInMode = "Presenter layout, for a clicker. {layout}: back."
 	msgLogLayout             = "Log layout. {layout}: back to the picture."
+	msgNoDiagram             = "That key works in the sequence diagram, which {space-time} opens."
 	msgNoPanels              = "This protocol has no panels."
 	msgOneLabelSet           = "This protocol has only one set of names."
 	msgNoSystem              = "This run models no particular system; {names} switches to a system's terms, if there are any."

@@ -516,7 +516,8 @@ func (s *Screen) describeSelectionAloud() string {
 }
 
 // closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
-// mode, the selection, a challenge, or what the user has switched on for a class.
+// mode, the selection, a challenge, or what the user has switched on for a class. With nothing open, it goes
+// back to where the run came from.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
 	case s.task != nil:
@@ -542,17 +543,26 @@ func (s *Screen) closeInnermost() tea.Cmd {
 		return s.presenter.toggleCover()
 	case s.layoutMode != s.config.Layout && !s.IsForOneUser():
 		s.setLayoutMode(s.config.Layout)
+	case s.IsPresenting(): // this is a lecture too
+	case s.suspended != nil:
+		return s.leaveFoundRun()
+	default:
+		cmd, _ := s.host.GoBack(s.listedName())
+		return cmd
 	}
 	return nil
 }
 
 // leave returns to where the user came from, with this scenario or lesson selected.
-func (s *Screen) leave() tea.Cmd {
+func (s *Screen) leave() tea.Cmd { return s.host.Leave(s.listedName()) }
+
+// listedName returns the name under which the list of scenarios has the user's run.
+func (s *Screen) listedName() string {
 	r := cmp.Or(s.suspended, s.run)
 	if l, ok := catalog.LessonOf(r.Script); ok {
-		return s.host.Leave(l.ID)
+		return l.ID
 	}
-	return s.host.Leave(r.Name)
+	return r.Name
 }
 
 // OpenCluster plays a script up to the point named by at. From there the cluster runs by itself in simulated time,

@@ -91,16 +91,15 @@ func (s *Screen) toggleZoom() tea.Cmd {
 // DiagramOptions returns how the user last had the sequence diagram drawn.
 func (s *Screen) DiagramOptions() pane.Space { return s.diagram }
 
-// changeDiagram applies a change to the sequence diagram, which may then need every step of the run. A
-// diagram that has to be opened first loses its old annotations.
+// changeDiagram applies a change to the sequence diagram, which may then need every step of the run. It does
+// nothing unless the diagram is the current view.
 func (s *Screen) changeDiagram(change func(*pane.Space)) tea.Cmd {
-	return s.afterWalk("Preparing the diagram", func(p *timeline.Point) { s.run.View.Prepare(p.Step) }, func() {
-		if s.mainView != diagramView {
-			s.toggleView(diagramView)
-			s.diagram.Causes, s.diagram.Clocks = false, false
-		}
-		change(&s.diagram)
-	})
+	if s.mainView != diagramView {
+		return s.keepPlaying(msgNoDiagram)
+	}
+
+	prepare := func(p *timeline.Point) { s.run.View.Prepare(p.Step) }
+	return s.afterWalk("Preparing the diagram", prepare, func() { change(&s.diagram) })
 }
 
 func toggleCauses(o *pane.Space)  { o.Causes, o.Clocks = !o.Causes, false }

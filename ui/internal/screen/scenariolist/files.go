@@ -37,6 +37,14 @@ func savedItems() (items []item) {
 	return items
 }
 
+// path returns the path of an item's recording or saved file, or "".
+func (it *item) path() string {
+	if it.recording == nil {
+		return ""
+	}
+	return it.recording.Path
+}
+
 // selectedFile returns the selected recording or saved file, or nil.
 func (s *Screen) selectedFile() *recording {
 	if it := s.selectedItem(); it != nil {

@@ -39,14 +39,15 @@ type summary struct {
 
 // recordingItems returns the latest recordings, to be replayed from their start or else continued at
 // their end. Of the parts of a lesson there is only the latest, in a group of its own, and only for
-// replaying. A recording that cannot be read reports that when it is opened.
+// replaying. A scenario that was only stepped through is left out. A recording that cannot be read reports that
+// when it is opened.
 func recordingItems(limit int, replay bool) []item {
 	var runs, lessons []item
 	all, _ := store.List()
 	for _, r := range all {
 		it := recordingItem(r, replay)
 		switch lesson := lessonOf(r.Name); {
-		case lesson == "" && len(runs) < limit:
+		case lesson == "" && len(runs) < limit && !onlyFollowsScenario(r):
 			runs = append(runs, it)
 		case lesson != "" && replay && !slices.ContainsFunc(lessons, func(o item) bool { return lessonOf(o.recording.Name) == lesson }):
 			it.group = "Your lessons"

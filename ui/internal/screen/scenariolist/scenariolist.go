@@ -45,7 +45,10 @@ type Config struct {
 
 // Place is where in the list an item was last opened. The list returns there, since a scenario may be
 // in several topics, or one of several results.
-type Place struct{ name, topic, filter string }
+type Place struct {
+	name, topic, filter string
+	path                string // of a recording or a file, which may share its name with others
+}
 
 // Screen is the scenario list.
 type Screen struct {
@@ -79,8 +82,11 @@ func New(host Host, config Config, selectName string) *Screen {
 	}
 	s.all = listItems(config)
 
-	// A user who comes back from an item finds the same search and topic again.
-	if lastOpened := *config.Place; lastOpened.name == selectName {
+	// A user who comes back from an item finds the same search and topic again. The run of a thing to try has the
+	// name of its protocol, and not that of the item.
+	isScenario := func(it item) bool { return it.name == selectName && it.recording == nil }
+	isUnlisted := selectName != "" && !slices.ContainsFunc(s.all, isScenario)
+	if lastOpened := *config.Place; lastOpened.name == selectName || isUnlisted {
 		s.goToPlace(lastOpened)
 	} else {
 		s.goToPlace(Place{name: selectName})
@@ -93,9 +99,14 @@ func New(host Host, config Config, selectName string) *Screen {
 func (s *Screen) goToPlace(place Place) {
 	s.setFilter(place.filter)
 
-	isAtPlace := func(it item) bool { return it.name == place.name && (place.topic == "" || it.topic == place.topic) }
+	isAtPlace := func(it item) bool {
+		return it.name == place.name && it.path() == place.path && (place.topic == "" || it.topic == place.topic)
+	}
 	s.selected = max(0, slices.IndexFunc(s.items, isAtPlace))
 }
+
+// ListsRecordings reports whether the list has only recordings and files.
+func (s *Screen) ListsRecordings() bool { return s.config.Recordings }
 
 // AfterUpdate starts the background work that the list still needs.
 func (s *Screen) AfterUpdate() tea.Cmd { return tea.Batch(s.summarizeNext(), s.previewSelected()) }
@@ -285,6 +296,6 @@ func (s *Screen) openSelected() tea.Cmd {
 	if it == nil {
 		return nil
 	}
-	*s.config.Place = Place{it.name, it.topic, s.filter} // the list reopens there
+	*s.config.Place = Place{it.name, it.topic, s.filter, it.path()} // the list reopens there
 	return it.open(s.host)
 }

@@ -70,7 +70,8 @@ type item struct {
 // itemTarget is the click target of a line of the menu.
 type itemTarget int
 
-const playItem = "Play"
+// The names of the items that the code refers to.
+const playItem, learnItem, resumeItem = "Play", "Learn", "Continue"
 
 var (
 	_ screen.Screen   = (*Screen)(nil)
@@ -89,6 +90,29 @@ func New(host Host, config Config) *Screen {
 		panic(err) // the defaults of the built-in protocols are tested
 	}
 	return s
+}
+
+// Selection is what the user has selected. The zero value is the first item and the first protocol.
+type Selection struct {
+	item     string
+	protocol int
+}
+
+// Selection returns the selection for a later visit.
+func (s *Screen) Selection() Selection {
+	name := s.items[s.selected].name
+	if name == learnItem && s.items[0].name != resumeItem {
+		name = resumeItem // the course begins now, and that item will continue it
+	}
+	return Selection{name, s.protocol}
+}
+
+// Select restores a selection.
+func (s *Screen) Select(selection Selection) {
+	s.selected = max(0, slices.IndexFunc(s.items, func(it item) bool { return it.name == selection.item }))
+	if selection.protocol != s.protocol {
+		s.selectProtocol(selection.protocol)
+	}
 }
 
 // HasSavedPlace reports whether the saved progress has a lesson to continue.
@@ -112,7 +136,7 @@ func (s *Screen) menuItems() []item {
 	progress, _ := store.ReadProgress()
 	lastLesson := progress.Last
 
-	learn := &items[slices.IndexFunc(items, func(it item) bool { return it.name == "Learn" })]
+	learn := &items[slices.IndexFunc(items, func(it item) bool { return it.name == learnItem })]
 	learn.detail = tracks.DescribeProgress(progress.Lessons)
 	learn.about = "The list of all lessons."
 	learn.open = keymap.With(s.host.ShowList, lastLesson)
@@ -130,7 +154,7 @@ func (s *Screen) defaultMenuItems() []item {
 
 	return []item{
 		{playItem, "", "No script: crash nodes, drop messages, split the network, and rewind.", s.play},
-		{"Learn", "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", openFirstLesson},
+		{learnItem, "a course of two evenings", "Lesson 1 takes 8 minutes and needs no prior knowledge. Your place is saved.", openFirstLesson},
 		{"Decide", "be one of the nodes", "Be an acceptor, a proposer or a replica, and see what a mistake causes.", s.host.ShowRoles},
 		{"Browse", scenarioCount, "Narrated runs: protocols, classic bugs, and systems such as etcd and Kafka.", showScenarios},
 		{"Replay", "your recorded runs", "Every run is recorded. Watch one again, and branch off at any step.", s.host.ShowRecordings},
@@ -155,7 +179,7 @@ func continueItem(lessonID string, at store.Place, open keymap.Handler) item {
 	if at.Of > 0 {
 		place = fmt.Sprintf("%d of %d", at.Seen, at.Of)
 	}
-	it := item{name: "Continue", detail: "lesson " + strings.TrimPrefix(lessonID, "L") + " · " + place, open: open}
+	it := item{name: resumeItem, detail: "lesson " + strings.TrimPrefix(lessonID, "L") + " · " + place, open: open}
 	if l, ok := presets.FindLesson(lessonID); ok {
 		it.about = show.Clean(l.Title())
 	}

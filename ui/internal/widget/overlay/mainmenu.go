@@ -19,6 +19,7 @@ type MenuState struct {
 	Basics      []string          // the first section; without it, all actions form one list
 	Values      map[string]string // the current value of a setting
 	Unavailable map[string]string // why an action is not possible now
+	Hidden      []string          // the actions that cannot apply to this kind of run
 }
 
 // MainMenu lists the actions of a screen in sections, searches them, and runs one.
@@ -42,6 +43,7 @@ type sectionTarget int
 
 // NewMainMenu returns the menu, open on its first section. Only the search finds the extra commands.
 func NewMainMenu(actions, extra []keymap.Command, state MenuState) *MainMenu {
+	actions = slices.DeleteFunc(slices.Clone(actions), func(c keymap.Command) bool { return slices.Contains(state.Hidden, c.Action) })
 	m := &MainMenu{Picker: NewPicker(slices.Concat(actions, extra), keymap.Search), state: state}
 	m.sections = []menuSection{{"Basics", actions}}
 	if state.Basics != nil {

@@ -1,0 +1,79 @@
+package apptest
+
+import (
+	"reflect"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui"
+)
+
+func TestEscapeReturnsToTheScreenThatOpenedTheRun(t *testing.T) {
+	useTempDataFolder(t)
+	p := startScreen(t, 80, 24, Options{})
+	p.press("right", "enter", "x", "1", "tab", "esc").expect("✗ down").press("esc").expect("> Play", "[quorum store]")
+	p.press("enter", "x", "2", "esc").click("Replay").press("down")
+	want := p.screenText()
+	if got := p.press("enter").expect("step 0 of").press("esc").screenText(); got != want {
+		t.Errorf("after a replay got\n%s\nwant\n%s", got, want)
+	}
+
+	p.press("esc", "/").submit("stale read").press("enter").expect("step 0 of").press("esc").expect("Results", "> A stale read")
+	p.press("/", "ctrl+u").submit("deposed leader uncommitted entry").press("enter").pressUntil("esc", "> Try: A deposed leader")
+	p.press("i").click("Learn").press("enter", "i").expect("step ").press("esc").expect("Lesson L1").press("esc").expect("> Continue")
+}
+
+func TestEscapeKeepsUnsavedEdits(t *testing.T) {
+	useTempDataFolder(t)
+	p := start(t, 120, 40, Options{}).press("enter", "right", "_", "n").submit("Mine.").press("esc", "esc")
+	p.expect("Topics", "Your edits are not saved", "Your runs")
+}
+
+func TestEscapeEndsNeitherTheProgramNorALecture(t *testing.T) {
+	for name, p := range map[string]*program{
+		"a scenario from the command line": openPreset(t, 80, 24, "basic-paxos"),
+		"a lecture":                        startScreen(t, 80, 24, Options{NoRecord: true}).press("pgdown"),
+		"the presenter layout":             start(t, 80, 24, Options{NoRecord: true, Layout: "presenter"}).press("enter"),
+		"practice":                         start(t, 80, 24, Options{NoRecord: true, Practice: &ui.Practice{Kind: "quorum", Seed: 1}}),
+	} {
+		before := p.m.app.Front()
+		_, cmd := p.press("esc", "esc").m.Update(keyMsg("esc"))
+		if p.m.app.Front() != before || isCommand(cmd, tea.Quit) {
+			t.Errorf("esc leaves %s:\n%s", name, p.screenText())
+		}
+	}
+}
+
+// isCommand reports whether cmd is the function want, without running it.
+func isCommand(cmd, want tea.Cmd) bool {
+	return reflect.ValueOf(cmd).Pointer() == reflect.ValueOf(want).Pointer()
+}
+
+func TestControlLRepaintsEvenInAPrompt(t *testing.T) {
+	p := openSample(t, 80, 24).press(":")
+	if _, cmd := p.m.Update(keyMsg("ctrl+l")); !isCommand(cmd, tea.ClearScreen) || !p.m.app.HasDialog() {
+		t.Errorf("ctrl+l does not repaint the prompt:\n%s", p.screenText())
+	}
+}
+
+func TestMenuHidesWhatCannotApply(t *testing.T) {
+	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{}))
+	p.press("?").click("Teach").expect("Things to try").expectNot("Hint", "The aim of the lesson", "Next scenario", "Invite")
+	openLessonInPanes(t, 80, 24, "L1", Options{}).press("?").click("Teach").expect("The aim of the lesson", "Next scenario")
+}
+
+func TestDiagramKeysNeedTheDiagram(t *testing.T) {
+	p := openPreset(t, 80, 24, "basic-paxos").stepTo(3)
+	for _, key := range []string{"-", "+", "a", "V", "o"} {
+		p.press(key).expect("ACCEPTORS", "works in the sequence diagram, which v opens")
+	}
+	p.press("v").expectNot("a mark").press("-").expect("a mark")
+}
+
+func TestSteppedScenarioIsNotAmongYourRuns(t *testing.T) {
+	useTempDataFolder(t)
+	p := start(t, 120, 40, Options{})
+	p.press("enter", "right", "right", "left", "G", "esc").expect("Topics").expectNot("Your runs")
+	p.press("enter", "right", "x", "1", "esc").expect("Your runs")
+}
