@@ -65,7 +65,7 @@ func TestBlockedChoicesSayWhy(t *testing.T) {
 
 func TestCommandPromptRunsScriptLines(t *testing.T) {
 	p := openSample(t, 120, 40).press(":").submit("call P2 propose apple").expect("step 1", "P2")
-	p.press(":").submit("delver P2>A1").expect("column 1", "write deliver P2>A1")
+	p.press(":").submit("delver").expect("there is no command 'delver'", "expected 'deliver'?")
 	p.press("esc").press(":").submit("deliver P2>A9").expect("no node A9")
 	p.press("esc").press(":").submit(`expect chosen() == "apple"`).expect("✗", "does not hold here")
 	p.press(":").submit("mark here").expect("This point is called here")

@@ -169,8 +169,8 @@ func TestPasteIsNotTreatedAsKeys(t *testing.T) {
 
 func TestCommandPromptHandlesCommonGuesses(t *testing.T) {
 	p := openSample(t, 120, 40).press("right")
-	p.press(":").submit("kill A1").expect("write crash A1").press("esc")
-	p.press(":").submit("crash node 3").expect("write crash A3").press("esc")
+	p.press(":").submit("kill A1").expect("Read as: crash A1.")
+	p.press(":").submit("crash node 3").expect("Read as: crash A3.")
 	p.press(":").submit("help").expect("Run or pause").press("esc")
 	_, cmd := p.press(":").typeText("quit").m.Update(keyMsg("enter"))
 	if cmd == nil {

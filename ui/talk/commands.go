@@ -13,6 +13,7 @@ import (
 	"synod/internal/styled"
 	"synod/presets"
 	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/debugger"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -29,6 +30,7 @@ var commands = []command{
 	{"?", func(t *repl, _ string) { t.listChoices() }},
 	{"script", func(t *repl, _ string) { t.followScript() }},
 	{"state", (*repl).printState},
+	{"status", (*repl).printStatus},
 	{"properties", func(t *repl, _ string) { t.printProperties() }},
 	{"where", func(t *repl, _ string) { t.printPosition() }},
 	{"answer", (*repl).answerQuestion},
@@ -37,6 +39,7 @@ var commands = []command{
 	{"forward", func(t *repl, _ string) { t.runAction(t.session.Forward) }},
 	{"try", func(t *repl, _ string) { t.runTrial() }},
 	{"play", (*repl).play},
+	{"run", (*repl).runUntilIdle},
 	{"network", func(t *repl, _ string) { t.printNetwork() }},
 	{"grid", (*repl).printHistory},
 	{"compare", func(t *repl, _ string) { t.printComparison() }},
@@ -47,7 +50,58 @@ var commands = []command{
 	{"sandbox", func(t *repl, _ string) { t.printMessage(t.session.Sandbox()) }},
 }
 
-// execLine executes an input line. An empty line goes forward, a number takes a choice or answers
+// execInput executes a line as the user has typed it. It first rewrites a line that has only one reading, so that
+// lessons, too, see a proper command.
+func (r *repl) execInput(typed string) {
+	word, rest := debugger.CutCommand(typed)
+	if word == "step" {
+		r.step(rest)
+		return
+	}
+
+	line := typed
+	_, notNumber := strconv.Atoi(typed)
+	isOwnCommand := notNumber == nil || (word != "back" && slices.Contains(commandNames(), word))
+	if r.round == nil && !isOwnCommand {
+		line = debugger.Interpret(typed, r.session.Time.Cursor().World, r.session.Sim)
+	}
+	if reading := debugger.DescribeReading(typed, line); reading != "" {
+		r.printf("%s", reading)
+	}
+
+	if debugger.FailsExpectation(line, r.session.Time.Cursor()) {
+		r.failedExpectations++
+	}
+	r.execLine(line)
+}
+
+// commandNames returns the words that the REPL handles itself.
+func commandNames() []string {
+	names := []string{"step", "back", "again", "quit"}
+	for _, c := range commands {
+		names = append(names, c.name)
+	}
+	return names
+}
+
+// step runs the command "step [N]", which stands for N empty lines. It stops early where the run does not move.
+func (r *repl) step(argument string) {
+	n, problem := debugger.ParseStepCount(argument)
+	if problem != "" {
+		r.printf("No: %s.", problem)
+		return
+	}
+
+	for range n {
+		point, card := r.session.Time.Cursor(), r.last
+		r.execLine("")
+		if r.session.Time.Cursor() == point && r.last.Text == card.Text {
+			return
+		}
+	}
+}
+
+// execLine executes a command. An empty line goes forward, a number takes a choice or answers
 // the open question, a command runs its handler, and anything else goes to the session.
 func (r *repl) execLine(line string) {
 	if r.round != nil {
@@ -71,8 +125,7 @@ func (r *repl) execLine(line string) {
 		r.takeNumbered(n)
 		return
 	}
-	word, rest, _ := strings.Cut(line, " ")
-	rest = strings.TrimSpace(rest)
+	word, rest := debugger.CutCommand(line)
 	for _, w := range commands {
 		if w.name == word {
 			w.do(r, rest)
@@ -91,11 +144,13 @@ func (r *repl) execLine(line string) {
 
 // execScriptLine passes a line to run.Session.Say.
 func (r *repl) execScriptLine(line string) {
-	var problem string
-	r.runAction(func() (msg string) {
-		msg, problem = r.session.Say(line)
-		return msg
-	})
+	problem := debugger.RefuseUnknown(line, r.session.Time.Cursor().World.System(), commandNames())
+	if problem == "" {
+		r.runAction(func() (msg string) {
+			msg, problem = r.session.Say(line)
+			return msg
+		})
+	}
 	if problem != "" {
 		r.printf("No: %s", problem)
 	}
@@ -323,6 +378,16 @@ func (r *repl) printReason() {
 	case story.Why == "":
 		r.printf("No rule of the protocol applies to it.")
 	}
+}
+
+// printStatus prints the position and what the network view shows or, given a name, the state of that node.
+func (r *repl) printStatus(name string) {
+	if name != "" {
+		r.printState(name)
+		return
+	}
+	r.printPosition()
+	r.printNetwork()
 }
 
 // printState prints the state of the named node, or of all nodes if name is empty.

@@ -90,7 +90,7 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 			return r.out.Flush()
 		}
 		r.session.Retry()
-		r.execLine(line)
+		r.execInput(line)
 		if news := r.session.Record.News(); news != "" {
 			r.printf("%s", news)
 		}

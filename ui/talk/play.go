@@ -19,6 +19,8 @@ import (
 const (
 	defaultPlaySeconds, maxPlaySeconds = 10, 3600
 
+	maxRunTime = 30 * time.Second // of the command run, since heartbeats and automatic clients never end
+
 	msgHowPlay = "Enter takes the next event. play 10 lets 10 seconds pass, network describes the cluster, crash %s crashes a node, help lists all commands, quit leaves."
 )
 
@@ -66,11 +68,24 @@ func (r *repl) play(argument string) {
 			return
 		}
 	}
+	r.playUntil(toDuration(seconds), func() bool { return false })
+}
 
+// runUntilIdle runs the command "run". With an argument, it is the same as "play".
+func (r *repl) runUntilIdle(argument string) {
+	if argument != "" {
+		r.play(argument)
+		return
+	}
+	r.playUntil(maxRunTime, r.session.Idle)
+}
+
+// playUntil lets simulated time pass until isDone returns true, but no more than limit, and reports what happened.
+func (r *repl) playUntil(limit time.Duration, isDone func() bool) {
 	s := r.session
 	s.RunOnIfUnscripted()
 	firstStep := s.Time.Cursor().Step
-	passed, msg, isRunning := r.simulateFor(toDuration(seconds))
+	passed, msg, isRunning := r.simulateFor(limit, isDone)
 
 	r.printf("%g s and %s have passed.", passed.Seconds(), show.Steps(max(0, s.Time.Cursor().Step-firstStep)))
 	r.printMessage(msg)
@@ -79,9 +94,9 @@ func (r *repl) play(argument string) {
 	}
 }
 
-// simulateFor advances simulated time by limit, or until the run pauses by itself, and prints the key moments on
-// the way. msg is the session's message about the last tick.
-func (r *repl) simulateFor(limit time.Duration) (passed time.Duration, msg string, isRunning bool) {
+// simulateFor advances simulated time by limit, or until the run pauses by itself or isDone returns true, and prints
+// the key moments on the way. msg is the session's message about the last tick.
+func (r *repl) simulateFor(limit time.Duration, isDone func() bool) (passed time.Duration, msg string, isRunning bool) {
 	feed := momentFeed{repl: r}
 	isRunning = true
 	for isRunning && passed < limit {
@@ -89,6 +104,9 @@ func (r *repl) simulateFor(limit time.Duration) (passed time.Duration, msg strin
 		msg, isRunning = r.session.Advance(sim.Tick)
 		feed.printSince(before)
 		passed += sim.Tick
+		if isDone() {
+			break
+		}
 	}
 	feed.flush()
 	return passed, msg, isRunning

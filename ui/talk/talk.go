@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/course/roleplay"
@@ -49,13 +50,16 @@ type repl struct {
 	isInteractive bool                   // the commands come from a terminal, not from a pipe
 	justListed    bool                   // the previous line listed the choices
 	unkept        []*run.Unkept          // what could not be saved
+
+	failedExpectations int // typed expectations that were false or invalid
 }
 
 // Run is the line mode: it opens the script o.Open, reads commands from in, and prints their results to out. With
 // prompt, it prints "> " before each command. It stops at the end of the input, when the user quits, or when the
 // caller sends an error on ended.
 //
-// unkept lists what could not be saved. err comes from the script, in, out or ended, or is ErrHungUp.
+// unkept lists what could not be saved. err comes from the script, in, out or ended, or is ErrHungUp. Without
+// prompt, an expectation that is false or invalid is an error too, which is returned once the input has ended.
 func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*run.Unkept, err error) {
 	r := &repl{opts: o, isInteractive: prompt, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
 	if err := r.openScript(o.Open, o.Name, o.At); err != nil {
@@ -65,6 +69,9 @@ func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error
 	err = r.readEvalLoop(readLines(in), ended, prompt)
 	r.closeRound() // of a Decide exercise, if one is open
 	r.closeRun()
+	if err == nil && !prompt && r.failedExpectations > 0 {
+		err = fmt.Errorf("%s failed", prose.Count(r.failedExpectations, "expectation", "expectations"))
+	}
 	return r.unkept, err
 }
 

@@ -1,5 +1,6 @@
-// Package debugger holds the user's watches, breakpoints and bans, and completes the lines of the prompt. None of
-// these affects the state of a run, and none is recorded. A ban is a kind of step that the model checker must not take.
+// Package debugger holds the user's watches, breakpoints and bans, none of which affects the state of a run or is
+// recorded. A ban is a kind of step that the model checker must not take. The package also completes and interprets
+// the lines of the prompt.
 package debugger
 
 import (

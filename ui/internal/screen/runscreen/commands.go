@@ -6,8 +6,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/debugger"
 	"synod/ui/internal/widget/prompt"
 )
 
@@ -34,8 +35,57 @@ func (c *commands) runCommand(line string) prompt.Result {
 		return prompt.Result{Cmd: c.screen.editor.openEditor()}
 	case "quit", "exit":
 		return prompt.Result{Cmd: c.screen.leave()}
+	case "run":
+		if !c.playing {
+			return prompt.Result{Cmd: c.screen.togglePlaying(), KeepsStatus: true}
+		}
+		return prompt.Result{}
+	case "status":
+		return c.describeStatus()
 	}
-	return c.runScriptLine(line)
+	if word, count := debugger.CutCommand(line); word == "step" {
+		return c.step(count)
+	}
+
+	w := c.run.Time.Cursor().World
+	meant := debugger.Interpret(line, w, c.run.Sim)
+	if problem := debugger.RefuseUnknown(meant, w.System(), screenWords); problem != "" {
+		return prompt.Result{Problem: problem}
+	}
+	result := c.runScriptLine(meant)
+	result.Status = strings.TrimSpace(debugger.DescribeReading(line, meant) + " " + result.Status)
+	return result
+}
+
+// screenWords are the commands that runCommand handles itself.
+var screenWords = []string{"step", "run", "status", "help", "edit", "quit"}
+
+// step runs the command "step [N]". It stops early where the run does not move.
+func (c *commands) step(argument string) prompt.Result {
+	n, problem := debugger.ParseStepCount(argument)
+	if problem != "" {
+		return prompt.Result{Problem: problem}
+	}
+
+	c.Pause()
+	var cmds []tea.Cmd
+	for range n {
+		r, before := c.run, c.run.Time.Cursor()
+		cmds = append(cmds, c.screen.stepWithoutPaging())
+		if c.run != r || r.Time.Cursor() == before {
+			break
+		}
+	}
+	return prompt.Result{Cmd: tea.Batch(cmds...), KeepsStatus: true}
+}
+
+// describeStatus pauses the cluster, and reports its status line in words.
+func (c *commands) describeStatus() prompt.Result {
+	c.Pause()
+	at := c.run.Time.Cursor()
+	view := &network.View{At: at}
+	view.Covers = c.run.Withholds()
+	return prompt.Result{Status: network.New(at.World).Describe(view)[0]}
 }
 
 // runScriptLine executes a typed line of the script language, such as "crash A1" or "back 3". It pauses the cluster if
@@ -57,7 +107,7 @@ func (c *commands) runScriptLine(line string) prompt.Result {
 
 	// An "expect" line that turns out false is still valid input, so Execute does not count it as a problem. But it
 	// must stop a pasted batch of lines, because the later lines assume that it holds.
-	return prompt.Result{Status: status, Problem: problem, EndsBatch: isFalseExpectation(line, before)}
+	return prompt.Result{Status: status, Problem: problem, EndsBatch: debugger.FailsExpectation(line, before)}
 }
 
 // parseClientRequest parses a line such as "call P1 propose pear", and reports whether it is a client request. The
@@ -68,21 +118,6 @@ func parseClientRequest(line string, at *timeline.Point) (request engine.Choice,
 		return engine.Choice{}, false
 	}
 	return at.State().Spell(typed), true // Spell replaces display names by node IDs
-}
-
-// isFalseExpectation reports whether a line is a valid expectation that does not hold at a point.
-func isFalseExpectation(line string, at *timeline.Point) bool {
-	e, err := script.ParseEntry(line)
-	if err != nil || e.Kind != script.Expect {
-		return false
-	}
-	x, err := script.Compile(e.Text, at.State().System())
-	if err != nil {
-		return false
-	}
-
-	holds, err := x.HoldsAt(at)
-	return err == nil && !holds
 }
 
 // promptMark asks for a name for the current point.

@@ -18,6 +18,11 @@ func (s *Screen) Forward() tea.Cmd {
 	if s.turnPage(1) {
 		return s.Notify("")
 	}
+	return s.stepWithoutPaging()
+}
+
+// stepWithoutPaging is like Forward, but skips any further pages of the narration.
+func (s *Screen) stepWithoutPaging() tea.Cmd {
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
 	}

@@ -36,6 +36,8 @@ type Result struct {
 	Cmd     tea.Cmd
 	// EndsBatch makes Status a problem among pasted lines, because those that follow assume another result.
 	EndsBatch bool
+	// KeepsStatus leaves the status bar as the submitted command has set it.
+	KeepsStatus bool
 }
 
 // Reject returns the Result that shows an error.
@@ -141,7 +143,9 @@ func (e *Editor) accept(s *session) tea.Cmd {
 		return e.runBatch(s)
 	default:
 		e.open = nil
-		e.host.SetStatus(result.Status)
+		if !result.KeepsStatus {
+			e.host.SetStatus(result.Status)
+		}
 	}
 	return result.Cmd
 }

@@ -1,0 +1,81 @@
+package talk_test
+
+import (
+	"strings"
+	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/run"
+	"synod/ui/talk"
+)
+
+// driveCluster returns the output and the error for a cluster without automatic clients. Semicolons separate the
+// input lines.
+func driveCluster(t *testing.T, protocol, input string, isTerminal bool) (string, error) {
+	t.Helper()
+	s, err := run.Play(protocol, "", 1, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var out strings.Builder
+	options := talk.Options{Open: s.Script, NoRecord: true, Play: &sim.Settings{Seed: 1, Latency: sim.DefaultLatency}}
+	_, err = talk.Run(options, strings.NewReader(strings.ReplaceAll(input, "; ", "\n")), &out, isTerminal, nil)
+	return out.String(), err
+}
+
+func TestScreenWordsAreUnderstood(t *testing.T) {
+	for _, c := range []struct{ protocol, input, want string }{
+		{"paxos", "kill A1", "Read as: crash A1.\nStep 1: A1 crashes"},
+		{"paxos", "propose 你好; run", "P1's propose(你好) returns 你好"},
+		{"paxos", "propose pear; propose fig", "Read as: call P2 propose fig."},
+		{"paxos", "Kill P1; propose fig", "Read as: call P2 propose fig."},
+		{"paxos", "propose pear; propose fig; propose tea", "P1 is still waiting"},
+		{"paxos", "P2 propose fig; step; step 3; status", "Step 5 of 5"},
+		{"paxos", "propose pear; run; status", "Status: pear chosen"},
+		{"paxos", "> kill A1; where", "Step 0 of 0"},
+		{"quorum", "put x 1; run; get x; run", "returns 1"},
+		{"quorum", "write x 1; read x", "Read as: call c2 get x via "},
+		{"quorum", "kill A; put x 1; run", "returns ok"},
+		{"quorum", "put x 1 via B", "Read as: call c1 put x 1 via B."},
+		{"raft", "run; append pear; run", "returns ok"},
+	} {
+		got, err := driveCluster(t, c.protocol, c.input, false)
+		if err != nil || !strings.Contains(got, c.want) || strings.Contains(got, "No: ") {
+			t.Errorf("%s: got %v and\n%s\nwant %q and no refusal", c.input, err, got, c.want)
+		}
+	}
+}
+
+func TestRefusalSuggestsFewCommands(t *testing.T) {
+	for _, c := range []struct{ protocol, input, want string }{
+		{"paxos", "frobnicate", "No: there is no command 'frobnicate'; try step, propose VALUE or help\n"},
+		{"paxos", "netwrok", "expected 'network'?\n"},
+		{"paxos", "kill A9", "there is no host A9"},
+		{"paxos", "step far", "No: write step, or step and a number"},
+		{"paxos", "propose room 101", "No: write propose VALUE, with one word"},
+		{"quorum", "put name John Smith", "No: write put KEY VALUE, with one word"},
+		{"quorum", "put x", "No: write put KEY VALUE"},
+		{"quorum", "leave", "No: "}, // an operation of the replicas, which are no clients
+	} {
+		got, _ := driveCluster(t, c.protocol, c.input+"; where", false)
+		if !strings.Contains(got, c.want) || !strings.Contains(got, "Step 0 of 0") {
+			t.Errorf("%s: got\n%s\nwant %q and no step", c.input, got, c.want)
+		}
+	}
+}
+
+func TestFailedExpectationFailsOnlyAPipe(t *testing.T) {
+	for input, fails := range map[string]bool{
+		`expect chosen() == ""`: false, `expect chosen() == "pear"; quit`: true, `expect chosen( ==`: true, `expect`: true,
+		`assert crashed("A1")`: true, `kill A1; assert crashed("A1")`: false, `frobnicate`: false,
+	} {
+		if _, err := driveCluster(t, "paxos", input, false); (err != nil) != fails {
+			t.Errorf("%s: got the error %v, want failure = %v", input, err, fails)
+		}
+	}
+	if _, err := driveCluster(t, "paxos", `expect chosen() == "pear"; quit`, true); err != nil {
+		t.Errorf("on a terminal: got %v, want no error", err)
+	}
+}
