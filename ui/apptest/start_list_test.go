@@ -50,7 +50,7 @@ func TestListShowsWholeTitleInSmallestWindow(t *testing.T) {
 	p := start(t, layout.MinStudyW, layout.MinStudyH, Options{NoRecord: true})
 	for _, s := range testenv.Sample(t, catalog.Presets(), 12) {
 		p.m.app.ShowList(s.Name)
-		p.press("down", "up").expect("─ "+s.Script.Head.Title+" ", "synod "+s.Name)
+		p.press("down", "up").expect("─ "+s.Script.Head.Title+" ", catalog.ScenarioCommand(s.Name))
 	}
 }
 

@@ -77,88 +77,58 @@ func (a *app) listPlaylists(args []string, asJSON bool) error {
 	return a.printLines(a.formatTable(nil, rows)...)
 }
 
-// listMatches prints the scenarios that match a query. Those that are about the query come before those that only
-// mention it in their text.
+// listMatches prints the scenarios, lessons and things to try that match a query, as the screen's search ranks them.
 func (a *app) listMatches(query string, asJSON bool) error {
-	keywords := ui.Wanted(query)
-	var relevant, incidental []presets.Preset
-	for _, match := range buildScenarioIndex().findMatches(keywords) {
-		if match.IsIncidental() {
-			incidental = append(incidental, match.Preset)
-		} else {
-			relevant = append(relevant, match.Preset)
-		}
+	found := catalog.Search(query)
+	if len(found) == 0 {
+		return usageErrorf("no scenario matches '%s'; synod list shows all scenarios", query)
 	}
-
-	switch {
-	case len(relevant)+len(incidental) == 0:
-		return a.listNearest(query, asJSON)
-	case asJSON:
-		return a.printJSON(newScenarioListing(slices.Concat(relevant, incidental)))
+	if asJSON {
+		return a.listMatchesJSON(query, found)
 	}
 
 	var lines []string
-	if topic := uncoveredTopic(keywords); topic != "" {
+	if topic := uncoveredTopic(ui.Wanted(query)); topic != "" {
 		lines = []string{"There is no scenario about '" + topic + "' yet. The closest come first:", ""}
 	}
-	return a.printLines(append(lines, a.formatMatches(query, relevant, incidental)...)...)
+
+	var rows [][]string
+	for _, e := range found {
+		rows = append(rows, []string{e.Command(), e.Title})
+	}
+	return a.printLines(append(lines, a.formatTable(nil, rows)...)...)
 }
 
-// formatMatches lists the scenarios that are relevant to a query, and the matching lessons. If no scenario is
-// relevant, it lists the best results of a looser search instead. Incidental mentions of the query come last.
-func (a *app) formatMatches(query string, relevant, incidental []presets.Preset) (lines []string) {
-	all := slices.Concat(relevant, incidental) // both lists get the same column width
-	if len(relevant) > 0 {
-		lines = append(a.formatByGroup(relevant, all), a.formatMatchingLessons(query)...)
-	} else {
-		lines = a.formatEntries("The best matches:", catalog.Search(query))
+// listMatchesJSON prints the scenarios that have all the words of a query, in the order of ranked. Programs use this
+// as a filter, so it leaves out partial matches.
+func (a *app) listMatchesJSON(query string, ranked []catalog.Entry) error {
+	var matches []presets.Preset
+	for _, m := range buildScenarioIndex().findMatches(ui.Wanted(query)) {
+		matches = append(matches, m.Preset)
 	}
-
-	if len(incidental) > 0 {
-		lines = append(lines, "", "Matches in the text:", "")
-		lines = append(lines, a.formatByGroup(incidental, all)...)
-	}
-	return lines
-}
-
-// formatMatchingLessons returns a blank line and the lessons and things to try that match words closely, or nil.
-func (a *app) formatMatchingLessons(words string) []string {
-	matches := slices.DeleteFunc(catalog.Search(words), func(e catalog.Entry) bool {
-		return e.Kind == catalog.ScenarioEntry || !e.IsClose
-	})
 	if len(matches) == 0 {
-		return nil
-	}
-	return append([]string{""}, a.formatEntries("Lessons and things to try", matches)...)
-}
-
-// listNearest handles a search in which no scenario has all the words. It prints the partial matches, and
-// always returns a usage error.
-func (a *app) listNearest(words string, asJSON bool) error {
-	nearest := catalog.Search(words)
-	if len(nearest) == 0 {
-		return usageErrorf("no scenario matches '%s'; synod list shows all scenarios", words)
+		return usageErrorf("no scenario matches all of '%s'; the nearest is %s", query, ranked[0].Command())
 	}
 
-	if !asJSON {
-		if err := a.printLines(a.formatEntries("The nearest:", nearest)...); err != nil {
-			return err
+	rank := map[string]int{} // negative, so that a match that is not ranked comes last
+	for i, e := range ranked {
+		if e.Kind == catalog.ScenarioEntry {
+			rank[e.Name] = i - len(ranked)
 		}
 	}
-	return usageErrorf("no scenario matches all of '%s'; the nearest is %s", words, nearest[0].Command())
+	slices.SortStableFunc(matches, func(p, q presets.Preset) int { return rank[p.Name] - rank[q.Name] })
+	return a.printJSON(newScenarioListing(matches))
 }
 
 // printList prints all scenarios.
 func (a *app) printList() error {
-	all := presets.All()
-	return a.printLines(a.formatByGroup(all, all)...)
+	return a.printLines(a.formatByGroup(presets.All())...)
 }
 
-// formatByGroup formats the name, title and summary of the scenarios in shown under group headings.
-// The name column is sized for all.
-func (a *app) formatByGroup(shown, all []presets.Preset) (lines []string) {
+// formatByGroup formats the name, title and summary of each scenario under group headings.
+func (a *app) formatByGroup(shown []presets.Preset) (lines []string) {
 	widest := 0
-	for _, p := range all {
+	for _, p := range shown {
 		widest = max(widest, len(p.Name))
 	}
 	for len(shown) > 0 {

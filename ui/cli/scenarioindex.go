@@ -98,21 +98,6 @@ func uncoveredTopic(wanted []string) string {
 	return ""
 }
 
-// maxNearest is the number of ranked entries that synod list prints.
-const maxNearest = 5
-
-// formatEntries returns a heading and the first entries, each with its command; nil if there is none.
-func (a *app) formatEntries(heading string, entries []catalog.Entry) []string {
-	var rows [][]string
-	for _, e := range entries[:min(len(entries), maxNearest)] {
-		rows = append(rows, []string{"  " + e.Command(), e.Title})
-	}
-	if rows == nil {
-		return nil
-	}
-	return append([]string{heading}, a.formatTable(nil, rows)...)
-}
-
 // suggestEntry returns advice that names the best match for words, or "" if none is close.
 func suggestEntry(words string) string {
 	found := catalog.Search(words)

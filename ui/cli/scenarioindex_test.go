@@ -28,13 +28,7 @@ func TestListFindsScenariosByCommonPhrases(t *testing.T) {
 		want := cases[typed]
 		var out bytes.Buffer
 		err := (&app{out: &out, errs: &out}).listMatches(typed, false)
-		first := ""
-		for line := range strings.Lines(out.String()) {
-			if strings.HasPrefix(line, "  ") || strings.HasPrefix(line, "There") {
-				first = line
-				break
-			}
-		}
+		first, _, _ := strings.Cut(out.String(), "\n")
 		if err != nil {
 			first = err.Error()
 		}

@@ -1,11 +1,13 @@
 package e2e
 
 import (
-	"encoding/json"
 	"fmt"
-	"os/exec"
 	"strings"
 	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/text/textsearch"
 )
 
 // search types a query into the page's search, and returns the addresses of one kind of result.
@@ -17,32 +19,29 @@ func (lp *lessonPage) search(query, kind string) string {
 	return lp.eval(fmt.Sprintf(`[...document.querySelectorAll("#found-%s a")].map(a => a.href.split("/").pop().replace(".html", "")).join(" ")`, kind))
 }
 
-// listedScenarios returns the names that synod list finds.
-func listedScenarios(t *testing.T, query string) string {
-	t.Helper()
-	out, err := exec.Command(program, "list", "--json", "--", query).Output()
-	if err != nil {
-		return "" // nothing matches
+// foundScenarios returns the names of the scenarios that textsearch.Find returns for a query.
+func foundScenarios(query string) string {
+	all := presets.All()
+	var documents []textsearch.Document
+	for _, p := range all {
+		documents = append(documents, catalog.ScenarioDocument(p.Name, p.Script))
 	}
-	var listing struct{ Presets []struct{ Name string } }
-	if err := json.Unmarshal(out, &listing); err != nil {
-		t.Fatal(err)
-	}
+
 	var names []string
-	for _, p := range listing.Presets {
-		names = append(names, p.Name)
+	for _, m := range textsearch.Find(documents, textsearch.Keywords(query)) {
+		names = append(names, all[m.Index].Name)
 	}
 	return strings.Join(names, " ")
 }
 
-func TestSiteFindsWhatListFinds(t *testing.T) {
+func TestSiteSearchesLikeTheGoCode(t *testing.T) {
 	r := newPhone(t)
 	r.open("scenarios.html")
 	for _, query := range []string{
 		"version vector", "partition", "what is a Split Brain?", "split brain in kafka", "livelocks", "losing writes", "hand-over", "handover",
 		"reconf", "log", "overlapped", "repairing", "what is it", "constructor", "figure 8", "zzyzx",
 	} {
-		if got, want := r.search(query, "scenario"), listedScenarios(t, query); got != want {
+		if got, want := r.search(query, "scenario"), foundScenarios(query); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", query, got, want)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"synod/ui/show"
 )
 
-// searchIndex is what a site's search finds: its scenarios as synod list does, its lessons, and the
+// searchIndex is what a site's search finds: the scenarios that have all the words, its lessons, and the
 // sections of the manual.
 type searchIndex struct {
 	documents []textsearch.Document

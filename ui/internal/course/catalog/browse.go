@@ -29,12 +29,15 @@ var articleSections = []section{
 	{"Section 8: how the two differ", "quorums-or-paxos quorums-or-paxos-log"},
 }
 
+// introductions are the scenarios of StartTopic.
+const introductions = `first-steps basic-paxos chosen-but-unknown duelling-proposers promise-lost
+	two-of-three stale-read concurrent-siblings read-repair sloppy-quorum log-basic raft-basic`
+
 var topics = []struct {
 	name     string
 	sections []section
 }{
-	{StartTopic, []section{{StartTopic, `first-steps basic-paxos chosen-but-unknown duelling-proposers promise-lost
-		two-of-three stale-read concurrent-siblings read-repair sloppy-quorum log-basic raft-basic`}}},
+	{StartTopic, []section{{StartTopic, introductions}}},
 	{"Paxos", groups("Paxos", "Paxos: mistakes", "Paxos: family", "Two-phase commit")},
 	{"Quorums", groups("Quorum store", "Quorum: mistakes", "Write-all groups")},
 	{"Logs and Raft", groups("Paxos: logs", "Raft")},

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/course/tracks"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/text/textsearch"
 )
@@ -41,12 +42,28 @@ func (e Entry) Command() string {
 	return "synod open " + e.Name
 }
 
-// Search returns the entries that match a query or come near, the best first.
+// ScenarioCommand returns the shortest command that opens a built-in scenario. A name alone would start the cluster
+// if a protocol has that name too.
+func ScenarioCommand(name string) string {
+	if presets.Protocols().Find(name) != nil {
+		return "synod open " + name
+	}
+	return "synod " + name
+}
+
+// Search returns the entries that match a query or come near, the best first. A scenario or lesson whose name equals
+// the query is the best.
 func Search(query string) (found []Entry) {
 	entries, index := searchIndex()
 	for _, hit := range index.Rank(query) {
 		e := entries[hit.Index]
 		e.IsClose = hit.IsClose()
+
+		if e.Kind != ChallengeEntry && strings.EqualFold(e.Name, strings.TrimSpace(query)) {
+			e.IsClose = true
+			found = slices.Insert(found, 0, e)
+			continue
+		}
 		found = append(found, e)
 	}
 	return found
@@ -57,12 +74,20 @@ var searchIndex = sync.OnceValues(func() (entries []Entry, index *textsearch.Ind
 	var documents []textsearch.Document
 	for _, p := range presets.All() {
 		entries = append(entries, Entry{Name: p.Name, Title: p.Script.Head.Title})
-		documents = append(documents, withRules(ScenarioDocument(p.Name, p.Script), &p.Script.Head))
+		d := withRules(ScenarioDocument(p.Name, p.Script), &p.Script.Head)
+		if slices.Contains(strings.Fields(introductions), p.Name) {
+			d.Bias = introductionBias
+		}
+		documents = append(documents, d)
 	}
 
 	for _, l := range course() {
 		entries = append(entries, Entry{Kind: LessonEntry, Name: l.ID, Title: l.Title()})
-		documents = append(documents, LessonDocument(l))
+		d := LessonDocument(l)
+		if slices.Contains(tracks.Core().Lessons, l.ID) {
+			d.Bias = introductionBias
+		}
+		documents = append(documents, d)
 	}
 
 	for _, p := range presets.Protocols() {
@@ -74,6 +99,10 @@ var searchIndex = sync.OnceValues(func() (entries []Entry, index *textsearch.Ind
 	}
 	return entries, textsearch.NewIndex(documents)
 })
+
+// introductionBias favours the scenarios of StartTopic and the lessons of the core course. They come before a
+// specialised or deliberately broken scenario, unless that matches clearly better.
+const introductionBias = 0.2
 
 // withRules returns a scenario's document with the descriptions of the rules that it switches off. They
 // say in other words what the scenario is about.

@@ -12,7 +12,7 @@ import (
 
 // The thresholds lie a little below the measured results, since any change to a narration moves the ranks.
 func TestLearnersQuestionsFindAFittingEntry(t *testing.T) {
-	for file, want := range map[string]int{"tuning": 39, "held-out": 12, "held-out-2": 15} {
+	for file, want := range map[string]int{"tuning": 39, "held-out": 14, "held-out-2": 15} {
 		t.Run(file, func(t *testing.T) {
 			text, err := os.ReadFile("testdata/" + file + ".txt")
 			if err != nil {
@@ -54,6 +54,14 @@ func TestSearchCoversLessonsAndThingsToTry(t *testing.T) {
 	for _, query := range []string{"", "?", "xyzzy", "第二"} {
 		if got := catalog.Search(query); got != nil {
 			t.Errorf("%q: got %v, want nothing", query, got)
+		}
+	}
+}
+
+func TestIntroductionsComeFirst(t *testing.T) {
+	for query, want := range map[string]string{"raft": "raft-basic", "when are writes concurrent": "concurrent-siblings"} {
+		if got := catalog.Search(query)[0].Name; got != want {
+			t.Errorf("%s: got %s first, want %s", query, got, want)
 		}
 	}
 }

@@ -162,7 +162,7 @@ func presetItem(p catalog.Listed, protocols engine.Registry) item {
 		group:     show.Clean(p.Heading),
 		name:      p.Name,
 		title:     show.Clean(p.Script.Head.Title),
-		command:   "synod " + p.Name,
+		command:   catalog.ScenarioCommand(p.Name),
 		preview:   &preview{load: load},
 		isIndexed: true,
 		describe:  describe,

@@ -61,14 +61,12 @@ func (s *Screen) setFilter(filter string) {
 func (s *Screen) hasCatalog() bool { return s.config.Offer == nil && !s.config.Recordings }
 
 // searchCatalog returns the scenarios, lessons and challenges that match the filter, divided into close and loose
-// matches. An item whose name equals the filter comes first.
+// matches.
 func (s *Screen) searchCatalog() (closeMatches, others []item) {
 	for _, e := range catalog.Search(s.filter) {
 		it, ok := s.itemOf(e)
 		switch {
 		case !ok:
-		case it.isIndexed && strings.EqualFold(it.name, s.filter):
-			closeMatches = slices.Insert(closeMatches, 0, it)
 		case e.IsClose:
 			closeMatches = append(closeMatches, it)
 		default:

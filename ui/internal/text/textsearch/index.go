@@ -23,6 +23,7 @@ type Document struct {
 	Words   [InText + 1][]string // by Scope, from Tokenize
 	Phrases []Phrase
 	Related []string // further words, which only Index.Rank considers
+	Bias    float64  // the share by which Index.Rank raises its score
 }
 
 // Phrase is a common name for a topic, and a document's position among those about that topic.
@@ -56,9 +57,6 @@ const unranked = 1 << 20
 
 // positionLimit is greater than any Phrase.Position.
 const positionLimit = 1 << 10
-
-// IsIncidental reports whether only the document's text matches.
-func (m Match) IsIncidental() bool { return m.Scope == InText && m.Rank == unranked }
 
 // Find returns the documents that match all keywords, in three tiers. First come those that are listed under a
 // phrase in the query, such as "split brain", the best first. Then come matches in the title or group, and last

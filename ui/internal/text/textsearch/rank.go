@@ -168,7 +168,7 @@ func (idx *Index) scoreDocuments(keywords []string) (hits []Hit, keywordsFound [
 	for i, d := range idx.documents {
 		if weightedSums[i] != 0 {
 			bonus := scorePhrases(d.Phrases, keywords, importance)
-			hits = append(hits, Hit{Index: i, Score: (weightedSums[i] + bonus) / totalImportance})
+			hits = append(hits, Hit{Index: i, Score: (1 + d.Bias) * (weightedSums[i] + bonus) / totalImportance})
 		}
 	}
 	return hits, keywordsFound
