@@ -2,8 +2,10 @@ package cli
 
 import (
 	"cmp"
+	"io"
 	"os"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -34,11 +36,7 @@ func (a *app) playCommand() *cobra.Command {
 		if err := cmp.Or(checkSpeed(a.screen.speed), flags.validate()); err != nil {
 			return err
 		}
-		for _, p := range a.parameters {
-			if p.given {
-				a.with = append(a.with, p.Name+"="+p.text)
-			}
-		}
+		a.applyParameterFlags()
 		return a.playCluster(append(args, defaultProtocol)[0], flags)
 	})
 	f := cmd.Flags()
@@ -52,6 +50,15 @@ func (a *app) playCommand() *cobra.Command {
 	a.addLabelsFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd
+}
+
+// applyParameterFlags adds the protocol's parameters that were given as flags to --with.
+func (a *app) applyParameterFlags() {
+	for _, p := range a.parameters {
+		if p.given {
+			a.with = append(a.with, p.Name+"="+p.text)
+		}
+	}
 }
 
 func (f playFlags) validate() error {
@@ -119,7 +126,36 @@ func (a *app) playCluster(arg string, flags playFlags) error {
 	if a.screen.plain && clusterProtocol(arg) != nil {
 		s.Head.Config.Names = nil // programs know the nodes by their IDs; a terminal gets the names from usePlayNames
 	}
-	return a.presentScript(s, name)
+	if !a.screen.plain || isTerminal(a.in) || clusterProtocol(arg) == nil {
+		return a.presentScript(s, name)
+	}
+
+	input := &watchedReader{Reader: a.in}
+	a.in = input
+	err = a.presentScript(s, name)
+	if err == nil && !input.hasData.Load() {
+		a.warnf("there were no commands on standard input; %s", suggestSampleRun(arg))
+	}
+	return err
+}
+
+// suggestSampleRun returns the advice for a user who has started a cluster without a terminal.
+func suggestSampleRun(protocol string) string {
+	return "to print a complete run without a terminal, write synod run " + protocol
+}
+
+// watchedReader notes whether any input has arrived.
+type watchedReader struct {
+	io.Reader
+	hasData atomic.Bool
+}
+
+func (r *watchedReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if n > 0 {
+		r.hasData.Store(true)
+	}
+	return n, err
 }
 
 // loadCluster returns the script that a cluster starts from. A protocol's name has priority over a

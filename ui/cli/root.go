@@ -148,7 +148,9 @@ func (a *app) runDefault() error {
 	case a.usesLineMode():
 		return a.openNextLesson()
 	case !a.hasScreen():
-		return a.printList()
+		err := a.printList()
+		a.warnf("%s", suggestSampleRun(defaultProtocol))
+		return err
 	}
 	return a.runScreen(nil, "")
 }

@@ -16,17 +16,26 @@ import (
 )
 
 // runFlags are the flags that only synod run has.
-type runFlags struct{ all, asJSON, why, fix bool }
+type runFlags struct {
+	all, asJSON, why, fix bool
+	seed                  uint64
+}
 
 func (a *app) runCommand() *cobra.Command {
-	const usage = "run NAME|FILE|PLAYLIST|- [--why] [--json] [--with WHAT] [--labels NAME] [--go-on] [--fix] [--all]"
+	const usage = "run NAME|PROTOCOL|FILE|PLAYLIST|- [--why] [--json] [--seed N] [--with WHAT] [--labels NAME] [--go-on] [--fix] [--all]"
 	var flags runFlags
-	cmd := newCommand(usage, cobra.MaximumNArgs(1), func(args []string) error {
+	var cmd *cobra.Command
+	cmd = newCommand(usage, cobra.MaximumNArgs(1), func(args []string) error {
 		if err := a.validateRunFlags(flags, args); err != nil {
 			return err
 		}
 
 		switch {
+		case !flags.all && !flags.fix && namesCluster(args[0]) != "":
+			a.applyParameterFlags()
+			return a.runProtocol(namesCluster(args[0]), flags)
+		case cmd.Flags().Changed("seed"):
+			return usageErrorf("--seed applies only to a protocol, because a scenario's steps are fixed; remove it")
 		case flags.all && flags.asJSON:
 			return a.runAllJSON(allScenes())
 		case flags.all:
@@ -36,6 +45,7 @@ func (a *app) runCommand() *cobra.Command {
 	})
 
 	cmd.Flags().BoolVar(&flags.asJSON, "json", false, "print the result as JSON")
+	cmd.Flags().Uint64Var(&flags.seed, "seed", 0, "random seed for the run of a protocol; by default a fixed one")
 	cmd.Flags().BoolVar(&flags.all, "all", false, "run every built-in scenario and print one line for each")
 	cmd.Flags().BoolVar(&flags.fix, "fix", false, "first apply unambiguous corrections to the file")
 	a.addGoOnFlag(cmd)
@@ -142,6 +152,9 @@ func (a *app) runAll(list []ui.Scene) error {
 	var failed error
 	for _, p := range list {
 		r, err := playScript(p.Script)
+		if err == nil {
+			err = checkOpeningStep(r)
+		}
 		line := fmt.Sprintf("ok      %-22s", p.Name)
 		if err != nil {
 			failed = errScriptsFailed
@@ -154,6 +167,20 @@ func (a *app) runAll(list []ui.Scene) error {
 		}
 	}
 	return failed
+}
+
+// checkOpeningStep returns an error if a run never reaches the step at which it should open, as for NAME@999.
+func checkOpeningStep(r *plain.Run) error {
+	begin, last := r.Script.Head.Begin, 0
+	for _, ev := range r.Events {
+		if ev.Point != nil {
+			last = max(last, ev.Point.Step)
+		}
+	}
+	if begin > last {
+		return fmt.Errorf("it cannot open at step %d; expected a step from 0 to %d", begin, last)
+	}
+	return nil
 }
 
 func (a *app) runAllJSON(list []ui.Scene) error {
@@ -169,6 +196,9 @@ func (a *app) runAllJSON(list []ui.Scene) error {
 		}
 		d := r.Document()
 		d.Name = p.Name
+		if err := checkOpeningStep(r); d.OK && err != nil {
+			d.OK, d.Problem = false, err.Error()
+		}
 		all.OK = all.OK && d.OK
 		all.Runs = append(all.Runs, d)
 	}

@@ -15,6 +15,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/config"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/plain"
 	"synod/ui/run"
 	"synod/ui/store"
@@ -114,7 +115,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 // reportRecording says where the last run was recorded, once the screen has closed.
 func (a *app) reportRecording(path string) {
 	a.recording = path
-	fmt.Fprintln(a.errs, a.sanitize("The run is recorded. To watch, trim, annotate or export it: synod replay "+path))
+	fmt.Fprintln(a.errs, a.sanitize("The run is recorded. To watch, trim, annotate or export it: synod replay "+shellword.Quote(path)))
 }
 
 // presentScript shows s in one of three ways, depending on the terminal and the flags: in line mode, where the
@@ -320,10 +321,30 @@ func describeSkippedRecordings(n int, err error) string {
 	return fmt.Sprintf("the latest %d recordings cannot be read, so this is the one before them: %s", n, err)
 }
 
+// listRecordings prints the command that replays each recording, the newest first.
+func (a *app) listRecordings() error {
+	all, err := store.List()
+	if err != nil {
+		return err
+	}
+	if len(all) == 0 {
+		a.warnf("no run has been recorded yet")
+	}
+
+	var lines []string
+	for _, r := range all {
+		lines = append(lines, "synod replay "+shellword.Quote(r.Path))
+	}
+	return a.printLines(lines...)
+}
+
 func (a *app) replayCommand() *cobra.Command {
 	var beside string
 	var last bool
-	cmd := newCommand("replay NAME|FILE|FILE@STEP|-|--last [--speed X] [--beside WHAT] [--labels NAME] [--go-on]", oneSourceOr(&last), func(args []string) error {
+	cmd := newCommand("replay [NAME|FILE|FILE@STEP|-] [--last] [--speed X] [--beside WHAT] [--labels NAME] [--go-on]", cobra.MaximumNArgs(1), func(args []string) error {
+		if len(args) == 0 && !last {
+			return a.listRecordings()
+		}
 		args, err := withLastRecording(args, last)
 		if err := cmp.Or(checkSpeed(a.screen.speed), err); err != nil {
 			return err

@@ -49,6 +49,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	rest := slices.Delete(slices.Clone(args), positions[0], positions[0]+1) // the other words and all flags
 	wordCount := len(positions)
 	canOpenStartScreen := wordCount == 1 && a.hasScreen() && !slices.Contains(args, "--plain")
+	asksForText := slices.Contains(args, "--json") || slices.Contains(args, "--why")
 	isCommand := func(name string) bool { return slices.Contains(commandNames(root), name) }
 
 	switch {
@@ -57,9 +58,14 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		a.addParameterFlags(play, protocolToPlay(args, positions))
 		return args
 
-	case word == "run" && wordCount == 2 && a.hasScreen() && namesOnlyProtocol(args[positions[1]]):
-		// "run raft" means "play raft", with the same flags.
+	case word == "run" && wordCount == 2 && a.hasScreen() && !asksForText && namesOnlyProtocol(args[positions[1]]):
+		// On a terminal, "run raft" means "play raft", with the same flags.
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
+
+	case word == "run" && wordCount == 2 && namesCluster(args[positions[1]]) != "":
+		run, _, _ := root.Find([]string{"run"})
+		a.addParameterFlags(run, protocolOf(namesCluster(args[positions[1]])))
+		return args
 
 	case word == "help" && len(rest) == 1 && namesOnlyProtocol(rest[0]) && !isCommand(rest[0]):
 		// "help raft", without flags, means "protocol raft".
@@ -176,7 +182,7 @@ func isSwitch(play *cobra.Command, name string) bool {
 			return true
 		}
 	}
-	return name == "help" || name == "h"
+	return slices.Contains([]string{"help", "h", "json", "why"}, name) // the last two belong to synod run
 }
 
 func findParam(params []engine.Param, name string) *engine.Param {

@@ -24,6 +24,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/store"
 )
 
@@ -70,7 +71,7 @@ func Open(s *script.Script, start *engine.World) Document {
 	if stored, err := d.Script(); err != nil || printRun(stored) != printRun(s) {
 		d.inPlaceErr = errors.New("the run is not the one in the file")
 	} else if _, err := play(script.NewPlayer(s, start)); err != nil {
-		d.Warning = fmt.Sprintf("This run is incomplete: %s. For the reason: synod run %s", err, d.Path)
+		d.Warning = fmt.Sprintf("This run is incomplete: %s. For the reason: synod run %s", err, shellword.QuotePath(d.Path))
 	}
 	return d
 }

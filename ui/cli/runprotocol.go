@@ -1,0 +1,149 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui"
+	"synod/ui/canvas"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/sim"
+	"synod/ui/plain"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// This file implements synod run PROTOCOL, which prints a sample run: the default cluster serves a few requests.
+
+const (
+	minSampleRequests = 2 // such as a put and a get, or two rival proposals
+	maxSampleRequests = 4
+
+	samplePatience = 60 * time.Second // the longest wait for the requests, and again for their responses
+	sampleTail     = 3 * time.Second  // the longest wait for the last messages; heartbeats never end
+)
+
+// namesCluster returns the protocol or real system that arg names, or "". A scenario or a file has priority.
+func namesCluster(arg string) string {
+	if protocol := protocolOfAlias(arg); protocol != "" {
+		return protocol
+	}
+	if clusterProtocol(arg) == nil || namesScript(arg) || isRegularFile(arg+scriptExt) {
+		return ""
+	}
+	return arg
+}
+
+// runProtocol prints a sample run of a protocol or a real system.
+func (a *app) runProtocol(name string, flags runFlags) error {
+	cluster, _, err := a.loadCluster(name)
+	if err != nil {
+		return err
+	}
+	settings := ui.Simulation{Seed: cmp.Or(flags.seed, 1), Clients: true}
+	if flags.seed == 0 {
+		settings.AvoidSplitVote(cluster, presets.Protocols())
+	}
+	recording, err := recordSample(cluster, settings.Seed)
+	if err != nil {
+		return err
+	}
+
+	switch {
+	case flags.asJSON:
+		return a.playJSON(recording)
+	case flags.why:
+		return a.playPlain(recording, plain.Options{ASCII: a.ascii, Why: true})
+	}
+
+	r, err := playScript(recording)
+	if err != nil {
+		return err
+	}
+	return a.printLines(narrateSample(r, settings.Seed)...)
+}
+
+// recordSample returns the recording of a short run in which all requests return, if it finds one. A request may
+// need a later one to finish: a lock waits for an unlock. With enough rivals, one is always waiting.
+func recordSample(cluster *script.Script, seed uint64) (*script.Script, error) {
+	for requests := minSampleRequests; ; requests++ {
+		s, err := serveRequests(cluster, seed, requests)
+		if err != nil {
+			return nil, err
+		}
+		if requests == maxSampleRequests || len(s.Time.Cursor().World.History().AllPending()) == 0 {
+			return s.Snapshot()
+		}
+	}
+}
+
+// serveRequests runs a cluster in simulated time until its clients have made n requests, and these have returned.
+func serveRequests(cluster *script.Script, seed uint64, n int) (*run.Session, error) {
+	s, err := run.Open(cluster, presets.Protocols())
+	if err != nil {
+		return nil, err
+	}
+	s.StartRecording("synod "+versionString(), cluster.File, nil)
+	s.Begin()
+	s.Sim.Settings = sim.Settings{Seed: seed, Latency: sim.DefaultLatency, Clients: true}
+	s.RunOn()
+
+	isRunning := true // false after a violation
+	runUntil := func(limit time.Duration, isDone func() bool) {
+		if isRunning && !isDone() {
+			_, isRunning = s.ElapseUntil(limit, isDone)
+		}
+	}
+	runUntil(samplePatience, func() bool { return s.Time.Cursor().World.History().Len() >= n })
+	s.Sim.Clients = false
+	runUntil(samplePatience, func() bool { return len(s.Time.Cursor().World.History().AllPending()) == 0 })
+	runUntil(sampleTail, func() bool { return len(s.Time.Cursor().World.Flight()) == 0 })
+	return s, nil
+}
+
+// narrateSample returns the key moments of a run with their reasons, and then the results of its requests and any
+// violated invariants.
+func narrateSample(r *plain.Run, seed uint64) []string {
+	const indent, width = "      ", 74
+	sys := r.Start.System()
+	lines := []string{r.Script.Head.Title, fmt.Sprintf("%s; seed %d", show.Cast(sys), seed), ""}
+
+	steps := r.Line()
+	momentAt := map[int]*moments.Moment{}
+	for _, m := range moments.Of(steps) {
+		momentAt[m.Step] = m
+	}
+	for _, p := range steps[1:] {
+		m := momentAt[p.Step]
+		if m != nil {
+			lines = append(lines, fmt.Sprintf("%4d  %s", p.Step, m.Headline))
+			if m.IsStop() && m.Reason != "" {
+				for _, part := range canvas.Wrap(m.Reason, width) {
+					lines = append(lines, indent+part)
+				}
+			}
+		}
+
+		isResponseTold := m != nil && (m.Kind == explain.Response || m.Kind == explain.Failure)
+		for _, e := range show.Tell(p).Events {
+			if e.Kind == show.Answered && !isResponseTold {
+				lines = append(lines, fmt.Sprintf("%4d  %s.", p.Step, e.Text))
+			}
+		}
+	}
+
+	lines = append(lines, "")
+	for _, op := range r.End.World.History().AllPending() {
+		lines = append(lines, fmt.Sprintf("%s's %s has not returned.", sys.Protocol().NodeName(op.Client), op.Name))
+	}
+	for i, property := range sys.Properties() {
+		if r.End.Score[i].Broken != "" {
+			lines = append(lines, show.Property(property, r.End.Score[i]))
+		}
+	}
+	return append(lines, show.Steps(r.Steps)+". --why explains each of them.")
+}
