@@ -299,12 +299,16 @@ func (c *checkedProperties) add(p *engine.Property, endsSearch bool) {
 }
 
 // selectProperties returns the properties that a search evaluates when the user asks about the property id, or
-// about all of them ("" or "all"). hasGoal is set if the search is for a goal state.
-func selectProperties(sys *engine.System, id string, hasGoal bool) (checkedProperties, error) {
+// about all of them ("" or "all"). invariants is Options.Invariants. hasGoal is set if the search is for a goal state.
+func selectProperties(sys *engine.System, id string, invariants []string, hasGoal bool) (checkedProperties, error) {
 	all := sys.AllProperties()
 
 	var checked checkedProperties
 	for i := range all {
+		isUnlisted := invariants != nil && !all[i].Sometimes && !slices.Contains(invariants, all[i].ID)
+		if isUnlisted && meansAllProperties(id) {
+			continue
+		}
 		if isChecked, endsSearch := classifyProperty(sys, &all[i], id, hasGoal); isChecked {
 			checked.add(&all[i], endsSearch)
 		}

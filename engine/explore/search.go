@@ -18,6 +18,8 @@ type Options struct {
 	// Property is the ID of the property to check, or "all" for every promised one. If empty, it is
 	// the configuration's About property, or all if that is empty too.
 	Property string
+	// Invariants, if set, lists the IDs of the promised invariants that "all" stands for.
+	Invariants []string
 	// Goal, if set, makes the search look for a state in which it returns true, instead of for a
 	// violation.
 	Goal func(w *engine.World) (bool, error)
@@ -109,7 +111,7 @@ func newSearch(w *engine.World, o Options) (*search, error) {
 		o.Property = w.System().Config().About
 	}
 
-	checked, err := selectProperties(w.System(), o.Property, hasGoal)
+	checked, err := selectProperties(w.System(), o.Property, o.Invariants, hasGoal)
 	if err != nil {
 		return nil, err
 	}

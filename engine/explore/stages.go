@@ -424,7 +424,7 @@ func searchRandomly(ctx context.Context, w *engine.World, o Options, timeout tim
 		}
 		w = bag.On(engine.Bag)
 	}
-	wo := WalkOptions{Property: o.Property, Goal: o.Goal, Runs: randomRuns, Steps: randomRunSteps, Rest: o.Rest, skipScore: true}
+	wo := WalkOptions{Property: o.Property, Goal: o.Goal, Runs: randomRuns, Steps: randomRunSteps, Rest: o.Rest, invariants: o.Invariants, skipScore: true}
 	if o.Goal == nil && wo.Property == "" {
 		wo.Property = w.System().Config().About
 	}

@@ -26,7 +26,8 @@ type WalkOptions struct {
 	Progress func(WalkProgress)
 	Rest     func() // as in Options
 
-	skipScore bool // do not compute WalkReport.Score
+	invariants []string // see Options.Invariants
+	skipScore  bool     // do not compute WalkReport.Score
 }
 
 // WalkProgress is a snapshot of a running Walk.
@@ -69,7 +70,7 @@ var verbWeights = [...]int{
 // violates the property or reaches the goal, and shrinks that run.
 func Walk(ctx context.Context, w *engine.World, o WalkOptions) (*WalkReport, error) {
 	hasGoal := o.Goal != nil
-	checked, err := selectProperties(w.System(), o.Property, hasGoal)
+	checked, err := selectProperties(w.System(), o.Property, o.invariants, hasGoal)
 	if err != nil {
 		return nil, err
 	}
