@@ -65,6 +65,7 @@ import "embed"
 //go:embed presets/course/*.txt
 //go:embed presets/course/earlier/*.synod
 //go:embed presets/course/earlier/*.txt
+//go:embed presets/course/tour/*.synod
 //go:embed presets/internal/foundations/clocks/*.txt
 //go:embed presets/internal/foundations/replicas/*.txt
 //go:embed presets/playlists/*.txt

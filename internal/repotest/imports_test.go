@@ -17,6 +17,7 @@ var packages = map[string]importRule{
 	"docs":                         {},
 	"internal/testenv":             {outside: []string{"pgregory.net/rapid"}},
 	"internal/chart":               {},
+	"internal/checkplan":           {},
 	"internal/delayname":           {},
 	"internal/progress":            {},
 	"internal/subject":             {},
@@ -24,7 +25,7 @@ var packages = map[string]importRule{
 	"internal/consistency":         {inside: []string{"internal/verdict"}},
 	"internal/persistent":          {},
 	"paxos/internal/formula":       {[]string{"engine"}, []string{"github.com/expr-lang/expr/"}},
-	"presets/internal/foundations": {inside: []string{"engine", "engine/history", "internal/consistency", "internal/verdict"}},
+	"presets/internal/foundations": {inside: []string{"engine", "engine/history", "internal/checkplan", "internal/consistency", "internal/verdict"}},
 	"engine":                       {inside: []string{"internal/persistent"}, outside: []string{"golang.org/x/text/unicode/norm"}},
 	"engine/enginetest":            {[]string{"engine", "engine/script"}, []string{"github.com/cockroachdb/datadriven"}},
 	"engine/text":                  {outside: []string{"golang.org/x/text/unicode/norm"}},
@@ -37,8 +38,8 @@ var packages = map[string]importRule{
 	"engine/history":                 {[]string{"engine", "internal/persistent"}, []string{"github.com/anishathalye/porcupine"}},
 	"engine/maelstrom":               {inside: []string{"engine", "engine/history", "internal/persistent"}},
 	"engine/maelstrom/maelstromtest": {inside: []string{"engine/maelstrom"}},
-	"paxos":                          {inside: []string{"engine", "quorum/sets", "quorum/arithmetic", "paxos/", "internal/chart", "internal/progress", "internal/subject", "internal/persistent"}},
-	"quorum":                         {inside: []string{"engine", "quorum/", "internal/chart", "internal/vectortext", "internal/progress", "internal/subject", "internal/persistent"}},
+	"paxos":                          {inside: []string{"engine", "quorum/sets", "quorum/arithmetic", "paxos/", "internal/chart", "internal/checkplan", "internal/progress", "internal/subject", "internal/persistent"}},
+	"quorum":                         {inside: []string{"engine", "quorum/", "internal/chart", "internal/checkplan", "internal/vectortext", "internal/progress", "internal/subject", "internal/persistent"}},
 	"quorum/ring":                    {inside: []string{"engine"}, outside: []string{"github.com/cespare/xxhash"}},
 	"quorum/merkle":                  {inside: []string{"quorum/version"}},
 	"quorum/sets":                    {},
@@ -114,7 +115,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/delayname", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/checkplan", "internal/delayname", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/solve/textbook/sat", "ui/internal/solve/textbook/raftlog", "ui/internal/solve/textbook/acceptors", "internal/consistency", "ui/internal/solve/textbook/clocks",
 		"ui/internal/solve/textbook/vectors", "ui/internal/solve/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}

@@ -1,6 +1,9 @@
 package caspaxos
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -22,4 +25,9 @@ func nextRequest(t engine.Turn) string {
 		return "cas " + last.Value + " " + t.Value
 	}
 	return "read"
+}
+
+// TestCases implements [checkplan.Source].
+func (proposer) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites("set")
 }

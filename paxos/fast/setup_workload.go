@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -28,4 +29,9 @@ func suspendsCoordinator(w *engine.World, id engine.NodeID, timer string) bool {
 		return !slices.ContainsFunc(co.c.proposers, func(p engine.NodeID) bool { return w.History().Pending(p) != nil })
 	}
 	return false
+}
+
+// TestCases implements [checkplan.Source].
+func (proposer) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites("propose")
 }

@@ -1,6 +1,9 @@
 package log
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -44,4 +47,9 @@ func (c *cluster) clockTick() int {
 		shortest = c.leaseTicks
 	}
 	return 1 + 79/int(max(1, shortest))
+}
+
+// TestCases implements [checkplan.Source].
+func (client) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites(opPut + " " + checkplan.Key)
 }

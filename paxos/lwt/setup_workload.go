@@ -1,6 +1,9 @@
 package lwt
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -20,4 +23,9 @@ func nextRequest(t engine.Turn) string {
 		return "update " + t.Last.Value + " " + t.Value
 	}
 	return opRead
+}
+
+// TestCases implements [checkplan.Source].
+func (coordinator) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites("insert")
 }

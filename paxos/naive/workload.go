@@ -1,6 +1,9 @@
 package naive
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -10,4 +13,9 @@ func proposeOnce(t engine.Turn) string {
 		return ""
 	}
 	return "propose " + t.Value
+}
+
+// TestCases implements [checkplan.Source].
+func (client) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites("propose")
 }

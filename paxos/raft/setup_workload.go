@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -184,4 +185,15 @@ func (c *cluster) clockTick() int {
 		tick = max(tick, 1+119/max(1, c.ttl-1))
 	}
 	return tick
+}
+
+// TestCases implements [checkplan.Source].
+func (c client) TestCases(*engine.World) []checkplan.Case {
+	switch c.machine {
+	case machineKeys:
+		return checkplan.CompetingWrites(opPut + " " + checkplan.Key)
+	case machineQueue:
+		return checkplan.CompetingWrites(opPublish)
+	}
+	return checkplan.CompetingWrites(opAppend)
 }

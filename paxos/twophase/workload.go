@@ -1,6 +1,9 @@
 package twophase
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -16,4 +19,9 @@ func commitOnce(t engine.Turn) string {
 // can reach the coordinator.
 func suspendsTimeout(w *engine.World, id engine.NodeID, _ string) bool {
 	return w.History().Len() == 0 && w.Connected(id, coordinatorID)
+}
+
+// TestCases implements [checkplan.Source].
+func (coordinator) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.Calls("commit")
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -81,4 +82,33 @@ func (p peer) isSyncingWith(from engine.NodeID, m engine.Body) bool {
 		return false
 	}
 	return p.phase != phaseBroadcast && (p.isLeader() || from == p.leader)
+}
+
+// TestCases implements [checkplan.Source].
+func (client) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites(opWrite)
+}
+
+// TestCases implements [checkplan.Source]. Two clients compete for a lock, each in a session.
+func (lockClient) TestCases(w *engine.World) []checkplan.Case {
+	const rivalCount = 2
+	var main checkplan.Case
+	rivals := 0
+	for _, n := range w.System().Nodes() {
+		c, isClient := w.Node(n.ID).(lockClient)
+		if !isClient || rivals == rivalCount {
+			continue
+		}
+
+		rivals++
+		if c.session == "" {
+			main.Requests = append(main.Requests, checkplan.Request{Node: string(n.ID), Call: opConnect})
+		}
+		call := opLock + " door"
+		if c.ownZnode.seq > 0 {
+			call = opUnlock
+		}
+		main.Requests = append(main.Requests, checkplan.Request{Node: string(n.ID), Call: call})
+	}
+	return []checkplan.Case{main}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -72,4 +73,9 @@ func suspendsMemberTimer(w *engine.World, id engine.NodeID, timer string) bool {
 		return m.deleteStale && !m.isInSync(id) && m.conf.epoch < a.conf.epoch
 	}
 	return suspendsDetector(w, id, timer)
+}
+
+// TestCases implements [checkplan.Source].
+func (client) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.CompetingWrites(opAppend)
 }

@@ -1,6 +1,9 @@
 package naive
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/internal/checkplan"
+)
 
 // This file declares how the protocol runs in simulated time.
 
@@ -10,4 +13,9 @@ func nextRequest(t engine.Turn) string {
 		return "get lunch"
 	}
 	return "put lunch " + t.Value
+}
+
+// TestCases implements [checkplan.Source].
+func (front) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.Calls("put "+checkplan.Key+" "+checkplan.Value, "get "+checkplan.Key)
 }

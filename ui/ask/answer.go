@@ -113,7 +113,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		More:      reportNotes(r, w, a),
 		Cost:      a.describeCost(r),
 	}
-	return a.modelSizes.addToAnswer(answer, r, w)
+	return a.modelSizes.addToAnswer(answer, r, w, a.Property == nil)
 }
 
 // Reaching reports whether the query is about reachability rather than an invariant.

@@ -3,6 +3,7 @@ package ask
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/explore"
@@ -15,10 +16,14 @@ import (
 // largest one. They find most counterexamples in about a second.
 const growthProbe = 30_000
 
+// optionalShare is the inverse of the share of the budget that an optional model may use.
+const optionalShare = 12
+
 // modelSizes has the phrases, such as "2 requests and no crash", for an answer about a model that Grow has chosen.
 type modelSizes struct {
 	reportedSize   string // the model that the report is about; empty if the answer need not name it
 	unfinishedSize string // a larger model whose search ran out of budget; may be empty
+	extraNotes     string // sentences about the extra models; may be empty
 }
 
 // attempt is the search of one model.
@@ -30,7 +35,7 @@ type attempt struct {
 
 // Grow checks an invariant on ever larger models, up to c's own, until Options.Budget states are used up. The
 // user thus gets an answer even if c's model is too large. Without a budget, Grow checks only the largest model.
-// With addCalls, it adds the client calls that are needed to exercise the invariant.
+// With addCalls, it adds the client calls that the protocol declares as its test cases.
 //
 // Grow stores the most informative model in c, and its result in c.Report. A counterexample is best, then the
 // largest completed search, then an unfinished search. isFinished reports whether the answer is final: Grow has
@@ -43,7 +48,8 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err er
 	}
 
 	var result *attempt
-	var lastUseful *attempt // the latest completed search of a smaller model that exercised the invariant
+	var best *attempt // the most informative completed search of a smaller model
+	var extras []*attempt
 	for i, current := range models {
 		result, err = g.searchModel(ctx, current) // reduces g.statesLeft
 		switch {
@@ -52,29 +58,51 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err er
 		case result.report.Broken != nil:
 			c.setCounterexample(result)
 			return true, nil
-		case !result.report.Exhausted:
-			c.setPartialResult(current, result, lastUseful)
+		case current.isExtra:
+			extras = append(extras, result)
+		case !result.report.Exhausted && !current.isOptional:
+			c.setPartialResult(current, result, best)
+			c.addExtraResults(extras)
 			return false, nil
-		}
-
-		if hasLarger := i+1 < len(models); hasLarger && g.isUseful(ctx, result) {
-			lastUseful = result
+		case i+1 < len(models) && g.improvesOn(ctx, result, best):
+			best = result
 			g.announce(result)
 		}
 	}
 
 	// Even the largest model has no violation. That is no proof if Grow's own choice of calls has not exercised
 	// the invariant in any model.
-	if addCalls && lastUseful == nil && !g.isUseful(ctx, result) {
+	if addCalls && best == nil && !g.isUseful(ctx, result) {
 		result.report.MarkUnjudged(phrase("too-small"))
 	}
 	c.setFinalResult(result, addCalls)
+	c.addExtraResults(extras)
 	return true, nil
 }
 
+// addExtraResults adds the searches of extra models, none of which found a violation, to c's result.
+func (c *Case) addExtraResults(extras []*attempt) {
+	var notes []string
+	for _, extra := range extras {
+		size := extra.describe(c.At.World)
+		if !extra.report.Exhausted {
+			notes = append(notes, phrase("extra-unfinished", size))
+			continue
+		}
+		notes = append(notes, phrase("extra-holds", size))
+
+		if extra.property == c.About.Property && !c.Report.Vacuous() {
+			wasExercised := func(id string) bool { return !slices.Contains(extra.report.Idle, id) }
+			c.Report.Idle = slices.DeleteFunc(c.Report.Idle, wasExercised)
+		}
+	}
+	c.About.modelSizes.extraNotes = strings.Join(notes, " ")
+}
+
 // setCounterexample makes a search that found a violation c's result. A counterexample refutes the invariant
-// however small its model is, so the answer names no model size.
+// however small its model is, so the answer names no model size. The question becomes one about that invariant.
 func (c *Case) setCounterexample(violation *attempt) {
+	violation.property = violation.report.Broken
 	c.setResult(violation, modelSizes{})
 }
 
@@ -112,7 +140,7 @@ func (c *Case) describeLarger(larger, smaller model) string {
 	switch {
 	case size != smaller.describe(c.At.World):
 		return size
-	case larger.property != smaller.property:
+	case larger.property == nil && smaller.property != nil:
 		return phrase("all-invariants")
 	}
 	return phrase("default-bounds")
@@ -130,9 +158,7 @@ func (c *Case) setResult(a *attempt, sizes modelSizes) {
 	usersState := c.At.World
 	c.World = a.world
 	c.Menu = a.faultModelWithPastCalls(usersState)
-	if a.property != nil {
-		c.Options.Property = a.property.ID
-	}
+	c.Options.Property = a.propertyID()
 	c.Options.Budget = 0 // no limit: the budget applies only to Grow
 }
 
@@ -154,6 +180,14 @@ type grower struct {
 	hasTriedRandomRuns bool
 }
 
+// statesFor returns the number of states that a search of m may use.
+func (g *grower) statesFor(m model) int {
+	if m.isOptional {
+		return min(g.statesLeft, max(1, g.Options.Budget/optionalShare))
+	}
+	return g.statesLeft
+}
+
 // searchModel searches model m for a violation, within the states that are left of Grow's budget.
 //
 // A large model may use up that budget. So the first time that a short search cannot finish m, searchModel also
@@ -167,11 +201,11 @@ func (g *grower) searchModel(ctx context.Context, m model) (*attempt, error) {
 		onPreliminaryResult := g.Options.Early
 		return g.searchUpTo(ctx, m, unlimited, onPreliminaryResult)
 	case g.hasTriedRandomRuns:
-		return g.searchWithoutRandomRuns(ctx, m, g.statesLeft)
+		return g.searchWithoutRandomRuns(ctx, m, g.statesFor(m))
 	}
 
 	// A small model is finished by a short search, so random runs would only waste time.
-	probe, err := g.searchWithoutRandomRuns(ctx, m, min(growthProbe, g.statesLeft))
+	probe, err := g.searchWithoutRandomRuns(ctx, m, min(growthProbe, g.statesFor(m)))
 	if err != nil {
 		return nil, err
 	}
@@ -194,10 +228,10 @@ func (g *grower) searchWithRandomRuns(ctx context.Context, probe *attempt) (*att
 		return nil, err
 	case hasViolation:
 		return g.findShortCounterexample(ctx)
-	case g.statesLeft <= probe.report.States: // the rest of the budget would get no further than the probe
+	case g.statesFor(probe.model) <= probe.report.States: // the rest of the budget would get no further than the probe
 		return probe, nil
 	}
-	return g.searchWithoutRandomRuns(ctx, probe.model, g.statesLeft)
+	return g.searchWithoutRandomRuns(ctx, probe.model, g.statesFor(probe.model))
 }
 
 // randomRunsFindViolation reports whether random runs of the largest model violate the invariant.
@@ -238,9 +272,7 @@ func (g *grower) searchUpTo(ctx context.Context, m model, budget int, onEarly fu
 	options := g.Options
 	options.Budget = budget
 	options.Early = onEarly
-	if m.property != nil {
-		options.Property = m.property.ID
-	}
+	options.Property = m.propertyID()
 
 	// Break looks for a violation, first in the user's run up to g.At and then in the states reachable from start.
 	report, err := Break(ctx, g.At, m.property, start, options)
@@ -251,6 +283,15 @@ func (g *grower) searchUpTo(ctx context.Context, m model, budget int, onEarly fu
 	statesUsed := min(report.States, budget)
 	g.statesLeft = max(1, g.statesLeft-statesUsed) // a budget of 0 would mean no limit
 	return &attempt{model: m, world: start, report: report}, nil
+}
+
+// improvesOn reports whether the search a makes a better verdict than best, that of a smaller model, which may be
+// nil. A verdict on all invariants is preferred to one on the main invariant, provided that it has exercised that one.
+func (g *grower) improvesOn(ctx context.Context, a, best *attempt) bool {
+	coversLess := best != nil && best.property == nil && a.property != nil
+	main := mainInvariant(a.world.System())
+	hasMissedMain := main != nil && slices.Contains(a.report.Idle, main.ID)
+	return a.report.Exhausted && !coversLess && !hasMissedMain && g.isUseful(ctx, a)
 }
 
 // isUseful reports whether a completed search is worth reporting: it has exercised the invariant, its model has
@@ -287,7 +328,7 @@ func (g *grower) notify(e explore.Early) {
 // addToAnswer returns answer with the size of the model that Grow has chosen, as in "No: it holds in all 900 states
 // with 2 requests and no crash." If the search of that model did not finish, the verdict is "undecided" with the
 // size. The exact bounds, the client calls and any larger, unfinished model are listed in notes.
-func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.World) Answer {
+func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.World, isAboutAll bool) Answer {
 	if s.reportedSize == "" {
 		return answer
 	}
@@ -300,8 +341,12 @@ func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.Worl
 		return answer
 	}
 
-	answer.Short = phrase("undecided-at-size", s.reportedSize, show.Count(r.States))
-	if r.Exhausted {
+	switch {
+	case !r.Exhausted:
+		answer.Short = phrase("undecided-at-size", s.reportedSize, show.Count(r.States))
+	case isAboutAll:
+		answer.Short = phrase("all-hold-at-size", formatAllStates(r.States), s.reportedSize)
+	default:
 		answer.Short = phrase("holds-at-size", formatAllStates(r.States), s.reportedSize)
 	}
 
@@ -311,6 +356,9 @@ func (s modelSizes) addToAnswer(answer Answer, r *explore.Report, w *engine.Worl
 	}
 	if s.unfinishedSize != "" {
 		notes = append(notes, phrase("larger-size-unfinished", s.unfinishedSize))
+	}
+	if s.extraNotes != "" {
+		notes = append(notes, s.extraNotes)
 	}
 	answer.More = append(notes, answer.More...)
 	return answer

@@ -16,6 +16,9 @@ type model struct {
 	candidates         []engine.NodeID // if set, no other node starts an election
 	rivals             []engine.NodeID // the candidates and the leader
 	areRivalsSeparated bool            // the rivals cannot reach each other
+
+	isOptional bool // it gets only a share of the budget, and Grow goes on if that does not suffice
+	isExtra    bool // its calls are not those of the larger models, so only a counterexample is reported as the verdict
 }
 
 // modelsBySize returns the models that Grow checks, from the smallest to c's own. With mayChooseCalls, the user has
@@ -27,6 +30,9 @@ func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 	missingCalls := workload.Missing(w, futureCalls)
 
 	largest := model{faultModel: c.Menu, property: c.About.Property}
+	if ids := c.Options.Invariants; largest.property == nil && len(ids) == 1 {
+		largest.property = Property(w.System(), ids[0])
+	}
 	largest.faultModel.Calls = futureCalls
 	if mayChooseCalls {
 		largest.faultModel.Calls = slices.Concat(futureCalls, missingCalls)
@@ -34,12 +40,46 @@ func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 		return []model{largest} // it has too few calls already, so a smaller model would show nothing
 	}
 
-	models := largest.withSmallerModels(w, mayChooseCalls)
-	return removeDuplicateModels(w, models)
+	models := removeDuplicateModels(w, largest.withSmallerModels(w, mayChooseCalls))
+	if !mayChooseCalls {
+		return models
+	}
+
+	// The extra test cases are small, so they follow the smallest model, unless that is the largest too.
+	smallest := models[0]
+	models = slices.Insert(models, min(1, len(models)-1), smallest.withExtraCases(w, largest.property)...)
+
+	// A counterexample that builds on the user's own write is shorter, and is about what the user has just seen.
+	if calls := workload.AfterFinishedWrite(w); len(calls) > 0 {
+		models = slices.Insert(models, 0, smallest.withExtraCalls(calls))
+	}
+	return models
+}
+
+// withExtraCases returns a version of m for each extra test case of the protocol, in which it checks property.
+func (m model) withExtraCases(w *engine.World, property *engine.Property) (models []model) {
+	for _, testCase := range workload.ExtraCases(w) {
+		extra := m.withExtraCalls(testCase.Calls)
+		extra.property = property
+		extra.faultModel.InOrder = testCase.InOrder
+		extra.faultModel.Crashes = testCase.Crashes
+		models = append(models, extra)
+	}
+	return models
+}
+
+// withExtraCalls returns an extra model that is like m, but has other calls.
+func (m model) withExtraCalls(calls []engine.Choice) model {
+	m.faultModel.Calls = calls
+	m.isOptional, m.isExtra = true, true
+	return m
 }
 
 // withSmallerModels returns m and ever smaller versions of it, the smallest first. Each adds one restriction to the
 // next larger one. Only with mayChooseCalls does it restrict the client calls and their order.
+//
+// The smaller models check the main invariant alone, which takes fewer states. Two of them are repeated with all
+// of m's invariants, in case m itself is too large.
 func (m model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
 	oneInvariant := m
 	if m.property == nil {
@@ -65,7 +105,18 @@ func (m model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
 	// The rivals cannot send each other messages.
 	separated := sequential.withRivalsSeparated(w)
 
-	return []model{separated.withoutFaults(), separated, sequential, twoRivals, lowBounds, oneInvariant, m}
+	smallest := separated.withoutFaults()
+	if m.property != nil {
+		return []model{smallest, separated, sequential, twoRivals, lowBounds, m}
+	}
+	return []model{smallest, smallest.withAllInvariants(), separated, sequential, twoRivals, lowBounds, lowBounds.withAllInvariants(), oneInvariant, m}
+}
+
+// withAllInvariants returns an optional model that is like m, but checks all invariants.
+func (m model) withAllInvariants() model {
+	m.property = nil
+	m.isOptional = true
+	return m
 }
 
 // needsConcurrentCalls reports whether a protocol's ballots compete only if client calls overlap, as those of
@@ -83,26 +134,40 @@ func (m model) withoutFaults() model {
 	return m
 }
 
-// removeDuplicateModels removes consecutive duplicates from models, which are sorted by size. A restriction that changes
-// nothing yields such a duplicate. The last copy is kept, so the list still ends with the unrestricted model.
-func removeDuplicateModels(w *engine.World, models []model) []model {
-	slices.Reverse(models) // CompactFunc keeps the first
-	models = slices.CompactFunc(models, func(a, b model) bool {
-		return a.property == b.property && a.describe(w) == b.describe(w) &&
-			slices.Equal(a.faultModel.Calls, b.faultModel.Calls) && slices.Equal(a.faultModel.Bounds, b.faultModel.Bounds)
-	})
-	slices.Reverse(models)
-	return models
+// removeDuplicateModels removes the duplicates from models, which are sorted by size. A restriction that changes
+// nothing yields a duplicate. The last copy is kept, so the list still ends with the unrestricted model.
+func removeDuplicateModels(w *engine.World, models []model) (distinct []model) {
+	for i, a := range models {
+		isSame := func(b model) bool {
+			return a.property == b.property && a.describe(w) == b.describe(w) &&
+				slices.Equal(a.faultModel.Calls, b.faultModel.Calls) && slices.Equal(a.faultModel.Bounds, b.faultModel.Bounds)
+		}
+		if !slices.ContainsFunc(models[i+1:], isSame) {
+			distinct = append(distinct, a)
+		}
+	}
+	return distinct
 }
 
-// mainInvariant returns the first invariant that a system promises, or nil.
+// mainInvariant returns the invariant that a system is about, or else the first that it promises, or nil.
 func mainInvariant(sys *engine.System) *engine.Property {
+	if about := Property(sys, ""); about != nil && !about.Sometimes {
+		return about
+	}
 	for _, p := range sys.Properties() {
 		if !p.Sometimes {
 			return Property(sys, p.ID)
 		}
 	}
 	return nil
+}
+
+// propertyID returns the value of explore.Options.Property that selects m's property.
+func (m model) propertyID() string {
+	if m.property == nil {
+		return "all"
+	}
+	return m.property.ID
 }
 
 // lowestUsefulBounds lowers the default bounds, for a smaller search from w. It allows only one more ballot, unless

@@ -15,12 +15,16 @@ import (
 // A search judges only the steps that it takes. This file accounts for what came before: the start
 // lines of the file, and the run up to the state in which the search begins.
 
-// Break searches from w for a violation of p or, if p is nil, of any promised invariant. What the
-// run to from has done counts: if it has violated the invariant, Break reports that without
-// searching.
+// Break searches from w for a violation of p or, if p is nil, of any promised invariant that o.Invariants
+// admits. What the run to from has done counts: if it has violated the invariant, Break reports that
+// without searching.
 func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options) (*explore.Report, error) {
 	r := &explore.Report{States: 1, Largest: 1, Network: w.System().Config().Network}
-	r.Broken, r.Why = Violated(from, p)
+	asked := invariantsAsked(from, p)
+	if p == nil && o.Invariants != nil {
+		asked = slices.DeleteFunc(asked, func(q *engine.Property) bool { return !slices.Contains(o.Invariants, q.ID) })
+	}
+	r.Broken, r.Why = firstViolated(from, asked)
 	if r.Broken != nil {
 		return r, nil
 	}
@@ -30,7 +34,7 @@ func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *eng
 		return r, nil
 	}
 	r, err := explore.Search(ctx, w, o)
-	for _, q := range invariantsAsked(from, p) {
+	for _, q := range asked {
 		if why := tallyAt(from, q).Unjudged; why != "" && err == nil {
 			r.MarkUnjudged(q.ID + " could not be judged: " + why)
 		}
@@ -41,7 +45,12 @@ func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *eng
 // Violated returns the invariant that the run to at has violated, and the reason. It considers p
 // or, if p is nil, all promised invariants. It returns nil if there is none.
 func Violated(at *timeline.Point, p *engine.Property) (*engine.Property, string) {
-	for _, q := range invariantsAsked(at, p) {
+	return firstViolated(at, invariantsAsked(at, p))
+}
+
+// firstViolated is Violated for a list of invariants.
+func firstViolated(at *timeline.Point, invariants []*engine.Property) (*engine.Property, string) {
+	for _, q := range invariants {
 		if why := tallyAt(at, q).Broken; why != "" {
 			return q, why
 		}

@@ -236,6 +236,9 @@ func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) 
 	if plan.options, err = a.buildSearchOptions(plan.query, sf); err != nil {
 		return nil, err
 	}
+	if sf.namesProtocol && sf.checksProperty && sf.property == "" {
+		plan.askAboutAllGuarantees()
+	}
 	faultModel := ss.menu
 	if err := plan.setModel(faultModel, sf); err != nil {
 		return nil, err

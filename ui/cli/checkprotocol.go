@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/guarantee"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/run"
 )
@@ -52,6 +53,13 @@ func (a *app) loadSearchScript(arg string, sf *searchFlags) (*script.Script, err
 	isReachability := func(id string) bool { return ask.Property(sys, id).Sometimes }
 	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), isReachability)
 	return session.Script, nil
+}
+
+// askAboutAllGuarantees makes the plan check every invariant that the cluster guarantees, and not only its main one.
+func (p *searchPlan) askAboutAllGuarantees() {
+	p.query.Property = nil
+	p.options.Property = "all"
+	p.options.Invariants = guarantee.Invariants(p.from.System())
 }
 
 // maxScriptCalls returns how many of the script's client calls a search may use. Each call multiplies the number of

@@ -103,7 +103,7 @@ func (s *Session) LearnMore(f Further) string {
 
 // replaceAnswer sets the query's answer and its run from the report of a later search.
 func (s *Search) replaceAnswer(report *explore.Report) {
-	answer := ask.Say(report, s.modelStart, s.question)
+	answer := s.describeReport(report)
 	s.answer = &answer
 	s.run, _ = ask.Run(s.from.World, report.Trace)
 	s.storeCycle(report)

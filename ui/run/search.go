@@ -3,6 +3,8 @@ package run
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -10,7 +12,10 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/guarantee"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/show"
 )
@@ -60,14 +65,25 @@ type Answered struct {
 	err                  error
 }
 
-const msgSearchOn = "w searches on."
+const (
+	msgSearchOn        = "w searches on."
+	msgRuleMayBeNeeded = "A larger run may still need %s."
+)
 
 // searchMemory is the memory limit of an interactive search, in bytes.
 const searchMemory = 2 << 30
 
-// CanBreak starts a safety query, in place of any current query: can the scenario's invariant be violated from the
-// cursor? Run the returned search in the background and pass its result to Learn. The first answer may cover only a
-// small model. Calling CanBreak again at the same point then searches the whole model.
+// maxVerdictLength is the length of a question and its answer that fit three lines of 80 columns, together with the
+// key that steps through a counterexample.
+const maxVerdictLength = 190
+
+// otherInvariantsBudget is the number of states for searchOtherInvariants, which takes about a second.
+const otherInvariantsBudget = workload.StateBudget / 10
+
+// CanBreak starts a safety query, in place of any current query: can the scenario's invariant, or any that a running
+// cluster guarantees, be violated from the cursor? Run the returned search in the background and pass its result to
+// Learn. The first answer may cover only a small model. Calling CanBreak again at the same point then searches the
+// whole model.
 func (s *Session) CanBreak() (search func() Answered, err error) {
 	check := s.newSafetyCheck() // decides how much to search
 	check.query, err = s.replaceQuery(check.askedAt, ask.About{Property: check.property})
@@ -89,13 +105,19 @@ func (s *Session) newSafetyCheck() *safetyCheck {
 	property := ask.Property(here.World.System(), "") // with no name, the scenario's own property; nil means all
 	scriptListsCalls := len(s.Script.Head.Config.Menu.Calls) > 0
 
-	return &safetyCheck{
+	check := &safetyCheck{
 		askedAt:       here,
 		property:      property,
 		hasFixedModel: s.needsFixedModel(property),
 		isAskedAgain:  s.offersLongerSearch(),
-		mayAddCalls:   s.Timed() && !scriptListsCalls, // free play lists no client calls, so the check picks some
 	}
+
+	// Free play names neither client calls nor an invariant of its own.
+	check.mayAddCalls = s.Timed() && !scriptListsCalls && !check.hasFixedModel
+	if check.mayAddCalls {
+		check.property = nil
+	}
+	return check
 }
 
 // needsFixedModel reports whether a property must be checked on a single model. Normally a check tries ever larger
@@ -131,47 +153,47 @@ type safetyCheck struct {
 // search checks the invariant from w. To answer quickly, the first attempt checks growing models within a budget
 // of states. If the model is fixed, or the user asks again, it checks the whole model.
 func (c *safetyCheck) search(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-	switch {
-	case c.hasFixedModel:
+	if c.hasFixedModel || (c.isAskedAgain && !c.mayAddCalls) {
 		return ask.Break(ctx, c.askedAt, c.property, w, o) // a single search for a violation
-	case c.isAskedAgain:
-		return c.searchThenAddCalls(ctx, w, o)
 	}
 
-	o.Budget = workload.StateBudget
-	return c.searchGrowingModels(ctx, o)
-}
-
-// searchThenAddCalls searches for a violation of the invariant from w. The options o must set no limit on states.
-// The invariant may hold only because w's model has too few competing client calls. If the check may add calls, a
-// search that exhausts all states without a violation is thus repeated with the missing calls.
-func (c *safetyCheck) searchThenAddCalls(ctx context.Context, w *engine.World, o explore.Options) (*explore.Report, error) {
-	// Break looks for a violation, both in the steps that led to the question and in all states reachable from w.
-	report, err := ask.Break(ctx, c.askedAt, c.property, w, o)
-	if err != nil || !report.Exhausted || !c.mayAddCalls {
-		return report, err
-	}
-
-	modelledCalls := w.System().Config().Menu.Calls
-	hasAllCalls := len(workload.Missing(w, modelledCalls)) == 0
-	if hasAllCalls {
-		return report, nil
-	}
-
-	// searchGrowingModels builds its own model, with the missing calls. Without a limit, it skips the smaller trials.
-	return c.searchGrowingModels(ctx, o)
-}
-
-// searchGrowingModels checks the invariant on ever larger models. It remembers the model that the report is about,
-// so that addSearchedModel can add it to the answer.
-func (c *safetyCheck) searchGrowingModels(ctx context.Context, o explore.Options) (*explore.Report, error) {
 	model := *c.query.model // a copy, because Grow changes it
 	model.Options = o
-	isConclusive, err := model.Grow(ctx, c.mayAddCalls)
+	if c.hasBudget() {
+		model.Options.Budget = workload.StateBudget
+	}
+	if c.mayAddCalls {
+		model.Menu.Calls = nil // the protocol's test cases replace what the simulated clients would do next
+		model.Options.Invariants = guarantee.Invariants(w.System())
+	}
 
-	c.grownModel = &model
-	c.isConclusive = isConclusive
+	var err error
+	c.grownModel = &model // for addSearchedModel
+	if c.isConclusive, err = model.Grow(ctx, c.mayAddCalls); err != nil {
+		return nil, err
+	}
+	err = c.searchOtherInvariants(ctx, &model)
 	return model.Report, err
+}
+
+// searchOtherInvariants continues after a scenario's own invariant has held although a rule is switched off. That
+// rule may protect another invariant. If so, a counterexample to that one replaces the model's result.
+func (c *safetyCheck) searchOtherInvariants(ctx context.Context, model *ask.Case) error {
+	sys := model.World.System()
+	isViolatedAlready := len(show.Violations(c.askedAt)) > 0
+	if c.property == nil || !model.Report.Exhausted || len(sys.Config().Off) == 0 || isViolatedAlready {
+		return nil
+	}
+
+	o := model.Options
+	o.Property, o.Invariants = "all", guarantee.Invariants(sys)
+	o.Budget, o.Early = otherInvariantsBudget, nil
+	report, err := ask.Break(ctx, c.askedAt, nil, model.World, o)
+	if err == nil && report.Broken != nil {
+		model.Report, model.About.Property = report, report.Broken
+		c.isConclusive = true
+	}
+	return err
 }
 
 // hasBudget reports whether the check may visit only a limited number of states, to answer quickly. A fixed model
@@ -189,8 +211,8 @@ func (c *safetyCheck) addSearchedModel(a Answered) Answered {
 	// A quick check may have used up its budget of states before it reached the largest model.
 	a.hasLargerModel = !c.isConclusive
 
-	// If the invariant holds for client calls that the check has chosen itself, the answer lists those calls. A
-	// follow-up's result would overwrite that list.
+	// If the invariant holds for client calls that the check has chosen itself, the user has set no bounds on which the
+	// answer could depend.
 	isProvedWithAddedCalls := c.mayAddCalls && a.err == nil && a.Report.Exhausted
 	a.defersFollowUp = a.hasLargerModel || isProvedWithAddedCalls
 	return a
@@ -381,12 +403,50 @@ func (s *Session) Learn(a Answered) (answer ask.Answer, more []string, err error
 	query.storeDetails(a)
 	query.storeRun(a)
 
-	answer = ask.Say(a.Report, query.modelStart, query.question)
+	answer = query.describeReport(a.Report)
 	if a.hasLargerModel {
 		answer.Short += " " + msgSearchOn
 	}
 	query.answer = &answer
 	return answer, s.answerNotes(answer), nil
+}
+
+// describeReport returns the answer to the query for the screen. A verdict on invariants has only three lines there,
+// so it leaves the details of the search to the command line.
+func (s *Search) describeReport(report *explore.Report) ask.Answer {
+	isAboutInvariants := s.question.Goal == "" && !s.question.Reaching()
+	if !isAboutInvariants {
+		return ask.Say(report, s.modelStart, s.question)
+	}
+
+	brief := *report
+	brief.Why, _, _ = strings.Cut(show.OnScreenIn(s.modelStart, report.Why), ". ") // the first sentence
+
+	answer := ask.Say(&brief, s.modelStart, s.question)
+	answer.More = nil
+	switch {
+	case report.Broken == nil:
+		answer.More = listCaveats(s.modelStart, report)
+	case len(answer.Question)+len(answer.Short) > maxVerdictLength: // the last step of the run gives the reason too
+		answer.Short = strings.TrimSuffix(answer.Short, ": "+brief.Why)
+	}
+	return answer
+}
+
+// listCaveats returns what the user must know about a search from w that has found no violation: that it rests on an
+// assumption, and that it does not make a rule unnecessary.
+func listCaveats(w *engine.World, report *explore.Report) (caveats []string) {
+	if assumption := show.Resting(w); assumption != "" {
+		caveats = append(caveats, assumption)
+	}
+
+	absentRules := explain.Vocabulary(w.System()).AbsentRules
+	isAbsent := func(rule string) bool { return slices.Contains(absentRules, rule) }
+	rulesOff := slices.DeleteFunc(slices.Clone(w.System().Config().Off), isAbsent)
+	if len(rulesOff) > 0 && report.Exhausted && !report.Vacuous() {
+		caveats = append(caveats, fmt.Sprintf(msgRuleMayBeNeeded, prose.Plural(len(rulesOff), rulesOff[0], "the rules that are off")))
+	}
+	return caveats
 }
 
 // storeDetails copies the facts about a finished search into its query, from which the answer's text is written

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"synod/engine/explore"
 	"synod/internal/testenv"
@@ -19,6 +20,7 @@ func (c cluster) askSmallest(budget int) *ask.Case {
 	}
 
 	q := c.Asked
+	q.model.Menu.Calls = nil
 	q.model.Options.Budget = budget
 	q.model.Options.Early = func(explore.Early) { q.cancel() }
 	if _, err := q.model.Grow(q.ctx, true); err != nil {
@@ -69,4 +71,95 @@ func TestSecondCheckSearchesOnWithoutABudget(t *testing.T) {
 	if msg := c.walkToAnswer(c.CanBreak()); !strings.HasPrefix(msg, "✗") || c.Asked.model.Menu.Crashes != 1 {
 		t.Errorf("the second search ends with %q, want a violation in the whole question", msg)
 	}
+}
+
+// answerSafetyCheck returns what the screen shows after w.
+func (c cluster) answerSafetyCheck() (answer ask.Answer, notes []string) {
+	c.t.Helper()
+	search, err := c.CanBreak()
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	if answer, notes, err = c.Learn(search()); err != nil {
+		c.t.Fatal(err)
+	}
+	return answer, notes
+}
+
+// finishPut makes a put in a store without simulated clients, and delivers only the given messages.
+func finishPut(t *testing.T, deliveries ...string) cluster {
+	c := play(t, "quorum r=1 w=1", 1)
+	c.Sim.Clients = false
+	c.do("call c1 put x new via dev1")
+	for _, message := range deliveries {
+		c.do("deliver " + message)
+	}
+	return c
+}
+
+func TestCheckCountsFinishedWrite(t *testing.T) {
+	c := finishPut(t, "c1>dev1", "dev1>c1")
+	const want = "YES, counterexample in 3 steps: c2 reads nothing, although c1's put(x, new) had finished"
+	if answer, _ := c.answerSafetyCheck(); answer.Short != want {
+		t.Errorf("got %q, want %q", answer.Short, want)
+	}
+}
+
+func TestCheckWritesAgainIfFinishedWriteIsEverywhere(t *testing.T) {
+	c := finishPut(t, "c1>dev1", "dev1>c1", "dev1>dev2", "dev1>dev3")
+	if answer, _ := c.answerSafetyCheck(); !c.OffersWalk() {
+		t.Errorf("got %q, want a stale read after another put", answer.Short)
+	}
+}
+
+func TestVerdictKeepsOnlyTheWarningAboutRules(t *testing.T) {
+	for settings, want := range map[string]string{
+		"quorum nodes=4":                "",
+		"quorum -hints-are-no-replicas": "A larger run may still need hints-are-no-replicas.",
+	} {
+		answer, notes := play(t, settings, 1).answerSafetyCheck()
+		isComplete := strings.HasPrefix(answer.Short, "No: they hold") && strings.HasSuffix(answer.Short, "(put, get) and 1 crash.")
+		if got := strings.Join(notes, " "); !isComplete || got != want {
+			t.Errorf("%s: got %q with the notes %q, want a verdict on a put and a get with %q", settings, answer.Short, got, want)
+		}
+	}
+}
+
+func TestScenarioCheckFindsWhatARuleProtects(t *testing.T) {
+	c := openText(t, "synod: 1\nprotocol: paxos\noff: [quorum-of-votes]\nabout: AGREE\nmenu:\n  calls: [P1 propose pear]\n---\n")
+	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Question, "learned is chosen") || !c.OffersWalk() {
+		t.Errorf("got %q %q, want a counterexample to 'learned is chosen'", answer.Question, answer.Short)
+	}
+}
+
+// BenchmarkFirstQuestion measures w up to its first result, at ten moments of a run. The target is two seconds each.
+func BenchmarkFirstQuestion(b *testing.B) {
+	for _, protocol := range []string{"paxos", "quorum"} {
+		b.Run(protocol, func(b *testing.B) {
+			var slowest time.Duration
+			for b.Loop() {
+				for moment := range 10 {
+					c := play(b, protocol, uint64(1+moment))
+					c.run(float64(2 * moment))
+					slowest = max(slowest, c.timeFirstQuestion())
+				}
+			}
+			b.ReportMetric(float64(slowest.Milliseconds()), "slowest-ms")
+		})
+	}
+}
+
+// timeFirstQuestion returns how long w takes to show a result.
+func (c cluster) timeFirstQuestion() time.Duration {
+	c.Rest = func() {
+		if c.Asked.interim.Load() != nil {
+			c.Asked.cancel()
+		}
+	}
+
+	began := time.Now()
+	if answer, _ := c.answerSafetyCheck(); !strings.HasPrefix(answer.Short, "No: ") {
+		c.t.Errorf("got %q, want a completed search", answer.Short)
+	}
+	return time.Since(began)
 }

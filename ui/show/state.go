@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/ui/internal/playback/guarantee"
 )
 
 // Field formats a field's value, after ■ if it is durable or □ if it is volatile.
@@ -134,7 +135,7 @@ func violationEvents(w *engine.World, score engine.Score) (out []Event) {
 	for i, p := range w.System().Properties() {
 		if t := score[i]; t.Broken != "" && t.At == w.Steps() {
 			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Breach: p.Breach, Text: nameHosts(w, t.Broken)}
-			e.IsAside = !isPromised(w.System(), &p)
+			e.IsAside = !guarantee.Includes(w.System(), &p)
 			out = append(out, e)
 		}
 	}

@@ -5,19 +5,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/guarantee"
 )
-
-// isPromised reports whether a configuration promises a property to its users: the run is about it, or it
-// is no lemma and the header or else the protocol lists it.
-func isPromised(sys *engine.System, p *engine.Property) bool {
-	cfg := sys.Config()
-	promised := cfg.Promised
-	if promised == nil {
-		promised = sys.Protocol().Play.Promised
-	}
-	isOnlyListed := len(cfg.Promised) == 1 && cfg.Promised[0] == p.ID
-	return cfg.About == p.ID || isOnlyListed || (!p.Lemma && (promised == nil || slices.Contains(promised, p.ID)))
-}
 
 // Violations returns the indexes of the promised properties that the run up to a point has violated. The
 // one that the run is about comes first. Other properties are checked too, but are not drawn as violated.
@@ -29,7 +18,7 @@ func Violations(at *timeline.Point) (indexes []int) {
 		switch sys := at.State().System(); {
 		case sys.Properties()[i].ID == sys.Config().About:
 			indexes = slices.Insert(indexes, 0, i)
-		case isPromised(sys, &sys.Properties()[i]):
+		case guarantee.Includes(sys, &sys.Properties()[i]):
 			indexes = append(indexes, i)
 		}
 	}
@@ -66,7 +55,7 @@ func foreseeViolation(w *engine.World, c engine.Choice) string {
 	after := step.World()
 	for _, p := range w.System().Properties() {
 		verdict := step.Verdict(&p, after)
-		if verdict.State != engine.Broken || !isPromised(w.System(), &p) {
+		if verdict.State != engine.Broken || !guarantee.Includes(w.System(), &p) {
 			continue
 		}
 		if !isViolatedIn(&p, w) {

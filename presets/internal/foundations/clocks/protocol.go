@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 var (
@@ -102,4 +103,9 @@ func nextEvent(t engine.Turn) string {
 		return "send " + string(to)
 	}
 	return "local"
+}
+
+// TestCases implements [checkplan.Source].
+func (p process) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.Calls("send "+string(p.ids[len(p.ids)-1]), "local")
 }

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 var (
@@ -130,4 +131,9 @@ func (r registers) String() string {
 	}
 	text := fmt.Sprint([]assignment(r))
 	return text[1 : len(text)-1]
+}
+
+// TestCases implements [checkplan.Source].
+func (process) TestCases(*engine.World) []checkplan.Case {
+	return checkplan.Calls("write "+checkplan.Key+" "+checkplan.Value, "read "+checkplan.Key)
 }

@@ -1,5 +1,5 @@
-// Package workload chooses the client calls that make a question to the model checker useful: two
-// competing values, or a write and a read.
+// Package workload chooses the client calls that make a question to the model checker useful: two competing
+// values, or a write and a read. A protocol declares them as test cases; see package checkplan.
 package workload
 
 import (
@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // StateBudget is the number of states after which a growing question ends. It takes about ten seconds.
@@ -28,6 +29,31 @@ func HasLeaders(p *engine.Protocol) bool {
 	return slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return r.Leads != nil })
 }
 
+// ExtraCase is a test case other than the main one, ready for a search.
+type ExtraCase struct {
+	Calls   []engine.Choice
+	InOrder bool
+	Crashes int
+}
+
+// ExtraCases returns the test cases that follow the main one, for a search from w.
+func ExtraCases(w *engine.World) (extras []ExtraCase) {
+	for _, c := range testCases(w)[1:] {
+		extras = append(extras, ExtraCase{Calls: newCalls(w, c.Requests, nil), InOrder: c.InOrder, Crashes: c.Crashes})
+	}
+	return extras
+}
+
+// testCases returns the test cases that w's protocol declares, or else one that is inferred from its operations.
+func testCases(w *engine.World) []checkplan.Case {
+	for _, n := range w.System().Nodes() {
+		if source, ok := n.Node.(checkplan.Source[*engine.World]); ok {
+			return source.TestCases(w)
+		}
+	}
+	return []checkplan.Case{inferMainCase(w)}
+}
+
 // access tells reads from writes.
 type access uint8
 
@@ -36,30 +62,44 @@ const (
 	write
 )
 
-// Missing returns the calls to add to the given ones so that the model checker has a chance to find a violation.
-// A protocol with ballots needs two competing writes. Any other protocol needs a write and a read.
+// Missing returns the calls of the main test case for which the given calls have no equivalent. Together they give
+// the model checker a chance to find a violation.
 func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
-	needs := []access{write, read}
-	if HasBallots(w.System().Protocol()) {
-		needs = []access{write, write}
-	}
+	needs := testCases(w)[0].Requests
 
 	// Each given call, and each write that is already under way, meets one need.
 	planned := append(slices.Clone(calls), pendingCompetingWrites(w)...)
 	for _, c := range planned {
-		if i := slices.Index(needs, accessOfCall(w, c)); i >= 0 {
+		isMet := func(r checkplan.Request) bool { return accessOfRequest(w, r) == accessOfCall(w, c) }
+		if i := slices.IndexFunc(needs, isMet); i >= 0 {
 			needs = slices.Delete(needs, i, i+1)
 		}
 	}
+	return newCalls(w, needs, planned)
+}
 
-	// A new call joins the plan at once, so that the next call gets another value and a less busy client.
-	firstAdded := len(planned)
-	for _, need := range needs {
-		if c, ok := newCall(w, need, planned); ok {
-			planned = append(planned, c)
+// AfterFinishedWrite returns the calls that remain of the main test case if the run's latest successful write counts
+// as its write. It returns nil if there is no such write. The write may have reached every node, where nothing can
+// miss it or compete with it, so these calls can only be a first attempt.
+func AfterFinishedWrite(w *engine.World) []engine.Choice {
+	if HasLeaders(w.System().Protocol()) {
+		return nil // a leader soon replicates a write to every log
+	}
+
+	key := currentKey(w, nil)
+	for op := range w.History().Recent() {
+		c := callOf(op)
+		isOtherKey := hasKey(w, c) && op.Args[0] != key
+		if op.Outcome == engine.OK && accessOfCall(w, c) == write && !isOtherKey {
+			return Missing(w, []engine.Choice{c})
 		}
 	}
-	return planned[firstAdded:]
+	return nil
+}
+
+// callOf returns the call that started an operation.
+func callOf(op *engine.Op) engine.Choice {
+	return engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
 }
 
 // pendingCompetingWrites returns the pending writes that can still conflict with a new call. The model checker
@@ -71,8 +111,7 @@ func pendingCompetingWrites(w *engine.World) (writes []engine.Choice) {
 	}
 
 	for _, op := range w.History().AllPending() {
-		c := engine.Choice{From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-		if accessOfCall(w, c) == write {
+		if c := callOf(op); accessOfCall(w, c) == write {
 			writes = append(writes, c)
 		}
 	}
@@ -112,35 +151,43 @@ func accessOfCall(w *engine.World, c engine.Choice) access {
 	return read
 }
 
-// newCall returns a read or a write by the least busy node that can make one. Only the first role with such
-// an operation counts, because the operations of later roles are administrative.
-func newCall(w *engine.World, kind access, planned []engine.Choice) (c engine.Choice, ok bool) {
-	byLoad := func(a, b engine.Choice) int { return load(w, a.From, planned) - load(w, b.From, planned) }
+// accessOfRequest classifies a request of a test case as a write or a read.
+func accessOfRequest(w *engine.World, r checkplan.Request) access {
+	name, _, _ := strings.Cut(r.Call, " ")
+	isWriteOfName := func(spec engine.CallSpec) bool { return spec.Name == name && isWrite(spec) }
 	for _, role := range w.System().Protocol().Roles {
-		if calls := listPossibleCalls(w, &role, kind, planned); calls != nil {
-			return slices.MinFunc(calls, byLoad), true
+		if slices.ContainsFunc(role.Calls, isWriteOfName) {
+			return write
 		}
 	}
-	return engine.Choice{}, false
+	return read
 }
 
-// listPossibleCalls returns the reads or the writes that the nodes of a role would accept in w. If the role's
-// workload names its operations, only those are considered.
-func listPossibleCalls(w *engine.World, role *engine.Role, kind access, planned []engine.Choice) (calls []engine.Choice) {
-	wantsWrite := kind == write
-	for _, n := range w.System().Nodes() {
-		if n.Role != role.ID {
-			continue
+// newCalls returns the calls for requests, in addition to the planned ones. It omits a request that no node accepts.
+func newCalls(w *engine.World, requests []checkplan.Request, planned []engine.Choice) []engine.Choice {
+	// A new call joins the plan at once, so that the next call gets another value and a less busy client.
+	firstAdded := len(planned)
+	byLoad := func(a, b engine.Choice) int { return load(w, a.From, planned) - load(w, b.From, planned) }
+	for _, r := range requests {
+		if calls := listPossibleCalls(w, r, planned); calls != nil {
+			planned = append(planned, slices.MinFunc(calls, byLoad))
 		}
-		for _, spec := range role.Calls {
-			isInWorkload := role.Workload.Calls == nil || slices.Contains(role.Workload.Calls, spec.Name)
-			if !isInWorkload || isWrite(spec) != wantsWrite {
-				continue
-			}
+	}
+	return planned[firstAdded:]
+}
 
-			c := fillArgs(w, n.ID, spec, planned)
-			isRefused := spec.Refuse != nil && spec.Refuse(w.Node(n.ID), c.Args()) != ""
-			if !isRefused {
+// listPossibleCalls returns a request as a call by each node that would accept it in w. A node that the request names
+// need not accept it yet, since earlier requests may prepare it.
+func listPossibleCalls(w *engine.World, r checkplan.Request, planned []engine.Choice) (calls []engine.Choice) {
+	c := fillPlaceholders(w, r, planned)
+	if c.From != "" {
+		return []engine.Choice{c}
+	}
+
+	for _, n := range w.System().Nodes() {
+		for _, spec := range w.System().CallSpecs(n.ID) {
+			if spec.Name == c.Kind && (spec.Refuse == nil || spec.Refuse(w.Node(n.ID), c.Args()) == "") {
+				c.From = n.ID
 				calls = append(calls, c)
 			}
 		}
@@ -162,41 +209,40 @@ func load(w *engine.World, client engine.NodeID, planned []engine.Choice) (n int
 	return n
 }
 
-// fillArgs returns a client's call of an operation, with its required arguments filled in. The call uses the same
-// key as other calls but a new value, so that they conflict.
-func fillArgs(w *engine.World, client engine.NodeID, spec engine.CallSpec, planned []engine.Choice) engine.Choice {
-	var args []string
-	for _, arg := range spec.Args {
-		if arg.Optional {
-			continue
-		}
-		if arg.Name == keyArg {
-			args = append(args, currentKey(w, planned))
-		} else {
-			args = append(args, unusedValue(w, planned))
+// fillPlaceholders returns a request as a call. It uses the same key as other calls but new values, so that they
+// conflict.
+func fillPlaceholders(w *engine.World, r checkplan.Request, planned []engine.Choice) engine.Choice {
+	words := strings.Fields(r.Call)
+	for i, word := range words {
+		switch word {
+		case checkplan.Key:
+			words[i] = currentKey(w, planned)
+		case checkplan.Value:
+			words[i] = unusedValue(w, planned)
 		}
 	}
 
-	allArgs := strings.Join(args, " ") // a Choice keeps these in its field Key
-	return engine.Choice{Verb: engine.CallOp, From: client, Kind: spec.Name, Key: allArgs}
+	args := strings.Join(words[1:], " ") // a Choice keeps these in its field Key
+	return engine.Choice{Verb: engine.CallOp, From: engine.NodeID(r.Node), Kind: words[0], Key: args}
+}
+
+// hasKey reports whether the first argument of a call is a key.
+func hasKey(w *engine.World, c engine.Choice) bool {
+	return slices.ContainsFunc(w.System().CallSpecs(c.From), func(spec engine.CallSpec) bool {
+		return spec.Name == c.Kind && len(spec.Args) > 0 && spec.Args[0].Name == keyArg && !spec.Args[0].Optional
+	})
 }
 
 // currentKey returns the key in the key-value store that a new call should use, so that it conflicts with
 // other calls. That is the key of a planned call, or else of the latest operation, or else defaultKey.
 func currentKey(w *engine.World, planned []engine.Choice) string {
-	hasKey := func(client engine.NodeID, name string) bool {
-		return slices.ContainsFunc(w.System().CallSpecs(client), func(spec engine.CallSpec) bool {
-			return spec.Name == name && len(spec.Args) > 0 && spec.Args[0].Name == keyArg && !spec.Args[0].Optional
-		})
-	}
-
 	for _, c := range planned {
-		if hasKey(c.From, c.Kind) {
+		if hasKey(w, c) {
 			return c.Args()[0]
 		}
 	}
 	for op := range w.History().Recent() {
-		if hasKey(op.Client, op.Name) {
+		if hasKey(w, callOf(op)) {
 			return op.Args[0]
 		}
 	}

@@ -36,6 +36,8 @@ func (p *plan) arrangeNextLine(in *situation) {
 	case p.showsChallenge || in.run.Running:
 		// planWithoutPanes has already set p.banner to the current challenge, or to an invitation to try one.
 		p.place(bannerPane, line, bare)
+	case p.view.Asked != nil && p.view.Asked.Run:
+		// The line stays blank, because the key that would take the selected step opens the model checker's run.
 	default:
 		p.place(nextStepPane, line, padded)
 	}

@@ -1,0 +1,42 @@
+// Package checkplan is the vocabulary in which a protocol declares the client requests that the model checker
+// makes if the user has named none. A test case is a short list of requests that can violate an invariant.
+package checkplan
+
+// Source is implemented by a node of a protocol that declares its test cases. State is *engine.World.
+type Source[State any] interface {
+	// TestCases returns the cases for a search from now. The first is the main case, which the model checker
+	// tries with ever more faults and ballots. Each further case is tried once, under the restrictions that it
+	// names. It exercises another invariant, or exposes a rule that is switched off.
+	TestCases(now State) []Case
+}
+
+// Key and Value are placeholders in Request.Call: the key that the run uses, and a value that it has not used.
+const Key, Value = "{key}", "{value}"
+
+// Case is a test case.
+type Case struct {
+	Requests []Request
+	InOrder  bool // each request waits until the previous one has succeeded
+	Crashes  int  // the number of crashes that may happen
+}
+
+// Request is one call of an operation.
+type Request struct {
+	Node string // the caller's ID; if it is empty, the least busy node that accepts the call makes it
+	Call string // such as "put {key} {value}"
+}
+
+// Calls returns a main case in which any nodes make the given calls, and no further case.
+func Calls(calls ...string) []Case {
+	var main Case
+	for _, call := range calls {
+		main.Requests = append(main.Requests, Request{Call: call})
+	}
+	return []Case{main}
+}
+
+// CompetingWrites is Calls for two calls of an operation, such as "propose", with different values.
+func CompetingWrites(operation string) []Case {
+	write := operation + " " + Value
+	return Calls(write, write)
+}

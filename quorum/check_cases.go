@@ -1,0 +1,61 @@
+package quorum
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/checkplan"
+)
+
+// TestCases implements [checkplan.Source]. The main case is a put and a get. The others name their coordinators,
+// which keeps their searches small.
+func (c client) TestCases(w *engine.World) []checkplan.Case {
+	key := currentKey(w.History())
+	members := c.latestView(w).members
+	replicas := c.replicasOf(key, c.latestView(w))
+	first, last := replicas[0], replicas[len(replicas)-1]
+	writer, reader := c.clients[0], c.clients[len(c.clients)-1]
+
+	put, get := "put "+key+" "+checkplan.Value, "get "+key
+	send := func(from engine.NodeID, call string, via engine.NodeID) checkplan.Request {
+		return checkplan.Request{Node: string(from), Call: call + " via " + string(via)}
+	}
+	concurrently := func(requests ...checkplan.Request) checkplan.Case { return checkplan.Case{Requests: requests} }
+	inOrder := func(requests ...checkplan.Request) checkplan.Case {
+		return checkplan.Case{Requests: requests, InOrder: true}
+	}
+
+	// A node that is no replica forwards every duplicate of a put, so a search through it would never end.
+	cases := checkplan.Calls(put, get)
+	if len(replicas) < len(c.shape.Nodes) {
+		cases = checkplan.Calls(put+" via "+string(first), get)
+	}
+
+	firstPut := send(writer, put, first)
+	if !c.countReplicas { // a duplicate matters only if a request needs more than one remote reply
+		cases = append(cases, inOrder(send(writer, put+" at ALL", first), send(reader, get+" at ONE", last)))
+	}
+	if !c.reportUnknown { // the get must not wait for the put to succeed
+		cases = append(cases, concurrently(firstPut, send(reader, get, last)))
+	}
+	if change, isPossible := c.ringChangeRequest(members, first); isPossible && !c.transferFirst {
+		cases = append(cases, inOrder(firstPut, change, checkplan.Request{Node: string(reader), Call: get}))
+	}
+	return append(cases,
+		concurrently(firstPut, send(reader, put, last)),
+		inOrder(firstPut, send(writer, "delete "+key, first), send(reader, get, last)))
+}
+
+// ringChangeRequest returns a request that changes the ring: the given replica leaves it, or else a spare node
+// joins it. It reports whether either is possible.
+func (s *settings) ringChangeRequest(members []engine.NodeID, replica engine.NodeID) (checkplan.Request, bool) {
+	if len(members) > s.totalReplicas() {
+		return checkplan.Request{Node: string(replica), Call: "leave"}, true
+	}
+	for _, id := range s.shape.Nodes {
+		if !slices.Contains(members, id) {
+			return checkplan.Request{Node: string(id), Call: "join"}, true
+		}
+	}
+	return checkplan.Request{}, false
+}
