@@ -65,7 +65,7 @@ func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 		x.press("G", "r", "C-u").typeText("mine.synod").press("Enter").waitForText("synod replay mine.synod").press("q").waitForText("ready>")
 		saved, err := os.ReadFile(filepath.Join(x.home, "mine.synod"))
 		for _, want := range []string{"call P1 propose pear", "call P2 propose apple", "crash A2", "drop P", "partition P1 |"} {
-			if !strings.Contains(string(saved), "\n"+want) {
+			if !strings.Contains(string(saved), "\nyou "+want) {
 				t.Errorf("got the recording\n%s\nand error %v, want a line %q", saved, err, want)
 			}
 		}

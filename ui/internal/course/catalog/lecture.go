@@ -153,7 +153,15 @@ func (r *rehearsal) toScript() (*script.Script, error) {
 	}
 	s.File = ""
 	s.Head.Begin = r.begin
-	s.Head.Encoding = 0 // any other value marks a recording, but here the faults belong to the script
+
+	// The rehearsal has acted as a user would, but its requests and faults belong to the script.
+	s.Head.Encoding = 0 // any other value marks a recording
+	s.Entries = slices.DeleteFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Queue || e.Kind == script.WhatIf })
+	for i := range s.Entries {
+		if e := &s.Entries[i]; e.Author == script.You {
+			e.Author = script.Scripted
+		}
+	}
 	return s, nil
 }
 

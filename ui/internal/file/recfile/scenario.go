@@ -42,8 +42,8 @@ func HasOtherSteps(recording *script.Script) bool {
 			return false
 		}
 		if e.Kind == script.Choose && !takesStep(player, e) {
-			// Earlier releases did not mark a step that the user picked. Only the script goes on to assert or to narrate.
-			return e.Author == script.Scripted || hasScriptText(recording.Entries[i:])
+			// Earlier releases did not mark a delivery that the user picked. Only the script goes on to assert or to narrate.
+			return IsEvidentFault(e.Choice, false) || hasScriptText(recording.Entries[i:])
 		}
 	}
 	return false
