@@ -185,7 +185,11 @@ func questionLines(v *View, e *script.Entry, w int) []line {
 		}
 		return out
 	}
-	out = append(out, v.arrangeAnswers(e, answerLines(v, e), w)...)
+	answers := answerLines(v, e)
+	if v.isShortCaption() && v.Answers[e] != 0 { // the verdict must fit on the first page
+		answers = verdictLines(v, e)
+	}
+	out = append(out, v.arrangeAnswers(e, answers, w)...)
 	if v.Room != "" && v.Answers[e] == 0 {
 		out = append(out, wrapLine(line{x: 3, text: v.Room}, w, false)...)
 	}
@@ -217,6 +221,17 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 	return out
 }
 
+// verdictLines returns the answers that matter once a question is answered: the given one, the right one, and any that
+// the audience has voted on.
+func verdictLines(v *View, e *script.Entry) (shown []line) {
+	for i, l := range answerLines(v, e) {
+		if e.Answers[i].Right || v.Answers[e] == i+1 || v.Counts[e] != nil {
+			shown = append(shown, l)
+		}
+	}
+	return shown
+}
+
 // longestBar is the length of the bar for the answer with the most votes.
 const longestBar = 12
 
@@ -241,13 +256,7 @@ func solutionLines(v *View, w int) (out []line) {
 		if e.Kind != script.Ask || v.Answers[e] == 0 {
 			continue
 		}
-		var shown []line
-		for i, l := range answerLines(v, e) {
-			if e.Answers[i].Right || v.Answers[e] == i+1 || v.Counts[e] != nil {
-				shown = append(shown, l)
-			}
-		}
-		out = append(out[:0], v.arrangeAnswers(e, shown, w)...)
+		out = append(out[:0], v.arrangeAnswers(e, verdictLines(v, e), w)...)
 		out = append(out, explanationLines(v, e, w)...)
 	}
 	return out
