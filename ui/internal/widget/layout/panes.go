@@ -51,7 +51,7 @@ func Divide(area canvas.Rect, wanted Offsets, request Request, picture Picture) 
 	}
 
 	if area.W >= usualMainW+minViewW || (request != NoRequest && area.W >= minMainW+minViewW) {
-		usual := min(max(usualMainW, area.W*5/8), area.W-minViewW)
+		usual := min(max(usualMainW, area.W*3/5), area.W-minViewW)
 		w := max(minMainW, min(usual+wanted.W, area.W-minViewW))
 		if least, _ := picture.Heights(w - boxColumns); least+boxRows <= area.H {
 			p.Main, p.Side = CutRight(area, area.W-w)
