@@ -55,7 +55,7 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right").press("e", "space")
 	p.expect("change", "acceptors=3", "network=bag").submit("acceptors=5")
 	p.expect("acceptors is now 5, not 3", "A5", "3 of 5").press("e").submit("network=set acceptors=3")
-	p.expect("the network is now set, not bag").expectNot("A5")
+	p.expect("the network is now set, not bag", "2 of 3").expectNot("╭ A5")
 	expectRecordingReplays(t, p.session())
 	p.press("e", "space")
 	for line, wrong := range map[string]string{

@@ -113,7 +113,7 @@ func (f *frame) fitSteadyTitle(all []statusItem, room int) (title string, items 
 	full, system := f.Run.View.Title, f.Run.Network().SystemName()
 	short, minWidth := f.shortTitle()
 	if system != "" {
-		full, short = system+statusSeparator+full, system
+		full, short = f.systemPrefix(system)+full, system
 	}
 
 	title = full
@@ -127,15 +127,20 @@ func (f *frame) fitSteadyTitle(all []statusItem, room int) (title string, items 
 	return title, fitStatusItems(all, room, room)
 }
 
+// systemPrefix returns the name of a real system as the start of a title, or "" if the title is that name, as it is for
+// a running cluster.
+func (f *frame) systemPrefix(system string) string {
+	if name, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle); name == system {
+		return ""
+	}
+	return system + statusSeparator
+}
+
 // fitTitleWithSystem returns the title and the status items for a run that models a real system, in a line that is
 // room cells wide. The title reads "etcd · TITLE". To make it fit, the items are shortened, and then the title. If the
 // returned title is still too wide, the caller truncates it.
 func (f *frame) fitTitleWithSystem(system string, all []statusItem, room int) (string, []statusItem) {
-	prefix := system + statusSeparator
-	if name, _, _ := strings.Cut(f.Run.View.Title, script.OverridesInTitle); name == system { // it runs as a cluster
-		prefix = ""
-	}
-
+	prefix := f.systemPrefix(system)
 	fullTitle := prefix + f.Run.View.Title
 	short, reserved := f.shortTitle()
 	shortTitle := prefix + short
