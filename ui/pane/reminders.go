@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"synod/ui/canvas"
-	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -88,7 +88,7 @@ func (v *View) prefersReminderToReason() bool {
 // warning.
 func (v *View) describeRulesOff() (sentences []string) {
 	sys := v.World.System()
-	vocabulary := explain.Vocabulary(sys)
+	vocabulary := outlook.Vocabulary(sys)
 	if vocabulary.System == "" {
 		return nil
 	}

@@ -14,8 +14,8 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/guarantee"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/show"
 )
@@ -440,7 +440,7 @@ func listCaveats(w *engine.World, report *explore.Report) (caveats []string) {
 		caveats = append(caveats, assumption)
 	}
 
-	absentRules := explain.Vocabulary(w.System()).AbsentRules
+	absentRules := outlook.Vocabulary(w.System()).AbsentRules
 	isAbsent := func(rule string) bool { return slices.Contains(absentRules, rule) }
 	rulesOff := slices.DeleteFunc(slices.Clone(w.System().Config().Off), isAbsent)
 	if len(rulesOff) > 0 && report.Exhausted && !report.Vacuous() {

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/scene"
 )
 
@@ -76,7 +77,7 @@ func newUnmeasured(sys *engine.System, hidden Hidden) *Network {
 	n := &Network{
 		sys:     sys,
 		hidden:  hidden,
-		words:   explain.Vocabulary(sys),
+		words:   outlook.Vocabulary(sys),
 		tracker: &explain.Tracker{},
 		byID:    map[engine.NodeID]*host{},
 		talks:   map[[2]*group]bool{}, // the pairs of groups that exchange messages

@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/scene"
 	"synod/ui/show"
 )
@@ -165,7 +165,7 @@ func Departures(sys *engine.System) (items []StatusItem) {
 	}
 
 	// A rule that the real system never had is not "off".
-	absent := explain.Vocabulary(sys).AbsentRules
+	absent := outlook.Vocabulary(sys).AbsentRules
 	off := slices.DeleteFunc(slices.Clone(sys.Config().Off), func(rule string) bool { return slices.Contains(absent, rule) })
 	if len(off) > 0 {
 		add(RuleOff, prose.Plural(len(off), "rule", "rules")+" off: "+strings.Join(off, ", "), prose.Count(len(off), "rule", "rules")+" off")

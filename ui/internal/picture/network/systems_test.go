@@ -12,6 +12,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -99,7 +100,7 @@ func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
 		sys := r.last.State().System()
 		for _, id := range sys.Config().Off { // a caption's spare rows explain them
 			text := engine.Reword(sys.Protocol().Rule(id).Off, sys.Protocol().LabelSet(sys.Labels()).Words)
-			if term := foreign.FindString(text); term != "" && !slices.Contains(explain.Vocabulary(sys).AbsentRules, id) {
+			if term := foreign.FindString(text); term != "" && !slices.Contains(outlook.Vocabulary(sys).AbsentRules, id) {
 				t.Errorf("%s, rule %s: got %q in: %s", scenario.Name, id, term, text)
 			}
 		}

@@ -379,7 +379,7 @@ func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	}
 
 	// The terminology that the user has chosen comes first.
-	vocabulary := Vocabulary(sys)
+	vocabulary := outlook.Vocabulary(sys)
 	if term := vocabulary.MessageName(m.Kind, nameInPicture); term != "" {
 		return term
 	}

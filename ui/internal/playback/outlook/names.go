@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
 // Name returns the display name of a node or a host. The picture labels hosts, so a node normally has the name of its
@@ -58,4 +59,14 @@ func relabel(w *engine.World, text string) string {
 	}
 	sys := w.System()
 	return w.Reword(text, sys.Protocol().LabelSet(sys.Labels()).Words)
+}
+
+// Vocabulary returns the words that the protocol declares for the label set in use.
+func Vocabulary(sys *engine.System) subject.Vocabulary {
+	for _, node := range sys.Nodes() {
+		if speaker, declares := node.Node.(subject.Speaker); declares {
+			return speaker.Vocabulary(sys.Labels())
+		}
+	}
+	return subject.Vocabulary{}
 }

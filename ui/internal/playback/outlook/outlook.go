@@ -22,6 +22,7 @@
 package outlook
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -302,7 +303,8 @@ func DescribeLostLeader(before, after *engine.World) string {
 
 	for _, node := range after.System().Nodes() {
 		if Leads(before, node.ID) && !Leads(after, node.ID) {
-			inUserTerms := relabel(after, " is no longer the leader.") // the user's terminology may rename "leader"
+			leader := cmp.Or(Vocabulary(after.System()).Leader, "leader")
+			inUserTerms := relabel(after, " is no longer the "+leader+".") // the user's terminology may rename it
 			return Name(after.System(), node.ID) + inUserTerms
 		}
 	}
