@@ -58,10 +58,15 @@ func findDelivery(w *engine.World, pattern engine.Choice) (engine.Choice, error)
 	pattern.Verb = engine.DropMsg
 	delivery, dropErr := w.On(engine.Bag).Resolve(pattern)
 	if dropErr != nil {
-		return pattern, errors.New(strings.Replace(err.Error(), "cannot deliver", "cannot delay", 1))
+		return pattern, asDelayError(err)
 	}
 	delivery.Verb = engine.DeliverMsg
 	return delivery, nil
+}
+
+// asDelayError rewords an error about a delivery as one about its delay.
+func asDelayError(err error) error {
+	return errors.New(strings.Replace(err.Error(), "cannot deliver", "cannot delay", 1))
 }
 
 func nameDelayed(c engine.Choice) string {

@@ -95,6 +95,7 @@ func TestDelayLastsUntilItsMessageIsTaken(t *testing.T) {
 func TestMistakesInAnExperimentAreReportedWithTheirLine(t *testing.T) {
 	firstLine := strings.Count(string(fileWithBody("x")), "\n") + 1
 	for body, want := range map[string]string{
+		"delay C1>V9":              "cannot delay C1>V9",
 		"delay C2>V1":              "cannot delay C2>V1",
 		"delay all":                "expected one message",
 		"release C1>V1":            "that message is not delayed",

@@ -263,6 +263,9 @@ func (s *Script) checkSteps(sys *engine.System, from int, errs *errorList) {
 			if e.Hides == 0 {
 				err = checkStep(e.Choice, sys)
 			}
+			if err != nil && e.Kind == Delay {
+				err = asDelayError(err)
+			}
 		case All:
 			_, err = sys.KnowsAll(e.Choice)
 		case Highlight:

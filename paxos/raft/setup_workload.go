@@ -122,7 +122,7 @@ func impliedClientTimers(n engine.Node) []engine.ImpliedTimer {
 	return []engine.ImpliedTimer{{Name: timerReconnect}}
 }
 
-// suspendsClientTimer stands in for the client's connections, which the model leaves out. A client waits for a
+// suspendsClientTimer substitutes for the client's connections, which the model leaves out. A client waits for a
 // lock without a time limit, and a publisher for as long as its leader has the message.
 func suspendsClientTimer(w *engine.World, id engine.NodeID, timer string) bool {
 	c := w.Node(id).(client)

@@ -10,7 +10,7 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Progress implements [progress.Source]. It says whether the transaction can still commit, and what each database
+// Progress implements [progress.Source]. It reports whether the transaction can still commit, and what each database
 // can do without the coordinator.
 func (co coordinator) Progress(w *engine.World) progress.Report {
 	co = w.Node(coordinatorID).(coordinator)
