@@ -73,6 +73,19 @@ func (r *repl) execInput(typed string) {
 		r.failedExpectations++
 	}
 	r.execLine(line)
+	if word != "call" && line != typed && strings.HasPrefix(line, "call ") {
+		r.stopAutomaticClients()
+	}
+}
+
+// stopAutomaticClients switches the automatic clients off after the user's first request in the screen's words, as
+// the screen does. The keyword "call" leaves them on, because released pipes depend on their requests.
+func (r *repl) stopAutomaticClients() {
+	if r.session.Sim.Clients && !r.hasOwnRequest {
+		r.session.Sim.Clients = false
+		r.printf("Automatic clients are now off; clients on turns them on again.")
+	}
+	r.hasOwnRequest = true
 }
 
 // commandNames returns the words that the REPL handles itself.

@@ -49,6 +49,7 @@ type repl struct {
 	printed       map[*script.Entry]bool // the entries that have been printed
 	isInteractive bool                   // the commands come from a terminal, not from a pipe
 	justListed    bool                   // the previous line listed the choices
+	hasOwnRequest bool                   // the user has made a request in the screen's words
 	unkept        []*run.Unkept          // what could not be saved
 
 	failedExpectations int // typed expectations that were false or invalid

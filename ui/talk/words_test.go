@@ -48,6 +48,21 @@ func TestScreenWordsAreUnderstood(t *testing.T) {
 	}
 }
 
+func TestFirstRequestInScreenWordsStopsAutomaticClients(t *testing.T) {
+	for input, want := range map[string]string{
+		"put x mine; run; get x; run":            "returns mine",
+		"c1 put x mine; latency 1":               "Clients off",
+		"put x mine; clients on; get x; loss 0":  "Clients on",
+		"call c1 put x mine via dev1; latency 1": "Clients on",
+	} {
+		got, _ := driveCluster(t, "quorum", "clients on; "+input, false)
+		lines := strings.Split(strings.TrimSpace(got), "\n")
+		if ending := strings.Join(lines[len(lines)-4:], "\n"); !strings.Contains(ending, want) {
+			t.Errorf("%s: got\n%s\nwant %q at the end", input, got, want)
+		}
+	}
+}
+
 func TestRefusalSuggestsFewCommands(t *testing.T) {
 	for _, c := range []struct{ protocol, input, want string }{
 		{"paxos", "frobnicate", "No: there is no command 'frobnicate'; try step, propose VALUE or help\n"},
@@ -57,6 +72,10 @@ func TestRefusalSuggestsFewCommands(t *testing.T) {
 		{"paxos", "propose room 101", "No: write propose VALUE, with one word"},
 		{"quorum", "put name John Smith", "No: write put KEY VALUE, with one word"},
 		{"quorum", "put x", "No: write put KEY VALUE"},
+		{"quorum", "set R=1 W=1", "No: r is a setting, which needs a new run; start synod with --with r=VALUE\n"},
+		{"quorum", "w 1", "--with w=VALUE"},
+		{"paxos", "acceptors=5", "--with acceptors=VALUE"},
+		{"paxos", "z", "No: there is no command 'z'; try step"},
 		{"quorum", "leave", "No: "}, // an operation of the replicas, which are no clients
 	} {
 		got, _ := driveCluster(t, c.protocol, c.input+"; where", false)

@@ -148,16 +148,34 @@ func RefuseUnknown(line string, sys *engine.System, ownWords []string) string {
 		}
 	}
 
+	if setting := findSetting(line, sys.Protocol()); setting != "" {
+		return fmt.Sprintf("%s is a setting, which needs a new run; start synod with --with %[1]s=VALUE", setting)
+	}
+
 	const maxQuoted = 40 // characters
 	problem := show.Clean("there is no command '" + string([]rune(word)[:min(maxQuoted, len([]rune(word)))]) + "'")
 	if advised := script.Advise(problem, line, sys); advised != problem {
 		return show.Clean(advised)
 	}
-	if near := engine.Closest(word, append(known, "kill")); len(near) > 0 {
+	if near := engine.Closest(word, append(known, "kill")); len(near) > 0 && len(word) > 1 {
 		return problem + "; expected '" + strings.Join(near[:min(len(near), maxSuggestions)], "' or '") + "'?"
 	}
 	examples := append(requests[:min(len(requests), maxSuggestions-1)], "help")
 	return problem + "; try " + prose.ListWith(examples, "or")
+}
+
+// findSetting returns the name of the parameter that a line such as "r=1", "r 1" or "set r=1" tries to change, or "".
+func findSetting(line string, protocol *engine.Protocol) string {
+	word, rest := CutCommand(line)
+	if word == "set" {
+		word, _ = CutCommand(rest)
+	}
+
+	name, _, _ := strings.Cut(word, "=")
+	if slices.ContainsFunc(protocol.Params, func(p engine.Param) bool { return p.Name == name }) {
+		return name
+	}
+	return ""
 }
 
 // describeWrongArguments returns the error message for a request whose arguments do not fit its operation.
