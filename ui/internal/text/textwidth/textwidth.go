@@ -3,6 +3,7 @@
 package textwidth
 
 import (
+	"strings"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
@@ -19,7 +20,8 @@ func Cells(s string) int {
 		}
 		n := SimpleGlyphLen(s[i:])
 		if n == 0 {
-			return displaywidth.String(ansi.Strip(s))
+			// Like an invalid byte, NUL has no width and ends a cluster. Unlike it, NUL survives Strip.
+			return displaywidth.String(ansi.Strip(strings.ToValidUTF8(s, "\x00")))
 		}
 		i += n
 	}
