@@ -29,6 +29,9 @@ func TestClickOnTheNextMessageOpensItsMenu(t *testing.T) {
 		if got := p.click("▶▶").expect("d drop", "deliver now").step(); got != before {
 			t.Errorf("step after the click = %d, want %d", got, before)
 		}
+		if got := p.press("esc", "right").click("next: ").step(); got != before+2 {
+			t.Errorf("step after a step and a click on the next one = %d, want %d", got, before+2)
+		}
 	})
 }
 

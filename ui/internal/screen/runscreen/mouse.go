@@ -54,8 +54,12 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 	case pane.AnswerTarget:
 		return answerQuestion
 	case pane.RowTarget:
+		// The line "next: …" is a button for the next step, even if that step delivers a message.
+		under := p.paneAt(at.X, at.Y)
+		isNextStepLine := under == nextStepPane || under == selectionPane
+		isDelivery := int(t) < len(r.View.Rows) && r.View.Rows[t].Choice.Verb == engine.DeliverMsg
 		switch {
-		case r.Running, int(t) < len(r.View.Rows) && r.View.Rows[t].Choice.Verb == engine.DeliverMsg:
+		case r.Running, isDelivery && !isNextStepLine:
 			return openMenu
 		case r.View.Selected == int(t):
 			return takeChoice
