@@ -163,17 +163,17 @@ func TestPhoneShowsOnlyCountedVotes(t *testing.T) {
 	phone.waitForValue(`document.querySelector("#state")?.textContent`, "Live")
 
 	losesVotes.Store(true)
-	phone.tapText("2. v")
+	phone.tapText("v")
 	phone.waitForCardText("Your answer was not confirmed.")
 	x.waitForText("0 of 1 have answered")
 	losesVotes.Store(false)
-	phone.tapText("2. v")
+	phone.tapText("v")
 	phone.waitForCardText("You answered 2.")
 	x.waitForText("1 of 1 have answered").press("C-c").waitForText("ready>")
 
 	startLecture()
 	phone.waitForCardText("Pick an answer.")
-	phone.tapText("2. v")
+	phone.tapText("v")
 	x.waitForText("1 of 1 have answered").press("q").waitForText("ready>")
 }
 
