@@ -138,8 +138,10 @@ type Lecture struct {
 type Followed struct {
 	Lines string
 	Lost  bool
-	// Counted has the results of Shell.Answer: for each question, the answer that was counted, or 0 if none was.
-	Counted map[int]int
+
+	// The result of Shell.Answer, if Question is not 0.
+	Question int
+	Counted  int // the answer that was counted, or 0 if none was
 }
 
 // Scene is an entry of a playlist.

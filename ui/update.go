@@ -116,8 +116,8 @@ func (a *app) dispatchMessage(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	case reachabilityMsg:
 		msg.run.Learned(msg.found)
 	case Followed:
-		if msg.Counted != nil {
-			a.follower.ConfirmVotes(msg.Counted)
+		if msg.Question != 0 {
+			a.follower.ConfirmVote(msg.Question, msg.Counted)
 		} else {
 			a.follower.Receive(msg.Lines, msg.Lost)
 		}

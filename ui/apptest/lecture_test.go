@@ -46,7 +46,7 @@ type attendee struct {
 	presenter    *presenter
 	feedPosition string
 	name         string
-	counted      map[int]int // the server's reply to the last vote
+	counted      ui.Followed // the server's reply to the last vote
 }
 
 // join adds an attendee, who receives the lecture so far.
@@ -58,7 +58,7 @@ func (p *presenter) join(name string) *attendee {
 			if err := p.room.Answer(name, q, n); err != nil && err != live.ErrClosed { // the poll may have closed
 				p.t.Errorf("%s cannot answer: %v", name, err)
 			}
-			a.counted = map[int]int{q: p.room.AnswerOf(name, q)}
+			a.counted = ui.Followed{Question: q, Counted: p.room.AnswerOf(name, q)}
 		},
 	}})
 	if _, ok := p.room.Enter(name); !ok {
@@ -72,7 +72,9 @@ func (a *attendee) receive() *attendee {
 	text, next, _ := a.presenter.feed.From(a.feedPosition)
 	a.feedPosition = next
 	a.m.Update(ui.Followed{Lines: string(text)})
-	a.m.Update(ui.Followed{Counted: a.counted})
+	if a.counted.Question != 0 {
+		a.m.Update(a.counted)
+	}
 	return a
 }
 

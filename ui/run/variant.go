@@ -22,8 +22,8 @@ type Variant struct {
 	Lost       int // how many choices before the cursor are no longer possible; Resume adds the user's
 	Change     string
 
-	departure  *timeline.Point // the point of the old run from which the user's inputs follow, or nil
-	stepsAfter []int           // see translation
+	departure   *timeline.Point // the point of the old run from which the user's inputs follow, or nil
+	translation *translation    // a pointer, since Variant must stay comparable
 }
 
 // plannedChoices returns the choices of the current line followed by the script's remaining ones, and how many
@@ -104,7 +104,7 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finis
 	}
 
 	cursor := min(s.Time.Cursor().Step, end.Step)
-	v := &Variant{Script: sc, Change: change, cursorStep: t.stepsAfter[cursor], departure: departure, stepsAfter: t.stepsAfter}
+	v := &Variant{Script: sc, Change: change, cursorStep: t.stepsAfter[cursor], departure: departure, translation: t}
 	for i := range cursor {
 		if t.missing[i] {
 			v.Lost++
@@ -241,10 +241,10 @@ func (s *Session) followScriptTo(step int) {
 // The cursor ends at the counterpart of old's.
 func (s *Session) repeatExperiment(v *Variant, old *Session) {
 	cursor := s.Time.Cursor()
-	s.followScriptTo(v.stepsAfter[v.departure.Step])
+	s.followScriptTo(v.translation.stepsAfter[v.departure.Step])
 
 	r := newRepeater(s, old, v.departure)
-	r.stepsAfter = v.stepsAfter
+	r.stepsAfter = v.translation.stepsAfter
 	defer func() { v.Lost += r.impossible }()
 
 	notes, end := old.ownAnnotations(), old.lineEnd()

@@ -108,7 +108,7 @@ func (p *Page) registerCallbacks(host js.Value) {
 		return nil
 	})
 	register("counted", func(a []js.Value) any {
-		p.Send(ui.Followed{Counted: map[int]int{a[0].Int(): a[1].Int()}})
+		p.Send(ui.Followed{Question: a[0].Int(), Counted: a[1].Int()})
 		return nil
 	})
 	register("lost", func([]js.Value) any {

@@ -259,13 +259,13 @@ func (f *Follower) voteOn(i int) vote {
 	return f.votes[i]
 }
 
-// ConfirmVotes stores the answer that the server has counted in each poll. After a 0, the user may vote again.
-func (f *Follower) ConfirmVotes(counted map[int]int) {
+// ConfirmVote stores the answer that the server has counted in a poll. After a 0, the user may vote again.
+func (f *Follower) ConfirmVote(poll, answer int) {
 	if f == nil {
 		return
 	}
 	for i, v := range f.votes {
-		if answer, ok := counted[v.poll]; ok {
+		if v.poll == poll {
 			f.votes[i] = vote{poll: v.poll, answer: answer}
 		}
 	}
