@@ -119,9 +119,10 @@ func (c *Card) findGap(columns freeStretch, y, width int) (x int, found bool) {
 // truncateLine shortens the card's texts in line y so that they end before column right.
 func (c *Card) truncateLine(y, right int) {
 	shorten := func(t *Text) {
+		isRemark := len(t.Line) == 1 && t.X > c.X+c.W/2 // such as a role at the right, which is left out rather than cut
 		switch {
 		case t.Y != y:
-		case t.X >= right:
+		case t.X >= right, isRemark && t.X+t.Line.Width() > right:
 			t.Line = nil
 		default:
 			t.Line = t.Line.truncate(right - t.X)
