@@ -166,9 +166,16 @@ func (p *program) expectOnPages(paragraphs []string) {
 }
 
 // textRows returns the three rows of text below the timeline.
-func (p *program) textRows() string {
+func (p *program) textRows() (text string) {
 	h := p.height()
-	return p.row(h-5) + p.row(h-4) + p.row(h-3)
+	top := h - 5
+	if _, y := p.locateCursor(); y >= 0 { // an answer's pages are as high as its question
+		top = min(top, y+1)
+	}
+	for y := top; y <= h-3; y++ {
+		text += p.row(y)
+	}
+	return text
 }
 
 // selectNode zooms the details, from the network, and selects the node with a title.

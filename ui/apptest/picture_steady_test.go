@@ -52,7 +52,10 @@ func TestCardsAndCursorKeepStillInAScenario(t *testing.T) {
 				before := p.locateCards()
 				after := p.press(p.answerKey()).locateCards()
 				isSameText := p.session().Question() == nil && p.session().Time.Cursor().Step == step
-				if isSameText && !maps.Equal(before, after) {
+				isInPlace := func(a, b canvas.Rect) bool { // a line that the question hid may fill the gap below its card
+					return a.X == b.X && a.Y == b.Y && a.W == b.W
+				}
+				if isSameText && !maps.EqualFunc(before, after, isInPlace) {
 					t.Errorf("%s: the answer at step %d moves the cards from %v to %v:\n%s", scenario.Name, step, before, after, p.screenText())
 				}
 				continue

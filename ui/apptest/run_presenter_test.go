@@ -42,7 +42,7 @@ func TestPresenterShowsWholeNarrationWithoutFaintText(t *testing.T) {
 			p.press("right")
 			screen := p.screenText()
 			did := p.session().Time.Cursor().Explain()
-			if did == nil {
+			if did == nil || strings.Contains(screen, "Back to step ") { // a rewind is announced instead
 				continue
 			}
 			words := strings.Fields(show.Step(did).Did)
