@@ -235,7 +235,7 @@ func etcdctl(c *realCluster, server int, args ...string) []string {
 
 func (etcd) status(c *realCluster, server int) (leads, hasLeader bool) {
 	output, ok := runClient(etcdctl(c, server, "endpoint", "status")...)
-	fields := strings.Split(output, ", ") // the fifth says whether it leads
+	fields := strings.Split(output, ", ") // the fifth field is "true" on the leader
 	return ok && fields[4] == "true", ok && !strings.Contains(output, "no leader")
 }
 
