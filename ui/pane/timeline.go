@@ -48,12 +48,12 @@ type timelineView struct {
 	row     moments.Row
 }
 
-// aimAt returns c with the click target of a step.
-func (t *timelineView) aimAt(c *canvas.Canvas, step int) *canvas.Canvas {
+// targetOf returns the click target of a step.
+func (t *timelineView) targetOf(step int) canvas.Target {
 	if step < len(t.line) {
-		return c.Aim(PointTarget{t.line[step]})
+		return PointTarget{t.line[step]}
 	}
-	return c.Aim(moments.Ahead(step))
+	return moments.Ahead(step)
 }
 
 func (t *timelineView) isInRange(step int) bool {
@@ -74,7 +74,7 @@ func (t *timelineView) drawTrack(c *canvas.Canvas) {
 		case x > cursor:
 			glyph, style = "─", canvas.Frame
 		}
-		t.aimAt(c, step).Put(x, 0, glyph, style)
+		c.Aim(t.targetOf(step)).Put(x, 0, glyph, style)
 	}
 }
 
@@ -98,14 +98,14 @@ func (t *timelineView) drawLabels(c *canvas.Canvas) {
 		case !t.isInRange(l.Step):
 			style = canvas.Muted
 		}
-		t.aimAt(c, l.Step).Text(l.X, 0, l.Text, style)
+		c.Aim(t.targetOf(l.Step)).Text(l.X, 0, l.Text, style)
 	}
 }
 
 // drawCursor draws a block at the current step.
 func (t *timelineView) drawCursor(c *canvas.Canvas) {
 	step := t.v.Point.Step
-	t.aimAt(c, step).Put(t.row.Column(step), 0, "█", canvas.Select)
+	c.Aim(t.targetOf(step)).Put(t.row.Column(step), 0, "█", canvas.Select)
 }
 
 func labelStyle(l *moments.Label, hues *palette) canvas.Style {

@@ -93,19 +93,21 @@ func (r *reader) appendSource(out *row, from engine.NodeID) {
 
 // appendText appends a row's text, which is a remark if it follows a value.
 func appendText(out *row, text string, hue Style, remark bool) {
-	span, spoken := Span{Text: text, Style: hue}, text
 	switch {
 	case remark:
-		span, spoken = Span{Text: " " + text, Style: Muted}, " "+text
+		span := Span{Text: " " + text, Style: Muted}
+		for f := range out.values {
+			out.values[f] = append(slices.Clip(out.values[f]), span)
+		}
+		out.spoken += span.Text
 	case text == "-":
-		span, spoken, out.empty = Span{Text: "–", Style: Muted}, "none", true
+		out.setValue(Span{Text: "–", Style: Muted})
+		out.spoken, out.empty = "none", true
 	case hue != Plain:
-		span.Style |= Bold
+		out.setValue(Span{Text: text, Style: hue | Bold})
+	default:
+		out.setValue(Span{Text: text})
 	}
-	for f := range out.values {
-		out.values[f] = append(slices.Clip(out.values[f]), span)
-	}
-	out.spoken += spoken
 }
 
 func (r *reader) formatVote(out *row, w *engine.World, v engine.Vote, hue Style) {

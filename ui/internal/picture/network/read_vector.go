@@ -71,7 +71,8 @@ func (p *plan) widthBeforeVector(g *group, cardLines int) int {
 // formatVector returns the vector of a version. The components that decide a comparison are filled: those
 // in which it is ahead, and those of the nodes named in compared. Its dot has an asterisk.
 func (n *Network) formatVector(v engine.Version, hue Style, named bool, compared []string) Line {
-	line := Line{{Text: "[", Style: Muted}}
+	line := make(Line, 0, 2*len(n.writers)+2)
+	line = append(line, Span{Text: "[", Style: Muted})
 	for i, writer := range n.writers {
 		count, name := 0, sanitize(n.sys.Protocol().NodeName(writer))
 		if at := slices.IndexFunc(v.Vector, func(c engine.Counter) bool { return c.Node == writer }); at >= 0 {
