@@ -22,8 +22,8 @@ const (
 // addArrival shows the last message that has arrived, at its receiver, if it is of the given kind. The caller adds
 // the kinds separately, because a refusal gets its room before other labels do.
 func (ml *messageLayer) addArrival(kind arrivalKind) {
-	i := slices.IndexFunc(ml.recent, ml.isShownArrival) // the steps are sorted newest first
-	if i < 0 || ml.isLocalView() {
+	i := slices.IndexFunc(ml.recent, ml.isNotableArrival) // the steps are sorted newest first
+	if i < 0 || !ml.isStillShown(ml.recent[i]) || ml.isLocalView() {
 		return
 	}
 
@@ -35,26 +35,31 @@ func (ml *messageLayer) addArrival(kind arrivalKind) {
 	}
 }
 
-// isShownArrival reports whether step s delivered a message whose arrival should be drawn. A paused picture shows
-// the latest delivery. An animation has too many, so it shows only those that explain the note on the receiver's card.
-func (ml *messageLayer) isShownArrival(s recentStep) bool {
+// isNotableArrival reports whether step s delivered a message whose arrival is worth drawing. A paused picture shows
+// the latest delivery. An animation has too many, so it shows only those that led to a notable decision.
+func (ml *messageLayer) isNotableArrival(s recentStep) bool {
 	if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil || ml.isHidden(s.Taken) {
 		return false
 	}
-	receiver := ml.byID[s.Taken.To]
-	if ml.byID[s.Taken.From] == receiver { // a message within one host has no link
+	if ml.byID[s.Taken.From] == ml.byID[s.Taken.To] { // a message within one host has no link
 		return false
 	}
 
-	hasJustArrived := s.fresh
 	if !ml.Running {
-		return hasJustArrived
+		return s.fresh
+	}
+	return slices.ContainsFunc(s.decisions, func(d explain.Decision) bool { return d.Notable })
+}
+
+// isStillShown reports whether the newest notable arrival is drawn. In an animation, a refused message stays as long as
+// the note on its receiver's card does, and any other only flashes. No older arrival returns in its place.
+func (ml *messageLayer) isStillShown(s recentStep) bool {
+	if !ml.Running {
+		return true
 	}
 
-	// A refused message stays as long as its note does. A message that led to a notable decision only flashes.
-	note := &ml.notes[receiver.index]
-	hasCausedNote := note.step == s.Step
-	return hasCausedNote && (note.refusal || (note.notable && hasJustArrived))
+	note := &ml.notes[ml.byID[s.Taken.To].index]
+	return note.step == s.Step && (note.refusal || s.fresh)
 }
 
 // placeArrival highlights the link of a message that has arrived. It marks the receiver's end with the message's

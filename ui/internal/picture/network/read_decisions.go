@@ -65,6 +65,7 @@ func (f *facts) readNotes() []cardNote {
 	picker := notePicker{facts: f, picked: notes, isFinal: isOverwritten}
 	for _, step := range f.recent {
 		picker.offerStep(step)
+		picker.closeQuorums(step)
 	}
 	return picker.picked
 }
@@ -87,8 +88,7 @@ type notePicker struct {
 // offerStep offers notes about one step for the hosts' cards. The first offer for a host wins, so the order is: the
 // step's notable decisions, the quorum that it has completed, and then any decision, however routine.
 func (p *notePicker) offerStep(s recentStep) {
-	decisions := explain.Decisions(s.Step)
-	for _, d := range decisions {
+	for _, d := range s.decisions {
 		if d.Notable && p.World.Up(d.Node) {
 			p.offer(d.Node, p.newNotableNote(d, s))
 		}
@@ -104,9 +104,19 @@ func (p *notePicker) offerStep(s recentStep) {
 	if !s.fresh && wouldDistract {
 		return
 	}
-	for _, d := range decisions {
+	for _, d := range s.decisions {
 		if p.World.Up(d.Node) {
 			p.offer(d.Node, newDecisionNote(d, s.Step))
+		}
+	}
+}
+
+// closeQuorums ends the offers for the members of the quorums that a step has completed. Otherwise an older decision
+// would return to a card once a later quorum has replaced that one.
+func (p *notePicker) closeQuorums(s recentStep) {
+	for _, q := range s.Quorums {
+		for _, id := range q.Nodes {
+			p.isFinal[p.byID[id].index] = true
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/ui/internal/playback/explain"
 )
 
 const (
@@ -18,8 +19,9 @@ const (
 // recentStep is a step whose effects are still marked.
 type recentStep struct {
 	*engine.Step
-	after *engine.World
-	fresh bool // it is the last step, or while time runs one of the last moments
+	decisions []explain.Decision
+	after     *engine.World
+	fresh     bool // it is the last step, or while time runs one of the last moments
 }
 
 // readRecentSteps returns the last step, or in simulated time those of the last seconds, newest first.
@@ -38,7 +40,7 @@ func (f *facts) readRecentSteps() (steps []recentStep) {
 			break
 		}
 		if step := f.tracker.Step(p); step != nil {
-			steps = append(steps, recentStep{step, p.State(), isLast || (f.Running && age < flashTime)})
+			steps = append(steps, recentStep{step, explain.Decisions(step), p.State(), isLast || (f.Running && age < flashTime)})
 		}
 		if !p.Timing.Timed() {
 			break
