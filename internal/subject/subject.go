@@ -111,8 +111,15 @@ func MoreKeysOf(field string) (n int) {
 	return n
 }
 
-// Disputed is the engine.Verdict.Evidence of a violation that concerns a range of indexes in the logs.
-type Disputed struct{ First, Last int }
+// WrongEntries is the engine.Verdict.Evidence of a violation that concerns a range of indexes in the logs.
+type WrongEntries struct {
+	First, Last int
+	Text        string // if set, only the entries with this text are wrong
+	Fault       string // Lost, Disputed, or other words for the legend, such as "a duplicate"
+}
+
+// Lost and Disputed are the faults of entries that were committed. The legend adds the protocol's word for that.
+const Lost, Disputed = "lost", "disputed"
 
 // Keyed is implemented by the body of a message that reads or writes one key of a store.
 type Keyed interface{ StoredKey() string }

@@ -111,14 +111,14 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 }
 
 // findDisputed returns the transactions that only the longer of two decisions on a segment has.
-func findDisputed(a, b string) subject.Disputed {
+func findDisputed(a, b string) subject.WrongEntries {
 	lastOf := func(decision string) (last int) {
 		for _, r := range parseTxRanges(decision) {
 			last = max(last, r.last)
 		}
 		return last
 	}
-	return subject.Disputed{First: min(lastOf(a), lastOf(b)) + 1, Last: max(lastOf(a), lastOf(b))}
+	return subject.WrongEntries{First: min(lastOf(a), lastOf(b)) + 1, Last: max(lastOf(a), lastOf(b)), Fault: subject.Disputed}
 }
 
 // finalizersText returns a note such as " (finalized by JN1)", or "" if no node has finalized the

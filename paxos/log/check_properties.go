@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/paxos/ballot"
 	"synod/paxos/guarded"
 	"synod/paxos/votes"
@@ -184,7 +185,10 @@ func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verd
 func checkExactlyOnce(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factEffect, fresh.Key) {
 		if f.Node == fresh.Node && f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at %s, request %s took effect in slot %s and again in slot %s", fresh.Node, fresh.Key, f.Value, fresh.Value))
+			slot, _ := strconv.Atoi(fresh.Value)
+			verdict := engine.Breaks(fmt.Sprintf("at %s, request %s took effect in slot %s and again in slot %d", fresh.Node, fresh.Key, f.Value, slot))
+			verdict.Evidence = subject.WrongEntries{First: slot, Last: slot, Fault: "a duplicate"}
+			return verdict
 		}
 	}
 	return engine.Holds()

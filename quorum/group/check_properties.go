@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/subject"
 )
 
 // The kinds of facts that the properties read.
@@ -158,7 +159,8 @@ func checkLeaderHasAll(election engine.Fact, acks iter.Seq[engine.Fact]) engine.
 		offset, _ := strconv.Atoi(ack.Key)
 		hasRecord := offset < len(leaderLog) && leaderLog[offset] == ack.Value
 		if !hasRecord {
-			return engine.Breaks(fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it", acked.value, election.Node, election.Key))
+			why := fmt.Sprintf("%s was acknowledged, but %s leads epoch %s without it", acked.value, election.Node, election.Key)
+			return breaksAt(offset, acked.value, subject.Lost, why)
 		}
 		verdict = engine.Holds()
 	}
@@ -320,7 +322,8 @@ func (s *settings) checkSameCopies(w *engine.World) engine.Verdict {
 			n := min(len(m.log), len(other.log))
 			if m.index.prefix(n).digest != other.index.prefix(n).digest {
 				offset := persistent.CommonPrefix(m.log, other.log)
-				return engine.Breaks(fmt.Sprintf("at offset %d, %s has %s but %s has %s", offset, other.id, other.log[offset], id, m.log[offset]))
+				why := fmt.Sprintf("at offset %d, %s has %s but %s has %s", offset, other.id, other.log[offset], id, m.log[offset])
+				return breaksAt(offset, "", "the copies differ", why)
 			}
 			if n > 0 {
 				verdict = engine.Holds()
@@ -339,7 +342,19 @@ func checkNoDuplicates(id engine.NodeID, _, after engine.Node) engine.Verdict {
 	}
 
 	if value := m.firstDuplicate(); value != "" {
-		return engine.Breaks(fmt.Sprintf("%s has %s twice in its log", id, value))
+		offset := len(m.log) - 1
+		for m.log[offset].value != value {
+			offset--
+		}
+		return breaksAt(offset, value, "a duplicate", fmt.Sprintf("%s has %s twice in its log", id, value))
 	}
 	return engine.Holds()
+}
+
+// breaksAt is engine.Breaks for a violation that concerns the records at an offset, which the picture marks. If value
+// is not empty, it marks only that record.
+func breaksAt(offset int, value, fault, why string) engine.Verdict {
+	verdict := engine.Breaks(why)
+	verdict.Evidence = subject.WrongEntries{First: offset + 1, Last: offset + 1, Text: value, Fault: fault}
+	return verdict
 }

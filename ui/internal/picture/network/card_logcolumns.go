@@ -506,40 +506,69 @@ func (t *logColumns) listUnapplied() (texts []string) {
 	return texts
 }
 
-// findWrongEntries marks the entries that a violation is about: those that the violated property names, those that
-// are committed but differ from another committed entry, and those that are committed but missing on the leader.
+// findWrongEntries marks the entries that a violation is about.
 func (t *logColumns) findWrongEntries() {
 	if !t.hasViolation() {
 		return
 	}
-	disputed, _ := t.At.Score[show.Violations(t.At)[0]].Evidence.(subject.Disputed)
 
-	leader := t.findSoleLeader()
+	var declared []subject.WrongEntries
+	for _, property := range show.Violations(t.At) {
+		if wrong, ok := t.At.Score[property].Evidence.(subject.WrongEntries); ok {
+			declared = append(declared, wrong)
+		}
+	}
+
+	leader := t.findNewestLeader()
 	for _, c := range t.cards {
 		for i := range c.log.entries {
 			e, index := &c.log.entries[i], c.log.first+i
-			contradicts := func(other *content) bool {
-				rival := other.log.at(index)
-				return rival.fate != openEntry && (rival.Committed || rival.fate == committedEntry) && conflicts(e.Entry, rival.Entry)
+			if e.Text == "" {
+				continue
 			}
 
-			switch {
-			case e.Text == "" || (e.fate != committedEntry && !e.Committed):
-			case disputed.First <= index && index <= disputed.Last, slices.ContainsFunc(t.cards, contradicts):
-				e.fault = "disputed"
-			case leader != nil && (index > leader.log.last() || conflicts(e.Entry, leader.log.at(index).Entry)):
-				e.fault = "lost"
+			e.fault = t.judgeCommit(e, index, leader)
+			for _, wrong := range declared {
+				if wrong.First <= index && index <= wrong.Last && (wrong.Text == "" || wrong.Text == e.Text) {
+					e.fault = wrong.Fault
+				}
 			}
 		}
 	}
 }
 
-// findSoleLeader returns the card of the only leader that must have every committed entry, or nil. A log that has
-// ballots may have gaps, and with several leaders the picture cannot tell which is deposed.
-func (t *logColumns) findSoleLeader() *content {
-	leaders := slices.DeleteFunc(slices.Clone(t.cards), func(c *content) bool { return !c.leads })
-	if len(leaders) != 1 || t.hasBallots() {
+// judgeCommit returns the fault of a committed entry that differs from another committed entry, or that a later
+// leader lacks. It returns "" for any other entry. leader may be nil.
+func (t *logColumns) judgeCommit(e *logEntry, index int, leader *content) string {
+	if e.fate != committedEntry && !e.Committed {
+		return ""
+	}
+
+	contradicts := func(other *content) bool {
+		rival := other.log.at(index)
+		return rival.fate != openEntry && (rival.Committed || rival.fate == committedEntry) && conflicts(e.Entry, rival.Entry)
+	}
+	if slices.ContainsFunc(t.cards, contradicts) {
+		return subject.Disputed
+	}
+
+	mustBeOnLeader := leader != nil && leader.round >= e.Tint.Round
+	if mustBeOnLeader && (index > leader.log.last() || conflicts(e.Entry, leader.log.at(index).Entry)) {
+		return subject.Lost
+	}
+	return ""
+}
+
+// findNewestLeader returns the card of the leader of the highest term, or nil. It also returns nil if the logs have
+// ballots, because then even a leader's log may have gaps.
+func (t *logColumns) findNewestLeader() (newest *content) {
+	if t.hasBallots() {
 		return nil
 	}
-	return leaders[0]
+	for _, c := range t.cards {
+		if c.leads && (newest == nil || c.round > newest.round) {
+			newest = c
+		}
+	}
+	return newest
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/subject"
 )
 
 // This file writes the heading of the logs, and the legend of their marks.
@@ -113,10 +114,19 @@ func (t *logColumns) formatLegend() (items []Line) {
 		items = append(items, Line{{Text: " " + mark, Style: style}, {Text: " " + meaning + " ", Style: Muted}})
 	}
 
-	for _, fault := range []string{"lost", "disputed"} {
-		if t.hasEntry(func(e logEntry) bool { return e.fault == fault }) {
-			add(refusedMark, Danger|Bold, t.committedWord()+", but "+fault)
+	var faults []string
+	for _, c := range t.cards {
+		for _, e := range c.log.entries {
+			if e.fault != "" && !slices.Contains(faults, e.fault) {
+				faults = append(faults, e.fault)
+			}
 		}
+	}
+	for _, fault := range faults {
+		if fault == subject.Lost || fault == subject.Disputed {
+			fault = t.committedWord() + ", but " + fault
+		}
+		add(refusedMark, Danger|Bold, fault)
 	}
 
 	hasCommitMark := func(e logEntry) bool { return e.fate == committedEntry && e.fault == "" }

@@ -22,6 +22,7 @@ type content struct {
 	badge          string
 	termWord       string   // the label of its first row that shows a term, such as "epoch"
 	hasActiveRound bool     // its hue is that of a ballot, a term or a request that it is working on
+	round          int      // the number of that ballot or term, or 0
 	log            *logTail // may be nil
 
 	widthHint, linesHint int
@@ -260,6 +261,7 @@ func (r *reader) mergeHead(merged *content, w *engine.World, node *nodeCard) {
 	// the host's default colour.
 	if node.Tint != (engine.Tint{}) {
 		merged.hasActiveRound = true
+		merged.round = node.Tint.Round
 	}
 	if roundHue := r.tintHue(node.Tint); roundHue != Plain {
 		merged.hue = roundHue
