@@ -21,6 +21,7 @@ const (
 	msgQuestionOpen     = "A question is open: answer with its number."
 	msgTrialWaits       = "The lesson waits for you: {check} runs the model checker."
 	suffixSkip          = " {next} skips it."
+	suffixRequest       = " {client} makes a request."
 	msgAtLecture        = "This is the lecture's current step. {take} starts your own branch, and {script} returns."
 	msgNoPlaylist       = "No lecture is open: synod open FILE opens one, a text file with one scenario per line."
 	msgFirstScene       = "This is the first in the list."

@@ -50,6 +50,9 @@ func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
 	if result.IsEnd() {
 		return s.Notify(cmp.Or(s.describeUnfinished(result), atEnd(result)))
 	}
+	if result.Text != "" && awaitsFirstRequest(s.run) { // the message covers the advice that names this key
+		return s.Notify(result.Text + suffixRequest)
+	}
 	return s.Notify(result.Text)
 }
 
