@@ -46,8 +46,7 @@ func (f *facts) isNarratedNext(e engine.Envelope) bool {
 	return slices.Contains(f.Awaited, e.Choice(engine.DropMsg)) || slices.Contains(f.Awaited, e.Choice(engine.DeliverMsg))
 }
 
-// hasRoomForAll reports whether a scripted picture has so few messages that leaving one out would hide more than it
-// clears up.
+// hasRoomForAll reports whether a scripted picture has so few messages that each one that is drawn can have a label.
 func (f *facts) hasRoomForAll(all []message) bool {
 	if f.isSimulated() {
 		return false
@@ -61,7 +60,7 @@ func (f *facts) hasRoomForAll(all []message) bool {
 
 // setAsideAbandoned moves the older messages that the script has abandoned to f.setAside, and returns the others.
 func (f *facts) setAsideAbandoned(all []message) (kept []message) {
-	if f.Abandoned == nil || f.isCalm {
+	if f.Abandoned == nil {
 		return all
 	}
 	for _, m := range all {

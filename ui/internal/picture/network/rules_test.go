@@ -5,15 +5,19 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/internal/testenv"
 	"synod/paxos"
 	"synod/presets"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/delay"
+	"synod/ui/show"
 )
 
 // These tests apply the rules for every picture to scenarios, to running clusters with faults, and to partitions.
@@ -21,7 +25,8 @@ import (
 // findBrokenRule describes the first rule that a picture of a state breaks, or returns "".
 func findBrokenRule(pic *network.Picture, v *network.View) string {
 	w := v.At.State()
-	return cmp.Or(findSecondLabel(pic, v), findCrossedWall(pic, w), findUncountedOmission(pic), findVoteWithoutBallot(pic, w))
+	return cmp.Or(findSecondLabel(pic, v), findDrawnLeftover(pic, v), findCrossedWall(pic, w), findUncountedOmission(pic),
+		findVoteWithoutBallot(pic, w), findSilentUnapplied(pic, v), findUnmarkedReply(pic, v), findUnmarkedEntry(pic, v))
 }
 
 // findSecondLabel describes a link that has two labels in one direction, although nothing moves.
@@ -100,6 +105,167 @@ func findVoteWithoutBallot(pic *network.Picture, w *engine.World) string {
 	return ""
 }
 
+// listMarks returns the marks whose text matches a pattern.
+func listMarks(pic *network.Picture, pattern *regexp.Regexp) []network.Mark {
+	return slices.DeleteFunc(slices.Clone(pic.Marks), func(m network.Mark) bool { return !pattern.MatchString(m.Line.String()) })
+}
+
+// newAbandonedFilter returns a function that reports whether no step of the run takes a message.
+func (r *playedRun) newAbandonedFilter() func(*engine.Message) bool {
+	isTaken := map[engine.Choice]bool{}
+	for _, p := range r.points {
+		if c := p.Choice; c.Verb.OfMessage() {
+			isTaken[engine.Choice{Verb: engine.DeliverMsg, From: c.From, To: c.To, Kind: c.Kind, Key: c.Key, Text: c.Text}] = true
+		}
+	}
+	return func(m *engine.Message) bool { return !isTaken[m.Choice(engine.DeliverMsg)] }
+}
+
+var messageTotal = regexp.MustCompile(`^ \d+ (older|other) message`)
+
+// findDrawnLeftover describes an older message that is drawn although the script has abandoned it, or a total that
+// is not single and quiet.
+func findDrawnLeftover(pic *network.Picture, v *network.View) string {
+	totals := listMarks(pic, messageTotal)
+	if len(totals) > 1 || (len(totals) == 1 && totals[0].Line[0].Style != network.Muted) {
+		return "the messages that are not drawn need one quiet total"
+	}
+	if v.Abandoned == nil {
+		return ""
+	}
+
+	delayed := delay.After(v.At).In(v.At.State())
+	for _, c := range pic.Chips {
+		for _, m := range c.Messages {
+			isOlder := int(m.Sent) < v.At.State().Steps()
+			isDelayed := slices.ContainsFunc(delayed, m.Same)
+			if isOlder && !isDelayed && v.Abandoned(m.Message) {
+				return fmt.Sprintf("%q is drawn, although it is abandoned", c.Line)
+			}
+		}
+	}
+	return ""
+}
+
+// readLog returns the log on a node's card, and reports whether there is one.
+func readLog(w *engine.World, id engine.NodeID) (engine.Log, bool) {
+	card, _ := w.Card(id)
+	for _, row := range card.Rows {
+		if log, isLog := row.Value.(engine.Log); isLog {
+			return log, true
+		}
+	}
+	return engine.Log{}, false
+}
+
+// lastCommitted returns the last index of a log that its node knows to be committed. With facts, it is the last one
+// that an observer does.
+func lastCommitted(log engine.Log, facts *engine.Facts) int {
+	for index := log.Last; index >= log.First; index-- {
+		e := log.At(index)
+		if e.Committed {
+			return index
+		}
+		if facts == nil {
+			continue
+		}
+		for fact := range facts.With(log.Chosen, strconv.Itoa(index)) {
+			if fact.Value == e.Value {
+				return index
+			}
+		}
+	}
+	return log.First - 1
+}
+
+var serviceRemark, unappliedNote = regexp.MustCompile(`has applied it`), regexp.MustCompile(`not applied yet`)
+
+// findSilentUnapplied describes a service that lacks a committed entry without saying so, or the reverse.
+func findSilentUnapplied(pic *network.Picture, v *network.View) string {
+	w := v.At.State()
+	if len(listMarks(pic, serviceRemark)) == 0 || show.Violations(v.At) != nil {
+		return ""
+	}
+
+	facts := w.Facts()
+	committed, applied := 0, 0
+	for _, node := range w.System().Nodes() {
+		if log, hasLog := readLog(w, node.ID); hasLog {
+			committed = max(committed, lastCommitted(log, &facts))
+		}
+		if source, declares := node.Node.(subject.Source[*engine.World]); declares {
+			shown, _ := readLog(w, engine.NodeID(source.Subject(w).Service.Node))
+			applied = lastCommitted(shown, nil)
+		}
+	}
+
+	saysSo := len(listMarks(pic, unappliedNote)) > 0
+	if saysSo != (applied < committed) {
+		return fmt.Sprintf("%d entries are committed and %d applied, but the note about that is %v", committed, applied, saysSo)
+	}
+	return ""
+}
+
+// findUnmarkedReply describes a reply to a client that has just violated a property, but has no red label with a cross.
+func findUnmarkedReply(pic *network.Picture, v *network.View) string {
+	c, sys := v.At.Choice, v.At.State().System()
+	if v.Running || show.NewViolation(v.At) < 0 || c.Verb != engine.DeliverMsg || !sys.Role(c.To).Client {
+		return ""
+	}
+
+	isRedLabel := func(m network.Mark) bool {
+		isOnLink := m.Target.Peer == sys.HostOf(c.To)
+		isRed := !slices.ContainsFunc(m.Line, func(s network.Span) bool { return s.Style.Role() != network.Danger })
+		return isOnLink && isRed && strings.Contains(m.Line.String(), "✗")
+	}
+	if !slices.ContainsFunc(pic.Marks, isRedLabel) {
+		return "the wrong reply has no red label"
+	}
+	return ""
+}
+
+// hasWrongEntry reports whether a log has an entry on a red background, followed by a cross.
+func hasWrongEntry(pic *network.Picture) bool {
+	for _, card := range pic.Cards {
+		for _, text := range card.Texts {
+			for i, span := range text.Line {
+				if i > 0 && span.Text == "✗" && text.Line[i-1].Text != " " {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// entryProperties lists the properties whose violation in a replicated log is the fault of an entry.
+var entryProperties = []string{"AGREE", "SMS", "LEADER-COMPLETE", "ACK-DURABLE", "EXACTLY-ONCE", "ONCE", "SAME-COPIES"}
+
+// findUnmarkedEntry describes a new violation in the logs that marks no entry, or a marked entry without a violation.
+func findUnmarkedEntry(pic *network.Picture, v *network.View) string {
+	if show.Violations(v.At) == nil && hasWrongEntry(pic) {
+		return "an entry is marked as wrong, although nothing is violated"
+	}
+	w, violated := v.At.State(), show.NewViolation(v.At)
+	if violated < 0 || hasWrongEntry(pic) {
+		return ""
+	}
+
+	property, reason := w.System().Properties()[violated].ID, v.At.Score[violated].Broken
+	if !slices.Contains(entryProperties, property) {
+		return ""
+	}
+	for _, node := range w.System().Nodes() {
+		log, hasLog := readLog(w, node.ID)
+		for index := log.First; hasLog && index <= log.Last; index++ {
+			if property != "ACK-DURABLE" || strings.Contains(reason, log.At(index).Text) { // a lost write may be in no log
+				return "no entry is marked, although " + reason
+			}
+		}
+	}
+	return ""
+}
+
 // Each default cluster is split in two in every possible way, and then runs on.
 func TestEveryPartitionIsShownOnceAndTruly(t *testing.T) {
 	type split struct {
@@ -158,6 +324,8 @@ func TestNothingLooksLostThatIsNot(t *testing.T) {
 	}{
 		{"etcd-leader-loss", 14, []string{"pear: committed, not applied yet"}},
 		{"longest-log-wins", 22, []string{"tx4★", "tx5✗", "but disputed"}},
+		{"raft-term-lost", 10, []string{"no-op¹★", "tea¹✗", "committed, but lost"}},
+		{"exactly-once", 14, []string{"add★   add✗", "✗ a duplicate"}},
 		{"unclean-election", 16, []string{"m1★", "m2✗", "committed, but lost"}},
 		{"gfs-slow-clock", 8, []string{"clock 1", "clock 2"}},
 		{"reconfiguration", 12, []string{"config(S3, S4, S5)"}},
@@ -196,15 +364,4 @@ func TestASCIIHasNoCrownAndCountsInDigits(t *testing.T) {
 	screen := paint(r.net.Layout(v, 70, 17), true).String()
 	wantText(t, screen, " leader", "acks 1")
 	wantNoText(t, screen, "W leader", "o.")
-}
-
-func TestCalmPictureDrawsEvenAbandonedMessages(t *testing.T) {
-	for scenario, step := range map[string]int{"no-first-phase": 3, "one-vote-decides": 7, "hdfs-pipeline-recovery": 16} {
-		r := playScenario(t, scenario)
-		v := r.viewAt(step)
-		v.Abandoned = func(*engine.Message) bool { return true }
-		if pic := r.net.Layout(v, 80, 17); pic.Undrawn != nil {
-			t.Errorf("%s: got %d messages only counted, want all drawn:\n%s", scenario, len(pic.Undrawn), paint(pic, false))
-		}
-	}
 }

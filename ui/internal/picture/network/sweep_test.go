@@ -41,12 +41,16 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 	cutNotes := map[string]bool{}
 	for _, scenario := range testenv.Sample(t, allScenarios(), 42) {
 		r := playScript(t, scenario.Script)
+		isAbandoned := r.newAbandonedFilter()
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
 			first, seen := r.net.Layout(r.view(), size[0], size[1]), newLabelWatch()
 			for _, p := range r.points {
 				v := &network.View{At: p}
 				if next := p.Children(); len(next) > 0 {
 					v.Next = next[0].Choice
+				}
+				if (p.Step+i)%2 == 0 { // the other steps are drawn as if the user had left the script
+					v.Abandoned = isAbandoned
 				}
 				pic := r.net.Layout(v, size[0], size[1])
 				defect := cmp.Or(findDefect(pic, p.World), findMovedCard(first, pic))

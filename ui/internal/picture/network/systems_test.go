@@ -74,8 +74,8 @@ var foreignTerms = map[string]string{
 	"zab zookeeper":                         `peers?|terms?|ballots?|index|slots?`,
 	"raft etcd":                             `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?`,
 	"raft rabbitmq":                         `servers?|AppendEntries|RequestVote|matchIndex|nextIndex|epochs?|accepts writes`,
-	"lightweight-transactions cassandra":    `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?`,
-	"lightweight-transactions cassandra-v2": `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?`,
+	"lightweight-transactions cassandra":    `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?|P2c`,
+	"lightweight-transactions cassandra-v2": `acceptors?|proposers?|learners?|chosen|terms?|epochs?|slots?|vnodes?|P2c`,
 	"quorum riak":                           `preference lists?|leaders?|digests?|mutations?`,
 	"quorum cassandra":                      `vnodes?|preflists?|siblings?|vectors?|leaders?|sloppy|fallback|context`,
 }

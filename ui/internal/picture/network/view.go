@@ -34,7 +34,7 @@ type View struct {
 	// Awaited has the steps that a page is about to describe. Their messages keep a label even if they are blocked.
 	Awaited []engine.Choice
 	// Abandoned reports whether a script has no further use for a message. Once it is no longer new, such a message is
-	// only counted, unless there are few. It may be nil.
+	// only counted. It may be nil.
 	Abandoned func(*engine.Message) bool
 	// Running is set while simulated time passes: routine messages become symbols, and nothing is
 	// marked as new.
