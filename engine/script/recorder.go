@@ -218,17 +218,24 @@ func (r *Recorder) writeJump(to *timeline.Point) error {
 	return r.writeEntry(&e)
 }
 
-// ID returns the recording's ID, such as b7, of a point that it has recorded.
-func (r *Recorder) ID(p *timeline.Point) string { return r.points.idOf(p) }
+// ID returns the recording's ID of a point, such as b7, or "" if it has not recorded that point.
+func (r *Recorder) ID(p *timeline.Point) string {
+	if !r.points.contains(p) {
+		return ""
+	}
+	return r.points.idOf(p)
+}
 
-// Add records an entry that is not a move, such as narration, a mark or a delay, or else a jump that undoes or
-// removes a number of steps. It rejects entries that would not parse back. Unlock entries are ignored, because the header's menu already
-// includes them.
+// Add records an entry that is not a move, such as narration, a mark or a delay, or else a jump: one that undoes or
+// removes a number of steps, or one to the ID of a recorded point. It rejects entries that would not parse back. Unlock
+// entries are ignored, because the header's menu already includes them.
 func (r *Recorder) Add(e Entry) error {
 	delivery := e.Choice
 	switch {
 	case e.Kind == Back && e.Hides != 0 && e.N > 0 && e.N <= r.at.Step:
 		r.at, *r.delays = r.at.Up(e.N), nil
+	case e.Kind == Back && e.Hides == 0 && r.points.lookup(e.Text) != nil:
+		return r.writeJump(r.points.lookup(e.Text))
 	case e.Moves():
 		return &Error{Problem: "a step cannot be added as an entry; expected narration, a mark or a question"}
 	case e.Kind == Unlock:

@@ -220,7 +220,7 @@ var (
 	editableLine = regexp.MustCompile(`^([?+-] .*)|^(?:> ?(.*)|== (.*)|(mark \w+).*|(title|begin|end|speed|pauses):.*)$`)
 
 	// The last lines say where the run stands and what is pending there, so each save rewrites them.
-	ownEnding = regexp.MustCompile(`(back [a-z]\d+\r?\n)?((what-if|\| .*|you queue .*)\r?\n)*(# the end of the recording\r?\n)?$`)
+	ownEnding = regexp.MustCompile(`(back [a-z]\d+\r?\n)?((keep|what-if|\| .*|you queue .*)\r?\n)*(# the end of the recording\r?\n)?$`)
 )
 
 // findLostLine returns a line or a comment of the old file that the new one lacks, although the user has
@@ -313,10 +313,8 @@ func reviseAndReopen(t *testing.T, path string, random *rand.Rand) string {
 		path = saved[1]
 	}
 
-	// A trim that starts at a queued request is empty on the screen. The reopened file replays the script's later steps.
 	got, want := describeReplay(t, openSavedFile(t, path).session()), describeReplay(t, r.session())
-	startsAtQueuedRequest := strings.HasPrefix(want, "the trim is empty") && strings.Contains(readFile(t, path), "\nyou queue ")
-	if got != want && !startsAtQueuedRequest {
+	if got != want {
 		t.Fatalf("after %q, got the replay\n%s\nwant\n%s\nof\n%s", r.log, got, want, readFile(t, path))
 	}
 

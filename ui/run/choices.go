@@ -2,7 +2,9 @@ package run
 
 import (
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
@@ -167,7 +169,7 @@ func (s *Session) isNextInScript(c engine.Choice) bool {
 // takeUntimedChoice takes the step c outside simulated time. It returns the violation or the error, if any.
 func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	timing := s.timingOfUntimedStep(c)
-	if author == whatif.User && (whatif.IsFault(c, false) || c.Verb == engine.CallOp) && s.isLegal(c) {
+	if author == whatif.User && (whatif.IsFault(c, false) || c.Verb == engine.CallOp || s.isRelease(c)) && s.isLegal(c) {
 		s.keepRestOfScript(c)
 	}
 
@@ -202,8 +204,11 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 	if err != nil {
 		return err.Error(), false
 	}
-	if replaced != p {
-		s.replaceInputsOf(p, inputs)
+	if replaced == p { // it keeps its delays and its what-if
+		inputs = recfile.OfKind(inputs, script.Queue)
+	}
+	if len(inputs) > 0 || len(s.Inputs.PendingAt(p.Parent).Lines) > 0 {
+		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)
 	}
 
 	s.creditStudent(p)

@@ -31,8 +31,7 @@ func (s *Session) Delay(c engine.Choice) error {
 
 	// With this key, the other messages get the same random latencies as in the run without the delay.
 	var latencyKey string
-	isFirstFault := s.Time.Cursor().Timing.Keyed == "" && !slices.ContainsFunc(s.inputsAtCursor(), isUsersDelay)
-	if s.Timed() && isFirstFault {
+	if s.Timed() && s.Time.Cursor().Timing.Keyed == "" {
 		latencyKey = s.latencyKeyFor(c)
 	}
 
@@ -162,6 +161,11 @@ func (s *Session) isDelayed(pattern engine.Choice) bool {
 	w := s.Time.Cursor().World
 	c, err := w.Resolve(w.Spell(pattern))
 	return err != nil || s.Sim.Instructions().Delayed.Has(c)
+}
+
+// isRelease reports whether c delivers a message that was delayed before the last step.
+func (s *Session) isRelease(c engine.Choice) bool {
+	return c.Verb == engine.DeliverMsg && delay.After(s.Time.Cursor()).Has(c)
 }
 
 // withoutDelayed returns the steps that are possible in turn from the cursor if no delayed message is delivered.

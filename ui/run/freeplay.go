@@ -318,6 +318,8 @@ func (s *Session) takeNewTimedStep(c engine.Choice, author whatif.Author) (msg s
 	case whatif.IsFault(c, true):
 		s.preserveLatencies(steps, c) // for comparing the runs with and without the fault
 		s.keepRestOfScript(c)
+	case s.isRelease(c) && author == whatif.User:
+		s.keepRestOfScript(c)
 	case c.Verb == engine.CallOp && author == whatif.User && len(steps) == 1: // a wait would begin a what-if
 		s.keepRestOfScript(c)
 	}

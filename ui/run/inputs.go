@@ -50,6 +50,7 @@ func (s *Session) addInputs(leavesScript bool, added ...script.Entry) {
 // setInputs replaces the inputs at p that no step has followed. They are recorded at once, because the user may quit
 // before there is a step.
 func (s *Session) setInputs(p *timeline.Point, lines []script.Entry, leavesScript bool) {
+	s.abandonInputsAfter(p)
 	old := s.Inputs.PendingAt(p).Lines
 	lines = s.Inputs.SetInputs(s.Sim, p, lines, leavesScript)
 
@@ -61,17 +62,29 @@ func (s *Session) setInputs(p *timeline.Point, lines []script.Entry, leavesScrip
 	}
 }
 
-// replaceInputsOf makes the given inputs those of the step to p, which has just been taken off the current line. If
-// that step was taken before, the requests that were queued then are cancelled.
-func (s *Session) replaceInputsOf(p *timeline.Point, inputs []script.Entry) {
-	stale := recfile.OfKind(s.Inputs.PendingBefore(p).Lines, script.Queue)
-	if len(stale) > 0 && len(recfile.OfKind(inputs, script.Queue)) == 0 {
-		s.setInputs(p.Parent, slices.Concat(inputs, stale), false)
-		s.setInputs(p.Parent, inputs, false)
+// abandonInputsAfter is called when the user acts at p. It gives up the inputs at later points that no step has
+// followed, or they would take effect if the new course reached their point. Only the script's next step keeps its own.
+func (s *Session) abandonInputsAfter(p *timeline.Point) {
+	if !slices.Contains(s.Inputs.DiscardPendingAfter(p), s.Player.At()) {
+		return
 	}
-	if len(inputs) > 0 || len(s.Inputs.PendingAt(p.Parent).Lines) > 0 {
-		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)
+
+	if s.Player.Left() == 0 {
+		s.playedInputs = nil
 	}
+	if s.playedInputs != nil {
+		s.Inputs.SetInputs(s.Sim, s.Player.At(), s.playedInputs, false)
+	}
+}
+
+// withLatencyKey returns a delay or a request of the user with the key that is pending at the cursor. A fault that was
+// undone there has selected the table of random latencies, and a copy may leave that fault out.
+func (s *Session) withLatencyKey(input script.Entry) script.Entry {
+	at := s.Time.Cursor()
+	if input.Author != script.You || at.Timing.Keyed != "" {
+		return input
+	}
+	return recfile.WithLatencyKey(input, s.Inputs.PendingAt(at).LatencyKey)
 }
 
 // scriptInputsAt returns the inputs that the script has made at p for a step that it has yet to take.
@@ -93,18 +106,27 @@ func (s *Session) returnToScriptAt(p *timeline.Point) {
 // recordStep notes who has caused the step to p, which has just been taken, and writes it to the recording.
 func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
 	s.Record.ensureFile()
-	wasByUser := s.Inputs.AuthorOf(p) == whatif.User
+	oldQueue := s.Inputs.QueuedBefore(p)
 
 	// In the sandbox the user picks every step, so a step there ends a what-if.
 	inputs := s.Inputs.Note(p, author, !s.Free)
 
-	isNewlyByUser := !wasByUser && s.Inputs.AuthorOf(p) == whatif.User
-	if isNewlyByUser {
-		s.Record.Move(p.Parent) // a mere jump to a known step could not name its author
+	changesQueue := !slices.Equal(oldQueue, s.Inputs.QueuedBefore(p))
+	s.addStep(recfile.Change{At: p, Inputs: inputs, IsNewInput: changesQueue || s.Inputs.AuthorOf(p) == whatif.User})
+}
+
+// addStep records the step to the cursor, which the account has noted.
+func (s *Session) addStep(step recfile.Change) {
+	if s.Inputs.AuthorOf(step.At) == whatif.User {
+		s.abandonInputsAfter(step.At.Parent)
 	}
-	s.Record.prepareStep(p, inputs)
-	s.unhideSteps(p) // the step may have been undone earlier
-	s.Record.Move(p)
+	s.Record.addStep(step)
+
+	// If the step was taken before, the line goes on as it did then. That course may have been undone, or may have had
+	// other requests waiting.
+	if next := s.Time.Next(); next != nil && (s.branches().IsHidden(next) || s.Inputs.HasStaleQueue(next)) {
+		s.Time.EndAtCursor()
+	}
 }
 
 // advancePlayer plays the script's next entry, and leaves the cursor at the script's new position. It notes the
@@ -125,7 +147,7 @@ func (s *Session) advancePlayer() (event script.Event, ok bool) {
 	switch {
 	case e.Kind == script.Choose && event.Point != before:
 		s.playedInputs = nil
-		s.Record.prepareStep(event.Point, s.Inputs.NotePlayed(event.Point, author, e.Author != 0))
+		s.addStep(recfile.Change{At: event.Point, Inputs: s.Inputs.NotePlayed(event.Point, author, e.Author != 0)})
 	case event.Err != nil || event.Skipped:
 	case e.Kind == script.Back:
 		s.playedInputs = nil
@@ -145,15 +167,20 @@ func (s *Session) notePlayedJump(e *script.Entry, from *timeline.Point) {
 		s.Record.hide(from, at, *e)
 	}
 	if e.Hides == script.Undone {
+		s.abandonInputsAfter(at)
 		s.Inputs.SetLatencyKey(at, from.Up(from.Step-at.Step-1).Timing.Keyed)
 	}
+	s.endLineAfterJump(s.isScriptARecording() && e.Text == "")
+}
 
-	// The run must not go on with steps that were undone, or were taken without a delay that is pending here.
-	// Nor does a link go on with a fault that its author has left. Only a recording jumps to where the user was looking.
-	next := s.Time.Next()
+// endLineAfterJump ends the line at the target of a file's jump, if the run did not go on with the next step. That step
+// was undone, lacks an input that is pending here, or is an action that the user has left. isRewind is set for a
+// recording's "back 3", with which the user has only looked at an earlier step of the line.
+func (s *Session) endLineAfterJump(isRewind bool) {
+	at, next := s.Time.Cursor(), s.Time.Next()
 	leadsToHidden := s.branches().IsHidden(next) && !s.branches().IsHidden(at)
-	leadsToLeftFault := s.Inputs.AuthorOf(next) == whatif.User && !s.isScriptARecording()
-	if e.Hides == script.Undone || leadsToHidden || leadsToLeftFault || s.Inputs.PendingAt(at).Delays != nil {
+	leadsToLeftAction := !isRewind && s.Inputs.InvolvesUser(next)
+	if leadsToHidden || leadsToLeftAction || s.Inputs.IsInterruptedAt(at) {
 		s.Time.EndAtCursor()
 	}
 }

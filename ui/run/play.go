@@ -81,7 +81,7 @@ func (s *Session) playEntry() string {
 	}
 
 	s.events = append(s.events, event)
-	s.Record.Move(event.Point) // records a step or a jump
+	s.Record.Move(event.Point) // records a jump
 	s.attachTitles(event)
 	s.stage(event)      // applies a choice of picture or a highlight
 	s.storeEntry(event) // keeps and records text, such as narration and questions

@@ -145,23 +145,41 @@ func (r *Recording) ensureFile() {
 	r.syncFile()
 }
 
-// Move records that the run went to point p.
+// Move records that the run went to point p. If the recording has that point, it jumps there, because repeating the
+// step would use up the pending inputs and replace its own.
 func (r *Recording) Move(p *timeline.Point) {
 	if r.out == nil || p == r.at {
 		return
 	}
 
-	change := recfile.Change{At: p}
-	if r.authorOf != nil {
-		change.Author = r.authorOf(p)
-	}
-	if p.Parent == r.at {
-		change.Inputs = r.inputs
+	id := r.out.ID(p)
+	if id == "" {
+		r.writeStep(recfile.Change{At: p})
+		return
 	}
 
-	r.noteError(r.out.MoveAs(p, change.Author))
-	r.changes = append(r.changes, change)
+	r.noteError(r.out.Add(script.Entry{Kind: script.Back, Text: id}))
+	r.changes = append(r.changes, recfile.Change{At: p})
 	r.at, r.inputs = p, nil
+}
+
+// addStep records the step to step.At, after its inputs. If the recording has left their point since, it repeats them.
+func (r *Recording) addStep(step recfile.Change) {
+	if r.out != nil {
+		r.setInputs(step.At.Parent, step.Inputs)
+		r.writeStep(step)
+	}
+}
+
+func (r *Recording) writeStep(step recfile.Change) {
+	step.IsStep = true
+	if r.authorOf != nil {
+		step.Author = r.authorOf(step.At)
+	}
+
+	r.noteError(r.out.MoveAs(step.At, step.Author))
+	r.changes = append(r.changes, step)
+	r.at, r.inputs = step.At, nil
 }
 
 // setInputs goes to p, and records the lines that make exactly the given inputs pending there.
@@ -175,13 +193,6 @@ func (r *Recording) setInputs(p *timeline.Point, inputs []script.Entry) {
 		r.noteError(r.out.Add(e))
 	}
 	r.inputs = inputs
-}
-
-// prepareStep records the inputs of the step to p. If the recording has left their point since, it repeats them.
-func (r *Recording) prepareStep(p *timeline.Point, inputs []script.Entry) {
-	if len(inputs) > 0 || (len(r.inputs) > 0 && r.at == p.Parent) {
-		r.setInputs(p.Parent, inputs)
-	}
 }
 
 // hide records that the steps from fork to tip are undone or removed, as the jump e says.
@@ -267,7 +278,7 @@ func (r *Recording) Close(at *timeline.Point) *Unkept {
 	return &Unkept{What: "the run", Why: err, Path: begun}
 }
 
-// ID returns the name of point p in the recording, or "" if nothing is being recorded.
+// ID returns the name of point p in the recording, or "" if it has not been recorded.
 func (r *Recording) ID(p *timeline.Point) string {
 	if r.out == nil {
 		return ""

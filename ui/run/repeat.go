@@ -7,6 +7,8 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 )
@@ -60,7 +62,7 @@ func (r *repeater) selectSourceStep(p *timeline.Point) {
 // repeatStep repeats the selected step with its inputs. It reports whether the run can go on: a running cluster stops
 // at a violation.
 func (r *repeater) repeatStep() bool {
-	s, step := r.target, r.sourceAfter.Point
+	step := r.sourceAfter.Point
 	isRunning := step.Timing.Timed() && !r.source.Inputs.IsWhatIf(step)
 	if isRunning {
 		r.takeExtraSteps() // such as deliveries to a node that source lacks
@@ -74,7 +76,7 @@ func (r *repeater) repeatStep() bool {
 	wasQueued := slices.ContainsFunc(r.source.Inputs.QueuedBefore(step), func(q whatif.Request) bool { return q.Choice == step.Choice })
 	switch {
 	case wasQueued:
-		s.issueQueued()
+		r.issueOverdue(r.source.Inputs.QueuedAfter(step))
 	case r.source.Inputs.IsByWhatIf(step):
 		r.followScript(step)
 	default:
@@ -85,9 +87,20 @@ func (r *repeater) repeatStep() bool {
 	}
 
 	if isRunning && !r.hasViolation() {
-		s.issueQueued() // the step may have made a client idle
+		r.issueOverdue(r.source.Inputs.QueuedAfter(step)) // the step may have made a client idle
 	}
 	return true
+}
+
+// issueOverdue makes the queued calls that the source has made by now, as far as their clients are idle. waiting is
+// what the source has left in its queue.
+func (r *repeater) issueOverdue(waiting []whatif.Request) {
+	s := r.target
+	for range len(s.Queued()) - len(waiting) {
+		if call, isDue := s.dueRequest(); isDue {
+			s.Choose(call)
+		}
+	}
 }
 
 func (r *repeater) count(isRepeated bool) {
@@ -179,7 +192,7 @@ func (r *repeater) takeExtraSteps() {
 			return
 		}
 		if !r.hasViolation() {
-			r.target.issueQueued()
+			r.issueOverdue(r.source.Inputs.QueuedAfter(r.sourceBefore.Point))
 		}
 	}
 }
@@ -197,11 +210,16 @@ func (r *repeater) takeCounterpart(author whatif.Author) bool {
 		return err == nil
 	}
 
+	// The target's script has made the delays of its own next step. The user's step may have ended them at once.
+	if author == whatif.User && len(recfile.OfKind(r.source.Inputs.PendingBefore(step).Lines, script.Delay)) == 0 {
+		scratch.Delayed = delay.After(s.Time.Cursor())
+	}
+
 	// The clusters differ, so Repeat works out the equivalent step from the source's states before and after it.
 	if !scratch.Repeat(&r.sourceBefore, &r.sourceAfter) {
 		return false
 	}
-	if author == whatif.User && whatif.IsFault(step.Choice, step.Timing.Timed()) && r.source.Inputs.IsWhatIf(step) {
+	if author == whatif.User && r.source.Inputs.PendingBefore(step).NewWhatIf != nil {
 		s.keepRestOfScript(scratch.Point.Choice)
 	}
 	return s.takeReplayed(scratch.Point, author)

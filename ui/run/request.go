@@ -9,7 +9,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/whatif"
 )
 
@@ -124,12 +123,7 @@ func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
 		return "", errors.New(reason)
 	}
 
-	// A fault that has been undone here has still selected the table of random latencies.
-	line := queueLine(call)
-	if at.Timing.Keyed == "" {
-		line = recfile.WithLatencyKey(line, s.Sim.Instructions().LatencyKey)
-	}
-	s.addInputs(false, line)
+	s.addInputs(false, s.withLatencyKey(queueLine(call)))
 	s.refresh()
 
 	clientName := at.World.System().Protocol().NodeName(call.From)

@@ -161,9 +161,11 @@ func (r *retaker) retakeJump(e *script.Entry) bool {
 	case e.Hides == script.Removed:
 		r.Record.hide(from, to, script.Entry{Hides: e.Hides})
 		r.Jump(to)
+		r.endLineAfterJump(false)
 	default:
 		r.Jump(to)
 		r.Record.Move(to)
+		r.endLineAfterJump(e.Text == "")
 	}
 	return true
 }

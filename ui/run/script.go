@@ -108,8 +108,9 @@ func (s *Session) playToOpening() (msg string) {
 func (s *Session) openOnFinalBranch() (msg string) {
 	msg = s.PlayTo(AtEnd)
 
-	lastVisibleStep := s.branches().VisibleEnd(s.lineEnd()) // ignores undone and removed steps
-	s.selectLine(lastVisibleStep)
+	if end := s.lineEnd(); len(s.Inputs.PendingAt(end).Lines) == 0 { // an input has left any later steps
+		s.selectLine(s.branches().VisibleEnd(end)) // ignores undone and removed steps
+	}
 	s.Seek(s.trim.begin)
 	s.stopFollowingScript() // stepping forward follows that branch, not the script
 	return msg

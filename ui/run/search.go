@@ -14,6 +14,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/ask"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/guarantee"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/workload"
@@ -618,7 +619,7 @@ func (s *Session) addBranch(from *timeline.Point, steps []engine.Choice) error {
 		if err != nil {
 			return err
 		}
-		s.Record.Move(p)
+		s.Record.addStep(recfile.Change{At: p, Inputs: s.Inputs.PendingBefore(p).Lines})
 	}
 	return nil
 }

@@ -195,8 +195,10 @@ func (s *Session) Retry() {
 // Finish closes the recording at the cursor and returns what could not be saved.
 func (s *Session) Finish() (unkept []*Unkept) {
 	s.exercise.cancel()
-	if last, b := s.Record.at, s.Time.CurrentBranch(); last != nil && last.Branch != b && s.Time.Cursor().On(last.Line()) {
-		s.Record.Move(b.Tip()) // or the recording would reopen on the branch that it has left
+
+	// The recording must reopen on the current line, so it reaches the cursor by a rewind along that line.
+	if last := s.Record.at; last != nil && (last.Step < s.Time.Cursor().Step || !last.On(s.Time.Line())) {
+		s.Record.Move(s.lineEnd())
 	}
 	if u := s.Record.Close(s.Time.Cursor()); u != nil {
 		unkept = append(unkept, u)

@@ -128,6 +128,10 @@ func (s *Session) rewindBefore(first *timeline.Point) {
 // was undone, as a reopened recording does.
 func (s *Session) resumeAfterUndo(remaining []script.Entry, undone *timeline.Point, wasInFile bool) (isBackOnScript bool) {
 	at := s.Time.Cursor()
+	remaining = slices.Clone(remaining)
+	for i, e := range remaining {
+		remaining[i] = s.withLatencyKey(e)
+	}
 	own := withoutFileInputs(remaining)
 
 	// A what-if from the file has the script that its session followed. That script goes on, and not the file.
@@ -177,7 +181,10 @@ func (s *Session) lineEnd() *timeline.Point {
 // script ends at the cursor, or if the user has left it here for simulated time.
 func (s *Session) rejoinScript() bool {
 	at := s.Time.Cursor()
-	scriptGoesOn := (at == s.Player.At() && s.hasUnplayedEntries()) || s.scriptedChild(at) != nil
+	scriptGoesOn := s.scriptedChild(at) != nil
+	if at == s.Player.At() { // a recording that ends with an input has left any later steps
+		scriptGoesOn = s.hasUnplayedEntries() || (scriptGoesOn && len(s.playedInputs) == 0)
+	}
 	whatIfGoesOn := s.Inputs.HasFaultInWhatIf(at) && !s.hasUnplayedEntries() // as it did before it was saved
 	if !scriptGoesOn || whatIfGoesOn || at == s.Inputs.RunsOnFrom {
 		return false

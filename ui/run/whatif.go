@@ -109,7 +109,7 @@ func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 	return whatIf, (!isRecordedRun || s.Inputs.IsPresented) && at.Parent != nil
 }
 
-// keepRestOfScript is called just before the user takes the fault or the request c. If c departs from a script, it
+// keepRestOfScript is called just before the user takes the fault, the release or the request c. If c departs from a script, it
 // records the rest of that script. A fault makes it play on as a what-if, and undoing either returns to it.
 func (s *Session) keepRestOfScript(c engine.Choice) {
 	if whatIf, ok := s.newWhatIf(); ok && (c.Verb != engine.CallOp || len(whatIf.Rest) > 0) {

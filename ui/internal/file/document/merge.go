@@ -72,12 +72,10 @@ func newMerger(f *file, changes []recfile.Change) *merger {
 	m := &merger{file: f, filePoints: map[*timeline.Point]*timeline.Point{}, steps: map[*timeline.Point]recfile.Change{}}
 	for _, c := range changes {
 		m.sessionBranches.Apply(c)
-		if c.IsStepOrJump() {
+		if c.IsStep {
 			step := m.steps[c.At]
 			step.Author = cmp.Or(c.Author, step.Author)
-			if len(c.Inputs) > 0 {
-				step.Inputs = c.Inputs
-			}
+			step.Inputs = recfile.ReplaceInputs(step.Inputs, c.Inputs)
 			m.steps[c.At] = step
 		}
 	}
@@ -299,9 +297,9 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 		return m.applyEntry(c, at, cameFrom)
 	}
 
-	// A queued request does not alter the steps that follow it, so the file may have those already.
+	// The user may repeat a step, and a queued request does not alter the steps that follow it.
 	isOldStep := len(m.visits) == visitsBefore
-	if isOldStep && m.isRecording() && slices.ContainsFunc(recfile.OfKind(c.Inputs, script.Queue), isNewInput) {
+	if isOldStep && m.isRecording() && c.IsNewInput {
 		m.appendStep(at.Parent, c.At)
 	}
 	return nil

@@ -92,20 +92,10 @@ func (b *Branches) Apply(c Change) {
 		return
 	}
 
-	// A new step is not hidden itself, but it may follow hidden ones.
-	if !b.IsHidden(c.At) || b.isReachedByStep(c.At) {
+	if c.IsStep {
 		b.restore(c.At)
 	}
-
-	// The history tells the next call whether its change is a step or a jump, and tells an undo which branch to hide.
-	b.visited = append(b.visited, c.At)
-}
-
-// isReachedByStep reports whether a move to p is recorded as a step rather than as a jump. That is the case if p is a
-// child of the current point, or has never been visited.
-func (b *Branches) isReachedByStep(p *timeline.Point) bool {
-	isChildOfCurrent := len(b.visited) > 0 && p.Parent == b.visited[len(b.visited)-1]
-	return isChildOfCurrent || !slices.Contains(b.visited, p)
+	b.visited = append(b.visited, c.At) // tells an undo which branch to hide
 }
 
 // childToward returns the child of fork on the path to p, or nil if p is not a descendant of fork.

@@ -21,9 +21,11 @@ type Change struct {
 	IsEdit bool
 	Before []string // the paragraphs that an edit replaces
 
-	// A move that is a step has these too.
-	Author script.Author
-	Inputs []script.Entry
+	// A move that is a step, and not a jump, has these too.
+	IsStep     bool
+	Author     script.Author
+	Inputs     []script.Entry
+	IsNewInput bool // the user has just taken it, or changed the requests that wait; a file needs it even if it has the step
 }
 
 // IsStepOrJump reports whether the change only moves the run to the point At, by a step or a jump.

@@ -1,6 +1,7 @@
 package recfile
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -154,13 +155,11 @@ type experiment struct {
 func readExperiment(events []script.Event) experiment {
 	x := experiment{map[*timeline.Point]script.Author{}, map[*timeline.Point][]script.Entry{}, map[*timeline.Point][]script.Entry{}}
 	var inputs []script.Entry
-	areByUser := false
 
 	for _, ev := range events {
 		e, p := ev.Entry, ev.Point
 		if IsInput(*e) {
 			inputs = AddInput(inputs, *e)
-			areByUser = areByUser || IsByUser(*e)
 			x.pending[p] = inputs
 		}
 
@@ -168,18 +167,27 @@ func readExperiment(events []script.Event) experiment {
 			if e.Author != 0 {
 				x.authors[p] = e.Author
 			}
-			if areByUser || (len(inputs) > 0 && x.before[p] == nil) {
-				x.before[p] = inputs
-			}
+			x.before[p] = ReplaceInputs(x.before[p], inputs)
 			if len(inputs) > 0 {
 				delete(x.pending, p.Parent)
 			}
 		}
+
+		// An action of the user abandons the inputs at later points.
+		if IsInput(*e) || e.Hides == script.Undone {
+			x.discardPendingAfter(p)
+		} else if isStep(ev) && x.authors[p] == script.You {
+			x.discardPendingAfter(p.Parent)
+		}
 		if e.Moves() {
-			inputs, areByUser = nil, false
+			inputs = nil
 		}
 	}
 	return x
+}
+
+func (x experiment) discardPendingAfter(p *timeline.Point) {
+	maps.DeleteFunc(x.pending, func(later *timeline.Point, _ []script.Entry) bool { return IsAfter(later, p) })
 }
 
 // goesOnUnchanged reports whether a run that stops at a point would go on to a later one by itself. It would not if
@@ -283,9 +291,11 @@ func (c *copier) writeStep(e script.Entry, p *timeline.Point) {
 	c.moveTo(p.Parent)
 	inputs := c.before[p]
 	if c.hasWritten(p) {
-		inputs = OfKind(inputs, script.Delay) // the others have no effect on the step itself
+		inputs = WithoutKind(inputs, script.WhatIf) // the step keeps that, and the authors of its delays
 		for i := range inputs {
-			inputs[i].Author = 0
+			if inputs[i].Kind == script.Delay {
+				inputs[i].Author = 0
+			}
 		}
 	}
 

@@ -101,6 +101,21 @@ func formatBare(e script.Entry) string {
 // it repeats the delays too, but without their author.
 func IsByUser(e script.Entry) bool { return e.Author == script.You || e.Kind != script.Delay }
 
+// ReplaceInputs returns the inputs of a step that had the old ones, and is taken again after the fresh ones. It keeps
+// its delays and its what-if, unless the user replaces them. It does not keep its requests, since those do not tell
+// branches apart.
+func ReplaceInputs(old, fresh []script.Entry) []script.Entry {
+	if KeepsDeparture(old, fresh) {
+		return append(WithoutKind(old, script.Queue), OfKind(fresh, script.Queue)...)
+	}
+	return append(WithoutKind(fresh, script.Queue), OfKind(fresh, script.Queue)...)
+}
+
+// KeepsDeparture reports whether ReplaceInputs keeps the old delays and the old what-if.
+func KeepsDeparture(old, fresh []script.Entry) bool {
+	return len(WithoutKind(old, script.Queue)) > 0 && !slices.ContainsFunc(WithoutKind(fresh, script.Queue), IsByUser)
+}
+
 // MaxRest is the most steps that a what-if keeps of its script.
 const MaxRest = 2000
 
@@ -152,7 +167,7 @@ func WithLatencyKey(input script.Entry, key string) script.Entry {
 	if err != nil {
 		return input
 	}
-	withKey.Kind, withKey.Author, withKey.Choice = input.Kind, input.Author, input.Choice
+	withKey.Kind, withKey.Author, withKey.Choice, withKey.Line = input.Kind, input.Author, input.Choice, input.Line
 	return withKey
 }
 

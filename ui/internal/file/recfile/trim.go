@@ -26,6 +26,9 @@ func TrimmedSteps(h *script.Head, steps int) (begin, end int, err error) {
 	return begin, end, nil
 }
 
+// IsAfter reports whether p is a descendant of another point.
+func IsAfter(p, ancestor *timeline.Point) bool { return childToward(ancestor, p) != nil }
+
 // ChildLike returns the child of p that is reached by the same step as a point of another timeline, or nil.
 func ChildLike(p, other *timeline.Point) *timeline.Point {
 	for _, child := range p.Children() {

@@ -41,7 +41,8 @@ type stepRecord struct {
 	author        Author
 	isInOpenFile  bool            // the open file has the step; in a recording, its author may still be the user
 	inputs        []script.Entry  // the lines that precede the step
-	queue         []Request       // the requests that wait after the step
+	queueBefore   []Request       // the requests that waited when the step was taken
+	queue         []Request       // those that wait after it
 	userDelays    []engine.Choice // the deliveries that the user has delayed just before the step
 	startedWhatIf *Run            // the initial state of the what-if that begins with the step, or nil
 	whatIfAfter   *Run            // the state of the what-if after the step, or its final state, or nil
@@ -56,8 +57,7 @@ type Pending struct {
 	// LeavesScript is set if the open file's next step does not expect these inputs.
 	LeavesScript bool
 
-	rest      *Run // what the script has left, even if nothing has departed from it yet
-	setsQueue bool // a request has been queued or cancelled here
+	rest *Run // what the script has left, even if nothing has departed from it yet
 }
 
 // forecast is the result of looking one step ahead in a what-if.
@@ -78,6 +78,12 @@ func NewAccount(start *timeline.Point) *Account {
 
 // AuthorOf returns who has caused the step to p.
 func (a *Account) AuthorOf(p *timeline.Point) Author { return a.steps[p].author }
+
+// InvolvesUser reports whether the user has taken the step to p, or has delayed a message or queued a request before it.
+func (a *Account) InvolvesUser(p *timeline.Point) bool {
+	record := a.steps[p]
+	return record.author == User || slices.ContainsFunc(record.inputs, recfile.IsByUser)
+}
 
 // StatedAuthor returns the author that a recording names for the step to p. It names the user, and the script where a
 // reader could take a fault for the user's.
@@ -148,7 +154,7 @@ func (a *Account) Note(p *timeline.Point, author Author, staysInWhatIf bool) (us
 }
 
 // consumePending completes the record of the step to p with the inputs that were pending before it, and stores it. It
-// returns those that took effect. A step that is taken again keeps its old inputs, except where new ones replace them.
+// returns those that took effect.
 func (a *Account) consumePending(p *timeline.Point, record stepRecord, staysInWhatIf bool) (used []script.Entry) {
 	pending := a.pending[p.Parent]
 	delete(a.pending, p.Parent)
@@ -160,18 +166,15 @@ func (a *Account) consumePending(p *timeline.Point, record stepRecord, staysInWh
 		}
 	}
 
-	queued, departure := recfile.OfKind(record.inputs, script.Queue), recfile.WithoutKind(record.inputs, script.Queue)
-	if pending.setsQueue {
-		queued = recfile.OfKind(used, script.Queue)
-	}
-	rest := record.startedWhatIf
-	if fresh := recfile.WithoutKind(used, script.Queue); len(departure) == 0 || slices.ContainsFunc(fresh, recfile.IsByUser) {
-		departure, rest = fresh, pending.rest
+	rest := pending.rest
+	if recfile.KeepsDeparture(record.inputs, used) { // the step is taken again
+		rest = record.startedWhatIf
 	}
 
-	record.inputs = append(departure, queued...)
-	record.queue = queueAfterStep(a.queueAt(p.Parent, queued), p)
-	record.userDelays = usersDelays(departure)
+	record.inputs = recfile.ReplaceInputs(record.inputs, used)
+	record.queueBefore = a.queueAt(p.Parent, used)
+	record.queue = queueAfterStep(record.queueBefore, p)
+	record.userDelays = usersDelays(record.inputs)
 	record.startedWhatIf, record.whatIfAfter = nil, nil
 	if staysInWhatIf {
 		record.continueWhatIf(rest, a.steps[p.Parent].whatIfAfter, p)
@@ -196,7 +199,7 @@ func usersDelays(inputs []script.Entry) (deliveries []engine.Choice) {
 // Only a fault makes a script play on as a what-if. Until there is one, the script merely goes on as it is written,
 // and any other step leaves it.
 func (record *stepRecord) continueWhatIf(rest, ongoing *Run, p *timeline.Point) {
-	isFault := record.userDelays != nil || IsFault(p.Choice, p.Timing.Timed())
+	isFault := record.userDelays != nil || IsFault(p.Choice, p.Timing.Timed()) || (record.author == User && delay.IsRelease(p))
 	precedesFault := p.Choice.Verb == engine.Wait && record.author == User
 	if rest != nil && (isFault || precedesFault) {
 		record.startedWhatIf = rest
@@ -248,7 +251,7 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 
 	// Most steps are the scheduler's. They need no entry, because the map's zero value describes them.
 	needsEntry := involvesUser || record.author == Script || record.isInOpenFile || record.whatIfAfter != nil ||
-		len(record.inputs) > 0 || record.queue != nil
+		len(record.inputs) > 0 || len(record.queueBefore) > 0
 	if _, hasEntry := a.steps[p]; hasEntry || needsEntry {
 		a.steps[p] = record
 	}
@@ -257,6 +260,23 @@ func (a *Account) store(p *timeline.Point, record stepRecord) {
 
 // PendingAt returns the user's actions at p that no step has recorded yet, such as delaying a message.
 func (a *Account) PendingAt(p *timeline.Point) Pending { return a.pending[p] }
+
+// IsInterruptedAt reports whether there has been an input or an undo at p, and no step from p since.
+func (a *Account) IsInterruptedAt(p *timeline.Point) bool {
+	_, ok := a.pending[p]
+	return ok
+}
+
+// DiscardPendingAfter discards the pending inputs at all descendants of p, and returns those points in any order.
+func (a *Account) DiscardPendingAfter(p *timeline.Point) (points []*timeline.Point) {
+	for later := range a.pending {
+		if recfile.IsAfter(later, p) {
+			points = append(points, later)
+			delete(a.pending, later)
+		}
+	}
+	return points
+}
 
 // PendingBefore returns the user's actions that were pending when the step to p was taken, such as delaying
 // a message. It rebuilds them from the step's record.
@@ -277,8 +297,7 @@ func (a *Account) actionsBetween(p, next *timeline.Point) Pending {
 // SetInputs replaces the inputs at p that no step has followed, and returns them with each delayed message named in
 // full. s is the scheduler of p's timeline.
 func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry, leavesScript bool) []script.Entry {
-	old := a.pending[p]
-	pending := Pending{LatencyKey: old.LatencyKey, LeavesScript: leavesScript, setsQueue: old.setsQueue}
+	pending := Pending{LatencyKey: a.pending[p].LatencyKey, LeavesScript: leavesScript}
 	for _, e := range lines {
 		switch e.Kind {
 		case script.Delay:
@@ -287,8 +306,6 @@ func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry,
 				continue
 			}
 			e.Choice = deliveries[0]
-		case script.Queue:
-			pending.setsQueue = true
 		case script.WhatIf:
 			if a.ContinuesScripts {
 				pending.rest = newWhatIf(s.Fork(p), e)

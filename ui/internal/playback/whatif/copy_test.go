@@ -241,6 +241,12 @@ func changeSettings(t *testing.T, s *run.Session, overrides string) *run.Session
 	return changed
 }
 
+// rareWalks are seeds that reach what few others do, such as an input on a branch that the user then abandons.
+var rareWalks = map[string][]uint64{
+	"paxos": {79, 109, 142, 187, 245, 265, 289}, "quorum": {44, 56}, "raft": {11, 38, 119}, "basic-paxos": {58, 91, 192},
+	"stale-read": {91, 97, 153, 284}, "promise-lost": {34}, "own file": {32, 33, 132, 240},
+}
+
 func forEachWalk(t *testing.T, check func(t *testing.T, start string, seed uint64)) {
 	all := make([]uint64, cmp.Or(*seeds, 10))
 	for i := range all {
@@ -251,21 +257,35 @@ func forEachWalk(t *testing.T, check func(t *testing.T, start string, seed uint6
 	}
 
 	for _, start := range walkStarts {
-		for _, seed := range all {
-			t.Run(fmt.Sprint(start, " ", seed), func(t *testing.T) { check(t, start, seed) })
+		walks := all
+		if *seeds == 0 && testenv.Long() {
+			walks = slices.Concat(all, rareWalks[start])
+		}
+
+		for _, seed := range walks {
+			t.Run(fmt.Sprint(start, " ", seed), func(t *testing.T) {
+				t.Parallel()
+				check(t, start, seed)
+			})
 		}
 	}
 }
 
 // wantSameBehaviour compares a copy with what was observed in the original. Unless a fault states them, the switches
 // for clients and loss are the viewer's, and no part of the run.
-func wantSameBehaviour(t *testing.T, path string, copied, original *run.Session, want []string, seed uint64, log []string) {
+func wantSameBehaviour(t *testing.T, path string, copied, original *run.Session, end int, want []string, seed uint64, log []string) {
 	t.Helper()
 	if original.LastIntervention().Fault == nil {
 		copied.Sim.Settings = original.Sim.Settings
 	}
 
+	// A copy also has the steps that the run took by itself before the user rewound it. Playing on must agree with them.
+	copied.Seek(min(copied.Time.Cursor().Step, end))
+
 	text := copied.Script.Print()
+	if copied.First() != copied.Script {
+		text = copied.Record.Text() // the script of a variant lacks the inputs
+	}
 	got := observe(copied, int(seed%2*8))
 	for i := range max(len(got), len(want)) {
 		if i >= len(got) || i >= len(want) || got[i] != want[i] {
@@ -290,7 +310,8 @@ func TestCopyBehavesAsTheRunDid(t *testing.T) {
 			if s.LastIntervention().Noun == "" && source != nil {
 				return // the copy of a script has the whole script
 			}
-			wantSameBehaviour(t, path, copyOf(t, s, source), s, want, seed, log)
+			end := s.Time.Cursor().Step
+			wantSameBehaviour(t, path, copyOf(t, s, source), s, end, want, seed, log)
 		}
 	})
 }
@@ -311,7 +332,8 @@ func TestFileSavedInPlaceBehavesAsTheRunDid(t *testing.T) {
 
 		copied := reopen(t, after)
 		copied.Sim.Settings = s.Sim.Settings
-		wantSameBehaviour(t, "saved in place", copied, s, observe(s, int(seed%2*8)), seed, log)
+		end := s.Time.Cursor().Step
+		wantSameBehaviour(t, "saved in place", copied, s, end, observe(s, int(seed%2*8)), seed, log)
 	})
 }
 
@@ -351,4 +373,41 @@ func continueInPlace(t *testing.T, text string, act func(*run.Session)) (*run.Se
 		t.Fatal(err)
 	}
 	return s, saved
+}
+
+func TestAbandonedInputDoesNotReturn(t *testing.T) {
+	s := openScenario(t, "basic-paxos", "2")
+	do(t, s, "delay P1>A3 prepare")
+	s.Back()
+	do(t, s, "crash A2")
+	s.Undo()
+
+	end := playTo(s, 4)
+	if end.Timing.Delayed != "" || end.Choice.Line() != "deliver P1>A3 prepare 1.P1" {
+		t.Errorf("got %q with the delays %q, want the script's own step 4", end.Choice.Line(), end.Timing.Delayed)
+	}
+}
+
+func TestRepeatedFaultDoesNotLeadIntoUndoneSteps(t *testing.T) {
+	s := play(t, "paxos", 1)
+	forward(s, 3)
+	do(t, s, "crash A1; crash A2")
+	s.Undo()
+	s.Undo()
+
+	do(t, s, "crash A1")
+	if end := playTo(s, 8); !end.State().Up("A2") {
+		t.Error("A2 is down, want its crash to stay undone")
+	}
+}
+
+func TestReleasingTheScriptsDelayPlaysTheRestOfTheScript(t *testing.T) {
+	s := open(t, parse(t, ownScenario), "")
+	s.PlayTo("9")
+	do(t, s, "release P1>A2 accept")
+
+	forward(s, 6)
+	if !strings.Contains(s.Record.Text(), "\ncall P2 propose fig") {
+		t.Errorf("got:\n%swant the script's second proposal", s.Record.Text())
+	}
 }

@@ -22,7 +22,15 @@ func (a *Account) Queued(t *timeline.Timeline) []Request {
 
 // QueuedBefore returns the requests that waited when the step to p was taken.
 func (a *Account) QueuedBefore(p *timeline.Point) []Request {
-	return a.queueAt(p.Parent, a.steps[p].inputs)
+	return a.steps[p].queueBefore
+}
+
+// QueuedAfter returns the requests that still waited after the step to p.
+func (a *Account) QueuedAfter(p *timeline.Point) []Request { return a.steps[p].queue }
+
+// HasStaleQueue reports whether the step to p was taken with other requests waiting than the step before it leaves now.
+func (a *Account) HasStaleQueue(p *timeline.Point) bool {
+	return !slices.Equal(a.QueuedBefore(p), a.queueAt(p.Parent, a.steps[p].inputs))
 }
 
 // queueAt returns the requests that wait at p after the given inputs there.
