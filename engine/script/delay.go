@@ -81,6 +81,9 @@ func findDelayed(w *engine.World, list string) (deliveries []engine.Choice) {
 
 	for name := range strings.SplitSeq(list, ",") {
 		for _, m := range w.Flight() {
+			if !strings.HasPrefix(name, string(m.From)+">"+string(m.To)) { // naming a message is costly, and this runs at every step
+				continue
+			}
 			if c := m.Choice(engine.DeliverMsg); nameDelayed(c) == name {
 				deliveries = append(deliveries, c)
 				break

@@ -47,7 +47,13 @@ func (s *Script) expandEntries(w *engine.World) []Entry {
 	stepsLeft := maxExpandedSteps
 	var expanded []Entry
 
-	for i, e := range s.Entries {
+	// Expanding needs states, so it plays the script, but only as far as it must.
+	last := len(s.Entries) - 1
+	for last >= 0 && !s.Entries[last].isMultiStep() {
+		last--
+	}
+
+	for i, e := range s.Entries[:last+1] {
 		rest := s.Entries[i+1:]
 		replacement := []Entry{e}
 		if e.isMultiStep() {
@@ -68,7 +74,7 @@ func (s *Script) expandEntries(w *engine.World) []Entry {
 			return append(expanded, rest...)
 		}
 	}
-	return expanded
+	return append(expanded, s.Entries[last+1:]...)
 }
 
 // appendAndPlay adds entries to the end of the player's script and plays them. It reports whether all succeeded.

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"sync"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -48,7 +49,8 @@ type Document struct {
 	mergeBase     []byte          // the text that every save merges into: the file as opened or created, or a draft
 	mergedChanges recfile.Changes // what mergeBase already has
 	onDisk        []byte          // the file as it was last read or written
-	inPlaceErr    error           // why the file cannot be saved in place, or nil
+	inPlaceErr    error           // see checkInPlace
+	hasOtherRun   func() bool     // reports whether the file did not have the run that was opened; may be nil
 }
 
 // Open returns the document of a script whose initial state is start. Built-in scripts, lessons and exercises have
@@ -64,16 +66,29 @@ func Open(s *script.Script, start *engine.World) Document {
 		return Document{Origin: Automatic, Path: s.File, inPlaceErr: errors.New("automatic recordings are deleted in time")}
 	}
 
-	text, _ := os.ReadFile(s.File) // if this fails, so does d.Script below
+	text, _ := os.ReadFile(s.File) // if this fails, so does parseScript below
 	d := Created(s.File, text, start, recfile.Changes{Head: s.Head})
 
-	// Saving in place edits the file's text, so that text must describe the same run as s.
-	if stored, err := d.Script(); err != nil || printRun(stored) != printRun(s) {
-		d.inPlaceErr = errors.New("the run is not the one in the file")
-	} else if _, err := play(script.NewPlayer(s, start)); err != nil {
+	// Saving in place edits the file's text, so that text must describe the same run as s. Checking that would slow the
+	// opening of a long recording, which is rarely saved.
+	opened := *s
+	d.hasOtherRun = sync.OnceValue(func() bool {
+		stored, err := parseScript(opened.File, text)
+		return err != nil || printRun(stored) != printRun(&opened)
+	})
+
+	if _, err := play(script.NewPlayer(s, start)); err != nil && !d.hasOtherRun() {
 		d.Warning = fmt.Sprintf("This run is incomplete: %s. For the reason: synod run %s", err, shellword.QuotePath(d.Path))
 	}
 	return d
+}
+
+// checkInPlace returns why the file cannot be saved in place, or nil.
+func (d *Document) checkInPlace() error {
+	if d.inPlaceErr == nil && d.hasOtherRun != nil && d.hasOtherRun() {
+		return errors.New("the run is not the one in the file")
+	}
+	return d.inPlaceErr
 }
 
 // Created returns the document of a user's file with the given text. included lists the session's changes that
@@ -117,8 +132,8 @@ type Update struct {
 // Prepare returns the file's new content with a session's changes, without writing it. An error says why the file
 // cannot be saved in place, so that the user has to save a copy.
 func (d *Document) Prepare(changes recfile.Changes) (*Update, error) {
-	if d.inPlaceErr != nil {
-		return nil, d.inPlaceErr
+	if err := d.checkInPlace(); err != nil {
+		return nil, err
 	}
 	if target := (store.Target{Path: d.Path, Force: true}); target.Check() != nil {
 		return nil, errors.New("the file is not writable")

@@ -40,7 +40,7 @@ func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Dr
 	// The edits are merged into the user's own text if possible, and else into a printout of the opened script. A
 	// merge plays that text from the initial state, to find the lines of each step.
 	next := *d
-	canSaveInPlace := d.Origin == UserFile && d.inPlaceErr == nil
+	canSaveInPlace := d.Origin == UserFile && d.checkInPlace() == nil
 	if !canSaveInPlace {
 		next.start = start
 		next.mergeBase = []byte(opened.Print())
@@ -60,7 +60,7 @@ func (d *Document) Draft(r Run, opened *script.Script, start *engine.World) (*Dr
 		return nil, err
 	}
 	next.mergeBase = []byte(snapshot.Print())
-	next.inPlaceErr = cmp.Or(next.inPlaceErr, errDraftNeedsCopy)
+	next.inPlaceErr = cmp.Or(next.checkInPlace(), errDraftNeedsCopy)
 	return &Draft{Document: next}, nil
 }
 
@@ -109,7 +109,7 @@ func (dr *Draft) Store() error {
 	// The first line is the digest of the user's file, so that FindDraft notices if the file changes. A draft that
 	// must never overwrite the file has copyOnly there instead.
 	replaces := digest(d.onDisk)
-	if d.inPlaceErr != nil {
+	if d.checkInPlace() != nil {
 		replaces = copyOnly
 	}
 	return store.Replace(d.draftPath(), store.Text(draftComment+replaces+"\n"+string(d.mergeBase)))

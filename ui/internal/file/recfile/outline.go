@@ -161,7 +161,13 @@ func (p *point) shownVisit() *visit {
 }
 
 // entries returns the entries of all visits.
-func (o *outline) entries() (all []script.Entry) {
+func (o *outline) entries() []script.Entry {
+	count := len(o.endMarker)
+	for _, v := range o.visits {
+		count += len(v.entries)
+	}
+
+	all := make([]script.Entry, 0, count) // entries are large, so growing the slice is costly
 	for _, v := range o.visits {
 		all = append(all, v.entries...)
 	}

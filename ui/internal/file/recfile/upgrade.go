@@ -46,16 +46,20 @@ func Upgrade(s *script.Script, start *engine.World, originals ...*script.Script)
 		return s, nil
 	}
 
+	// The copy is played only as far as states are needed. It checks no fingerprints, and skips what is impossible. Nor
+	// does a recording check properties, which cost as much as its steps, since it has no "until" that could name one.
+	lenient := *s
+	lenient.Head.Encoding, lenient.GoOn = 0, true
+	if u.isRecording() {
+		lenient.Head.Config.Promised, lenient.Head.Config.About = []string{}, ""
+	}
+
 	if start == nil {
 		var err error
-		if start, err = s.World(presets.Protocols()); err != nil {
+		if start, err = lenient.World(presets.Protocols()); err != nil {
 			return s, nil // playing it reports that
 		}
 	}
-
-	// The copy is played only as far as states are needed. It checks no fingerprints, and skips what is impossible.
-	lenient := *s
-	lenient.Head.Encoding, lenient.GoOn = 0, true
 	u.player = script.NewPlayer(&lenient, start)
 	u.player.Timeline().EnableEviction()
 	u.entries = u.player.Script().Entries // one for each step, even of a line such as "deliver all"
