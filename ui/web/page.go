@@ -116,17 +116,26 @@ func (p *Page) Resume(trace string) bool {
 func (p *Page) Open(name, text string) bool {
 	return p.tryUpdate(func(m *ui.Model) error {
 		s, _, err := recfile.Parse(name, []byte(text))
-		if err == nil {
-			s, err = recfile.Resolve(s)
-		}
 		if err != nil {
 			return err
 		}
+		s, warnings, err := recfile.ResolveAndWarn(s)
+		if err != nil {
+			return err
+		}
+
 		at := ""
 		if s.Head.Encoding != 0 {
 			at = ui.AtEnd
 		}
-		return m.Show(s, name, at)
+		if err := m.Show(s, name, at); err != nil {
+			return err
+		}
+
+		if len(warnings) > 0 { // the status has room for one
+			m.Tell(warnings[0])
+		}
+		return nil
 	})
 }
 

@@ -2,6 +2,7 @@ package web
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -129,5 +130,27 @@ func TestKeyLeavesShortcutsToBrowser(t *testing.T) {
 		if ours != (k.want != "") || (ours && got.String() != k.want) {
 			t.Errorf("Key(%+v) = %q, %t; want %q", k, got, ours, k.want)
 		}
+	}
+}
+
+func TestOpenedFileReportsADamagedComment(t *testing.T) {
+	screen := fakePage{make([][]cell, 32)}
+	page, err := NewPage(ui.Options{NoRecord: true, Shell: &ui.Shell{}}, screen.draw)
+	if err != nil {
+		t.Fatal(err)
+	}
+	page.Send(tea.WindowSizeMsg{Width: 110, Height: 32})
+
+	const file = "synod: 1\nprotocol: paxos\nencoding: 6\n---\ncall P1 propose pear\nback 1\n# undo: the run goes on, I hope\n"
+	if !page.Open("old.synod", file) {
+		t.Fatal("the file cannot be opened")
+	}
+
+	var text strings.Builder
+	for _, c := range slices.Concat(screen.rows...) {
+		text.WriteString(c.text)
+	}
+	if want := "old.synod:7"; !strings.Contains(text.String(), want) {
+		t.Errorf("got %q, want a warning about %s", text.String(), want)
 	}
 }
