@@ -2,6 +2,7 @@ package apptest
 
 import (
 	"testing"
+	"testing/synctest"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -38,6 +39,10 @@ deliver dev1>c1
 
 // After "no violation" the search continues with other settings, and offers the run that it finds.
 func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
+	synctest.Test(t, visitFollowUpCounterexample) // the search has a time limit, which a busy machine would reach
+}
+
+func visitFollowUpCounterexample(t *testing.T) {
 	s, err := script.Parse("nearest.synod", []byte(nearestReplicas))
 	if err != nil {
 		t.Fatal(err)
