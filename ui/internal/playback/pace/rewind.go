@@ -55,6 +55,11 @@ func describeDeparture(p *timeline.Point) string {
 	case engine.CallOp:
 		request := append([]string{c.Kind}, w.Protocol().NamedCall(c.Kind, c.Args())...)
 		clause = node + " is asked to " + strings.Join(request, " ")
+	case engine.Assume:
+		clause = "we " + show.Line(w.Protocol(), c)
+		if c.Key == engine.Wiped {
+			clause = node + " loses its disk"
+		}
 	case engine.PartitionHosts, engine.CutLink, engine.HealLink:
 		clause = whatif.Describe(w, c) + " happens"
 	default:

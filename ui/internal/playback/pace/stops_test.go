@@ -196,6 +196,7 @@ func TestRewindSaysWhatChanges(t *testing.T) {
 		"back 1\ncrash A2":                    "Back to step 1. What if A2 crashes instead?",
 		"back 1\ndrop P1>A2 prepare":          "Back to step 1. What if P1's Prepare to A2 is lost instead?",
 		"back 1\nback 1\ncall P2 propose fig": "Back to step 0. What if P2 is asked to propose fig instead?",
+		"back 1\nassume A2 wiped":             "Back to step 1. What if A2 loses its disk instead?",
 		"back 1\n> Once more.\ncrash A2":      "Back to step 1.",
 		"back 1\ncrash A1":                    "Back to step 1.",
 	} {
