@@ -56,10 +56,15 @@ func (ml *messageLayer) placeTotal(wordings []string) bool {
 		left = ml.plan.gutter.X
 	}
 	lowest := slices.MaxFunc(ml.boxes, func(a, b Rect) int { return a.Y + a.H - b.Y - b.H })
+	y := lowest.Y + lowest.H
+	if ml.shape == triangleShape && y >= ml.plan.h { // any low place would be between two links
+		y = ml.plan.channel.Y
+	}
+
 	place := func(free *room, accept func(Rect) bool, texts []string) bool {
 		for _, text := range texts {
 			line := Line{{Text: " " + text + " ", Style: Muted}}
-			at, found := free.findNear(left+line.Width()/2, lowest.Y+lowest.H, line.Width(), accept)
+			at, found := free.findNear(left+line.Width()/2, y, line.Width(), accept)
 			if found && ml.addMark(Mark{Text: Text{at.x, at.y, line}}) {
 				return true
 			}

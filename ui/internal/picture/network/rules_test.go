@@ -365,3 +365,14 @@ func TestASCIIHasNoCrownAndCountsInDigits(t *testing.T) {
 	wantText(t, screen, " leader", "acks 1")
 	wantNoText(t, screen, "W leader", "o.")
 }
+
+func TestTotalIsNotBetweenTheLinksOfATriangle(t *testing.T) {
+	r := playScenario(t, "stale-read")
+	v := r.viewAt(11)
+	v.Abandoned = r.newAbandonedFilter()
+
+	screen := paint(r.net.Layout(v, 80, 17), false).String()
+	if !regexp.MustCompile(`(?m)^ \d older messages in flight`).MatchString(screen) {
+		t.Errorf("got\n%s\nwant the total at the left edge", screen)
+	}
+}
