@@ -110,8 +110,14 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 		return ""
 	}
 
+	// A calm picture still draws the messages since the latest request or timeout.
+	began := p.session().Time.Cursor()
+	for began.Parent != nil && began.Choice.Verb != engine.CallOp && began.Choice.Verb != engine.FireTimer {
+		began = began.Parent
+	}
+
 	for _, m := range p.world().Flight() {
-		isOlder := int(m.Sent) < p.world().Steps()
+		isOlder := int(m.Sent) < began.State().Steps()
 		isSelected := m.Choice(engine.DeliverMsg) == view.Next
 		if isOlder && !isSelected && isAbandoned(m.Message) && !slices.Contains(counted, m) {
 			return m.Choice(engine.DeliverMsg).Line() + " is drawn, although the script has abandoned it"

@@ -63,14 +63,26 @@ func (f *facts) setAsideAbandoned(all []message) (kept []message) {
 	if f.Abandoned == nil {
 		return all
 	}
+
+	began := f.exchangeStart()
 	for _, m := range all {
-		if m.tier >= olderTier && !f.isJustSent(&m) && f.Abandoned(m.Message) {
+		if m.tier >= olderTier && int(m.Sent) < began && f.Abandoned(m.Message) {
 			f.setAside = append(f.setAside, m)
 		} else {
 			kept = append(kept, m)
 		}
 	}
 	return kept
+}
+
+// exchangeStart returns the step from which messages are not yet older. A crowded picture is about its last step. A calm
+// one is about all that the latest request or timeout has caused, or a node would look as if it had never answered.
+func (f *facts) exchangeStart() int {
+	p := f.At
+	for f.isCalm && p.Parent != nil && p.Choice.Verb != engine.CallOp && p.Choice.Verb != engine.FireTimer {
+		p = p.Parent
+	}
+	return f.World.Steps() - (f.At.Step - p.Step)
 }
 
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.

@@ -134,10 +134,16 @@ func findDrawnLeftover(pic *network.Picture, v *network.View) string {
 		return ""
 	}
 
+	// A calm picture still draws the messages since the latest request or timeout.
+	began := v.At
+	for began.Parent != nil && began.Choice.Verb != engine.CallOp && began.Choice.Verb != engine.FireTimer {
+		began = began.Parent
+	}
+
 	delayed := delay.After(v.At).In(v.At.State())
 	for _, c := range pic.Chips {
 		for _, m := range c.Messages {
-			isOlder := int(m.Sent) < v.At.State().Steps()
+			isOlder := int(m.Sent) < began.State().Steps()
 			isDelayed := slices.ContainsFunc(delayed, m.Same)
 			if isOlder && !isDelayed && v.Abandoned(m.Message) {
 				return fmt.Sprintf("%q is drawn, although it is abandoned", c.Line)

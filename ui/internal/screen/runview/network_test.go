@@ -37,7 +37,7 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 	r.Step()
 	for _, want := range []map[engine.NodeID]bool{
 		{"c1": false, "n1": false, "n2": true}, // in the step that sends it
-		{"n1": false},                          // the other is now only counted
+		{"n1": false, "n2": true},
 	} {
 		r.Step()
 		r.Refresh()
@@ -56,7 +56,7 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 func isGrey(s network.Span) bool { return s.Style&^(network.Filled|network.Bold) == network.Muted }
 
 func TestAbandonedMessagesAreOnlyCountedExceptAtAQuestion(t *testing.T) {
-	const start = "synod: 1\nprotocol: paxos\n---\ncall P1 propose fig\ndeliver P1>A1\n"
+	const start = "synod: 1\nprotocol: paxos\nparams: {acceptors: 5}\n---\ncall P1 propose fig\ndeliver P1>A1\n"
 	const question = "? Is fig chosen?\n+ No\n- Yes\n"
 	for _, c := range []struct {
 		rest string
@@ -65,8 +65,8 @@ func TestAbandonedMessagesAreOnlyCountedExceptAtAQuestion(t *testing.T) {
 		{"deliver A1>P1\n", 1},
 		{"drop P1>A2\n", 2},
 		{"deliver A1>P1\n> The Prepare to A3 is slow.\n", 2},
-		{question, 3},
-		{question + "drop P1>A2\n", 3},
+		{question, 5},
+		{question + "drop P1>A2\n", 5},
 	} {
 		s, err := script.Parse("test.synod", []byte(start+c.rest))
 		if err != nil {
@@ -82,8 +82,8 @@ func TestAbandonedMessagesAreOnlyCountedExceptAtAQuestion(t *testing.T) {
 		r.Refresh()
 
 		pic := r.Network().Layout(r.NetworkView(&r.View), 80, 17)
-		if len(pic.Chips) != c.want || len(pic.Undrawn) != 3-c.want {
-			t.Errorf("before %q: got %d messages drawn and %d counted, want %d of 3 drawn", c.rest, len(pic.Chips), len(pic.Undrawn), c.want)
+		if len(pic.Chips) != c.want || len(pic.Undrawn) != 5-c.want {
+			t.Errorf("before %q: got %d messages drawn and %d counted, want %d of 5 drawn", c.rest, len(pic.Chips), len(pic.Undrawn), c.want)
 		}
 	}
 }
