@@ -78,11 +78,11 @@ func (f *facts) setAsideAbandoned(all []message) (kept []message) {
 // exchangeStart returns the step from which messages are not yet older. A crowded picture is about its last step. A calm
 // one is about all that the latest request or timeout has caused, or a node would look as if it had never answered.
 func (f *facts) exchangeStart() int {
-	p := f.At
-	for f.isCalm && p.Parent != nil && p.Choice.Verb != engine.CallOp && p.Choice.Verb != engine.FireTimer {
-		p = p.Parent
+	step := f.World.Steps()
+	for p := f.At; f.isCalm && p != nil && p.Choice.Verb != engine.CallOp && p.Choice.Verb != engine.FireTimer; p = p.Parent {
+		step--
 	}
-	return f.World.Steps() - (f.At.Step - p.Step)
+	return step
 }
 
 // maxEarlierMessages is the number of earlier messages that the rows show on any trunk.
