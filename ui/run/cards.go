@@ -74,7 +74,7 @@ func (c Card) Subject() script.Subject {
 // Cards splits the script, as far as it has been played, into cards: one per paragraph, question
 // and search, and one per step without narration. All front ends use it, so that they agree.
 func (s *Session) Cards() []Card {
-	d, x := cardBuilder{moments: s.Moments}, &s.exercise
+	d, x := cardBuilder{moments: s.Moments, describe: s.describeForCard}, &s.exercise
 	before := len(s.events)
 	if x.announced {
 		before = x.eventsBefore
@@ -94,9 +94,28 @@ func (s *Session) Cards() []Card {
 	return d.cards
 }
 
+// describeForCard returns Did(p). The result is cached, because each key in a lesson asks for all cards several times.
+func (s *Session) describeForCard(p *timeline.Point) string {
+	key := labelledPoint{p, p.State().System()}
+	if _, isKnown := s.cardTexts[key]; !isKnown {
+		if s.cardTexts == nil {
+			s.cardTexts = map[labelledPoint]string{}
+		}
+		s.cardTexts[key] = Did(p)
+	}
+	return s.cardTexts[key]
+}
+
+// labelledPoint is a point with the system that gives it its labels, which the user can change.
+type labelledPoint struct {
+	point  *timeline.Point
+	system *engine.System
+}
+
 // cardBuilder turns the events of a script into cards.
 type cardBuilder struct {
 	moments    *moments.Index
+	describe   func(*timeline.Point) string // like Did
 	cards      []Card
 	title      string
 	diagram    string
@@ -186,7 +205,7 @@ func (b *cardBuilder) awaitCrash(next *script.Entry) {
 func (b *cardBuilder) flushStep() {
 	if at := b.unnarrated; at != nil {
 		b.unnarrated = nil
-		b.addCard(Card{Text: Did(at), Point: at, Routine: !b.isNews(at)})
+		b.addCard(Card{Text: b.describe(at), Point: at, Routine: !b.isNews(at)})
 	}
 }
 
