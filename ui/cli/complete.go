@@ -87,14 +87,21 @@ func addCompletionCommand(root *cobra.Command) {
 	}
 }
 
-// addCompletions registers the completions of cmd and its subcommands.
+// addCompletions registers the completions of cmd and its subcommands. Cobra keeps them for ever in a global table, so
+// that is done only when a shell asks for completions.
 func (a *app) addCompletions(cmd *cobra.Command) {
 	if cmd.ValidArgsFunction == nil {
 		cmd.ValidArgsFunction = a.completeArguments
 	}
 	register := func(f *pflag.Flag) {
-		if c, known := flagCompletions[f.Name]; known || !takesText(f) {
-			// This fails only if the flag has completions already.
+		// Registering fails only if the flag has completions already.
+		if words, isListed := f.Annotations[wordsAnnotation]; isListed {
+			directive := cobra.ShellCompDirectiveNoFileComp
+			if tool, isTool := f.Value.(*toolFlag); isTool && tool.Kind == engine.File {
+				directive = cobra.ShellCompDirectiveDefault
+			}
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(words, directive))
+		} else if c, known := flagCompletions[f.Name]; known || !takesText(f) {
 			_ = cmd.RegisterFlagCompletionFunc(f.Name, func(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 				return completionRequest{a, cmd, args}.complete(prefix, c)
 			})
@@ -231,12 +238,12 @@ func fixedWords(words ...string) completion {
 	return completion{words: func(completionRequest) []string { return words }}
 }
 
-// completeWords registers a fixed list of completions for a flag whose values depend on its command.
+// wordsAnnotation is the annotation of a flag that lists its completions.
+const wordsAnnotation = "words"
+
+// completeWords gives a fixed list of completions to a new flag, whose values depend on its command.
 func completeWords(cmd *cobra.Command, flag string, words []string) {
-	err := cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
-	if err != nil {
-		panic(err) // the caller has just added the flag
-	}
+	cmd.Flag(flag).Annotations = map[string][]string{wordsAnnotation: words}
 }
 
 // fromSystem returns the values that names lists for the scenario on the command line.

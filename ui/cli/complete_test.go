@@ -19,7 +19,11 @@ func visitCommands(cmd *cobra.Command, visit func(*cobra.Command)) {
 }
 
 func TestEveryArgumentAndFlagHasCompletions(t *testing.T) {
-	visitCommands((&app{}).rootCommand(), func(cmd *cobra.Command) {
+	a := &app{}
+	root := a.rootCommand()
+	a.addCompletions(root)
+
+	visitCommands(root, func(cmd *cobra.Command) {
 		for _, slot := range slices.Concat(parseUsage(cmd.Use)...) {
 			for _, word := range slot.choices {
 				if _, known := argumentCompletions[word]; isPlaceholder(word) && !known {

@@ -84,7 +84,6 @@ func (a *app) rootCommand() *cobra.Command {
 	root.InitDefaultHelpCmd()
 	addCompletionCommand(root)
 	groupCommands(root)
-	a.addCompletions(root)
 	return root
 }
 

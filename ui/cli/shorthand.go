@@ -42,6 +42,7 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 
 	args = resolveAlias(args, positions)
 	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
+		a.addCompletions(root)
 		return a.expandForCompletion(root, play, args)
 	}
 

@@ -92,13 +92,7 @@ func addToolFlag(cmd *cobra.Command, p *engine.Param) *toolFlag {
 		flag.NoOptDefVal = "true"
 		flag.DefValue = "false"
 	}
-	complete := cobra.FixedCompletions(p.Choices, cobra.ShellCompDirectiveNoFileComp)
-	if p.Kind == engine.File {
-		complete = cobra.FixedCompletions(p.Choices, cobra.ShellCompDirectiveDefault)
-	}
-	if err := cmd.RegisterFlagCompletionFunc(p.Name, complete); err != nil {
-		panic(err) // the flag exists and is registered only once
-	}
+	completeWords(cmd, p.Name, p.Choices)
 	return f
 }
 
