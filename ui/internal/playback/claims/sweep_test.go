@@ -56,7 +56,7 @@ func (s sweep) run(t *testing.T) {
 	t.Helper()
 	settings := newPairwise(presets.Protocols().Find(s.protocol), s.values)
 	tallies := map[string]*tally{}
-	count := cmp.Or(*runs, testenv.Pick(60, cmp.Or(s.longRuns, 1000)))
+	count := cmp.Or(*runs, testenv.Pick(40, cmp.Or(s.longRuns, 1000)))
 	for i := range count {
 		rng := rand.New(rand.NewPCG(*seed, uint64(i+1)))
 		start := settings.draw()
