@@ -90,7 +90,7 @@ func (x *Index) Caption(p *timeline.Point) *Moment {
 	return at.latest
 }
 
-// Line returns the key moments and the notes from the start to tip, in order.
+// Line returns the key moments and the notes from the start to tip, in order. The caller must not modify them.
 func (x *Index) Line(tip *timeline.Point) []*Moment {
 	var notes []*Moment
 	for p := range x.notes {
@@ -147,23 +147,28 @@ func newNote(p *timeline.Point, entries []*script.Entry) *Moment {
 	return m
 }
 
-// updateList returns the moments up to latest, which may be nil. It reuses an earlier such list, and
-// visits only the moments that differ from it.
+// updateList returns the moments up to latest, which may be nil. It visits only the moments that differ from an
+// earlier such list. It may extend that list, but never overwrites it, because callers keep their results.
 func updateList(list []*Moment, latest *Moment) []*Moment {
 	if latest == nil {
 		return nil
 	}
-	known := len(list)
-	list = slices.Grow(list, max(0, latest.index+1-known))[:latest.index+1]
-	for m := latest; m != nil && (m.index >= known || list[m.index] != m); m = m.previous {
-		list[m.index] = m
+
+	var added []*Moment
+	for m := latest; m != nil && (m.index >= len(list) || list[m.index] != m); m = m.previous {
+		added = append(added, m)
 	}
-	return list
+	slices.Reverse(added)
+
+	if kept := latest.index + 1 - len(added); kept < len(list) {
+		list = slices.Clip(list[:kept])
+	}
+	return append(list, added...)
 }
 
-// withNotes returns a new list of the moments and the notes, ordered by step.
+// withNotes returns the moments and the notes, ordered by step. Without notes it shares list, which may be long.
 func withNotes(list, notes []*Moment) []*Moment {
-	all := slices.Clone(list)
+	all := slices.Clip(list)
 	for _, note := range notes {
 		i, _ := slices.BinarySearchFunc(all, note.Stop+1, func(m *Moment, step int) int { return cmp.Compare(m.Stop, step) })
 		all = slices.Insert(all, i, note)

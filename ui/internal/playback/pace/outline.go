@@ -88,7 +88,7 @@ func (p *Pacer) findUnansweredQuestion() (step int, ok bool) {
 // withoutSpoilers removes what may give away the answer to a question: the notes from its step on, and the key
 // moments after it. Marks stay.
 func withoutSpoilers(all []*moments.Moment, questionStep int) []*moments.Moment {
-	return slices.DeleteFunc(all, func(m *moments.Moment) bool {
+	return slices.DeleteFunc(slices.Clone(all), func(m *moments.Moment) bool {
 		if m.Note != nil {
 			return m.Note.Kind != script.Mark && m.Step >= questionStep
 		}
