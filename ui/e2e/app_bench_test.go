@@ -15,19 +15,20 @@ import (
 
 // BenchmarkInAPage measures the latencies and the download size of the web app.
 func BenchmarkInAPage(b *testing.B) {
-	file := filepath.Join(b.TempDir(), "page.html")
+	folder := b.TempDir()
+	file := filepath.Join(folder, "all.html")
 	if out, err := exec.Command(program, "export", "first-steps", "--play", "-o", file).CombinedOutput(); err != nil {
 		b.Fatalf("%v: %s", err, out)
 	}
 	b.Run("first frame/server", func(b *testing.B) { benchFirstFrame(b, "") })
-	b.Run("first frame/file", func(b *testing.B) { benchFirstFrame(b, "file://"+file) })
+	b.Run("first frame/file", func(b *testing.B) { benchFirstFrame(b, "file://"+folder+"/") })
 	b.Run("brotli", benchBrotliSize)
 	b.Run("key", benchKeyLatency)
 	b.Run("search", benchSearchSlowdown)
 }
 
 // benchFirstFrame measures the time from navigation to the first screen with a cold cache, over
-// five runs.
+// five runs. address is the folder of an exported page, or "" for the site.
 func benchFirstFrame(b *testing.B, address string) {
 	var took, busy []float64
 	for b.Loop() {
@@ -35,7 +36,7 @@ func benchFirstFrame(b *testing.B, address string) {
 		for range 5 {
 			s, first := newAppPage(b), "> Play"
 			if address != "" {
-				s.server, first = address, "help"
+				s.server, first = address, "? menu"
 			}
 			before := s.cpuSeconds()
 			s.navigate("all.html").waitForText(first)
