@@ -4,10 +4,15 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"synod/engine"
 	"synod/engine/explore"
 )
+
+// mutationTime limits the random runs of mutationNotes. They usually take a fraction of a second, but a busy machine
+// should not lose the warning.
+const mutationTime = 5 * time.Second
 
 // mutationNotes warns, under a verdict without a run, if the file's mutations seem to have no effect,
 // or if they violate an invariant that the question ignores. Both rest on a few random runs.
@@ -15,7 +20,7 @@ func (a About) mutationNotes(r *explore.Report, w *engine.World) []string {
 	if len(w.System().Config().Mutations) == 0 || !r.Exhausted || r.Broken != nil || r.Found || r.Refuted() {
 		return nil
 	}
-	ctx, stop := context.WithTimeout(context.Background(), unmetTime)
+	ctx, stop := context.WithTimeout(context.Background(), mutationTime)
 	defer stop()
 	options := explore.WalkOptions{Runs: unmetRuns, Steps: unmetSteps}
 	if walk, err := explore.Walk(ctx, w.On(engine.Bag), options); err == nil && walk.Broken != nil {
