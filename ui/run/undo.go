@@ -129,6 +129,9 @@ func (s *Session) rewindBefore(first *timeline.Point) {
 func (s *Session) resumeAfterUndo(remaining []script.Entry, undone *timeline.Point, wasInFile bool) (isBackOnScript bool) {
 	at := s.Time.Cursor()
 	remaining = slices.Clone(remaining)
+	if s.Inputs.HasFaultInWhatIf(at) { // it makes its script's delays again, with the step that they precede
+		remaining = slices.DeleteFunc(remaining, func(e script.Entry) bool { return !recfile.IsByUser(e) })
+	}
 	for i, e := range remaining {
 		remaining[i] = s.withLatencyKey(e)
 	}
