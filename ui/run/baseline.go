@@ -7,6 +7,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
@@ -15,28 +16,45 @@ import (
 // keeps the author's order of messages. Only if that leaves requests unfinished does the scheduler help, because it
 // may deliver what the author has withheld.
 
-// baselineStep is a step of the baseline, with the delays before it, and the name and the notes of its point.
+// baselineStep is a step of the baseline, with the inputs before it, and the name and the notes of its point. It can
+// be the user's if a what-if begins in a reopened experiment, and so takes the earlier steps as given.
 type baselineStep struct {
+	queued []script.Entry
 	delays []script.Entry
 	step   script.Entry
 	mark   string
 	notes  []script.Entry
 }
 
-// findDeparture returns the point of the current line from which the user's inputs follow, or nil if there are none.
-// rest has the entries that the script had left there.
+// creditUser makes the user the author of those translated entries whose originals are the user's.
+func (b baselineStep) creditUser(translated []script.Entry) []script.Entry {
+	for _, original := range append(slices.Clip(b.delays), b.step) {
+		i := slices.IndexFunc(translated, func(e script.Entry) bool {
+			return e.Kind == original.Kind && e.Choice.SameAddress(original.Choice)
+		})
+		if i >= 0 && original.Author == script.You {
+			translated[i].Author = script.You
+		}
+	}
+	return translated
+}
+
+// findDeparture returns the point at which the current line leaves the baseline, or nil if it does not. The user's
+// inputs or the scheduler's steps follow from there. rest has the entries that the script had left.
 func (s *Session) findDeparture() (departure *timeline.Point, rest []script.Entry) {
 	line := s.Time.Line()
 	isInWhatIf := false
 	for _, p := range line {
 		next, inputs := successorOn(line, p), s.Inputs.PendingAt(p).Lines
+		leavesScript := false
 		if next != nil {
 			inputs = s.Inputs.PendingBefore(next).Lines
+			leavesScript = !s.IsScripted(next) || s.Inputs.AuthorOf(next) == whatif.User
 		}
 
 		if whatIfs := recfile.OfKind(inputs, script.WhatIf); len(whatIfs) > 0 {
 			departure, rest, isInWhatIf = p, whatIfs[0].Rest, true // it takes all earlier steps as given
-		} else if departure == nil && (slices.ContainsFunc(inputs, recfile.IsByUser) || s.Inputs.AuthorOf(next) == whatif.User) {
+		} else if departure == nil && (leavesScript || slices.ContainsFunc(inputs, recfile.IsByUser)) {
 			departure = p
 		}
 	}
@@ -49,11 +67,13 @@ func (s *Session) findDeparture() (departure *timeline.Point, rest []script.Entr
 }
 
 // baselineSteps returns the steps that lead to end, with their marks and the given notes, and then those of rest.
-func baselineSteps(end *timeline.Point, rest []script.Entry, notes map[*timeline.Point][]script.Entry) (steps []baselineStep) {
+func (s *Session) baselineSteps(end *timeline.Point, rest []script.Entry, notes map[*timeline.Point][]script.Entry) (steps []baselineStep) {
 	for _, p := range end.Line()[1 : end.Step+1] {
-		entries := script.EntriesFor(p)
-		last := len(entries) - 1
-		steps = append(steps, baselineStep{delays: entries[:last], step: entries[last], mark: p.Name, notes: notes[p]})
+		entries := s.Inputs.EntriesFor(p)
+		steps = append(steps, baselineStep{
+			queued: recfile.OfKind(entries, script.Queue), delays: recfile.OfKind(entries, script.Delay),
+			step: entries[len(entries)-1], mark: p.Name, notes: notes[p],
+		})
 	}
 
 	var delays []script.Entry
@@ -75,6 +95,14 @@ type translation struct {
 	stepsAfter []int            // how many of these correspond to the first 0, 1, 2, … steps of the baseline
 	missing    map[int]bool     // the indexes of the baseline's steps that are impossible
 	end        *engine.World
+}
+
+// stepsFrom returns stepsAfter for the rest of the baseline after some of its steps.
+func (t *translation) stepsFrom(done int) (stepsAfter []int) {
+	for _, n := range t.stepsAfter[done:] {
+		stepsAfter = append(stepsAfter, n-t.stepsAfter[done])
+	}
+	return stepsAfter
 }
 
 // translateBaseline translates the steps that lead on from the state old to the initial state of another
@@ -135,12 +163,7 @@ func matchDelay(e script.Entry, old, w *engine.World) (engine.Choice, bool) {
 	if err != nil {
 		return engine.Choice{}, false
 	}
-	if w.SentAt(deliveries[0]) >= 0 { // Match would reject a message whose receiver is down
-		return deliveries[0], true
-	}
-
-	counterpart, err := w.Match(old, deliveries[0])
-	return counterpart, err == nil
+	return delay.Match(deliveries[0], old, w)
 }
 
 // translateWithScheduler follows the steps as a what-if does, so that each request waits for the earlier ones.
@@ -193,7 +216,12 @@ func (v *Variant) addTranslation(t *translation, steps []baselineStep, protocol 
 			v.narrateMissing(missing)
 			missing = nil
 		}
-		v.addEntries(slices.Concat(added...))
+		for _, e := range b.queued {
+			if e.Hides != 0 || t.end.System().Knows(e.Choice) == nil {
+				v.addEntry(e)
+			}
+		}
+		v.addEntries(b.creditUser(slices.Concat(added...)))
 
 		if t.missing[i] {
 			missing = append(missing, show.Choice(protocol, b.step.Choice))

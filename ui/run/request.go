@@ -92,10 +92,7 @@ func (s *Session) isBusy(node engine.NodeID) bool {
 
 // Request takes the call c. In simulated time, a client that is busy takes it as soon as its pending
 // operation ends. The error says why the call is not possible.
-func (s *Session) Request(c engine.Choice) (msg string, err error) { return s.request(c, whatif.User) }
-
-// request makes the call c, such as a put, or queues it while its client is busy. It returns a message for the user.
-func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, err error) {
+func (s *Session) Request(c engine.Choice) (msg string, err error) {
 	w := s.Time.Cursor().World
 	c = w.Spell(c)                              // translate display names to node IDs
 	if err := w.System().Knows(c); err != nil { // there is no such node or operation
@@ -109,25 +106,33 @@ func (s *Session) request(c engine.Choice, author whatif.Author) (msg string, er
 	if err := w.Legal(c); err != nil {
 		return "", err
 	}
-	return s.takeChoice(c, author).Text, nil
+	return s.Choose(c), nil
 }
 
 // queueRequest stores a call until its busy client is idle, and returns a message that says so. It fails if the
 // client would refuse the call even then.
 func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
-	at := s.Time.Cursor()
-	if err := at.World.System().Knows(call); err != nil { // the call may come from another cluster
+	if err := s.checkQueued(call); err != nil {
 		return "", err
-	}
-	if reason := findRefusal(at.World, call); reason != "" {
-		return "", errors.New(reason)
 	}
 
 	s.addInputs(false, s.withLatencyKey(queueLine(call)))
 	s.refresh()
 
-	clientName := at.World.System().Protocol().NodeName(call.From)
+	clientName := s.Time.Cursor().World.Protocol().NodeName(call.From)
 	return fmt.Sprintf(msgQueued, clientName), nil
+}
+
+// checkQueued returns an error if a client would refuse a call even if it were idle.
+func (s *Session) checkQueued(call engine.Choice) error {
+	w := s.Time.Cursor().World
+	if err := w.System().Knows(call); err != nil { // the call may come from another cluster
+		return err
+	}
+	if reason := findRefusal(w, call); reason != "" {
+		return errors.New(reason)
+	}
+	return nil
 }
 
 // queueLine returns the input with which the user queues a call.

@@ -3,26 +3,27 @@ package run
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/debugger"
 	"synod/ui/show"
 )
 
-// Variant is a run under another configuration. Its script is the run's own without the user's faults and requests,
-// which Session.Resume repeats. The narration names the choices that are no longer possible.
+// Variant is a run under another configuration. Its script is the run's own, without what the user and the scheduler
+// have added, which Session.Resume repeats. Its first entry is narration that names the change, and later narration
+// names the choices that are no longer possible.
 type Variant struct {
 	Script     *script.Script
 	cursorStep int // the step of Script at the old cursor, or at departure if that is earlier
 	Lost       int // how many choices before the cursor are no longer possible; Resume adds the user's
 	Change     string
 
-	departure   *timeline.Point // the point of the old run from which the user's inputs follow, or nil
+	departure   *timeline.Point // the point at which the old run leaves its script, or nil
 	translation *translation    // a pointer, since Variant must stay comparable
 }
 
@@ -84,9 +85,9 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finis
 		return nil, err
 	}
 
-	// In a reopened recording, the user's inputs may still be to come.
-	if slices.ContainsFunc(s.entriesAfterLine(), func(e script.Entry) bool { return e.Author == script.You }) {
-		s.playAhead(math.MaxInt)
+	// In a reopened recording, the steps that are still to come belong to the user's experiment.
+	if slices.ContainsFunc(s.Script.Entries, func(e script.Entry) bool { return e.Author == script.You }) {
+		s.playAhead(s.Time.Cursor().Step + recfile.MaxRest)
 	}
 
 	departure, rest := s.findDeparture()
@@ -97,7 +98,7 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finis
 
 	// Only the user's notes are copied. An author's were checked only for the old configuration.
 	notes := s.ownAnnotations()
-	steps := baselineSteps(end, rest, notes)
+	steps := s.baselineSteps(end, rest, notes)
 	t, err := s.translateBaseline(steps, start, finishesRequests)
 	if err != nil {
 		return nil, err
@@ -224,7 +225,7 @@ func (s *Session) Resume(v *Variant, old *Session) {
 	}
 
 	s.Free = old.Free
-	if old.simulationStartsAtCursor() || (old.Timed() && !s.IsReplaying()) {
+	if old.simulationStartsAtCursor() || (old.Timed() && !s.Timed() && !s.IsReplaying()) {
 		s.RunOn()
 	}
 	s.refresh()
@@ -234,49 +235,6 @@ func (s *Session) Resume(v *Variant, old *Session) {
 func (s *Session) followScriptTo(step int) {
 	for s.Time.Cursor().Step < step && s.Player.Upcoming() != nil {
 		s.Follow()
-	}
-}
-
-// repeatExperiment repeats the steps of old's line after the variant's departure, with their marks and the user's notes.
-// The cursor ends at the counterpart of old's.
-func (s *Session) repeatExperiment(v *Variant, old *Session) {
-	cursor := s.Time.Cursor()
-	s.followScriptTo(v.translation.stepsAfter[v.departure.Step])
-
-	r := newRepeater(s, old, v.departure)
-	r.stepsAfter = v.translation.stepsAfter
-	defer func() { v.Lost += r.impossible }()
-
-	notes, end := old.ownAnnotations(), old.lineEnd()
-	canGoOn := true
-	for _, p := range old.Time.Line()[v.departure.Step+1:] {
-		r.selectSourceStep(p)
-		canGoOn = r.repeatStep()
-		if !canGoOn {
-			break
-		}
-
-		s.annotateCursor(p.Name, notes[p])
-		if p.Step <= old.Time.Cursor().Step {
-			cursor = s.Time.Cursor()
-		}
-	}
-	if canGoOn {
-		r.repeatInputs(old.Inputs.PendingAt(end), end)
-	}
-
-	if old.Time.Cursor() != end {
-		s.Seek(cursor.Step)
-	}
-}
-
-// annotateCursor gives the cursor a name, unless that is empty, and notes.
-func (s *Session) annotateCursor(name string, notes []script.Entry) {
-	if name != "" && s.Time.Mark(name) == nil {
-		s.Record.addEntry(script.Entry{Kind: script.Mark, Text: name})
-	}
-	for i := range notes {
-		s.appendRemark(&notes[i])
 	}
 }
 

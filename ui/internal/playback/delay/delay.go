@@ -151,3 +151,14 @@ func IsRelease(p *timeline.Point) bool {
 	before, after := Set(p.Parent.Timing.Delayed), Set(p.Timing.Delayed)
 	return before.Has(p.Choice) && !after.Has(p.Choice)
 }
+
+// Match returns the delivery in the state w that corresponds to a delivery in the state old of another run. Unlike
+// World.Match, it finds an identical message even if its receiver is down.
+func Match(delivery engine.Choice, old, w *engine.World) (engine.Choice, bool) {
+	if w.SentAt(delivery) >= 0 {
+		return delivery, true
+	}
+
+	counterpart, err := w.Match(old, delivery)
+	return counterpart, err == nil
+}

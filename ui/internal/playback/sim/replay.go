@@ -18,12 +18,6 @@ type Replay struct {
 	Lag time.Duration // how far this run has fallen behind the original
 }
 
-// NewReplay returns a replay that starts at f. Its only requests and losses are those of the original.
-func NewReplay(f Fork) *Replay {
-	f.Clients, f.Loss = false, 0
-	return &Replay{Fork: f}
-}
-
 // CatchUp takes one extra step that the original run lacks, such as the delivery of a message that only the
 // replay has sent. The step must be due before the original's next step, which leads from before to after.
 // CatchUp reports whether it took a step. It never takes a choice that the caller has reserved.

@@ -100,6 +100,20 @@ func (a *Account) StatedAuthor(p *timeline.Point) script.Author {
 	return 0
 }
 
+// EntriesFor returns the lines that a recording has for the step to p: its inputs and the step, with their authors.
+func (a *Account) EntriesFor(p *timeline.Point) []script.Entry {
+	record := a.steps[p]
+	entries := append(recfile.WithoutKind(record.inputs, script.Delay), script.EntriesFor(p)...)
+	for i, e := range entries {
+		if e.Kind == script.Choose {
+			entries[i].Author = a.StatedAuthor(p)
+		} else if e.Kind == script.Delay && slices.Contains(record.userDelays, e.Choice) {
+			entries[i].Author = script.You
+		}
+	}
+	return entries
+}
+
 // IsScripted reports whether the step to p has been played from the open scenario or recording.
 func (a *Account) IsScripted(p *timeline.Point) bool { return a.steps[p].isInOpenFile }
 
@@ -387,19 +401,6 @@ func (a *Account) IsCutShort(p *timeline.Point) bool {
 func (a *Account) IsByWhatIf(p *timeline.Point) bool {
 	record := a.steps[p]
 	return record.author == Script && record.whatIfAfter != nil
-}
-
-// ScriptPosition returns how far the script has got at p, as a step number of the run without the user's faults.
-// ahead is the same after the what-if's next step.
-func (a *Account) ScriptPosition(p *timeline.Point) (position, ahead int) {
-	r := a.whatIfAt(p)
-	if r == nil {
-		return p.Step, p.Step + 1
-	}
-	if !r.isScriptActive() {
-		return r.position(), r.position()
-	}
-	return r.position(), a.forecastFrom(p).whatIf.position()
 }
 
 // Upcoming returns the next step of the what-if at p, without taking it. It returns false if there is none.

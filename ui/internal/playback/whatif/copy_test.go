@@ -230,7 +230,11 @@ func changeSettings(t *testing.T, s *run.Session, overrides string) *run.Session
 	if err != nil {
 		t.Fatal(err)
 	}
+	return openVariant(t, v, s)
+}
 
+func openVariant(t *testing.T, v *run.Variant, s *run.Session) *run.Session {
+	t.Helper()
 	changed, err := run.Open(v.Script, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
@@ -243,8 +247,8 @@ func changeSettings(t *testing.T, s *run.Session, overrides string) *run.Session
 
 // rareWalks are seeds that reach what few others do, such as an input on a branch that the user then abandons.
 var rareWalks = map[string][]uint64{
-	"paxos": {79, 109, 142, 187, 245, 265, 289}, "quorum": {44, 56}, "raft": {11, 38, 119}, "basic-paxos": {58, 91, 192},
-	"stale-read": {91, 97, 153, 284}, "promise-lost": {34}, "own file": {32, 33, 132, 240},
+	"paxos": {79, 109, 142, 187, 245, 265, 289}, "quorum": {15, 44, 50, 56}, "raft": {11, 38, 119}, "basic-paxos": {58, 91, 192},
+	"stale-read": {91, 97, 153, 284}, "promise-lost": {34}, "own file": {32, 33, 132, 240, 300},
 }
 
 func forEachWalk(t *testing.T, check func(t *testing.T, start string, seed uint64)) {

@@ -9,8 +9,9 @@
 //   - [Account.Compare] plays the same Run once with the crash and once without. After several faults, it
 //     also plays their subsets, to find a smallest one that is enough for the difference.
 //   - Undo asks the Account for the user's last input, and returns to the step before it.
+//   - After a change of settings, a [Rerun] plays such a Run with the crash on the new cluster.
 //
-// All three read one account and play one kind of Run, which is why they agree.
+// All four read one account and play one kind of Run, which is why they agree.
 //
 // A comparison takes a window of the user's run apart into an origin and inputs. Each side is a run from that
 // origin with some of the inputs: the baseline has none of the faults, and the changed side has all. The sides

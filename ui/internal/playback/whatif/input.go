@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/sim"
 )
 
@@ -113,7 +114,8 @@ func (s *side) repeatInput(in *input) {
 	var isTaken bool
 	switch in.kind {
 	case delayInput:
-		s.repeatDelay(in)
+		_, isDelayed := s.delayCounterpart(in.choice, in.userRunBefore.World())
+		s.hasSkippedFault = s.hasSkippedFault || !isDelayed
 		return // a delay is not a step, so there is nothing to record
 	case queuedInput:
 		isTaken = s.InjectAt(in.choice, s.Now())
@@ -132,22 +134,14 @@ func (s *side) repeatInput(in *input) {
 	}
 }
 
-// repeatDelay delays the message on this side of a comparison that corresponds to a message that the user has
-// delayed. If there is no such message, it records that the side has skipped a fault.
-func (s *side) repeatDelay(in *input) {
-	// The identical message is tried first, because Match rejects a message whose receiver is down.
-	isInFlight := s.World().SentAt(in.choice) >= 0
-	if isInFlight {
-		s.Delayed = s.Delayed.With(in.choice)
-		return
+// delayCounterpart delays the message on this side of a comparison that corresponds to one which the user has delayed
+// in the state w. It returns that message's delivery, or false if there is none.
+func (s *side) delayCounterpart(delivery engine.Choice, w *engine.World) (engine.Choice, bool) {
+	counterpart, found := delay.Match(delivery, w, s.World())
+	if found {
+		s.Delayed = s.Delayed.With(counterpart)
 	}
-
-	match, err := s.World().Match(in.userRunBefore.World(), in.choice)
-	if err != nil {
-		s.hasSkippedFault = true
-		return
-	}
-	s.Delayed = s.Delayed.With(match)
+	return counterpart, found
 }
 
 // repeatStep repeats a step of the user on this side of a comparison, and reports whether that was possible.

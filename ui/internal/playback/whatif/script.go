@@ -131,7 +131,13 @@ type Visit struct {
 // the scheduler finishes the requests that the steps would leave open. skipped has the impossible requests and faults.
 func FollowOn(start, from sim.Fork, steps []script.Entry) (visits []Visit, skipped []*timeline.Point) {
 	r := newWhatIf(from, script.Entry{Rest: steps}).onCluster(start)
-	for len(visits) < 3*len(steps)+2*MaxRequestSteps && r.stepAlongScript() {
+	for len(visits) < 3*len(steps)+2*MaxRequestSteps {
+		if next, exists := r.script.step(r.logicalTime.scriptSteps); exists {
+			r.LatencyKey = next.after.Point.Timing.Keyed // the steps may be a recorded experiment
+		}
+		if !r.stepAlongScript() {
+			break
+		}
 		visits = append(visits, Visit{r.Point, r.logicalTime.scriptSteps})
 	}
 	return visits, r.skipped
@@ -157,9 +163,6 @@ func (r *Run) onCluster(start sim.Fork) Run {
 // stepsLeft returns the number of steps of its script that a run has yet to take or skip.
 func (r *Run) stepsLeft() int { return len(r.script.steps) - r.logicalTime.scriptSteps }
 
-// position returns the step number that the script reaches without the user's faults, when it has got as far as this run.
-func (r *Run) position() int { return r.script.states[0].Point.Step + r.logicalTime.scriptSteps }
-
 // undisturbedState returns the state that the script reaches without the user's faults, when it has got as far as this run.
 func (r *Run) undisturbedState() *sim.Fork { return r.script.stateAfter(r.logicalTime.scriptSteps) }
 
@@ -173,26 +176,25 @@ func (r *Run) followScript() (hasMoved bool) {
 			return r.stepLaggingRequests(r.undisturbedState())
 		}
 
-		tookExtraStep := r.takeExtraStepBefore(next)
-		if tookExtraStep {
-			return true
-		}
-
-		if next.isRequestOrFault {
-			// Such a step waits for all requests that the undisturbed script had finished before it.
-			tookWaitingStep := r.stepLaggingRequests(next.before)
-			if tookWaitingStep {
-				return true
-			}
-
-			// If waiting has made the step late, the rest of the script is postponed by the same time.
-			plannedTime := next.after.Now()
-			r.Lag = max(r.Lag, r.Now()-plannedTime)
-		}
-
-		hasMoved = r.takeOrSkip(next)
+		hasMoved = r.takeExtraStepBefore(next) || r.waitBefore(next) || r.takeOrSkip(next)
 	}
 	return true
+}
+
+// waitBefore makes a request or a fault of the script wait for all requests that the undisturbed script had finished
+// before it. It takes one step towards that, and reports whether it did.
+func (r *Run) waitBefore(next scriptStep) bool {
+	if !next.isRequestOrFault {
+		return false
+	}
+	if r.stepLaggingRequests(next.before) {
+		return true
+	}
+
+	// If waiting has made the step late, the rest of the script is postponed by the same time.
+	plannedTime := next.after.Now()
+	r.Lag = max(r.Lag, r.Now()-plannedTime)
+	return false
 }
 
 // isReservedForScript reports whether c would take the only copy of a message that the script needs later. If there
