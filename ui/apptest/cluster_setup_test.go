@@ -50,9 +50,59 @@ func TestSetupReplaysAStaleReadWithLargerQuorums(t *testing.T) {
 	withCluster(t, "quorum", Options{}, func(p *program) {
 		p.press("!", "4").followBanner()
 		p.press("e", "down", "down", "down", "right", "down", "right").click("replay these steps")
-		p.expect("Requests and faults repeated: 4").press("space").wait(10 * time.Second)
+		p.expect("r is now 2, not 1; w is now 2, not 1. This is a new run of the same steps.").press("space").wait(10 * time.Second)
 		if last := p.world().History().Last(); last.Name != "get" || last.Value != "soup" {
 			t.Errorf("the last operation is %v, want a read of soup", last)
+		}
+	})
+}
+
+func TestReplayedClusterKeepsItsExperimentAndStaysACluster(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir()) // for the old run's unsaved mark
+	withCluster(t, "quorum", manualClients(), func(p *program) {
+		p.press("n", "1", "enter").wait(20 * time.Second).press("space").runCommands("mark written")
+		written := p.step()
+		p.press("x", "3").runCommands("back 1")
+
+		p.press("e", "down", "down", "down", "down", "right").click("replay these steps").expect("W=3")
+		if at := p.session().Time.Cursor(); at.Step != written || at.Name != "written" || p.m.app.CurrentRun().Running {
+			t.Errorf("got step %d with the mark %q, want a pause at the mark of step %d", at.Step, at.Name, written)
+		}
+		p.press("G").expectTaken("crash dev3").press("backspace").expect("Undone: the crash of C.").expectNot("script")
+
+		p.runCommands("back 2")
+		p.press("x", "2", "space").wait(time.Minute).expectNot("what-if").press("g").expectNot("The same steps")
+		p.press("R")
+		if w := p.world(); w.History().Len() > 0 || w.System().Config().Int("w") != 3 {
+			t.Errorf("starting over gives:\n%s\nwant an empty cluster with W = 3", p.screenText())
+		}
+	})
+}
+
+func TestReplayPausesAtAViolationAndKeepsTheLaterFaults(t *testing.T) {
+	withCluster(t, "quorum", manualClients(), func(p *program) {
+		p.press("x", "3", "n", "1", "enter").wait(20*time.Second).press("x", "3", "n", "4").submit("lunch via C").wait(20 * time.Second)
+		p.press("x", "1", "e", "down", "down", "down", "left", "down", "left").click("replay these steps")
+
+		p.wait(10*time.Second).expect("paused", "Stale read")
+		if !p.world().Up("dev1") {
+			t.Error("A is down, want the cursor at the stale read before its crash")
+		}
+		p.press("G").expectTaken("crash dev1")
+	})
+}
+
+func TestLongClusterIsReplayedOnlyAfterARewind(t *testing.T) {
+	withCluster(t, "raft", Options{}, func(p *program) {
+		for p.press("space"); p.step() <= 2000; {
+			p.session().Step()
+		}
+		p.press("e", "3").click("replay these steps").expect("at most 2000 are replayed").press("esc")
+
+		p.session().Seek(20)
+		p.press("e", "3").click("replay these steps").expect("servers is now 3")
+		if end := p.session().End(); end != p.step() {
+			t.Errorf("got %d steps, want only the %d up to the cursor", end, p.step())
 		}
 	})
 }

@@ -128,6 +128,12 @@ func (m *monkey) doAnything() {
 		if m.press(m.pick([]string{"x", "c", "d", "n"})).m.app.HasDialog() {
 			m.submit(m.pick(monkeyAnswers))
 		}
+	case n < 23:
+		const replay = "replay these steps"
+		m.press("esc", "e").press(slices.Repeat([]string{"down"}, m.random.IntN(6))...).press(m.pick([]string{"left", "right"}))
+		if strings.Contains(m.screenText(), "[ "+replay) {
+			m.click(replay)
+		}
 	default:
 		m.press(m.pick(monkeyKeys))
 	}

@@ -38,8 +38,6 @@ const (
 	helpNewCluster  = "Start again with empty nodes. The run so far stays in its recording."
 	helpReplaySteps = "Repeat this run's requests and faults with the new settings, to see what changes."
 	msgSameCluster  = "New cluster."
-	msgRepeated     = "Requests and faults repeated: %d"
-	suffixRunOn     = " {play} runs on."
 	msgNothingToTry = "There is no list of things to try for this run."
 	noteReplaced    = "A new cluster has replaced yours. "
 )

@@ -6,7 +6,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/widget/form"
@@ -48,15 +47,8 @@ func (s *setup) PromptChange() tea.Cmd {
 	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", replay))
 }
 
-// clusterSource returns the script of a cluster with another configuration, and describes the change.
-// It has the protocol's title, because the run's title may name the old settings.
-func (s *setup) clusterSource(config engine.Config) (source *script.Script, change string, err error) {
-	source, change, err = s.run.Reconfigured(config, s.config.Env.Protocols)
-	if err == nil {
-		source.Head.Title = s.run.Time.Cursor().World.System().Protocol().Title
-	}
-	return source, change, err
-}
+// clusterTitle returns the title of a cluster with other settings. The run's own title may name the old ones.
+func (s *setup) clusterTitle() string { return s.run.Time.Cursor().World.Protocol().Title }
 
 // startClusterWith replaces the run with a new cluster. One that was paused stays so.
 func (s *setup) startClusterWith(changes form.Changes) prompt.Result {
@@ -64,10 +56,11 @@ func (s *setup) startClusterWith(changes form.Changes) prompt.Result {
 	if err != nil {
 		return prompt.Reject(err)
 	}
-	source, change, err := s.clusterSource(config)
+	source, change, err := s.run.Reconfigured(config, s.config.Env.Protocols)
 	if err != nil {
 		return prompt.Reject(err)
 	}
+	source.Head.Title = s.clusterTitle()
 	s.run.Sim.Slow = changes.Slow
 	runs := s.playing || !s.run.Unscripted
 	if problem := s.replaceCluster(source); problem != "" {
@@ -90,49 +83,11 @@ func (s *setup) replayWith(changes form.Changes) prompt.Result {
 	if err != nil {
 		return prompt.Reject(err)
 	}
-	slow := s.run.Sim.Slow
-	s.run.Sim.Slow = changes.Slow
-	status, err := s.openVariant(config)
+	status, err := s.openVariant(config, changes.Slow)
 	if err != nil {
-		s.run.Sim.Slow = slow
 		return prompt.Reject(err)
 	}
 	return prompt.Result{Status: status}
-}
-
-// maxRepeatedSteps is the length of the longest free play that is replayed under other settings.
-// It bounds the time for which the screen does not respond.
-const maxRepeatedSteps = 2000
-
-// repeatInputs replaces an unscripted cluster with one of another configuration, which gets the same
-// setup, requests and faults. It returns the message for the user.
-func (s *setup) repeatInputs(config engine.Config) (status string, err error) {
-	source, change, err := s.clusterSource(config)
-	if err != nil {
-		return "", err
-	}
-	old, playing, clients := s.run, s.playing, s.run.Sim.Clients
-	if step := old.Time.Cursor().Step; step > maxRepeatedSteps {
-		return "", fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, maxRepeatedSteps)
-	}
-	source.Entries = old.Source.Entries
-	if problem := s.replaceCluster(source); problem != "" {
-		return problem, nil
-	}
-	s.run.Sim.Clients = clients // if they rested during a challenge, they would blur the comparison
-	repeated, impossible := s.run.RepeatInputs(old.Session)
-	s.playing = playing && s.run.Broke(s.run.Time.Cursor()) == ""
-	status = fmt.Sprintf(msgRepeated, repeated)
-	if change != "" {
-		status = "Changed: " + change + ". " + status
-	}
-	if impossible > 0 {
-		status += fmt.Sprintf("; left out as impossible: %d", impossible)
-	}
-	if s.playing {
-		return status + ".", nil
-	}
-	return status + "." + suffixRunOn, nil
 }
 
 // replaceCluster ends the user's run and any challenge, and opens a new cluster, which plays the steps of source and

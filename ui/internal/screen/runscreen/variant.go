@@ -34,7 +34,7 @@ func (s *setup) showRuleCard() tea.Cmd {
 
 // ToggleRule replays the run with a rule switched the other way.
 func (s *setup) ToggleRule(id string) tea.Cmd {
-	status, err := s.openVariant(script.Flipped(s.run.Time.Cursor().World.System().Config(), id))
+	status, err := s.openVariant(script.Flipped(s.run.Time.Cursor().World.System().Config(), id), s.run.Sim.Slow)
 	if err != nil {
 		status = err.Error()
 	}
@@ -42,19 +42,22 @@ func (s *setup) ToggleRule(id string) tea.Cmd {
 }
 
 // openVariant replaces the run with a variant: a new run that replays the same steps under another configuration,
-// for example with a rule switched off. A free-running cluster repeats only its requests and faults.
-func (s *setup) openVariant(config engine.Config) (status string, err error) {
+// for example with a rule switched off. slow is the slowdown of the steps after those, or nil.
+func (s *setup) openVariant(config engine.Config, slow *playbook.Slowdown) (status string, err error) {
 	old := s.run
-	if old.Unscripted {
-		return s.repeatInputs(config)
+	if err := limitRepeatedSteps(old); err != nil {
+		return "", err
 	}
 
 	variant, err := old.Under(config, s.config.Env.Protocols)
 	if err != nil {
 		return "", err
 	}
-	if variant.Change == "" {
+	if variant.Change == "" && slow == old.Sim.Slow {
 		return msgNoChange, nil
+	}
+	if old.Unscripted { // its script only sets it up, and needs no narration
+		variant.Script.Head.Title, variant.Script.Entries = s.clusterTitle(), variant.Script.Entries[1:]
 	}
 
 	original, err := s.editedOriginal()
@@ -67,6 +70,7 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	}
 
 	// Nothing can fail from here on, so the old run may end.
+	old.Sim.Slow = slow
 	s.switchToVariant(r, variant)
 
 	// Remember the way back to the original script.
@@ -75,38 +79,61 @@ func (s *setup) openVariant(config engine.Config) (status string, err error) {
 	return describeVariant(variant), nil
 }
 
+// maxRepeatedSteps is how many steps beyond its script a run can have to be replayed under other settings.
+// It bounds the time for which the screen does not respond.
+const maxRepeatedSteps = 2000
+
+// limitRepeatedSteps ends a line that is too long to replay at the cursor. It fails if that is not enough.
+func limitRepeatedSteps(r *runview.Run) error {
+	limit := r.LastScriptedUpToCursor().Step + maxRepeatedSteps
+	if step := r.Time.Cursor().Step; step > limit {
+		return fmt.Errorf("this run has %d steps, and at most %d are replayed; rewind it, or start a new cluster", step, limit)
+	}
+
+	if line := r.Time.Line(); len(line) > limit+1 && !r.IsScripted(line[limit+1]) {
+		r.Time.EndAtCursor()
+	}
+	return nil
+}
+
 // findReturnPoint returns the ID of the point in r's original script to which the user can return after trying
-// other settings. It returns "" if that script has no steps.
+// other settings. It returns "" if the run has no script to follow.
 func findReturnPoint(r *runview.Run) string {
 	if r.Origin != "" { // an earlier change of settings has already fixed the point
 		return r.Origin
 	}
-	if stepCount := r.OriginalScript().Choices(); stepCount == 0 {
+	if r.Unscripted || r.OriginalScript().Choices() == 0 {
 		return ""
 	}
 	return r.LastScriptedUpToCursor().ID()
 }
 
-// switchToVariant ends the current run and puts r on the screen, paused at the same step. r is a newly opened run
-// of the variant, which replays the current run under other settings.
+// switchToVariant ends the current run and puts r, a newly opened run of the variant, on the screen at the same step.
+// A script pauses there, and a running cluster runs on.
 func (s *setup) switchToVariant(r *runview.Run, variant *run.Variant) {
 	old := s.run
 	old.Forget() // cancels the model checker
 	s.host.FinishRun(old)
 
 	r.SetCover(old.Cover()) // the presenter keeps hiding the same parts of each step
-	r.Record.Start(variant.Script.Head, r.Player.At(), s.config.Env.Recorder(old.Name))
+	head := variant.Script.Head
+	head.Made = s.config.Env.Program
+	r.Record.Start(head, r.Player.At(), s.config.Env.Recorder(old.Name))
+	r.Unscripted, r.Source = old.Unscripted, variant.Script
 	s.run = r
-	s.playing = false
 	if s.screen.mainView == panelView || s.screen.mainView == treeView {
 		s.screen.mainView = pictureView // a panel or a branch may not exist in the variant
 	}
 
 	r.Resume(variant, old.Session) // replays the steps
+	s.playing = s.playing && r.Unscripted && r.Broke(r.Time.Cursor()) == ""
 }
 
 func describeVariant(v *run.Variant) string {
-	text := "Changed: " + v.Change + ". This is a new run of the same steps"
+	text := "This is a new run of the same steps"
+	if v.Change != "" {
+		text = "Changed: " + v.Change + ". " + text
+	}
 	if v.Lost > 0 {
 		text += fmt.Sprintf("; steps left out as impossible: %d", v.Lost)
 	}
