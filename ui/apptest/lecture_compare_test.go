@@ -125,3 +125,28 @@ func TestStudentsVoteOnABuiltInPrediction(t *testing.T) {
 	student.receive().expect("fig · wrong", "pear · right")
 	p.press("pgdown").expect("P2 must propose pear")
 }
+
+func TestFollowersGetASecondRunsFaultsButNotWhatItsScriptHadLeft(t *testing.T) {
+	first, _ := presets.Find("basic-paxos")
+	second, err := script.Parse("", []byte(`synod: 1
+protocol: paxos
+---
+call P1 propose pear  # a secret remark
+what-if
+| call P2 propose secret
+you delay P1>A2 prepare
+deliver P1>A1 prepare
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	p := startLecture(t, Options{Open: first.Script, Name: first.Name, Beside: &ui.Beside{Words: "mine", Open: second}})
+	p.press("esc").stepTo(4)
+	p.join("ann").expectInSync()
+
+	feed, _, _ := p.feed.From("")
+	if text := live.Read(string(feed)).Beside.Text; !strings.Contains(text, "you delay P1>A2") || strings.Contains(text, "secret") {
+		t.Errorf("got:\n%swant the user's delay, and neither the remark nor the rest of the script", text)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 )
 
 // SecondQuestion is a question in the script of a second run, with the step after which it is asked.
@@ -44,18 +45,49 @@ func (sec *Second) Narration(p *timeline.Point, answers map[*script.Entry]int) (
 	return entries
 }
 
-// ScriptTo returns a script with only the header, and the steps and delays that lead to a point of the second
-// run, or nil if that run does not begin at the start of a script.
+// ScriptTo returns a script with only the header, and the steps that lead to a point of the second run, with their
+// authors and inputs. It returns nil if that run does not begin at the start of a script.
 func (sec *Second) ScriptTo(p *timeline.Point) *script.Script {
 	if sec.head == nil {
 		return nil
 	}
 	h := sec.head
-	s := &script.Script{Head: script.Head{Version: h.Version, Title: sec.Title, Protocol: h.Protocol, Config: h.Config}}
-	for _, at := range p.Line()[1 : p.Step+1] {
-		s.Entries = append(s.Entries, script.EntriesFor(at)...)
+	header := &script.Script{Head: script.Head{Version: h.Version, Title: sec.Title, Protocol: h.Protocol, Config: h.Config}}
+	return recfile.Copy(header, sec.eventsTo(p), recfile.Steps(p.Line(), 0, p.Step))
+}
+
+// eventsTo returns the steps and inputs of the second run, at least as far as p.
+func (sec *Second) eventsTo(p *timeline.Point) (events []script.Event) {
+	if sec.account == nil {
+		return sec.moves
 	}
-	return s
+
+	for _, at := range p.Line()[1 : p.Step+1] {
+		for _, e := range sec.account.EntriesFor(at) {
+			events = append(events, script.Event{Entry: &e, Point: at.Parent})
+		}
+		events[len(events)-1].Point = at // the step follows its inputs
+	}
+	return events
+}
+
+// movesOf returns the steps, jumps and inputs among a script's events, as a recording has them: without the author's
+// comments, and with the fingerprints of the states that were reached.
+func movesOf(events []script.Event) (moves []script.Event) {
+	for _, event := range events {
+		e := *event.Entry
+		if event.Skipped || (!e.Moves() && !recfile.IsInput(e)) {
+			continue
+		}
+
+		if e.Kind == script.Choose {
+			recorded := script.EntriesFor(event.Point)
+			e = recorded[len(recorded)-1]
+		}
+		e.Author, e.Comment = event.Entry.Author, ""
+		moves = append(moves, script.Event{Entry: &e, Point: event.Point})
+	}
+	return moves
 }
 
 // guestQuestion is a question of another script that is asked at a point of this run.

@@ -11,6 +11,8 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
@@ -27,6 +29,10 @@ type Second struct {
 	questions [2]comparisonQuestion
 	texts     []script.Event // the chapters, narration and questions of its own script
 	head      *script.Head   // nil if its first point is not the start of a script
+
+	// One of these knows who has caused its steps.
+	moves   []script.Event  // of its own script
+	account *whatif.Account // of the first run
 }
 
 // comparisonQuestion is the question that a scenario's header declares for comparisons, with the
@@ -114,7 +120,8 @@ func (sec *Second) Place(p *timeline.Point) (right *timeline.Point, moment int) 
 // same choices under a changed configuration.
 func (s *Session) Beside(words string, protocols engine.Registry) (*Second, error) {
 	if run := s.findRun(words); run != nil {
-		return &Second{Words: words, Title: "branch " + run[len(run)-1].Branch.Name, Pairs: timeline.InStep(s.Time.Start(), run), Run: run, head: &s.Script.Head}, nil
+		title := "branch " + run[len(run)-1].Branch.Name
+		return &Second{Words: words, Title: title, Pairs: timeline.InStep(s.Time.Start(), run), Run: run, head: &s.Script.Head, account: s.Inputs}, nil
 	}
 	if p, ok := presets.Find(words); ok {
 		return s.Abreast(p.Script, words, protocols)
@@ -142,7 +149,7 @@ func (s *Session) mirrorWithChange(words string, protocols engine.Registry) (*Se
 	case err != nil:
 		return nil, err
 	}
-	return &Second{Words: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Time.Start(), w), head: &head}, nil
+	return &Second{Words: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Time.Start(), w), head: &head, account: s.Inputs}, nil
 }
 
 // changedStart applies the configuration change that words describes to head, and returns the
@@ -195,13 +202,15 @@ func (s *Session) Abreast(other *script.Script, name string, protocols engine.Re
 	if err != nil {
 		return nil, err
 	}
-	run, texts, err := playToEnd(other, w)
+	run, events, err := playToEnd(other, w)
 	if err != nil {
 		return nil, err
 	}
 	mine, _, _ := playToEnd(s.Script, s.Time.Start().World) // on error, use the steps before it
-	two := &Second{Words: name, Title: show.Clean(other.Head.Title), Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, texts: texts, head: &other.Head}
-	for _, event := range texts {
+	two := &Second{Words: name, Title: show.Clean(other.Head.Title), Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, head: &other.Head}
+	two.moves = movesOf(events)
+	two.texts = slices.DeleteFunc(events, func(event script.Event) bool { return !recfile.IsText(*event.Entry) || !event.Point.On(run) })
+	for _, event := range two.texts {
 		if event.Entry.Kind == script.Ask {
 			two.Questions = append(two.Questions, SecondQuestion{event.Entry, event.Point.Step})
 		}
@@ -213,20 +222,17 @@ func (s *Session) Abreast(other *script.Script, name string, protocols engine.Re
 	return two, nil
 }
 
-// playToEnd plays a script from w, up to the first error, and returns its run with the chapters,
-// narration and questions on it. A failing expectation is no error, since a counterexample ends in one.
-func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, texts []script.Event, err error) {
+// playToEnd plays a script from w, up to the first error, and returns its run and the events.
+// A failing expectation is no error, since a counterexample ends in one.
+func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, events []script.Event, err error) {
 	player := script.NewPlayer(s, w)
 	for event, more := player.Next(); more && err == nil; event, more = player.Next() {
-		if event.Entry == nil || event.Entry.Kind != script.Expect {
+		if event.Entry.Kind != script.Expect {
 			err = event.Err
 		}
-		if e := event.Entry; e != nil && (e.Kind == script.Chapter || e.Kind == script.Narrate || e.Kind == script.Ask) {
-			texts = append(texts, event)
-		}
+		events = append(events, event)
 	}
-	line = player.At().Line()
-	return line, slices.DeleteFunc(texts, func(event script.Event) bool { return !event.Point.On(line) }), err
+	return player.At().Line(), events, err
 }
 
 // Twin returns the result of the query "what can this node not know?", for display beside the current run. secondRun

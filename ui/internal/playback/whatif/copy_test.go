@@ -214,9 +214,31 @@ var copyPaths = map[string]func(t *testing.T, s *run.Session, source *script.Scr
 		}
 		return reopen(t, linked)
 	},
+	"as a branch beside the run": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		second, err := s.Beside(s.Time.Cursor().ID(), presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return reopenSecond(t, second, s)
+	},
+	"as a file beside the run": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		second, err := s.Abreast(snapshotOfLine(t, s).Script, "file", presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return reopenSecond(t, second, s)
+	},
 	"with the same settings": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
 		return changeSettings(t, s, "")
 	},
+}
+
+// reopenSecond opens the script of a second run that has the steps of s. The script ends with a step, so the inputs
+// after that are added.
+func reopenSecond(t *testing.T, second *run.Second, s *run.Session) *run.Session {
+	copied := second.ScriptTo(second.Run[s.Time.Cursor().Step])
+	recfile.EndWithInputs(copied, s.Inputs.PendingAt(s.Time.Cursor()).Lines)
+	return reopen(t, copied)
 }
 
 // changeSettings does what the setup form does.

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/cards"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/live"
 	"synod/ui/run"
@@ -20,7 +21,7 @@ func (l *Lecture) describePairing(r *runview.Run, p *runview.Pairing) *live.Besi
 	for _, e := range p.Second.Narration(p.Right, r.Answers) {
 		seen.Entries = append(seen.Entries, script.Entry{Kind: e.Kind, Text: e.Text})
 	}
-	b := &live.Beside{Text: seen.Print(), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
+	b := &live.Beside{Text: recfile.ForAudience(seen.Print()), Moment: p.Moment, Moments: p.Moments, Asks: p.Question != nil, Contrast: p.Contrast.Question}
 	for i, a := range p.Contrast.Answers {
 		b.Words[i], b.Reasons[i] = a.Word, a.Why
 	}
