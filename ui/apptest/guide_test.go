@@ -47,7 +47,8 @@ func TestGuideStaleReadIsCuredByLargerQuorums(t *testing.T) {
 		p.press("x", "3", "n", "1", "enter").waitFor("→ ok").wait(5 * time.Second)
 		p.press("x", "3", "n", "4").submit("lunch via C").waitFor("a stale read")
 		p.press("e").pressUntil("down", "> ◂   1 ▸  R").press("right", "down", "right").expect("R + W = 4 > N = 3")
-		p.pressUntil("down", "> [ replay these steps").press("enter", "space").waitFor("get(lunch) → pear").expectNot("stale read")
+		p.pressUntil("down", "> [ replay these steps").press("enter", "space").waitFor("get(lunch) → pear")
+		p.waitFor("no stale read ✓") // so the read has waited for the slower write, and does not overlap it
 	})
 }
 
