@@ -1,10 +1,14 @@
 package engine
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Match translates a choice that was taken in the state from into the corresponding choice in w,
-// where a rule, a parameter or the protocol differs. A choice that does not act on a message is
-// unchanged. Messages are matched one to one, as follows:
+// where a rule, a parameter or the protocol differs. A partition keeps its groups, and hosts that
+// only w has join the largest. Any other choice that does not act on a message is unchanged.
+// Messages are matched one to one, as follows:
 //
 //   - A message that is in flight in both states matches itself.
 //   - Of the others, those with the same address (sender, receiver, kind and key) match in
@@ -18,6 +22,9 @@ func (w *World) Match(from *World, c Choice) (Choice, error) {
 	}
 	if full, err := from.Resolve(c); err == nil {
 		c = full
+	}
+	if c.Verb == PartitionHosts && !slices.Equal(w.sys.hosts, from.sys.hosts) {
+		c.Key = w.matchGroups(from, c.Groups())
 	}
 	if !c.Verb.OfMessage() || w.isInFlight(c) {
 		return w.Resolve(c)
@@ -34,6 +41,38 @@ func (w *World) Match(from *World, c Choice) (Choice, error) {
 	address := c
 	address.Text = ""
 	return c, refusalf(c, "%s", w.describeMissingMessage(address))
+}
+
+// matchGroups returns the key of the partition of w's hosts that corresponds to some groups of from's hosts.
+func (w *World) matchGroups(from *World, groups [][]HostID) string {
+	// Hosts that are not listed form a group. If there were none, the new hosts must not become one.
+	if len(slices.Concat(groups...)) == len(from.sys.hosts) {
+		largest := 0
+		for i, group := range groups {
+			if len(group) >= len(groups[largest]) {
+				largest = i
+			}
+		}
+		for _, host := range w.sys.hosts {
+			if !slices.Contains(from.sys.hosts, host) {
+				groups[largest] = append(groups[largest], host)
+			}
+		}
+	}
+
+	var parts []string
+	for _, group := range groups {
+		var names []string
+		for _, host := range group {
+			if slices.Contains(w.sys.hosts, host) {
+				names = append(names, string(host))
+			}
+		}
+		if names != nil {
+			parts = append(parts, strings.Join(names, " "))
+		}
+	}
+	return strings.Join(parts, " | ")
 }
 
 // SameAddress reports whether two choices have the same verb, sender, receiver, kind and key.

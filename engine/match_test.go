@@ -41,3 +41,26 @@ func TestMatchFindsTheCorrespondingMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestPartitionKeepsItsSidesOnOtherHosts(t *testing.T) {
+	small := newWorld(t, newProbes(nil, "a", "b", "c"), engine.Config{})
+	large := newWorld(t, newProbes(nil, "a", "b", "c", "d", "e"), engine.Config{})
+	for _, c := range []struct {
+		from, to   *engine.World
+		line, want string
+	}{
+		{small, large, "partition a | b c", "partition a | b c d e"},
+		{small, large, "partition a b | c", "partition a b d e | c"},
+		{small, large, "partition a", "partition a"},
+		{large, small, "partition a d | b c | e", "partition a | b c"},
+		{large, small, "partition a b c | d e", ""},
+		{large, small, "partition e", ""},
+	} {
+		choice, _ := engine.ParseChoice(c.line)
+		got := ""
+		if matched, err := c.to.Match(c.from, choice); err == nil {
+			got = matched.Line()
+		}
+		checkEqual(t, c.line, got, c.want)
+	}
+}
