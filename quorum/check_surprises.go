@@ -38,7 +38,7 @@ func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
 
 	switch op.Name {
 	case "put":
-		return r.findLossBeforeAck(after, op)
+		return cmp.Or(r.findLossBeforeAck(after, op), r.findDisjointWrite(after, op))
 	case "get":
 		isOtherKey := func(other *engine.Op) bool { return other.Args[0] != op.Args[0] }
 		earlier := slices.DeleteFunc(recentReadsAndWrites(before), isOtherKey)
@@ -212,6 +212,42 @@ func (s *settings) findLossBeforeAck(w *engine.World, put *engine.Op) progress.S
 		return progress.Surprise{}
 	}
 	return s.describeFewCopies(w, put, left, "A replica has lost it since sending its ack")
+}
+
+// findDisjointWrite returns a surprise if no node has seen both a put that has just succeeded and the previous
+// acknowledged put of its key. A run that checks WRITES-MEET reports a violation instead.
+func (s *settings) findDisjointWrite(w *engine.World, put *engine.Op) progress.Surprise {
+	// Without vectors, a stored value does not show which writes its node has seen.
+	if s.Scheme == version.LastWriter || slices.Contains(w.System().Config().Promised, "WRITES-MEET") {
+		return progress.Surprise{}
+	}
+
+	key, value := put.Args[0], put.Args[1]
+	ops := recentReadsAndWrites(w)
+	i := slices.IndexFunc(ops, func(op *engine.Op) bool {
+		return op.ID != put.ID && op.Name == "put" && op.Outcome == engine.OK && op.Args[0] == key
+	})
+	if i < 0 || ops[i].Args[1] == value {
+		return progress.Surprise{}
+	}
+
+	other := ops[i]
+	sawPut, sawOther := s.findCopies(w, put), s.findCopies(w, other)
+	sawBoth := slices.ContainsFunc(sawPut, func(id engine.NodeID) bool { return slices.Contains(sawOther, id) })
+	if sawBoth || sawPut == nil || sawOther == nil {
+		return progress.Surprise{}
+	}
+
+	outcome := "The two writes are concurrent, so siblings may follow."
+	if s.Scheme == version.Latest {
+		outcome = "The two writes are concurrent, and this store keeps only one of them."
+	}
+	return progress.Surprise{
+		Mark:     "writes apart",
+		Headline: fmt.Sprintf("The puts of %s and %s both succeeded, but no node has both.", other.Args[1], value),
+		Reason: fmt.Sprintf("%s is only on %s, and %s only on %s. %s",
+			other.Args[1], prose.List(displayNames(w, sawOther)), value, prose.List(displayNames(w, sawPut)), outcome),
+	}
 }
 
 // copiesPromised returns the size of a put's write quorum.

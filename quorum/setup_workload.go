@@ -10,10 +10,11 @@ import (
 
 // This file declares how the protocol runs in simulated time.
 
-// playConfig checks only what the store promises. It is not linearizable even without faults.
+// playConfig checks only what the store promises. It is not linearizable even without faults, and its write quorums
+// need not overlap: concurrent writes become siblings.
 func playConfig() engine.Config {
 	return engine.Config{About: "NO-STALE-AFTER-ACK", Promised: []string{
-		"NO-STALE-AFTER-ACK", "CONVERGE", "ACK-DURABLE", "BOUNDED-SIBLINGS", "NO-SILENT-LOSS", "WRITES-MEET", "NO-RESURRECT", "HONEST",
+		"NO-STALE-AFTER-ACK", "CONVERGE", "ACK-DURABLE", "BOUNDED-SIBLINGS", "NO-SILENT-LOSS", "NO-RESURRECT", "HONEST",
 		"SIBLINGS", "REPAIR", "ACKED",
 	}}
 }

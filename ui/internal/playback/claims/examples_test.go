@@ -87,6 +87,7 @@ func TestPaxosExamples(t *testing.T) {
 func TestStoreExamples(t *testing.T) {
 	const put, centres = "call c1 put k a via dev1", "nodes=6 centres=2"
 	const twice = "call c1 put k a via dev5; dup c1>dev5; deliver c1>dev5; call dev5 suspect dev3; deliver"
+	const apart = "partition c1 dev1; " + put + "; deliver; call c2 put k b via dev2; deliver"
 	const twins = "call c1 delete k via dev3; deliver; crash dev3 lose=disk; restart dev3; clock dev2 +5; " +
 		"call c2 put k b via dev2; deliver; call c2 delete k via dev3; deliver; "
 	checkExamples(t, "quorum", []example{
@@ -108,6 +109,9 @@ func TestStoreExamples(t *testing.T) {
 		{"a failed put is read", setup{Off: "unknown-is-not-failed"}, put + "; fire c1 timeout; deliver; call c2 get k via dev1; deliver", "regular register", "no client wrote"},
 		{"the client has given up", setup{Settings: "stand-in=hint"}, put + "; fire c1 timeout; deliver", "has already answered c1", "c1 has to wait"},
 		{"a counter starts again", setup{}, "crash dev1 lose=disk; restart dev1; " + put + "; deliver", "creates a version", "its first version"},
+		{"write quorums miss each other", setup{Settings: "r=3 w=1"}, apart, "no node has both. a is only on dev1, and b only on dev2 and dev3", "Violat"},
+		{"a run checks that they meet", setup{Settings: "r=3 w=1", Promised: "WRITES-MEET"}, apart, "no node has seen both", "siblings may follow"},
+		{"write quorums meet", setup{Settings: "r=3 w=1"}, put + "; deliver; call c2 put k b via dev2; deliver", "siblings", "no node has both"},
 		{"timestamps tie", setup{Settings: "versions=lww"}, "call c2 put k b via dev2; deliver; " + put + "; deliver", "sorts last", "wins by its timestamp"},
 	})
 }
