@@ -10,6 +10,44 @@ import (
 	"synod/presets"
 )
 
+// playReleased plays a recording to its end, and returns its notices. A step that differs from the file fails the
+// test, unless it applies a rule that is marked as corrected.
+func playReleased(t *testing.T, name string, text []byte) (notices string) {
+	t.Helper()
+	s, err := script.Parse(name, text)
+	if err != nil {
+		t.Error(err)
+		return ""
+	}
+	w, err := s.World(presets.Protocols())
+	if err != nil {
+		t.Error(err)
+		return ""
+	}
+
+	player := script.NewPlayer(s, w)
+	for ev, more := player.Next(); more; ev, more = player.Next() {
+		if ev.Err != nil {
+			t.Errorf("%v\nIf you have corrected a rule, give it a line 'corrected:' with a new engine.EncodingVersion.", ev.Err)
+		}
+		notices += ev.Notice
+	}
+	return notices
+}
+
+// playReleasedFile is playReleased for a file.
+func playReleasedFile(t *testing.T, path string) (notices string) {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return playReleased(t, path, text)
+}
+
+// correctedRecordings has the recordings since 2026-12-25 that a corrected rule changes, with that rule.
+var correctedRecordings = map[string]string{}
+
 // TestRecordingsOfReleasesPlay replays what released versions recorded: every scenario and lesson
 // to its end, then back and along another branch. It is never sampled. Where a corrected rule
 // changes a step of an older release, the player reports a notice and continues.
@@ -19,30 +57,13 @@ func TestRecordingsOfReleasesPlay(t *testing.T) {
 		t.Fatalf("no recordings (%v)", err)
 	}
 	for _, file := range files {
-		src, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := script.Parse(filepath.Base(file), src)
-		if err != nil {
-			t.Error(err)
-			continue
-		}
-		w, err := s.World(presets.Protocols())
-		if err != nil {
-			t.Error(err)
-			continue
-		}
-		p := script.NewPlayer(s, w)
-		for ev, more := p.Next(); more; ev, more = p.Next() {
-			switch {
-			case ev.Err != nil:
-				t.Error(ev.Err)
-			case ev.Notice != "" && filepath.Base(filepath.Dir(file)) >= "2026-12-25":
-				t.Errorf("%s: got notice %q, want the recorded fingerprints", file, ev.Notice)
-			case ev.Notice != "":
-				t.Logf("%s: %s", file, ev.Notice)
-			}
+		notices := playReleasedFile(t, file)
+		name := strings.TrimPrefix(filepath.ToSlash(file), "testdata/recordings/")
+		switch rule := correctedRecordings[name]; {
+		case rule != "" && !strings.Contains(notices, "("+rule+")"):
+			t.Errorf("%s: got the notices %q, want one that names %s", file, notices, rule)
+		case rule == "" && notices != "" && name >= "2026-12-25":
+			t.Errorf("%s: got the notices %q, want the recorded fingerprints", file, notices)
 		}
 	}
 }
@@ -89,26 +110,7 @@ func TestCorrectedRecordingsPlayOnWithANotice(t *testing.T) {
 		t.Fatalf("no recordings (%v)", err)
 	}
 	for _, file := range files {
-		src, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := script.Parse(filepath.Base(file), src)
-		if err != nil {
-			t.Fatal(err)
-		}
-		w, err := s.World(presets.Protocols())
-		if err != nil {
-			t.Fatal(err)
-		}
-		notices := ""
-		p := script.NewPlayer(s, w)
-		for ev, more := p.Next(); more; ev, more = p.Next() {
-			if ev.Err != nil {
-				t.Error(ev.Err)
-			}
-			notices += ev.Notice
-		}
+		notices := playReleasedFile(t, file)
 		if rule := strings.TrimSuffix(filepath.Base(file), ".synod"); !strings.Contains(notices, "("+rule+")") {
 			t.Errorf("%s: got the notices %q, want one that names %s", file, notices, rule)
 		}

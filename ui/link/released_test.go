@@ -15,6 +15,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-25", "basic-paxos", "raft-figure-8", "concurrent-siblings")
 	checkReleasedLinks(t, "2026-12-26", "play-paxos", "play-quorum")
 	checkReleasedLinks(t, "2026-12-26b", "play-paxos", "trimmed-with-notes")
+	checkReleasedLinks(t, "2026-12-29", "whatif-crash", "paxos-delay-release", "store-queued-request")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
