@@ -14,7 +14,8 @@ type ImpliedTimer struct {
 	Offered bool
 }
 
-// impliedTimers returns the timers that the state of node n implies, or none if its host is down.
+// impliedTimers returns the timers that the state of node n implies, or none if its host is down. One of them may
+// be armed as well, and then counts once.
 func (w *World) impliedTimers(n int) []ImpliedTimer {
 	implied := w.sys.roles[n].Implied
 	if implied == nil || w.hosts[w.sys.hostOf[n]].down {
@@ -31,8 +32,9 @@ func (w *World) impliesTimer(n int, name string) bool {
 func (w *World) appendImpliedFires(out []Choice) []Choice {
 	for n := range w.slots {
 		for _, t := range w.impliedTimers(n) {
-			if t.Offered {
-				out = append(out, Choice{Verb: FireTimer, From: w.sys.nodes[n].ID, Kind: t.Name})
+			id := w.sys.nodes[n].ID
+			if t.Offered && !slices.ContainsFunc(w.Timers(id), func(armed Timer) bool { return armed.Name == t.Name }) {
+				out = append(out, Choice{Verb: FireTimer, From: id, Kind: t.Name})
 			}
 		}
 	}

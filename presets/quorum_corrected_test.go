@@ -1,6 +1,8 @@
 package presets_test
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -77,4 +79,22 @@ func TestRecordingKeepsTheOldReadingOfItsStartLines(t *testing.T) {
 		t.Fatal(err)
 	}
 	playRecording(t, saved.String()) // with today's encoding
+}
+
+// Each file is a release's recording of a fault that a rule has corrected since, and is named after that rule. The
+// correction changes only what is scheduled next, so the recorded steps lead to the same states.
+func TestRecordingsThatACorrectionDoesNotAffectKeepTheirFingerprints(t *testing.T) {
+	files, _ := filepath.Glob("testdata/unaffected/*.synod")
+	if len(files) == 0 {
+		t.Fatal("got no recordings, want some")
+	}
+	for _, file := range files {
+		src, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, notices := playRecording(t, string(src)); notices != "" {
+			t.Errorf("%s: notices = %q, want none", file, notices)
+		}
+	}
 }

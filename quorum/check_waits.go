@@ -62,7 +62,8 @@ func (s *settings) playRequest(w *engine.World, id string, timers ...string) (en
 func (s *settings) fireFirst(w *engine.World, timers []string) *engine.World {
 	for _, timer := range timers {
 		for _, id := range s.shape.Nodes {
-			if !slices.ContainsFunc(w.Timers(id), func(t engine.Timer) bool { return t.Name == timer }) {
+			isArmed := slices.ContainsFunc(w.Timers(id), func(t engine.Timer) bool { return t.Name == timer })
+			if !isArmed && (timer != speculateTimer || !w.Node(id).(replica).mayRetryRepair()) {
 				continue
 			}
 			if next, _, err := w.Take(engine.Choice{Verb: engine.FireTimer, From: id, Kind: timer}); err == nil {

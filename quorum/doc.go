@@ -21,7 +21,7 @@
 // The model differs from Dynamo, Riak and Cassandra in these ways:
 //
 //   - A node accepts each request once, which models the client's connection.
-//   - Nothing is retransmitted, except handoffs.
+//   - Nothing is retransmitted, except handoffs and, once, a blocking read repair.
 //   - A coordinator gives up only when its timer fires.
 //   - There is no gossip, and no ping. A node suspects another after a timeout, after an operator
 //     call, or when the timer of its failure detector fires; see timers.go.

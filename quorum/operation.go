@@ -34,6 +34,8 @@ type operation struct {
 	responses responses      // acks of a put or replies to a get; while repairing, the replicas that have the result
 	object    version.Object // the object that a put writes, or the result of a get once it is known
 	value     string         // what the client of a write has sent; only for narration
+
+	hasRetriedRepair bool // get: a speculative retry has sent the read repair to more replicas
 }
 
 // seatOf returns the seat that a response came from.
@@ -59,7 +61,11 @@ func (op *operation) hasResponded(x requirement, s ring.Seat) bool {
 
 func (op *operation) appendTo(b []byte) []byte {
 	b = engine.AppendString(engine.AppendString(b, op.id), op.key)
-	b = append(engine.AppendBool(engine.AppendBool(b, op.write), op.needsFull), byte(op.phase), byte(op.asked))
+	stage := byte(op.phase)
+	if op.hasRetriedRepair { // shares a byte, so that other states keep their fingerprints
+		stage |= 0x80
+	}
+	b = append(engine.AppendBool(engine.AppendBool(b, op.write), op.needsFull), stage, byte(op.asked))
 	b = engine.AppendString(b, op.level)
 	b = engine.AppendInt(b, int64(len(op.seats)))
 	for _, s := range op.seats {

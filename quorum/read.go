@@ -213,7 +213,7 @@ func (r replica) compareDigests(i int, op operation, lastResponder engine.NodeID
 }
 
 // speculateTimer triggers a speculative retry: a read that asked just enough replicas asks one
-// more.
+// more, and one that waits for its read repair repairs more.
 const speculateTimer = "speculate"
 
 // armSpeculation keeps the timer armed while some read has replicas left to ask.
@@ -237,13 +237,19 @@ func (op *operation) mayAskMore() bool {
 // speculate asks one more replica for each waiting read, in case one of those asked is slow.
 func (r replica) speculate(fx *engine.Effects) replica {
 	for i, op := range r.ops {
-		if !op.mayAskMore() {
+		switch {
+		case op.mayAskMore():
+			next := op.seats[op.asked]
+			whySpeculates(&op, next, fx)
+			op.asked++
+			r.sendGet(&op, next, false, fx)
+		case op.mayRepairMore():
+			op.repairMore(fx)
+		default:
 			continue
 		}
-		next := op.seats[op.asked]
-		whySpeculates(&op, next, fx)
-		op.asked++
-		r.sendGet(&op, next, false, fx)
+
+		fx.Rearm(requestTimer(op.id)) // the new message needs a round trip
 		r = r.updateOp(i, op)
 	}
 	r.armSpeculation(fx)

@@ -1,7 +1,10 @@
 package quorum
 
 import (
+	"slices"
+
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/ring"
 	"synod/quorum/version"
 )
@@ -55,6 +58,29 @@ func (r replica) repairStale(op *operation, fx *engine.Effects) {
 func (r replica) sendRepairs(op *operation, stale []ring.Seat, rule string, fx *engine.Effects) {
 	r.whyRepairs(rule, op, stale, fx)
 	for _, s := range stale {
+		fx.Send(s.Node, repairPut{op.id, op.key, op.object, s.Name})
+	}
+}
+
+// mayRepairMore reports whether op waits for a blocking read repair that it has not retried yet.
+func (op *operation) mayRepairMore() bool { return op.phase == repairing && !op.hasRetriedRepair }
+
+// mayRetryRepair reports whether a speculative retry would send the repair of some read to more replicas.
+func (r replica) mayRetryRepair() bool {
+	return r.speculates && slices.ContainsFunc(r.ops, func(op operation) bool { return op.mayRepairMore() })
+}
+
+// repairMore sends the result of a read to every replica that is not known to hold it, so that a lost repair or a
+// slow replica does not fail the read.
+//
+// Source: Cassandra, BlockingPartitionRepair.maybeSendAdditionalWrites.
+func (op *operation) repairMore(fx *engine.Effects) {
+	op.hasRetriedRepair = true
+	op.asked = len(op.seats)
+
+	targets := op.silentSeats()
+	fx.Why("repair-more", op.key, prose.List(nodesOf(targets)), string(op.client()))
+	for _, s := range targets {
 		fx.Send(s.Node, repairPut{op.id, op.key, op.object, s.Name})
 	}
 }

@@ -24,7 +24,7 @@ func replicaTimers() []engine.TimerSpec {
 		{Name: requestPrefix + engine.AnyNode, Ticks: [2]int{45, 45}, Help: "stop waiting for replicas in one request, as in timeout-c1-2 for the second of c1"},
 		{Name: suspectPrefix + engine.AnyNode, Ticks: [2]int{3, 7}, Help: "suspect that NODE is down (failure detector)"},
 		{Name: trustPrefix + engine.AnyNode, Ticks: [2]int{15, 25}, Help: "stop suspecting NODE (failure detector)"},
-		{Name: speculateTimer, Ticks: [2]int{27, 27}, Help: "ask one more replica for each pending read (speculative retry)"},
+		{Name: speculateTimer, Ticks: [2]int{27, 27}, Help: "ask one more replica for each pending read, or repair more of them (speculative retry)"},
 		{Name: flushTimer, Ticks: [2]int{5, 10}, Help: "flush unwritten data to disk"},
 		{Name: reapTimer, Help: "discard expired tombstones"},
 		{Name: handoffTimer, Ticks: [2]int{30, 40}, Help: "deliver hints to their owners (hinted handoff)"},
@@ -33,12 +33,15 @@ func replicaTimers() []engine.TimerSpec {
 
 func requestTimer(id string) string { return requestPrefix + strings.Replace(id, ".", "-", 1) }
 
-// impliedTimers returns a timer for each open request and, if failures are tracked, for each other
-// node. A search is offered a suspicion only where it changes an open request.
+// impliedTimers returns a timer for each open request, one to retry a read repair and, if failures are tracked, one
+// for each other node. A search is offered a suspicion only where it changes an open request.
 func impliedTimers(n engine.Node) (timers []engine.ImpliedTimer) {
 	r := n.(replica)
 	for i := range r.ops {
 		timers = append(timers, engine.ImpliedTimer{Name: requestTimer(r.ops[i].id), PartOf: timeoutTimer, Offered: len(r.ops) > 1})
+	}
+	if r.mayRetryRepair() {
+		timers = append(timers, engine.ImpliedTimer{Name: speculateTimer, Offered: true})
 	}
 	if !r.tracksFailures() {
 		return timers

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/quorum/sets"
 )
 
@@ -39,6 +40,25 @@ func (s server) confirmLeadership(m clientRequest, fx *engine.Effects) server {
 		return s
 	}
 	return s.answerReads(fx)
+}
+
+// repeatConfirmations asks again for the confirmations that pending reads lack. etcd attaches that request to every
+// heartbeat. Here it has a timer of its own, which runs only while a request or its answer is lost.
+//
+// Source: etcd-io/raft, bcastHeartbeat.
+func (s server) repeatConfirmations(fx *engine.Effects) server {
+	for _, read := range s.pending {
+		if !s.lacksConfirmation(read) {
+			continue
+		}
+
+		silent := s.servers.List(s.config &^ read.acks)
+		fx.Why("confirm-again", describeRequest(read.id, fx), prose.List(silent))
+		for _, id := range silent {
+			s.send(id, confirmLeader{s.term, read.id}, fx)
+		}
+	}
+	return s
 }
 
 func (s server) onConfirmLeader(from engine.NodeID, m confirmLeader, fx *engine.Effects) server {
@@ -86,6 +106,11 @@ func (s server) answerReads(fx *engine.Effects) server {
 }
 
 func (w pendingRequest) awaitsConfirmation() bool { return w.isRead && w.op != opWatch }
+
+// lacksConfirmation reports whether a pending request is a read that some other voter has yet to confirm.
+func (s server) lacksConfirmation(read pendingRequest) bool {
+	return read.awaitsConfirmation() && s.config&^read.acks != 0
+}
 
 // answerPending answers and removes the pending reads and watches for which ready returns true.
 func (s server) answerPending(fx *engine.Effects, ready func(pendingRequest) bool) server {

@@ -86,6 +86,7 @@ type pendingRequest struct {
 const (
 	timerElection     = "election"
 	timerHeartbeat    = "beat"
+	timerConfirm      = "confirm-again"
 	timerCheckQuorum  = "check-quorum"
 	timerTransfer     = "hand-over"
 	timerCompact      = "compact"
@@ -145,6 +146,8 @@ func (s server) onTimer(timer string, fx *engine.Effects) server {
 		return s.onClientExpired(engine.NodeID(client), fx)
 	case timer == timerHeartbeat:
 		return s.onHeartbeatTimeout(fx)
+	case timer == timerConfirm:
+		return s.repeatConfirmations(fx)
 	case timer == timerCheckQuorum:
 		return s.onCheckQuorum(fx)
 	case timer == timerTransfer:

@@ -128,8 +128,9 @@ func serverRole() engine.Role {
 
 		Clock:    true, // servers read their clocks
 		Timers:   serverTimers(),
-		Suspends: suspendsExpiry, // which timers are paused
-		Early:    isEarly,        // which timeouts would wrongly suspect a live node
+		Implied:  impliedServerTimers,
+		Suspends: suspendsServerTimer, // which timers are paused
+		Early:    isEarly,             // which timeouts would wrongly suspect a live node
 
 		Column:  1,
 		Peers:   true, // servers send messages to each other
@@ -145,6 +146,7 @@ func serverTimers() []engine.TimerSpec {
 	timers := []engine.TimerSpec{
 		{Name: timerElection, Ticks: [2]int{50, 100}, Bar: true, Help: "election timeout: no leader has been heard from, so start an election"},
 		{Name: timerHeartbeat, Periodic: true, Ticks: [2]int{30, 30}, Help: "heartbeat: send each follower the entries that it may lack, or an empty AppendEntries"},
+		{Name: timerConfirm, Ticks: [2]int{10, 30}, Help: "ask again for the confirmations that a pending read lacks, as etcd does with its next heartbeat"},
 		{Name: timerCheckQuorum, Ticks: [2]int{100, 100}, Help: "step down unless a majority has been heard from since the last check"},
 		{Name: timerTransfer, Ticks: [2]int{100, 100}, Help: "abort the leadership transfer and accept writes again"},
 		{Name: timerCompact, Ticks: [2]int{2, 10}, Help: "replace the applied entries with a snapshot; needs compact-every"},

@@ -87,6 +87,28 @@ func (c client) nextQueueRequest(t engine.Turn) string {
 	return ""
 }
 
+// impliedServerTimers lets a leader repeat the confirmation of a pending read.
+func impliedServerTimers(n engine.Node) []engine.ImpliedTimer {
+	if s := n.(server); !slices.ContainsFunc(s.pending, s.lacksConfirmation) {
+		return nil
+	}
+	return []engine.ImpliedTimer{{Name: timerConfirm}}
+}
+
+// suspendsServerTimer stops the timers that stand for messages which would change nothing.
+func suspendsServerTimer(w *engine.World, id engine.NodeID, timer string) bool {
+	if timer != timerConfirm {
+		return suspendsExpiry(w, id, timer)
+	}
+
+	s := w.Node(id).(server)
+	isStalled := func(read pendingRequest) bool {
+		isInFlight := slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool { return e.Key == read.id })
+		return s.lacksConfirmation(read) && !isInFlight
+	}
+	return !slices.ContainsFunc(s.pending, isStalled) || !s.hasQuorum(s.servers.Linked(w, id))
+}
+
 // suspendsExpiry keeps a client's session alive while its connection works. Without a TTL, the model leaves the
 // keep-alives out.
 func suspendsExpiry(w *engine.World, id engine.NodeID, timer string) bool {

@@ -21,7 +21,7 @@ type client struct {
 
 // pendingCall is the operation that a client is waiting for. The zero value means none.
 type pendingCall struct {
-	id, name, value string
+	id, name, value string // value is the record of an append, or the offset of a consume
 	via             engine.NodeID
 }
 
@@ -29,9 +29,10 @@ const timeoutTimer = "timeout"
 
 // The client operations.
 const (
-	opAppend = "append"
-	opRead   = "read"
-	opLocate = "locate"
+	opAppend  = "append"
+	opRead    = "read"
+	opConsume = "consume" // a read that continues from an offset
+	opLocate  = "locate"
 )
 
 // Step implements [engine.Node]. A client has one call pending at a time, and forgets everything in a crash.
@@ -65,6 +66,9 @@ func (c client) onResponse(from engine.NodeID, response engine.Body, fx *engine.
 		fx.Why("append-incomplete", c.pending.value, strconv.Itoa(b.offset), string(b.failed))
 		return c.finishCall(engine.Unknown, "", "error: "+string(b.failed)+" did not take it", fx)
 	case readOK:
+		if c.pending.name == opConsume {
+			return c.finishConsume(from, b, fx)
+		}
 		fx.Why("read-done", b.text, string(from))
 		return c.finishCall(engine.OK, lastValue(b.log), b.text, fx)
 	case located:
@@ -75,6 +79,19 @@ func (c client) onResponse(from engine.NodeID, response engine.Body, fx *engine.
 		return c.onRefused(from, b, fx)
 	}
 	return c
+}
+
+// finishConsume returns the new records. The history keeps the offset after them, from which the workload continues.
+func (c client) finishConsume(from engine.NodeID, reply readOK, fx *engine.Effects) client {
+	offset, _ := strconv.Atoi(c.pending.value) // parseCall has checked it
+	next := strconv.Itoa(offset + len(reply.log))
+	fx.Why("consume-done", reply.text, string(from), next)
+
+	values := "nothing new"
+	if len(reply.log) > 0 {
+		values = listValues(reply.text)
+	}
+	return c.finishCall(engine.OK, values, next, fx)
 }
 
 // lastValue returns the value of the last record, which is the result of reading the log as a
@@ -96,7 +113,11 @@ func (c client) onCall(op engine.Op, fx *engine.Effects) client {
 		fx.Send(via, clientAppend{op.ID, value})
 	case opRead:
 		fx.Why("client-read", string(via), strconv.Itoa(c.conf.epoch))
-		fx.Send(via, clientRead{op.ID, c.conf.epoch})
+		fx.Send(via, clientRead{id: op.ID, epoch: c.conf.epoch})
+	case opConsume:
+		offset, _ := strconv.Atoi(value)
+		fx.Why("client-consume", string(via), value)
+		fx.Send(via, clientRead{id: op.ID, epoch: c.conf.epoch, hasOffset: true, offset: offset})
 	default:
 		fx.Why("client-locate", c.conf.number())
 		fx.Send(c.authority, locate{op.ID})
@@ -136,15 +157,17 @@ func (c client) finishCall(outcome engine.Outcome, value, detail string, fx *eng
 	return c
 }
 
-// parseCall parses the arguments of append VALUE [via NODE], read [via NODE] or locate. The problem
-// is empty if the call is valid.
+// parseCall parses the arguments of append VALUE, read or consume OFFSET, each with an optional via NODE, or those
+// of locate. The problem is empty if the call is valid.
 func (c client) parseCall(name string, args []string) (value string, via engine.NodeID, problem string) {
 	via = c.conf.leader
-	if name == opAppend {
+	if name == opAppend || name == opConsume {
 		value, args = args[0], args[1:]
 	}
 	rest, named := engine.SplitVia(args)
 	switch {
+	case name == opConsume && !isOffset(value):
+		return "", "", "'" + value + "' is not an offset; expected a number such as 0"
 	case value == "nothing":
 		return "", "", "'nothing' is reserved for a read of an empty log; append another value"
 	case name == opLocate:
@@ -159,6 +182,12 @@ func (c client) parseCall(name string, args []string) (value string, via engine.
 		return "", "", "via must name a member; expected " + engine.Nearest(string(named), prose.Strings(c.members))
 	}
 	return value, named, ""
+}
+
+// isOffset reports whether text is a position in a log, in its usual spelling.
+func isOffset(text string) bool {
+	n, err := strconv.ParseInt(text, 10, 32)
+	return err == nil && n >= 0 && strconv.FormatInt(n, 10) == text
 }
 
 // callValidator returns the Refuse hook for the call with the given name.
@@ -177,6 +206,8 @@ func clientCalls() []engine.CallSpec {
 			Help: "append a record at the leader that the client knows; via R2 picks another member"},
 		{Name: opRead, Args: via, Refuse: callValidator(opRead), Via: members,
 			Help: "read the committed records; via R2 picks another member"},
+		{Name: opConsume, Args: append([]engine.ArgSpec{{Name: "offset"}}, via...), Refuse: callValidator(opConsume), Via: members,
+			Help: "read the next few committed records from an offset, as a Kafka consumer does"},
 		{Name: opLocate, Help: "ask the authority for the leader and the members in sync"},
 	}
 }

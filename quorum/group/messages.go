@@ -168,13 +168,20 @@ func (m clientAppend) Text() string { return m.value }
 
 // clientRead asks for the committed records. epoch is the highest that the client knows.
 type clientRead struct {
-	id    string
-	epoch int
+	id        string
+	epoch     int
+	hasOffset bool // it asks only for the next few records
+	offset    int
 }
 
-func (clientRead) Kind() string   { return "read" }
-func (m clientRead) Key() string  { return m.id }
-func (m clientRead) Text() string { return "epoch " + strconv.Itoa(m.epoch) }
+func (clientRead) Kind() string  { return "read" }
+func (m clientRead) Key() string { return m.id }
+func (m clientRead) Text() string {
+	if m.hasOffset {
+		return "epoch " + strconv.Itoa(m.epoch) + ", from " + strconv.Itoa(m.offset)
+	}
+	return "epoch " + strconv.Itoa(m.epoch)
+}
 
 // locate asks the authority for the configuration.
 type locate struct{ id string }

@@ -108,6 +108,10 @@ func (m member) onClientRead(from engine.NodeID, req clientRead, now int64, fx *
 		return m.refuseRequest(from, req.id, why, fx)
 	}
 	fx.Fact(factServed, strconv.Itoa(req.epoch), strconv.Itoa(m.epoch))
+	if req.hasOffset {
+		m.sendFromOffset(from, req, fx)
+		return m
+	}
 
 	// With in-place writes (GFS), a replica does not know which records are committed, and returns all that it has.
 	if m.inPlace {
@@ -121,6 +125,22 @@ func (m member) onClientRead(from engine.NodeID, req clientRead, now int64, fx *
 	fx.Why("read", text, strconv.Itoa(m.committed), strconv.Itoa(len(m.log)), string(from))
 	fx.Send(from, readOK{id: req.id, log: m.log[:m.committed], text: text})
 	return m
+}
+
+// maxConsumed is the most records in the answer to a consumer. It is small, so that they fit on the client's card.
+const maxConsumed = 2
+
+// sendFromOffset answers a consumer with the next readable records. Beyond the last one, there are none yet.
+func (m member) sendFromOffset(to engine.NodeID, req clientRead, fx *engine.Effects) {
+	end := m.committed
+	if m.inPlace {
+		end = len(m.log)
+	}
+	start := min(req.offset, end)
+	batch := m.log[start:min(start+maxConsumed, end)]
+
+	fx.Why("consume", batch.String(), strconv.Itoa(req.offset), strconv.Itoa(end), string(to))
+	fx.Send(to, readOK{id: req.id, log: batch, text: batch.String()})
 }
 
 // readRefusal returns the reason for refusing a read, or "". clientEpoch is the latest epoch that the client knows.

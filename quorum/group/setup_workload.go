@@ -19,6 +19,8 @@ func nextRequest(t engine.Turn) string {
 		return opLocate
 	case retryAfterLocate(t) != "":
 		return retryAfterLocate(t)
+	case c.isConsumer() && !c.chain:
+		return opConsume + " " + committedOffset(t)
 	case c.isConsumer():
 		return opRead
 	case t.Last != nil && t.Last.Name == opAppend && t.Random%4 == 0 && !c.hasConsumers():
@@ -32,6 +34,17 @@ func nextRequest(t engine.Turn) string {
 func (s *settings) hasConsumers() bool { return len(s.clients) > 1 && (s.chain || !s.push) }
 
 func (c client) isConsumer() bool { return c.hasConsumers() && c.id != c.clients[0] }
+
+// committedOffset returns the offset after the last record that a consumer has received. The history stands for the
+// offsets that Kafka stores for its consumers, so a restarted one continues too.
+func committedOffset(t engine.Turn) string {
+	for op := range t.World.History().Recent() {
+		if op.Client == t.Node && op.Name == opConsume && op.Outcome == engine.OK {
+			return op.Detail
+		}
+	}
+	return "0"
+}
 
 // retryAfterLocate returns the failed request that made the client look for the leader, or "".
 func retryAfterLocate(t engine.Turn) string {

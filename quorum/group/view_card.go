@@ -252,8 +252,13 @@ func (recruit) Chip() engine.Chip        { return epochChip("add replica", noEpo
 func (m discard) Chip() engine.Chip      { return epochChip("delete copy", m.epoch) }
 func (heartbeat) Chip() engine.Chip      { return engine.Chip{Name: "heartbeat", Quiet: true} }
 func (m clientAppend) Chip() engine.Chip { return payloadChip("append", noEpoch, m.value) }
-func (clientRead) Chip() engine.Chip     { return epochChip("read", noEpoch) }
-func (locate) Chip() engine.Chip         { return epochChip("locate", noEpoch) }
+func (m clientRead) Chip() engine.Chip {
+	if m.hasOffset {
+		return epochChip("read", noEpoch, offsetDetails("from", m.offset)...)
+	}
+	return epochChip("read", noEpoch)
+}
+func (locate) Chip() engine.Chip { return epochChip("locate", noEpoch) }
 func (m appended) Chip() engine.Chip {
 	return epochChip("ok", noEpoch, offsetDetails("at", m.offset)...)
 }

@@ -27,7 +27,7 @@ func TestSystemsKeepTheirDefaultsAndShowTheirUse(t *testing.T) {
 	uses := map[string][]string{
 		"etcd":      {"c1 lock", "c2 lock", "c2 put", "c1 unlock"},
 		"zookeeper": {"c1 lock", "c3 lock", "c2 unlock"},
-		"kafka":     {"c1 append", "c2 read", "!c2 append"},
+		"kafka":     {"c1 append", "c2 consume", "!c2 append"},
 		"rabbitmq":  {"c1 publish", "c2 consume", "c2 ack", "!c3 publish"},
 		"cassandra": {"c1 put lunch", "c2 get lunch"},
 		"riak":      {"c1 put lunch", "c2 put lunch"},

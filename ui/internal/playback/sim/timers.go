@@ -74,6 +74,9 @@ func appendRunningTimers(timers []countdown, w *engine.World, id engine.NodeID) 
 		}
 	}
 	for _, t := range implied {
+		if slices.ContainsFunc(timers, func(armed countdown) bool { return armed.Name == t.Name }) {
+			continue
+		}
 		c := countdown{Timer: engine.Timer{Name: t.Name, At: -1}, fires: t.Name}
 		if t.PartOf != "" && countParts(t.PartOf) == 1 {
 			c.fires = t.PartOf
