@@ -24,7 +24,6 @@ func Node(c *canvas.Canvas, v *View) {
 	n.drawPending(a)
 	n.drawCrashEffect(a)
 	n.drawFacts(a)
-	n.drawFieldIDs(a)
 	n.drawOverflowHint(v.keyForMore(OnCluster, "zoom"))
 }
 
@@ -48,7 +47,6 @@ type nodeInfo struct {
 
 // fieldInfo is a field of a node, formatted for display.
 type fieldInfo struct {
-	id         string // the name in expressions
 	name, text string
 	was        string // the text before the last step, if changed
 	durable    bool
@@ -71,7 +69,7 @@ func (v *View) describeNode(id engine.NodeID) *nodeInfo {
 		before = p.Shown(v.Before.Node(id).Fields())
 	}
 	for _, f := range p.Shown(v.World.Node(id).Fields()) {
-		one := fieldInfo{id: f.ID, name: p.FieldName(f.ID), text: countToDots(show.Empty(f.Text)), durable: f.Durable}
+		one := fieldInfo{name: p.FieldName(f.ID), text: countToDots(show.Empty(f.Text)), durable: f.Durable}
 		if touched {
 			one.was, one.changed = previousText(before, f)
 		}
@@ -256,21 +254,7 @@ func (s *sheet) drawCrashEffect(a *nodeInfo) {
 	}
 	s.writeWrapped(0, text, canvas.Frame)
 	for _, l := range a.role.Losses {
-		s.writeWrapped(0, "or, with lose="+l.ID+": "+l.Help, canvas.Frame)
-	}
-}
-
-// drawFieldIDs lists the names to use in expressions, for the fields that are shown under another.
-func (s *sheet) drawFieldIDs(a *nodeInfo) {
-	var pairs []string
-	for _, f := range a.fields {
-		if f.name != s.p.Named(f.id) {
-			pairs = append(pairs, strconv.Quote(f.id)+" for "+f.name)
-		}
-	}
-	if len(pairs) > 0 && (!s.v.Terse || s.v.Focus == OnCluster) { // in the frame, it is one level down
-		s.addPadding()
-		s.writeWrapped(0, "in field(), write "+strings.Join(pairs, ", "), canvas.Frame)
+		s.writeWrapped(0, "a crash that loses the "+l.ID+": "+l.Help, canvas.Frame)
 	}
 }
 

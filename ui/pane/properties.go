@@ -13,7 +13,7 @@ import (
 
 // Properties draws the status of the promised properties: ✓ with the number of times exercised, ·
 // not yet exercised, ✗ violated, with the reason. The scenario's own property comes first,
-// underlined, and reachability properties last. A star marks those that the last step exercised.
+// underlined, then violated ones, and reachability properties last. A star marks those that the last step exercised.
 func Properties(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	b := cachedBoard(v)
@@ -42,14 +42,13 @@ func Properties(c *canvas.Canvas, v *View) {
 	}
 }
 
-// bestForm returns the most detailed form that fits in w by h or, if none does, the shortest.
+// bestForm returns the full form if that fits in w by h, and otherwise the short one. Names are never abbreviated:
+// the last properties are left out instead.
 func (b *propertyBoard) bestForm(w, h int) form {
-	for f := formFull; f < formWord; f++ {
-		if b.flowEntries(nil, f, w) <= h {
-			return f
-		}
+	if b.flowEntries(nil, formFull, w) <= h {
+		return formFull
 	}
-	return formWord
+	return formShort
 }
 
 // PropertiesHeight returns the number of lines that Properties needs at width w for all properties
@@ -87,8 +86,8 @@ type verdict struct {
 	engine.Tally
 	state engine.State
 	about bool
-	fresh bool                 // the last step exercised it
-	texts [formWord + 1]string // its entry, by form
+	fresh bool                  // the last step exercised it
+	texts [formShort + 1]string // its entry, by form
 }
 
 func cachedBoard(v *View) *propertyBoard {
@@ -126,10 +125,12 @@ func (v *verdict) sortRank() int {
 	switch {
 	case v.about:
 		return 0
+	case v.state == engine.Broken:
+		return 1
 	case v.Sometimes:
-		return 2
+		return 3
 	}
-	return 1
+	return 2
 }
 
 // reasonLines returns the reason why the property is violated, not judged or off, or nil.
@@ -176,27 +177,21 @@ type form int
 const (
 	formFull  form = iota // ✓ promises only rise 3×, ✗ agreement is broken since step 9
 	formShort             // ✓ promises only rise
-	formWord              // ✓ promises
 )
 
 func (v *verdict) formatEntry(f form) string {
 	name := v.Name
-	if f == formWord && v.Short != "" {
-		name = v.Short
-	}
-	if v.state == engine.Broken && f <= formShort {
+	if v.state == engine.Broken {
 		name = v.Broke()
-	} else if v.state == engine.Broken && f == formWord {
-		name = cmp.Or(v.Breach, name)
 	}
 	s := show.Mark(v.state) + " " + name
 	if f == formFull && v.state == engine.Held && !v.Sometimes {
 		s += " " + strconv.Itoa(v.Held) + "×"
 	}
-	if f <= formShort && v.state == engine.Broken {
+	if v.state == engine.Broken {
 		s += " since step " + strconv.Itoa(v.At)
 	}
-	if f <= formShort && v.state == engine.Unjudged {
+	if v.state == engine.Unjudged {
 		s += " not judged since step " + strconv.Itoa(v.Since)
 	}
 	if v.Off != "" {
