@@ -222,11 +222,14 @@ var (
 	// commaBeforeSetting matches a comma between two settings, as opposed to one between values.
 	commaBeforeSetting = regexp.MustCompile(`[,;]\s*([\w-]+=)`)
 	spacedEquals       = regexp.MustCompile(`\s+=\s*`)
+	quotedSetting      = regexp.MustCompile(`=(?:'([^']+)'|"([^"]+)")`)
 )
 
 // splitOverrides returns the words of a text such as "N = 5, R=3 -RULE".
 func splitOverrides(overrides string) []string {
-	return strings.Fields(commaBeforeSetting.ReplaceAllString(spacedEquals.ReplaceAllString(text.Plain(overrides), "="), " $1"))
+	overrides = spacedEquals.ReplaceAllString(text.Plain(overrides), "=")
+	overrides = quotedSetting.ReplaceAllString(overrides, "=$1$2")
+	return strings.Fields(commaBeforeSetting.ReplaceAllString(overrides, " $1"))
 }
 
 // Changed reports whether the script has overrides of its file's configuration; see Under.
