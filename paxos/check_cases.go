@@ -14,3 +14,6 @@ func (p proposer) TestCases(*engine.World) []checkplan.Case {
 	}
 	return cases
 }
+
+// HarmInvariants implements [checkplan.HarmSource].
+func (proposer) HarmInvariants() []string { return []string{"AGREE", "VALID", "LEARN", "LEARN-AGREE"} }

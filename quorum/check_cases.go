@@ -41,9 +41,33 @@ func (c client) TestCases(w *engine.World) []checkplan.Case {
 	if change, isPossible := c.ringChangeRequest(members, first); isPossible && !c.transferFirst {
 		cases = append(cases, inOrder(firstPut, change, checkplan.Request{Node: string(reader), Call: get}))
 	}
+	rivalPut, lastGet := send(reader, put, last), send(reader, get, last)
+	deletion := inOrder(firstPut, send(writer, "delete "+key, first), lastGet)
+	cases = append(cases, concurrently(firstPut, rivalPut), deletion)
+
+	// A plain version vector cannot tell two clients' puts apart if they have the same coordinator.
+	interleavedPut := send(reader, put, first)
 	return append(cases,
-		concurrently(firstPut, send(reader, put, last)),
-		inOrder(firstPut, send(writer, "delete "+key, first), send(reader, get, last)))
+		reserveFor(deletion, "NO-RESURRECT"),
+		reserveFor(concurrently(firstPut, send(reader, get, first), lastGet), "LIN", "MR"), // both gets overlap the put
+		reserveFor(inOrder(firstPut, send(writer, get, last)), "RYW"),
+		reserveFor(inOrder(firstPut, send(writer, put, last), lastGet), "MW", "REGULAR"),
+		reserveFor(inOrder(firstPut, send(reader, get, first), rivalPut, lastGet), "WFR"),
+		reserveFor(inOrder(firstPut, rivalPut, lastGet), "LIN", "REGULAR"),
+		reserveFor(inOrder(firstPut, interleavedPut, firstPut), "BOUNDED-SIBLINGS"),
+		reserveFor(inOrder(firstPut, interleavedPut, firstPut, lastGet), "MW"),
+		reserveFor(inOrder(firstPut, send(writer, get, first), interleavedPut, firstPut, lastGet), "WFR"))
+}
+
+// reserveFor returns a test case that is tried only if the user asks about one of the given invariants.
+func reserveFor(c checkplan.Case, invariants ...string) checkplan.Case {
+	c.Invariants = invariants
+	return c
+}
+
+// HarmInvariants implements [checkplan.HarmSource].
+func (client) HarmInvariants() []string {
+	return []string{"NO-STALE-AFTER-ACK", "ACK-DURABLE", "BOUNDED-SIBLINGS", "NO-SILENT-LOSS", "NO-RESURRECT", "HONEST"}
 }
 
 // ringChangeRequest returns a request that changes the ring: the given replica leaves it, or else a spare node

@@ -1,5 +1,8 @@
 // Package checkplan is the vocabulary in which a protocol declares the client requests that the model checker
 // makes if the user has named none. A test case is a short list of requests that can violate an invariant.
+//
+// A protocol also declares which violations are harm: a client or a learner would notice them. Other invariants,
+// such as "promises only rise", are only the means of preventing harm.
 package checkplan
 
 // Source is implemented by a node of a protocol that declares its test cases. State is *engine.World.
@@ -10,6 +13,12 @@ type Source[State any] interface {
 	TestCases(now State) []Case
 }
 
+// HarmSource is implemented by a node of a protocol in which more than the main invariant guards against harm.
+type HarmSource interface {
+	// HarmInvariants returns the IDs of the invariants whose violation is harm.
+	HarmInvariants() []string
+}
+
 // Key and Value are placeholders in Request.Call: the key that the run uses, and a value that it has not used.
 const Key, Value = "{key}", "{value}"
 
@@ -18,6 +27,10 @@ type Case struct {
 	Requests []Request
 	InOrder  bool // each request waits until the previous one has succeeded
 	Crashes  int  // the number of crashes that may happen
+
+	// Invariants, if set, reserves the case for a user who asks about one of these by its ID. The first such case
+	// then takes the place of the main case.
+	Invariants []string
 }
 
 // Request is one call of an operation.

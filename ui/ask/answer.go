@@ -88,7 +88,8 @@ type About struct {
 	Menu       *engine.Menu    // has the calls of the fault model, including those already made; may be nil
 	Exercise   bool            // Goal is asked in an exercise; see About.Reach
 
-	modelSizes modelSizes // set by Case.Grow
+	modelSizes  modelSizes // set by Case.Grow
+	wasAboutAll bool       // Case.Grow has set Property to the invariant that it found violated
 }
 
 // AboutInvariant returns the query whether an expression can be false.
@@ -139,6 +140,8 @@ func (a About) formatQuestion() string {
 		return phrase("ask-any")
 	case a.Property.Sometimes:
 		return phrase("ask-sometimes", a.Property.Name)
+	case a.wasAboutAll && plainName(a.Property) != a.Property.Name:
+		return phrase("ask-breach", plainName(a.Property))
 	}
 	return phrase("ask-property", a.Property.Name)
 }
@@ -170,7 +173,7 @@ func (a About) verdict(r *explore.Report, w *engine.World, bounds string) string
 func (a About) verdictWithRun(r *explore.Report) string {
 	steps, why := formatSteps(len(r.Trace)), r.Why
 	if r.Broken != nil && a.Property == nil {
-		why = r.Broken.Name + ": " + why
+		why = plainName(r.Broken) + ": " + why
 	}
 	switch atStart := len(r.Trace) == 0; {
 	case a.Node != "":
@@ -209,6 +212,7 @@ func (a About) statement(r *explore.Report, w *engine.World, bounds string) stri
 func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 	return slices.Concat(
 		a.causeNotes(r, w),
+		a.harmNotes(r, w),
 		a.unboundedNotes(r, w),
 		a.exerciseNotes(r, w),
 		a.startNotes(r, w),

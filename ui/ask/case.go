@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -120,8 +121,15 @@ func (c *Case) searchWith(ctx context.Context, ch Change, mode searchMode) (*Oth
 func (c *Case) search(ctx context.Context, w *engine.World, at *timeline.Point, ch Change, mode searchMode) (*explore.Report, error) {
 	o := c.Options
 	o.Early, o.Progress, o.Goal = nil, nil, nil
-	if o.MaxStates == 0 || o.MaxStates > mode.maxStates {
-		o.MaxStates = mode.maxStates
+	o.MaxStates = min(cmp.Or(o.MaxStates, mode.maxStates), mode.maxStates)
+
+	// A budget also limits a search of slow states, and stops it within a level. Its reductions merge steps, so it
+	// does not suit a search that counts them or looks between them.
+	mayMergeSteps := c.About.Fair == nil && c.About.Node == "" && o.Depth == 0
+	if o.Budget > 0 && mayMergeSteps {
+		o.Budget = mode.maxStates
+	} else {
+		o.Budget = 0
 	}
 	if c.About.Fair != nil {
 		return Ever(ctx, w, c.About.Goal, o, explore.Fairness{Ends: c.About.Fair.Ends, Hasty: c.About.Fair.Hasty || ch.hastyTimers})
@@ -141,7 +149,7 @@ func (c *Case) search(ctx context.Context, w *engine.World, at *timeline.Point, 
 	}
 	if c.About.Goal == "" {
 		o.Reduce.Symmetry = !o.Full
-		return Break(ctx, at, Property(w.System(), o.Property), w, o)
+		return findViolation(ctx, at, Property(w.System(), o.Property), w, o)
 	}
 	x, err := script.Compile(c.About.Goal, w.System())
 	if err != nil {

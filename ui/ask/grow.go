@@ -37,9 +37,9 @@ type attempt struct {
 // user thus gets an answer even if c's model is too large. Without a budget, Grow checks only the largest model.
 // With addCalls, it adds the client calls that the protocol declares as its test cases.
 //
-// Grow stores the most informative model in c, and its result in c.Report. A counterexample is best, then the
-// largest completed search, then an unfinished search. isFinished reports whether the answer is final: Grow has
-// found a counterexample, or has completed the largest model.
+// Grow stores the most informative model in c, and its result in c.Report. A counterexample that does harm is best,
+// then any other, then the largest completed search, then an unfinished search. isFinished reports whether the answer
+// is final: Grow has found a counterexample, or has completed the largest model.
 func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err error) {
 	models := c.modelsBySize(addCalls)
 	g := grower{Case: c, largest: models[len(models)-1], statesLeft: c.Options.Budget}
@@ -52,6 +52,10 @@ func (c *Case) Grow(ctx context.Context, addCalls bool) (isFinished bool, err er
 	var extras []*attempt
 	for i, current := range models {
 		result, err = g.searchModel(ctx, current) // reduces g.statesLeft
+		if err == nil && g.isLesserViolation(result.report) {
+			result, err = g.searchForHarm(ctx, result, models[i:])
+		}
+
 		switch {
 		case err != nil:
 			return false, err
@@ -102,6 +106,7 @@ func (c *Case) addExtraResults(extras []*attempt) {
 // setCounterexample makes a search that found a violation c's result. A counterexample refutes the invariant
 // however small its model is, so the answer names no model size. The question becomes one about that invariant.
 func (c *Case) setCounterexample(violation *attempt) {
+	c.About.wasAboutAll = c.About.Property == nil
 	violation.property = violation.report.Broken
 	c.setResult(violation, modelSizes{})
 }
@@ -274,8 +279,12 @@ func (g *grower) searchUpTo(ctx context.Context, m model, budget int, onEarly fu
 	options.Early = onEarly
 	options.Property = m.propertyID()
 
-	// Break looks for a violation, first in the user's run up to g.At and then in the states reachable from start.
-	report, err := Break(ctx, g.At, m.property, start, options)
+	// Both look for a violation, first in the user's run up to g.At and then in the states reachable from start.
+	search := findViolation
+	if budget == 0 { // there is no other model, in which Grow could search for harm
+		search = Break
+	}
+	report, err := search(ctx, g.At, m.property, start, options)
 	if err != nil {
 		return nil, err
 	}
@@ -320,7 +329,7 @@ func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
 func (g *grower) announce(a *attempt) { g.notify(explore.Early{Report: a.report, Menu: a.faultModel}) }
 
 func (g *grower) notify(e explore.Early) {
-	if g.Options.Early != nil {
+	if g.Options.Early != nil && !g.isLesserViolation(e.Report) {
 		g.Options.Early(e)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/guarantee"
 	"synod/ui/internal/playback/workload"
 )
 
@@ -27,7 +28,6 @@ type model struct {
 func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 	w := c.At.World
 	futureCalls, _ := splitCalls(w, c.Menu.Calls) // the second result has the calls that were already made
-	missingCalls := workload.Missing(w, futureCalls)
 
 	largest := model{faultModel: c.Menu, property: c.About.Property}
 	if ids := c.Options.Invariants; largest.property == nil && len(ids) == 1 {
@@ -35,8 +35,8 @@ func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 	}
 	largest.faultModel.Calls = futureCalls
 	if mayChooseCalls {
-		largest.faultModel.Calls = slices.Concat(futureCalls, missingCalls)
-	} else if len(missingCalls) > 0 {
+		largest.faultModel.Calls = slices.Concat(futureCalls, workload.Missing(w, largest.property, futureCalls))
+	} else if len(workload.Missing(w, nil, futureCalls)) > 0 {
 		return []model{largest} // it has too few calls already, so a smaller model would show nothing
 	}
 
@@ -58,7 +58,7 @@ func (c *Case) modelsBySize(mayChooseCalls bool) []model {
 
 // withExtraCases returns a version of m for each extra test case of the protocol, in which it checks property.
 func (m model) withExtraCases(w *engine.World, property *engine.Property) (models []model) {
-	for _, testCase := range workload.ExtraCases(w) {
+	for _, testCase := range workload.ExtraCases(w, property) {
 		extra := m.withExtraCalls(testCase.Calls)
 		extra.property = property
 		extra.faultModel.InOrder = testCase.InOrder
@@ -91,7 +91,7 @@ func (m model) withSmallerModels(w *engine.World, mayChooseCalls bool) []model {
 	if mayChooseCalls {
 		// The calls that are missing from an empty list are the fewest that can cause a violation.
 		var noCalls []engine.Choice
-		lowBounds.faultModel.Calls = workload.Missing(w, noCalls)
+		lowBounds.faultModel.Calls = workload.Missing(w, m.property, noCalls)
 	}
 
 	// Only two servers, the rivals, compete for the leadership.
@@ -151,13 +151,8 @@ func removeDuplicateModels(w *engine.World, models []model) (distinct []model) {
 
 // mainInvariant returns the invariant that a system is about, or else the first that it promises, or nil.
 func mainInvariant(sys *engine.System) *engine.Property {
-	if about := Property(sys, ""); about != nil && !about.Sometimes {
-		return about
-	}
-	for _, p := range sys.Properties() {
-		if !p.Sometimes {
-			return Property(sys, p.ID)
-		}
+	if id := guarantee.Main(sys); id != "" {
+		return Property(sys, id)
 	}
 	return nil
 }

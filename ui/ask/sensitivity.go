@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"synod/engine"
 	"synod/engine/explore"
@@ -24,10 +23,10 @@ type Hanging struct {
 }
 
 // HangsOn repeats a query that found no run, relaxing one assumption at a time, the least obvious
-// first. It raises the state limit until some change makes a difference, and stops when ctx is
-// done.
+// first. It raises the state limit until some change makes a difference. It stops when ctx is done, or when its
+// searches have together used up Options.Budget, if that is set.
 func (c *Case) HangsOn(ctx context.Context) Hanging {
-	h := sensitivityCheck{Case: c, quick: map[string]*Other{}}
+	h := sensitivityCheck{searchSeries: c.newSeries(), quick: map[string]*Other{}}
 	h.untested = c.Untested
 	if c.Report != nil && (c.Report.Refuted() || holdsTrivially(c.Report)) {
 		return h.Hanging
@@ -41,7 +40,7 @@ func (c *Case) HangsOn(ctx context.Context) Hanging {
 	h.tryChanges(ctx, first, searchMode{maxStates: maxStateLimit})
 	h.tryChanges(ctx, rest, searchMode{maxStates: 2 * quickStateLimit})
 	h.retryOpen(ctx, false)
-	slices.Reverse(h.Open) // the last ones had the least time
+	slices.Reverse(h.Open) // the last ones had the fewest states
 	h.tryQuickly(ctx, h.Open, maxStateLimit)
 	h.retryOpen(ctx, len(h.quick) == 0)
 	return h.Hanging
@@ -63,7 +62,7 @@ func (sc *sensitivityCheck) retryOpen(ctx context.Context, staged bool) {
 
 // sensitivityCheck holds the working state of HangsOn.
 type sensitivityCheck struct {
-	*Case
+	*searchSeries
 	Hanging
 	quick map[string]*Other // runs found by tryQuickly, by Change.What; they may not be the shortest
 }
@@ -101,32 +100,6 @@ func (sc *sensitivityCheck) addResult(o *Other) {
 	default:
 		sc.Open = append(sc.Open, o.Change)
 	}
-}
-
-// searchEach repeats the query with each change in turn, sharing out the time left in ctx, and
-// calls report with each result.
-func (c *Case) searchEach(ctx context.Context, todo []Change, mode searchMode, report func(*Other)) {
-	for i := 0; i < len(todo); i++ {
-		turn, stop := withTimeShare(ctx, (len(todo)-i+1)/2)
-		o, err := c.searchWith(turn, todo[i], mode)
-		stop()
-		switch {
-		case err != nil: // the change does not apply here
-		case !o.Found() && o.Report.Exhausted && o.next != nil:
-			todo = slices.Insert(slices.Clone(todo), i+1, *o.next)
-		default:
-			report(o)
-		}
-	}
-}
-
-// withTimeShare returns a context that expires after 1/parts of the time left in ctx.
-func withTimeShare(ctx context.Context, parts int) (context.Context, context.CancelFunc) {
-	end, bounded := ctx.Deadline()
-	if !bounded || parts < 2 {
-		return context.WithCancel(ctx)
-	}
-	return context.WithTimeout(ctx, time.Until(end)/time.Duration(parts))
 }
 
 // hiddenAssumptions returns the relaxations that few users think of: limits that cut off runs,
@@ -383,7 +356,7 @@ func (c *Case) BeyondLimits(ctx context.Context) (found *Other) {
 			todo = append(todo, c.raiseLimit(i, b.N+1))
 		}
 	}
-	c.searchEach(ctx, todo, searchMode{maxStates: maxStateLimit, staged: true}, func(o *Other) {
+	c.newSeries().searchEach(ctx, todo, searchMode{maxStates: maxStateLimit, staged: true}, func(o *Other) {
 		if o.Found() && found == nil {
 			found = o
 		}

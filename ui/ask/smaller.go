@@ -26,12 +26,12 @@ type Smaller struct {
 const maxDecidedShown = 4
 
 // Smaller repeats an unfinished query, tightening one bound at a time, the protocol's own limits
-// first. It stops when ctx is done.
+// first. It stops when ctx is done, or when its searches have together used up Options.Budget, if that is set.
 func (c *Case) Smaller(ctx context.Context) (s Smaller) {
-	todo := c.tighterBounds()
+	series, todo := c.newSeries(), c.tighterBounds()
 	for _, worlds := range []int{quickStateLimit, maxStateLimit} {
 		var open []Change
-		c.searchEach(ctx, todo, searchMode{maxStates: worlds}, func(o *Other) {
+		series.searchEach(ctx, todo, searchMode{maxStates: worlds}, func(o *Other) {
 			switch {
 			case o.Found() && s.Run == nil && !o.Elsewhere(): // the run is also valid for the original query
 				o.Report.Longer = true

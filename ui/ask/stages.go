@@ -38,7 +38,7 @@ func stageNotes(r *explore.Report, w *engine.World, a About) (out []string) {
 		return []string{phrase("longer", r.Stopped)}
 	case found && no != nil && withinBudget(no.Menu, r.Trace):
 		return []string{phrase("overturned")}
-	case found || r.Exhausted:
+	case found || r.Exhausted || r.Unjudged != "": // a smaller search would not help
 		return nil
 	}
 	if no != nil && !a.Smaller { // otherwise the table of smaller models says more

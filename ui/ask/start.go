@@ -17,8 +17,16 @@ import (
 
 // Break searches from w for a violation of p or, if p is nil, of any promised invariant that o.Invariants
 // admits. What the run to from has done counts: if it has violated the invariant, Break reports that
-// without searching.
+// without searching. Among several invariants, it prefers one whose violation a client or a learner would notice.
 func Break(ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options) (*explore.Report, error) {
+	if p == nil {
+		return findWorstViolation(ctx, from, w, o)
+	}
+	return findViolation(ctx, from, p, w, o)
+}
+
+// findViolation is like Break, but returns the first violation that it finds.
+func findViolation(ctx context.Context, from *timeline.Point, p *engine.Property, w *engine.World, o explore.Options) (*explore.Report, error) {
 	r := &explore.Report{States: 1, Largest: 1, Network: w.System().Config().Network}
 	asked := invariantsAsked(from, p)
 	if p == nil && o.Invariants != nil {

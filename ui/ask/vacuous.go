@@ -104,14 +104,13 @@ func refusedCalls(w *engine.World, r *explore.Report) (refused []*engine.Refusal
 const (
 	unmetRuns   = 40
 	unmetSteps  = 60
-	unmetTime   = time.Second // in case steps are slow
+	unmetTime   = time.Second // for an external program, whose steps are slow
 	unmetStates = 50_000      // of the search for each comparison that the walks did not meet
 	maxValues   = 4           // values listed per comparison
 )
 
 // Unmet lists the comparisons in goal that never held during random walks from w, with the values
-// seen instead, to reveal misspelt values. It leaves out those that a small search reaches. It takes
-// up to two seconds.
+// seen instead, to reveal misspelt values. It leaves out those that a small search reaches.
 func Unmet(w *engine.World, goal string) string {
 	var out []string
 	parts := script.Comparisons(goal, w.System())
@@ -131,12 +130,12 @@ func Unmet(w *engine.World, goal string) string {
 	if len(parts) == 0 {
 		return ""
 	}
-	ctx, stop := context.WithTimeout(context.Background(), unmetTime)
+	ctx, stop := unmetContext(w)
 	defer stop()
 	if _, err := explore.Walk(ctx, w.On(engine.Bag), explore.WalkOptions{Goal: look, Runs: unmetRuns, Steps: unmetSteps}); err != nil {
 		return ""
 	}
-	ctx, stop = context.WithTimeout(context.Background(), unmetTime)
+	ctx, stop = unmetContext(w)
 	defer stop()
 	for i, part := range parts {
 		if met[i] || len(values[i]) == 0 || (len(parts) > 1 && isReachable(ctx, w, part.Test)) {
@@ -151,8 +150,16 @@ func Unmet(w *engine.World, goal string) string {
 	return strings.Join(out, " ")
 }
 
+// unmetContext returns the context for a part of Unmet. Only an external program gets a time limit.
+func unmetContext(w *engine.World) (context.Context, context.CancelFunc) {
+	if w.System().Protocol().Outside {
+		return context.WithTimeout(context.Background(), unmetTime)
+	}
+	return context.WithCancel(context.Background())
+}
+
 // isReachable reports whether a small search from w finds a state in which x holds.
 func isReachable(ctx context.Context, w *engine.World, x *script.Expr) bool {
-	r, err := explore.Search(ctx, w, explore.Options{Goal: x.Holds, Reads: x.Reads(), MaxStates: unmetStates, Reduce: explore.Reductions{RPC: true}})
+	r, err := explore.Search(ctx, w, explore.Options{Goal: x.Holds, Reads: x.Reads(), Budget: unmetStates, Reduce: explore.Reductions{RPC: true}})
 	return err == nil && r.Found
 }

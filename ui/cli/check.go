@@ -96,6 +96,7 @@ type searchPlan struct {
 	isAtMark         bool                         // see searchStart.isAtMark
 	skippedSteps     int                          // see searchStart.skippedSteps
 	scriptCalls      []engine.Choice              // see searchStart.scriptCalls
+	replacedCalls    []engine.Choice              // see searchStart.replacedCalls
 	isGrown          bool                         // the question grew within a budget, which follow-up searches would exceed
 	hasLarger        bool                         // it did not reach its full size
 }
@@ -181,7 +182,8 @@ func (a *app) concludeCheck(ctx context.Context, r *explore.Report, ss *searchSt
 	// The answer is printed even if its run cannot be saved.
 	var writeErr error
 	if r.Broken != nil || r.Found {
-		outcome.written, writeErr = a.writeTrace(sf, "check", plan.buildTrace(ss, r, steps))
+		outcome.trace = plan.buildTrace(ss, r, steps)
+		outcome.written, writeErr = a.writeTrace(sf, "check", outcome.trace)
 	}
 	if err := a.printAnswer(ctx, r, plan, outcome, sf); err != nil {
 		return err
@@ -214,12 +216,13 @@ func (p *searchPlan) buildTrace(start *searchStart, r *explore.Report, found []e
 // the point that the query is about.
 func (a *app) planSearch(ss *searchStart, sf *searchFlags) (*searchPlan, error) {
 	plan := &searchPlan{
-		query:        sf.buildQuery(ss),
-		at:           ss.at,
-		script:       ss.script,
-		isAtMark:     ss.isAtMark,
-		skippedSteps: ss.skippedSteps,
-		scriptCalls:  ss.scriptCalls,
+		query:         sf.buildQuery(ss),
+		at:            ss.at,
+		script:        ss.script,
+		isAtMark:      ss.isAtMark,
+		skippedSteps:  ss.skippedSteps,
+		scriptCalls:   ss.scriptCalls,
+		replacedCalls: ss.replacedCalls,
 	}
 	plan.finalExpectation = func(r *explore.Report) string { return plan.formatExpectation(r, sf) }
 

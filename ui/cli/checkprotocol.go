@@ -76,24 +76,37 @@ func (ss *searchStart) maxScriptCalls(sf *searchFlags) int {
 	return withViolation
 }
 
-// addDefaultCalls adds client calls to a search from the initial state that has none, since nothing would happen in it.
+// addDefaultCalls adds client calls to a search from the initial state that has none, since nothing would happen in
+// it. If the only calls are those of --call, it notes which default calls they replace.
 func (ss *searchStart) addDefaultCalls(sf *searchFlags) {
 	head := &ss.script.Head
-	hasCalls := len(ss.menu.Calls) > 0 || len(head.Config.Menu.Calls) > 0
+	fileChoosesModel := len(head.Config.Menu.Calls) > 0 || head.Check != nil
 	startsLater := len(ss.before) > 0
-	fileChoosesModel := head.Check != nil
 	isAboutActualRun := sf.asksWhatNodeKnows()
-	if hasCalls || startsLater || fileChoosesModel || isAboutActualRun {
+	if fileChoosesModel || startsLater || isAboutActualRun {
 		return
 	}
 
-	if sf.namesProtocol { // there is no script, so use the calls that exercise the protocol's invariants
-		var noCallsYet []engine.Choice
-		ss.menu.Calls = workload.Missing(ss.world, noCallsYet)
-		return
+	defaults := ss.defaultCalls(sf)
+	switch {
+	case len(sf.calls) > 0:
+		ss.replacedCalls = slices.DeleteFunc(defaults, func(c engine.Choice) bool { return slices.Contains(ss.menu.Calls, c) })
+	case len(ss.menu.Calls) > 0: // from --with
+	case sf.namesProtocol:
+		ss.menu.Calls = defaults
+	default:
+		ss.menu.Calls, ss.scriptCalls = defaults, defaults
 	}
-	ss.scriptCalls = ss.firstScriptCalls(ss.maxScriptCalls(sf))
-	ss.menu.Calls = ss.scriptCalls
+}
+
+// defaultCalls returns the first calls of the script or, for a protocol's name, those that exercise the invariant.
+func (ss *searchStart) defaultCalls(sf *searchFlags) []engine.Choice {
+	if !sf.namesProtocol {
+		return ss.firstScriptCalls(ss.maxScriptCalls(sf))
+	}
+
+	var noCallsYet []engine.Choice
+	return workload.Missing(ss.world, ask.Property(ss.world.System(), sf.property), noCallsYet)
 }
 
 // firstScriptCalls returns up to limit client calls from the start of the script. It skips calls that the cluster

@@ -40,7 +40,8 @@ func TestSweepListsEveryRule(t *testing.T) {
 	}
 }
 
-// The key w and synod check find the same violation, and the screen shows it at the end of the counterexample.
+// The key w and synod check find the same violation, which a client or a learner would notice. The screen shows it at
+// the end of the counterexample.
 //
 //synod:release
 func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
@@ -49,10 +50,10 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 		clusters = append(clusters, "quorum "+settings, "quorum nodes=5 "+settings)
 	}
 	for _, settings := range harmfulRules["paxos"] {
-		clusters = append(clusters, "paxos "+settings)
+		clusters = append(clusters, "paxos "+settings, "paxos acceptors=4 "+settings, "paxos acceptors=5 "+settings)
 	}
 
-	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
+	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "paxos acceptors=4 -check-promise", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
 	for _, cluster := range testenv.Pick(quickSample, clusters) {
 		t.Run(cluster, func(t *testing.T) {
 			protocol, settings, _ := strings.Cut(cluster, " ")
@@ -62,7 +63,66 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 			if status != exitFailure || !strings.Contains(output, question+"\nYES, counterexample") {
 				t.Errorf("synod check: got status %d and %q, want YES to %q", status, output, question)
 			}
+			if isLesser := strings.Contains(output, noHarmNote); isLesser != slices.Contains(beyondBudget, cluster) {
+				t.Errorf("got %q; a lesser violation is expected only of %q", output, beyondBudget)
+			}
 		})
+	}
+}
+
+const noHarmNote = "no run in which a client or a learner would notice"
+
+// beyondBudget lists the clusters whose harm the default budget of states does not reach.
+var beyondBudget = []string{}
+
+func TestCheckPrefersHarmWithinTheUsersBounds(t *testing.T) {
+	for flags, want := range map[string]string{
+		"--off check-promise --crashes 0 --limit ballots=1":           "steps: agreement: ",
+		"--off check-promise --crashes 0 --limit ballots=1 --depth 8": "steps: a broken promise (P1a): ",
+	} {
+		status, output := runMain(strings.Fields("check paxos --first " + flags)...)
+		if status != exitFailure || !strings.Contains(output, want) || strings.Contains(output, noHarmNote) != strings.Contains(want, "P1a") {
+			t.Errorf("%s: got status %d and %q, want a counterexample with %q", flags, status, output, want)
+		}
+	}
+}
+
+// Each row is a setting for which the literature refutes a property of the store.
+func TestNamedPropertyBringsItsCalls(t *testing.T) {
+	refuted := [][2]string{
+		{"LIN", ""}, {"MR", "repair=none"}, {"RYW", "r=1 w=1"}, {"BOUNDED-SIBLINGS", "versions=vectors"}, // the quick sample
+		{"MR", ""}, {"LIN", "repair=before"}, {"LIN", "r=3 w=3"}, {"LIN", "versions=lww"}, {"LIN", "nodes=5"}, {"MR", "r=1 w=3"},
+		{"REGULAR", "r=1 w=1"}, {"NO-STALE-AFTER-ACK", "r=1 w=2"}, {"NO-STALE-AFTER-ACK", "nodes=5 stand-in=fallback"},
+		{"RYW", "nodes=5 stand-in=fallback"}, {"MW", "versions=vectors"}, {"WFR", "versions=vectors"}, {"WRITES-MEET", "r=3 w=1"},
+		{"NO-SILENT-LOSS", "versions=latest"}, {"NO-RESURRECT", "r=1 w=1"}, {"NO-RESURRECT", "-tombstones"},
+		{"ACK-DURABLE", "-persist-before-ack"}, {"HONEST", "-unknown-is-not-failed"},
+	}
+	for _, row := range testenv.Pick(refuted[:4], refuted) {
+		property, settings := row[0], row[1]
+		t.Run(property+" "+settings, func(t *testing.T) {
+			status, output := runMain("check", "store", "--property", property, "--with", settings, "--first")
+			if status != exitFailure || !strings.Contains(output, "YES, counterexample") {
+				t.Errorf("got status %d and %q, want a counterexample", status, output)
+			}
+		})
+	}
+}
+
+func TestCheckSaysThatCallReplacesTheDefaults(t *testing.T) {
+	_, output := runMain("check", "store", "--call", "c2 get lunch", "--first")
+	if want := "--call replaces the default calls, so the search is without: call c1 put lunch pear."; !strings.Contains(output, want) {
+		t.Errorf("got %q, want %q", output, want)
+	}
+}
+
+func TestCheckAcceptsProtocolForLivenessAndQuotedSetting(t *testing.T) {
+	for _, args := range [][]string{
+		{"--eventually", `chosen() != ""`, "--with", "proposers=1 acceptors=1", "--crashes", "0"},
+		{"--goal", `chosen() != ""`, "--with", "acceptors=4 quorum1='rows 2x2' quorum2='columns 2x2'"},
+	} {
+		if status, output := runMain(append([]string{"check", "paxos", "--first"}, args...)...); status != 0 {
+			t.Errorf("%q: got status %d and %q, want 0", args, status, output)
+		}
 	}
 }
 

@@ -5,9 +5,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/ui/ask"
 	"synod/ui/plain"
@@ -85,7 +87,8 @@ type Loose struct {
 // searchOutcome holds the results of a check besides its report.
 type searchOutcome struct {
 	run     []engine.Choice
-	written bool // the run was saved to the --trace file
+	trace   *script.Script // the steps before the search, and then run; nil if the search has found none
+	written bool           // the run was saved to the --trace file
 	smaller ask.Smaller
 }
 
@@ -97,8 +100,14 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 		return a.printAnswerJSON(ctx, answer, r, plan, outcome, sf)
 	}
 
-	verdict := append([]string{answer.Question, answer.Short}, plan.nextSteps(r, sf)...)
-	if err := a.printLines(verdict...); err != nil {
+	// A pipe gets the run in the language of scripts. A terminal gets it in sentences.
+	steps := plan.listSteps(outcome.run)
+	wrap := func(lines ...string) []string { return lines }
+	if told := narrateRun(outcome, a.terminalWidth()); told != nil {
+		answer, steps, wrap = told.rewordAnswer(r, plan), told.describeSteps(), told.wrap
+	}
+
+	if err := a.printLines(append(wrap(answer.Question, answer.Short), plan.nextSteps(r, sf)...)...); err != nil {
 		return err
 	}
 
@@ -107,9 +116,9 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	details := slices.Concat(
 		resultsOfSmallerModels,
 		plan.describeSensitivity(sensitivity, sf),
-		adviseOnFlags(r, plan, sf),
-		answer.More,
-		plan.formatRun(r, outcome.run),
+		wrap(adviseOnFlags(r, plan, sf)...),
+		wrap(answer.More...),
+		formatRun(r, steps),
 	)
 	if warning := a.checkReproducible(plan.from, outcome.run, r.Broken); warning != "" {
 		details = append(details, warning)
@@ -117,7 +126,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	if outcome.written {
 		details = append(details, "The run is saved in "+sf.trace.path+".")
 	}
-	return a.printLines(append(details, answer.Cost)...)
+	return a.printLines(append(details, wrap(answer.Cost)...)...)
 }
 
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
@@ -209,14 +218,17 @@ func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []stri
 	return append(lines, p.scriptNotes(r, sf)...)
 }
 
-// scriptNotes returns up to two notes about the file's own steps: that they contradict the verdict, and that the
-// search took its client calls from them.
+// scriptNotes returns the notes that the file's own steps contradict the verdict, and that the search took its
+// client calls from them, or that --call has replaced the default calls.
 func (p *searchPlan) scriptNotes(r *explore.Report, sf *searchFlags) (lines []string) {
 	if note := cmp.Or(p.noteScriptedViolation(r, sf), p.noteScriptedGoal(r, sf)); note != "" {
 		lines = append(lines, note)
 	}
 	if len(p.scriptCalls) > 0 {
 		lines = append(lines, "The header lists no calls, so the search uses the script's first: "+prose.JoinFunc(p.scriptCalls, ", ", engine.Choice.Line)+".")
+	}
+	if len(p.replacedCalls) > 0 {
+		lines = append(lines, "--call replaces the default calls, so the search is without: "+prose.JoinFunc(p.replacedCalls, ", ", engine.Choice.Line)+".")
 	}
 	return lines
 }
@@ -237,22 +249,36 @@ func (p *searchPlan) changesOf(run []engine.Choice) [][]string {
 	return ask.Changes(p.from, run)
 }
 
-// formatRun returns the numbered steps of a run that the search found, each followed by what it
-// changes.
-func (p *searchPlan) formatRun(r *explore.Report, run []engine.Choice) (lines []string) {
-	if dups := len(run) - len(r.Trace); dups > 0 {
-		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", prose.Count(dups, "dup step", "dup steps")))
-	}
+// listSteps returns the lines for each step of a run that the search found: its choice, and what it changes.
+func (p *searchPlan) listSteps(run []engine.Choice) (steps [][]string) {
 	changes := p.changesOf(run)
 	for n, c := range run {
-		if r.Course != nil && n == len(run)-r.Course.Loop {
-			lines = append(lines, "      the cycle:")
-		}
-		lines = append(lines, fmt.Sprintf("%4d  %s", n+1, c.Line()))
+		lines := []string{c.Line()}
 		if n < len(changes) {
-			for _, change := range changes[n] {
-				lines = append(lines, "        "+change)
-			}
+			lines = append(lines, prose.FormatEach(changes[n], func(change string) string { return "  " + change })...)
+		}
+		steps = append(steps, lines)
+	}
+	return steps
+}
+
+// stepIndent is the width of the column in which formatRun numbers the steps.
+const stepIndent = 6
+
+// formatRun numbers the steps of the run in r. Each step has one or more lines.
+func formatRun(r *explore.Report, steps [][]string) (lines []string) {
+	if dups := len(steps) - len(r.Trace); dups > 0 {
+		lines = append(lines, fmt.Sprintf("The run below adds %s, because it delivers a message more than once.", prose.Count(dups, "dup step", "dup steps")))
+	}
+
+	indent := strings.Repeat(" ", stepIndent)
+	for n, step := range steps {
+		if r.Course != nil && n == len(steps)-r.Course.Loop {
+			lines = append(lines, indent+"the cycle:")
+		}
+		lines = append(lines, fmt.Sprintf("%4d  %s", n+1, step[0]))
+		for _, line := range step[1:] {
+			lines = append(lines, indent+line)
 		}
 	}
 	return lines

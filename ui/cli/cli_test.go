@@ -14,6 +14,7 @@ import (
 
 	"synod/engine/maelstrom/maelstromtest"
 	"synod/internal/testenv"
+	"synod/ui/internal/playback/followup"
 	"synod/ui/site"
 )
 
@@ -24,9 +25,9 @@ const sourceVariable = "SYNOD_TEST_SOURCE"
 
 func TestMain(m *testing.M) {
 	shorterRunTimeout = time.Hour
-	followUpTimeout = 100 * time.Millisecond     // most tests ignore the follow-up searches
+	followUpStates = 5_000                       // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results
-		followUpTimeout = time.Hour
+		followUpStates = followup.StateBudget
 	}
 	if checkout := os.Getenv(sourceVariable); checkout != "" {
 		site.Carried = os.DirFS(checkout) // as package main does

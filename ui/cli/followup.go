@@ -15,64 +15,51 @@ import (
 	"synod/presets"
 	"synod/ui/ask"
 	"synod/ui/internal/file/shellword"
+	"synod/ui/internal/playback/followup"
 )
 
-// followUpTimeout bounds the extra searches that vary one assumption at a time, unless --timeout
-// allows more. Tests change it.
-var followUpTimeout = 5 * time.Second
+// followUpStates is the budget of the follow-up searches. Tests change it.
+var followUpStates = followup.StateBudget
 
-// findSensitivity repeats a completed search that found nothing, relaxing one assumption at a time, to learn which
-// would change the answer. It does nothing for other results, with --first, or after a search of growing models,
-// whose budget it would exceed.
-func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) (sensitivity ask.Hanging) {
-	foundTrace := r.Broken != nil || r.Found || r.Refuted()
-	if sf.first || p.isGrown || foundTrace || !r.Exhausted {
-		return sensitivity
+// followUpTime is about how long followUpStates take. A longer --timeout buys more states in proportion.
+const followUpTime = 5 * time.Second
+
+// followUp runs the searches that vary one assumption at a time. It does nothing with --first, or after a search of
+// growing models, which began with the small ones and has used up its budget.
+func (p *searchPlan) followUp(ctx context.Context, r *explore.Report, sf *searchFlags) followup.Result {
+	if sf.first || p.isGrown {
+		return followup.Result{}
 	}
 
-	ctx, stop := context.WithTimeout(ctx, max(followUpTimeout, sf.timeout))
-	defer stop()
-
-	original := p.baseCase()
-	original.Report = r
-	original.Untested = r.Vacuous() // no step has exercised the invariant
-	return original.HangsOn(ctx)    // the assumptions that the answer depends on
+	const maxFactor = 100 // more than the searches can use
+	factor := min(max(1, int(sf.timeout/followUpTime)), maxFactor)
+	return followup.Run(ctx, p.baseCase(), r, factor*followUpStates)
 }
 
-// trySmallerModels runs reduced versions of a search that stopped before it had an answer. It does nothing with
-// --first, or after a search of growing models, which began with the small ones.
-func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) (s ask.Smaller) {
-	hasAnswer := r.Exhausted || r.Broken != nil || r.Found || r.Unjudged != ""
-	if sf.first || p.isGrown || hasAnswer {
-		return s
+// findSensitivity returns the assumptions on which the answer of a completed search depends.
+func (p *searchPlan) findSensitivity(ctx context.Context, r *explore.Report, sf *searchFlags) ask.Hanging {
+	if !r.Exhausted {
+		return ask.Hanging{}
 	}
-
-	// If the search was complete up to some bound, a smaller model would add nothing.
-	_, isCompleteWithinLimits := ask.Limits(r, p.world)
-	isCompleteToDepth := sf.depth > 0 && r.Stop == explore.StopDepth
-	if isCompleteWithinLimits || isCompleteToDepth {
-		return s
-	}
-
-	// An external program is too slow to finish any search soon after the user's timeout.
-	runsExternalProgram := p.world.System().Protocol().Outside
-	if sf.timeout > 0 && runsExternalProgram {
-		return s
-	}
-
-	ctx, stop := interruptibleContext(timeForSmallerModels(sf.timeout))
-	defer stop()
-	return p.baseCase().Smaller(ctx)
+	return p.followUp(ctx, r, sf).Looser
 }
 
-// timeForSmallerModels returns the time limit for the follow-up searches of smaller models. A user who has set a
-// short --timeout does not want to wait much longer, so the limit shrinks with it, down to 40% of the default.
-func timeForSmallerModels(userTimeout time.Duration) time.Duration {
-	if userTimeout <= 0 {
-		return followUpTimeout
+// trySmallerModels runs reduced versions of a search that stopped before it had an answer. That search may have used
+// up --timeout, so these get a few seconds of their own, which are too few for an external program.
+func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) ask.Smaller {
+	hasTimeout := sf.timeout > 0
+	if r.Exhausted || (hasTimeout && p.world.System().Protocol().Outside) {
+		return ask.Smaller{}
 	}
-	shortest := followUpTimeout * 2 / 5
-	return min(followUpTimeout, max(userTimeout, shortest))
+
+	var grace time.Duration // no limit
+	if hasTimeout {
+		const shortest = 2 * time.Second
+		grace = min(max(sf.timeout, shortest), followUpTime)
+	}
+	ctx, stop := interruptibleContext(grace)
+	defer stop()
+	return p.followUp(ctx, r, sf).Tighter
 }
 
 // scenariosForCalls is the number of a protocol's first scenarios in which its usual calls are sought.

@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
-	"time"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/playback/followup"
 )
 
 // nearestReadsScript is a quorum store whose reads ask only the nearest replicas, so they never see
@@ -42,8 +42,8 @@ mark failed
 // counterexamples.
 func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
 	testenv.NeedLong(t, "it waits for all follow-up searches")
-	defer func(before time.Duration) { followUpTimeout = before }(followUpTimeout)
-	followUpTimeout = time.Hour
+	defer func(before int) { followUpStates = before }(followUpStates)
+	followUpStates = followup.StateBudget
 	synod := func(args ...string) (string, int) {
 		var out, errs strings.Builder
 		status := Main(args, strings.NewReader(nearestReadsScript), &out, &errs)

@@ -62,9 +62,13 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 	if err != nil {
 		return err
 	}
+	sf.namesProtocol = a.namesProtocol(arg)
 	ss, err := a.loadSearchStart(arg, sf)
 	if err != nil {
 		return err
+	}
+	if sf.namesProtocol {
+		ss.addDefaultCalls(sf)
 	}
 	w, err := sf.livenessStartState(ss)
 	if err != nil {
@@ -81,7 +85,7 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps}
+	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps, replacedCalls: ss.replacedCalls}
 
 	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
 	began := time.Now()
@@ -114,8 +118,8 @@ func (a *app) concludeLiveness(ctx context.Context, r *explore.Report, ss *searc
 	var writeErr error
 	if r.Refuted() {
 		plan.query.Unmet = ask.Unmet(plan.world, plan.query.Goal) // a note on comparisons that were never true
-		trace := ss.livenessTrace(ask.Question(plan.query), plan.query.Goal, r)
-		outcome.written, writeErr = a.writeTrace(sf, "check", trace)
+		outcome.trace = ss.livenessTrace(ask.Question(plan.query), plan.query.Goal, r)
+		outcome.written, writeErr = a.writeTrace(sf, "check", outcome.trace)
 	}
 	if err := a.printAnswer(ctx, r, plan, outcome, sf); err != nil {
 		return err

@@ -17,16 +17,17 @@ import (
 
 // searchStart is the state a search begins in, with the steps that led there.
 type searchStart struct {
-	script       *script.Script
-	initial      *engine.World   // the script's initial state
-	world        *engine.World   // the state to search from
-	at           *timeline.Point // the point of that state in the run
-	before       []engine.Choice // the steps from initial to world
-	menu         engine.Menu
-	scriptCalls  []engine.Choice // the calls of menu, if they were taken from the script's steps
-	hasBounds    bool            // --with sets bounds of the search
-	isAtMark     bool            // the search starts at checkMark because --at was not given
-	skippedSteps int             // the steps in a user's file that the search ignores because --at was not given
+	script        *script.Script
+	initial       *engine.World   // the script's initial state
+	world         *engine.World   // the state to search from
+	at            *timeline.Point // the point of that state in the run
+	before        []engine.Choice // the steps from initial to world
+	menu          engine.Menu
+	scriptCalls   []engine.Choice // the calls of menu, if they were taken from the script's steps
+	replacedCalls []engine.Choice // the default calls that menu lacks because of --call
+	hasBounds     bool            // --with sets bounds of the search
+	isAtMark      bool            // the search starts at checkMark because --at was not given
+	skippedSteps  int             // the steps in a user's file that the search ignores because --at was not given
 }
 
 // checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
 )
 
@@ -42,7 +42,7 @@ func (r *Reader) explainViolation(c *Card) {
 	if i < 0 {
 		return
 	}
-	how := simplifyViolation(events[i].Text, c.Point.State().History())
+	how := explain.SimplifyViolation(events[i].Text, c.Point.State().History())
 	c.Text = Did(c.Point)
 	c.Verdict = show.Clean(fmt.Sprintf(noteVerdict, events[i].Name, show.OnScreenIn(c.Point.State(), how)))
 	paragraph := r.parent.paragraphAfterTrial()
@@ -62,17 +62,6 @@ func (r *Reader) explainViolation(c *Card) {
 		wayBack = noteReturnRuleOn
 	}
 	c.Explanation = strings.TrimSpace(paragraph.Text + " " + wayBack)
-}
-
-// simplifyViolation words a violation for a beginner. An operation is named by its client instead of its ID,
-// and the orders that the linearizability check has tried are left out.
-func simplifyViolation(text string, h engine.History) string {
-	text, _, _ = strings.Cut(text, "; tried: ")
-	var words []engine.OwnWord
-	for _, op := range h.Ops() {
-		words = append(words, engine.OwnWord{Plain: op.ID + " " + op.Name, Own: string(op.Client) + "'s " + op.Name})
-	}
-	return strings.TrimSuffix(engine.Reword(text, words), ".")
 }
 
 // paragraphAfterTrial returns the paragraph that directly follows the current card's search in the

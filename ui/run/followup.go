@@ -1,30 +1,25 @@
 package run
 
 import (
-	"context"
 	"fmt"
 	"strings"
-	"time"
 
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/followup"
 	"synod/ui/show"
 )
-
-// followUpTimeout limits the search that follows an answer.
-const followUpTimeout = 5 * time.Second
 
 // Further is the result of a follow-up search: the assumptions on which a "no" depends or, if the
 // first search was incomplete, what smaller searches decide.
 type Further struct {
-	Of            *Search
-	report        *explore.Report
-	looserBounds  ask.Hanging
-	tighterBounds ask.Smaller
-	cancelled     bool // the user moved on
+	Of        *Search
+	report    *explore.Report
+	result    followup.Result
+	cancelled bool // the user moved on
 }
 
 // GoFurther returns a follow-up for a search that has found nothing, or nil if none is needed. Run it in the
@@ -34,33 +29,14 @@ func (s *Session) GoFurther(a Answered) func() Further {
 		return nil
 	}
 
-	query, report := a.Of, a.Report
-	followUp := s.newFollowUp(query, report)
+	query := a.Of
+	model := *query.model
+	model.Options.Rest = s.Rest // the callback with which a search yields the CPU
 
 	return func() Further {
-		ctx, stop := context.WithTimeout(query.ctx, followUpTimeout)
-		defer stop()
-
-		result := Further{Of: query, report: report}
-		if report.Exhausted {
-			// Loosen the bounds, to see which of them the answer depends ("hangs") on.
-			result.looserBounds = followUp.HangsOn(ctx)
-		} else {
-			// Tighten the bounds, so that a search can finish.
-			result.tighterBounds = followUp.Smaller(ctx)
-		}
-		result.cancelled = query.ctx.Err() != nil
-		return result
+		result := followup.Run(query.ctx, &model, a.Report, followup.StateBudget)
+		return Further{Of: query, report: a.Report, result: result, cancelled: query.ctx.Err() != nil}
 	}
-}
-
-// newFollowUp returns the starting point for follow-up searches: a copy of a query's model, with the first result.
-func (s *Session) newFollowUp(query *Search, report *explore.Report) *ask.Case {
-	followUp := *query.model
-	followUp.Options.Rest = s.Rest // the callback with which a search yields the CPU
-	followUp.Report = report
-	followUp.Untested = report.Exhausted && report.Vacuous() // no run has exercised the property
-	return &followUp
 }
 
 // needsFollowUp reports whether an automatic second search, with other bounds, could add to the answer.
@@ -69,12 +45,9 @@ func (a Answered) needsFollowUp() bool {
 		return false
 	}
 
-	r := a.Report
-	hasFoundRun := r.Broken != nil || r.Found || r.Refuted()
-
 	// An unfinished search is followed by smaller ones, but a search on growing models has tried those already.
-	hasTriedSmaller := !r.Exhausted && a.grownModel != nil
-	return !hasFoundRun && !hasTriedSmaller
+	hasTriedSmaller := !a.Report.Exhausted && a.grownModel != nil
+	return !hasTriedSmaller && followup.IsUseful(a.Of.model, a.Report)
 }
 
 // LearnMore stores the result of a follow-up search and describes it. It returns "" if there is
@@ -87,7 +60,7 @@ func (s *Session) LearnMore(f Further) string {
 	}
 
 	// A run that was found within tighter bounds answers the original question too.
-	if tighter := &f.tighterBounds; tighter.Run != nil {
+	if tighter := &f.result.Tighter; tighter.Run != nil {
 		reportWithRun := tighter.Into(f.report)
 		query.replaceAnswer(reportWithRun)
 		return query.answer.Short
@@ -95,7 +68,7 @@ func (s *Session) LearnMore(f Further) string {
 
 	// A run that needs looser bounds does not, but it shows which bound the answer depends on.
 	msg := f.describe(query.question)
-	if foundWithLooserBounds := f.looserBounds.On; len(foundWithLooserBounds) > 0 {
+	if foundWithLooserBounds := f.result.Looser.On; len(foundWithLooserBounds) > 0 {
 		s.offerRun(query, foundWithLooserBounds[0])
 	}
 	return msg
@@ -115,12 +88,12 @@ func (f Further) describe(question ask.About) string {
 	// Say formats a table for the command line, with the flags that repeat each search. A single line on the screen
 	// needs neither those flags nor the padding of the columns.
 	formatNoFlags := func([]ask.Flag) string { return "" }
-	lines := f.tighterBounds.Say(question, formatNoFlags)
+	lines := f.result.Tighter.Say(question, formatNoFlags)
 	for i, line := range lines {
 		lines[i] = strings.Join(strings.Fields(line), " ")
 	}
 
-	if msg := f.looserBounds.Say(question); msg != "" {
+	if msg := f.result.Looser.Say(question); msg != "" {
 		lines = append(lines, msg)
 	}
 	return strings.Join(lines, " · ")

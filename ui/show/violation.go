@@ -1,28 +1,33 @@
 package show
 
 import (
-	"slices"
-
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/guarantee"
 )
 
-// Violations returns the indexes of the promised properties that the run up to a point has violated. The
-// one that the run is about comes first. Other properties are checked too, but are not drawn as violated.
-func Violations(at *timeline.Point) (indexes []int) {
+// Violations returns the indexes of the promised properties that the run up to a point has violated. The one that
+// the run is about comes first, and then harm that a client or a learner would notice. Other properties are checked
+// too, but are not drawn as violated.
+func Violations(at *timeline.Point) []int {
+	var about, harm, lesser []int
 	for i, tally := range at.Score {
 		if tally.Broken == "" {
 			continue
 		}
-		switch sys := at.State().System(); {
-		case sys.Properties()[i].ID == sys.Config().About:
-			indexes = slices.Insert(indexes, 0, i)
-		case guarantee.Includes(sys, &sys.Properties()[i]):
-			indexes = append(indexes, i)
+
+		sys := at.State().System()
+		switch p := &sys.Properties()[i]; {
+		case p.ID == sys.Config().About:
+			about = append(about, i)
+		case !guarantee.Includes(sys, p):
+		case guarantee.IsHarm(sys, p):
+			harm = append(harm, i)
+		default:
+			lesser = append(lesser, i)
 		}
 	}
-	return indexes
+	return append(append(about, harm...), lesser...)
 }
 
 // NewViolation returns the first of Violations that the step to a point has caused, or -1.

@@ -3,6 +3,8 @@ package explain
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"synod/engine"
 	"synod/engine/timeline"
@@ -20,7 +22,7 @@ func Brief(p *timeline.Point) string {
 	switch {
 	case m.Kind == Violation:
 		i := slices.IndexFunc(sys.Properties(), func(property engine.Property) bool { return property.ID == m.ID })
-		return "✗ " + strings.ToLower(nameViolation(&sys.Properties()[i]))
+		return BriefViolation(&sys.Properties()[i])
 	case p.Choice.Verb == engine.CrashHost:
 		return nameNode(sys, p.Choice.From) + " crashed"
 	case m.Kind == Fault:
@@ -32,6 +34,24 @@ func Brief(p *timeline.Point) string {
 		}
 	}
 	return ""
+}
+
+// BriefViolation returns a few words for a violation of p, such as "✗ stale read".
+func BriefViolation(p *engine.Property) string {
+	name := nameViolation(p)
+	first, size := utf8.DecodeRuneInString(name)
+	return "✗ " + string(unicode.ToLower(first)) + name[size:]
+}
+
+// SimplifyViolation words a violation for a beginner. An operation is named by its client instead of its ID,
+// and the orders that the linearizability check has tried are left out.
+func SimplifyViolation(text string, h engine.History) string {
+	text, _, _ = strings.Cut(text, "; tried: ")
+	var words []engine.OwnWord
+	for _, op := range h.Ops() {
+		words = append(words, engine.OwnWord{Plain: op.ID + " " + op.Name, Own: string(op.Client) + "'s " + op.Name})
+	}
+	return strings.TrimSuffix(engine.Reword(text, words), ".")
 }
 
 // subjectOf returns the subject of a short phrase about a decision. That is the value in "fig chosen", but the node

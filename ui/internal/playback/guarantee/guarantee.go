@@ -1,11 +1,15 @@
 // Package guarantee decides which properties a cluster guarantees to its users. The screen reports a violation of
 // these alone, so they are also the ones that the model checker has to cover.
+//
+// A violation is harm if a client or a learner would notice it, as with two chosen values. Harm is reported before
+// any lesser violation, such as a lost promise.
 package guarantee
 
 import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 )
 
 // Includes reports whether a system guarantees a property: the run is about it, or it is no lemma and the header
@@ -28,4 +32,33 @@ func Invariants(sys *engine.System) (ids []string) {
 		}
 	}
 	return ids
+}
+
+// Main returns the ID of the invariant that a system is about, or else of the first that it promises, or "".
+func Main(sys *engine.System) string {
+	for _, p := range sys.AllProperties() {
+		if p.ID == sys.Config().About && !p.Sometimes {
+			return p.ID
+		}
+	}
+	for _, p := range sys.Properties() {
+		if !p.Sometimes {
+			return p.ID
+		}
+	}
+	return ""
+}
+
+// IsHarm reports whether a violation of p is harm. That is so if p is about what clients are told, and if the
+// protocol declares it. For a protocol that declares nothing, it is so for the main invariant.
+func IsHarm(sys *engine.System, p *engine.Property) bool {
+	if p.OnHistory != nil {
+		return true
+	}
+	for _, n := range sys.Nodes() {
+		if source, ok := n.Node.(checkplan.HarmSource); ok {
+			return slices.Contains(source.HarmInvariants(), p.ID)
+		}
+	}
+	return p.ID == Main(sys)
 }

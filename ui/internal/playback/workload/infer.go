@@ -7,20 +7,24 @@ import (
 	"synod/internal/checkplan"
 )
 
-// inferMainCase guesses a test case for a protocol of another author, which cannot declare one. A protocol with
-// ballots needs two competing writes. Any other protocol needs a write and a read.
-func inferMainCase(w *engine.World) (main checkplan.Case) {
-	needs := []access{write, read}
-	if HasBallots(w.System().Protocol()) {
-		needs = []access{write, write}
-	}
+// inferCases guesses the test cases for a protocol of another author, which cannot declare any. The main case is a
+// write and a read. Two competing writes take its place if there is no read, and follow it if there are ballots.
+func inferCases(w *engine.World) []checkplan.Case {
+	writing, hasWrite := inferRequest(w, write)
+	reading, hasRead := inferRequest(w, read)
+	competingWrites := checkplan.Calls(writing.Call, writing.Call)
 
-	for _, need := range needs {
-		if r, ok := inferRequest(w, need); ok {
-			main.Requests = append(main.Requests, r)
-		}
+	switch {
+	case !hasWrite && !hasRead:
+		return checkplan.Calls()
+	case !hasWrite:
+		return checkplan.Calls(reading.Call)
+	case !hasRead:
+		return competingWrites
+	case HasBallots(w.System().Protocol()):
+		return append(checkplan.Calls(writing.Call, reading.Call), competingWrites...)
 	}
-	return main
+	return checkplan.Calls(writing.Call, reading.Call)
 }
 
 // inferRequest returns the first read or write that some node accepts in w. If a role's workload names its

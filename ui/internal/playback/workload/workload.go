@@ -36,22 +36,46 @@ type ExtraCase struct {
 	Crashes int
 }
 
-// ExtraCases returns the test cases that follow the main one, for a search from w.
-func ExtraCases(w *engine.World) (extras []ExtraCase) {
-	for _, c := range testCases(w)[1:] {
+// ExtraCases returns the test cases that follow the main one, for a search from w. asked is the invariant that the
+// user has named, or nil.
+func ExtraCases(w *engine.World, asked *engine.Property) (extras []ExtraCase) {
+	for _, c := range testCases(w, asked)[1:] {
 		extras = append(extras, ExtraCase{Calls: newCalls(w, c.Requests, nil), InOrder: c.InOrder, Crashes: c.Crashes})
 	}
 	return extras
 }
 
-// testCases returns the test cases that w's protocol declares, or else one that is inferred from its operations.
-func testCases(w *engine.World) []checkplan.Case {
+// testCases returns the test cases for the invariant asked, which may be nil. The main case comes first.
+func testCases(w *engine.World, asked *engine.Property) []checkplan.Case {
+	var reserved, general []checkplan.Case
+	for _, c := range declaredCases(w) {
+		switch {
+		case c.Invariants == nil:
+			general = append(general, c)
+		case asked != nil && slices.Contains(c.Invariants, asked.ID):
+			reserved = append(reserved, c)
+		}
+	}
+	if reserved == nil {
+		return general
+	}
+
+	// The smallest search of a main case makes the calls in turn. Concurrent ones get a small search of their own.
+	if !reserved[0].InOrder {
+		reserved = slices.Insert(reserved, 1, reserved[0])
+	}
+	isCovered := func(c checkplan.Case) bool { return slices.Equal(c.Requests, reserved[0].Requests) }
+	return append(reserved, slices.DeleteFunc(general[1:], isCovered)...)
+}
+
+// declaredCases returns the test cases that w's protocol declares, or else those inferred from its operations.
+func declaredCases(w *engine.World) []checkplan.Case {
 	for _, n := range w.System().Nodes() {
 		if source, ok := n.Node.(checkplan.Source[*engine.World]); ok {
 			return source.TestCases(w)
 		}
 	}
-	return []checkplan.Case{inferMainCase(w)}
+	return inferCases(w)
 }
 
 // access tells reads from writes.
@@ -63,9 +87,9 @@ const (
 )
 
 // Missing returns the calls of the main test case for which the given calls have no equivalent. Together they give
-// the model checker a chance to find a violation.
-func Missing(w *engine.World, calls []engine.Choice) []engine.Choice {
-	needs := testCases(w)[0].Requests
+// the model checker a chance to find a violation. asked is the invariant that the user has named, or nil.
+func Missing(w *engine.World, asked *engine.Property, calls []engine.Choice) []engine.Choice {
+	needs := testCases(w, asked)[0].Requests
 
 	// Each given call, and each write that is already under way, meets one need.
 	planned := append(slices.Clone(calls), pendingCompetingWrites(w)...)
@@ -91,7 +115,7 @@ func AfterFinishedWrite(w *engine.World) []engine.Choice {
 		c := callOf(op)
 		isOtherKey := hasKey(w, c) && op.Args[0] != key
 		if op.Outcome == engine.OK && accessOfCall(w, c) == write && !isOtherKey {
-			return Missing(w, []engine.Choice{c})
+			return Missing(w, nil, []engine.Choice{c})
 		}
 	}
 	return nil

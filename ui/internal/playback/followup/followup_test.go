@@ -1,0 +1,43 @@
+package followup_test
+
+import (
+	"testing"
+
+	"synod/engine/explore"
+	"synod/engine/timeline"
+	"synod/presets"
+	"synod/ui/ask"
+	"synod/ui/internal/playback/followup"
+)
+
+func TestResultDependsOnlyOnTheBudget(t *testing.T) {
+	preset, _ := presets.Find("basic-paxos")
+	start, err := preset.Script.World(presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	query := &ask.Case{At: timeline.New(start).Start(), Menu: ask.MenuAt(preset.Script.Head, start)}
+	query.About.Property = ask.Property(start.System(), "")
+	query.Options.Reduce = query.About.Reductions()
+	if query.World, err = query.About.Begin(start, query.Menu); err != nil {
+		t.Fatal(err)
+	}
+	report, err := explore.Search(t.Context(), query.World, query.Options)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	describe := func(budget, workers int) string {
+		query.Options.Workers = workers
+		result := followup.Run(t.Context(), query, report, budget)
+		return result.Looser.Say(query.About)
+	}
+	const budget = 60_000
+	want := describe(budget, 1)
+	if got := describe(budget, 3); got != want {
+		t.Errorf("got %q with three workers, want %q", got, want)
+	}
+	if got := describe(1, 1); got == want {
+		t.Errorf("got %q even without states to search", got)
+	}
+}
