@@ -233,39 +233,57 @@ func headlineParts(s *script.Script, player *script.Player, sys *engine.System, 
 	return parts
 }
 
-// describeEvents names the first fault of a line, the first decision after it or else before it, and the
-// first violation. key is the point of the violation, or else of the fault, or else the last.
+// describeEvents names the first fault of a line, and then its worst violation or else its final outcome. key is
+// the point of the violation, or else of the fault, or else the last.
 func describeEvents(all []*moments.Moment, line []*timeline.Point) (events []string, key *timeline.Point) {
-	key = line[len(line)-1]
-	var faults, violations, before, after []*moments.Moment
-	for _, m := range all {
-		switch {
-		case m.Class() == moments.Fault:
-			faults = append(faults, m)
-		case m.Class() == moments.Violation:
-			violations = append(violations, m)
-		case faults == nil:
-			before = append(before, m)
-		default:
-			after = append(after, m)
-		}
+	end := line[len(line)-1]
+	key = end
+	faults := slices.DeleteFunc(slices.Clone(all), func(m *moments.Moment) bool { return m.Class() != moments.Fault })
+	if len(faults) > 0 {
+		events, key = append(events, explain.Brief(line[faults[0].First])), line[faults[0].Stop]
 	}
-	addFirst := func(candidates []*moments.Moment) *timeline.Point {
-		for _, m := range candidates {
-			if brief := explain.Brief(line[m.First]); brief != "" {
-				events = append(events, brief)
-				return line[m.Stop]
-			}
-		}
-		return nil
-	}
-	key = cmp.Or(addFirst(faults), key)
 	if len(faults) > 1 {
 		events = append(events, prose.Count(len(faults)-1, "more fault", "more faults"))
 	}
-	addFirst(append(after, before...))
-	key = cmp.Or(addFirst(violations), key)
-	return events, key
+
+	if violations := show.Violations(end); violations != nil {
+		worst := violations[0]
+		events = append(events, explain.BriefViolation(&end.State().System().Properties()[worst]))
+		key = line[min(end.Score[worst].At, len(line)-1)]
+	} else {
+		events = append(events, describeOutcome(all, line)...)
+	}
+	return slices.DeleteFunc(events, func(event string) bool { return event == "" }), key
+}
+
+// describeOutcome returns how a line without a violation ends. If clients got responses, that is the last one,
+// after the last prominent event, such as "siblings". Otherwise it is the last decision, such as "fig chosen".
+func describeOutcome(all []*moments.Moment, line []*timeline.Point) []string {
+	start, end := line[0].State(), line[len(line)-1].State()
+	if last := end.History().Last(); last != nil && end.System().Role(last.Client).Client {
+		responses := show.Outcomes(start, end)
+		return []string{lastProminentMark(all, end.Protocol()), show.Clean(responses[len(responses)-1])}
+	}
+
+	for _, m := range slices.Backward(all) {
+		if m.Kind == explain.Fault {
+			continue
+		}
+		if brief := explain.Brief(line[m.First]); brief != "" {
+			return []string{brief}
+		}
+	}
+	return nil
+}
+
+// lastProminentMark returns the mark of the last moment in which a prominent rule applied, or "".
+func lastProminentMark(all []*moments.Moment, p *engine.Protocol) string {
+	for _, m := range slices.Backward(all) {
+		if rule := p.Rule(m.ID); rule != nil && rule.Prominent && m.Mark != "" {
+			return m.Mark
+		}
+	}
+	return ""
 }
 
 // countContent returns what the user has added to a recording, and its text.
