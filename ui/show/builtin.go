@@ -64,7 +64,7 @@ func (nr *narrator) describeMessageFault(s *engine.Step) {
 	case countCopies(s) > 1:
 		id = "drop-copy"
 	}
-	name := messageName(sys.Protocol(), s.Taken)
+	name := messageName(sys, s.Taken)
 	if outlook.IsErrorReply(sys, s.Taken) {
 		name = "the error reply ‘" + name + "’"
 	}
@@ -86,7 +86,7 @@ func (nr *narrator) describeDelivery(s *engine.Step) {
 	if s.Idle() {
 		id = "deliver-idle"
 	}
-	nr.addPhrase(id, s.Choice.To, string(s.Choice.From), messageName(s.From.System().Protocol(), s.Taken))
+	nr.addPhrase(id, s.Choice.To, string(s.Choice.From), messageName(s.From.System(), s.Taken))
 }
 
 func (nr *narrator) describeTimer(s *engine.Step) {
@@ -101,7 +101,7 @@ func (nr *narrator) describeTimer(s *engine.Step) {
 func (nr *narrator) describeAssumption(s *engine.Step) {
 	switch c := s.Choice; {
 	case c.Late():
-		nr.addPhrase("assume-late", c.To, string(c.From), messageName(s.From.System().Protocol(), s.Taken))
+		nr.addPhrase("assume-late", c.To, string(c.From), messageName(s.From.System(), s.Taken))
 	case c.Key == engine.Wiped:
 		nr.addPhrase("assume-wiped", c.From)
 	default:

@@ -1,7 +1,6 @@
 package show
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -164,7 +163,8 @@ func nameHosts(w *engine.World, text string) string {
 }
 
 // messageName names a message in a sentence, as its chip does: "Accept 1.P1 pear".
-func messageName(p *engine.Protocol, m *engine.Message) (name string) {
+func messageName(sys *engine.System, m *engine.Message) (name string) {
+	p := sys.Protocol()
 	name = formatLabel(p, m.Kind, m.Key, m.Text)
 	defer func() { _ = recover() }() // a Chip that panics leaves that name
 	body, declared := m.Body.(engine.ChipBody)
@@ -173,10 +173,7 @@ func messageName(p *engine.Protocol, m *engine.Message) (name string) {
 		return name
 	}
 	chip := body.Chip()
-	words := []string{cmp.Or(chip.Name, kind.Name, m.Kind)}
-	if chip.Name == "" && strings.Contains(kind.Name, " ") { // a description, not a name
-		words[0] = cmp.Or(kind.Short, m.Kind)
-	}
+	words := []string{outlook.NameKind(sys, m.Kind, chip.Name)}
 	words = append(words, chip.Details[:min(1, len(chip.Details))]...)
 	words = append(words, chip.Payload[:min(1, len(chip.Payload))]...)
 	for _, v := range chip.Versions {

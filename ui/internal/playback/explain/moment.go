@@ -377,31 +377,7 @@ func NameKind(sys *engine.System, m *engine.Message) (name string) {
 	if body, ok := m.Body.(engine.ChipBody); ok {
 		nameInPicture = body.Chip().Name
 	}
-
-	// The terminology that the user has chosen comes first.
-	vocabulary := outlook.Vocabulary(sys)
-	if term := vocabulary.MessageName(m.Kind, nameInPicture); term != "" {
-		return term
-	}
-
-	// A textbook protocol uses the picture's name, and a real system the name that its protocol declares.
-	isRealSystem := vocabulary.System != ""
-	if nameInPicture != "" && !isRealSystem {
-		return show.Clean(nameInPicture)
-	}
-	return declaredName(sys.Protocol(), m.Kind)
-}
-
-// declaredName returns the short name that a protocol declares for a kind of message, or else the kind's ID.
-func declaredName(protocol *engine.Protocol, kindID string) string {
-	kind := protocol.Kind(kindID)
-	switch {
-	case kind == nil:
-		return show.Clean(kindID)
-	case kind.Name == "" || strings.Contains(kind.Name, " "): // several words are a description, not a name
-		return cmp.Or(kind.Short, kind.ID)
-	}
-	return kind.Name
+	return show.Clean(outlook.NameKind(sys, m.Kind, nameInPicture))
 }
 
 // isExpectedLoss reports whether the step's message is routine, or could not have arrived anyway.

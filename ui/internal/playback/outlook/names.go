@@ -1,6 +1,7 @@
 package outlook
 
 import (
+	"cmp"
 	"strings"
 
 	"synod/engine"
@@ -59,6 +60,29 @@ func relabel(w *engine.World, text string) string {
 	}
 	sys := w.System()
 	return w.Reword(text, sys.Protocol().LabelSet(sys.Labels()).Words)
+}
+
+// NameKind returns the name that captions use for a kind of message, such as "Promise". chipName is the name on the
+// message's chip, or "".
+func NameKind(sys *engine.System, kindID, chipName string) string {
+	// The terminology that the user has chosen comes first.
+	vocabulary := Vocabulary(sys)
+	if term := vocabulary.MessageName(kindID, chipName); term != "" {
+		return term
+	}
+
+	// A textbook protocol uses the chip's name, and a real system the name that its protocol declares.
+	isRealSystem := vocabulary.System != ""
+	kind := sys.Protocol().Kind(kindID)
+	switch {
+	case chipName != "" && !isRealSystem:
+		return chipName
+	case kind == nil:
+		return kindID
+	case kind.Name == "" || strings.Contains(kind.Name, " "): // several words are a description, not a name
+		return cmp.Or(kind.Short, kind.ID)
+	}
+	return kind.Name
 }
 
 // Vocabulary returns the words that the protocol declares for the label set in use.
