@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/progress"
@@ -12,13 +13,17 @@ import (
 )
 
 // DescribeFate implements [progress.FateSource]. It says what a crash, a restart or a change of the links means
-// for the data: the gravest risk, and which replicas are behind. Lost values of any key are reported. The other
-// sentences are about the key of the latest request.
+// for the data: the gravest risk, and which replicas are behind. Lost values of any key are reported, and risks
+// for any key in use. The other sentences are about the key of the latest request.
 func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
 	v := r.latestView(after)
 	write, read := r.typicalOperations(after)
 
-	newRisk := r.describeNewRisk(before, after, v, write, read)
+	newRisk := ""
+	for _, key := range r.listKeysInUse(after, v) {
+		newRisk = cmp.Or(newRisk, r.describeNewRisk(before, after, v, write.withKey(key), read.withKey(key)))
+	}
+
 	lag := ""
 	canRead := r.findShortfall(after, v, read) == nil
 	if canRead {
@@ -45,7 +50,7 @@ func (s *settings) describeNewRisk(before, after *engine.World, v view, write, r
 	case hidden != "" && hidden != hiddenBefore:
 		return hidden
 	case s.canDiverge(after, v, write) && !s.canDiverge(before, v, write):
-		return "Both sides can accept writes, so their copies can diverge."
+		return "Both sides can accept writes" + s.nameKey(v, "of", write.key) + ", so their copies can diverge."
 	}
 	return ""
 }
@@ -191,8 +196,8 @@ func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) 
 	}
 
 	value := lastWrite.Args[1]
-	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read via %s can miss it.",
-		value, prose.List(displayNames(w, holders)), prose.ListWith(displayNames(w, cutOff), "or"))
+	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read%s via %s can miss it.",
+		value, prose.List(displayNames(w, holders)), s.nameKey(v, "of", read.key), prose.ListWith(displayNames(w, cutOff), "or"))
 }
 
 // findLastAckedWrite returns the newest successful put or delete of key among the recent operations, or nil.
@@ -212,7 +217,12 @@ func reachesAny(w *engine.World, from engine.NodeID, targets []engine.NodeID) bo
 
 // canDiverge reports whether two coordinators that reach no node in common can each get a write quorum.
 func (s *settings) canDiverge(w *engine.World, v view, write operation) bool {
-	coordinators := s.listCoordinatorsWithQuorum(w, v, write)
+	var coordinators []engine.NodeID
+	for _, via := range s.listCoordinatorsWithQuorum(w, v, write) {
+		coordinator, _ := s.followForwarding(w, v, via, write)
+		coordinators = append(coordinators, coordinator)
+	}
+
 	for i, a := range coordinators {
 		for _, b := range coordinators[:i] {
 			isShared := func(id engine.NodeID) bool { return w.Connected(a, id) && w.Connected(b, id) }
@@ -227,37 +237,55 @@ func (s *settings) canDiverge(w *engine.World, v view, write operation) bool {
 // listCoordinatorsWithQuorum returns the nodes through which some client can get a quorum for a request like op.
 func (s *settings) listCoordinatorsWithQuorum(w *engine.World, v view, op operation) (able []engine.NodeID) {
 	for _, id := range s.shape.Nodes {
-		if s.isReachableByClient(w, id) && s.shortfallAt(w, v, id, op) == nil {
+		if s.isReachableByClient(w, id) && s.shortfallVia(w, v, id, op) == nil {
 			able = append(able, id)
 		}
 	}
 	return able
 }
 
-// describeLag names the running replicas that have missed a write of key: "C lacks a write of lunch." A replica is
-// not named while a put is on its way there. If no replica is behind, describeLag returns "".
+// describeLag names the running replicas that have missed a write of key, and what they lack: "C lacks a write of
+// lunch: soup." A replica is not named while a put is on its way there. If no replica is behind, it returns "".
 func (s *settings) describeLag(w *engine.World, v view, key string) string {
-	replicas := s.replicasOf(key, v)
-	var behind []engine.NodeID
-	for _, id := range slices.Sorted(slices.Values(replicas)) {
-		if w.Up(id) && s.isBehindAny(w, id, replicas, key) && !canPutArrive(w, id, key) {
-			behind = append(behind, id)
+	replicas := slices.Sorted(slices.Values(s.replicasOf(key, v)))
+	var newest version.Object
+	for _, id := range replicas {
+		newest = s.Merge(newest, w.Node(id).(replica).ownObject(key))
+	}
+
+	var lacked []string // each list of values once, in order
+	behind := map[string][]engine.NodeID{}
+	for _, id := range replicas {
+		values := listMissingValues(w.Node(id).(replica).ownObject(key), newest)
+		if !w.Up(id) || values == "" || canPutArrive(w, id, key) {
+			continue
 		}
+		if behind[values] == nil {
+			lacked = append(lacked, values)
+		}
+		behind[values] = append(behind[values], id)
 	}
-	if behind == nil {
-		return ""
+
+	var sentences []string
+	for i, values := range lacked {
+		nodes := behind[values]
+		if i == 0 {
+			values = "a write of " + key + ": " + values
+		}
+		sentences = append(sentences, prose.List(displayNames(w, nodes))+prose.Plural(len(nodes), " lacks ", " lack ")+values+".")
 	}
-	return fmt.Sprintf("%s %s a write of %s.", prose.List(displayNames(w, behind)), prose.Plural(len(behind), "lacks", "lack"), key)
+	return strings.Join(sentences, " ")
 }
 
-// isBehindAny reports whether one of the peers has a write of key that node id lacks. Merging that peer's copy
-// would then change the node's copy.
-func (s *settings) isBehindAny(w *engine.World, id engine.NodeID, peers []engine.NodeID, key string) bool {
-	own := w.Node(id).(replica).ownObject(key)
-	return slices.ContainsFunc(peers, func(peer engine.NodeID) bool {
-		theirs := w.Node(peer).(replica).ownObject(key)
-		return !s.Merge(own, theirs).Equal(own)
-	})
+// listMissingValues formats the siblings of newest that own lacks, or returns "".
+func listMissingValues(own, newest version.Object) string {
+	var values []string
+	for _, sibling := range newest.Siblings {
+		if !slices.Contains(own.Siblings, sibling) {
+			values = append(values, sibling.Value)
+		}
+	}
+	return prose.List(slices.Compact(withTombstones(values)))
 }
 
 // canPutArrive reports whether a put of key is in flight to the receiver, and nothing blocks its delivery.

@@ -15,6 +15,30 @@ type shortfall struct {
 	have, need         int
 	hasFallback        bool // have includes a node that is no replica of the key
 	progress.Shortfall      // with IDs, until named is called
+
+	coordinator engine.NodeID
+	// forwardsTo is set if the coordinator has enough replicas, but forwards a put to this node, from which the
+	// client gets no answer.
+	forwardsTo engine.NodeID
+}
+
+func (lack *shortfall) isDueToForwarding() bool { return lack.forwardsTo != "" }
+
+// describeForwarding returns a clause such as "A forwards puts to B, which is down".
+func (lack *shortfall) describeForwarding(w *engine.World) string {
+	state := "cut off"
+	if !w.Up(lack.forwardsTo) {
+		state = "down"
+	}
+	return fmt.Sprintf("%s forwards puts to %s, which is %s", displayName(w, lack.coordinator), displayName(w, lack.forwardsTo), state)
+}
+
+// describeForCluster explains the shortfall of the coordinator that comes closest to a quorum.
+func (lack *shortfall) describeForCluster(w *engine.World) string {
+	if lack.isDueToForwarding() {
+		return lack.describeForwarding(w) + "."
+	}
+	return lack.named(w).ForCluster()
 }
 
 // named returns the description of a missing quorum, with node IDs such as "dev1" replaced by display names such
@@ -43,7 +67,7 @@ func (s *settings) findShortfall(w *engine.World, v view, op operation) (closest
 		if !s.isReachableByClient(w, id) {
 			continue
 		}
-		lack := s.shortfallAt(w, v, id, op)
+		lack := s.shortfallVia(w, v, id, op)
 		if lack == nil {
 			return nil
 		}
@@ -80,6 +104,68 @@ func (s *settings) isReachableByClient(w *engine.World, id engine.NodeID) bool {
 	return slices.ContainsFunc(s.clients, func(c engine.NodeID) bool { return w.Connected(c, id) })
 }
 
+// canSend reports whether a message from one running node reaches another.
+func canSend(w *engine.World, from, to engine.NodeID) bool {
+	return w.Up(from) && w.Up(to) && !w.Cut(engine.HostID(from), engine.HostID(to))
+}
+
+// hasQuorum reports whether a client can make a request like op through some node.
+func (s *settings) hasQuorum(w *engine.World, v view, client engine.NodeID, op operation) bool {
+	return slices.ContainsFunc(s.shape.Nodes, func(via engine.NodeID) bool { return s.canServe(w, v, client, via, op) })
+}
+
+// canServe reports whether a client's new request like op can succeed through the node via.
+func (s *settings) canServe(w *engine.World, v view, client, via engine.NodeID, op operation) bool {
+	if !w.Connected(client, via) {
+		return false
+	}
+	coordinator, unreached := s.followForwarding(w, v, via, op)
+	return unreached == "" && canSend(w, coordinator, client) && s.shortfallAt(w, v, coordinator, op) == nil
+}
+
+// shortfallVia is like shortfallAt for a request that a client sends to the node via, which may forward it.
+func (s *settings) shortfallVia(w *engine.World, v view, via engine.NodeID, op operation) *shortfall {
+	coordinator, unreached := s.followForwarding(w, v, via, op)
+	if lack := s.shortfallAt(w, v, coordinator, op); lack != nil {
+		return lack
+	}
+
+	size := s.quorumSize(&op)
+	isAnswered := func(client engine.NodeID) bool { return w.Connected(client, via) && canSend(w, coordinator, client) }
+	switch {
+	case unreached != "":
+		return &shortfall{have: size, need: size, coordinator: coordinator, forwardsTo: unreached}
+	case coordinator != via && !slices.ContainsFunc(s.clients, isAnswered):
+		return &shortfall{have: size, need: size, coordinator: via, forwardsTo: coordinator}
+	}
+	return nil
+}
+
+// followForwarding returns the last node that a new request like op reaches, if it is sent to the node via. If that
+// node forwards it in vain, unreached is the receiver.
+func (s *settings) followForwarding(w *engine.World, v view, via engine.NodeID, op operation) (last, unreached engine.NodeID) {
+	if !op.write || !s.byReplica {
+		return via, ""
+	}
+
+	// With a sloppy quorum, each node has its own preference list, so a put may be forwarded more than once.
+	for range s.shape.Nodes {
+		seats := s.primarySeats(op.key, v)
+		if s.standIn == FallbackStandsIn {
+			isReached := func(id engine.NodeID) bool { return w.Connected(via, id) }
+			seats = s.seatsWithout(slices.DeleteFunc(slices.Clone(s.shape.Nodes), isReached), v, op.key)
+		}
+		if len(seats) == 0 || ring.Seated(seats, via) {
+			break
+		}
+		if !canSend(w, via, seats[0].Node) {
+			return via, seats[0].Node
+		}
+		via = seats[0].Node
+	}
+	return via, ""
+}
+
 // shortfallAt returns how far a coordinator is from a quorum for a new request like op, or nil if it
 // has one. Crashes are blamed before cut links.
 func (s *settings) shortfallAt(w *engine.World, v view, coordinator engine.NodeID, op operation) *shortfall {
@@ -88,7 +174,7 @@ func (s *settings) shortfallAt(w *engine.World, v view, coordinator engine.NodeI
 	if lack == nil {
 		return nil
 	}
-	lack.Asker = string(coordinator)
+	lack.coordinator, lack.Asker = coordinator, string(coordinator)
 	if crashed := s.shortfallAmong(v, op, w.Up); crashed != nil {
 		lack.Shortfall = crashed.Shortfall
 		lack.HasCuts = len(w.Cuts()) > 0

@@ -2,11 +2,13 @@ package quorum
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/quorum/ring"
 )
 
 // This file declares what coordinators and clients wait for. To see what can still arrive, it plays one
@@ -15,12 +17,7 @@ import (
 // Progress implements [progress.Source]. It reports whether new requests can get a quorum, and what each
 // coordinator and client is waiting for. Captions use the report to explain the effect of a fault.
 func (r replica) Progress(w *engine.World) progress.Report {
-	view := r.latestView(w)
-	write, read := r.typicalOperations(w)
-	report := progress.Report{Subject: "quorum", IsBlocked: r.isBlocked(w, view, write, read)}
-	r.describeCapacity(w, view, write, read, &report)
-	report.Capacity += describeLevels(write, read)
-
+	report := r.describeCapacity(w, r.latestView(w))
 	for _, id := range r.shape.Nodes {
 		coordinator := w.Node(id).(replica)
 		for _, op := range coordinator.ops {
@@ -75,17 +72,9 @@ func (s *settings) fireFirst(w *engine.World, timers []string) *engine.World {
 }
 
 // findSuccess reports whether a request can still succeed at its coordinator, and whether the client can
-// be told so. Empty replies may end a read early, for better or worse, so it also tries them first and last.
+// be told so.
 func (s *settings) findSuccess(w *engine.World, id string) (isSent, arrives bool) {
-	starts := []*engine.World{w}
-	for _, emptyFirst := range []bool{true, false} {
-		start, _ := w.Drain(func(m *engine.Message) bool {
-			reply, isReply := m.Body.(getReply)
-			return m.Key == id && !isSuccess(m) && (!isReply || reply.object.Empty() == emptyFirst)
-		})
-		starts = append(starts, start)
-	}
-	for _, start := range starts {
+	for start := range s.listStarts(w, id) {
 		end, delivered := s.playRequest(start, id, flushTimer, speculateTimer, timeoutTimer)
 		if slices.ContainsFunc(delivered, isSuccess) {
 			return true, true
@@ -93,6 +82,59 @@ func (s *settings) findSuccess(w *engine.World, id string) (isSent, arrives bool
 		isSent = isSent || isResultInFlight(end, id)
 	}
 	return isSent, false
+}
+
+// listStarts yields w, and the successors of w from which a request may have another outcome.
+func (s *settings) listStarts(w *engine.World, id string) iter.Seq[*engine.World] {
+	return func(yield func(*engine.World) bool) {
+		if !yield(w) {
+			return
+		}
+
+		// A node that suspects a replica turns to a fallback node.
+		if s.tracksFailures() && !yield(s.detectFailures(w, id)) {
+			return
+		}
+
+		// Empty replies may end a read early, for better or worse, so try them first and last.
+		for _, emptyFirst := range []bool{true, false} {
+			start, _ := w.Drain(func(m *engine.Message) bool {
+				reply, isReply := m.Body.(getReply)
+				return m.Key == id && !isSuccess(m) && (!isReply || reply.object.Empty() == emptyFirst)
+			})
+			if !yield(start) {
+				return
+			}
+		}
+	}
+}
+
+// detectFailures returns the state in which each running node suspects exactly the nodes that it cannot reach. The
+// replicas that a request waits for are suspected last, so that it turns to fallback nodes that can respond.
+func (s *settings) detectFailures(w *engine.World, request string) *engine.World {
+	for _, id := range s.shape.Nodes {
+		r := w.Node(id).(replica)
+		var awaited []engine.NodeID
+		if i := r.findOp(request); i >= 0 {
+			awaited = nodesOf(r.ops[i].silentSeats())
+		}
+
+		for _, peer := range slices.Concat(without(s.shape.Nodes, awaited), awaited) {
+			isSuspected := slices.Contains(r.suspects, peer)
+			if !w.Up(id) || isSuspected != w.Connected(id, peer) {
+				continue
+			}
+
+			timer := suspectPrefix + string(peer)
+			if isSuspected {
+				timer = trustPrefix + string(peer)
+			}
+			if next, _, err := w.Take(engine.Choice{Verb: engine.FireTimer, From: id, Kind: timer}); err == nil {
+				w = next
+			}
+		}
+	}
+	return w
 }
 
 // canSucceed reports whether the client of a request can still be told that it succeeded.
@@ -108,7 +150,7 @@ func isResultInFlight(w *engine.World, id string) bool {
 func isSuccess(m *engine.Message) bool { return m.Kind == putOK{}.Kind() || m.Kind == getOK{}.Kind() }
 
 // quorumWait describes which responses the coordinator still needs for op, and whether they can arrive. A caption
-// turns the result into "A can still get its write quorum. It needs 1 more ack, and 2 can arrive."
+// turns the result into "A can still reach its write quorum. It needs 1 more ack, and 2 can arrive."
 func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 	wait := r.forecastQuorum(w, op)
 	lacksResponses := !wait.CanFinish && wait.Missing > 0
@@ -116,21 +158,54 @@ func (r replica) quorumWait(w *engine.World, op operation) progress.Wait {
 		return wait
 	}
 
-	// Hints, the node's own disk or "not found" replies may complete the request without the missing responses.
-	// The caption then has no responses to count.
-	if succeedsAnyway, _ := r.findSuccess(w, op.id); succeedsAnyway {
+	succeedsAnyway, _ := r.findSuccess(w, op.id)
+	recourse := r.describeRecourse(w, &op)
+	switch {
+	case succeedsAnyway && recourse != "":
+		wait.CanFinish, wait.Recourse = true, recourse
+		return wait
+	case succeedsAnyway:
+		// Hints, the node's own disk or "not found" replies complete the request without the missing responses.
+		// The caption then has no responses to count.
 		goal := "complete " + displayName(w, op.client()) + "'s request"
 		return progress.Wait{Node: wait.Node, ID: wait.ID, Goal: goal, CanFinish: true, Otherwise: wait.Otherwise}
+	case recourse != "": // a count would leave out the nodes that have yet to be asked
+		wait.Reply, wait.Missing, wait.Coming = progress.Noun{}, 0, nil
 	}
 
 	// The request will fail. If an outage would defeat a retry too, name the outage.
 	if lack := r.shortfallAt(w, r.view, r.id, op); lack != nil {
 		wait.Obstacle = lack.named(w).String()
+		wait.Task = "to read " + op.key
+		if op.write {
+			wait.Task = "to write " + op.key
+		}
 	}
 	return wait
 }
 
-// forecastQuorum compares the responses that the coordinator still needs for op with those that can still arrive.
+// describeRecourse says whom the coordinator turns to if the nodes that it has asked for op stay silent. It returns
+// "" if there is no one.
+func (r replica) describeRecourse(w *engine.World, op *operation) string {
+	hasFallback := func(seat ring.Seat) bool {
+		at, _ := r.findFallback(op, seat.Node)
+		return at >= 0 && !w.Connected(r.id, seat.Node)
+	}
+
+	name := displayName(w, r.id)
+	switch {
+	case slices.ContainsFunc(op.silentSeats(), hasFallback):
+		return name + " must now ask a fallback node."
+	case r.speculates && op.mayAskMore():
+		return name + " must now ask another replica."
+	case r.speculates && op.phase == repairing:
+		return name + " must now retry its repair."
+	}
+	return ""
+}
+
+// forecastQuorum compares the responses that the coordinator still needs for op with those that can still arrive
+// from the nodes that it has asked.
 func (r replica) forecastQuorum(w *engine.World, op operation) progress.Wait {
 	stages := r.projectResponses(w, op)
 	final := &stages[len(stages)-1].op // op once every response that can still arrive has done so
@@ -145,7 +220,7 @@ func (r replica) forecastQuorum(w *engine.World, op operation) progress.Wait {
 	wait := progress.Wait{
 		Node:      string(r.id),
 		ID:        op.id,
-		Goal:      describeGoal(&op, required),
+		Goal:      describeGoal(&op, required) + r.nameKey(r.view, "for", op.key),
 		CanFinish: getsQuorum,
 		Otherwise: describeFailure(w, &op),
 	}
@@ -164,9 +239,9 @@ func describeGoal(op *operation, required requirement) string {
 	case !isPlainQuorum:
 		return "meet " + required.name
 	case op.write:
-		return "get its write quorum"
+		return "reach its write quorum"
 	}
-	return "get its read quorum"
+	return "reach its read quorum"
 }
 
 // describeFailure says what follows if the coordinator of op gets too few responses.
@@ -221,7 +296,7 @@ func (r replica) projectResponses(w *engine.World, op operation) []projection {
 			add(response{from: r.id, seat: ack.seat, durable: true})
 		}
 	}
-	_, delivered := r.playRequest(w, op.id, flushTimer, speculateTimer)
+	_, delivered := r.playRequest(w, op.id, flushTimer)
 	for _, m := range delivered {
 		if x, counts := r.toResponse(&op, m); counts && m.To == r.id && r.findOpAsking(op.id, x) >= 0 {
 			add(x)
@@ -252,10 +327,11 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 	call := c.pending
 	wait := progress.Wait{Node: string(c.id), ID: call.id, CanFinish: c.canSucceed(w, call.id)}
 
+	request := call.name + c.nameKey(c.latestView(w), "of", call.key)
 	if wait.CanFinish && isResultInFlight(w, call.id) {
-		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", call.name)
+		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", request)
 	} else {
-		wait.Goal = fmt.Sprintf("finish its %s via %s", call.name, displayName(w, call.via))
+		wait.Goal = fmt.Sprintf("finish its %s via %s", request, displayName(w, call.via))
 	}
 
 	if call.isWrite() {
@@ -280,17 +356,26 @@ func (c client) describeHindrance(w *engine.World) string {
 		return ": " + w.System().Protocol().Named(reason)
 	}
 
+	// Or its put may have been forwarded to a node that cannot receive it.
+	for _, e := range w.Flight() {
+		if _, isPut := e.Body.(clientPut); isPut && e.Key == c.pending.id && e.From != c.id && !canSend(w, e.From, e.To) {
+			return ": " + (&shortfall{coordinator: e.From, forwardsTo: e.To}).describeForwarding(w)
+		}
+	}
+
 	// Or the coordinator may reach too few replicas for the request's consistency level.
 	call := w.History().Pending(c.id)
 	if call == nil {
 		return ""
 	}
-	options, _ := c.parseCall(call.Name, call.Args)
-	op := operation{key: c.pending.key, write: c.pending.isWrite(), level: options.level}
-	if lack := c.shortfallAt(w, c.latestView(w), coordinator, op); lack != nil {
-		return fmt.Sprintf(": %s reaches %s, and needs %d", displayName(w, coordinator), prose.Count(lack.have, "replica", "replicas"), lack.need)
+	lack := c.shortfallVia(w, c.latestView(w), coordinator, c.toOperation(call.Name, call.Args))
+	switch {
+	case lack == nil:
+		return ""
+	case lack.isDueToForwarding():
+		return ": " + lack.describeForwarding(w)
 	}
-	return ""
+	return fmt.Sprintf(": %s reaches %s, and needs %d", displayName(w, lack.coordinator), prose.Count(lack.have, "replica", "replicas"), lack.need)
 }
 
 // DescribeLoss implements [progress.LossSource]. If the lost message m was a coordinator's error response, it says
@@ -300,124 +385,6 @@ func (c client) DescribeLoss(w *engine.World, m *engine.Message) string {
 		return fmt.Sprintf("%s had given up, because too few replicas replied.", displayName(w, m.From))
 	}
 	return ""
-}
-
-// isBlocked reports whether neither a request in progress, nor a new one like write or read, can succeed.
-func (s *settings) isBlocked(w *engine.World, v view, write, read operation) bool {
-	reads := s.findShortfall(w, v, read)
-	if reads == nil || s.findShortfall(w, v, write) == nil {
-		return false
-	}
-	if reads.have > 0 && !s.countsNotFound(&read) { // fewer than R empty replies may end a read
-		return false
-	}
-	return !slices.ContainsFunc(s.waitingClients(w), func(c client) bool { return s.canSucceed(w, c.pending.id) })
-}
-
-// describeCapacity sets r.Capacity to a sentence on whether new writes and reads can get a quorum, and through
-// which nodes. It sets r.CapacityFirst if the caption should begin with that sentence.
-func (s *settings) describeCapacity(w *engine.World, v view, write, read operation, r *progress.Report) {
-	writeLack := s.findShortfall(w, v, write)
-	readLack := s.findShortfall(w, v, read)
-	r.LacksQuorum = writeLack != nil && readLack != nil
-	r.CapacityFirst = (writeLack == nil) != (readLack == nil) // that only one kind of request works is the main news
-
-	switch {
-	case r.LacksQuorum && readLack.need < writeLack.need: // even the smaller quorum is out of reach
-		r.Capacity = readLack.named(w).ForCluster()
-	case r.LacksQuorum:
-		r.Capacity = writeLack.named(w).ForCluster() + s.describeIdleQuorum(w, v, write)
-	case writeLack != nil:
-		r.Capacity = "New writes get no quorum. " + writeLack.named(w).ForCluster()
-	case readLack != nil:
-		r.Capacity = "New reads get no quorum. " + readLack.named(w).ForCluster()
-	default:
-		s.describeCoordinators(w, v, write, read, r)
-	}
-}
-
-// describeIdleQuorum returns a sentence, after a space, about the nodes that could get a quorum for op if a
-// client reached them. It returns "" if there are none.
-func (s *settings) describeIdleQuorum(w *engine.World, v view, op operation) string {
-	var idle []engine.NodeID
-	for _, id := range s.shape.Nodes {
-		if w.Up(id) && s.shortfallAt(w, v, id, op) == nil {
-			idle = append(idle, id)
-		}
-	}
-	if idle == nil {
-		return ""
-	}
-	return fmt.Sprintf(" %s %s a quorum, but no client.", prose.List(displayNames(w, idle)), prose.Plural(len(idle), "reaches", "reach"))
-}
-
-// describeCoordinators sets r.Capacity to a sentence such as "Reads and writes can get a quorum via B or C, but
-// not via A." It names the clients that reach no usable coordinator in r.Stranded. If any client or running node
-// is left out, it sets r.CapacityFirst, so that the caption begins with this news.
-func (s *settings) describeCoordinators(w *engine.World, v view, write, read operation, r *progress.Report) {
-	lacksQuorum := func(id engine.NodeID) bool {
-		return s.shortfallAt(w, v, id, write) != nil || s.shortfallAt(w, v, id, read) != nil
-	}
-	listNames := func(ids []engine.NodeID) string { return prose.ListWith(displayNames(w, ids), "or") }
-
-	var usable, unusable []engine.NodeID
-	for _, id := range s.shape.Nodes {
-		switch {
-		case s.isReachableByClient(w, id) && !lacksQuorum(id):
-			usable = append(usable, id)
-		case w.Up(id):
-			unusable = append(unusable, id)
-		}
-	}
-	if usable == nil {
-		r.Capacity = "No one node can get both a read and a write quorum."
-		r.CapacityFirst = true
-		return
-	}
-
-	r.Capacity = "Reads and writes can get a quorum via " + listNames(usable)
-	switch {
-	case unusable == nil:
-		r.Capacity += "."
-	case slices.ContainsFunc(unusable, lacksQuorum):
-		r.Capacity += ", but not via " + listNames(unusable) + "."
-	default: // the unusable nodes have quorums, and lack only a client
-		r.Capacity += ". No client reaches " + listNames(unusable) + "."
-	}
-
-	r.Stranded = s.describeStrandedClients(w, usable)
-	r.CapacityFirst = r.Stranded != "" || unusable != nil
-}
-
-// describeStrandedClients returns a sentence about the running clients that reach none of the usable coordinators,
-// or "" if there are no such clients.
-func (s *settings) describeStrandedClients(w *engine.World, usable []engine.NodeID) string {
-	var stranded []engine.NodeID
-	for _, id := range s.clients {
-		if w.Up(id) && !reachesAny(w, id, usable) {
-			stranded = append(stranded, id)
-		}
-	}
-	if stranded == nil {
-		return ""
-	}
-	return prose.List(displayNames(w, stranded)) + prose.Plural(len(stranded), " is", " are") + " cut off from every quorum."
-}
-
-// describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
-// It returns "" if both use the defaults.
-func describeLevels(write, read operation) string {
-	var levels []string
-	if write.level != "" {
-		levels = append(levels, "writes at "+write.level)
-	}
-	if read.level != "" {
-		levels = append(levels, "reads at "+read.level)
-	}
-	if levels == nil {
-		return ""
-	}
-	return " This assumes " + prose.List(levels) + "."
 }
 
 // DescribeLoss implements [progress.LossSource]. It says what the loss of a message means for this replica, its

@@ -48,7 +48,7 @@ func (c client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case putOK:
 		return c.onPutOK(in.From, m, fx)
 	case getOK:
-		return c.onGetOK(m, fx)
+		return c.onGetOK(in.From, m, fx)
 	case noQuorum:
 		return c.onNoQuorum(in.From, m, fx)
 	case refused:
@@ -120,19 +120,21 @@ func (c client) onPutOK(from engine.NodeID, m putOK, fx *engine.Effects) client 
 		fx.Why("client-late", m.id)
 		return c
 	}
-	if c.Scheme == version.Clients {
-		from = c.id
-	}
 	if c.pending.name == "delete" {
-		return c.finishDelete(m, fx)
+		return c.finishDelete(from, m, fx)
 	}
-	fx.Return(m.id, engine.OK, m.object.Live(), c.Written(m.object, from).String())
-	return c.completeCall(m.object, "put-done", fx)
+
+	writer := from
+	if c.Scheme == version.Clients {
+		writer = c.id
+	}
+	fx.Return(m.id, engine.OK, m.object.Live(), c.Written(m.object, writer).String())
+	return c.completeCall(from, m.object, "put-done", fx)
 }
 
 // finishDelete completes a delete. For the properties, the history records what was replaced: a
 // timestamp, the client's context or, without tombstones, the whole vector.
-func (c client) finishDelete(m putOK, fx *engine.Effects) client {
+func (c client) finishDelete(from engine.NodeID, m putOK, fx *engine.Effects) client {
 	detail := c.pending.replaces.String()
 	switch {
 	case c.Scheme == version.LastWriter:
@@ -141,21 +143,21 @@ func (c client) finishDelete(m putOK, fx *engine.Effects) client {
 		detail = m.object.Clock.String()
 	}
 	fx.Return(m.id, engine.OK, version.Nothing, detail)
-	return c.completeCall(m.object, "delete-done", fx)
+	return c.completeCall(from, m.object, "delete-done", fx)
 }
 
-func (c client) onGetOK(m getOK, fx *engine.Effects) client {
+func (c client) onGetOK(from engine.NodeID, m getOK, fx *engine.Effects) client {
 	if m.id != c.pending.id {
 		fx.Why("client-late", m.id)
 		return c
 	}
 	fx.Return(m.id, engine.OK, m.object.Live(), m.object.String())
-	return c.completeCall(m.object, "get-done", fx)
+	return c.completeCall(from, m.object, "get-done", fx)
 }
 
 // completeCall ends the client's pending call with the result from the coordinator. It saves the result for display,
 // and its version vector as the causal context of the next write. captionID narrates the success, as "get-done" does.
-func (c client) completeCall(result version.Object, captionID string, fx *engine.Effects) client {
+func (c client) completeCall(coordinator engine.NodeID, result version.Object, captionID string, fx *engine.Effects) client {
 	key := c.pending.key
 	values := result.Live() // without tombstones, such as "soup tea"
 	c.lastResult = c.pending.name + " " + key + ": " + values
@@ -167,7 +169,7 @@ func (c client) completeCall(result version.Object, captionID string, fx *engine
 	}
 
 	if fx.Explaining() {
-		c.narrateSuccess(captionID, result, fx)
+		c.narrateSuccess(captionID, coordinator, result, fx)
 		c.narrateSiblingsOrTombstone(result, fx)
 		if needsContext {
 			fx.Why("keep-context", key, result.Clock.String())

@@ -31,6 +31,9 @@ func isWriteNext(last *engine.Op) bool {
 	return (last.Name == "get" && last.Outcome == engine.OK) || (last.Name == "put" && last.Outcome == engine.Failed)
 }
 
+// workloadKeys are the keys that clients use of their own accord. They need more than two only in an outage.
+var workloadKeys = []string{"lunch", "dinner", "supper", "brunch", "snack", "dessert"}
+
 // nextRequest returns a get of the current key, or the put that follows it. The first request to an
 // empty store is a put.
 func nextRequest(t engine.Turn) string {
@@ -40,13 +43,66 @@ func nextRequest(t engine.Turn) string {
 		key = pickKey(t)
 	}
 
-	switch {
+	switch otherKey := findKeyToMoveTo(t); {
+	case otherKey != "":
+		return "get " + otherKey + via
 	case t.Retry() != "":
 		return t.Retry() + via
 	case t.Last != nil && isWriteNext(t.Last), history.Len() == 0 && len(history.First()) == 0:
 		return "put " + key + " " + t.Value + via
 	}
 	return "get " + key + via
+}
+
+// findKeyToMoveTo returns a key that the client can use, if its last two requests have failed on a key for which it
+// still lacks a quorum. Otherwise it returns "".
+func findKeyToMoveTo(t engine.Turn) string {
+	if t.Last == nil || t.Succeeded() || !takesKey(t.Last.Name) {
+		return ""
+	}
+	w, c := t.World, t.World.Node(t.Node).(client)
+	v, key := c.latestView(w), t.Last.Args[0]
+
+	own := slices.DeleteFunc(listRecentCalls(w), func(op *engine.Op) bool { return op.Client != c.id || op.Outcome == engine.Pending })
+	hasFailed := func(op *engine.Op) bool { return takesKey(op.Name) && op.Args[0] == key && op.Outcome != engine.OK }
+	if !c.keysDiffer(v) || len(own) < 2 || !hasFailed(own[1]) {
+		return ""
+	}
+
+	// The user keeps the key for as long as any request for it can succeed.
+	write, read := operation{key: key, write: true}, operation{key: key}
+	isOfUse := t.Suggested && (c.hasQuorum(w, v, c.id, write) || c.hasQuorum(w, v, c.id, read))
+	if isOfUse || c.hasQuorum(w, v, c.id, c.toOperation(t.Last.Name, t.Last.Args)) {
+		return ""
+	}
+	return c.findUsableKey(w, v, []engine.NodeID{c.id}, write, read)
+}
+
+// toOperation returns the key, the kind and the consistency level of a put, a get or a delete.
+func (s *settings) toOperation(name string, args []string) operation {
+	options, _ := s.parseCall(name, args)
+	return operation{key: options.key, write: name != "get", level: options.level}
+}
+
+// ListServers returns the nodes through which a call can succeed, the best first. If there are none, it returns
+// those that the client can reach, which will at least report the failure.
+func (c client) ListServers(w *engine.World, call engine.Choice) []engine.NodeID {
+	if !takesKey(call.Kind) || len(call.Args()) == 0 {
+		return nil
+	}
+	if _, problem := c.parseCall(call.Kind, call.Args()); problem != "" {
+		return nil
+	}
+	v, op := c.latestView(w), c.toOperation(call.Kind, call.Args())
+
+	replicas := c.plainCoordinators(w, op.key)
+	nodes := slices.Concat(replicas, without(c.shape.Nodes, replicas))
+	reachable := slices.DeleteFunc(nodes, func(id engine.NodeID) bool { return !w.Connected(c.id, id) })
+	able := slices.DeleteFunc(slices.Clone(reachable), func(id engine.NodeID) bool { return !c.canServe(w, v, c.id, id, op) })
+	if len(able) == 0 {
+		return reachable
+	}
+	return able
 }
 
 // IsIndependent reports whether the clients ignore each other, as those of Cassandra and Riak do, instead of
@@ -59,9 +115,9 @@ func pickKey(t engine.Turn) string {
 	case t.Last != nil && isWriteNext(t.Last):
 		return t.Last.Args[0]
 	case t.Random%7 < 2: // 7 is prime to the usual numbers of coordinators
-		return "dinner"
+		return workloadKeys[1]
 	}
-	return cmp.Or(initialKey(t.World.History()), "lunch")
+	return cmp.Or(initialKey(t.World.History()), workloadKeys[0])
 }
 
 // pickCoordinator returns a random node. It avoids the one that has just failed the client, and those
@@ -70,7 +126,7 @@ func pickCoordinator(t engine.Turn) engine.NodeID {
 	c := t.World.Node(t.Node).(client)
 	members := c.start.members
 	if t.Suggested {
-		members = c.plainCoordinators(t.World)
+		members = c.plainCoordinators(t.World, currentKey(t.World.History()))
 	}
 	var failed engine.NodeID
 	if t.Last != nil && !t.Succeeded() {
@@ -86,10 +142,9 @@ func pickCoordinator(t engine.Turn) engine.NodeID {
 	return candidates[t.Random%len(candidates)]
 }
 
-// plainCoordinators returns the replicas of the key in use, starting with another one for each client.
+// plainCoordinators returns the replicas of a key, starting with another one for each client.
 // Those whose writes the client has all seen come first, because a plain vector describes its write there.
-func (c client) plainCoordinators(w *engine.World) (nodes []engine.NodeID) {
-	key := currentKey(w.History())
+func (c client) plainCoordinators(w *engine.World, key string) (nodes []engine.NodeID) {
 	replicas := c.replicasOf(key, c.latestView(w))
 	first := slices.Index(c.clients, c.id) % len(replicas)
 	var others []engine.NodeID
@@ -105,7 +160,9 @@ func (c client) plainCoordinators(w *engine.World) (nodes []engine.NodeID) {
 
 // currentKey returns the key of the latest request or of the start state, so that clients continue
 // with the key that the user is watching.
-func currentKey(h engine.History) string { return cmp.Or(requestedKey(h), initialKey(h), "lunch") }
+func currentKey(h engine.History) string {
+	return cmp.Or(requestedKey(h), initialKey(h), workloadKeys[0])
+}
 
 // takesKey reports whether the first argument of a call is a key.
 func takesKey(call string) bool { return call == "put" || call == "get" || call == "delete" }

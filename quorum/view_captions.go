@@ -42,11 +42,23 @@ func (r replica) ackRemark(n storeNarration) string {
 
 // narrateGet adds the caption for a replica that answers another node's read with held.
 func (r replica) narrateGet(coordinator engine.NodeID, m get, held version.Object, fx *engine.Effects) {
-	if fx.Explaining() && coordinator != r.id {
-		reader := parseRequest(m.id).client
-		remark := r.fallbackRemark(seatOwner(m.seat))
-		fx.Why("replica-answers", m.key, held.String(), string(coordinator), string(reader), remark)
+	if !fx.Explaining() || coordinator == r.id {
+		return
 	}
+
+	// The node's card may show a hint that is for another replica than the one that the read asks for.
+	replaced := seatOwner(m.seat)
+	remark, scope := r.fallbackRemark(replaced), ""
+	isIgnoredHint := func(e entry) bool { return e.owner != "" && e.owner != replaced && !held.Has(e.object) }
+	stored := r.store.ofKey(m.key)
+	if i := slices.IndexFunc(stored, isIgnoredHint); i >= 0 {
+		remark += "Its copy of " + valueList(stored[i].object) + " is a hint for " + string(stored[i].owner) + ", so this read does not see it. "
+		scope = " as a replica"
+		if replaced != "" {
+			scope = " in place of " + string(replaced)
+		}
+	}
+	fx.Why("replica-answers", m.key, held.String(), string(coordinator), string(parseRequest(m.id).client), remark, scope)
 }
 
 // narrateRepair adds the caption "That is a read repair." if a repair has changed the stored object of key.
@@ -275,22 +287,37 @@ func (c client) whyPut(m clientPut, via engine.NodeID, fx *engine.Effects) {
 	fx.Why(rule, m.key, m.value, string(via), m.context.String(), levelClause(m.level))
 }
 
-// narrateSuccess narrates the result of the client's pending call with the rule captionID.
-func (c client) narrateSuccess(captionID string, result version.Object, fx *engine.Effects) {
-	key, values, coordinator := c.pending.key, listWords(result.Live()), string(c.pending.via)
-	if c.pending.isWrite() {
-		fx.Why(captionID, key, values, coordinator)
+// narrateSuccess narrates the result of the client's pending call with the rule captionID. The coordinator is the node
+// that has sent the result, which need not be the one that the client asked.
+func (c client) narrateSuccess(captionID string, coordinator engine.NodeID, result version.Object, fx *engine.Effects) {
+	key, values := c.pending.key, listWords(result.Live())
+	if !c.pending.isWrite() {
+		fx.Why(captionID, key, values, string(coordinator), describeResult(result))
 		return
 	}
 
-	sent := "the newest that it found"
-	switch siblings := len(listLive(result)); {
-	case siblings == 2:
-		sent = "both siblings, because neither is newer. The client has to merge them"
-	case siblings > 2:
-		sent = "all siblings, because none is newer than another. The client has to merge them"
+	remark := ""
+	if coordinator != c.pending.via {
+		remark = " " + string(c.pending.via) + " had only forwarded the request."
 	}
-	fx.Why(captionID, key, values, coordinator, sent)
+	fx.Why(captionID, key, values, string(coordinator), remark)
+}
+
+// describeResult completes "The coordinator sent …" for the result of a read.
+func describeResult(result version.Object) string {
+	values := listLive(result)
+	hasTombstone := result.Live() != result.Values()
+	switch {
+	case result.Empty():
+		return "no value, because it found none"
+	case len(values) == 1 && hasTombstone:
+		return values[0] + " and a tombstone. The put and the delete were concurrent, so " + values[0] + " survives"
+	case len(values) == 2 && !hasTombstone:
+		return "both siblings, because neither is newer. The client has to merge them"
+	case len(values) >= 2:
+		return "all siblings, because none is newer than another. The client has to merge them"
+	}
+	return "the newest that it found"
 }
 
 // narrateSiblingsOrTombstone adds a caption if the result of a write has siblings, or the result of a read has a

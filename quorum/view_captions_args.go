@@ -65,6 +65,7 @@ var countArgs = sharedArgs{
 	{"verb", "text"}, // put or delete
 	{"mark", "value"},
 	{"requirements", "text"},
+	{"ofKey", "text"}, // " of lunch", or nothing if no other key can be meant
 }
 
 // inOrder returns the values as fx.Why takes them. It panics if one is missing.

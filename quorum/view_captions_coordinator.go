@@ -13,9 +13,9 @@ import (
 
 // This file chooses the rules of rules.txt that explain a coordinator's writes and reads.
 
-func (r replica) whyForward(key string, seats []ring.Seat, fx *engine.Effects) {
+func (r replica) whyForward(m clientPut, seats []ring.Seat, fx *engine.Effects) {
 	if fx.Explaining() {
-		fx.Why("forward", key, string(seats[0].Node), prose.List(nodesOf(seats)))
+		fx.Why("forward", m.key, string(seats[0].Node), r.seatList(seats), writeVerb(m.value))
 	}
 }
 
@@ -263,9 +263,9 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 	if from == r.id || from == "" { // the coordinator stored a hint itself
 		whose = "its own"
 	}
-	verb, mark := "put", "put "+op.value
+	mark := "put " + op.value
 	if op.value == version.Deleted {
-		verb, mark = "delete", "delete"
+		mark = "delete"
 	}
 	fx.Why(rule, countArgs.inOrder(map[string]string{
 		"whose":         whose,
@@ -278,15 +278,16 @@ func (r replica) whyCounted(rule string, op *operation, from engine.NodeID, x re
 		"silent":        formatSilent(op),
 		"requirement":   x.name,
 		"client":        string(op.client()),
-		"write":         nameWrite(op.value),
+		"write":         r.nameWriteWithKey(op),
 		"counted":       r.describeCounted(op.responses),
 		"overlapRemark": r.overlapRemark(op),
 		"waiting":       waitingClause(op),
 		"merge":         op.responses.describeMerge(),
 		"countedNodes":  r.countedResponses(op).sentenceList(),
-		"verb":          verb,
+		"verb":          writeVerb(op.value),
 		"mark":          mark,
 		"requirements":  r.listRequirements(op),
+		"ofKey":         r.ofKey(op.key),
 	})...)
 }
 

@@ -17,8 +17,8 @@ func (s *settings) summarize(w *engine.World) []engine.Status {
 	write, read := s.typicalOperations(w)
 	key := write.key
 
-	items := s.missingQuorum(w, view, write, read)
-	items = append(items, s.describeOverlap(&write, &read)...)
+	items := s.missingQuorum(w, view)
+	items = append(items, s.describeOverlap(w.System().Labels(), &write, &read)...)
 
 	if differing := s.differingKey(w, view, key); differing != "" {
 		item := engine.Status{Text: "replicas differ on " + differing, Warn: true, Property: "CONVERGE"}
@@ -39,22 +39,25 @@ func (s *settings) summarize(w *engine.World) []engine.Status {
 // maxScannedCalls bounds the search for the latest write and read, which runs for every frame.
 const maxScannedCalls = 32
 
-// typicalOperations returns a write and a read of the key in use, with the consistency levels of the
-// latest ones.
-func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
-	key := cmp.Or(s.keyInUse(w), currentKey(w.History()))
-	write, read = operation{key: key, write: true}, operation{key: key}
-
-	var calls []*engine.Op
+// listRecentCalls returns the latest calls, newest first.
+func listRecentCalls(w *engine.World) (calls []*engine.Op) {
 	for op := range w.History().Recent() {
 		if len(calls) == maxScannedCalls {
 			break
 		}
 		calls = append(calls, op)
 	}
+	return calls
+}
+
+// typicalOperations returns a write and a read of the key in use, with the consistency levels of the
+// latest ones.
+func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
+	key := cmp.Or(s.keyInUse(w), currentKey(w.History()))
+	write, read = operation{key: key, write: true}, operation{key: key}
 
 	// The oldest comes first, so that the latest level wins.
-	for _, op := range slices.Backward(calls) {
+	for _, op := range slices.Backward(listRecentCalls(w)) {
 		switch {
 		case op.Name == "get":
 			options, _ := s.parseCall(op.Name, op.Args)
@@ -68,10 +71,15 @@ func (s *settings) typicalOperations(w *engine.World) (write, read operation) {
 }
 
 // describeOverlap returns N, W and R, and whether a read must meet the last write.
-func (s *settings) describeOverlap(write, read *operation) []engine.Status {
+func (s *settings) describeOverlap(labels string, write, read *operation) []engine.Status {
 	n := s.totalReplicas()
 	w, r := s.quorumSize(write), s.quorumSize(read)
 	sizes := fmt.Sprintf("N=%d W=%d R=%d", n, w, r)
+	isQuorumLevel := func(op *operation) bool { return cmp.Or(op.level, "QUORUM") == "QUORUM" && s.quorumSize(op) == n/2+1 }
+	if labels == "cassandra" && isQuorumLevel(write) && isQuorumLevel(read) { // its users know the level, not W and R
+		sizes += " (QUORUM)"
+	}
+
 	farRead := operation{level: read.level, centre: s.lastCentre()}
 	mustOverlap := s.overlapOf(write, &farRead).mustOverlap
 	switch {
@@ -96,28 +104,32 @@ func (s *settings) quorumSize(op *operation) int {
 	return s.largestRequirement(op).count
 }
 
-// missingQuorum returns the standing condition that no coordinator can complete a write or a read.
-func (s *settings) missingQuorum(w *engine.World, v view, write, read operation) []engine.Status {
-	if !slices.ContainsFunc(s.clients, w.Up) {
+// missingQuorum returns the standing condition that no coordinator can complete a write or a read of a key in use.
+func (s *settings) missingQuorum(w *engine.World, v view) []engine.Status {
+	k := findWeakestKey(s.assessKeysInUse(w, v))
+	if k.hasBothQuorums() || !slices.ContainsFunc(s.clients, w.Up) {
 		return nil
 	}
-	writes, reads := s.findShortfall(w, v, write), s.findShortfall(w, v, read)
-	item := engine.Status{Risk: true}
-	var name string
-	var lack *shortfall
+
+	item := engine.Status{Blocks: k.hasNoQuorum() && s.isBlocked(w, v)}
+	item.Risk = !item.Blocks
+	name, lack := "no write quorum", k.writeLack
 	switch {
-	case writes != nil && reads != nil:
-		item.Blocks = s.isBlocked(w, v, write, read)
-		item.Risk = !item.Blocks
-		name, lack = "no quorum", writes
-		lack.need = min(writes.need, reads.need)
-	case writes != nil:
-		name, lack = "no write quorum", writes
-	case reads != nil:
-		name, lack = "no read quorum", reads
-	default:
-		return nil
+	case k.writeLack == nil:
+		name, lack = "no read quorum", k.readLack
+	case k.hasNoQuorum() && lack.isDueToForwarding():
+		name, lack = "no quorum", k.readLack
+	case k.hasNoQuorum():
+		name = "no quorum"
+		lack.need = min(lack.need, k.readLack.need)
 	}
+	name += s.nameKey(v, "for", k.key)
+
+	if lack.isDueToForwarding() {
+		item.Text, item.Short = name+": "+lack.describeForwarding(w), name
+		return []engine.Status{item}
+	}
+
 	state := "up"
 	if len(w.Cuts()) > 0 {
 		state = "reachable"

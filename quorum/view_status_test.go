@@ -18,7 +18,10 @@ func TestStatusSaysWhyTheStoreIsBlockedOrStale(t *testing.T) {
 		{"", "call c1 get k at ONE", "risk: R+W = N: may be stale"},
 		{"nodes=5 stand-in=fallback", "crash dev3, crash dev4", "risk: sloppy quorum: may be stale"},
 		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3", "N=3 W=2 R=2 · R+W > N"},
-		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3, crash dev4", "blocks: no quorum: 1 of 3 replicas up, 2 needed"},
+		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3, crash dev4", "risk: no quorum for lunch: 1 of 3 replicas up, 2 needed"},
+		{"nodes=5", "crash dev1, crash dev2, crash dev3, crash dev4", "blocks: no quorum for lunch: 0 of 3 replicas up, 2 needed"},
+		{"nodes=5", "call c1 get lunch, call c2 get dinner, crash dev2, crash dev3", "risk: no quorum for lunch: 1 of 3 replicas up, 2 needed"},
+		{"nodes=4", "crash dev2, cut c1 dev3, cut c1 dev4, partition c2", "risk: no write quorum for lunch: dev1 forwards puts to dev2, which is down"},
 	} {
 		item := take(t, enginetest.Setup{Settings: row.params}.World(t, Protocol()), row.steps).Status()[0]
 		got := item.Text

@@ -30,12 +30,49 @@ func withTombstones(values []string) []string {
 // valueList formats an object's values without their versions.
 func valueList(o version.Object) string { return prose.List(valueNames(o)) }
 
+// writeVerb returns "put" or "delete" for a write of value.
+func writeVerb(value string) string {
+	if value == version.Deleted {
+		return "delete"
+	}
+	return "put"
+}
+
 // nameWrite returns "put of soup" or "delete".
 func nameWrite(value string) string {
 	if value == version.Deleted {
 		return "delete"
 	}
 	return "put of " + value
+}
+
+// nameWriteWithKey is like nameWrite, but returns "put(lunch, soup)" or "delete(lunch)" if another key could be meant.
+func (r replica) nameWriteWithKey(op *operation) string {
+	switch {
+	case r.isOnlyKey(op.key):
+		return nameWrite(op.value)
+	case op.value == version.Deleted:
+		return "delete(" + op.key + ")"
+	}
+	return "put(" + op.key + ", " + op.value + ")"
+}
+
+// ofKey returns " of lunch" if another key could be meant, and otherwise "".
+func (r replica) ofKey(key string) string {
+	if r.isOnlyKey(key) {
+		return ""
+	}
+	return " of " + key
+}
+
+// isOnlyKey reports whether this node is a replica of every key, and stores no other than key.
+func (r replica) isOnlyKey(key string) bool {
+	for stored := range r.store.byKey.All() {
+		if stored != key {
+			return false
+		}
+	}
+	return !r.keysDiffer(r.view)
 }
 
 // levelClause returns ", at level QUORUM" for a request with a consistency level of its own, or else "".

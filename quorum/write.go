@@ -13,7 +13,7 @@ import (
 func (r replica) onClientPut(m clientPut, now int64, fx *engine.Effects) replica {
 	seats := r.preferenceList(m.key)
 	if r.byReplica && !ring.Seated(seats, r.id) && len(seats) > 0 {
-		r.whyForward(m.key, seats, fx)
+		r.whyForward(m, seats, fx)
 		fx.Send(seats[0].Node, m)
 		return r
 	}

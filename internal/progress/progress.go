@@ -93,6 +93,9 @@ type Report struct {
 	LacksQuorum bool
 	// IsBlocked is set if no request can finish, whether it is in progress or new.
 	IsBlocked bool
+	// IsPerKey is set if each key has quorums of its own. LacksQuorum and IsBlocked then cover only some keys, and
+	// Capacity names them, so no sentence may speak of the whole cluster.
+	IsPerKey bool
 	// Decided is a sentence about what no fault can take back, such as a chosen value. It may be empty.
 	Decided string
 	// MayDecideAgain is set if a decision need not be final, as when a rule of safety is switched off.
@@ -121,6 +124,8 @@ type Wait struct {
 	Hindrance string // a clause after Goal, such as ": A is down"; may be empty
 	Otherwise string // a sentence: what follows if too few arrive
 	Obstacle  string // sentences: why no attempt of this node can finish; "" if one can
+	Task      string // narrows those attempts, as "to write lunch" does; may be empty
+	Recourse  string // a sentence: whom the node must ask, if it can finish only with more than Coming
 	Preempted string // a sentence: why this attempt will lose even with its replies; may be empty
 }
 

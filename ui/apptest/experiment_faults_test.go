@@ -51,7 +51,7 @@ func TestFlexiblePaxosIsNotBlockedWhilePhase2CanFinish(t *testing.T) {
 	withCluster(t, "paxos quorum1=3 quorum2=1", manualClients(), func(p *program) {
 		p.press("space").runCommands("call P1 propose pear", "deliver P1>A1", "deliver P1>A2", "deliver P1>A3")
 		p.runCommands("deliver A1>P1", "deliver A2>P1", "deliver A3>P1").press("x", "1")
-		p.expect("P1 can still get its quorum", "no quorum for new ballots").expectNot("blocked")
+		p.expectWrapped("P1 can still get its quorum").expect("no quorum for new ballots").expectNot("blocked")
 	})
 }
 

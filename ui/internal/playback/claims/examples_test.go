@@ -8,6 +8,8 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/run"
+	"synod/ui/show"
 )
 
 type setup = enginetest.Setup
@@ -84,6 +86,48 @@ func TestPaxosExamples(t *testing.T) {
 	})
 }
 
+// With four nodes, lunch is on dev2, dev3 and dev4. With five, it is on the same, and dinner is on dev3, dev4 and dev5.
+func TestStoreExamplesOnARing(t *testing.T) {
+	const put, get = "call c1 put lunch a via dev2", "call c1 get lunch via dev2"
+	const hinted = "call dev2 suspect dev3; " + put + "; deliver; call dev2 trust dev3; call dev2 suspect dev4; " + get + "; deliver"
+	const speculates = "nodes=5 ask=enough speculate=true"
+	four, five, sloppy := setup{Settings: "nodes=4"}, setup{Settings: "nodes=5"}, setup{Settings: "nodes=5 stand-in=fallback"}
+	checkExamples(t, "quorum", []example{
+		{"a put is forwarded to a crashed node", four, "crash dev2", "of lunch can reach a quorum via dev3 or dev4, but not via dev1. dev1 can serve only reads.", ""},
+		{"only a forwarding node is reachable", four, "crash dev2; cut c1 dev3; cut c1 dev4; partition c2", "dev1 forwards puts to dev2, which is down", ""},
+		{"a forwarded put is lost", four, "call c1 put lunch a via dev1; deliver c1>dev1; crash dev2", "via dev1: dev1 forwards puts to dev2, which is down", ""},
+		{"a forwarded put succeeds", four, "call c1 put lunch a via dev1; deliver", "Its coordinator, dev2, answered once it had the acks that the write needs. dev1 had only", ""},
+		{"a client can still read", setup{Settings: "r=1 w=2"}, "partition c2 dev1", "dev1 can serve only reads", "cut off from every"},
+		{"one key has no quorum", five, put + "; deliver; crash dev2; crash dev3", "lunch has no quorum, but dinner has one", "blocked"},
+		{"no key has a quorum", five, "crash dev1; crash dev2; crash dev3; crash dev4", "lunch has no quorum.", "cluster is blocked"},
+		{"the earlier key has no quorum", five, put + "; deliver; call c2 get dinner via dev1; deliver; crash dev2; crash dev3", "no quorum for lunch: 1 of 3", ""},
+		{"a client keeps another key", five, "partition c2 dev4 dev5", "c2 is cut off from every quorum of lunch, but can use dinner", ""},
+		{"a read names its key", five, get + "; deliver", "The get of lunch finds nothing", ""},
+		{"a fallback node can take over", sloppy, put + "; deliver c1>dev2; crash dev3; crash dev4", "dev2 must now ask a fallback node", "will time out"},
+		{"a retry replaces a message", setup{Settings: speculates}, get + "; deliver c1>dev2; drop dev2>dev3", "dev2 must now ask another replica", "No quorum depends"},
+		{"a hint is for another replica", sloppy, hinted, "in place of dev4: nothing. dev5 is asked as a fallback for dev4. Its copy of a is a hint for dev3", ""},
+	})
+}
+
+func TestLostMessagesHaveTheNamesOfTheirSystem(t *testing.T) {
+	for _, row := range []struct{ system, steps, want string }{
+		{"cassandra", "call c1 get lunch via dev3; deliver c1>dev3; drop dev3>dev1", "The network loses READ_REQ lunch"},
+		{"quorum", "call c1 get lunch via dev3; deliver c1>dev3; drop dev3>dev1", "The network loses get lunch"},
+		{"etcd", "fire S1 election; drop S1>S2", "The network loses Msg"},
+	} {
+		s, err := run.Play(row.system, "", 1, presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for step := range strings.SplitSeq(row.steps, "; ") {
+			s.Choose(enginetest.Choice(t, step))
+		}
+		if got := show.Tell(s.Time.Cursor()).Did; !strings.HasPrefix(got, row.want) {
+			t.Errorf("%s: got %q, want %q", row.system, got, row.want)
+		}
+	}
+}
+
 func TestStoreExamples(t *testing.T) {
 	const put, centres = "call c1 put k a via dev1", "nodes=6 centres=2"
 	const twice = "call c1 put k a via dev5; dup c1>dev5; deliver c1>dev5; call dev5 suspect dev3; deliver"
@@ -112,6 +156,8 @@ func TestStoreExamples(t *testing.T) {
 		{"write quorums miss each other", setup{Settings: "r=3 w=1"}, apart, "no node has both. a is only on dev1, and b only on dev2 and dev3", "Violat"},
 		{"a run checks that they meet", setup{Settings: "r=3 w=1", Promised: "WRITES-MEET"}, apart, "no node has seen both", "siblings may follow"},
 		{"write quorums meet", setup{Settings: "r=3 w=1"}, put + "; deliver; call c2 put k b via dev2; deliver", "siblings", "no node has both"},
+		{"a value beside a tombstone", setup{}, put + "; deliver; call c2 delete k via dev1; deliver; call c1 get k via dev2; deliver", "were concurrent, so a survives", "the newest"},
+		{"a replica lacks a value", setup{}, put + "; deliver c1>dev1; drop dev1>dev3; deliver; crash dev2", "dev3 lacks a write of k: a.", ""},
 		{"timestamps tie", setup{Settings: "versions=lww"}, "call c2 put k b via dev2; deliver; " + put + "; deliver", "sorts last", "wins by its timestamp"},
 	})
 }

@@ -134,6 +134,8 @@ func (o *storeOracle) checkSentences(f *frame) {
 	}
 }
 
+var storeCoordinator = regexp.MustCompile(`Its coordinator, (dev\d),`)
+
 // checkCaption checks what the caption says about the request of its step.
 func (o *storeOracle) checkCaption(f *frame) {
 	r, text := o.subject(f), strings.Join(f.caption(), " ")
@@ -142,6 +144,17 @@ func (o *storeOracle) checkCaption(f *frame) {
 	}
 	if strings.Contains(text, "he put of ") && !strings.Contains(text, "forwards") && r.op.Name != "get" {
 		f.check("caption: names the write", r.op.Name == "put" && strings.Contains(text, "he put of "+r.value), "the request is %s %s", r.op.Name, r.value)
+	}
+	if m := storeCoordinator.FindStringSubmatch(text); m != nil {
+		f.check("caption: who answered", slices.Contains(r.coordinators, engine.NodeID(m[1])) || r.coordinators == nil, "the coordinators are %v", r.coordinators)
+		f.check("caption: forwarded", strings.Contains(text, "only forwarded") != slices.Contains(r.op.Args, m[1]), "the request is %v", r.op.Args)
+	}
+	if strings.Contains(text, "the newest that it found") {
+		values := len(storeValue.FindAllString(f.step.Taken.Text, -1))
+		f.check("caption: the newest", values == 0 || (values == 1 && !strings.Contains(f.step.Taken.Text, "deleted")), "the result is %s", f.step.Taken.Text)
+	}
+	if strings.Contains(text, "forwards the ") {
+		f.check("caption: what is forwarded", strings.Contains(text, "forwards the "+r.op.Name), "the request is a %s", r.op.Name)
 	}
 	if strings.Contains(text, "overlaps every write quorum") {
 		f.check("must overlap", !o.mayBeDisjoint(&storeRequest{op: &engine.Op{Name: "put"}}, r), "the settings allow disjoint quorums")

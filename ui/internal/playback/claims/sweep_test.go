@@ -66,7 +66,13 @@ func (s sweep) run(t *testing.T) {
 		s.play(t, s.varyHeader(t, start, rng), rng, tallies)
 	}
 	t.Logf("%d runs; each of %d pairs of settings occurred at least %d times", count, len(settings.pairs), settings.rounds)
-	for _, kind := range s.claims {
+	reportTallies(t, tallies, s.claims...)
+}
+
+// reportTallies reports one example for each kind of claim that was false, and each required kind that never occurred.
+func reportTallies(t *testing.T, tallies map[string]*tally, required ...string) {
+	t.Helper()
+	for _, kind := range required {
 		if tallies[kind] == nil {
 			t.Errorf("%q was never checked: has its wording changed?", kind)
 		}

@@ -40,7 +40,7 @@ func Interpret(line string, w *engine.World, scheduler *sim.Sim) string {
 	case meant == "", spec != nil && maySplitValue(call, spec):
 		return line
 	case spec != nil && spec.Via != nil && !slices.Contains(call.Args(), "via"):
-		if _, server := scheduler.Suggest(call.From, spec).SplitVia(); server != "" {
+		if server := scheduler.SuggestServer(call, spec); server != "" {
 			return meant + " via " + w.Protocol().NodeName(server)
 		}
 	}

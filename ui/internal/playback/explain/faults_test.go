@@ -40,7 +40,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"paxos", "partition L1", "L1 is cut off from every quorum"},
 		{"paxos", promised + "call P2 propose fig; deliver P2>A1; deliver P2>A2; drop A3>P1", "P1's ballot is already preempted: A1 and A2 have promised a higher one. P2 can still"},
 		{"paxos", "call P1 propose pear; call P2 propose fig; crash A3", "P2 can still get its quorum"},
-		{"quorum", written + "partition dev3 c2", "c2 is cut off from every quorum. Reads and writes can get a quorum via dev1 or dev2"},
+		{"quorum", written + "partition dev3 c2", "c2 is cut off from every quorum. Reads and writes can reach a quorum via dev1 or dev2"},
 		{"quorum", written + "deliver dev1>dev2; deliver dev2>dev1; deliver dev1>c1; crash dev2 lose=disk", "write of a has 1 copy left (dev1), fewer than W = 2"},
 		{"raft", raftLeader + "; partition S3", "S3 is cut off from the leader. The leader S1 reaches a majority (S1, S2)"},
 		{"raft", "fire S1 election; fire S2 election; drop S1>S2", "S2 would have refused it"},

@@ -64,14 +64,14 @@ func (ch *change) describeConnectivity() Consequence {
 	quorumText := ch.report.Capacity // such as "P1 can reach a quorum, but P2 cannot."
 	decidedText := ch.report.Decided // about a value that is already chosen, or ""
 	if ch.report.IsBlocked {
-		return Consequence{Text: join("The cluster is still blocked.", quorumText, ch.suggestRestart(), decidedText)}
+		return Consequence{Text: join(ch.aboutCluster("The cluster is still blocked."), quorumText, ch.suggestRestart(), decidedText)}
 	}
 
 	if ch.report.LacksQuorum { // but a request in progress can still finish
-		quorumText = "New requests get no quorum. " + quorumText
+		quorumText = join(ch.aboutCluster("New requests reach no quorum."), quorumText)
 	}
 
-	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage
+	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage && !ch.report.IsPerKey
 	if unblocksCluster && !ch.isAttemptMainNews() {
 		return Consequence{Text: join("The cluster is no longer blocked.", quorumText, decidedText)}
 	}

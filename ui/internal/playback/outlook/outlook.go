@@ -251,7 +251,7 @@ type change struct {
 func (ch *change) describeNewBlockage() string {
 	quorumText := ch.report.Capacity // such as "Only A3 is up, and a quorum is 2."
 	if ch.report.IsBlocked && !ch.oldReport.IsBlocked {
-		return join("The cluster is blocked.", quorumText, ch.suggestRestart())
+		return join(ch.aboutCluster("The cluster is blocked."), quorumText, ch.suggestRestart())
 	}
 
 	// Some protocols do not report on their quorums, and only list their preconditions for progress.
@@ -259,6 +259,14 @@ func (ch *change) describeNewBlockage() string {
 		return ch.describeNewlyUnmetNeed()
 	}
 	return ""
+}
+
+// aboutCluster returns a sentence that covers all requests, or "" if the report covers only some keys.
+func (ch *change) aboutCluster(sentence string) string {
+	if ch.report.IsPerKey {
+		return ""
+	}
+	return sentence
 }
 
 // describeNewlyUnmetNeed returns a sentence about a precondition for progress, such as a reachable quorum, that the

@@ -154,7 +154,7 @@ func (ch *change) describeObstacle(attempt *progress.Wait) string {
 	if attempt.IsPassive { // the node only listens, as a learner does, so the word "attempt" would not suit it
 		return attempt.Obstacle
 	}
-	return join("No attempt by "+ch.name(attempt.Node)+" can finish.", attempt.Obstacle)
+	return join("No attempt by", ch.name(attempt.Node), attempt.Task, "can finish.", attempt.Obstacle)
 }
 
 // describeLateRepair describes a node that can reach a quorum again, but has missed too many replies to finish.
@@ -197,8 +197,8 @@ func (ch *change) describeCurrentProspects(attempt *progress.Wait) string {
 
 // describeCount returns a sentence such as "It needs 2 more promises, and 2 can arrive (A2, A3)."
 func (ch *change) describeCount(attempt *progress.Wait) string {
-	if awaitsSingleAnswer(attempt) {
-		return ""
+	if awaitsSingleAnswer(attempt) || attempt.Recourse != "" {
+		return attempt.Recourse
 	}
 	needed := "a quorum of " + attempt.Reply.Many
 	if attempt.Missing > 0 { // it is 0 if a quorum depends on who replies, and not only on how many
@@ -221,10 +221,10 @@ func awaitsSingleAnswer(attempt *progress.Wait) bool { return attempt.Reply == p
 
 // Tally summarizes the replies that the affected node still needs, such as "P2 needs 2 promises; 2 can still arrive".
 // It returns three wordings, longest first, so that the caller can pick one that fits. It returns nil if no node
-// counts replies, or if the node will lose despite them.
+// counts replies, or if those replies do not decide its attempt.
 func (c Consequence) Tally() []string {
 	attempt := c.Wait
-	if attempt == nil || attempt.Missing == 0 || attempt.Preempted != "" {
+	if attempt == nil || attempt.Missing == 0 || attempt.Preempted != "" || attempt.Recourse != "" {
 		return nil
 	}
 

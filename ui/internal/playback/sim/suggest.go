@@ -13,7 +13,44 @@ const suggestTries = 12
 // Suggest returns a call of an operation with plausible arguments, for the user to edit. It is what
 // the node's workload would send, if that ever calls the operation. It need not be legal. Its
 // value and, if there is a choice, its server differ from those of the queued and the pending calls.
-func (s *Sim) Suggest(node engine.NodeID, spec *engine.CallSpec, queued ...engine.Choice) (suggestion engine.Choice) {
+func (s *Sim) Suggest(node engine.NodeID, spec *engine.CallSpec, queued ...engine.Choice) engine.Choice {
+	call, usual := s.sampleWorkload(node, spec, queued).SplitVia()
+	if usual == "" {
+		return call
+	}
+	call.Key = strings.Join(append(call.Args(), "via", string(s.chooseServer(call, usual, queued))), " ")
+	return call
+}
+
+// SuggestServer returns a server for a call that names none, or "".
+func (s *Sim) SuggestServer(call engine.Choice, spec *engine.CallSpec) engine.NodeID {
+	_, usual := s.sampleWorkload(call.From, spec, nil).SplitVia()
+	return s.chooseServer(call, usual, nil)
+}
+
+// serverLister is a client that knows which servers are worth sending a call to, the best first.
+type serverLister interface {
+	ListServers(w *engine.World, call engine.Choice) []engine.NodeID
+}
+
+// chooseServer returns the usual server, unless the client rules it out for this call and knows a better one.
+func (s *Sim) chooseServer(call engine.Choice, usual engine.NodeID, queued []engine.Choice) engine.NodeID {
+	w := s.scheduleAtCursor().world
+	client, ok := w.Node(call.From).(serverLister)
+	if !ok {
+		return usual
+	}
+
+	servers := client.ListServers(w, call)
+	if len(servers) == 0 || slices.Contains(servers, usual) {
+		return usual
+	}
+	isFree := func(server engine.NodeID) bool { return !isTaken(w, queued, call.From, server) }
+	return servers[max(0, slices.IndexFunc(servers, isFree))]
+}
+
+// sampleWorkload returns the call of an operation that a node's workload would make, at its usual server.
+func (s *Sim) sampleWorkload(node engine.NodeID, spec *engine.CallSpec, queued []engine.Choice) (suggestion engine.Choice) {
 	sc := s.scheduleAtCursor()
 	w, sys := sc.world, sc.world.System()
 	key, value := defaultArguments(w, node, spec, queued)

@@ -32,13 +32,16 @@ func (s *side) settledState() *engine.World {
 }
 
 // findDamage returns the most serious problem that is left at the end of the changed run but not of the baseline:
-// a blocked cluster, then a warning, then a stuck node, then a delayed message. It is zero if there is none.
+// a blocked cluster or key, then a warning, then a stuck node, then a delayed message. It is zero if there is none.
 func (p *runPair) findDamage() damage {
 	changed, baseline := p.changed.settledState(), p.baseline.settledState()
 	changedOutlook, baselineOutlook := outlook.Of(changed), outlook.Of(baseline)
 
 	if changedOutlook.IsBlocked && !baselineOutlook.IsBlocked {
 		return damage{description: changedOutlook.Capacity, isBlocked: true, canAffectRequests: true}
+	}
+	if changedOutlook.IsPerKey && changedOutlook.LacksQuorum && !baselineOutlook.LacksQuorum {
+		return damage{description: changedOutlook.Capacity, canAffectRequests: true}
 	}
 	if warning, found := findNewWarning(changed, baseline); found {
 		description := "At the end: " + show.OnScreenIn(changed, warning)

@@ -13,7 +13,7 @@ import (
 // BenchmarkFaultPreview measures the preview of a fault after an hour of simulated time, in turn for each
 // message in flight and each host. Paxos has no quorum for that hour, or it would be idle.
 func BenchmarkFaultPreview(b *testing.B) {
-	for _, config := range []string{"paxos", "quorum", "raft servers=5", "multi-paxos servers=5"} {
+	for _, config := range []string{"paxos", "quorum", "quorum nodes=9 stand-in=fallback", "cassandra", "riak", "raft servers=5", "multi-paxos servers=5"} {
 		b.Run(config, func(b *testing.B) {
 			w := playForAnHour(b, config)
 			var offers []Offer
