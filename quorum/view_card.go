@@ -28,7 +28,7 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 	}
 
 	request := engine.Request{Format: func(op *engine.Op) string { return s.formatResponse(w, op) }}
-	return w.Node(id).(client).cardWith(request, s.keyInUse(w))
+	return w.Node(id).(client).cardWith(request, s.keyInUse(w), usesSeveralKeys(w))
 }
 
 // Card shows what the replica stores, without what only an observer knows.
@@ -66,7 +66,7 @@ func (r replica) cardIn(w *engine.World) engine.Card {
 		}
 		if awaitsQuorum {
 			c.Tint = engine.Tint{By: op.client()}
-			c.Rows = append(c.Rows, r.quorumRow(op))
+			c.Rows = append(c.Rows, r.quorumRow(w, op))
 		}
 	}
 
@@ -233,26 +233,35 @@ func (r replica) entryRows(w *engine.World, e entry, rank int, only bool) []engi
 	return rows
 }
 
-// quorumRow returns the progress of an operation towards its first unmet requirement.
-func (r replica) quorumRow(op *operation) engine.Row {
-	x, label := r.firstUnmet(op), "get replies"
+// maxCountedKey is the longest key that fits in the label of a quorumRow.
+const maxCountedKey = 8
+
+// quorumRow returns the progress of an operation towards its first unmet requirement. On a ring with several keys,
+// it may appear beside the versions of another key, and so names its own. w may be nil.
+func (r replica) quorumRow(w *engine.World, op *operation) engine.Row {
+	request, counted := "get", "replies"
 	switch {
 	case op.write:
-		label = "put acks"
+		request, counted = "put", "acks"
 	case op.phase == repairing:
-		label = "repaired"
+		request, counted = "", "repaired"
 	}
+	if w != nil && !r.storesEveryKeyEverywhere() && len(op.key) <= maxCountedKey && usesSeveralKeys(w) {
+		request = op.key
+	}
+
+	x, label := r.firstUnmet(op), joinWords(request, counted)
 	return engine.Row{Label: label, Value: engine.Count{Have: r.countReceived(op, x), Need: x.count}, Tint: engine.Tint{By: op.client()}, Rank: -1}
 }
 
 // Card shows the client's request and its causal context.
 func (c client) Card() engine.Card {
-	return c.cardWith(engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}}, "")
+	return c.cardWith(engine.Request{Writes: []string{"put", "delete"}, Lists: []string{"get"}}, "", false)
 }
 
 // cardWith shows the client's request and its causal context for each key. A context is labelled with its
-// key, unless it is the only one and belongs to the key in use. keyInUse is "" if that key is unknown.
-func (c client) cardWith(request engine.Request, keyInUse string) engine.Card {
+// key, unless it is the only one and belongs to the only key in use. keyInUse is "" if that key is unknown.
+func (c client) cardWith(request engine.Request, keyInUse string, hasSeveralKeys bool) engine.Card {
 	card := engine.Card{Width: clientCardWidth, Lines: clientCardLines, Rows: []engine.Row{{Value: request}}}
 	contexts := c.listContexts()
 
@@ -265,7 +274,7 @@ func (c client) cardWith(request engine.Request, keyInUse string) engine.Card {
 	for _, context := range contexts[:min(len(contexts), maxCardKeys)] {
 		row := engine.Row{Label: "context", Value: engine.Version{Vector: counters(context.clock, c.writers)}}
 		isOfOtherKey := keyInUse != "" && context.key != keyInUse
-		if len(contexts) > 1 || isOfOtherKey {
+		if len(contexts) > 1 || isOfOtherKey || hasSeveralKeys {
 			row.Label = context.key
 		}
 		if isOfOtherKey {

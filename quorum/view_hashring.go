@@ -3,6 +3,7 @@ package quorum
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"synod/engine"
@@ -14,32 +15,37 @@ const maxPlacedParts = 24
 
 // hashRing returns the [engine.Setup.HashRing], or nil if every node stores every key.
 func (s *settings) hashRing() func(*engine.World) engine.HashRing {
-	if s.totalReplicas() >= len(s.shape.Nodes) {
+	if s.storesEveryKeyEverywhere() {
 		return nil
 	}
-	return s.placeKey
+	return func(w *engine.World) engine.HashRing { return *s.PlaceKey(w, s.keyInUse(w)) }
 }
 
-// placeKey returns the picture of the newest hash ring: the nodes' tokens, and the position, the replicas and the
-// fallback nodes of the key in use.
-func (s *settings) placeKey(w *engine.World) engine.HashRing {
-	key := s.keyInUse(w)
+func (s *settings) storesEveryKeyEverywhere() bool { return s.totalReplicas() >= len(s.shape.Nodes) }
+
+// PlaceKey implements [subject.KeySource]. It returns the picture of the newest hash ring: the nodes' tokens, and the
+// position, the replicas and the fallback nodes of the key.
+func (s *settings) PlaceKey(w *engine.World, key string) *engine.HashRing {
+	if s.storesEveryKeyEverywhere() {
+		return nil
+	}
+
 	v := s.latestView(w)
-	placed := engine.HashRing{Key: key, Fallbacks: s.fallbacksOf(w, key)}
+	placed := &engine.HashRing{Key: key, Fallbacks: s.fallbacksOf(w, key)}
 	if key != "" {
 		for _, primary := range s.primarySeats(key, v) {
 			placed.Replicas = append(placed.Replicas, primary.Node)
 		}
 	}
 
-	// A ring with too many parts to draw shows only the order of the nodes.
+	// A ring with too many parts to draw shows each node once.
 	scaleNote := ""
 	if s.shape.Size() <= maxPlacedParts {
 		placed.Tokens = s.placeTokens(v)
 		placed.At = s.shape.KeyPosition(key)
 	} else {
-		placed.Tokens, placed.At = s.orderNodes(key, v)
-		scaleNote = "not to scale"
+		placed.Tokens, placed.At = s.spaceNodes(v, placed.Replicas)
+		scaleNote = s.describeScale()
 	}
 
 	// The picture has one note, and the effect of a node joining takes precedence.
@@ -72,22 +78,28 @@ func (s *settings) placeTokens(v view) (tokens []engine.Token) {
 	return tokens
 }
 
-// orderNodes stands for a ring with too many parts to draw. It spaces the members evenly, in the order in
-// which a walk from the key first meets them, and returns the key's place before the first.
-func (s *settings) orderNodes(key string, v view) (tokens []engine.Token, at float64) {
-	var order []engine.NodeID
-	start := s.shape.Start(key)
-	for i := 0; i < s.shape.Size() && len(order) < len(v.members); i++ {
-		if owner := s.shape.Owner((start+i)%s.shape.Size(), v.members); owner != "" && !slices.Contains(order, owner) {
-			order = append(order, owner)
-		}
+// spaceNodes stands for a ring with too many parts to draw. It spaces the members evenly, in an order that does not
+// depend on the key, and returns the key's place before the first of its replicas.
+func (s *settings) spaceNodes(v view, replicas []engine.NodeID) (tokens []engine.Token, at float64) {
+	count := float64(len(v.members))
+	for i, id := range v.members {
+		tokens = append(tokens, engine.Token{At: float64(i) / count, Node: id, New: s.hasJoined(id)})
 	}
-	count, top := len(order), max(0, slices.Index(order, v.members[0]))
-	for i := range count {
-		id := order[(top+i)%count]
-		tokens = append(tokens, engine.Token{At: float64(i) / float64(count), Node: id, New: s.hasJoined(id)})
+
+	first := 0
+	if len(replicas) > 0 {
+		first = slices.Index(v.members, replicas[0])
 	}
-	return tokens, (float64(count-top) - 0.5) / float64(count)
+	return tokens, math.Mod(float64(first)-0.5+count, count) / count
+}
+
+// describeScale says what the picture of spaceNodes leaves out. With many random tokens, a key's replicas need not be
+// neighbours in it.
+func (s *settings) describeScale() string {
+	if s.shape.Kind == ring.Hash {
+		return fmt.Sprintf("%d tokens per node", s.shape.Size()/len(s.shape.Nodes))
+	}
+	return "not to scale"
 }
 
 // fallbacksOf returns the nodes that hold a hint for a key, or that a coordinator is using as fallbacks

@@ -21,7 +21,7 @@ var vocabularies = map[string]subject.Vocabulary{
 func (replica) Vocabulary(labels string) subject.Vocabulary { return vocabularies[labels] }
 
 // Subject implements [subject.Source]. It lists the keys that the picture shows: the key in use, and then as many
-// other stored keys as fit on a card.
+// other stored or requested keys as fit on a card.
 func (r replica) Subject(w *engine.World) subject.Subject {
 	inUse := r.keyInUse(w)
 	if inUse == "" {
@@ -34,6 +34,11 @@ func (r replica) Subject(w *engine.World) subject.Subject {
 			if key != inUse {
 				others = append(others, key)
 			}
+		}
+	}
+	for _, op := range w.History().AllPending() {
+		if takesKey(op.Name) && op.Args[0] != inUse {
+			others = append(others, op.Args[0])
 		}
 	}
 	slices.Sort(others)
@@ -88,13 +93,37 @@ func divergentStartKey(sys *engine.System) string {
 	return ""
 }
 
-func (m clientPut) StoredKey() string { return m.key }
-func (m clientGet) StoredKey() string { return m.key }
-func (m put) StoredKey() string       { return m.key }
-func (m get) StoredKey() string       { return m.key }
-func (m getDigest) StoredKey() string { return m.key }
-func (m repairPut) StoredKey() string { return m.key }
-func (m remove) StoredKey() string    { return m.key }
-func (m reap) StoredKey() string      { return m.key }
-func (m handoff) StoredKey() string   { return m.key }
-func (m swap) StoredKey() string      { return m.key }
+// maxSearchedOps is the number of recent requests among which KeyOfMessage looks for that of a reply.
+const maxSearchedOps = 32
+
+// KeyOfMessage implements [subject.KeySource]. A reply carries only the ID of its request.
+func (*settings) KeyOfMessage(w *engine.World, m *engine.Message) string {
+	switch body := m.Body.(type) {
+	case reap:
+		return body.key
+	case handoff:
+		return body.key
+	case handoffAck:
+		return body.key
+	case swap:
+		return body.key
+	}
+
+	searched := 0
+	for op := range w.History().Recent() {
+		if op.ID == m.Key && takesKey(op.Name) {
+			return op.Args[0]
+		}
+		searched++
+		if searched == maxSearchedOps {
+			break
+		}
+	}
+	return ""
+}
+
+// usesSeveralKeys reports whether the recent requests are for more than one key.
+func usesSeveralKeys(w *engine.World) bool {
+	ops := recentReadsAndWrites(w)
+	return slices.ContainsFunc(ops, func(op *engine.Op) bool { return op.Args[0] != ops[0].Args[0] })
+}

@@ -71,7 +71,7 @@ type Position struct {
 
 // Store is the keys of a replicated store.
 type Store struct {
-	// Keys starts with the key in use, and is empty before there is one. A card has rows for each of
+	// Keys starts with the key in use, is empty before there is one, and includes those of pending requests. A card has rows for each of
 	// them that its node holds; see KeyField.
 	Keys []string
 	More int // the number of other keys that some node holds
@@ -121,8 +121,21 @@ type WrongEntries struct {
 // Lost and Disputed are the faults of entries that were committed. The legend adds the protocol's word for that.
 const Lost, Disputed = "lost", "disputed"
 
-// Keyed is implemented by the body of a message that reads or writes one key of a store.
-type Keyed interface{ StoredKey() string }
+// KeySource is implemented by a node that declares a Store. State is *engine.World, Message is *engine.Message and
+// Ring is *engine.HashRing. Its methods must not depend on the state of the receiver.
+type KeySource[State, Message, Ring any] interface {
+	// KeyOfMessage returns the one key that a message reads or writes, or answers about, or else "".
+	KeyOfMessage(now State, m Message) string
+	// PlaceKey returns the hash ring with a key on it, or nil if every node stores every key.
+	PlaceKey(now State, key string) Ring
+}
+
+// FailureDetector is implemented by a node that suspects and trusts others when its timers fire. Such steps come in
+// rounds, which the screen shows as one.
+type FailureDetector interface {
+	// Detects returns the node that a timer suspects, or else trusts again. peer is "" for any other timer.
+	Detects(timer string) (peer string, isSuspicion bool)
+}
 
 // Numbered is implemented by a node whose log is not numbered from 1.
 type Numbered interface {

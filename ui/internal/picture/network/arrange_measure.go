@@ -83,11 +83,11 @@ func newUnmeasured(sys *engine.System, hidden Hidden) *Network {
 		talks:   map[[2]*group]bool{}, // the pairs of groups that exchange messages
 
 		// The remaining fields are caches.
-		plans:   map[planKey]*plan{},                // the positions of cards and links, by picture size
-		layouts: map[[2]int]rated{},                 // the best arrangement and its cost, by picture size
-		losses:  map[lossKey]float64{},              // the cost of the text that a card omits, by card size
-		lines:   map[lossKey][3]int{},               // the lines that a card needs, by card width
-		looks:   map[*engine.Message]*messageLook{}, // the wordings and colours of each message
+		plans:   map[planKey]*plan{},        // the positions of cards and links, by picture size
+		layouts: map[[2]int]rated{},         // the best arrangement and its cost, by picture size
+		losses:  map[lossKey]float64{},      // the cost of the text that a card omits, by card size
+		lines:   map[lossKey][3]int{},       // the lines that a card needs, by card width
+		looks:   map[lookKey]*messageLook{}, // the wordings and colours of each message
 	}
 
 	n.buildGroups()

@@ -51,8 +51,11 @@ func (r *rowCard) addRight(e *freeStretch, line Line) bool {
 //   - its badge, such as "coordinator"
 //   - "≠ log" if its log differs from that in the other run of a comparison
 func (r *rowCard) formatState() Line {
-	if r.isStateOfOtherKey() { // "coordinator" for key x would mislead beside the versions of key y
-		return nil
+	if r.isStateOfOtherKey() { // "2 siblings" of key x would mislead beside the versions of key y
+		if !r.table.isAboutKey(r.keys[0]) { // the role is about the main key
+			return nil
+		}
+		return joinWithDots([]Span{r.describeRole(r.content.host)})
 	}
 
 	isUp := !r.content.down
@@ -74,7 +77,7 @@ func (r *rowCard) formatState() Line {
 
 // isStateOfOtherKey reports whether a replica's state would seem to be about the wrong key. A store is drawn as a table
 // with a column for each key. A state such as "coordinator" refers to the current request's key, but the user reads it
-// as referring to the key in the first column.
+// as referring to the main key.
 func (r *rowCard) isStateOfOtherKey() bool {
 	isInTable := r.table != nil && r.isTableGroup(r.content.host.group)
 	if !isInTable {
@@ -85,7 +88,7 @@ func (r *rowCard) isStateOfOtherKey() bool {
 	}
 
 	keys := r.subject.Store.Keys // the current request's key is first
-	return len(keys) > 0 && !r.table.startsWithKey(keys[0])
+	return len(keys) > 0 && !r.table.isAboutKey(keys[0])
 }
 
 // formatStateWord returns a host's state, such as "♛ leader", reworded where it would repeat another part of the card.

@@ -5,13 +5,12 @@ import (
 	"strings"
 
 	"synod/internal/prose"
-	"synod/internal/subject"
 )
 
 // This file aligns the versions of a store's replicas under one heading. Each key has a column, so a key
 // and its versions are shown or left out together.
 //
-//	╭── cart   A B C D E ───── 1 more key: lunch ╮
+//	╭── cart   A B C D E ──────── lunch on A B C ╮
 //	 A  eggs  [1 1 0 0 0]  2 siblings            │
 //	│   ham   [0 1 0 1 0]  c1's read quorum      │
 //	├────────────────────────────────────────────┤
@@ -79,17 +78,19 @@ func (cl *cardLayer) newVersionTable() *versionTable {
 	keys := cl.visibleKeys()
 	t.fitColumns(keys)
 
-	// If the key of the last step did not fit, it moves to the front.
-	if key := cl.keyOfLastStep(); slices.Contains(t.omitted, key) {
-		i := slices.Index(keys, key)
-		t.fitColumns(slices.Concat([]string{key}, keys[:i], keys[i+1:]))
+	// If all keys fit, their order does not depend on which is the main one, so that the columns stay in place.
+	if t.omitted == nil && len(keys) > 1 {
+		t.fitColumns(slices.Sorted(slices.Values(keys)))
+		if t.omitted != nil { // a wide column fits only at the left
+			t.fitColumns(keys)
+		}
 	}
 	return t
 }
 
 // visibleKeys returns the keys of the store. A node's local view has only those that the node itself stores.
 func (cl *cardLayer) visibleKeys() []string {
-	keys := cl.subject.Store.Keys
+	keys := cl.keys
 	if !cl.isLocalView() {
 		return keys
 	}
@@ -98,18 +99,6 @@ func (cl *cardLayer) visibleKeys() []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
 		return !slices.ContainsFunc(ownRows, func(r row) bool { return r.key == key })
 	})
-}
-
-// keyOfLastStep returns the stored key that the last delivered or dropped message was about. It returns "" if there
-// is none, or if the run is not paused.
-func (cl *cardLayer) keyOfLastStep() string {
-	if cl.Running || len(cl.recent) == 0 || cl.lastStep().Taken == nil {
-		return ""
-	}
-	if body, hasKey := cl.lastStep().Taken.Body.(subject.Keyed); hasKey {
-		return body.StoredKey()
-	}
-	return ""
 }
 
 // fitColumns gives the keys a column each, from the left, while that leaves room for remarks. The first key always
@@ -131,10 +120,14 @@ func (t *versionTable) fitColumns(keys []string) {
 	}
 }
 
-// startsWithKey reports whether key has the table's first column, or the table has no columns. A reader takes the
-// remarks beside a replica to be about the first key.
-func (t *versionTable) startsWithKey(key string) bool {
-	return len(t.columns) == 0 || t.columns[0].key == key
+// isAboutKey reports whether the remarks beside a replica are about a key. A local view may lack the main key, and
+// its reader then takes them to be about the first column.
+func (t *versionTable) isAboutKey(key string) bool {
+	hasMainKey := slices.ContainsFunc(t.columns, func(column keyColumn) bool { return t.isMainKey(column.key) })
+	if hasMainKey || len(t.columns) == 0 {
+		return t.isMainKey(key)
+	}
+	return t.columns[0].key == key
 }
 
 // measureColumn returns the column of a key, wide enough for its versions on every replica.
@@ -260,24 +253,18 @@ func (column *keyColumn) alignVersion(version *row) Line {
 	return line
 }
 
-// addHeading names the keys and the components of their vectors, and counts the keys that are left out.
+// addHeading names the keys and the components of their vectors, and the keys that are left out.
 func (t *versionTable) addHeading() {
 	y := t.plan.heading.Y
 	for _, column := range t.columns {
 		t.addMark(Mark{Text: Text{column.x - 1, y, t.formatHeading(&column)}}) // it starts with a space
 	}
-	t.addOmittedKeyCount(y)
+	t.addOmittedKeys(y)
 
-	// The labels go just left of the table. addMark skips them if the count has taken those cells.
-	x := t.plan.gutter.X + t.plan.gutter.W
-	role := Line{{Text: " " + t.peers.heading + " ", Style: Muted}}
 	if t.columns == nil {
-		t.addMark(Mark{Text: Text{x + 1, y, role}})
-		return
+		x := t.plan.gutter.X + t.plan.gutter.W + 1
+		t.addMark(Mark{Text: Text{x, y, Line{{Text: " " + t.peers.heading + " ", Style: Muted}}}})
 	}
-	label := Line{{Text: " key ", Style: Muted}}
-	t.addMark(Mark{Text: Text{x - label.Width(), y, label}})
-	t.addMark(Mark{Text: Text{x - label.Width() - role.Width(), y, role}})
 }
 
 // formatHeading returns a column's heading, with a space at each end. It has the key and, if there is room, each
@@ -288,6 +275,9 @@ func (t *versionTable) addHeading() {
 func (t *versionTable) formatHeading(column *keyColumn) Line {
 	key := truncateText(sanitize(column.key), column.valueWidth)
 	line := Line{{Text: " "}, {Text: key, Style: Plain | Bold}}
+	if !t.isAboutKey(column.key) {
+		line[1].Style = Muted
+	}
 
 	if column.isNamed {
 		gap := column.valueWidth - Width(key) + len(" [")
@@ -300,9 +290,9 @@ func (t *versionTable) formatHeading(column *keyColumn) Line {
 	return append(line.truncate(len(" ")+column.width), Span{Text: " "})
 }
 
-// addOmittedKeyCount writes a text such as "2 more keys: x, y" in line y. The text goes at the right end of the table's
-// heading, or else into the gutter at the left of the table.
-func (t *versionTable) addOmittedKeyCount(y int) {
+// addOmittedKeys writes a text such as "x on A B C" or "2 more keys: x, y" in line y. The text goes at the right end of
+// the table's heading, or else into the gutter at the left of the table.
+func (t *versionTable) addOmittedKeys(y int) {
 	unnamed := t.subject.Store.More // keys that the protocol only counts
 	total := len(t.omitted) + unnamed
 	if total == 0 {
@@ -313,7 +303,7 @@ func (t *versionTable) addOmittedKeyCount(y int) {
 	wordings := []string{count}
 	if unnamed == 0 {
 		withNames := count + ": " + sanitize(strings.Join(t.omitted, ", "))
-		wordings = []string{withNames, count}
+		wordings = slices.Concat(t.describeOmittedPlaces(), []string{withNames, count})
 	}
 
 	headingEnd := t.right
@@ -326,6 +316,23 @@ func (t *versionTable) addOmittedKeyCount(y int) {
 			}
 		}
 	}
+}
+
+// describeOmittedPlaces returns the wording "x on A B C, y on B C D", or none if there is no hash ring.
+func (t *versionTable) describeOmittedPlaces() []string {
+	if t.hashRing == nil {
+		return nil
+	}
+
+	var places []string
+	for _, key := range t.omitted {
+		ring := t.readHashRing(t.View, key)
+		if ring == nil {
+			return nil
+		}
+		places = append(places, sanitize(key)+" on "+t.joinNames(ring.Replicas, " "))
+	}
+	return []string{strings.Join(places, ", ")}
 }
 
 // namesVectorComponents reports whether the table's heading names the components of the version vectors, as "A B" does above

@@ -185,11 +185,11 @@ func (t *tableRow) addFieldRemarks(isChosen func(*row) bool) {
 }
 
 // drawDecisionOrQuorum writes the replica's latest decision or its quorum beside its versions. The user reads such a note as
-// being about the table's first key, so a quorum for another key is omitted.
+// being about the table's main key, so a quorum for another key is omitted.
 func (t *tableRow) drawDecisionOrQuorum() {
 	note := t.note
 	isQuorum := note.key != "" // a decision has no key
-	isAboutOtherKey := isQuorum && !t.table.startsWithKey(note.key)
+	isAboutOtherKey := isQuorum && !t.table.isAboutKey(note.key)
 	if note.texts == nil || isAboutOtherKey {
 		return
 	}

@@ -238,30 +238,41 @@ func (c *circle) addKeyMark() {
 
 // drawPreferenceList highlights the clockwise walk from the key to its replicas, and from there on to its fallback
 // nodes. tokens are in that order. It returns which of them it has labelled.
+//
+// If the ring shows only one token of each node, the replicas need not be neighbours. The walk is then not drawn past
+// a node that stores nothing, which would look like a replica that was skipped.
 func (c *circle) drawPreferenceList(tokens []engine.Token) (labelled []bool) {
+	ring := c.hashRing
 	labelled = make([]bool, len(tokens))
-	next := 0                // the first token that the walk has not passed
-	reached := c.hashRing.At // its position on the ring
+	next := 0          // the first token that the walk has not passed
+	reached := ring.At // its position on the ring
+	isBystander := func(t engine.Token) bool {
+		return !slices.Contains(ring.Replicas, t.Node) && !slices.Contains(ring.Fallbacks, t.Node)
+	}
 
 	walkTo := func(nodes []engine.NodeID, style Style) {
 		missing := slices.Clone(nodes)
-		for i := next; i < len(tokens); i++ {
+		start := next
+		for offset := range tokens {
+			i := (start + offset) % len(tokens)
 			at := slices.Index(missing, tokens[i].Node)
 			if at < 0 {
 				continue
 			}
 			missing = slices.Delete(missing, at, at+1) // a node counts only at its first token
 
-			c.addArc(reached, tokens[i].At, style, Trail)
+			if i >= next && !slices.ContainsFunc(tokens[next:i], isBystander) {
+				c.addArc(reached, tokens[i].At, style, Trail)
+			}
 			c.addToken(tokens[i], style|Bold, importantLabel)
 			labelled[i] = true
-			next = i + 1
-			reached = tokens[i].At
+			next = max(next, i+1)
+			reached = tokens[next-1].At
 		}
 	}
 
-	walkTo(c.hashRing.Replicas, Plain)
-	walkTo(c.hashRing.Fallbacks, Select)
+	walkTo(ring.Replicas, Plain)
+	walkTo(ring.Fallbacks, Select)
 	return labelled
 }
 

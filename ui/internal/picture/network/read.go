@@ -31,6 +31,8 @@ type facts struct {
 	setAside           []message  // in flight too, but only counted; see setAsideTraffic
 	contents           []*content // by host
 	hashRing           *engine.HashRing
+	keys               []string        // of the table of a store, the main one first
+	keySource          keySource       // nil without such a table
 	subject            subject.Subject // only for rows
 }
 

@@ -7,15 +7,20 @@ import (
 	"synod/engine"
 )
 
-// readHashRing returns the hash ring of a state, or nil if it has none. A local view shows no fallbacks,
+// readHashRing returns the hash ring of a state with the first of the keys on it, or else with the key in use.
+// It returns nil if there is no ring. A local view shows no fallbacks,
 // because its node cannot see them.
-func (n *Network) readHashRing(v *View) (ring *engine.HashRing) {
+func (n *Network) readHashRing(v *View, keys ...string) (ring *engine.HashRing) {
 	defer func() {
 		if recover() != nil { // a bug in the protocol's code must not crash the screen
 			ring = nil
 		}
 	}()
-	ring = v.World.HashRing()
+	if source := findKeySource(n.sys); source != nil && len(keys) > 0 {
+		ring = source.PlaceKey(v.World, keys[0])
+	} else {
+		ring = v.World.HashRing()
+	}
 	if ring == nil || len(ring.Tokens) == 0 || n.hidden.has(hashRingName) {
 		return nil
 	}

@@ -67,23 +67,32 @@ type messageLook struct {
 	symbol          string // stands for it where it has no label
 }
 
-// lookOf returns the labels and the colours of a message. The result is cached.
-func (n *Network) lookOf(m *engine.Message) *messageLook {
-	if look := n.looks[m]; look != nil {
+// lookKey identifies a look in the cache.
+type lookKey struct {
+	message  *engine.Message
+	namedKey string
+}
+
+// lookOf returns the labels and the colours of a message.
+func (n *Network) lookOf(m *engine.Message) *messageLook { return n.lookNaming(m, "") }
+
+// lookNaming is lookOf with labels that all name a key of a store, unless that is "". The result is cached.
+func (n *Network) lookNaming(m *engine.Message, key string) *messageLook {
+	if look := n.looks[lookKey{m, key}]; look != nil {
 		return look
 	}
 
-	look := n.newLook(m)
+	look := n.newLook(m, key)
 	if len(n.looks) == maxLooks {
 		clear(n.looks)
 	}
-	n.looks[m] = look
+	n.looks[lookKey{m, key}] = look
 	return look
 }
 
 // newLook derives the wordings, the symbol and the colours of a message from its protocol's declarations. Some
 // are made for this one message, and some for all messages of its type.
-func (n *Network) newLook(m *engine.Message) *messageLook {
+func (n *Network) newLook(m *engine.Message, namedKey string) *messageLook {
 	declared, messageType := n.declaredChip(m)
 	look := &messageLook{
 		name:      n.displayText(declared.Name),
@@ -116,7 +125,11 @@ func (n *Network) newLook(m *engine.Message) *messageLook {
 
 	// forms holds the wordings for drawing, and labels holds them as plain text. Plain text has no padding, so forms
 	// that differ only in their padding give duplicates.
-	n.addForms(look, &declared)
+	if namedKey != "" {
+		n.addFormsWithKey(look, declared, namedKey)
+	} else {
+		n.addForms(look, &declared)
+	}
 	for _, form := range look.forms {
 		look.labels = append(look.labels, form.String())
 	}
@@ -142,6 +155,21 @@ func (n *Network) addForms(look *messageLook, chip *engine.Chip) {
 	if look.forms == nil { // none of them was usable
 		name := truncateText(sanitize(chip.Name), maxLabelWidth/2)
 		n.addLabelForm(look, chip, cmp.Or(name, "message"), "")
+	}
+}
+
+// addFormsWithKey lists the wordings "put dinner soup", "put dinner" and "dinner". The key outlasts the value, which
+// would otherwise be taken for one of the main key.
+func (n *Network) addFormsWithKey(look *messageLook, chip engine.Chip, key string) {
+	key = truncateText(sanitize(key), maxLabelWidth/2)
+	chip.Details = []string{key}
+	names := namesWithDetails(&chip)
+
+	for _, payload := range slices.Concat(n.versionPayloads(chip.Versions), chip.Payload) {
+		n.addLabelForm(look, &chip, names[0], payload)
+	}
+	for _, text := range append(names, key) {
+		n.addLabelForm(look, &chip, text, "")
 	}
 }
 

@@ -73,18 +73,18 @@ func (r *reading) storedValues(host engine.HostID) map[string][]string {
 
 // keyColumns returns the headings of the version table, and the whole line that they are on.
 func (r *reading) keyColumns() (columns map[string]int, heading string) {
-	i := slices.IndexFunc(r.Marks, func(m network.Mark) bool {
-		return m.Line.String() == " key " || strings.Contains(m.Line.String(), " more key")
-	})
-	if i < 0 {
+	if len(r.Outlines) == 0 {
 		return nil, ""
 	}
 
+	top := r.Outlines[0].Y
 	columns = map[string]int{}
-	for _, m := range r.Marks[:i] {
-		columns[m.Line[1].Text] = m.X + 1 // after the padding
+	for _, m := range r.Marks {
+		if m.Y == top && len(m.Line) > 2 && m.Line[0].Text == " " {
+			columns[m.Line[1].Text] = m.X + 1 // after the padding
+		}
 	}
-	return columns, string(r.lines[r.Marks[i].Y])
+	return columns, string(r.lines[top])
 }
 
 // checkStore finds each stored value under its key or counted, and no value under another key.
@@ -102,7 +102,7 @@ func (r *reading) checkStore() string {
 				case hasColumn:
 					isRight = isCounted || regexp.MustCompile(`(?m)^(\S+, )*`+regexp.QuoteMeta(value)+`[ ,]`).MatchString(r.textIn(card, x, card.X+card.W+1))
 				case columns != nil:
-					isRight = strings.Contains(heading, "more key")
+					isRight = strings.Contains(heading, "more key") || strings.Contains(heading, key+" on ")
 				default:
 					isRight = isCounted || card.Hidden+card.HiddenKeys > 0 || strings.Contains(whole, value)
 				}

@@ -83,11 +83,11 @@ type Network struct {
 
 	heights      map[int]heights // by width
 	plans        map[planKey]*plan
-	losses       map[lossKey]float64              // a cache of group.lossAt
-	lines        map[lossKey][3]int               // a cache of group.linesAt
-	layouts      map[[2]int]rated                 // a cache of chooseBest, by size
-	looks        map[*engine.Message]*messageLook // a cache of lookOf
-	replacements map[*engine.Step][]oldEntry      // a cache of findReplaced
+	losses       map[lossKey]float64         // a cache of group.lossAt
+	lines        map[lossKey][3]int          // a cache of group.linesAt
+	layouts      map[[2]int]rated            // a cache of chooseBest, by size
+	looks        map[lookKey]*messageLook    // a cache of lookNaming
+	replacements map[*engine.Step][]oldEntry // a cache of findReplaced
 	tracker      *explain.Tracker
 	evidence     evidenceCache
 	lastStatus   []engine.Status // of statusOf
@@ -129,12 +129,20 @@ func (n *Network) Layout(v *View, w, h int) *Picture {
 	request := planKey{w: max(w, 0), h: max(h, 0), box: view.Box || view.ASCII}
 	f.plan = n.planFor(request)
 
+	if n.extras.hasTable && f.plan.shape == rowShape {
+		f.readKeys()
+	}
+
 	// On a hash ring, only some nodes take part in an operation. The first plan shows whether the idle nodes must
 	// shrink to make room for those. If none must, planFor returns the same plan again.
 	if n.hasHashRing && f.plan.shape == rowShape {
-		f.hashRing = n.readHashRing(&view)
+		f.hashRing = n.readHashRing(&view) // with the key in use, so that the rows do not move with each step
 		request.idle = f.findShrinkableNodes()
 		f.plan = n.planFor(request)
+
+		if f.hashRing != nil && !f.isMainKey(f.hashRing.Key) {
+			f.hashRing = n.readHashRing(&view, f.keys...)
+		}
 	}
 
 	f.shape = f.plan.shape

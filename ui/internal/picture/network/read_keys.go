@@ -1,0 +1,64 @@
+package network
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/internal/subject"
+)
+
+// This file decides which key of a store the rows are about. The table, the hash ring and the remarks on the replicas
+// all show that main key. A message about any other key names it.
+
+// keySource is what a store says about its keys.
+type keySource = subject.KeySource[*engine.World, *engine.Message, *engine.HashRing]
+
+// findKeySource returns the first node of a system that is a keySource, or nil.
+func findKeySource(sys *engine.System) keySource {
+	for _, node := range sys.Nodes() {
+		if source, ok := node.Node.(keySource); ok {
+			return source
+		}
+	}
+	return nil
+}
+
+// readKeys sets f.keys, which start with the main key. That is the key of the last step if the picture is paused,
+// because the caption is about that step. Otherwise it is the key in use.
+func (f *facts) readKeys() {
+	store := f.subjectOf(f.World).Store
+	f.keySource = findKeySource(f.sys)
+	f.keys = store.Keys
+
+	key := f.keyOfLastStep()
+	mayLackRows := store.More > 0 && !slices.Contains(f.keys, key) // the cards have rows only for the listed keys
+	if key != "" && !mayLackRows {
+		others := slices.DeleteFunc(slices.Clone(f.keys), func(other string) bool { return other == key })
+		f.keys = append([]string{key}, others...)
+	}
+}
+
+// keyOfLastStep returns the key of the message that was just delivered or dropped. It returns "" if there is none, or
+// if lastChoice hides the step.
+func (f *facts) keyOfLastStep() string {
+	if f.keySource == nil || !f.lastChoice().Verb.OfMessage() {
+		return ""
+	}
+	if step := f.tracker.Step(f.At); step != nil && step.Taken != nil {
+		return f.keySource.KeyOfMessage(f.World, step.Taken)
+	}
+	return ""
+}
+
+// isMainKey reports whether the remarks beside the replicas are about a key. Without a table, they are about any.
+func (f *facts) isMainKey(key string) bool { return len(f.keys) == 0 || f.keys[0] == key }
+
+// lookOf returns the labels and the colours of a message in this frame. They name its key, unless that is the main one.
+func (f *facts) lookOf(m *engine.Message) *messageLook {
+	if f.keySource != nil {
+		if key := f.keySource.KeyOfMessage(f.World, m); key != "" && !f.isMainKey(key) {
+			return f.lookNaming(m, key)
+		}
+	}
+	return f.Network.lookOf(m)
+}
