@@ -57,6 +57,17 @@ func impliedTimers(n engine.Node) (timers []engine.ImpliedTimer) {
 	return timers
 }
 
+// Detects implements [subject.FailureDetector].
+func (replica) Detects(timer string) (peer string, isSuspicion bool) {
+	if peer, found := strings.CutPrefix(timer, suspectPrefix); found {
+		return peer, true
+	}
+	if peer, found := strings.CutPrefix(timer, trustPrefix); found {
+		return peer, false
+	}
+	return "", false
+}
+
 // isSuspended replaces the pings that the model leaves out: in simulated time a node suspects
 // another only while it is unreachable, and trusts it or hands off to it only while it is reachable.
 func isSuspended(w *engine.World, id engine.NodeID, timer string) bool {

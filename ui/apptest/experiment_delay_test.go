@@ -22,7 +22,7 @@ func (p *program) expectNextIsWhatForwardTakes() {
 	if p.m.app.Animator.IsActive() { // the screen is still one step behind the run
 		return
 	}
-	if next, ok := r.Upcoming(); !ok || next != r.SelectedChoice() {
+	if next, ok := r.NextAction(); !ok || next != r.SelectedChoice() {
 		p.t.Fatalf("got %q marked as next, want %q:\n%s", r.SelectedChoice().Line(), next.Line(), text)
 	}
 }

@@ -126,6 +126,7 @@ func newSession(s *script.Script, w *engine.World) *Session {
 			cancel:   func() {}, // no search is running yet
 		},
 	}
+	session.Moments.DescribePause = session.pauseReason
 	session.Moments.IsHidden = func(p *timeline.Point) bool { return session.branches().IsHidden(p) }
 	return session
 }

@@ -287,6 +287,8 @@ func (f momentFinder) classifyFault() (kind Kind, mark string, ok bool) {
 		return kind, nameNode(f.sys, c.From) + " " + words.Mark, true
 	case engine.CutLink, engine.HealLink:
 		return kind, words.Mark, true
+	case engine.AdvanceClock: // a script may advance a clock just to let time pass
+		return kind, nameNode(f.sys, c.From) + " " + words.Mark, f.at.Timing.Timed()
 	case engine.PartitionHosts:
 		if side := c.Groups()[0]; len(side) == 1 {
 			return kind, nameNode(f.sys, engine.NodeID(side[0])) + " " + words.Mark, true

@@ -54,6 +54,8 @@ const (
 type Index struct {
 	// IsHidden reports whether the user has undone or removed the step to a point.
 	IsHidden func(*timeline.Point) bool
+	// DescribePause returns why the run pauses at a point, such as a breakpoint, or "".
+	DescribePause func(*timeline.Point) string
 
 	lists  map[*timeline.Point]momentList
 	notes  map[*timeline.Point][]*script.Entry
@@ -71,7 +73,12 @@ type momentList struct {
 // NewIndex returns an empty index of key moments. notes has the script's text at each point, and may be nil. The
 // index does not copy notes, so it sees the caller's later changes.
 func NewIndex(notes map[*timeline.Point][]*script.Entry) *Index {
-	return &Index{IsHidden: func(*timeline.Point) bool { return false }, lists: map[*timeline.Point]momentList{}, notes: notes}
+	return &Index{
+		IsHidden:      func(*timeline.Point) bool { return false },
+		DescribePause: func(*timeline.Point) string { return "" },
+		lists:         map[*timeline.Point]momentList{},
+		notes:         notes,
+	}
 }
 
 // Of returns the key moments of a run that is given from its start.

@@ -96,6 +96,13 @@ func (s *Sim) Next() (e Event, ok bool, err error) {
 	return Event{Choice: c, Timing: timing}, true, atLastStep.err
 }
 
+// NextAction returns the choice of the earliest event, without the wait that Next may put before it.
+func (s *Sim) NextAction() (engine.Choice, bool) {
+	sc := s.scheduleWithDelays()
+	c, _, ok := sc.nextEvent(s.Settings, sc.now+s.elapsed, s.isPutOffBySlowNetwork)
+	return c, ok
+}
+
 // PutsOffStep reports whether a slow network (s.Delays) is putting off a scheduled step. A run that looks stuck
 // may then only be waiting for that step.
 func (s *Sim) PutsOffStep() bool {

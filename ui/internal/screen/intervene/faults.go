@@ -63,6 +63,21 @@ func (s Situation) LoseDisk() Action {
 	return s.withConfirmKeyAndPreview("lose disk", picker)
 }
 
+// skewTicks is how far the menu moves a clock, in ticks of simulated time. It outlasts several requests.
+const skewTicks = 300
+
+// SkewClock returns a picker that asks for a node whose clock is to jump ahead of the others. It returns a refusal
+// if no node reads its clock.
+func (s Situation) SkewClock() Action {
+	w := s.Run.View.World
+	ignoresClock := func(h engine.HostID) bool { return !readsClock(w.System(), h) }
+	hosts := slices.DeleteFunc(pickableHosts(w.System(), withoutClients), ignoresClock)
+	if len(hosts) == 0 {
+		return noClocks
+	}
+	return s.withConfirmKeyAndPreview("skew clock", pickHost(w, "Move which node's clock ahead?", hosts, offerSkew))
+}
+
 // selectedMessage returns the delivery of the selected message, or the zero choice if there is none.
 func (s Situation) selectedMessage() engine.Choice {
 	c := s.Run.SelectedChoice()

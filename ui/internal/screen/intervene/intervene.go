@@ -60,5 +60,6 @@ const (
 	needsTwoEnds      Refusal = "A link has two ends: mark exactly two nodes."
 	onlyClients       Refusal = "There are only clients here, and they do not crash."
 	noDisks           Refusal = "No node of this protocol can lose its disk."
+	noClocks          Refusal = "No node of this cluster reads its clock."
 	noRequests        Refusal = "No client can send a request now."
 )

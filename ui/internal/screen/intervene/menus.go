@@ -17,6 +17,9 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 	if w.HostUp(host) {
 		items = append(items, offerDiskLosses(w, host)...)
 	}
+	if readsClock(w.System(), host) {
+		items = append(items, offerSkew(w, host))
+	}
 	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))
 	return append(items, s.partitionItems()...)

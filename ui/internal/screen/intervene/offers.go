@@ -68,6 +68,18 @@ func offerDiskLosses(w *engine.World, h engine.HostID) (offers []Offer) {
 	return offers
 }
 
+// readsClock reports whether a node on a host uses its clock, for timestamps or leases.
+func readsClock(sys *engine.System, h engine.HostID) bool {
+	return sys.Clocks() && slices.ContainsFunc(sys.NodesOn(h), func(id engine.NodeID) bool { return sys.Role(id).Clock })
+}
+
+// offerSkew offers to move a host's clock ahead of the others.
+func offerSkew(w *engine.World, h engine.HostID) Offer {
+	ticks := max(1, skewTicks/w.System().ClockTick())
+	skew := Step{Verb: engine.AdvanceClock, From: engine.NodeID(h), N: ticks}
+	return Offer{Text: "skew " + hostName(w, h) + "'s clock", Action: skew}
+}
+
 // listMessages returns the deliveries of the distinct messages in flight. Those that can arrive come first.
 func listMessages(w *engine.World) []engine.Choice {
 	var arriving, stuck []engine.Choice

@@ -294,7 +294,7 @@ func (s *Screen) advanceOneStep() tea.Cmd {
 	if s.isSceneOver() && s.playlist.Next() != nil {
 		return s.moveInPlaylist(1)
 	}
-	return s.stepForward(s.describeEndUnlessPresenting)
+	return s.stepForward(s.describeEndUnlessPresenting, s.run.Step)
 }
 
 // describeEndUnlessPresenting returns the status message for the end of the run. It returns "" for a presented

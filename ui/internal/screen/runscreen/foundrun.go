@@ -56,5 +56,5 @@ func (s *Screen) forwardInFoundRun() tea.Cmd {
 	if s.isSceneOver() {
 		return s.leaveFoundRun()
 	}
-	return s.stepForward(func(action.Result) string { return msgFoundRunOver })
+	return s.stepForward(func(action.Result) string { return msgFoundRunOver }, s.run.Step)
 }

@@ -97,6 +97,7 @@ func (s *Screen) inapplicableActions() (hidden []string) {
 
 	_, lacksDisks := s.interventionSituation().LoseDisk().(intervene.Refusal)
 	hideIf(lacksDisks, "lose disk")
+	hideIf(!r.View.World.System().Clocks(), "skew clock")
 	hideIf(r.HasFIFOLinks(), "loss")
 	hideIf(len(s.setup.labelSet().Differs) == 0, "differs")
 	hideIf(r.Script.Choices() == 0 && !r.CanGoHome(), "script", "sandbox")

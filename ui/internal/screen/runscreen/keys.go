@@ -148,6 +148,7 @@ func (s *Screen) faultBindings() keymap.Table {
 			InFooterIf(slotSuggested, clusterHasCutLinks).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "time out", "*", "Time a node out…", s.interventionHandler(intervene.Situation.TimeOut)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "lose disk", "", "Crash a node and lose its disk…", s.interventionHandler(intervene.Situation.LoseDisk)).Yielding().ChangesRun(),
+		keymap.New(keymap.Faults, "skew clock", "", "Skew a node's clock…", s.interventionHandler(intervene.Situation.SkewClock)).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "loss", "%", "Random loss", s.switches.cycleLoss).Yielding().ChangesRun(),
 		keymap.New(keymap.Faults, "take back", "backspace ctrl+h", "Undo your last fault or request", s.undo).Yielding().ChangesRun(),
 	}

@@ -236,7 +236,7 @@ func isCaptionAbout(v *pane.View, step *timeline.Point) bool {
 // In any other situation it returns "".
 func describeTimerWait(r *runview.Run) string {
 	w := r.View.World
-	next, _ := r.Upcoming()
+	next, _ := r.NextAction()
 	isTimeoutNext := next.Verb == engine.FireTimer && !w.System().Role(next.From).Timer(next.Kind).Periodic
 	if !isTimeoutNext {
 		return ""

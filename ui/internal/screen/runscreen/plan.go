@@ -312,7 +312,7 @@ func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesSt
 	case presentsScript: // the lecturer talks about each step by itself
 		return nil, false
 	}
-	return r.Moments.At(p.view.Point), false
+	return r.Moments.AtRest(p.view.Point), false
 }
 
 // momentWhileRunning returns the key moment to show while the cluster runs, or nil. A caption stays for a while so

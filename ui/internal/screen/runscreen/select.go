@@ -74,7 +74,7 @@ func (s *Screen) moveSelection(by int) tea.Cmd {
 func (s *Screen) takeSelected() tea.Cmd {
 	r := s.run
 	row := r.View.Row()
-	switch next, ok := r.Upcoming(); {
+	switch next, ok := r.NextAction(); {
 	case s.selection().scrollsBySteps() && r.View.Scroll != 0:
 		return s.seekStep(r.View.Point.Step + r.View.Scroll)
 	case s.plan.inFog:

@@ -12,25 +12,32 @@ import (
 	"synod/ui/run"
 )
 
-// Forward takes the next step of the run or its script. Before that it asks a question that has
+// Forward takes the next step of the run or its script, and skips bookkeeping. Before that it asks a question that has
 // waited, or asks for a prediction. After the last step a lesson continues.
 func (s *Screen) Forward() tea.Cmd {
 	if s.turnPage(1) {
 		return s.Notify("")
 	}
+	if s.suspended == nil && s.skipsBookkeeping() {
+		return s.stepForward(s.describeResult, func() action.Result { return s.run.SkipForward(s.run.Step()) })
+	}
 	return s.stepWithoutPaging()
 }
 
-// stepWithoutPaging is like Forward, but skips any further pages of the narration.
+// skipsBookkeeping reports whether one press of a step key may cover several steps. A quiz asks about each step, and
+// the audience of a lecture keeps to the presenter's.
+func (s *Screen) skipsBookkeeping() bool { return !s.run.Quizzing && !s.config.Follower.HasStarted() }
+
+// stepWithoutPaging is like Forward, but takes exactly one step, and skips any further pages of the narration.
 func (s *Screen) stepWithoutPaging() tea.Cmd {
 	if s.suspended != nil {
 		return s.forwardInFoundRun()
 	}
-	return s.stepForward(s.describeResult)
+	return s.stepForward(s.describeResult, s.run.Step)
 }
 
-// stepForward takes the next step. atEnd describes the end of a script that leaves nothing to do.
-func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
+// stepForward moves the run on with step. atEnd describes the end of a script that leaves nothing to do.
+func (s *Screen) stepForward(atEnd func(action.Result) string, step func() action.Result) tea.Cmd {
 	switch {
 	case s.askPendingQuestion():
 		return s.Notify("")
@@ -46,7 +53,7 @@ func (s *Screen) stepForward(atEnd func(action.Result) string) tea.Cmd {
 		return s.goToStep(player, stop)
 	}
 
-	result := s.run.Step()
+	result := step()
 	if result.IsEnd() {
 		return s.Notify(cmp.Or(s.describeUnfinished(result), atEnd(result)))
 	}
@@ -118,12 +125,18 @@ func (s *shared) statusIsViolation() bool {
 	return s.host.Status() != "" && s.host.Status() == s.run.Broke(s.run.Time.Cursor())
 }
 
-// Back goes one page of the text back, or else one step.
+// Back goes one page of the text back, or else what one press of the forward key covers.
 func (s *Screen) Back() tea.Cmd {
 	if s.turnPage(-1) {
 		return s.Notify("")
 	}
-	return s.Notify(s.run.Back())
+
+	undone := s.run.Time.Cursor().Choice
+	status := s.run.Back()
+	if s.skipsBookkeeping() {
+		s.run.SkipBack(undone)
+	}
+	return s.Notify(status)
 }
 
 // goHome handles the Home key, which returns from the user's detour. Where it leads depends on the kind of run.

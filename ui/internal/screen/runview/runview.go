@@ -249,7 +249,7 @@ func (r *Run) listChoices() {
 // script's step, or else the first row.
 func (r *Run) selectUpcoming() {
 	v := &r.View
-	next, isDue := r.Upcoming()
+	next, isDue := r.NextAction()
 	if !isDue {
 		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
 		return
@@ -306,7 +306,7 @@ func (r *Run) updatePreview() {
 
 // isUpcoming reports whether row, which may be nil, is the step that the run will take next.
 func (r *Run) isUpcoming(row *pane.Row) bool {
-	next, hasNext := r.Upcoming()
+	next, hasNext := r.NextAction()
 	if !hasNext || row == nil {
 		return false
 	}

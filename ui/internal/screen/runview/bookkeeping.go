@@ -1,0 +1,79 @@
+package runview
+
+import (
+	"synod/engine"
+	"synod/engine/script"
+	"synod/ui/internal/playback/action"
+)
+
+// This file lets one press of a step key cover the bookkeeping of simulated time; see moments.Index.IsBookkeeping.
+
+// SkipForward continues a step forward, whose result is given, past any bookkeeping. It returns the last result.
+func (r *Run) SkipForward(result action.Result) action.Result {
+	for result.Kind == action.Done && result.Text == "" {
+		at := r.Time.Cursor()
+		next, hasNext := r.NextAction()
+		if !hasNext || !r.Moments.IsBookkeeping(at, next) {
+			break
+		}
+		if reason := r.Moments.DescribePause(at); reason != "" {
+			return action.Report(reason)
+		}
+
+		result = r.Step()
+		if r.Time.Cursor() == at {
+			break
+		}
+	}
+	return result
+}
+
+// SkipBack continues a step back past any bookkeeping, to where the press of the forward key began. undone is the
+// choice of that step.
+func (r *Run) SkipBack(undone engine.Choice) {
+	at := r.Time.Cursor()
+	for r.Moments.IsBookkeeping(at, undone) && r.Moments.DescribePause(at) == "" {
+		if at.Choice.Verb != engine.Wait {
+			undone = at.Choice
+		}
+		at = at.Parent
+	}
+	if at != r.Time.Cursor() {
+		r.Seek(at.Step)
+	}
+}
+
+// NextAction is like Upcoming, but looks past time that merely passes, if it can.
+func (r *Run) NextAction() (engine.Choice, bool) {
+	next, ok := r.Upcoming()
+	if !ok || next.Verb != engine.Wait || !r.Timed() {
+		return next, ok
+	}
+
+	after, found := r.peekPastWait(next)
+	if !found || r.Time.Cursor().World.Legal(after) != nil { // a deadline needs the wait
+		return next, true
+	}
+	return after, true
+}
+
+// peekPastWait returns the choice after the upcoming wait, which comes from the scheduler, the current line or the
+// script.
+func (r *Run) peekPastWait(wait engine.Choice) (engine.Choice, bool) {
+	if !r.IsReplaying() {
+		return r.Sim.NextAction()
+	}
+	if ahead := r.Time.Line()[r.Time.Cursor().Step+1:]; len(ahead) >= 2 && ahead[0].Choice == wait {
+		return ahead[1].Choice, true
+	}
+
+	if r.AtScript() {
+		coming, entries := r.Coming(), r.Player.Script().Entries
+		for i := 1; i < len(entries); i++ {
+			if &entries[i-1] == coming && entries[i].Kind == script.Choose {
+				return entries[i].Choice, true
+			}
+		}
+	}
+	return engine.Choice{}, false
+}
