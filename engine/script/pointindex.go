@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine"
 	"synod/engine/timeline"
 )
 
@@ -13,6 +14,18 @@ import (
 type pointIndex struct {
 	branches []indexedBranch
 	branchOf map[*timeline.Point]int // the branch of each point
+	forks    map[fork]int            // the branch that begins with each step
+}
+
+// fork is a step that leaves a branch.
+type fork struct {
+	from, step int // the branch, and the step's number
+	choice     engine.Choice
+	timing     timeline.Timing
+}
+
+func (ix *pointIndex) forkTo(p *timeline.Point) fork {
+	return fork{ix.branchOf[p.Parent], p.Step, p.Choice, p.Timing}
 }
 
 type indexedBranch struct {
@@ -21,7 +34,7 @@ type indexedBranch struct {
 }
 
 func newPointIndex(start *timeline.Point) *pointIndex {
-	t := &pointIndex{branchOf: map[*timeline.Point]int{start: 0}}
+	t := &pointIndex{branchOf: map[*timeline.Point]int{start: 0}, forks: map[fork]int{}}
 	t.branches = []indexedBranch{{start.Step, []*timeline.Point{start}}}
 	return t
 }
@@ -54,25 +67,22 @@ func (ix *pointIndex) add(p *timeline.Point) {
 		return
 	}
 
-	ix.branchOf[p] = len(ix.branches)
+	ix.branchOf[p], ix.forks[ix.forkTo(p)] = len(ix.branches), len(ix.branches)
 	ix.branches = append(ix.branches, indexedBranch{first: p.Step, points: []*timeline.Point{p}})
 }
 
 // findSameStep returns the branch that has an older copy of p: a point with the same step number, choice and
 // timing, whose parent is on the same branch as p's parent.
 func (ix *pointIndex) findSameStep(p *timeline.Point) (branch int, found bool) {
-	for i, b := range ix.branches {
-		offset := p.Step - b.first
-		if offset < 0 || offset >= len(b.points) {
-			continue
-		}
-
-		old := b.points[offset]
-		if old.Choice == p.Choice && old.Timing == p.Timing && ix.branchOf[old.Parent] == ix.branchOf[p.Parent] {
-			return i, true
+	branch = ix.branchOf[p.Parent]
+	if b := &ix.branches[branch]; p.Step-b.first < len(b.points) {
+		if old := b.points[p.Step-b.first]; old.Choice == p.Choice && old.Timing == p.Timing {
+			return branch, true
 		}
 	}
-	return 0, false
+
+	branch, found = ix.forks[ix.forkTo(p)]
+	return branch, found
 }
 
 // idOf returns the ID of a point that the file has reached.

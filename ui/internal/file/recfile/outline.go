@@ -13,10 +13,17 @@ import (
 type outline struct {
 	visits    []*visit
 	byName    map[string]*point // by ID and by mark
+	byStep    map[stepKey]*point
 	branches  int
 	trimmed   *point         // the point that the last edit of the trim belongs to, or nil
 	endMarker []script.Entry // empty if the recording lacks it
 	inputs    []script.Entry // since the last move
+}
+
+// stepKey identifies a step: by its parent, and by its line and those of its delays.
+type stepKey struct {
+	parent *point
+	lines  string
 }
 
 // point is a node of an outline.
@@ -58,7 +65,7 @@ type visit struct {
 
 func newOutline() *outline {
 	start := &point{}
-	o := &outline{byName: map[string]*point{start.id(): start}, branches: 1}
+	o := &outline{byName: map[string]*point{start.id(): start}, byStep: map[stepKey]*point{}, branches: 1}
 	o.moveTo(start)
 	return o
 }
@@ -136,17 +143,18 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 		}
 	}
 
-	isSameStep := func(c *point) bool { return c.delays == delays && c.arrival.String() == step.String() }
-	if i := slices.IndexFunc(p.children, isSameStep); i >= 0 {
-		return p.children[i]
+	key := stepKey{p, delays + step.String()}
+	if child := o.byStep[key]; child != nil {
+		return child
 	}
+
 	child := &point{parent: p, arrival: step, delays: delays, branch: p.branch, step: p.step + 1}
 	if len(p.children) > 0 {
 		child.branch = o.branches
 		o.branches++
 	}
 	p.children = append(p.children, child)
-	o.byName[child.id()] = child
+	o.byName[child.id()], o.byStep[key] = child, child
 	return child
 }
 
