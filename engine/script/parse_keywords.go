@@ -1,6 +1,7 @@
 package script
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,11 +40,48 @@ func (p *parser) cutLineComments(e *Entry, lineNumber int, line string) (string,
 		return "", p.errorf(lineNumber, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
+	if isRecording && comment != "" && startsWithWord(code, engine.Verbs()...) {
+		code, e.Comment = p.rejoinSuffix(code, comment)
+	}
 
 	if !isRecording && strings.HasSuffix(code, ";") {
 		code = strings.TrimRight(code, "; \t")
 	}
 	return code, nil
+}
+
+// These match a comment that ends in a step's fingerprint or in its time, and perhaps a second comment.
+var (
+	fingerprintAfterRemark = regexp.MustCompile(`^(.*?)\s*(#[0-9a-f]{16}(?:\s[^#]*?)?)(\s+# .*)?$`)
+	timeAfterRemark        = regexp.MustCompile(`^(.*?)\s*(\+[\d.]+s(?: seed=\d+ latency=[\d.]+s)?(?: draws=\S+)?|draws=\S+)(\s+# .*)?$`)
+)
+
+// rejoinSuffix returns a recorded step and its comment. If the user has written that comment before the fingerprint or
+// the time, these go back to the step.
+func (p *parser) rejoinSuffix(step, comment string) (wholeStep, remark string) {
+	afterMessage := step[strings.LastIndexByte(step, ')')+1:]
+	var m []string
+	switch {
+	case !strings.Contains(afterMessage, "#"):
+		m = fingerprintAfterRemark.FindStringSubmatch(comment)
+	case !strings.Contains(afterMessage, " +") && (p.isLastStepTimed() || strings.Contains(comment, "=")):
+		m = timeAfterRemark.FindStringSubmatch(comment) // otherwise a remark such as "took +2s" is only that
+	}
+
+	if m == nil {
+		return step, comment
+	}
+	return step + " " + m[2], strings.TrimSpace(m[1] + m[3])
+}
+
+// isLastStepTimed reports whether the latest step that has been parsed is in simulated time.
+func (p *parser) isLastStepTimed() bool {
+	for i := len(p.s.Entries) - 1; i >= 0; i-- {
+		if e := &p.s.Entries[i]; e.Kind == Choose {
+			return e.timing.hasTimeOffset
+		}
+	}
+	return false
 }
 
 // parseKeywordLine parses a line, which should start with a keyword or a verb, into e.
