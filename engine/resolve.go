@@ -46,6 +46,17 @@ func (w *World) Legal(c Choice) error {
 	return err
 }
 
+// Due reports whether a call that waits for its client can be made: the client is up, awaits no response, and accepts
+// the call. If such an idle client refuses it, the error says why.
+func (w *World) Due(call Choice) (bool, error) {
+	client := call.From
+	if w.Node(client) == nil || !w.Up(client) || w.History().Pending(client) != nil {
+		return false, nil
+	}
+	refusal := w.Legal(call)
+	return refusal == nil, refusal
+}
+
 // Resolve returns the complete, canonical form of a choice that may omit what is unambiguous or use
 // display names. It returns a *Refusal if the choice cannot be taken.
 func (w *World) Resolve(c Choice) (Choice, error) {

@@ -2,6 +2,7 @@ package script
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -185,6 +186,7 @@ func (p *Player) playDelay(e *Entry, ev *Event) error {
 	switch {
 	case err == nil:
 		p.delays = e.addTo(p.delays, delivery)
+		p.delayLines[delivery] = e.Line
 	case p.isLenient():
 		ev.Skipped = true
 		ev.Notice = p.errorf(e, "the delay is left out: %s", err).Error()
@@ -201,10 +203,13 @@ func (p *Player) checkRelease(e *Entry) error {
 	}
 
 	c, err := p.at.World.Resolve(e.Choice)
-	if err == nil && !slices.Contains(delayedAt(p.at, p.delays), asDelivery(c)) {
-		return errors.New("that message is not delayed; expected an earlier line 'delay', or " + e.Choice.Line())
+	if err != nil || slices.Contains(delayedAt(p.at, p.delays), asDelivery(c)) {
+		return nil
 	}
-	return nil
+	if line := p.delayLines[asDelivery(c)]; line > 0 {
+		return fmt.Errorf("that message is not delayed any more, because the run has gone back or released it since line %d; expected that line again, or %s", line, e.Choice.Line())
+	}
+	return errors.New("that message is not delayed; expected an earlier line 'delay', or " + e.Choice.Line())
 }
 
 // heldBack returns the deliveries that "deliver all" and "until" leave out at the player's position.

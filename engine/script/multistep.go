@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/callqueue"
 	"synod/internal/prose"
 )
 
@@ -174,10 +175,10 @@ func withPatientClients(m engine.Menu, sys *engine.System) engine.Menu {
 	return m
 }
 
-// runUntil previews default steps until x is true. If x never becomes true, it
+// runUntil previews default steps until x is true. A queued request that is due comes first. If x never becomes true, it
 // returns the point where it stopped and the reason.
 func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engine.Choice, at *timeline.Point, why string, err error) {
-	from := p.at
+	from, queue := p.at, p.queue.Calls
 	for at = from; ; {
 		yes, err := x.HoldsAt(at)
 		if err != nil || yes {
@@ -187,13 +188,17 @@ func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engin
 		if inTurn {
 			since = from
 		}
-		c, ok := Onward(at, since, menu)
+		c, ok := callqueue.FirstDue(queue, at.World)
+		if !ok {
+			c, ok = Onward(at, since, menu)
+		}
 		switch {
 		case !ok:
 			return nil, at, fmt.Sprintf("it is not true after %d steps, and no further step is possible", len(steps)), nil
 		case len(steps) == MostUntil:
 			return nil, at, fmt.Sprintf("it is still not true after %d steps, of which most were %s", MostUntil, p.summarizeSteps(steps, at.World)), nil
 		}
+		queue = callqueue.After(queue, at.World, c)
 		if at, err = at.Preview(c); err != nil {
 			return nil, at, "", err
 		}

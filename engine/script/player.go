@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/callqueue"
 )
 
 // Event is the result of playing one entry.
@@ -40,7 +41,9 @@ type Player struct {
 	corrected bool // a step has differed from the file because a rule was corrected
 	failed    bool // an entry failed, so no more can be played
 
-	delays []engine.Choice // the deliveries that have been delayed since the last move
+	queue      callqueue.Tracker[*timeline.Point, engine.Choice]
+	delays     []engine.Choice       // the deliveries that have been delayed since the last move
+	delayLines map[engine.Choice]int // the line that has last delayed each delivery
 	// skipsDelayed is set by the first Delay entry. A file of an earlier release has none, and its lines with "all"
 	// and "until" keep their steps.
 	skipsDelayed bool
@@ -53,6 +56,7 @@ func NewPlayer(s *Script, w *engine.World) *Player { return newPlayer(s.expandMu
 func newPlayer(s *Script, w *engine.World) *Player {
 	t := timeline.New(w)
 	p := &Player{script: s, timeline: t, at: t.Start(), points: newPointIndex(t.Start()), marks: map[string]*timeline.Point{}, menu: s.Head.Config.Menu}
+	p.delayLines = map[engine.Choice]int{}
 	p.countRemaining()
 	return p
 }
@@ -193,7 +197,9 @@ func (p *Player) playEntry(e *Entry, ev *Event) error {
 		return p.playBack(e)
 	case Delay:
 		return p.playDelay(e, ev)
-	case Queue, WhatIf:
+	case Queue:
+		return p.playQueue(e)
+	case WhatIf:
 		return p.checkFutureSteps(e)
 	case Unlock:
 		applyUnlock(&p.menu, e, false)
@@ -215,6 +221,7 @@ func (p *Player) wrapError(e *Entry, err error) error {
 // playChoice takes the step of an entry. An impossible step is an error, unless the player is lenient, as it is for
 // an outdated recording. It then skips the step and puts a notice in ev.
 func (p *Player) playChoice(e *Entry, ev *Event) error {
+	before := p.at.World
 	reached, err := p.takeChoice(e)
 	switch {
 	case err != nil && p.isLenient():
@@ -228,6 +235,7 @@ func (p *Player) playChoice(e *Entry, ev *Event) error {
 	}
 
 	p.points.add(reached)
+	p.queue.Step(before, reached.Choice, reached)
 	p.delays = nil
 
 	// In an exercise, p.shown has the points that the script has only demonstrated. This one is now the student's own.
@@ -394,6 +402,7 @@ func (p *Player) playBack(e *Entry) error {
 	}
 
 	p.timeline.Jump(to)
+	p.queue.Jump(to)
 	p.delays = nil
 	return nil
 }
@@ -412,6 +421,16 @@ func (p *Player) backTarget(e *Entry) (*timeline.Point, error) {
 		return to, nil
 	}
 	return nil, errors.New("the run so far has no point '" + abbreviate(e.Text) + "'; expected a mark or a point such as a11")
+}
+
+// playQueue queues a request, or cancels the latest one. Only "until" makes such a request by itself.
+func (p *Player) playQueue(e *Entry) error {
+	if e.Hides == Undone {
+		p.queue.Cancel()
+	} else {
+		p.queue.Add(e.Choice)
+	}
+	return p.checkFutureSteps(e)
 }
 
 // checkFutureSteps returns an error if a queued request, or a step of a what-if, is invalid in every state. Such steps

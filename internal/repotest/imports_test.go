@@ -16,6 +16,7 @@ var packages = map[string]importRule{
 	".":                            {[]string{"ui", "ui/"}, []string{"github.com/spf13/cobra"}},
 	"docs":                         {},
 	"internal/testenv":             {outside: []string{"pgregory.net/rapid"}},
+	"internal/callqueue":           {},
 	"internal/chart":               {},
 	"internal/checkplan":           {},
 	"internal/delayname":           {},
@@ -31,7 +32,7 @@ var packages = map[string]importRule{
 	"engine/text":                  {outside: []string{"golang.org/x/text/unicode/norm"}},
 	"engine/pairs":                 {[]string{"engine/text"}, []string{"github.com/goccy/go-yaml"}},
 	"engine/timeline":              {inside: []string{"engine", "internal/persistent"}},
-	"engine/script":                {[]string{"engine", "engine/pairs", "engine/text", "engine/timeline", "internal/delayname"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
+	"engine/script":                {[]string{"engine", "engine/pairs", "engine/text", "engine/timeline", "internal/callqueue", "internal/delayname"}, []string{"github.com/goccy/go-yaml", "github.com/expr-lang/expr"}},
 	"engine/explore":               {inside: []string{"engine"}},
 	// Separate from enginetest, which engine/explore's own tests import: that would be a cycle.
 	"engine/explore/exploretest":     {inside: []string{"engine", "engine/explore", "engine/enginetest"}},
@@ -62,7 +63,7 @@ var packages = map[string]importRule{
 	"internal/vectortext":            {},
 	"internal/styled":                {},
 	"internal/relay":                 {},
-	"ui/run":                         {inside: []string{"ui/internal/playback/", "ui/internal/file/", "engine", "engine/", "presets", "ui/ask", "ui/show", "ui/store"}},
+	"ui/run":                         {inside: []string{"ui/internal/playback/", "ui/internal/file/", "engine", "engine/", "internal/callqueue", "presets", "ui/ask", "ui/link", "ui/show", "ui/store"}},
 	"ui/talk":                        {inside: []string{"engine", "engine/script", "engine/timeline", "ui/internal/playback/", "ui/internal/course/", "ui/internal/file/", "presets", "ui/canvas", "ui/internal/picture/", "ui/internal/solve/", "ui/run", "ui/show", "ui/store"}},
 	"ui/notes":                       {[]string{"engine", "engine/script", "ui/canvas", "ui/run", "ui/show", "ui/store"}, []string{"charm.land/"}},
 	"ui/scene":                       {inside: []string{"engine", "engine/timeline", "ui/internal/playback/", "ui/show"}},
@@ -115,7 +116,7 @@ var forTests = []string{"internal/testenv", "engine/enginetest", "engine/explore
 // pure lists the pure package trees, nondeterministic the exceptions that use random sources or
 // goroutines, and impureImports what pure packages may not import.
 var (
-	pure = []string{"engine", "paxos", "quorum", "presets", "internal/chart", "internal/checkplan", "internal/delayname", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
+	pure = []string{"engine", "paxos", "quorum", "presets", "internal/callqueue", "internal/chart", "internal/checkplan", "internal/delayname", "internal/styled", "internal/progress", "internal/subject", "internal/prose", "internal/vectortext", "paxos/internal/formula", "presets/internal/foundations/clocks", "presets/internal/foundations/replicas",
 		"ui/internal/solve/textbook/sat", "ui/internal/solve/textbook/raftlog", "ui/internal/solve/textbook/acceptors", "internal/consistency", "ui/internal/solve/textbook/clocks",
 		"ui/internal/solve/textbook/vectors", "ui/internal/solve/textbook/quorums"}
 	nondeterministic = []string{"engine/explore", "quorum/staleness", "engine/maelstrom/maelstromtest"}

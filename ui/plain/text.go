@@ -28,12 +28,19 @@ const wrapWidth = 80
 func (r *Run) Text(out io.Writer, o Options) error {
 	t := &textPrinter{out: bufio.NewWriter(out), Options: o, run: r}
 	t.printHeader()
+
+	var tracker explain.InputTracker
 	for i, inputs := range explain.ListInputs(r.Events) {
+		t.printRemarks(tracker.Add(&r.Events[i]))
 		for _, input := range inputs {
 			t.printLine("   -  %s", input)
 		}
 		t.printEvent(&r.Events[i])
 	}
+	if r.Err == nil {
+		t.printRemarks(tracker.Finish(r.End.State()))
+	}
+
 	t.printSummary()
 	return t.out.Flush()
 }
@@ -54,6 +61,13 @@ func (t *textPrinter) printLine(format string, args ...any) {
 	t.out.WriteString(strings.TrimRight(s, " "))
 	t.out.WriteByte('\n')
 	t.needsGap = true
+}
+
+// printRemarks prints sentences about inputs, in the column of the steps.
+func (t *textPrinter) printRemarks(sentences []string) {
+	for _, sentence := range sentences {
+		t.printLine("   -  %s", sentence)
+	}
 }
 
 // printGap prints a blank line, unless the last line was blank.

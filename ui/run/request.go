@@ -9,7 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/ui/internal/playback/whatif"
+	"synod/internal/callqueue"
 )
 
 const msgQueued = "%s is still waiting for a response. It sends your request next."
@@ -142,13 +142,7 @@ func queueLine(call engine.Choice) script.Entry {
 
 // dueRequest returns the oldest queued call that its client can make now, or false if there is none.
 func (s *Session) dueRequest() (engine.Choice, bool) {
-	w := s.Time.Cursor().World
-	for _, q := range s.Inputs.Queued(s.Time) {
-		if whatif.IsIdle(w, q.Choice.From) && w.Legal(q.Choice) == nil {
-			return q.Choice, true
-		}
-	}
-	return engine.Choice{}, false
+	return callqueue.FirstDue(s.Queued(), s.Time.Cursor().World)
 }
 
 // issueQueued issues every queued call whose client has become idle. It returns only the first problem for display: a
@@ -164,7 +158,7 @@ func (s *Session) issueQueued() (msg string) {
 
 	w := s.Time.Cursor().World
 	for _, call := range s.Queued() {
-		if err := w.Legal(call); err != nil && whatif.IsIdle(w, call.From) {
+		if _, err := w.Due(call); err != nil {
 			msg = cmp.Or(msg, err.Error())
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/callqueue"
 )
 
 // Request is a call of the user that waits until its client is idle.
@@ -48,22 +49,10 @@ func (a *Account) queueAt(p *timeline.Point, inputs []script.Entry) []Request {
 	return queue
 }
 
-// queueAfterStep returns what is left of a queue after the step to p, which may make one of its calls. A call that its
-// idle client has refused is given up.
-func queueAfterStep(queue []Request, p *timeline.Point) (left []Request) {
-	isMade := false
-	for _, request := range queue {
-		switch {
-		case !isMade && request.Choice == p.Choice:
-			isMade = true
-		case !IsIdle(p.Parent.State(), request.Choice.From) || p.Parent.State().Legal(request.Choice) == nil:
-			left = append(left, request)
-		}
+// queueAfterStep returns what is left of a queue after the step to p.
+func queueAfterStep(queue []Request, p *timeline.Point) []Request {
+	if len(queue) == 0 { // the usual case needs no state
+		return nil
 	}
-	return left
-}
-
-// IsIdle reports whether a client is up, and waits for no response.
-func IsIdle(w *engine.World, client engine.NodeID) bool {
-	return w.Node(client) != nil && w.Up(client) && w.History().Pending(client) == nil
+	return callqueue.AfterFunc(queue, func(r Request) engine.Choice { return r.Choice }, p.Parent.State(), p.Choice)
 }
