@@ -51,7 +51,7 @@ func (a *app) exportCommand() *cobra.Command {
 			return err
 		}
 		source, point := cutPoint(args[0])
-		if point != "" {
+		if point != "" && !opensAtItsBeginning(args[0]) {
 			if e.given("steps") {
 				return usageErrorf("%s and --steps both select steps; use one of them", args[0])
 			}

@@ -27,7 +27,7 @@ func (a *app) fmtCommand() *cobra.Command {
 			return a.writeScript(&to, s)
 		case to.isFile():
 			return usageErrorf("--write changes the file in place, and -o writes another file; use only one")
-		case src.preset || args[0] == "-":
+		case src.preset || src.isLink || args[0] == "-":
 			return usageErrorf("--write needs a file, and %s is not one", src.name)
 		case text == string(src.text):
 			return nil

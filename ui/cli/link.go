@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"net/url"
 	"os"
+	"strconv"
 	"strings"
 
 	"synod/engine/script"
+	"synod/engine/text"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/config"
@@ -25,11 +27,11 @@ const linkFormat = clip.LinkFormat
 // siteSetting is the URL of the web app that opens exported links.
 var siteSetting = config.Setting{Name: "site", Check: checkSite}
 
-func checkSite(text string) error {
-	if u, err := url.Parse(text); err == nil && (u.Scheme == "http" || u.Scheme == "https" || u.Scheme == "file") && u.Host+u.Path != "" {
+func checkSite(address string) error {
+	if u, err := url.Parse(address); err == nil && (u.Scheme == "http" || u.Scheme == "https" || u.Scheme == "file") && u.Host+u.Path != "" {
 		return nil
 	}
-	return fmt.Errorf("site cannot be '%s'; expected the address of a page, such as https://example.org/synod/", text)
+	return fmt.Errorf("site cannot be '%s'; expected the address of a page, such as https://example.org/synod/", address)
 }
 
 // resolveSiteURL returns the site setting, without any fragment, from the flag, the environment or
@@ -118,15 +120,61 @@ func isUnchangedPreset(name string, s *script.Script) bool {
 	return ok && p.Script.Print() == s.Print()
 }
 
-// readLink returns the run in a link. If the link has a comparison, that becomes the default of
-// --beside.
-func (a *app) readLink(fragment string) (source, error) {
-	c, err := link.Decode(fragment)
+// cutLink splits a link such as https://example.org/#basic-paxos@3 into what it opens, and the point at which it opens.
+func cutLink(address string) (run, at string) {
+	_, fragment, _ := strings.Cut(address, "#")
+	run, at, _ = strings.Cut(fragment, "@")
+	return run, at
+}
+
+// isLink reports whether arg is a link to a run or to a built-in scenario, and not the name of a file.
+func isLink(arg string) bool {
+	run, _ := cutLink(arg)
+	if run == "" || strings.ContainsAny(arg, " \t\n") {
+		return false
+	}
+	_, isPreset := presets.Find(run)
+	return (link.Is(run) || isPreset) && !isRegularFile(arg)
+}
+
+// opensAtItsBeginning reports whether arg is a link whose suffix, such as @0, only repeats where its run begins. An
+// exported link has that suffix.
+func opensAtItsBeginning(arg string) bool {
+	run, at := cutLink(arg)
+	s, err := link.Read(run)
+	return err == nil && at == strconv.Itoa(s.Head.Begin)
+}
+
+// followLink returns what src links to if its text is only a link, as in the file that an export writes. Otherwise it
+// returns src.
+func followLink(src source) (source, error) {
+	if len(src.text) > maxPlaylistLine {
+		return src, nil
+	}
+	content, _ := text.Read(src.text) // what is not text is reported later
+	if address := strings.TrimFunc(content, text.Unseen); isLink(address) {
+		return readLink(address)
+	}
+	return src, nil
+}
+
+// linkedRunName names a run that is known only from its link.
+const linkedRunName = "the run in the link"
+
+// readLink returns the run in a link.
+func readLink(address string) (source, error) {
+	run, at := cutLink(address)
+	if p, ok := presets.Find(run); ok {
+		return source{name: p.Name, text: p.Source, preset: true, isLink: true, at: at}, nil
+	}
+
+	c, err := link.Decode(run)
 	if err != nil {
 		return source{}, usageErrorf("%w", err)
 	}
-	if c.Beside != "" && a.screen.beside == nil {
-		a.screen.beside = &ui.Beside{Words: show.Clean(c.Beside), Open: c.Second}
+	src := source{name: linkedRunName, text: []byte(c.Run.Print()), isLink: true, at: at}
+	if c.Beside != "" {
+		src.beside = &ui.Beside{Words: show.Clean(c.Beside), Open: c.Second}
 	}
-	return source{name: "the run in the link", text: []byte(c.Run.Print())}, nil
+	return src, nil
 }

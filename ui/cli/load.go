@@ -17,9 +17,9 @@ import (
 	"synod/engine/script"
 	"synod/engine/text"
 	"synod/presets"
+	"synod/ui"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/link"
 )
 
 // source is the text of a script or playlist, with its origin.
@@ -29,22 +29,28 @@ type source struct {
 	preset   bool
 	playlist bool // a built-in playlist
 	piped    bool // it is standard input
+
+	isLink bool       // it was named by a link, or by a file that holds one
+	at     string     // the point at which the link opens, or ""
+	beside *ui.Beside // what the link compares its run with, or nil
 }
 
 // maxSourceSize bounds how much input is read. The parser rejects a script of this size.
 const maxSourceSize = script.MaxFileSize + 1
 
 // readSource reads what arg names: standard input for "-", a link, a built-in scenario, a file, a
-// built-in playlist, or a lecture's demonstration, in that order.
+// built-in playlist, or a lecture's demonstration, in that order. A text that is only a link stands for that link.
 func (a *app) readSource(arg string) (source, error) {
 	if arg == "-" {
 		a.protectInput(a.in)
 		text, err := io.ReadAll(io.LimitReader(a.in, maxSourceSize))
-		return source{name: "standard input", text: text, piped: true}, err
+		if err != nil {
+			return source{}, err
+		}
+		return followLink(source{name: "standard input", text: text, piped: true})
 	}
-	if _, run, _ := strings.Cut(arg, "#"); link.Is(run) {
-		run, _, _ = strings.Cut(run, "@") // the step at which a page opens it
-		return a.readLink(run)
+	if isLink(arg) {
+		return readLink(arg)
 	}
 	if a.generated != nil && arg == a.generated.name {
 		return *a.generated, nil
@@ -55,9 +61,6 @@ func (a *app) readSource(arg string) (source, error) {
 	f, err := os.Open(arg)
 	if p, ok := presets.FindPlaylist(arg); ok && err != nil {
 		return source{name: p.Name, text: p.Text, playlist: true}, nil
-	}
-	if p, ok := findLinkedPreset(arg); ok && err != nil {
-		return source{name: p.Name, text: p.Source, preset: true}, nil
 	}
 	if errors.Is(err, fs.ErrNotExist) && isRegularFile(arg+scriptExt) {
 		return a.readSource(arg + scriptExt)
@@ -74,17 +77,16 @@ func (a *app) readSource(arg string) (source, error) {
 	if err != nil {
 		return source{}, readError(arg, err)
 	}
-	return source{name: arg, text: text}, nil
+	return followLink(source{name: arg, text: text})
 }
 
-// findLinkedPreset returns the built-in scenario in a link such as https://example.org/#basic-paxos@3.
-func findLinkedPreset(url string) (presets.Preset, bool) {
-	_, fragment, _ := strings.Cut(url, "#")
-	name, _, _ := strings.Cut(fragment, "@")
-	if name == "" {
-		return presets.Preset{}, false
-	}
-	return presets.Find(name)
+// readShownSource is readSource for the run that a command shows. A link supplies the defaults for the point to open
+// at, and for --beside.
+func (a *app) readShownSource(arg string) (source, error) {
+	src, err := a.readSource(arg)
+	a.screen.at = cmp.Or(a.screen.at, src.at)
+	a.screen.beside = cmp.Or(a.screen.beside, src.beside)
+	return src, err
 }
 
 // scriptExt may be left out of a file's name.
@@ -139,22 +141,22 @@ func adviseOnUnknownScenario(name string) string {
 	return cmp.Or(suggestEntry(name), "synod list shows them")
 }
 
-// loadScript reads and parses the script that arg names, and returns it with its base name. It
-// rejects playlists.
+// loadScript reads and parses the script that arg names, and returns it with its base name.
 func (a *app) loadScript(arg string) (*script.Script, string, error) {
 	src, err := a.readSource(arg)
 	if err != nil {
 		return nil, "", err
 	}
-	if isPlaylist(src) {
-		return nil, "", usageErrorf("%s is not a scenario: it has no header with 'synod: 1'; a playlist works with synod open, run and notes", src.name)
-	}
 	return a.parseSource(src)
 }
 
-// parseSource parses src and returns the script with its base name. If a killed program left a
+// parseSource parses src and returns the script with its base name. It rejects playlists. If a killed program left a
 // recording's last line incomplete, that line is dropped with a warning.
 func (a *app) parseSource(src source) (*script.Script, string, error) {
+	if isPlaylist(src) {
+		return nil, "", usageErrorf("%s is not a scenario: it has no header with 'synod: 1'; a playlist works with synod open, run and notes", src.name)
+	}
+
 	s, truncated, err := recfile.Parse(src.name, src.text)
 	if truncated {
 		a.warnf("%s: the last line is incomplete and was ignored", src.name)
@@ -172,10 +174,10 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 
 	var warnings []string
 	if err == nil {
-		s, warnings, err = recfile.ResolveAndWarn(s)
+		s, warnings, err = recfile.Resolve(s)
 	}
 	if !a.isResuming {
-		a.warnOfUpgrade(warnings)
+		a.warnOfIgnoredLines(warnings)
 	}
 	if err == nil {
 		s.GoOn, s.BuiltIn = a.goOn, src.preset
@@ -199,8 +201,8 @@ func parseBeforeDamage(src source, err error) *script.Script {
 	return s
 }
 
-// warnOfUpgrade reports the comments of an earlier release that have no effect.
-func (a *app) warnOfUpgrade(warnings []string) {
+// warnOfIgnoredLines reports the comments that should have an effect, and have none.
+func (a *app) warnOfIgnoredLines(warnings []string) {
 	const maxListed = 5
 	for _, warning := range warnings[:min(len(warnings), maxListed)] {
 		a.warnf("%s", warning)
@@ -238,9 +240,14 @@ func (a *app) applyLabels(s *script.Script) error {
 	return nil
 }
 
-// loadLabelled is loadScript followed by applyLabels.
+// loadLabelled is loadScript for the run that a command shows, followed by applyLabels.
 func (a *app) loadLabelled(arg string) (*script.Script, string, error) {
-	s, name, err := a.loadScript(arg)
+	src, err := a.readShownSource(arg)
+	if err != nil {
+		return nil, "", err
+	}
+
+	s, name, err := a.parseSource(src)
 	if err == nil {
 		err = a.applyLabels(s)
 	}

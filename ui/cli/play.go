@@ -105,7 +105,7 @@ func namesOnlyProtocol(arg string) bool {
 func namesScript(arg string) bool {
 	_, isPreset := presets.Find(arg)
 	info, err := os.Stat(arg)
-	return isPreset || (err == nil && !info.IsDir())
+	return isPreset || isLink(arg) || (err == nil && !info.IsDir())
 }
 
 // playCluster runs a protocol's cluster, or lets a scenario or a recording run on. Without a screen

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -32,7 +33,7 @@ func isPlaylist(src source) bool {
 	if src.playlist {
 		return true
 	}
-	if src.preset || src.piped || strings.HasSuffix(src.name, scriptExt) || len(src.text) > maxPlaylistSize {
+	if src.preset || src.piped || src.isLink || strings.HasSuffix(src.name, scriptExt) || len(src.text) > maxPlaylistSize {
 		return false
 	}
 	lines, _ := playlistLines(src)
@@ -116,7 +117,7 @@ func (a *app) loadPlaylistEntry(list, line string) (out ui.Scene, err error) {
 			line = code
 		}
 	}
-	if out.Script, out.Name, err = a.loadPlaylistScript(list, line); err == nil {
+	if out, err = a.loadPlaylistScene(list, line); err == nil {
 		err = a.applyLabels(out.Script)
 	}
 	if with := strings.Trim(text.Plain(options["with"]), `"'`); with != "" && err == nil {
@@ -126,8 +127,13 @@ func (a *app) loadPlaylistEntry(list, line string) (out ui.Scene, err error) {
 	}
 	if second := options["beside"]; second != "" && err == nil {
 		out.Beside = &ui.Beside{Words: text.Plain(second)}
-		if !ui.IsChange(out.Beside.Words) {
-			out.Beside.Open, _, err = a.loadPlaylistScript(list, second)
+		if !ui.IsChange(out.Beside.Words) || isLink(second) {
+			var other ui.Scene
+			other, err = a.loadPlaylistScene(list, second)
+			out.Beside.Open = other.Script
+			if isLink(second) {
+				out.Beside.Words = other.Name
+			}
 		}
 		if err == nil {
 			err = checkComparison(out.Script, out.Beside.Words, out.Beside.Open)
@@ -142,22 +148,34 @@ const maxPlaylistLine = 4 << 10
 // startStep matches NAME@STEP.
 var startStep = regexp.MustCompile(`^(.+)@(\d{1,7})$`)
 
-// loadPlaylistScript loads the script that a playlist names as NAME or NAME@STEP.
-func (a *app) loadPlaylistScript(list, entry string) (*script.Script, string, error) {
+// loadPlaylistScene loads the script that a playlist names as NAME or NAME@STEP. NAME may be a link.
+func (a *app) loadPlaylistScene(list, entry string) (scene ui.Scene, err error) {
 	name, found := resolveEntryName(list, entry)
-	step := -1
+	at := ""
 	if m := startStep.FindStringSubmatch(name); m != nil && !found {
-		step, _ = strconv.Atoi(m[2])
+		at = m[2]
 		name, found = resolveEntryName(list, m[1])
 	}
 	if !found && strings.ContainsAny(name, " :@=") && !strings.HasSuffix(name, scriptExt) {
-		return nil, "", usageErrorf("there is no scenario or file '%s'; %s", text.Short(name), playlistEntrySyntax)
+		return scene, usageErrorf("there is no scenario or file '%s'; %s", text.Short(name), playlistEntrySyntax)
 	}
-	s, name, err := a.loadScript(playlistEntryPath(list, name))
-	if err == nil && step >= 0 {
-		s.Head.Begin = step
+
+	src, err := a.readSource(playlistEntryPath(list, name))
+	if err != nil {
+		return scene, err
 	}
-	return s, name, err
+	if scene.Script, scene.Name, err = a.parseSource(src); err != nil {
+		return scene, err
+	}
+
+	scene.Beside = src.beside
+	if scene.Name == linkedRunName { // a site names its pages after the scenes
+		scene.Name = fmt.Sprintf("link-%08x", crc32.ChecksumIEEE(src.text))
+	}
+	if step, err := strconv.Atoi(cmp.Or(at, src.at)); err == nil && step >= 0 {
+		scene.Script.Head.Begin = step
+	}
+	return scene, nil
 }
 
 // resolveEntryName returns the name on a playlist line, and whether it names a scenario or file. It
@@ -168,7 +186,7 @@ func resolveEntryName(list, line string) (name string, found bool) {
 	plain := strings.TrimSpace(text.Plain(name))
 	bare := strings.Trim(strings.TrimRight(listBullet.ReplaceAllString(plain, ""), ",; "), "\"'` ")
 	for _, name := range slices.Compact([]string{strings.TrimFunc(line, text.Unseen), name, plain, bare, strings.ReplaceAll(bare, `\`, "/"), bare + scriptExt}) {
-		if _, ok := presets.Find(name); ok {
+		if _, ok := presets.Find(name); ok || isLink(name) {
 			return name, true
 		}
 		if _, err := os.Stat(playlistEntryPath(list, name)); name != "" && err == nil {
@@ -181,19 +199,27 @@ func resolveEntryName(list, line string) (name string, found bool) {
 // listBullet matches the bullet or number that starts a list item.
 var listBullet = regexp.MustCompile(`^([-*+•]|\d+[.)])\s+`)
 
-// stripComment removes a # comment at the start of a line or after a space, and trims the rest.
+// commentSign matches the # that starts a comment: at the start of a line, or after a space.
+var commentSign = regexp.MustCompile(`(?:^|[\s\p{Z}\p{Cf}])#`)
+
+// stripComment removes the comment of a line, and trims the rest. A link without a site starts with # too.
 func stripComment(line string) string {
 	line = strings.TrimFunc(line, text.Unseen)
-	if i := strings.IndexByte(line, '#'); i == 0 || (i > 0 && strings.TrimRightFunc(line[:i], text.Unseen) != line[:i]) {
-		line = line[:i]
+	for _, sign := range commentSign.FindAllStringIndex(line, -1) {
+		if !bareLink.MatchString(line[sign[1]:]) {
+			return strings.TrimFunc(line[:sign[0]], text.Unseen)
+		}
 	}
-	return strings.TrimFunc(line, text.Unseen)
+	return line
 }
+
+// bareLink matches the start of the run in a link.
+var bareLink = regexp.MustCompile(`^run\d+=`)
 
 // playlistEntryPath resolves name against the playlist's directory, unless it is a built-in
 // scenario.
 func playlistEntryPath(list, name string) string {
-	if _, ok := presets.Find(name); ok || filepath.IsAbs(name) || name == "-" {
+	if _, ok := presets.Find(name); ok || isLink(name) || filepath.IsAbs(name) || name == "-" {
 		return name
 	}
 	file := filepath.Join(filepath.Dir(list), name)
@@ -215,7 +241,7 @@ func allScenes() []ui.Scene {
 // loadScriptOrPlaylist loads what arg names and applies --labels and --with. For a playlist, it
 // returns the first script and the whole list.
 func (a *app) loadScriptOrPlaylist(arg string) (s *script.Script, name string, list []ui.Scene, err error) {
-	src, err := a.readSource(arg)
+	src, err := a.readShownSource(arg)
 	if err != nil {
 		return nil, "", nil, err
 	}

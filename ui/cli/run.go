@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/share/clip"
 	"synod/ui/plain"
 	"synod/ui/store"
 )
@@ -172,6 +173,9 @@ func (a *app) runAll(list []ui.Scene) error {
 // checkOpeningStep returns an error if a run never reaches the step at which it should open, as for NAME@999.
 func checkOpeningStep(r *plain.Run) error {
 	begin, last := r.Script.Head.Begin, 0
+	if kept, err := clip.Kept(r); err == nil {
+		r = kept
+	}
 	for _, ev := range r.Events {
 		if ev.Point != nil {
 			last = max(last, ev.Point.Step)
@@ -215,7 +219,7 @@ func (a *app) fixFile(arg string) error {
 	if err != nil {
 		return err
 	}
-	if src.preset || arg == "-" {
+	if src.preset || src.isLink || arg == "-" {
 		return usageErrorf("--fix needs a file, and %s is not one", src.name)
 	}
 	if isPlaylist(src) {

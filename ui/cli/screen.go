@@ -238,11 +238,15 @@ func (a *app) loadBeside(what string) error {
 		return nil
 	}
 	a.screen.beside = &ui.Beside{Words: what}
-	if ui.IsChange(what) {
+	if ui.IsChange(what) && !isLink(what) {
 		return nil
 	}
-	s, _, err := a.loadScript(what)
+
+	s, name, err := a.loadScript(what)
 	a.screen.beside.Open = s
+	if isLink(what) {
+		a.screen.beside.Words = name
+	}
 	return err
 }
 
@@ -295,8 +299,8 @@ func (a *app) continueLast(layoutGiven bool) error {
 		}
 		a.screen.at = ui.AtEnd
 		a.screen.source = run.SourceOf(s, a.restoreSource(&r), r.Name, presets.Protocols())
-		_, warnings := recfile.Upgrade(s, nil, a.screen.source) // the source has the script of an old what-if
-		a.warnOfUpgrade(warnings)
+		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
+		a.warnOfIgnoredLines(warnings)
 		if layout := store.KeptLayout(r.Path); !layoutGiven && slices.Contains(ui.Layouts, layout) {
 			a.screen.layout = layout
 		}

@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"synod/ui/export"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/share/clip"
 )
 
 // trimCommand returns synod trim, which extracts a range of a run. Earlier steps remain, since
@@ -34,9 +37,24 @@ func (a *app) trimCommand() *cobra.Command {
 		case x.To < x.From:
 			return usageErrorf("--steps %s: the range contains no step; the run has steps 1 to %d", steps, r.End.Step)
 		}
-		trimmed := recfile.Copy(r.Script, r.Events, recfile.Steps(r.Line(), max(0, x.From-1), x.To))
-		if err := a.writeScript(&to, trimmed); err != nil {
+		if r, err = clip.Kept(r); err != nil {
 			return err
+		}
+
+		line, begin := r.Line(), max(0, x.From-1)
+		selection, end := recfile.Steps(line, 0, 0), x.To
+		if strings.HasSuffix(steps, "..") {
+			end = 0
+		}
+		if x.To > 0 {
+			selection = recfile.Trimmed(line, begin, end)
+		}
+		if err := a.writeScript(&to, recfile.Copy(r.Script, r.Events, selection)); err != nil {
+			return err
+		}
+
+		if warning := recfile.DescribeCutEndings(line, begin, end, nil); warning != "" {
+			a.warnf("%s", warning)
 		}
 		if x.From > 1 {
 			a.warnf("the steps before %d are kept, because later ones depend on them; they have no narration, and the file opens after them", x.From)

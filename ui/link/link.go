@@ -52,9 +52,9 @@ type Contents struct {
 	Second *script.Script // may be nil
 }
 
-// Of returns the link to a run: its configuration, steps, branches, marks and trim, with who has acted and what is
-// delayed or queued. The timing, the text (summary, narration, chapters and questions) and the rest of a what-if's
-// script are included if they fit, and go in that order.
+// Of returns the link to a run: its configuration, steps, branches, marks, staging and trim, with who has acted and what
+// is delayed or queued. The timing, the text (summary, narration, evidence, chapters and questions) and the rest of a
+// what-if's script are included if they fit, and go in that order.
 func Of(s *script.Script) (string, error) { return Contents{Run: s}.Encode() }
 
 // extras selects what a link carries besides the steps.
@@ -91,7 +91,7 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 		if e.Kind == script.WhatIf {
 			return !include.rest
 		}
-		return !recfile.AffectsRun(e) && !(include.text && recfile.IsText(e))
+		return !recfile.AffectsRun(e) && !(include.text && recfile.IsTextOrGloss(e))
 	})
 	if !include.timing {
 		entries = recfile.WithoutTiming(entries)

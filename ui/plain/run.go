@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/file/recfile"
 )
 
 // Run is a script that has been played to its end, or until it failed.
@@ -13,7 +14,7 @@ type Run struct {
 	Script *script.Script
 	Start  *engine.World
 	Events []script.Event
-	End    *timeline.Point // the last point
+	End    *timeline.Point // the last point, unless that is undone or removed
 	Steps  int             // number of steps taken
 	Held   int             // number of expectations that hold
 	Failed int             // number of expectations that fail
@@ -33,7 +34,7 @@ func Play(s *script.Script, protocols engine.Registry) (*Run, error) {
 	for {
 		ev, more := player.Next()
 		if !more {
-			r.End = player.At()
+			r.End = recfile.KeptEnd(s, r.Events, player.At())
 			return r, nil
 		}
 		r.addEvent(ev)

@@ -13,6 +13,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/whatif"
+	"synod/ui/link"
 	"synod/ui/show"
 )
 
@@ -116,7 +117,7 @@ func (sec *Second) Place(p *timeline.Point) (right *timeline.Point, moment int) 
 	return sec.Run[min(to, len(sec.Run)-1)], moment
 }
 
-// Beside returns the run to compare with that words names: a branch or point, a scenario, or the
+// Beside returns the run to compare with that words names: a branch or point, a scenario, a link, or the
 // same choices under a changed configuration.
 func (s *Session) Beside(words string, protocols engine.Registry) (*Second, error) {
 	if run := s.findRun(words); run != nil {
@@ -125,6 +126,14 @@ func (s *Session) Beside(words string, protocols engine.Registry) (*Second, erro
 	}
 	if p, ok := presets.Find(words); ok {
 		return s.Abreast(p.Script, words, protocols)
+	}
+	if _, fragment, _ := strings.Cut(words, "#"); link.Is(fragment) {
+		fragment, _, _ = strings.Cut(fragment, "@")
+		linked, err := link.Read(fragment)
+		if err != nil {
+			return nil, err
+		}
+		return s.Abreast(linked, "link", protocols)
 	}
 	if !IsChange(words) {
 		return nil, errors.New("'" + words + "' is not a branch, a scenario or a change; expected one such as b, first-steps, or " + HintChange)

@@ -25,13 +25,19 @@ func initialTrim(h *script.Head) trimRange {
 	return trimRange{h.Begin, h.End}
 }
 
-// Trim returns the steps at which replays and exports of the current line begin and end. An end of 0
-// is the end of the run. Both are 0 if the trim belongs to another branch.
+// Trim returns the steps at which replays and exports of the current line begin and end. An end of 0 is the end of the
+// run. An ending that forks within the trim of another has its start, and no end. Any other line has no trim.
 func (s *Session) Trim() (begin, end int) {
-	if !s.isOnTrimmedLine() {
-		return 0, 0
+	if s.isOnTrimmedLine() {
+		return s.trim.begin, s.trim.end
 	}
-	return s.trim.begin, s.trim.end
+
+	if anchor := s.trimAnchor; anchor != nil && anchor.Step > s.trim.begin {
+		if first := anchor.Up(anchor.Step - s.trim.begin); first.On(s.Time.Line()) {
+			return s.trim.begin, 0
+		}
+	}
+	return 0, 0
 }
 
 // TrimPoint returns the point that ties the trim, the range of steps that a replay shows, to a branch. That is step 9

@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -34,6 +35,10 @@ func (s *Session) Step() action.Result {
 		return resultOf(action.WhatIfOver)
 	}
 
+	if _, isDue := s.dueRequest(); isDue { // the script has queued it, and ended
+		return action.Report(s.issueQueued())
+	}
+
 	// A counterexample to liveness ends in a cycle, which starts over.
 	if cycleStart := s.loops[s.Time.Cursor()]; cycleStart != nil {
 		s.Seek(cycleStart.Step)
@@ -46,7 +51,8 @@ func (s *Session) Step() action.Result {
 func (s *Session) Follow() string { return s.followScript().Text }
 
 // followScript plays the script's next step or jump, and the text after it. The result reports the first of these
-// that applies: a problem in the script, the script's end, an upcoming jump back, and a violated invariant.
+// that applies: a problem in the script, an input that is given up, the script's end, an upcoming jump back, and a
+// violated invariant.
 func (s *Session) followScript() action.Result {
 	if s.Coming() == nil {
 		return resultOf(action.ScriptOver)
@@ -57,17 +63,18 @@ func (s *Session) followScript() action.Result {
 		s.Record.ensureFile()
 	}
 
+	s.givenUp = nil
 	moveProblem := s.playEntry()
 	textProblem := s.playNonStepEntries()
-	msg := cmp.Or(moveProblem, textProblem)
+	msg := cmp.Or(moveProblem, textProblem, strings.Join(s.givenUp, " "))
 	s.refresh()
 
 	switch next := s.Coming(); {
 	case msg != "":
 		return action.Report(msg)
-	case next == nil:
+	case next == nil && !s.hasWhatIfStep():
 		return resultOf(action.ScriptOver)
-	case next.Kind == script.Back:
+	case next != nil && next.Kind == script.Back:
 		return resultOf(action.ScriptGoesBack)
 	}
 	return action.Report(s.Broke(s.Time.Cursor()))
@@ -78,6 +85,11 @@ func (s *Session) playEntry() string {
 	event, ok := s.advancePlayer()
 	if !ok {
 		return ""
+	}
+
+	// The user who made a recording has gone back on purpose.
+	if !s.isScriptARecording() {
+		s.givenUp = append(s.givenUp, s.inputTracker.Add(&event)...)
 	}
 
 	s.events = append(s.events, event)
@@ -117,6 +129,9 @@ func (s *Session) storeEntry(event script.Event) {
 func (s *Session) belongsInRecording(event script.Event) bool {
 	switch e := event.Entry; e.Kind {
 	case script.Narrate, script.Ask, script.Chapter, script.Evidence, script.Try, script.Keep:
+		return true
+
+	case script.Show, script.Hide, script.Highlight: // so that copies and the followers of a lecture get the same picture
 		return true
 
 	case script.Comment: // the new recording writes its own end marker

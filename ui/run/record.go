@@ -37,7 +37,10 @@ type Recording struct {
 }
 
 // ReadRecording parses a recording, even one that was truncated, with its earlier files and its edits.
-func ReadRecording(path string) (*script.Script, error) { return recfile.Read(path) }
+func ReadRecording(path string) (*script.Script, error) {
+	s, _, err := recfile.Read(path)
+	return s, err
+}
 
 // StartRecording starts recording the run. program identifies the writer, and name is the scenario
 // or file. If create is nil, no file is written.

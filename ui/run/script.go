@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -73,8 +74,11 @@ func (s *Session) Shown(pane string) bool {
 // PlayFrom fast-forwards the script to the point from which the user will watch it. at is a step number, a mark, a
 // point such as "b7", AtEnd, or "" for the opening step in the script's header. It returns the first problem, or "".
 func (s *Session) PlayFrom(at string) (msg string) {
-	if at == "" {
+	switch {
+	case at == "":
 		return s.playToOpening()
+	case at != AtEnd && recfile.HidesBranches(s.Script):
+		return s.openAmongKeptSteps(at)
 	}
 
 	msg = s.PlayTo(at)
@@ -116,6 +120,32 @@ func (s *Session) openOnFinalBranch() (msg string) {
 	return msg
 }
 
+// openAmongKeptSteps is PlayFrom for a script with undone or removed steps. Only its end tells which those are, so it
+// plays the whole script. A step number then means the first kept step that has it, and the line from there is kept too.
+func (s *Session) openAmongKeptSteps(at string) (msg string) {
+	msg = s.PlayTo(AtEnd)
+
+	visits := slices.Insert(slices.Clone(s.events), 0, script.Event{Point: s.Time.Start()})
+	i := slices.IndexFunc(visits, func(ev script.Event) bool {
+		isUndoneNumber := strconv.Itoa(ev.Point.Step) == at && s.branches().IsHidden(ev.Point)
+		return isPointCalled(ev.Point, at) && !isUndoneNumber
+	})
+	if i < 0 {
+		s.openOnFinalBranch()
+		s.Seek(s.lineEnd().Step)
+		return cmp.Or(msg, fmt.Sprintf(msgNoSuchPoint, at))
+	}
+
+	end := visits[i].Point
+	for s.scriptedChild(end) != nil {
+		end = s.scriptedChild(end)
+	}
+	s.selectLine(end)
+	s.Seek(visits[i].Point.Step)
+	s.stopFollowingScript()
+	return msg
+}
+
 // PlayTo plays the script up to a step number, a mark, a point such as "b7", or AtEnd, including
 // the narration there. It stops at the first problem, and returns it. An empty at plays nothing.
 func (s *Session) PlayTo(at string) (msg string) {
@@ -137,9 +167,11 @@ func (s *Session) PlayTo(at string) (msg string) {
 }
 
 // scriptIsAt reports whether the script is at the given step number, mark or point.
-func (s *Session) scriptIsAt(at string) bool {
-	p := s.Player.At()
-	return at != AtEnd && (strconv.Itoa(p.Step) == at || p.Name == at || p.ID() == at)
+func (s *Session) scriptIsAt(at string) bool { return at != AtEnd && isPointCalled(s.Player.At(), at) }
+
+// isPointCalled reports whether name is the step number, the mark or the ID of p.
+func isPointCalled(p *timeline.Point, name string) bool {
+	return strconv.Itoa(p.Step) == name || p.Name == name || p.ID() == name
 }
 
 // GoTo plays the script through the entry target and the narration that follows, for example to review one question of

@@ -8,6 +8,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
@@ -63,6 +64,8 @@ type Session struct {
 	slowdown         slowdown
 	stager           stager
 	playedInputs     []script.Entry // the script's inputs since its last move
+	inputTracker     explain.InputTracker
+	givenUp          []string // describes the inputs that the script's latest step has given up
 	trim             trimRange
 	trimAnchor       *timeline.Point // see TrimPoint
 	hasClearedTrim   bool            // the recording has dropped the script's trim

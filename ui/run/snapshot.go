@@ -137,7 +137,8 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 
 	// If replays are limited (trimmed) to some steps of another branch, Snapshot has ended on that branch.
 	if s.isTrimOnOtherBranch() {
-		endWithoutTrim(snapshot, s.Record.ID(s.lineEnd()))
+		snapshot.Head.Begin, snapshot.Head.End = s.Trim()
+		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
 	}
 	return snapshot, nil
 }
@@ -147,13 +148,6 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 func endOnHiddenBranch(recording *script.Script, endID string) {
 	recfile.EndAt(recording, endID)
 	recording.Entries = append(recording.Entries, script.Entry{Kind: script.Keep})
-}
-
-// endWithoutTrim makes a recording end at a point, and clears the range of steps to which replays are limited.
-func endWithoutTrim(recording *script.Script, endID string) {
-	recording.Head.Begin = 0
-	recording.Head.End = 0
-	recfile.EndAt(recording, endID)
 }
 
 func backLine(point string) string { return "back " + point + "\n" }
@@ -166,13 +160,13 @@ func (s *Session) parseRecording(text string) (*script.Script, error) {
 	}
 
 	name := cmp.Or(s.Script.File, "the recording")
-	recording, err := script.Parse(name, []byte(script.Ended(text)))
+	recording, _, err := recfile.Load(name, []byte(script.Ended(text)))
 	if err != nil {
 		return nil, err
 	}
 
 	recording.Head.Config.PlayNames = s.Script.Head.Config.PlayNames // this setting is not written to files
-	return recfile.Resolve(recording)
+	return recording, nil
 }
 
 // newScratchSession returns a new session of the same script, which is recorded in memory.

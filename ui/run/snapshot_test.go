@@ -160,7 +160,7 @@ func TestLongRecordingContinuesInNewFiles(t *testing.T) {
 		t.Fatalf("got %d files and the errors %v, want at least 3 and none", files, unkept)
 	}
 	last := filepath.Join(dir, strconv.Itoa(files)+".synod")
-	whole, err := recfile.Read(last)
+	whole, _, err := recfile.Read(last)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +170,7 @@ func TestLongRecordingContinuesInNewFiles(t *testing.T) {
 	if err := os.Remove(filepath.Join(dir, "1.synod")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := recfile.Read(last); err == nil || !strings.Contains(err.Error(), "1.synod") {
+	if _, _, err := recfile.Read(last); err == nil || !strings.Contains(err.Error(), "1.synod") {
 		t.Errorf("without the first file, got the error %v, want one that names it", err)
 	}
 }

@@ -58,8 +58,7 @@ type stager struct {
 	highlights map[*script.Entry]string
 }
 
-// stage notes the effect of a played entry. It records the entries that only stage, so that replays
-// and the followers of a lecture see the same picture.
+// stage notes the effect of a played entry.
 func (s *Session) stage(event script.Event) {
 	st := &s.stager
 	st.last = st.last.after(event.Entry)
@@ -68,9 +67,6 @@ func (s *Session) stage(event script.Event) {
 	}
 	if st.pictures != nil {
 		st.pictures[event.Point], st.highlights[event.Entry] = st.last.picture, st.last.highlight
-	}
-	if isStatePicture(event.Entry) || event.Entry.Kind == script.Highlight {
-		s.Record.addEntry(*event.Entry)
 	}
 }
 

@@ -121,8 +121,8 @@ func (s *Session) keepRestOfScript(c engine.Choice) {
 // line. If replays are trimmed to stop earlier, so is the result. It has no more steps than a what-if keeps.
 func (s *Session) scriptAfter(p *timeline.Point) (entries []script.Entry) {
 	stepsLeft := recfile.MaxRest
-	if s.trim.end > 0 && s.trim.end >= p.Step {
-		stepsLeft = min(stepsLeft, s.trim.end-p.Step)
+	if _, end := s.Trim(); end > 0 && end >= p.Step {
+		stepsLeft = min(stepsLeft, end-p.Step)
 	}
 
 	lastPlayed := s.Player.At()

@@ -1,20 +1,23 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"os"
+	"regexp"
 	"strings"
 
 	"synod/engine/script"
 	"synod/presets"
 )
 
+// editLine matches the start of an edit, even after a change by hand.
+var editLine = regexp.MustCompile(`\n#\s*[Ee]dit\s`)
+
 // hasAuthoredWork reports whether a recording has an edit, a trim, or a title, a note or a chapter that
 // is not that of a built-in scenario. It also does if the file cannot be read.
 func hasAuthoredWork(r Recording) bool {
 	text, err := os.ReadFile(r.Path)
-	if err != nil || bytes.Contains(text, []byte("\n# edit ")) {
+	if err != nil || editLine.Match(text) {
 		return true
 	}
 	const separator = "\n---\n"

@@ -115,11 +115,7 @@ func (p *Page) Resume(trace string) bool {
 // failure as Visit does.
 func (p *Page) Open(name, text string) bool {
 	return p.tryUpdate(func(m *ui.Model) error {
-		s, _, err := recfile.Parse(name, []byte(text))
-		if err != nil {
-			return err
-		}
-		s, warnings, err := recfile.ResolveAndWarn(s)
+		s, warnings, err := recfile.Load(name, []byte(text))
 		if err != nil {
 			return err
 		}

@@ -112,11 +112,8 @@ func (d *Document) Script() (*script.Script, error) {
 }
 
 func parseScript(path string, text []byte) (*script.Script, error) {
-	s, _, err := recfile.Parse(path, text)
-	if err != nil {
-		return nil, err
-	}
-	return recfile.Resolve(s)
+	s, _, err := recfile.Load(path, text)
+	return s, err
 }
 
 // Update is the next content of a document.

@@ -102,7 +102,7 @@ func Rename(path, name string) (string, error) {
 	if err := os.Rename(path, renamed); err != nil {
 		return "", fmt.Errorf("cannot rename it: %w", errors.Unwrap(err))
 	}
-	if s, err := recfile.Read(renamed); err == nil && IsAutomatic(path) {
+	if s, _, err := recfile.Read(renamed); err == nil && IsAutomatic(path) {
 		_ = store.Replace(renamed, store.Text(s.Print())) // with its edits applied; on failure the log is intact
 	}
 	return renamed, Remember(renamed)

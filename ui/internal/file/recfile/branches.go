@@ -182,3 +182,15 @@ func (b *Branches) VisibleEnd(p *timeline.Point) *timeline.Point {
 	}
 	return p
 }
+
+// KeptEnd returns where a played script ends if its undone and removed steps are ignored. The user may have gone there
+// to look at them, just before quitting.
+func KeptEnd(played *script.Script, events []script.Event, last *timeline.Point) *timeline.Point {
+	if !HidesBranches(played) {
+		return last
+	}
+	if branches := branchesOf(events); branches.IsHidden(last) {
+		return branches.VisibleEnd(last)
+	}
+	return last
+}

@@ -1,6 +1,7 @@
 package recfile
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -62,20 +63,19 @@ func Steps(path []*timeline.Point, begin, end int) Selection {
 	}
 }
 
-// Replayed selects what a replay shows of a script whose header trims it to the steps begin to end of a path.
-//
-// That is normally only the path. But a lecture that merely skips its setup must not lose its what-ifs. If the script
-// has what-ifs and its header sets no end, all branches after begin are thus kept.
-func Replayed(played *script.Script, path []*timeline.Point, begin, end int) Selection {
-	selection := Steps(path, begin, end)
-	if played.Head.End > 0 || lastIndexOf(played.Entries, script.WhatIf) < 0 {
-		return selection
+// Trimmed selects the steps begin to end of a path, with every ending that forks from them. So end cuts only the path
+// itself. If it is 0, it cuts nothing.
+func Trimmed(path []*timeline.Point, begin, end int) Selection {
+	selection := Steps(path, begin, cmp.Or(end, len(path)-1))
+
+	isInEnding := map[*timeline.Point]bool{}
+	for _, first := range listForks(path[begin:cmp.Or(end, len(path))], path) {
+		walkSubtree(first, func(p *timeline.Point) { isInEnding[p] = true })
 	}
 
-	isAfterBegin := map[*timeline.Point]bool{}
-	walkSubtree(path[begin], func(p *timeline.Point) { isAfterBegin[p] = true })
-	selection.has = func(p *timeline.Point) bool { return isAfterBegin[p] || p.On(path) }
-	selection.isLinear = false
+	isOnPath := selection.has
+	selection.has = func(p *timeline.Point) bool { return isInEnding[p] || isOnPath(p) }
+	selection.isLinear = len(isInEnding) == 0
 	return selection
 }
 
@@ -93,6 +93,7 @@ func Copy(played *script.Script, events []script.Event, selection Selection) *sc
 	}
 
 	c := newCopier(events, selection)
+	events = c.carryStaging(events)
 	if selection.isLinear {
 		slices.SortStableFunc(events, func(a, b script.Event) int { return a.Point.Step - b.Point.Step })
 	}
@@ -209,11 +210,33 @@ func (c *copier) hasWritten(p *timeline.Point) bool {
 	return ok
 }
 
+// carryStaging moves the staging in the parts that are left out to the next point that is shown, since it still applies there.
+func (c *copier) carryStaging(events []script.Event) []script.Event {
+	moved := make([]script.Event, 0, len(events))
+	var carried []*script.Entry
+	for _, ev := range events {
+		isShown := ev.Point.Step >= c.begin && (c.has == nil || c.has(ev.Point))
+		if !isShown && roles[ev.Entry.Kind] == staging {
+			carried = append(carried, ev.Entry)
+			continue
+		}
+
+		moved = append(moved, ev)
+		if isShown {
+			for _, e := range carried {
+				moved = append(moved, script.Event{Entry: e, Point: ev.Point})
+			}
+			carried = nil
+		}
+	}
+	return moved
+}
+
 // add copies an event if it is selected.
 func (c *copier) add(ev script.Event) {
 	e := *ev.Entry
 	isRevisit := e.Moves() && c.hasWritten(ev.Point)
-	isOmittedText := IsText(e) && c.Omits != nil && c.Omits(e)
+	isOmittedText := IsTextOrGloss(e) && c.Omits != nil && c.Omits(e)
 
 	switch {
 	case c.has != nil && !c.has(ev.Point), e.Kind == script.Keep:

@@ -24,9 +24,12 @@ import (
 // It replaces the narration, the chapter title or the question at a point, or a value of the header. A trim names
 // its last point or, if it has no end, its first. Earlier releases named none.
 var (
-	textEdit   = regexp.MustCompile(`^edit ([a-z]+\d+) (note|chapter|question) (".*")$`)
-	trimEdit   = regexp.MustCompile(`^edit trim (\d{1,7}) (\d{1,7})(?: ([a-z]+\d+))?$`)
-	headerEdit = regexp.MustCompile(`^edit (title|speed|pauses) (".*"|[\d.e+-]+|true|false)$`)
+	textEdit   = regexp.MustCompile(`^[Ee]dit\s+([a-z]+\d+)\s+(note|chapter|question)\s+(.*)$`)
+	trimEdit   = regexp.MustCompile(`^[Ee]dit\s+trim\s+(\d{1,7})\s+(\d{1,7})(?:\s+([a-z]+\d+))?$`)
+	headerEdit = regexp.MustCompile(`^[Ee]dit\s+(title|speed|pauses)\s+(.*)$`)
+
+	// anyEdit matches all of these, even if they are damaged.
+	anyEdit = regexp.MustCompile(`(?i)^edit\W+(?:[a-z]*\d+|trim|title|speed|pauses|note|chapter|question)\b|^\S+\s+[a-z]+\d+\s+(?:note|chapter|question)\s+"`)
 )
 
 // textWords names the kinds of text that can be edited.
@@ -95,10 +98,8 @@ func CheckHeader(h script.Head) (script.Head, error) {
 	return h, nil
 }
 
-// IsEdit reports whether an entry has the form of an edit.
-func IsEdit(e script.Entry) bool {
-	return e.Kind == script.Comment && (textEdit.MatchString(e.Text) || trimEdit.MatchString(e.Text) || headerEdit.MatchString(e.Text))
-}
+// IsEdit reports whether an entry is an edit, which may be damaged.
+func IsEdit(e script.Entry) bool { return e.Kind == script.Comment && anyEdit.MatchString(e.Text) }
 
 // toTrimComment marks the move that applyEdits adds.
 const toTrimComment = "the branch of the trim"
@@ -107,89 +108,118 @@ const toTrimComment = "the branch of the trim"
 // trim. The user left the run at the point before it.
 func IsMoveToTrim(e *script.Entry) bool { return e.Kind == script.Back && e.Comment == toTrimComment }
 
-// applyEdits applies the edits of a recording and removes them. An invalid one stays a comment. The
+// applyEdits applies the edits of a recording and removes them. An invalid one stays a comment, and gets a warning. The
 // header's trim applies to the line on which a script ends, so the result ends on the trimmed one.
-func applyEdits(s *script.Script) {
-	if !slices.ContainsFunc(s.Entries, IsEdit) {
-		return
+func applyEdits(s *script.Script) (warnings []string) {
+	if s.Head.Encoding == 0 || !slices.ContainsFunc(s.Entries, IsEdit) {
+		return nil
 	}
+
 	o := newOutline()
 	for _, e := range s.Entries {
-		isApplied := IsEdit(e) && (o.applyTrimEdit(&s.Head, e.Text) || o.applyTextEdit(e.Text) || applyHeaderEdit(&s.Head, e.Text))
-		if !isApplied {
+		if !IsEdit(e) {
+			o.add(e)
+		} else if err := o.applyEdit(&s.Head, e.Text); err != nil {
+			warnings = append(warnings, formatWarning(s, e.Line, "the edit has no effect: %s", err))
 			o.add(e)
 		}
 	}
+
 	if p, stop := o.trimmed, o.current().at; p != nil && !(p.leadsTo(stop.tipToward(stop)) && p.leadsTo(stop.tipToward(o.lastWritten()))) {
 		o.add(script.Entry{Kind: script.Back, Text: p.id(), Comment: toTrimComment})
 	}
 	s.Entries = o.entries()
+	return warnings
 }
 
-// applyTrimEdit reports whether a comment is an edit of the trim, and applies it.
-func (o *outline) applyTrimEdit(h *script.Head, comment string) bool {
-	m := trimEdit.FindStringSubmatch(comment)
-	if m == nil {
-		return false
+// applyEdit applies the edit in a comment to the outline, or to its header h.
+func (o *outline) applyEdit(h *script.Head, comment string) error {
+	if m := trimEdit.FindStringSubmatch(comment); m != nil {
+		begin, _ := strconv.Atoi(m[1]) // the pattern admits only numbers
+		end, _ := strconv.Atoi(m[2])
+		return o.applyTrimEdit(h, begin, end, m[3])
 	}
-	h.Begin, _ = strconv.Atoi(m[1]) // the pattern admits only numbers
-	h.End, _ = strconv.Atoi(m[2])
-	o.trimmed = o.byName[m[3]]
+	if m := textEdit.FindStringSubmatch(comment); m != nil {
+		return o.applyTextEdit(m[1], m[2], m[3])
+	}
+	if m := headerEdit.FindStringSubmatch(comment); m != nil {
+		return applyHeaderEdit(h, m[1], m[2])
+	}
+	return errors.New(`it is damaged; expected a line such as # edit a4 note "text", # edit title "text" or # edit trim 3 9`)
+}
+
+// applyTrimEdit sets the trim of the line through a point. Without a point, it is the current line.
+func (o *outline) applyTrimEdit(h *script.Head, begin, end int, point string) error {
+	if end > 0 && end <= begin {
+		return fmt.Errorf("the trim ends at step %d; expected a step after %d, or 0 for the end of the run", end, begin)
+	}
+
+	h.Begin, h.End = begin, end
+	o.trimmed = o.byName[point]
 	if o.trimmed == nil {
 		at := o.current().at
-		o.trimmed = at.tipToward(at).ancestorAt(max(h.Begin, h.End))
+		o.trimmed = at.tipToward(at).ancestorAt(max(begin, end))
 	}
-	return true
+	return nil
 }
 
-// applyHeaderEdit reports whether a comment is a valid edit of the title, the speed or the pauses, and
-// applies it.
-func applyHeaderEdit(h *script.Head, comment string) bool {
-	m := headerEdit.FindStringSubmatch(comment)
-	if m == nil {
-		return false
-	}
+// applyHeaderEdit sets the title, the speed or the pauses.
+func applyHeaderEdit(h *script.Head, key, value string) (err error) {
 	edited := *h
-	var err error
-	switch m[1] {
+	switch key {
 	case "title":
-		edited.Title, err = strconv.Unquote(m[2])
+		edited.Title, err = unquoteEdit(value)
 	case "speed":
-		edited.Speed, err = strconv.ParseFloat(m[2], 64)
+		if edited.Speed, err = strconv.ParseFloat(value, 64); err != nil {
+			err = errors.New("the speed is not a number; expected one such as 1.5")
+		}
 	default:
-		edited.NoPauses = m[2] == "false"
+		edited.NoPauses = value == "false"
+		if value != "true" && value != "false" {
+			err = errors.New("the pauses are neither on nor off; expected true or false")
+		}
 	}
+
 	if err == nil {
 		edited, err = CheckHeader(edited)
 	}
 	if err == nil {
 		*h = edited
 	}
-	return err == nil
+	return err
 }
 
-// applyTextEdit reports whether a comment is a valid edit of a text, and applies it.
-func (o *outline) applyTextEdit(comment string) bool {
-	m := textEdit.FindStringSubmatch(comment)
-	if m == nil || o.byName[m[1]] == nil {
-		return false
+// applyTextEdit replaces the note, the chapter title or the question at a point.
+func (o *outline) applyTextEdit(point, word, quoted string) error {
+	if o.byName[point] == nil {
+		return fmt.Errorf("the run so far has no point '%.20s'; expected one such as %s", point, o.current().at.id())
 	}
-	text, err := strconv.Unquote(m[3])
+	text, err := unquoteEdit(quoted)
 	if err != nil {
-		return false
+		return err
 	}
+
 	var e script.Entry
-	for kind, word := range textWords {
-		if word == m[2] {
+	for kind := range textWords {
+		if textWords[kind] == word {
 			e, err = ParseEditedText(kind, text)
 		}
 	}
 	if err != nil {
-		return false
+		return err
 	}
-	v := o.byName[m[1]].shownVisit()
+
+	v := o.byName[point].shownVisit()
 	v.entries = ReplaceText(v.entries, e, func(e script.Entry) *script.Entry { return &e })
-	return true
+	return nil
+}
+
+func unquoteEdit(quoted string) (string, error) {
+	text, err := strconv.Unquote(quoted)
+	if err != nil {
+		return "", errors.New(`its text is not quoted properly; expected straight double quotes around it, and \" or \\ for a quote or a backslash in it`)
+	}
+	return text, nil
 }
 
 // ReplaceText returns the entries of one point with replacement in place of all entries of its kind.

@@ -30,6 +30,22 @@ func Presented(played *script.Script, events []script.Event) Selection {
 	return selection
 }
 
+// WithoutFinalJump returns a trimmed copy without the jump that says to which ending its trim belongs. A lecture ends
+// with its last ending.
+func WithoutFinalJump(s *script.Script) *script.Script {
+	last := len(s.Entries) - 1
+	for last >= 0 && !s.Entries[last].Moves() && !IsText(s.Entries[last]) {
+		last--
+	}
+	if last < 0 || s.Entries[last].Kind != script.Back {
+		return s
+	}
+
+	shorter := *s
+	shorter.Entries = s.Entries[:last]
+	return &shorter
+}
+
 // findImprovised returns the points of the what-ifs that have neither text nor the file's last point.
 func findImprovised(events []script.Event) map[*timeline.Point]bool {
 	isPrepared := map[*timeline.Point]bool{}

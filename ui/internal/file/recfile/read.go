@@ -16,11 +16,20 @@ import (
 	"synod/engine/script"
 )
 
-// Read returns the recording in a file, parsed and resolved.
-func Read(path string) (*script.Script, error) {
-	s, err := parseFile(path)
+// Load returns the script in the text of a file, parsed and resolved. The warnings name the lines that have no effect.
+func Load(name string, src []byte) (s *script.Script, warnings []string, err error) {
+	s, _, err = Parse(name, src)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
+	}
+	return Resolve(s)
+}
+
+// Read is Load for the file at path.
+func Read(path string) (s *script.Script, warnings []string, err error) {
+	s, err = parseFile(path)
+	if err != nil {
+		return nil, nil, err
 	}
 	return Resolve(s)
 }
@@ -55,15 +64,9 @@ func Parse(name string, src []byte) (s *script.Script, truncated bool, err error
 	return s, false, err
 }
 
-// Resolve returns s with the entries of the files that it continues, which it reads from the folder
-// of s.File, upgraded and with its edits applied. It may modify s.
-func Resolve(s *script.Script) (*script.Script, error) {
-	s, _, err := ResolveAndWarn(s)
-	return s, err
-}
-
-// ResolveAndWarn is like Resolve, and also returns the warnings of Upgrade.
-func ResolveAndWarn(s *script.Script) (_ *script.Script, warnings []string, _ error) {
+// Resolve returns s with the entries of the files that it continues, which it reads from the folder of s.File, upgraded
+// and with its edits applied. Every file that is opened passes through it. It may modify s. For the originals, see Upgrade.
+func Resolve(s *script.Script, originals ...*script.Script) (_ *script.Script, warnings []string, _ error) {
 	seen := map[string]bool{}
 	for name := s.Head.Continues; name != ""; name = s.Head.Continues {
 		if seen[name] || filepath.Base(name) != name {
@@ -79,11 +82,14 @@ func ResolveAndWarn(s *script.Script) (_ *script.Script, warnings []string, _ er
 		s.Head.Continues = earlier.Head.Continues
 	}
 
-	s, warnings = Upgrade(s, nil)
-	if s.Head.Encoding > 0 {
-		applyEdits(s)
-	}
-	return s, warnings, nil
+	s, warnings = Upgrade(s, nil, originals...)
+	return s, append(warnings, applyEdits(s)...), nil
+}
+
+// formatWarning returns a warning about a line of a script, or about all of it if line is 0.
+func formatWarning(s *script.Script, line int, format string, args ...any) string {
+	problem := &script.Error{File: s.File, Line: line, Problem: fmt.Sprintf(format, args...)}
+	return problem.Error()
 }
 
 // ContinuationHeader returns the header, with its separator line, of the file that continues the

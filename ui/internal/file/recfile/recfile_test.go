@@ -16,10 +16,7 @@ const (
 
 func resolveText(t *testing.T, body string) *script.Script {
 	t.Helper()
-	s, _, err := Parse("x", []byte(header+body))
-	if err == nil {
-		s, err = Resolve(s)
-	}
+	s, _, err := Load("x", []byte(header+body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,6 +38,52 @@ func TestEditsApplyWhereTheyPoint(t *testing.T) {
 	} {
 		if got := bodyOf(resolveText(t, body)); got != want {
 			t.Errorf("for\n%sgot\n%swant\n%s", body, got, want)
+		}
+	}
+}
+
+func TestEditChangedByHandIsReadOrReportedWithItsLine(t *testing.T) {
+	for line, want := range map[string]string{
+		`# Edit a1 note "x"`:          "",
+		"# edit\ta1\tnote\t\"x\"":     "",
+		`#edit a1  note  "x"`:         "",
+		`# edit a1 note "say "x"."`:   "not quoted properly",
+		`# edit a1 note “x”`:          "not quoted properly",
+		`# edit a1 note x`:            "not quoted properly",
+		`# edit title My run`:         "not quoted properly",
+		`# edit a9 note "x"`:          "no point 'a9'",
+		`# edit a1 notes "x"`:         "it is damaged",
+		`# edit note "x"`:             "it is damaged",
+		`# edit 1 note "x"`:           "it is damaged",
+		`# eidt a1 note "x"`:          "it is damaged",
+		`# edit trim 1 to 2`:          "it is damaged",
+		`# edit trim 2 1`:             "expected a step after 2",
+		`# edit speed fast`:           "not a number",
+		`# edit pauses no`:            "expected true or false",
+		`# edit a1 question "? Why?"`: "at least two answers",
+	} {
+		s, warnings, err := Load("x", []byte(header+crashA1+line+"\n# edit this later\n"))
+		switch {
+		case err != nil:
+			t.Errorf("%s: %v", line, err)
+		case want == "" && (warnings != nil || !strings.Contains(bodyOf(s), "> x")):
+			t.Errorf("%s: got the warnings %q, want the note in:\n%s", line, warnings, bodyOf(s))
+		case want != "" && (len(warnings) != 1 || !strings.HasPrefix(warnings[0], "x:6:") || !strings.Contains(warnings[0], want)):
+			t.Errorf("%s: got the warnings %q, want %q at line 6", line, warnings, want)
+		}
+	}
+}
+
+func TestRemarkBeforeAFingerprintHidesNothing(t *testing.T) {
+	const first = "you crash A2  #0000000000000002 +1s seed=5 latency=1s\n"
+	for line, want := range map[string]string{
+		"you crash A1  # look here  #0000000000000001 +0s draws=clients=true&loss=0": "you crash A1  #0000000000000001 +0s draws=clients=true&loss=0  # look here",
+		"deliver P1>A1 accept (fig)  # a # b #0000000000000001 +2s  # c":             "deliver P1>A1 accept (fig)  #0000000000000001 +2s  # a # b  # c",
+		"you crash A1  #0000000000000001  # look here +0.5s":                         "you crash A1  #0000000000000001 +0.5s  # look here",
+		"you crash A1  #0000000000000001 +1s  # not +2s":                             "you crash A1  #0000000000000001 +1s  # not +2s",
+	} {
+		if got := bodyOf(resolveText(t, first+line+"\n")); got != first+want+"\n" {
+			t.Errorf("got\n%swant\n%s%s", got, first, want)
 		}
 	}
 }

@@ -16,8 +16,10 @@ const (
 	input                   // it belongs to the next step
 	status                  // it says what has become of a branch
 	setup                   // later entries depend on it
+	staging                 // it says how to draw all that follows
 	text                    // what the audience reads
-	detail                  // an assertion, or an instruction for lessons and pictures
+	gloss                   // it belongs to a text or to a step, and is shown with it
+	detail                  // an assertion, or an instruction for lessons
 	private                 // for the author alone
 )
 
@@ -27,22 +29,26 @@ var roles = map[script.EntryKind]role{
 	script.Keep: status,
 	script.Mark: setup, script.Unlock: setup,
 	script.Narrate: text, script.Chapter: text, script.Ask: text,
-	script.Expect: detail, script.Evidence: detail, script.Try: detail, script.Answered: detail,
-	script.Show: detail, script.Highlight: detail, script.Hide: detail, script.Blank: detail,
+	script.Show: staging, script.Hide: staging,
+	script.Highlight: gloss, script.Evidence: gloss,
+	script.Expect: detail, script.Try: detail, script.Answered: detail, script.Blank: detail,
 	script.Note: private, script.Comment: private,
 }
 
 // IsInput reports whether e is a delay, a queued request or the start of a what-if.
 func IsInput(e script.Entry) bool { return roles[e.Kind] == input }
 
-// AffectsRun reports whether a run would behave differently without e.
+// AffectsRun reports whether a run would behave differently, or be drawn differently, without e.
 func AffectsRun(e script.Entry) bool {
 	r := roles[e.Kind]
-	return r == move || r == input || r == status || r == setup
+	return r == move || r == input || r == status || r == setup || r == staging
 }
 
 // IsText reports whether e is narration, a chapter title or a question.
 func IsText(e script.Entry) bool { return roles[e.Kind] == text }
+
+// IsTextOrGloss reports whether e is a text, a highlight or the evidence for a step. A copy that lacks room omits them together.
+func IsTextOrGloss(e script.Entry) bool { return IsText(e) || roles[e.Kind] == gloss }
 
 // IsPrivate reports whether e is a speaker's note or a comment.
 func IsPrivate(e script.Entry) bool { return roles[e.Kind] == private }

@@ -1,7 +1,6 @@
 package recfile
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -46,20 +45,18 @@ func Upgrade(s *script.Script, start *engine.World, originals ...*script.Script)
 		return s, nil
 	}
 
-	// The copy is played only as far as states are needed. It checks no fingerprints, and skips what is impossible. Nor
-	// does a recording check properties, which cost as much as its steps, since it has no "until" that could name one.
-	lenient := *s
-	lenient.Head.Encoding, lenient.GoOn = 0, true
-	if u.isRecording() {
-		lenient.Head.Config.Promised, lenient.Head.Config.About = []string{}, ""
-	}
-
 	if start == nil {
 		var err error
-		if start, err = lenient.World(presets.Protocols()); err != nil {
-			return s, nil // playing it reports that
+		if start, err = buildStart(s); err != nil {
+			first := s.Entries[slices.IndexFunc(s.Entries, u.isOutdated)]
+			u.warnf(first.Line, "what an earlier release has recorded from here on is not read, because the header is invalid")
+			return s, u.warnings
 		}
 	}
+
+	// The copy is played only as far as states are needed. It checks no fingerprints, and skips what is impossible.
+	lenient := *s
+	lenient.Head.Encoding, lenient.GoOn = 0, true
 	u.player = script.NewPlayer(&lenient, start)
 	u.player.Timeline().EnableEviction()
 	u.entries = u.player.Script().Entries // one for each step, even of a line such as "deliver all"
@@ -72,6 +69,20 @@ func Upgrade(s *script.Script, start *engine.World, originals ...*script.Script)
 	result := *s
 	result.Entries = u.finish()
 	return &result, u.warnings
+}
+
+// buildStart returns the initial state of a script with a built-in protocol. It validates only what that state depends on.
+func buildStart(s *script.Script) (*engine.World, error) {
+	bare := script.Script{
+		Head:    script.Head{Protocol: s.Head.Protocol, Config: s.Head.Config, Encoding: s.Head.Encoding},
+		Entries: OfKind(s.Entries, script.Unlock),
+	}
+
+	// Properties cost as much as the steps. Only an "until" line needs them, to find its steps.
+	if lastIndexOf(s.Entries, script.Until) < 0 {
+		bare.Head.Config.Promised, bare.Head.Config.About = []string{}, ""
+	}
+	return bare.World(presets.Protocols())
 }
 
 // upgrader holds the state of Upgrade.
@@ -116,8 +127,7 @@ func hasSchedulerComment(e script.Entry) bool {
 }
 
 func (u *upgrader) warnf(line int, format string, args ...any) {
-	problem := &script.Error{File: u.old.File, Line: line, Problem: fmt.Sprintf(format, args...)}
-	u.warnings = append(u.warnings, problem.Error())
+	u.warnings = append(u.warnings, formatWarning(u.old, line, format, args...))
 }
 
 // eventAt returns the result of playing the entry with index i. It has no entry if the script fails earlier.

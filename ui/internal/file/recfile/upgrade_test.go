@@ -82,6 +82,27 @@ func TestUpgradeKeepsStepsAndNeedsNoComments(t *testing.T) {
 	}
 }
 
+func TestReleasedRecordingsHaveNoOldCommentOnceLoaded(t *testing.T) {
+	paths, _ := filepath.Glob(storedRecordings + "2026-12-2[6-9]*/*.synod")
+	for _, path := range paths {
+		s, warnings, err := Read(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if isLeft := slices.ContainsFunc(s.Entries, (&upgrader{old: s}).isOutdated); isLeft != (warnings != nil) {
+			t.Errorf("%s: an old comment is left: %t, but got the warnings %q", path, isLeft, warnings)
+		}
+	}
+}
+
+func TestFailedUpgradeIsReported(t *testing.T) {
+	text := strings.Replace(readStored(t, "2026-12-28/undo-then-delay.synod"), "protocol: paxos", "protocol: unknown", 1)
+	s, warnings, err := Load("x", []byte(text))
+	if s == nil || err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "is not read") {
+		t.Errorf("got the warnings %q and the error %v, want the script and one warning", warnings, err)
+	}
+}
+
 func TestUpgradeSaysWhatWasDone(t *testing.T) {
 	for name, want := range map[string]string{
 		"paxos-delay-undone":             "you delay P2>A1; undo 4",

@@ -50,36 +50,50 @@ func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedu
 // ScheduleOf returns the playback schedule of a script as exports show it: without undone or removed branches,
 // and trimmed to the range of steps in its header. It fails if that range is empty.
 func ScheduleOf(s *script.Script, start *engine.World) (*Schedule, error) {
-	if recfile.HidesBranches(s) {
-		events := playAll(script.NewPlayer(s, start))
-		s = recfile.Copy(s, events, recfile.Visible(events))
+	shown, first, last, err := cutToShown(s, start)
+	if err != nil {
+		return nil, err
 	}
-	if recfile.IsTrimmed(&s.Head) {
-		return newTrimmedSchedule(s, start)
-	}
-	return NewSchedule(s, start, 0, ToEnd), nil
+	return NewSchedule(shown, start, first, last), nil
 }
 
 // LectureOf is ScheduleOf for a presenter's clicker, which passes over the what-ifs of earlier classes.
 func LectureOf(s *script.Script, start *engine.World) (*Schedule, error) {
-	hasBranches := slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
-	if hasBranches && s.Head.Lesson.ID == "" {
-		events := playAll(script.NewPlayer(s, start))
-		s = recfile.Copy(s, events, recfile.Presented(s, events))
+	if !hasJump(s) || s.Head.Lesson.ID != "" {
+		return ScheduleOf(s, start)
 	}
-	return ScheduleOf(s, start)
+
+	events := playAll(script.NewPlayer(s, start))
+	shown, first, last, err := cutToShown(recfile.Copy(s, events, recfile.Presented(s, events)), start)
+	if err != nil {
+		return nil, err
+	}
+	if recfile.IsTrimmed(&s.Head) {
+		shown = recfile.WithoutFinalJump(shown)
+	}
+	return NewSchedule(shown, start, first, last), nil
 }
 
-// newTrimmedSchedule returns the playback schedule for the range of steps in a script's header. It fails if
-// that range is empty.
-func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error) {
+func hasJump(s *script.Script) bool {
+	return slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
+}
+
+// cutToShown returns a script without its undone and removed branches, and the first and the last move of its trim.
+// It fails if the trim is empty.
+func cutToShown(s *script.Script, start *engine.World) (shown *script.Script, first, last int, err error) {
+	if recfile.HidesBranches(s) {
+		events := playAll(script.NewPlayer(s, start))
+		s = recfile.Copy(s, events, recfile.Visible(events))
+	}
+	if !recfile.IsTrimmed(&s.Head) {
+		return s, 0, ToEnd, nil
+	}
+
 	player := script.NewPlayer(s, start)
 	expanded := player.Script() // has one entry for each step
-	hasBranches := slices.ContainsFunc(expanded.Entries, func(e script.Entry) bool { return e.Kind == script.Back })
-	if !hasBranches {
-		stepCount := expanded.Choices()
-		begin, end, err := recfile.TrimmedSteps(&expanded.Head, stepCount)
-		return NewSchedule(expanded, start, begin, end), err
+	if !hasJump(expanded) {
+		first, last, err = recfile.TrimmedSteps(&expanded.Head, expanded.Choices())
+		return expanded, first, last, err
 	}
 
 	// The range refers to the branch on which the script ends. Only playing the script finds that branch.
@@ -87,12 +101,11 @@ func newTrimmedSchedule(s *script.Script, start *engine.World) (*Schedule, error
 	final := player.At()
 	begin, end, err := recfile.TrimmedSteps(&expanded.Head, final.Step)
 	if err != nil {
-		return nil, err
+		return nil, 0, 0, err
 	}
 
-	// The cut script stops at end, but still has the steps that lead up to begin. The schedule skips those.
-	cut := recfile.Copy(expanded, events, recfile.Replayed(expanded, final.Line(), begin, end))
-	return NewSchedule(cut, start, begin, ToEnd), nil
+	// The copy stops at end, but still has the steps that lead up to begin.
+	return recfile.Copy(expanded, events, recfile.Trimmed(final.Line(), begin, min(s.Head.End, end))), begin, ToEnd, nil
 }
 
 // playAll plays a script to its end and returns the events. Old states are evicted to save memory.

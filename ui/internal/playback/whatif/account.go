@@ -24,7 +24,8 @@ const (
 
 // Account records who has caused each step of a tree of runs, and what is still to come.
 type Account struct {
-	// ContinuesScripts is set if a fault turns a script into a what-if. Otherwise the fault leaves it.
+	// ContinuesScripts is set if a new fault turns a script into a what-if. Otherwise the fault leaves it. A what-if that
+	// the open file has goes on in either case.
 	ContinuesScripts bool
 	IsPresented      bool            // a class is watching, so a fault after the last step of a recording is a what-if too
 	Follows          bool            // stepping forward prefers the script to the current line
@@ -321,9 +322,7 @@ func (a *Account) SetInputs(s *sim.Sim, p *timeline.Point, lines []script.Entry,
 			}
 			e.Choice = deliveries[0]
 		case script.WhatIf:
-			if a.ContinuesScripts {
-				pending.rest = newWhatIf(s.Fork(p), e)
-			}
+			pending.rest = newWhatIf(s.Fork(p), e)
 		}
 		pending.Lines = append(pending.Lines, e)
 		pending.LatencyKey = cmp.Or(e.Timing(&timeline.Point{}).Keyed, pending.LatencyKey)

@@ -200,7 +200,7 @@ var copyPaths = map[string]func(t *testing.T, s *run.Session, source *script.Scr
 	},
 	"trimmed": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
 		r := snapshotOfLine(t, s)
-		return reopen(t, recfile.Copy(r.Script, r.Events, recfile.Steps(r.Line(), r.End.Step/2, r.End.Step)))
+		return reopen(t, recfile.Copy(r.Script, r.Events, recfile.Trimmed(r.Line(), r.End.Step/2, r.End.Step)))
 	},
 	"linked": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
 		address, omitted, err := clip.Link(snapshotOfLine(t, s), link.Contents{})
@@ -370,7 +370,7 @@ func continueInPlace(t *testing.T, text string, act func(*run.Session)) (*run.Se
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	source, err := recfile.Read(path)
+	source, _, err := recfile.Read(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -394,7 +394,7 @@ func continueInPlace(t *testing.T, text string, act func(*run.Session)) (*run.Se
 		t.Errorf("got:\n%swant it to begin with:\n%s", written, kept)
 	}
 
-	saved, err := recfile.Read(path)
+	saved, _, err := recfile.Read(path)
 	if err != nil {
 		t.Fatal(err)
 	}

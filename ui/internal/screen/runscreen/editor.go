@@ -12,9 +12,11 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/document"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
 )
 
 const (
@@ -173,6 +175,11 @@ func (e *editor) changeTrim(begin, end int) tea.Cmd {
 		r.SetTrim(old.Begin, old.End)
 	})
 	r.SetTrim(begin, end)
+
+	begin, end = r.Trim()
+	if warning := recfile.DescribeCutEndings(r.Time.Line(), begin, end, r.Moments.IsHidden); warning != "" {
+		return e.Notify(show.Capital(warning) + ".")
+	}
 	return e.Notify("")
 }
 

@@ -15,6 +15,7 @@ import (
 	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/screen"
@@ -103,15 +104,23 @@ func describeRecording(r *recording, date string, replay bool) []string {
 
 // openRecording replays a recorded run from the start if replay is set, and otherwise continues it.
 func openRecording(h Host, r *recording, replay bool) error {
-	s, err := run.ReadRecording(r.Path)
+	s, warnings, err := recfile.Read(r.Path)
 	if err != nil {
 		return err
 	}
 
+	open := h.ContinueRecording
 	if replay {
-		return h.ReplayScript(s, r.Name)
+		open = h.ReplayScript
 	}
-	return h.ContinueRecording(s, r.Name)
+	if err := open(s, r.Name); err != nil {
+		return err
+	}
+
+	if len(warnings) > 0 { // the status has room for one, without the file's long path
+		h.SetStatus("Line " + show.Clean(strings.TrimPrefix(warnings[0], r.Path+":")))
+	}
+	return nil
 }
 
 // summarized is the message with the summary of a recording.

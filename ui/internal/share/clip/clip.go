@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"synod/engine/script"
-	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/export"
@@ -19,8 +18,8 @@ type Clip struct {
 	Run     *plain.Run
 	Stretch export.Stretch
 
-	cutBranches bool // the trim has removed branches
-	thinned     int  // the steps that have no card on the page
+	cutEndings string // a warning about the endings that the trim has removed, or ""
+	thinned    int    // the steps that have no card on the page
 }
 
 // Kept returns r without its undone and removed branches.
@@ -62,14 +61,12 @@ func trim(r *plain.Run) (*Clip, error) {
 	}
 
 	// The cut keeps the steps up to begin, since the later ones depend on them. Step numbers thus stay valid.
-	selection := recfile.Replayed(r.Script, r.Line(), begin, end)
-	cut, err := plain.Play(recfile.Copy(r.Script, r.Events, selection), presets.Protocols())
+	line, last := r.Line(), min(h.End, end)
+	cut, err := plain.Play(recfile.Copy(r.Script, r.Events, recfile.Trimmed(line, begin, last)), presets.Protocols())
 	if err != nil {
 		return nil, err
 	}
-
-	lostBranches := countBranches(cut) < countBranches(r)
-	return &Clip{Run: cut, Stretch: rangeAfterStep(cut, begin, end), cutBranches: lostBranches}, nil
+	return &Clip{Run: cut, Stretch: rangeAfterStep(cut, begin, end), cutEndings: recfile.DescribeCutEndings(line, begin, last, nil)}, nil
 }
 
 // rangeAfterStep returns the range of r from the state after step begin to r's last step, end. The range is given
@@ -79,14 +76,6 @@ func rangeAfterStep(r *plain.Run, begin, end int) export.Stretch {
 	lastFrame := export.Whole(r).Last // may exceed end, because side branches have frames too
 	firstStep := begin + 1
 	return export.Stretch{First: firstFrame, Last: lastFrame, From: firstStep, To: end}
-}
-
-func countBranches(r *plain.Run) int {
-	branches := map[*timeline.Branch]bool{}
-	for _, ev := range r.Events {
-		branches[ev.Point.Branch] = true
-	}
-	return len(branches)
 }
 
 // Content is a set of the things that a run has besides the steps of its main line.
@@ -107,7 +96,7 @@ const (
 // contentOf returns what an entry adds to a run.
 func contentOf(e *script.Entry) Content {
 	switch {
-	case e.Kind == script.Narrate:
+	case e.Kind == script.Narrate, e.Kind == script.Evidence:
 		return Notes
 	case e.Kind == script.Chapter:
 		return Chapters
@@ -155,13 +144,11 @@ func (c *Clip) Omitted(fm *Format) string {
 	if lost := c.content(fm.Still) &^ fm.Holds; lost != 0 && !c.Stretch.One {
 		parts = append(parts, fm.Name+" leaves out "+lost.String()+"; gif and html do not")
 	}
-	if c.cutBranches {
-		parts = append(parts, msgCutBranches)
+	if c.cutEndings != "" {
+		parts = append(parts, c.cutEndings)
 	}
 	if c.thinned > 0 {
 		parts = append(parts, "the run is long, so the page skips "+prose.Count(c.thinned, "routine step", "routine steps"))
 	}
 	return strings.Join(parts, "; ")
 }
-
-const msgCutBranches = "the trim leaves out the other branches"

@@ -54,8 +54,11 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 	if lost&restOfScript != 0 {
 		parts = append(parts, "the link has no room for the rest of the script, so its what-if cannot play on; share the file instead")
 	}
-	if c.cutBranches {
-		parts = append(parts, msgCutBranches)
+	if hasOwnSpeakerNotes(c.Run.Script) {
+		parts = append(parts, "a link never has the speaker's notes")
+	}
+	if c.cutEndings != "" {
+		parts = append(parts, c.cutEndings)
 	}
 	if h := &c.Run.Script.Head; h.Encoding > 0 && (has&^lost&text != 0 || h.Begin > 0) {
 		fragment += "@" + strconv.Itoa(c.Stretch.First)
@@ -84,6 +87,14 @@ func contentOfScript(s *script.Script) (has Content) {
 		}
 	}
 	return has
+}
+
+// hasOwnSpeakerNotes reports whether a script has speaker's notes besides those of its built-in scenario.
+func hasOwnSpeakerNotes(s *script.Script) bool {
+	isOfScenario := matchScenarioText(s)
+	return !s.BuiltIn && slices.ContainsFunc(s.Entries, func(e script.Entry) bool {
+		return e.Kind == script.Note && (isOfScenario == nil || !isOfScenario(e))
+	})
 }
 
 // matchScenarioText returns a function that reports whether a text comes from the built-in scenario that a recording
