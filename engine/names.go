@@ -313,7 +313,7 @@ func (sys *System) namesHost(id NodeID) bool {
 
 // nodesNamed returns the nodes on the host called id, or else id itself.
 func (sys *System) nodesNamed(id NodeID) []NodeID {
-	if sys.namesHost(id) {
+	if _, isHost := sys.byHost[HostID(id)]; isHost {
 		return sys.NodesOn(HostID(id))
 	}
 	return []NodeID{id}

@@ -183,10 +183,26 @@ func (w *World) describeFifoWait(m *Message) string {
 // findMessage returns the message in flight that c names. Empty fields of c match anything, as long
 // as only one message matches. An exact match always wins over an ambiguity, and covers all copies
 // of that message. A delivery on a FIFO link selects the oldest match.
+//
+// A host may be named after one of its nodes, as S2 is in Multi-Paxos. Such a name means the node if one of its
+// messages matches, and otherwise the whole host, which is what the screen draws.
 func (w *World) findMessage(c Choice) (*Message, error) {
 	if w.sys.namesHost(c.From) || w.sys.namesHost(c.To) {
 		return w.selectMessage(c, w.findBetweenHosts(c))
 	}
+
+	m, err := w.findBetweenNodes(c)
+	if err == nil || len(w.sys.nodesNamed(c.From))+len(w.sys.nodesNamed(c.To)) == 2 {
+		return m, err
+	}
+	if found := w.findBetweenHosts(c); len(found) > 0 {
+		return w.selectMessage(c, found)
+	}
+	return nil, err
+}
+
+// findBetweenNodes is findMessage for a choice whose ends are nodes.
+func (w *World) findBetweenNodes(c Choice) (*Message, error) {
 	unnumbered := c
 	unnumbered.N = 0
 	exact, hasExact := w.findExact(unnumbered)

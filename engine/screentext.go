@@ -79,7 +79,7 @@ func (w *World) findBetweenHosts(c Choice) (found []Envelope) {
 			link := c
 			link.From, link.To = from, to
 			for link.N = 1; ; link.N++ {
-				m, err := w.findMessage(link)
+				m, err := w.findBetweenNodes(link)
 				if err != nil || slices.ContainsFunc(found, func(e Envelope) bool { return e.Message == m }) {
 					break
 				}
