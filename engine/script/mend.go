@@ -294,6 +294,20 @@ func Meant(line string, sys *engine.System) string {
 	return e.Fix
 }
 
+// Rephrased is like Meant, but corrects no spelling: it applies only synonyms and other ways to phrase a line.
+func Rephrased(line string, sys *engine.System) string {
+	code, _ := cutComment(strings.TrimSpace(blankListMarker(line)), false, false)
+	code = strings.TrimRight(code, "; ")
+	if len(code) > maxRewriteLength {
+		return ""
+	}
+
+	if valid := validCandidates(sys, []candidate{{line: code}}); len(valid) != 1 || valid[0].guess {
+		return ""
+	}
+	return Meant(line, sys)
+}
+
 // explainExpression reports the error that remains in an expression once its slips are repaired,
 // and whether there were any.
 func (e *Error) explainExpression(sys *engine.System, line string) bool {

@@ -84,6 +84,9 @@ func TestMendFixesHeaderAndBody(t *testing.T) {
 func TestMendTranslatesNaturalPhrases(t *testing.T) {
 	for line, want := range map[string]string{
 		"crash node 9":           "",
+		"crash node V3":          "crash V3",
+		"split C1,V1 V2":         "write partition C1 V1 | V2",
+		"partition C1 V1,V2":     "write partition C1 | V1 V2",
 		"crash voter 3":          "crash V3",
 		"crash candidate 1":      "crash C1",
 		"expect V1 is up":        `expect up("V1")`,

@@ -61,7 +61,11 @@ func validCandidates(sys *engine.System, level []candidate) (valid []candidate) 
 
 // rewritesOf returns the lines that differ from a line by one rewrite. They need not be valid.
 func rewritesOf(line string, sys *engine.System) (all []candidate) {
-	for _, l := range slices.Concat(rephrasings(line, sys), withNodeNames(line, sys), asCalls(line, sys), withTimerNames(line, sys)) {
+	if m := commaGroups.FindStringSubmatch(line); m != nil && strings.Contains(line, ",") {
+		return []candidate{{strings.ReplaceAll("partition "+m[1]+" | "+m[2], ",", " "), true}}
+	}
+
+	for _, l := range slices.Concat(withoutNodeWords(line, sys), rephrasings(line, sys), withNodeNames(line, sys), asCalls(line, sys), withTimerNames(line, sys)) {
 		all = append(all, candidate{l, false})
 	}
 	for _, l := range slices.Concat(applyPhrases(line, guessedPhrases), withOperationNames(line, sys), withJoinedValues(line)) {
@@ -69,6 +73,9 @@ func rewritesOf(line string, sys *engine.System) (all []candidate) {
 	}
 	return all
 }
+
+// commaGroups matches a partition such as "A,B C", in which commas join the hosts of a group.
+var commaGroups = regexp.MustCompile(`^partition (\w+(?:,\w+)*) (\w+(?:,\w+)*)$`)
 
 // rephrasings returns other ways to write what a line says.
 func rephrasings(line string, sys *engine.System) []string {
@@ -200,7 +207,7 @@ func withNodeNames(line string, sys *engine.System) (all []string) {
 		return nil
 	}
 	word, number := strings.ToLower(line[at[2]:at[3]]), line[at[4]:at[5]]
-	if !slices.Contains([]string{"node", "host", "server", "machine", "replica", "member", "peer", "number"}, word) && sys.Protocol().Role(word) == nil {
+	if !isNodeWord(word, sys) {
 		return nil
 	}
 	for _, n := range sys.Nodes() {
@@ -210,6 +217,29 @@ func withNodeNames(line string, sys *engine.System) (all []string) {
 		}
 	}
 	return all
+}
+
+// isNodeWord reports whether a word in lower case is a role, or another word for a node.
+func isNodeWord(word string, sys *engine.System) bool {
+	return slices.Contains([]string{"node", "host", "server", "machine", "replica", "member", "peer", "number"}, word) || sys.Protocol().Role(word) != nil
+}
+
+// withoutNodeWords returns a step such as "crash node C" without the words that introduce its nodes. It leaves a call
+// alone, whose arguments are the user's data.
+func withoutNodeWords(line string, sys *engine.System) []string {
+	if !startsWithWord(line, "crash", "restart", "partition", "cut", "heal", "fire") {
+		return nil
+	}
+
+	words := strings.Fields(line)
+	var kept []string
+	for i, word := range words {
+		precedesNode := i+1 < len(words) && sys.Knows(engine.Choice{Verb: engine.FireTimer, From: engine.NodeID(words[i+1])}) == nil
+		if !precedesNode || !isNodeWord(strings.ToLower(word), sys) {
+			kept = append(kept, word)
+		}
+	}
+	return []string{strings.Join(kept, " ")}
 }
 
 // asCalls returns the calls that a line may mean if it omits the node or uses a synonym of the
@@ -254,7 +284,7 @@ var operationSynonyms = map[string][]string{
 // verbSynonyms maps words that users write to the keywords they may mean.
 var verbSynonyms = map[string][]string{
 	"send": {"deliver"}, "receive": {"deliver"}, "lose": {"drop"}, "duplicate": {"dup"}, "kill": {"crash"}, "stop": {"crash"}, "fail": {"crash"},
-	"recover": {"restart"}, "reboot": {"restart"}, "revive": {"restart"}, "start": {"restart"},
+	"recover": {"restart"}, "reboot": {"restart"}, "revive": {"restart"}, "start": {"restart"}, "started": {"restart"}, "startup": {"restart"},
 	"assert": {"expect"}, "check": {"expect"}, "verify": {"expect"}, "timeout": {"fire"}, "sleep": {"wait"}, "pause": {"wait"},
 	"disconnect": {"partition", "cut"}, "isolate": {"partition"}, "split": {"partition"}, "block": {"cut"}, "reconnect": {"heal"},
 }
