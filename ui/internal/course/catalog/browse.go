@@ -33,6 +33,9 @@ var articleSections = []section{
 const introductions = `first-steps basic-paxos chosen-but-unknown duelling-proposers promise-lost
 	two-of-three stale-read concurrent-siblings read-repair sloppy-quorum log-basic raft-basic`
 
+// realSystems are the groups of scenarios that model a real system.
+var realSystems = []string{"Riak", "Cassandra", "Kafka", "GFS", "HDFS", "ZooKeeper", "etcd", "RabbitMQ"}
+
 var topics = []struct {
 	name     string
 	sections []section
@@ -41,7 +44,7 @@ var topics = []struct {
 	{"Paxos", groups("Paxos", "Paxos: mistakes", "Paxos: family", "Two-phase commit")},
 	{"Quorums", groups("Quorum store", "Quorum: mistakes", "Write-all groups")},
 	{"Logs and Raft", groups("Paxos: logs", "Raft")},
-	{"Real systems", groups("Riak", "Cassandra", "Kafka", "GFS", "HDFS", "ZooKeeper", "etcd", "RabbitMQ")},
+	{"Real systems", groups(realSystems...)},
 	{ArticleTopic, articleSections},
 	{"Classic figures", groups("Classic figures")},
 }

@@ -29,6 +29,8 @@ type Entry struct {
 	Title     string
 	Challenge int  // its index in the protocol's playbook
 	IsClose   bool // see textsearch.Hit.IsClose
+
+	tier tier
 }
 
 // Command returns how to open the entry from a shell.
@@ -51,49 +53,69 @@ func ScenarioCommand(name string) string {
 	return "synod " + name
 }
 
-// Search returns the entries that match a query or come near, the best first. A scenario or lesson whose name equals
-// the query is the best.
+// Search returns the entries that match a query or come near, the best first. An entry that the query names exactly
+// is the best. Otherwise the core leads; see favourCore.
 func Search(query string) (found []Entry) {
 	entries, index := searchIndex()
-	for _, hit := range index.Rank(query) {
-		e := entries[hit.Index]
-		e.IsClose = hit.IsClose()
+	hits := index.Rank(query)
+	if !namesOtherSubject(query, entries, index) {
+		favourCore(hits, entries)
+	}
 
-		if e.Kind != ChallengeEntry && strings.EqualFold(e.Name, strings.TrimSpace(query)) {
+	named := 0
+	for i, hit := range hits {
+		e := entries[hit.Index]
+		e.IsClose = slices.ContainsFunc(hits[i:], textsearch.Hit.IsClose) // so that the close ones stay in front
+
+		switch {
+		case e.Kind != ChallengeEntry && hasSameWords(e.Name, query):
 			e.IsClose = true
 			found = slices.Insert(found, 0, e)
-			continue
+			named++
+		case hasSameWords(e.Title, query):
+			e.IsClose = true
+			found = slices.Insert(found, named, e)
+			named++
+		default:
+			found = append(found, e)
 		}
-		found = append(found, e)
 	}
 	return found
+}
+
+// hasSameWords reports whether two texts differ only in case and punctuation.
+func hasSameWords(a, b string) bool {
+	split := func(text string) []string { return textsearch.Tokenize(strings.ReplaceAll(text, "-", " ")) }
+	return slices.Equal(split(a), split(b))
 }
 
 // searchIndex parses everything that can be found, so it waits for the first search.
 var searchIndex = sync.OnceValues(func() (entries []Entry, index *textsearch.Index) {
 	var documents []textsearch.Document
 	for _, p := range presets.All() {
-		entries = append(entries, Entry{Name: p.Name, Title: p.Script.Head.Title})
+		isIntroduction := slices.Contains(strings.Fields(introductions), p.Name)
+		entries = append(entries, Entry{Name: p.Name, Title: p.Script.Head.Title, tier: tierOf(&p.Script.Head, isIntroduction)})
 		d := withRules(ScenarioDocument(p.Name, p.Script), &p.Script.Head)
-		if slices.Contains(strings.Fields(introductions), p.Name) {
+		if isIntroduction {
 			d.Bias = introductionBias
 		}
 		documents = append(documents, d)
 	}
 
 	for _, l := range course() {
-		entries = append(entries, Entry{Kind: LessonEntry, Name: l.ID, Title: l.Title()})
+		e := Entry{Kind: LessonEntry, Name: l.ID, Title: l.Title(), tier: tierOf(&l.Scenes[0].Script.Head, false)}
 		d := LessonDocument(l)
 		if slices.Contains(tracks.Core().Lessons, l.ID) {
-			d.Bias = introductionBias
+			e.tier, d.Bias = introductionTier, introductionBias
 		}
+		entries = append(entries, e)
 		documents = append(documents, d)
 	}
 
 	for _, p := range presets.Protocols() {
 		for i, c := range playbook.Of(p.Name).Challenges {
 			text := strings.Join([]string{c.Task, c.Recap, c.Rule, c.Predict.Question}, "\n")
-			entries = append(entries, Entry{Kind: ChallengeEntry, Name: p.Name, Title: c.Title, Challenge: i})
+			entries = append(entries, Entry{Kind: ChallengeEntry, Name: p.Name, Title: c.Title, Challenge: i, tier: tierOf(&script.Head{Protocol: p.Name}, false)})
 			documents = append(documents, textsearch.NewDocument(c.Title, p.Title, text))
 		}
 	}

@@ -66,6 +66,26 @@ func TestIntroductionsComeFirst(t *testing.T) {
 	}
 }
 
+func TestCoreLeadsUnlessTheQueryIsAboutSomethingElse(t *testing.T) {
+	for query, want := range map[string]string{
+		"dropped message":               "predict-the-reply",
+		"network partition":             "quorums-or-paxos",
+		"what does a learner do":        "learners-three-ways",
+		"conflict":                      "concurrent-siblings",
+		"rabbitmq partition":            "rmq-",
+		"raft learner":                  "raft-",
+		"two phase commit":              "two-phase-commit",
+		"heartbeat":                     "silent-leader",
+		"log":                           "log-basic",
+		"Replacing a broken member":     "etcd-four-members",
+		"quorums that do not intersect": "quorums-that-miss",
+	} {
+		if got := catalog.Search(query)[0].Name; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %s first, want %s", query, got, want)
+		}
+	}
+}
+
 func TestEveryScenarioIsInOneOfSevenTopics(t *testing.T) {
 	var topics, names []string
 	for _, s := range catalog.BrowseOrder() {

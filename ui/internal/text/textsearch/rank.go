@@ -39,7 +39,7 @@ var relatedWords = []string{
 	"ballot number round", "chosen decide decision", "different another", "half halfway", "retry again",
 	"version sibling", "fallback backup", "basic simple simplest beginner introduction", "delete remove",
 	"consensus paxos", "single one lone", "every all everybody", "remember persist store", "notice detect suspect",
-	"overwrite overwritten replace", "partition split", "concurrent simultaneous conflict",
+	"overwrite overwritten replace", "partition split", "drop lose", "concurrent simultaneous conflict",
 }
 
 // fillerWords say little about the subject of a question, however rare they are in the documents.
@@ -122,6 +122,9 @@ func (idx *Index) addWords(document int, words []string, weight float64) {
 type Hit struct {
 	Index int     // of the document
 	Score float64 // about 1 for a document that is all about every word; a matching phrase adds up to 1
+	Words int // how many of the query's keywords the document has
+	// IsByPrefix is set if the document has a known keyword only as the start of a longer word, as "lockstep" has "lock".
+	IsByPrefix bool
 }
 
 // IsClose reports whether the document is about the query, so that it can be suggested unasked.
@@ -134,21 +137,21 @@ func (h Hit) IsClose() bool {
 // only if its score is close to the best.
 func (idx *Index) Rank(query string) []Hit {
 	keywords := Keywords(query)
-	hits, keywordsFound := idx.scoreDocuments(keywords)
+	hits := idx.scoreDocuments(keywords)
 	if len(hits) == 0 {
 		return nil
 	}
 
 	slices.SortStableFunc(hits, func(a, b Hit) int { return cmp.Compare(b.Score, a.Score) })
 	minScore := hits[0].Score * minShareOfBest
-	return slices.DeleteFunc(hits, func(h Hit) bool { return keywordsFound[h.Index] < len(keywords) && h.Score < minScore })
+	return slices.DeleteFunc(hits, func(h Hit) bool { return h.Words < len(keywords) && h.Score < minScore })
 }
 
 // scoreDocuments returns a hit for each document that has any of the keywords. The score is the mean strength of
 // the document's matches, weighted by the importance of the keywords, plus a bonus for a matching phrase.
-// keywordsFound[i] is the number of keywords that document i has.
-func (idx *Index) scoreDocuments(keywords []string) (hits []Hit, keywordsFound []int) {
-	keywordsFound = make([]int, len(idx.documents))
+func (idx *Index) scoreDocuments(keywords []string) (hits []Hit) {
+	keywordsFound := make([]int, len(idx.documents))
+	isByPrefix := make([]bool, len(idx.documents))
 	weightedSums := make([]float64, len(idx.documents))
 	importance := map[string]float64{}
 	totalImportance := 0.0
@@ -161,6 +164,7 @@ func (idx *Index) scoreDocuments(keywords []string) (hits []Hit, keywordsFound [
 			weightedSums[i] += importance[word] * strength
 			if strength > 0 {
 				keywordsFound[i]++
+				isByPrefix[i] = isByPrefix[i] || idx.lacksKnownWord(i, word)
 			}
 		}
 	}
@@ -168,10 +172,17 @@ func (idx *Index) scoreDocuments(keywords []string) (hits []Hit, keywordsFound [
 	for i, d := range idx.documents {
 		if weightedSums[i] != 0 {
 			bonus := scorePhrases(d.Phrases, keywords, importance)
-			hits = append(hits, Hit{Index: i, Score: (1 + d.Bias) * (weightedSums[i] + bonus) / totalImportance})
+			hits = append(hits, Hit{Index: i, Score: (1 + d.Bias) * (weightedSums[i] + bonus) / totalImportance, Words: keywordsFound[i], IsByPrefix: isByPrefix[i]})
 		}
 	}
-	return hits, keywordsFound
+	return hits
+}
+
+// lacksKnownWord reports whether a word is in the index, but a document has neither it nor a related one.
+func (idx *Index) lacksKnownWord(document int, word string) bool {
+	root := stem(word)
+	hasForm := func(form string) bool { return idx.weights[stem(form)][document] > 0 }
+	return idx.weights[root] != nil && idx.weights[root][document] == 0 && !slices.ContainsFunc(idx.related[root], hasForm)
 }
 
 // scorePhrases returns a document's bonus for a query that contains one of its phrases, such as "split brain". The
