@@ -65,7 +65,7 @@ func TestBlockedChoicesSayWhy(t *testing.T) {
 
 func TestCommandPromptRunsScriptLines(t *testing.T) {
 	p := openSample(t, 120, 40).press(":").submit("call P2 propose apple").expect("step 1", "P2")
-	p.press(":").submit("delver").expect("there is no command 'delver'", "expected 'deliver'?")
+	p.press(":").submit("delver").expect("there is no command 'delver'", "; write deliver P2>A1 prepare")
 	p.press("esc").press(":").submit("deliver P2>A9").expect("no node A9")
 	p.press("esc").press(":").submit(`expect chosen() == "apple"`).expect("✗", "does not hold here")
 	p.press(":").submit("mark here").expect("This point is called here")
@@ -82,7 +82,7 @@ func TestFindGoesFromMatchToMatch(t *testing.T) {
 	p := openSample(t, 120, 40).press("G").expect("step 9 of 9")
 	p.press("g", "/").submit("accepts pear").expect("step 6").press("n").expect("step 7").press("N").expect("step 6")
 	p.press("/").submit("no such thing").expect("No step contains that.")
-	p.press("esc", "n").expect("P2 propose fig")
+	p.press("esc", "n", "2").expect("P2 propose fig")
 }
 
 func TestGuidedScriptOffersOneChoice(t *testing.T) {

@@ -68,7 +68,7 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 	} {
 		p.press("ctrl+u").submit(line).expect(wrong)
 	}
-	p.press("esc", "e").submit("acceptors=3").expect("That changes nothing")
+	p.press("esc").submit("acceptors=3").expect("That changes nothing")
 }
 
 func TestRuleCardWorksByMouse(t *testing.T) {
@@ -93,13 +93,13 @@ func TestChangeWorksFromEveryView(t *testing.T) {
 
 func TestLongChangeHintIsTruncatedWithCount(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "sloppy-quorum", Options{}).press("e", "space").expect("nodes=6", "more: tab")
-	p.press("esc").press("P", "e", "space").expect("more: tab")
+	p.press("esc", "esc").press("P", "e", "space").expect("more: tab")
 }
 
 func TestChangePromptCompletesRules(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("e", "-", "a", "d", "tab")
 	p.expect("change -adopt-highest-vote").press("space", "n", "e", "t", "w", "tab").expect("network=bag")
-	p.press("esc").expect("tab history")
+	p.press("esc").expect("setup").press("esc").expect("tab history")
 }
 
 func TestHomeReturnsFromVariant(t *testing.T) {

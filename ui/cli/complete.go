@@ -49,7 +49,7 @@ var argumentCompletions = map[string]completion{
 	"NAME": scenarios, "A": scenarios, "B": scenarios, "LESSON": lessons, "TRACK": {words: listTracks}, "EXERCISE": {words: listLessons, files: true},
 	"FILE": anyFile, "FILE@STEP": anyFile, "RUN": anyFile, "FOLDER": anyFile, "DIR": anyFile,
 	"PLAYLIST": {words: listBuiltinPlaylists, files: true},
-	"PROTOCOL": {words: func(completionRequest) []string { return presets.Protocols().Names() }},
+	"PROTOCOL": {words: listProtocols},
 	"WORKLOAD": fixedWords(maelstrom.Workloads()...),
 	"COMMAND":  {words: listCommands},
 	"TERM":     {words: listTerms},
@@ -267,7 +267,7 @@ func (r completionRequest) namedScript() *script.Script {
 	if s, _, err := r.loadScript(r.splitStartPoint(r.args[0])); err == nil {
 		return s
 	}
-	if p := presets.Protocols().Find(r.args[0]); p != nil {
+	if p := clusterProtocol(r.args[0]); p != nil {
 		return &script.Script{Head: script.Head{Protocol: p.Name}}
 	}
 	return nil
@@ -303,6 +303,15 @@ func limitNames(sys *engine.System) (out []string) {
 		out = append(out, l.Name+"=\t"+l.Help)
 	}
 	return out
+}
+
+// listProtocols returns the names of the protocols and, for a command that runs a cluster, of the real systems.
+func listProtocols(r completionRequest) []string {
+	names := presets.Protocols().Names()
+	if r.cmd.Name() == "play" || r.cmd.Name() == "run" {
+		names = append(names, playableProtocols()...)
+	}
+	return names
 }
 
 func listScenarios(completionRequest) (out []string) {

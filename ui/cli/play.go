@@ -144,6 +144,15 @@ func suggestSampleRun(protocol string) string {
 	return "to print a complete run without a terminal, write synod run " + protocol
 }
 
+// warningWriter is the standard output of plain mode, with a way to warn on standard error.
+type warningWriter struct {
+	io.Writer
+	a *app
+}
+
+// Warn prints a message to standard error.
+func (w warningWriter) Warn(message string) { w.a.warnf("%s", message) }
+
 // watchedReader notes whether any input has arrived.
 type watchedReader struct {
 	io.Reader

@@ -17,6 +17,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/show"
 )
 
 //go:embed help.txt
@@ -191,6 +192,13 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 		return "write synod --" + first
 	}
 
+	if settingWord.MatchString(first) {
+		return "a setting follows its protocol, as in synod store N=3 R=1 W=1, or synod paxos acceptors=5"
+	}
+	if slices.Contains([]string{"scenarios", "examples", "ls"}, first) {
+		return "write synod " + strings.Join(append([]string{"list"}, args[1:]...), " ")
+	}
+
 	// The first word may be misspelt.
 	validWords := slices.Concat(commandNames(root), playableProtocols(), slices.Sorted(maps.Keys(startWords)), presets.Names())
 	if closest := engine.Closest(first, validWords); len(closest) > 0 && closest[0] != first {
@@ -203,6 +211,11 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 		return "for a running cluster, write synod play " + last
 	case namesScript(last):
 		return "to open that scenario, write synod open " + last
+	}
+
+	// The other words may be a term, as in "synod explain ballot".
+	if term := strings.Join(args[1:], " "); slices.ContainsFunc(ui.Glossary(), func(m show.Meaning) bool { return strings.EqualFold(m.Word, term) }) {
+		return "for the meaning of that term, write synod glossary " + term
 	}
 
 	const generalAdvice = "synod play runs a cluster, synod learn opens the course, and synod --help has more"

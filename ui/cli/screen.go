@@ -146,7 +146,7 @@ func (a *app) presentScript(s *script.Script, name string) error {
 			ASCII:    a.ascii,
 			Play:     a.screen.play,
 		}
-		return ui.Talk(options, a.in, a.out, isTerminal(a.in))
+		return ui.Talk(options, a.in, warningWriter{a.out, a}, isTerminal(a.in))
 	case a.hasScreen():
 		return a.runScreen(s, name)
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,6 +39,10 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	positions := findPositionalArgs(play, args)
 	if len(positions) == 0 {
 		return args
+	}
+
+	if expanded := expandSettings(root, args, positions); len(expanded) != len(args) {
+		return a.expandShorthand(root, expanded)
 	}
 
 	args = resolveAlias(args, positions)
@@ -86,6 +91,33 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	}
 	return args
 }
+
+// expandSettings returns args with --with before each word such as "N=3", if the command line opens a cluster or a
+// script. positions are the indexes of the arguments that are not flags.
+func expandSettings(root *cobra.Command, args []string, positions []int) []string {
+	first := args[positions[0]]
+	cmd, _, _ := root.Find([]string{first})
+	isOtherCommand := cmd != root && cmd.Flag("with") == nil
+	if isOtherCommand || strings.HasPrefix(first, "__") { // the latter is a shell's request for completions
+		return args
+	}
+
+	source, _ := cutPoint(first)
+	if cmd == root && clusterProtocol(strings.ToLower(first)) == nil && protocolOfAlias(first) == "" && !namesScript(source) {
+		return args
+	}
+
+	for _, i := range slices.Backward(positions[1:]) {
+		file, _ := cutPoint(args[i])
+		if settingWord.MatchString(args[i]) && !namesScript(file) && !strings.HasSuffix(file, scriptExt) {
+			args = slices.Insert(slices.Clone(args), i, "--with")
+		}
+	}
+	return args
+}
+
+// settingWord matches an argument that starts with NAME=VALUE.
+var settingWord = regexp.MustCompile(`^[A-Za-z][\w-]*=[^/]+$`)
 
 // protocolToPlay returns the protocol of a "play" command line. positions are the indexes of the arguments
 // that are not flags: that of "play" itself, and that of the optional name after it.

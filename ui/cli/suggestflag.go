@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -25,12 +26,24 @@ var flagSynonyms = map[string][]string{
 // outputExtensions are the formats that the name of an output file selects.
 var outputExtensions = []string{"gif", "png", "svg", "html", "cast"}
 
+// expectedValues describes the values of the flag types whose own errors quote Go's parsers.
+var expectedValues = map[string]string{
+	"bool": "true or false", "int": "a whole number", "int64": "a whole number", "uint": "a whole number from 0", "uint64": "a whole number from 0",
+	"float64": "a number, such as 2 or 0.5", "duration": "a time with its unit, such as 2s or 500ms",
+}
+
 // negation begins a flag that switches something off.
 const negation = "no-"
 
 // suggestFlag turns the error about an unknown flag into a usage error with advice, such as the flag that the user
 // may have meant. params are the parameters of the command's protocol.
 func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		if expected := expectedValues[invalid.GetFlag().Value.Type()]; expected != "" && findParam(params, invalid.GetFlag().Name) == nil {
+			return usageErrorf("--%s cannot be '%s'; expected %s", invalid.GetFlag().Name, invalid.GetValue(), expected)
+		}
+	}
+
 	flags := suggestibleFlags(cmd, params)
 	name := unknownFlag(err)
 	isOnByDefault := slices.Contains(flags, negation+name) // only --no-NAME exists

@@ -3,7 +3,6 @@ package talk
 import (
 	"cmp"
 	_ "embed" // for go:embed
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,69 +12,165 @@ import (
 	"synod/internal/styled"
 	"synod/presets"
 	"synod/ui/internal/picture/history"
-	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// command is a word that the REPL understands, with its handler for the rest of the line.
-type command struct {
-	name string
-	do   func(t *repl, rest string)
+// handlers carry out the commands of package command's table.
+var handlers = map[string]func(r *repl, argument string){
+	"step":    (*repl).step,
+	"forward": func(r *repl, _ string) { r.runAction(r.session.Forward) },
+	"back":    func(r *repl, _ string) { r.runAction(r.session.Back) },
+	"run":     (*repl).runUntilIdle,
+	"play":    (*repl).play,
+
+	"state":      (*repl).printState,
+	"status":     (*repl).printStatus,
+	"network":    func(r *repl, _ string) { r.printNetwork() },
+	"properties": func(r *repl, _ string) { r.printLines(command.DescribeProperties(r.session)...) },
+	"where":      func(r *repl, _ string) { r.printLines(command.DescribePosition(r.session)) },
+	"why":        func(r *repl, _ string) { r.printReason() },
+	"grid":       (*repl).printHistory,
+	"compare":    func(r *repl, _ string) { r.printComparison() },
+
+	"clients": func(r *repl, value string) { r.setSimulation("clients", value) },
+	"latency": func(r *repl, value string) { r.setSimulation("latency", value) },
+	"loss":    func(r *repl, value string) { r.setSimulation("loss", value) },
+
+	"?":       func(r *repl, _ string) { r.listChoices() },
+	"script":  func(r *repl, _ string) { r.followScript() },
+	"sandbox": func(r *repl, _ string) { r.printMessage(r.session.Sandbox()) },
+	"answer":  (*repl).answerQuestion,
+	"hint":    func(r *repl, _ string) { r.printHint() },
+	"try":     func(r *repl, _ string) { r.runTrial() },
+	"again":   func(r *repl, _ string) { r.printf("No: again restarts the exercise of a lesson, and none is open.") },
+	"next":    func(r *repl, _ string) { r.openNextScene() },
+	"be":      (*repl).startRound,
+
+	"help": func(r *repl, _ string) { r.printHelp() },
+	"quit": func(r *repl, _ string) { r.hasQuit = true },
 }
 
-var commands = []command{
-	{"help", func(t *repl, _ string) { t.printHelp() }},
-	{"?", func(t *repl, _ string) { t.listChoices() }},
-	{"script", func(t *repl, _ string) { t.followScript() }},
-	{"state", (*repl).printState},
-	{"status", (*repl).printStatus},
-	{"properties", func(t *repl, _ string) { t.printProperties() }},
-	{"where", func(t *repl, _ string) { t.printPosition() }},
-	{"answer", (*repl).answerQuestion},
-	{"next", func(t *repl, _ string) { t.openNextScene() }},
-	{"hint", func(t *repl, _ string) { t.printHint() }},
-	{"forward", func(t *repl, _ string) { t.runAction(t.session.Forward) }},
-	{"try", func(t *repl, _ string) { t.runTrial() }},
-	{"play", (*repl).play},
-	{"run", (*repl).runUntilIdle},
-	{"network", func(t *repl, _ string) { t.printNetwork() }},
-	{"grid", (*repl).printHistory},
-	{"compare", func(t *repl, _ string) { t.printComparison() }},
-	{"clients", (*repl).setClients},
-	{"latency", (*repl).setLatency},
-	{"loss", (*repl).setLoss},
-	{"be", (*repl).startRound},
-	{"sandbox", func(t *repl, _ string) { t.printMessage(t.session.Sandbox()) }},
-}
-
-// execInput executes a line as the user has typed it. It first rewrites a line that has only one reading, so that
-// lessons, too, see a proper command.
+// execInput executes a line as the user has typed it. An empty line goes forward, and a number takes a choice or
+// answers the open question.
 func (r *repl) execInput(typed string) {
-	word, rest := debugger.CutCommand(typed)
-	if word == "step" {
-		r.step(rest)
+	var reading command.Reading
+	number, err := strconv.Atoi(typed)
+	isNumber := err == nil
+	if !isNumber {
+		reading = command.Read(typed, r.session, command.Plain)
+	}
+	if r.round != nil && reading.Word != "quit" && reading.Word != "step" {
+		r.execRoundLine(typed)
 		return
 	}
 
-	line := typed
-	_, notNumber := strconv.Atoi(typed)
-	isOwnCommand := notNumber == nil || (word != "back" && slices.Contains(commandNames(), word))
-	if r.round == nil && !isOwnCommand {
-		line = debugger.Interpret(typed, r.session.Time.Cursor().World, r.session.Sim)
-	}
-	if reading := debugger.DescribeReading(typed, line); reading != "" {
-		r.printf("%s", reading)
-	}
+	justListed := r.justListed
+	r.justListed = reading.Word == "?"
 
-	if debugger.FailsExpectation(line, r.session.Time.Cursor()) {
+	switch {
+	case typed == "":
+		r.goForward()
+	case isNumber:
+		r.execNumber(number, justListed)
+	case reading.Problem != "":
+		r.printf("No: %s", reading.Problem)
+	case reading.Word == "":
+		r.execScriptLine(typed, reading)
+	case r.reader == nil || !r.execLessonCommand(reading):
+		handlers[reading.Word](r, reading.Argument)
+	}
+}
+
+// goForward does what an empty line does.
+func (r *repl) goForward() {
+	switch {
+	case r.round != nil:
+		r.execRoundLine("")
+	case r.reader != nil:
+		r.nextCard()
+	default:
+		r.runAction(r.session.Forward)
+	}
+}
+
+// execNumber answers the open question or, if there is none or the choices have just been listed, takes a choice.
+func (r *repl) execNumber(number int, justListed bool) {
+	switch {
+	case r.reader != nil:
+		r.onLessonNumber(number)
+	case r.session.Question() != nil && !justListed:
+		r.answerQuestion(strconv.Itoa(number))
+	default:
+		r.takeNumbered(number)
+	}
+}
+
+// execScriptLine passes the reading of a typed line to run.Session.Say, unless a lesson has its own use for it.
+func (r *repl) execScriptLine(typed string, reading command.Reading) {
+	line := reading.Line
+	if reading.Echo != "" {
+		r.printf("%s", reading.Echo)
+	}
+	if command.FailsExpectation(line, r.session.Time.Cursor()) {
 		r.failedExpectations++
 	}
-	r.execLine(line)
-	if word != "call" && line != typed && strings.HasPrefix(line, "call ") {
+	if r.reader != nil && r.execLessonStep(line) {
+		return
+	}
+
+	var problem string
+	r.runAction(func() (msg string) {
+		msg, problem = r.session.Say(line)
+		return msg
+	})
+	if problem != "" {
+		r.printf("No: %s", problem)
+		return
+	}
+
+	switch reading.Picture {
+	case "":
+	case "network":
+		r.printNetwork()
+	case "grid":
+		r.printHistory("")
+	default:
+		r.printHistory(reading.Picture)
+	}
+
+	if call, err := engine.ParseChoice(line); err == nil && call.Verb == engine.CallOp {
+		r.noteRequest(call, strings.HasPrefix(strings.ToLower(typed), "call "))
+	}
+}
+
+// noteRequest remembers the client of a request that the user has typed.
+func (r *repl) noteRequest(call engine.Choice, hasKeyword bool) {
+	client := r.session.Time.Cursor().World.Spell(call).From
+	if !slices.Contains(r.ownClients, client) {
+		r.ownClients = append(r.ownClients, client)
+	}
+	if !hasKeyword {
 		r.stopAutomaticClients()
 	}
+}
+
+// countOpenRequests returns how many requests of the clients that the user has used are unanswered.
+func (r *repl) countOpenRequests() int {
+	if r.ownClients == nil {
+		return 0
+	}
+
+	w := r.session.Time.Cursor().World
+	n := len(r.session.Queued())
+	for _, client := range r.ownClients {
+		if w.Node(client) != nil && w.Up(client) && w.History().Pending(client) != nil {
+			n++
+		}
+	}
+	return n
 }
 
 // stopAutomaticClients switches the automatic clients off after the user's first request in the screen's words, as
@@ -88,84 +183,14 @@ func (r *repl) stopAutomaticClients() {
 	r.hasOwnRequest = true
 }
 
-// commandNames returns the words that the REPL handles itself.
-func commandNames() []string {
-	names := []string{"step", "back", "again", "quit"}
-	for _, c := range commands {
-		names = append(names, c.name)
-	}
-	return names
-}
-
 // step runs the command "step [N]", which stands for N empty lines. It stops early where the run does not move.
 func (r *repl) step(argument string) {
-	n, problem := debugger.ParseStepCount(argument)
-	if problem != "" {
-		r.printf("No: %s.", problem)
-		return
-	}
-
-	for range n {
+	for range command.Count(argument) {
 		point, card := r.session.Time.Cursor(), r.last
-		r.execLine("")
+		r.goForward()
 		if r.session.Time.Cursor() == point && r.last.Text == card.Text {
 			return
 		}
-	}
-}
-
-// execLine executes a command. An empty line goes forward, a number takes a choice or answers
-// the open question, a command runs its handler, and anything else goes to the session.
-func (r *repl) execLine(line string) {
-	if r.round != nil {
-		r.execRoundLine(line)
-		return
-	}
-	justListed := r.justListed
-	r.justListed = line == "?"
-	if r.reader != nil && r.execLessonLine(line) {
-		return
-	}
-	if line == "" {
-		r.runAction(r.session.Forward)
-		return
-	}
-	if n, err := strconv.Atoi(line); err == nil {
-		if r.session.Question() != nil && !justListed {
-			r.answerQuestion(line)
-			return
-		}
-		r.takeNumbered(n)
-		return
-	}
-	word, rest := debugger.CutCommand(line)
-	for _, w := range commands {
-		if w.name == word {
-			w.do(r, rest)
-			return
-		}
-	}
-	switch {
-	case line == "why":
-		r.printReason()
-	case line == "back":
-		r.runAction(r.session.Back)
-	default:
-		r.execScriptLine(line)
-	}
-}
-
-// execScriptLine passes a line to run.Session.Say.
-func (r *repl) execScriptLine(line string) {
-	problem := debugger.RefuseUnknown(line, r.session.Time.Cursor().World.System(), commandNames())
-	if problem == "" {
-		r.runAction(func() (msg string) {
-			msg, problem = r.session.Say(line)
-			return msg
-		})
-	}
-	if problem != "" {
-		r.printf("No: %s", problem)
 	}
 }
 
@@ -217,6 +242,7 @@ func (r *repl) printNarration() (asks bool) {
 		switch e.Kind {
 		case script.Chapter:
 			r.printf("Chapter: %s.", e.Text)
+		case script.Show: // the user has typed it
 		case script.Ask:
 			r.printOptionalQuestion(e)
 			asks = true
@@ -399,24 +425,18 @@ func (r *repl) printStatus(name string) {
 		r.printState(name)
 		return
 	}
-	r.printPosition()
+	r.printLines(command.DescribePosition(r.session))
 	r.printNetwork()
 }
 
 // printState prints the state of the named node, or of all nodes if name is empty.
 func (r *repl) printState(name string) {
 	w := r.session.Time.Cursor().World
-	all := w.System().NodeNames()
-	found := false
-	for _, id := range all {
-		if name == "" || strings.EqualFold(id, w.System().ID(name)) {
-			found = true
-			r.printNode(w, engine.NodeID(id))
-		}
+	sentences := command.DescribeNodes(w, name)
+	if sentences == nil {
+		r.printf("No: there is no node '%s'; expected %s.", name, w.System().Nearest(name, w.System().NodeNames()))
 	}
-	if !found {
-		r.printf("No: there is no node '%s'; expected %s.", name, w.System().Nearest(name, all))
-	}
+	r.printLines(sentences...)
 }
 
 // printHistory describes a history chart, such as "versions", in sentences. An empty name selects the chart that
@@ -447,54 +467,10 @@ func (r *repl) printComparison() {
 	}
 
 	r.printf("%s", c.Headline)
-	for _, line := range history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences() {
-		r.printf("%s", line)
-	}
+	r.printLines(history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences()...)
 }
 
-func (r *repl) printSentences(v history.View) {
-	for _, line := range history.Of(v).Sentences() {
-		r.printf("%s", line)
-	}
-}
-
-func (r *repl) printNode(w *engine.World, id engine.NodeID) {
-	parts := []string{}
-	if !w.Up(id) {
-		parts = append(parts, "down")
-	}
-	p := w.Protocol()
-	for _, f := range p.Shown(w.Node(id).Fields()) {
-		text, where := show.Empty(f.Text), "in memory"
-		if text != f.Text {
-			text = "nothing"
-		}
-		if f.Durable {
-			where = "on disk"
-		}
-		parts = append(parts, fmt.Sprintf("%s %s, %s", p.FieldName(f.ID), text, where))
-	}
-	r.printf("%s, %s: %s.", p.NodeName(id), w.System().Role(id).Label(), strings.Join(parts, "; "))
-}
-
-func (r *repl) printProperties() {
-	at := r.session.Time.Cursor()
-	for i, p := range at.World.System().Properties() {
-		line := show.Property(p, at.Score[i])
-		r.printf("%s.", strings.TrimPrefix(line, show.Mark(at.Score[i].State())+" "))
-	}
-	if on := show.Resting(at.World); on != "" {
-		r.printf("%s", on)
-	}
-	for _, w := range r.session.Watched() {
-		r.printf("watched: %s is %s", w.Text, w.Value)
-	}
-}
-
-func (r *repl) printPosition() {
-	at := r.session.Time.Cursor()
-	r.printf("Step %d of %d on branch %s; %d messages are in flight.", at.Step, r.session.End(), r.session.Time.CurrentBranch().Name, len(at.World.Flight()))
-}
+func (r *repl) printSentences(v history.View) { r.printLines(history.Of(v).Sentences()...) }
 
 //go:embed help.txt
 var help string

@@ -65,7 +65,7 @@ func (r *repl) openNextScene() {
 		r.opts.Scene = max(r.opts.Scene, slices.IndexFunc(r.opts.Playlist, func(s Scene) bool { return s.Name == here }))
 	}
 	if r.opts.Scene+1 >= len(r.opts.Playlist) {
-		r.printf("%s", run.MsgLastScene)
+		r.printf("%s To take a step, write step.", run.MsgLastScene)
 		return
 	}
 	r.opts.Scene++

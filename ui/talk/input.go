@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"errors"
 	"io"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -84,13 +83,12 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 			r.printf(msgLongLine, maxLineLen)
 			continue
 		}
-		line := strings.TrimSpace(show.Clean(next.line))
-		if slices.Contains([]string{"quit", "q", "exit", "bye"}, line) {
+		r.session.Retry()
+		r.execInput(strings.TrimSpace(show.Clean(next.line)))
+		if r.hasQuit {
 			r.printf("Left at step %d.", r.session.Time.Cursor().Step)
 			return r.out.Flush()
 		}
-		r.session.Retry()
-		r.execInput(line)
 		if news := r.session.Record.News(); news != "" {
 			r.printf("%s", news)
 		}

@@ -1,12 +1,11 @@
 package talk
 
 import (
-	"strconv"
-	"strings"
 	"time"
 
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/sim"
@@ -17,11 +16,10 @@ import (
 // same output every time.
 
 const (
-	defaultPlaySeconds, maxPlaySeconds = 10, 3600
+	defaultPlayTime = 10 * time.Second
+	maxRunTime      = 30 * time.Second // of the command run, since heartbeats and automatic clients never end
 
-	maxRunTime = 30 * time.Second // of the command run, since heartbeats and automatic clients never end
-
-	msgHowPlay = "Enter takes the next event. play 10 lets 10 seconds pass, network describes the cluster, crash %s crashes a node, help lists all commands, quit leaves."
+	msgHowPlay = "Enter takes the next event. run goes on until the cluster is idle, play 10 lets 10 seconds pass, network describes the cluster, crash %s crashes a node, help lists all commands, quit leaves."
 )
 
 // printClusterIntro prints the settings of a cluster that runs by itself, and how to drive it.
@@ -34,41 +32,26 @@ func (r *repl) printClusterIntro() {
 			break
 		}
 	}
-	r.printSimulation()
+	r.printLines(command.DescribeSimulation(r.session))
 	r.printf(msgHowPlay, sys.Protocol().NodeName(example))
 }
 
-func (r *repl) printSimulation() {
-	s, clients := r.session.Sim, "off"
-	if s.Clients {
-		clients = "on"
+// setSimulation runs the command clients, latency or loss.
+func (r *repl) setSimulation(name, value string) {
+	if problem := command.SetSimulation(r.session, name, value); problem != "" {
+		r.printf("No: %s", problem)
+		return
 	}
-	r.printf("Clients %s, latency %g s, loss %g%%, seed %d.", clients, s.Latency.Seconds(), 100*s.Loss, s.Seed)
+	r.printLines(command.DescribeSimulation(r.session))
 }
-
-// parseNumber returns the number in text, or reports what command expects instead.
-func (r *repl) parseNumber(command, text, unit string, low, high float64) (float64, bool) {
-	n, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimRight(text, "s%")), 64)
-	if err != nil || !(n >= low && n <= high) {
-		r.printf("No: %s takes %g to %g %s.", command, low, high, unit)
-		return 0, false
-	}
-	return n, true
-}
-
-func toDuration(seconds float64) time.Duration { return time.Duration(seconds * float64(time.Second)) }
 
 // play runs the command "play [SECONDS]". It lets simulated time pass, and prints the key moments.
 func (r *repl) play(argument string) {
-	seconds := float64(defaultPlaySeconds)
+	limit := defaultPlayTime
 	if argument != "" {
-		var ok bool
-		seconds, ok = r.parseNumber("play", argument, "seconds", sim.Tick.Seconds(), maxPlaySeconds)
-		if !ok {
-			return
-		}
+		limit = command.Duration(argument)
 	}
-	r.playUntil(toDuration(seconds), func() bool { return false })
+	r.playUntil(limit, func() bool { return false })
 }
 
 // runUntilIdle runs the command "run". With an argument, it is the same as "play".
@@ -202,29 +185,6 @@ func (f *momentFeed) flush() {
 	f.printf("Step %d: %s", m.Step, m.Headline)
 	if (m.IsStop() && m.Reason != "") || m.Blocked != "" {
 		f.printf("%s", m.Reason)
-	}
-}
-
-func (r *repl) setClients(rest string) {
-	if rest != "on" && rest != "off" {
-		r.printf("No: write clients on, or clients off.")
-		return
-	}
-	r.session.Sim.Clients = rest == "on"
-	r.printSimulation()
-}
-
-func (r *repl) setLatency(rest string) {
-	if seconds, ok := r.parseNumber("latency", rest, "seconds", sim.MinLatency.Seconds(), sim.MaxLatency.Seconds()); ok {
-		r.session.Sim.Latency = toDuration(seconds)
-		r.printSimulation()
-	}
-}
-
-func (r *repl) setLoss(rest string) {
-	if percent, ok := r.parseNumber("loss", rest, "percent", 0, 100); ok {
-		r.session.Sim.Loss = percent / 100
-		r.printSimulation()
 	}
 }
 

@@ -1,9 +1,7 @@
 package talk
 
 import (
-	"cmp"
 	"os"
-	"strconv"
 	"strings"
 
 	"synod/engine"
@@ -11,6 +9,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/course/tracks"
 	"synod/ui/internal/picture/history"
+	"synod/ui/internal/playback/command"
 	"synod/ui/internal/solve/problem/picture"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -207,16 +206,12 @@ func (r *repl) printQuestion(q *script.Entry) {
 	}
 }
 
-// execLessonLine executes a line that has a special meaning in a lesson, and reports whether it
-// had.
-func (r *repl) execLessonLine(line string) bool {
-	word, rest, _ := strings.Cut(line, " ")
-	if n, err := strconv.Atoi(cmp.Or(map[string]string{"answer": strings.TrimSpace(rest)}[word], line)); err == nil {
-		r.onLessonNumber(n)
-		return true
-	}
-	switch line {
-	case "", "forward", "script":
+// execLessonCommand executes a command that has a special meaning in a lesson, and reports whether it had.
+func (r *repl) execLessonCommand(c command.Reading) bool {
+	switch c.Word {
+	case "answer":
+		r.onLessonNumber(command.Count(c.Argument))
+	case "forward", "script":
 		r.nextCard()
 	case "?":
 		r.listExerciseChoices()
@@ -227,15 +222,21 @@ func (r *repl) execLessonLine(line string) bool {
 	case "again":
 		r.navigate(r.reader.Again)
 	default:
-		c, err := engine.ParseChoice(line)
-		switch card := r.reader.Card(); {
-		case err != nil || card.Kind == run.YourTurn:
-			return false
-		case c.Verb == engine.CrashHost && engine.HostID(c.From) == card.Crash:
-			r.nextCard()
-		default:
-			r.printf("%s", msgNotYet)
-		}
+		return false
+	}
+	return true
+}
+
+// execLessonStep handles a step that is typed outside a lesson's exercise, and reports whether line is one.
+func (r *repl) execLessonStep(line string) bool {
+	c, err := engine.ParseChoice(line)
+	switch card := r.reader.Card(); {
+	case err != nil || card.Kind == run.YourTurn:
+		return false
+	case c.Verb == engine.CrashHost && engine.HostID(c.From) == card.Crash:
+		r.nextCard()
+	default:
+		r.printf("%s", msgNotYet)
 	}
 	return true
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/presets"
@@ -50,7 +51,9 @@ type repl struct {
 	isInteractive bool                   // the commands come from a terminal, not from a pipe
 	justListed    bool                   // the previous line listed the choices
 	hasOwnRequest bool                   // the user has made a request in the screen's words
-	unkept        []*run.Unkept          // what could not be saved
+	ownClients    []engine.NodeID        // the clients for which the user has typed a request
+	hasQuit       bool
+	unkept        []*run.Unkept // what could not be saved
 
 	failedExpectations int // typed expectations that were false or invalid
 }
@@ -61,6 +64,7 @@ type repl struct {
 //
 // unkept lists what could not be saved. err comes from the script, in, out or ended, or is ErrHungUp. Without
 // prompt, an expectation that is false or invalid is an error too, which is returned once the input has ended.
+// If requests of the user are then still open, and out has a method Warn(string), Run reports them to it.
 func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error) (unkept []*run.Unkept, err error) {
 	r := &repl{opts: o, isInteractive: prompt, out: bufio.NewWriter(out), printed: map[*script.Entry]bool{}}
 	if err := r.openScript(o.Open, o.Name, o.At); err != nil {
@@ -68,12 +72,29 @@ func Run(o Options, in io.Reader, out io.Writer, prompt bool, ended <-chan error
 	}
 
 	err = r.readEvalLoop(readLines(in), ended, prompt)
+	if err == nil && !prompt {
+		r.warnOfOpenRequests(out)
+	}
 	r.closeRound() // of a Decide exercise, if one is open
 	r.closeRun()
 	if err == nil && !prompt && r.failedExpectations > 0 {
 		err = fmt.Errorf("%s failed", prose.Count(r.failedExpectations, "expectation", "expectations"))
 	}
 	return r.unkept, err
+}
+
+// warnOfOpenRequests tells the author of a pipe why the answers to some requests are missing from its output.
+func (r *repl) warnOfOpenRequests(out io.Writer) {
+	warner, canWarn := out.(interface{ Warn(message string) })
+	if n := r.countOpenRequests(); canWarn && n > 0 {
+		warner.Warn(prose.Count(n, "request is", "requests are") + " still open at the end of the input; the command run lets the cluster go on")
+	}
+}
+
+func (r *repl) printLines(lines ...string) {
+	for _, line := range lines {
+		r.printf("%s", line)
+	}
 }
 
 // printf prints one sanitised line.

@@ -39,6 +39,7 @@ func TestScreenWordsAreUnderstood(t *testing.T) {
 		{"quorum", "write x 1; read x", "Read as: call c2 get x via "},
 		{"quorum", "kill A; put x 1; run", "returns ok"},
 		{"quorum", "put x 1 via B", "Read as: call c1 put x 1 via B."},
+		{"quorum", "put x 1; run; show versions", "ersions of x"},
 		{"raft", "run; append pear; run", "returns ok"},
 	} {
 		got, err := driveCluster(t, c.protocol, c.input, false)
@@ -66,15 +67,17 @@ func TestFirstRequestInScreenWordsStopsAutomaticClients(t *testing.T) {
 func TestRefusalSuggestsFewCommands(t *testing.T) {
 	for _, c := range []struct{ protocol, input, want string }{
 		{"paxos", "frobnicate", "No: there is no command 'frobnicate'; try step, propose VALUE or help\n"},
-		{"paxos", "netwrok", "expected 'network'?\n"},
+		{"paxos", "netwrok", "; write network\n"},
 		{"paxos", "kill A9", "there is no host A9"},
 		{"paxos", "step far", "No: write step, or step and a number"},
-		{"paxos", "propose room 101", "No: write propose VALUE, with one word"},
-		{"quorum", "put name John Smith", "No: write put KEY VALUE, with one word"},
-		{"quorum", "put x", "No: write put KEY VALUE"},
-		{"quorum", "set R=1 W=1", "No: r is a setting, which needs a new run; start synod with --with r=VALUE\n"},
-		{"quorum", "w 1", "--with w=VALUE"},
-		{"paxos", "acceptors=5", "--with acceptors=VALUE"},
+		{"paxos", "propose room 101", "; write propose room-101\n"},
+		{"quorum", "put name John Smith", "; write put name John-Smith\n"},
+		{"quorum", "put x", "No: the form is put KEY VALUE"},
+		{"quorum", "set R=1 W=1", "No: a setting needs a new run; start synod with --with 'r=1 w=1'\n"},
+		{"quorum", "w 1", "--with 'w=1'"},
+		{"paxos", "acceptors=5", "--with 'acceptors=5'"},
+		{"paxos", "next", "write step"},
+		{"paxos", "Why", "Nothing has happened yet."},
 		{"paxos", "z", "No: there is no command 'z'; try step"},
 		{"quorum", "leave", "No: "}, // an operation of the replicas, which are no clients
 	} {

@@ -21,6 +21,9 @@ func (ml *messageLayer) isPostponedNextMessage(d *messageDraft) bool {
 
 // labelStyles returns the styles of a label's text and of its payload.
 func (ml *messageLayer) labelStyles(d *messageDraft) (text, payload Style) {
+	if d.tier == nextTier && ml.IsPicking {
+		return Select | Filled | Bold, Select | Filled | Bold
+	}
 	if ml.isDimmed(&d.message) {
 		if ml.plan.shape == rowShape {
 			return Muted, Muted

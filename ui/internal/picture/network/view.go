@@ -29,6 +29,8 @@ type View struct {
 	Delayed delay.Set
 	// IsSelection is set if Next is only selected, and not what stepping forward takes.
 	IsSelection bool
+	// IsPicking is set while the user picks one of the numbered messages. Next then has the selection's colour.
+	IsPicking bool
 	// Queued has the calls that wait for their clients, oldest first.
 	Queued []engine.Choice
 	// Awaited has the steps that a page is about to describe. Their messages keep a label even if they are blocked.

@@ -1,11 +1,12 @@
 // Package debugger holds the user's watches, breakpoints and bans, none of which affects the state of a run or is
-// recorded. A ban is a kind of step that the model checker must not take. The package also completes and interprets
-// the lines of the prompt.
+// recorded. A ban is a kind of step that the model checker must not take. The package also completes the lines
+// of the prompt.
 package debugger
 
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,6 +40,9 @@ var commands = map[string]func(d *Debugger, rest string) (msg, problem string){
 	"break": (*Debugger).cmdBreak, "unbreak": (*Debugger).cmdUnbreak,
 	"never": (*Debugger).cmdNever, "allow": (*Debugger).cmdAllow,
 }
+
+// Words returns the debugger's commands.
+func Words() []string { return slices.Sorted(maps.Keys(commands)) }
 
 // Execute runs the command that word names. handled reports whether the debugger has such a command.
 func (d *Debugger) Execute(word, argument string) (msg, problem string, handled bool) {

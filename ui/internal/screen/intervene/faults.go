@@ -123,10 +123,8 @@ func (s Situation) askForMessage(action, question string, offerFor func(engine.C
 // newMessagePicker returns a picker of one or more messages, and the messages in the picker's order. The cursor
 // starts on the selected message, or else on messages[0]. offerFor returns the effect of picking a message.
 func (s Situation) newMessagePicker(question string, messages []engine.Choice, offerFor func(engine.Choice) Offer) (p *Picker, listed []engine.Choice) {
-	// The first few messages get number keys. They are sorted so that their numbers run down the picture.
 	listed = slices.Clone(messages)
-	numbered := listed[:min(len(listed), len(keymap.Digits))]
-	sortByNodes(s.Run.View.World.System(), numbered)
+	sortNumbered(s.Run.View.World.System(), listed)
 
 	p = newChoicePicker(question, listed)
 	p.OnlySelected = true
@@ -140,11 +138,14 @@ func (s Situation) newMessagePicker(question string, messages []engine.Choice, o
 	return p, listed
 }
 
-// sortByNodes orders messages as their nodes are drawn, so that their numbers run down the picture.
-func sortByNodes(sys *engine.System, messages []engine.Choice) {
-	slices.SortStableFunc(messages, func(a, b engine.Choice) int {
+// sortNumbered returns the first few messages, which get number keys. It orders them in place as their nodes are
+// drawn, so that their numbers run down the picture.
+func sortNumbered(sys *engine.System, messages []engine.Choice) []engine.Choice {
+	numbered := messages[:min(len(messages), len(keymap.Digits))]
+	slices.SortStableFunc(numbered, func(a, b engine.Choice) int {
 		return cmp.Or(sys.HostIndex(a.From)-sys.HostIndex(b.From), sys.HostIndex(a.To)-sys.HostIndex(b.To))
 	})
+	return numbered
 }
 
 // DescribeMessage returns a message with the label that it has in the picture: "P1's Prepare 1.P1 to A2".

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/pane"
 	"synod/ui/run"
@@ -89,11 +90,21 @@ func newChoicePicker(question string, choices []engine.Choice) *Picker {
 	p.Mark = func(v *network.View) {
 		v.Next = choices[p.Cursor]
 		if v.Next.Verb.OfMessage() {
-			v.Press = choices[:min(9, len(choices))]
-		}
-		if v.Press != nil && v.At != nil { // the marks of the last step would compete with the numbers
-			v.World, v.At = v.At.State(), nil
+			MarkNumbers(v, choices[:min(len(keymap.Digits), len(choices))])
 		}
 	}
 	return p
+}
+
+// MarkNumbers shows the number keys of some messages in the network.
+func MarkNumbers(v *network.View, messages []engine.Choice) {
+	v.Press, v.IsPicking = messages, true
+	if v.At != nil { // the marks of the last step would compete with the numbers
+		v.World, v.At = v.At.State(), nil
+	}
+}
+
+// NumberedMessages returns the deliveries of the messages to which a picker gives number keys, in that order.
+func NumberedMessages(w *engine.World) []engine.Choice {
+	return sortNumbered(w.System(), listMessages(w))
 }

@@ -9,11 +9,51 @@ import (
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // Request asks which client request to send.
 func (s Situation) Request() Action {
-	return s.pickRequest(splitCommon(s.Run.View.World.System(), s.Run.Requests()))
+	requests := s.Run.Requests()
+	if len(requests) == 1 {
+		if picker := s.pickClient(requests[0]); picker != nil {
+			return picker
+		}
+	}
+	return s.pickRequest(splitCommon(s.Run.View.World.System(), requests))
+}
+
+// pickClient returns a picker of all nodes with the role that makes the only possible request, or nil if there is
+// just one. The user expects that list, and would otherwise type its number into the request's arguments.
+func (s Situation) pickClient(only run.Request) *Picker {
+	w := s.Run.View.World
+	var choices []engine.Choice
+	var options []overlay.Option
+	var offers []Offer
+	for _, n := range w.System().Nodes() {
+		if w.System().Role(n.ID).ID != w.System().Role(only.Choice.From).ID {
+			continue
+		}
+
+		call := only.Choice
+		call.From = n.ID
+		option := overlay.Option{Label: s.Run.NodeName(n.ID) + " " + call.Kind}
+		offer := Offer{Text: option.Label, Action: Request(only)}
+		if err := w.Legal(call); n.ID != only.Choice.From && err != nil {
+			option.Style, offer.Action = canvas.Muted, Refusal(show.Capital(show.Clean(err.Error()))+".")
+		} else if n.ID != only.Choice.From {
+			continue
+		}
+		choices, options, offers = append(choices, call), append(options, option), append(offers, offer)
+	}
+	if len(choices) == 1 {
+		return nil
+	}
+
+	p := newChoicePicker(only.Choice.Kind+":", choices)
+	p.Options, p.Cursor = options, slices.Index(choices, only.Choice)
+	p.Offers = func() []Offer { return offers[p.Cursor : p.Cursor+1] }
+	return p
 }
 
 // NameRequests returns what a run's everyday requests do, such as "propose" or "put or get".
@@ -92,7 +132,7 @@ func (s Situation) requestItems(host engine.HostID) (items []Offer) {
 		} else if r.Spec.Via != nil {
 			servers := r.Spec.Via(w.Node(r.Choice.From))
 			if i := slices.IndexFunc(servers, func(id engine.NodeID) bool { return sys.HostOf(id) == host }); i >= 0 {
-				r.Choice = WithServer(r.Choice, servers[i])
+				r.Choice = withServer(r.Choice, servers[i])
 				addressed = append(addressed, r)
 			}
 		}
@@ -103,8 +143,8 @@ func (s Situation) requestItems(host engine.HostID) (items []Offer) {
 	return slices.Insert(items, 0, Offer{Text: "send a request here", Action: s.pickRequest(splitCommon(sys, addressed))})
 }
 
-// WithServer returns a call that ends in "via" and the server; see engine.CallSpec.Via.
-func WithServer(call engine.Choice, server engine.NodeID) engine.Choice {
+// withServer returns a call that ends in "via" and the server; see engine.CallSpec.Via.
+func withServer(call engine.Choice, server engine.NodeID) engine.Choice {
 	args, _ := engine.SplitVia(call.Args())
 	call.Key = strings.Join(append(args, "via", string(server)), " ")
 	return call

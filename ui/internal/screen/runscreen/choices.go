@@ -70,6 +70,15 @@ func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
 	}
 }
 
+// showPicture shows the network or the named history. For any other name, the run chooses the history.
+func (c *viewChoices) showPicture(r *runview.Run, name string) {
+	c.showView(pictureView)
+	c.setGrid(r, name != "network")
+	if slices.Contains(r.Histories(), name) {
+		c.picture, c.history = gridPicture, name
+	}
+}
+
 // currentView returns the main view, but tells the history from the other pictures.
 func (c *viewChoices) currentView(r *runview.Run) *paneKind {
 	if c.mainView == pictureView && c.prefersGrid(r) && r.Histories() != nil {

@@ -1,15 +1,21 @@
 package runscreen
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/canvas"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/playback/command"
+	"synod/ui/internal/screen/intervene"
+	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/overlay"
 	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
 )
 
 // commands has the prompts for a command, a mark and a text search.
@@ -20,53 +26,126 @@ type commands struct {
 
 // promptCommand opens the prompt for a line of the script language.
 func (c *commands) promptCommand() tea.Cmd {
-	return c.host.OpenPrompt(prompt.Prompt{Label: ": ", Hint: hintCommand, Submit: c.runCommand, Complete: c.run.SayLines, Multiline: true})
+	return c.host.OpenPrompt(prompt.Prompt{Label: ": ", Hint: hintCommand, Submit: c.runCommand, Complete: c.complete, Multiline: true})
 }
 
-// runCommand runs a line of the script language, or one of the words that users try at any prompt.
+// complete returns the completions of a partial line: the commands of the table, and the session's lines.
+func (c *commands) complete(line string) []string {
+	lines := c.run.SayLines(line)
+	for _, word := range command.Words(command.Screen) {
+		if strings.HasPrefix(word, line) && !slices.Contains(lines, word+" ") {
+			lines = append(lines, word+" ")
+		}
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+// runCommand carries out a typed line.
 func (c *commands) runCommand(line string) prompt.Result {
 	if c.run == nil { // an earlier line of the same paste was "quit"
 		return prompt.Result{}
 	}
-	switch strings.ToLower(line) {
-	case "help":
-		return prompt.Result{Cmd: c.host.RunGlobal("help")}
-	case "edit":
-		return prompt.Result{Cmd: c.screen.editor.openEditor()}
-	case "quit", "exit":
-		return prompt.Result{Cmd: c.screen.leave()}
-	case "run":
-		if !c.playing {
-			return prompt.Result{Cmd: c.screen.togglePlaying(), KeepsStatus: true}
-		}
-		return prompt.Result{}
-	case "status":
-		return c.describeStatus()
-	}
-	if word, count := debugger.CutCommand(line); word == "step" {
-		return c.step(count)
-	}
 
-	w := c.run.Time.Cursor().World
-	meant := debugger.Interpret(line, w, c.run.Sim)
-	if problem := debugger.RefuseUnknown(meant, w.System(), screenWords); problem != "" {
-		return prompt.Result{Problem: problem}
+	switch reading := command.Read(line, c.run.Session, command.Screen); {
+	case reading.NamesKey:
+		return prompt.Result{Status: reading.Problem, EndsBatch: true}
+	case reading.Problem != "":
+		return prompt.Result{Problem: reading.Problem}
+	case reading.Setting != "":
+		return c.screen.setup.proposeSetting(reading.Setting)
+	case reading.Word != "":
+		return c.runWord(reading.Word, reading.Argument)
+	default:
+		result := c.runScriptLine(reading.Line)
+		result.Status = strings.TrimSpace(reading.Echo + " " + result.Status)
+		if reading.Picture != "" {
+			c.screen.showPicture(c.run, reading.Picture)
+		}
+		return result
 	}
-	result := c.runScriptLine(meant)
-	result.Status = strings.TrimSpace(debugger.DescribeReading(line, meant) + " " + result.Status)
-	return result
 }
 
-// screenWords are the commands that runCommand handles itself.
-var screenWords = []string{"step", "run", "status", "help", "edit", "quit"}
+// runWord carries out a command of the table.
+func (c *commands) runWord(word, argument string) prompt.Result {
+	asKey := func(cmd tea.Cmd) prompt.Result { return prompt.Result{Cmd: cmd, KeepsStatus: true} }
 
-// step runs the command "step [N]". It stops early where the run does not move.
-func (c *commands) step(argument string) prompt.Result {
-	n, problem := debugger.ParseStepCount(argument)
-	if problem != "" {
-		return prompt.Result{Problem: problem}
+	switch word {
+	case "step":
+		return c.step(command.Count(argument))
+	case "forward":
+		return c.step(1)
+	case "back":
+		return asKey(c.screen.Back())
+	case "run":
+		if c.playing {
+			return prompt.Result{}
+		}
+		return asKey(c.screen.togglePlaying())
+	case "pause":
+		return asKey(c.clearStatusAndPause())
+	case "grid":
+		if argument != "" {
+			c.screen.showPicture(c.run, argument)
+			return asKey(c.screen.announceView())
+		}
+		return asKey(c.screen.toggleGrid())
+	case "compare":
+		return asKey(c.screen.promptComparison())
+	case "clients", "latency", "loss":
+		if problem := command.SetSimulation(c.run.Session, word, argument); problem != "" {
+			return prompt.Result{Problem: problem}
+		}
+		return asKey(c.screen.switches.announceSwitch(word))
+	case "why", "answer":
+		return c.runScriptLine(strings.TrimSpace(word + " " + argument))
+	case "edit":
+		return prompt.Result{Cmd: c.screen.editor.openEditor()}
+	case "help":
+		return prompt.Result{Cmd: c.host.RunGlobal("help")}
+	case "quit":
+		return prompt.Result{Cmd: c.screen.leave()}
+	}
+	return c.reply(word, c.describe(word, argument))
+}
+
+// describe returns the reply to a command that only looks at the run.
+func (c *commands) describe(word, node string) []string {
+	at := c.run.Time.Cursor()
+	view := &network.View{At: at}
+	view.Covers = c.run.Withholds()
+
+	switch {
+	case word == "status" && node == "":
+		return network.New(at.World).Describe(view)[:1]
+	case word == "status", word == "state":
+		return command.DescribeNodes(at.World, node)
+	case word == "network":
+		view.Delayed = c.run.Delayed()
+		return network.New(at.World).Describe(view)
+	case word == "properties":
+		return command.DescribeProperties(c.run.Session)
+	}
+	return []string{command.DescribePosition(c.run.Session)}
+}
+
+// reply pauses the cluster, and shows one short sentence in the status bar, or anything longer on a page.
+func (c *commands) reply(title string, sentences []string) prompt.Result {
+	c.Pause()
+	text := show.Clean(strings.Join(sentences, " "))
+	if w, _ := c.host.Size(); len(sentences) <= 1 && len(canvas.Wrap(text, w-2)) <= widget.MaxStatusLines {
+		return prompt.Result{Status: text}
 	}
 
+	page := &overlay.Page{Title: title}
+	for _, sentence := range sentences {
+		page.Text = append(page.Text, widget.Paragraph{Text: show.Clean(sentence), Style: canvas.Plain})
+	}
+	return prompt.Result{Cmd: c.host.OpenOverlay(page)}
+}
+
+// step takes n steps. It stops early where the run does not move.
+func (c *commands) step(n int) prompt.Result {
 	c.Pause()
 	var cmds []tea.Cmd
 	for range n {
@@ -77,15 +156,6 @@ func (c *commands) step(argument string) prompt.Result {
 		}
 	}
 	return prompt.Result{Cmd: tea.Batch(cmds...), KeepsStatus: true}
-}
-
-// describeStatus pauses the cluster, and reports its status line in words.
-func (c *commands) describeStatus() prompt.Result {
-	c.Pause()
-	at := c.run.Time.Cursor()
-	view := &network.View{At: at}
-	view.Covers = c.run.Withholds()
-	return prompt.Result{Status: network.New(at.World).Describe(view)[0]}
 }
 
 // runScriptLine executes a typed line of the script language, such as "crash A1" or "back 3". It pauses the cluster if
@@ -107,7 +177,7 @@ func (c *commands) runScriptLine(line string) prompt.Result {
 
 	// An "expect" line that turns out false is still valid input, so Execute does not count it as a problem. But it
 	// must stop a pasted batch of lines, because the later lines assume that it holds.
-	return prompt.Result{Status: status, Problem: problem, EndsBatch: debugger.FailsExpectation(line, before)}
+	return prompt.Result{Status: status, Problem: problem, EndsBatch: command.FailsExpectation(line, before)}
 }
 
 // parseClientRequest parses a line such as "call P1 propose pear", and reports whether it is a client request. The
@@ -155,5 +225,10 @@ func (c *commands) requestOrFindNext() tea.Cmd {
 	if c.run.Found != "" {
 		return c.findMatch(1)
 	}
-	return c.screen.perform(c.screen.interventionSituation().Request())
+
+	action := c.screen.interventionSituation().Request()
+	if picker, ok := action.(*intervene.Picker); ok {
+		picker.Unlisted = c.screen.readRequest
+	}
+	return c.screen.perform(action)
 }

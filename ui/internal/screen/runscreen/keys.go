@@ -215,7 +215,7 @@ func (s *Screen) teachingBindings() keymap.Table {
 
 	return keymap.Table{
 		keymap.New(keymap.Teach, "try", "!", "Things to try…", s.challenges.openChallenges).Yielding().ChangesRun(),
-		keymap.NewNumbered(keymap.Teach, "answer", maxAnswers, "Answer the question", s.course.answerQuestion).
+		keymap.NewNumbered(keymap.Teach, "answer", maxAnswers, "Answer the question", s.pressNumber).
 			InFooterIf(slotUrgent, hasOpenQuestion).ChangesRun(),
 		keymap.New(keymap.Teach, "hint", "H", "Hint", s.course.showHints).
 			InFooterIf(slotSuggested, isInExercise).ChangesRun(),

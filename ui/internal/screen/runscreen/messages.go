@@ -19,6 +19,8 @@ const (
 	msgRestarted        = "Started over."
 	msgQuestionPassed   = "This is the step's outcome. The question is still open; {forward} skips it."
 	msgQuestionOpen     = "A question is open: answer with its number."
+	msgNoSuchMessage    = "No message has the number %d."
+	msgOnlyScriptedStep = "This script allows only its own next step. {sandbox} allows any."
 	msgTrialWaits       = "The lesson waits for you: {check} runs the model checker."
 	suffixSkip          = " {next} skips it."
 	suffixRequest       = " {client} makes a request."
@@ -35,11 +37,12 @@ const (
 
 // Setup and things to try.
 const (
-	helpNewCluster  = "Start again with empty nodes. The run so far stays in its recording."
-	helpReplaySteps = "Repeat this run's requests and faults with the new settings, to see what changes."
-	msgSameCluster  = "New cluster."
-	msgNothingToTry = "There is no list of things to try for this run."
-	noteReplaced    = "A new cluster has replaced yours. "
+	helpNewCluster     = "Start again with empty nodes. The run so far stays in its recording."
+	helpReplaySteps    = "Repeat this run's requests and faults with the new settings, to see what changes."
+	msgSettingNeedsRun = "A setting needs a new run. Press {change}, and type %s"
+	msgSameCluster     = "New cluster."
+	msgNothingToTry    = "There is no list of things to try for this run."
+	noteReplaced       = "A new cluster has replaced yours. "
 )
 
 // Key moments, and work that takes a while.

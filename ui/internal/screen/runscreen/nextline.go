@@ -66,7 +66,7 @@ func (p *plan) advise(in *situation) banner {
 	case p.showsChallenge, r.HasOpenQuestion(), r.OffersFoundRun(): // each of these names its own keys
 		return banner{}
 	case isSelectingStep:
-		return adviseOnSelection(in, v)
+		return p.adviseOnSelection(in, v)
 	case in.editing: // the advice below is about changing the run, which the editor does not allow
 		return banner{}
 	}
@@ -78,10 +78,19 @@ func (p *plan) advise(in *situation) banner {
 }
 
 // adviseOnSelection returns a banner with the keys for choosing among the possible next steps.
-func adviseOnSelection(in *situation, v *pane.View) banner {
+func (p *plan) adviseOnSelection(in *situation, v *pane.View) banner {
 	hint := in.keys.Hint
 	another := fmt.Sprintf("another (%d of %d)", v.Selected+1, len(v.Rows))
-	return newAdvice("", hint("take", "take this step"), hint("select", another), hint("close", "back"))
+	keys := []keymap.Hint{hint("take", "take this step"), hint("select", another), hint("close", "back")}
+
+	if n := len(p.numberedMessages(in.run)); n > 0 && p.mainView == pictureView {
+		digits := keymap.Hint{Label: "1", Text: "deliver"}
+		if n > 1 {
+			digits.Label = fmt.Sprintf("1-%d", n)
+		}
+		keys = slices.Insert(keys, 0, digits)
+	}
+	return newAdvice("", keys...)
 }
 
 // adviseOnFaults returns a banner with the keys that are useful after the user has injected a fault, or an empty

@@ -1,16 +1,17 @@
 package runscreen
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
+	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/whatif"
-	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -19,7 +20,6 @@ import (
 const (
 	msgClientsOff    = "Automatic clients are now off; {clients} turns them on again."
 	msgTooLate       = "Too late for %s: %s {reset} starts over with %[1]s."
-	msgOneWord       = "The %s must be one word, such as %s."
 	msgRestartedWith = "Started over: %s is the first proposal."
 )
 
@@ -27,7 +27,7 @@ const (
 // request without arguments is sent at once.
 func (s *Screen) promptRequest(r run.Request) tea.Cmd {
 	if len(r.Spec.Args) == 0 {
-		result := s.sendTypedRequest(r.Choice, "")
+		result := s.sendRequest(r.Choice)
 		return s.keepPlaying(result.Status + result.Problem) // at most one of them is set
 	}
 
@@ -40,72 +40,34 @@ func (s *Screen) promptRequest(r run.Request) tea.Cmd {
 		Suggested: true,
 		Hint:      requestHint(r.Spec),
 		Submit: func(args string) prompt.Result {
-			if problem := checkLastArgument(r.Spec, args); problem != "" {
+			request, problem := command.ReadArguments(args, r.Choice, s.run.View.World.System())
+			if problem != "" {
 				return prompt.Result{Problem: problem}
 			}
-			return s.sendTypedRequest(r.Choice, args)
+			return s.sendRequest(request)
 		},
 	})
 }
 
-// freeTextArgs are the names of the arguments in which a user may well type several words.
-var freeTextArgs = []string{"key", "value", "new", "lock", "message", "op"}
-
-// splitArgs returns the required and the optional arguments of an operation.
-func splitArgs(spec *engine.CallSpec) (required, optional []engine.ArgSpec) {
-	if i := slices.IndexFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Optional }); i >= 0 {
-		return spec.Args[:i], spec.Args[i:]
+// readRequest returns the command that sends a whole request, which the user has typed at the list of requests, or
+// what is wrong with it.
+func (s *Screen) readRequest(typed string) (send keymap.Command, problem string) {
+	reading := command.Read(typed, s.run.Session, command.Requests)
+	request, ok := parseClientRequest(reading.Line, s.run.Time.Cursor())
+	if !ok {
+		return send, show.Capital(cmp.Or(reading.Problem, "that is no request"))
 	}
-	return spec.Args, nil
+
+	send.Name = strings.TrimPrefix(reading.Line, "call ")
+	send.Run = func() tea.Cmd {
+		result := s.sendRequest(request)
+		return s.keepPlaying(result.Status + result.Problem) // at most one of them is set
+	}
+	return send, ""
 }
 
-func endsInFreeText(args []engine.ArgSpec) bool {
-	return len(args) > 0 && slices.Contains(freeTextArgs, args[len(args)-1].Name)
-}
-
-// checkLastArgument returns a refusal if the typed key or value has several words, or else "". It ends at the first
-// keyword, such as "via". The scenario language would take the 101 in "room 101" for a round, and propose "room".
-func checkLastArgument(spec *engine.CallSpec, typed string) string {
-	required, optional := splitArgs(spec)
-	words := strings.Fields(typed)
-	if !endsInFreeText(required) || len(words) <= len(required) {
-		return ""
-	}
-
-	isKeyword := func(word string) bool {
-		return slices.Contains(optional, engine.ArgSpec{Name: word, Optional: true})
-	}
-	last := len(required) - 1
-	end := last + 1
-	for end < len(words) && !isKeyword(words[end]) {
-		end++
-	}
-	if end == last+1 {
-		return ""
-	}
-
-	joined := strings.Trim(strings.Join(words[last:end], "-"), `"'`)
-	return show.Clean(fmt.Sprintf(msgOneWord, required[last].Name, joined))
-}
-
-// sendTypedRequest sends the suggested client request, but with the arguments that the user has typed. It goes to the
-// suggested server, unless the arguments name another, as in "via S2". The status is shown without pausing the run.
-func (s *Screen) sendTypedRequest(suggested engine.Choice, args string) prompt.Result {
-	request, err := engine.ParseChoice("call " + string(suggested.From) + " " + suggested.Kind + " " + args)
-	if err != nil {
-		return prompt.Reject(err)
-	}
-
-	_, suggestedServer := suggested.SplitVia()
-	_, typedServer := request.SplitVia()
-	if typedServer == "" && suggestedServer != "" {
-		// An invalid request stays as it is, so that the error below is about the text that the user has typed.
-		isValid := s.run.View.World.System().Knows(request) == nil
-		if isValid {
-			request = intervene.WithServer(request, suggestedServer)
-		}
-	}
-
+// sendRequest sends a client request. The status is shown without pausing the run.
+func (s *Screen) sendRequest(request engine.Choice) prompt.Result {
 	status, err := s.run.Request(request)
 	if err != nil {
 		return prompt.Reject(err)
@@ -118,14 +80,14 @@ func (s *Screen) sendTypedRequest(suggested engine.Choice, args string) prompt.R
 // requestHint returns the usage of an operation. If it has many options, it names only the server.
 func requestHint(spec *engine.CallSpec) string {
 	const maxOptions = 2
-	required, optional := splitArgs(spec)
+	required, optional := command.SplitArgs(spec)
 	brief := *spec
 	brief.Args = required
 
 	switch {
 	case spec.Via != nil && len(optional) > maxOptions:
 		return show.Usage(&brief) + " [via <node>]" + hintRequest
-	case spec.Via == nil && len(optional) > 0 && endsInFreeText(required): // see checkLastArgument
+	case spec.Via == nil && len(optional) > 0 && command.EndsInFreeText(spec): // a further word is refused
 		return show.Usage(&brief) + hintRequest
 	}
 	return show.Usage(spec) + " · " + spec.Help + hintRequest

@@ -1,10 +1,13 @@
 package runscreen
 
 import (
+	"fmt"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
+	"synod/ui/internal/picture"
 	"synod/ui/internal/screen/intervene"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/pane"
@@ -67,6 +70,37 @@ func (s *Screen) moveSelection(by int) tea.Cmd {
 		s.Pause()
 	}
 	return nil
+}
+
+// numberedMessages returns the messages that the number keys deliver. There are some only while the user selects a
+// step in the network, and no question, vote or lesson has those keys.
+func (p *plan) numberedMessages(r *runview.Run) []engine.Choice {
+	isSelectingStep := r.Browsing && !r.Running && r.View.Focus == pane.OnNext
+	hasOtherUse := r.HasOpenQuestion() || r.Question() != nil || r.View.Room != "" || r.Script.Head.Lesson.ID != ""
+	showsMessages := !p.replacesNetwork && p.hasCaption() && p.mode == nil && !p.inFog && !r.IsCovered()
+	if !isSelectingStep || hasOtherUse || !showsMessages || p.layers.readOnly {
+		return nil
+	}
+	return intervene.NumberedMessages(r.View.World)
+}
+
+// pressNumber delivers the message with number n or, if no message has a number, answers the open question.
+func (s *Screen) pressNumber(n int) tea.Cmd {
+	r := s.run
+	messages := s.plan.numberedMessages(r)
+	if len(messages) == 0 || s.plan.shows != picture.Network {
+		return s.course.answerQuestion(n)
+	}
+	if n > len(messages) {
+		return s.Notify(fmt.Sprintf(msgNoSuchMessage, n))
+	}
+
+	row := slices.IndexFunc(r.View.Rows, func(row pane.Row) bool { return row.Choice == messages[n-1] })
+	if row < 0 {
+		return s.Notify(msgOnlyScriptedStep)
+	}
+	r.SelectChoice(row)
+	return s.takeSelected()
 }
 
 // takeSelected acts on the selection: it goes to the selected step or branch, enters a run that

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
+	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/widget/form"
 	"synod/ui/internal/widget/prompt"
@@ -20,9 +21,25 @@ type setup struct {
 	screen *Screen
 }
 
-// openSetup opens the setup form. Its first action is a new cluster in free play, and otherwise a
+func (s *setup) openSetup() tea.Cmd { return s.host.OpenOverlay(s.newForm()) }
+
+// proposeSetting opens the setup form with the values of some overrides filled in. It changes nothing, because the
+// user has yet to choose between a new cluster and a replay.
+func (s *setup) proposeSetting(overrides string) prompt.Result {
+	f := s.newForm()
+	if f.Fill(overrides) {
+		return prompt.Result{Cmd: s.host.OpenOverlay(f)}
+	}
+
+	if err := command.CheckSetting(overrides, s.run.Time.Cursor().World.System()); err != nil {
+		return prompt.Reject(err)
+	}
+	return prompt.Result{Status: show.Clean(fmt.Sprintf(msgSettingNeedsRun, overrides)), EndsBatch: true}
+}
+
+// newForm returns the setup form. Its first action is a new cluster in free play, and otherwise a
 // replay of the script's steps. A lesson has only that.
-func (s *setup) openSetup() tea.Cmd {
+func (s *setup) newForm() *form.Form {
 	actions := []form.Action{
 		{Label: "replay these steps", Help: helpReplaySteps, Apply: s.replayWith},
 		{Label: "new cluster", Help: helpNewCluster, Apply: s.startClusterWith},
@@ -36,7 +53,7 @@ func (s *setup) openSetup() tea.Cmd {
 	case s.run.Script.Head.Lesson.ID != "":
 		actions = actions[:1]
 	}
-	return s.host.OpenOverlay(form.New(s.host, s.run.Time.Cursor().World.System(), network, actions...))
+	return form.New(s.host, s.run.Time.Cursor().World.System(), network, actions...)
 }
 
 // PromptChange asks for other parameters, rules or another network, and replays the run with them.

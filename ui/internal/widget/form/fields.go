@@ -127,6 +127,37 @@ func (f *Form) adjustField(by int) {
 	f.updateConsequence()
 }
 
+// Fill sets the fields that some overrides name, such as "r=1 w=1", and focuses the last. It reports whether the form
+// has a field for each of them.
+func (f *Form) Fill(overrides string) bool {
+	for override := range strings.FieldsSeq(overrides) {
+		row, value := f.findField(override)
+		if row < 0 {
+			return false
+		}
+		f.focus = row
+		f.adjustField(value - f.fields[row].value)
+	}
+	return true
+}
+
+// findField returns the row and the value for which a field yields an override. The row is -1 if there is none.
+func (f *Form) findField(override string) (row, value int) {
+	for row, field := range f.fields {
+		low, high := 0, 1
+		if field.number != nil {
+			low, high = field.number.Min, field.number.Max
+		}
+
+		for field.value = low; field.value <= high && field.slow == nil; field.value++ {
+			if strings.EqualFold(field.formatOverride(), override) {
+				return row, field.value
+			}
+		}
+	}
+	return -1, 0
+}
+
 // typeDigit sets the focused number. A digit continues the one before if the range has room for both.
 func (f *Form) typeDigit(digit int) {
 	if f.focus >= len(f.fields) || f.fields[f.focus].number == nil {

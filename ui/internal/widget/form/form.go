@@ -34,8 +34,9 @@ type Form struct {
 	bar         keymap.KeyBar
 }
 
-// Host is what the form needs from the shell when text is pasted into it.
+// Host is what the form needs from the shell to switch to the prompt for raw settings, and back.
 type Host interface {
+	OpenOverlay(o overlay.Overlay) tea.Cmd
 	CloseOverlay() tea.Cmd
 	OpenPrompt(p prompt.Prompt) tea.Cmd
 }
@@ -173,7 +174,8 @@ func (f *Form) Paste(text string) (overflow string) {
 	return prompt.Overflow(text)
 }
 
-// promptRawSettings replaces the form by a prompt that holds its changes, followed by text.
+// promptRawSettings replaces the form by a prompt that holds its changes, followed by text. Cancelling the
+// prompt brings the form back.
 func (f *Form) promptRawSettings(text string) tea.Cmd {
 	if changes := f.formatOverrides(); changes != "" {
 		text = changes + " " + text
@@ -182,7 +184,11 @@ func (f *Form) promptRawSettings(text string) tea.Cmd {
 	apply := func(line string) prompt.Result {
 		return f.actions[0].Apply(Changes{Overrides: line, Slow: f.selectedSlowdown()})
 	}
-	return f.host.OpenPrompt(Prompt(f.sys, text, apply))
+
+	p := Prompt(f.sys, text, apply)
+	p.Hint = "esc: back to the form. " + p.Hint
+	p.OnCancel = func() { f.host.OpenOverlay(f) }
+	return f.host.OpenPrompt(p)
 }
 
 // Prompt returns the prompt that changes any parameter, rule or the network of a system.

@@ -31,7 +31,10 @@ type Chooser struct {
 	Actions func() []keymap.Command
 	// OptionAt returns the option that a click on the screen below stands for, or -1.
 	OptionAt func(target canvas.Target) int
+	// Unlisted, if set, returns what enter does with a typed text that names no option, or why it is refused.
+	Unlisted func(text string) (do keymap.Command, problem string)
 
+	problem   string // why Unlisted has refused the last text
 	typed     string // the name that is being typed
 	refused   string // the name that matched no option, until the next key
 	usesNames bool   // an option has been marked by its name
@@ -158,6 +161,12 @@ func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
 			c.Text(1, top+rows+i, line, canvas.Plain)
 		}
 	}
+	problem := ch.wrapProblem(w)
+	rows -= len(problem)
+	for i, line := range problem {
+		c.Text(1, top+rows+i, line, canvas.Danger.Bold())
+	}
+
 	hidden := max(0, rects[ch.Cursor].Y+1-rows)
 	area := c.In(canvas.Rect{Y: top, W: w, H: rows})
 	area.Text(1, -hidden, ch.Question, canvas.Plain.Bold())
@@ -187,7 +196,14 @@ func (ch *Chooser) Rows(w int) int {
 		return 1 + chooserRows
 	}
 	_, rects := ch.layOut(w)
-	return 1 + min(chooserRows, rects[len(rects)-1].Y+1)
+	return 1 + min(chooserRows, rects[len(rects)-1].Y+1) + len(ch.wrapProblem(w))
+}
+
+func (ch *Chooser) wrapProblem(w int) []string {
+	if ch.problem == "" || ch.Preview != nil {
+		return nil
+	}
+	return widget.WrapAtMost(previewRows, ch.problem, w-2, "…")
 }
 
 // layOut returns each option as styled text, and where it goes.
@@ -261,6 +277,9 @@ func (ch *Chooser) ScreenReaderText() (text []string, selected string) {
 	text = []string{ch.Question}
 	for i, o := range ch.Options {
 		text = append(text, OptionKey(i)+" "+o.Label+".")
+	}
+	if ch.problem != "" {
+		text = append(text, ch.problem)
 	}
 	selected = "enter: " + ch.Actions()[0].Name
 	if ch.OnlySelected {

@@ -15,8 +15,9 @@ import (
 // This file lets the user answer a Chooser with a name, which is any of the words in an option's label: "P1", or
 // "c2 get". A letter begins the name. From then on digits belong to it, and nothing happens before enter.
 
-// maxTypedName is the length in bytes beyond which a name stops growing. It keeps the key bar readable.
-const maxTypedName = 40
+// The lengths in bytes beyond which a name, and a text for Chooser.Unlisted, stop growing. The first keeps the key
+// bar readable.
+const maxTypedName, maxTypedText = 40, 1000
 
 func isCharacter(key string) bool { return utf8.RuneCountInString(key) == 1 }
 
@@ -54,6 +55,8 @@ func (ch *Chooser) editName(h Host, key string) (cmd tea.Cmd, handled bool) {
 		if key == "enter" {
 			return ch.confirm(h), true
 		}
+	case key == "enter" && ch.Unlisted != nil:
+		return ch.submitUnlisted(h), true
 	case key == "enter":
 		ch.typed, ch.refused = "", ch.typed
 	case key == "backspace":
@@ -70,9 +73,20 @@ func (ch *Chooser) editName(h Host, key string) (cmd tea.Cmd, handled bool) {
 	return nil, true
 }
 
+// submitUnlisted carries out a typed text that names no option, or shows why it is refused.
+func (ch *Chooser) submitUnlisted(h Host) tea.Cmd {
+	do, problem := ch.Unlisted(ch.typed)
+	ch.typed, ch.problem = "", problem
+	if problem != "" {
+		return nil
+	}
+	h.CloseOverlay()
+	return do.Run()
+}
+
 // setTyped replaces the name, and moves the cursor to its option if there is one.
 func (ch *Chooser) setTyped(name string) {
-	if len(name) > maxTypedName {
+	if len(name) > maxTypedText || (len(name) > maxTypedName && ch.Unlisted == nil) {
 		return
 	}
 	ch.typed = show.Clean(name)
@@ -111,7 +125,15 @@ func (ch *Chooser) previewText() string {
 // typingHints returns the key bar while a name is being typed.
 func (ch *Chooser) typingHints() []keymap.Hint {
 	hints := []keymap.Hint{{Label: ">", Text: ch.typed}}
+	if runes := []rune(ch.typed); len(runes) > maxTypedName {
+		hints[0].Text = "…" + string(runes[len(runes)-maxTypedName:])
+	}
+
 	switch {
+	case ch.findTyped() < 0 && ch.Unlisted != nil:
+		if do, problem := ch.Unlisted(ch.typed); problem == "" {
+			hints = append(hints, keymap.Hint{Label: "enter", Text: show.Clean(do.Name), Key: "enter"})
+		}
 	case ch.findTyped() < 0:
 		hints = append(hints, keymap.Hint{Label: "backspace", Text: "correct", Key: "backspace"})
 	case ch.Multiple:

@@ -26,6 +26,7 @@ type Prompt struct {
 
 	Submit   func(line string) Result
 	OnChange func(line string)          // optional; called with "" when the prompt is cancelled
+	OnCancel func()                     // optional
 	Complete func(line string) []string // optional; returns whole lines that start with line
 }
 
@@ -183,6 +184,9 @@ func (e *Editor) cancel(s *session) {
 	}
 	if s.OnChange != nil {
 		s.OnChange("")
+	}
+	if s.OnCancel != nil {
+		s.OnCancel()
 	}
 }
 

@@ -1,0 +1,303 @@
+package command
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/debugger"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// Reading is what a typed line means. At most one of Word, Line, Setting and Problem is set.
+type Reading struct {
+	Word     string // a command of the table, for the front end to handle
+	Argument string // the rest of that line, which fits the command
+	Line     string // a line for run.Session.Say, which may still refuse it
+	Picture  string // what a Line such as "show versions" asks to see: "network", "grid", or the name of a history
+	Setting  string // overrides such as "r=1 w=1", which need a new run
+
+	Problem     string   // why the line is refused
+	Suggestions []string // the lines that Problem offers; the entrance accepts each of them
+	NamesKey    bool     // Problem tells the user to press a key, so the prompt should close
+
+	Echo string // tells the user how Line was read, if it differs from the typed line
+
+	isAdvice bool // Problem names another way to do what the line asks
+}
+
+// Read returns what a typed line means at the cursor of a session. It changes nothing. The first rule that applies
+// decides:
+//
+//  1. A near word, such as "health" or "wipe", is only suggested, and never respelled.
+//  2. A word of the table is that command, in any case of letters, and is never respelled.
+//  3. A setting, such as "set r=1", is never executed, and never written as a key.
+//  4. A line that is valid, or has one reading through synonyms and phrases, is executed.
+//  5. A misspelt line is executed, unless a command of the table is at least as near and could take the rest of it.
+//  6. Anything else is refused, with lines that would be accepted or else with the usage.
+//
+// An operation of the protocol is never a near word, and wins over a command that cannot take the line.
+func Read(typed string, s *run.Session, e Entrance) Reading {
+	w := s.Time.Cursor().World
+	r := reader{session: s, world: w, sys: w.System(), entrance: e}
+
+	reading := r.read(typed)
+	isAboutRequest := isCall(reading.Line) || (reading.Problem != "" && r.findMeantOperation(typed) != nil)
+	if e == Requests && !isAboutRequest {
+		reading = r.refuseNonRequest(typed)
+	}
+	reading.Problem = show.Clean(reading.Problem)
+	return reading
+}
+
+// reader reads lines in one state, for one entrance.
+type reader struct {
+	session  *run.Session
+	world    *engine.World
+	sys      *engine.System
+	entrance Entrance
+	depth    int // 0 for the user's line, 1 for a suggestion, 2 for the suggestion of a suggestion
+}
+
+func (r reader) read(typed string) Reading {
+	word, rest := cutWord(typed)
+	if word == "" {
+		return Reading{}
+	}
+	if c := findCommand(word); c != nil && !r.leavesToSession(c, rest) {
+		return r.readCommand(c, rest)
+	}
+	if line := findSimulationCommand(strings.TrimPrefix(strings.ToLower(typed), "set ")); line != "" {
+		return r.suggestCommand(line)
+	}
+	if setting, ok := r.findSetting(rest, true); ok && word == "set" {
+		return r.readSetting(setting)
+	}
+	if isKeyword(word) {
+		typed = strings.TrimSpace(word + " " + rest)
+	}
+
+	// A line that can be taken as it stands contains no near word.
+	line := typed
+	if needsInterpreting(typed) {
+		line = r.interpret(typed, script.Rephrased)
+	}
+	if r.isPossible(cmp.Or(line, typed)) {
+		return execute(typed, cmp.Or(line, typed))
+	}
+	return r.readDoubtful(typed, line)
+}
+
+// leavesToSession reports whether a line that starts with a command is for the session: a form such as "back 3",
+// or a request.
+func (r reader) leavesToSession(c *command, rest string) bool {
+	isOperation := r.findOperation(c.word) != nil
+	if isOperation && (c.in(r.entrance) != "" || !c.canTake(rest, r.sys)) {
+		return true
+	}
+	hasLongForm := slices.Contains([]string{"back", "why", "pause"}, c.word) || (c.word == "try" && r.entrance != Plain)
+	return hasLongForm && rest != ""
+}
+
+// readCommand reads a line that starts with a word of the table.
+func (r reader) readCommand(c *command, rest string) Reading {
+	line := strings.TrimSpace(c.word + " " + rest)
+	if !c.canTake(rest, r.sys) {
+		if setting, ok := r.findSetting(line, false); ok {
+			return r.readSetting(setting)
+		}
+		if refusal, ok := r.suggest("cannot read "+quote(line), r.listNearLines(line)); ok {
+			return refusal
+		}
+	}
+
+	switch step := r.session.Time.Cursor().Step; {
+	case c.word == "reset" && r.entrance == Plain && step > 0:
+		return r.advise(advice{plain: fmt.Sprintf("only the screen can start over; here, back %d goes to the start", step)})
+	case c.in(r.entrance) != "":
+		return r.advise(c.advice)
+	case c.word == "run" && rest != "" && r.entrance != Plain: // the screen runs until the user pauses it
+		return r.advise(advice{screen: playAdvice})
+	case c.takes == node && !c.canTake(rest, r.sys):
+		return Reading{Problem: "there is no node " + quote(rest) + "; expected " + r.sys.Nearest(rest, r.sys.NodeNames())}
+	case c.takes != nil && !c.canTake(rest, r.sys):
+		return Reading{Problem: fmt.Sprintf(c.takes.usage, c.word) + "."}
+	}
+	return Reading{Word: c.word, Argument: rest}
+}
+
+// readDoubtful reads a line that cannot be taken as it stands. rephrased is its reading without respelling, or "".
+func (r reader) readDoubtful(typed, rephrased string) Reading {
+	word, rest := cutWord(typed)
+	near := r.listNearLines(typed)
+
+	respelled := ""
+	if rephrased == "" && needsInterpreting(typed) && r.depth == 0 { // a suggestion has no misspelling
+		respelled = r.interpret(typed, script.Meant)
+	}
+	if r.isNearWord(word) && !slices.Contains(slices.Concat(near...), respelled) { // unless both ways lead to one line
+		respelled = ""
+	}
+
+	if respelled != "" {
+		if rivals := r.findRivals(word, rest); rivals != nil {
+			return r.refuseMisspelt(typed, rivals)
+		}
+		return execute(typed, respelled)
+	}
+
+	setting, isSetting := r.findSetting(strings.TrimPrefix(strings.ToLower(typed), "set "), false)
+	if isSetting && rephrased == "" && !isKeyword(word) {
+		return r.readSetting(setting)
+	}
+	if refusal, ok := r.suggest(r.describeProblem(typed, rephrased), near); ok {
+		return refusal
+	}
+	if rephrased != "" {
+		return execute(typed, rephrased) // the session says why it is not possible now
+	}
+	return r.refuse(typed)
+}
+
+// findRivals returns the commands of the table that could take the rest of a line, and are at least as near to its
+// first word as any word that the speller may have chosen.
+func (r reader) findRivals(word, rest string) []string {
+	var commands []string
+	for _, c := range table {
+		if len(c.word) > 2 && c.canTake(rest, r.sys) && !isKeyword(c.word) {
+			commands = append(commands, c.word)
+		}
+	}
+
+	closest := engine.Closest(word, slices.Concat(commands, script.Words(), script.HeadKeys(), r.listOperationNames()))
+	rivals := slices.DeleteFunc(closest, func(w string) bool { return !slices.Contains(commands, w) })
+	if len(rivals) == 0 {
+		return nil
+	}
+	return rivals
+}
+
+// execute returns the reading that passes line to the session.
+func execute(typed, line string) Reading {
+	reading := Reading{Line: line}
+	if line != typed {
+		reading.Echo = show.Clean("Read as: " + line + ".")
+	}
+	if word, rest := cutWord(line); word == "show" {
+		reading.Picture = pictures[rest]
+	}
+	return reading
+}
+
+// pictures has the arguments of "show" that name something to look at. The session only records such a line.
+var pictures = map[string]string{"network": "network", "grid": "grid", "history": "grid", "versions": "versions", "operations": "operations"}
+
+// interpret returns the line that guess makes of a typed one, such as "crash A1" for "kill A1", or "". A request that
+// names no client goes to the first idle one, and by default to the server that the scheduler suggests.
+func (r reader) interpret(line string, guess func(string, *engine.System) string) string {
+	rewritten := ""
+	if word, rest := cutWord(line); fixedSynonyms[word] != "" {
+		line = strings.TrimSpace(fixedSynonyms[word] + " " + rest)
+		if _, err := script.ParseEntry(line); err == nil && guess(line, r.sys) == "" && script.Meant(line, r.sys) == "" {
+			rewritten = line
+		}
+	}
+
+	meant := cmp.Or(guess(line, r.sys), rewritten)
+	if meant == "" {
+		meant = r.assignClient(strings.TrimPrefix(line, "call "), guess)
+	}
+	return r.completeCall(meant)
+}
+
+// fixedSynonyms are replaced even if the rest of the line is wrong, so that the error is about that rest.
+var fixedSynonyms = map[string]string{"kill": "crash", "undelay": "release"}
+
+// cutWord returns the first word of a line in lower case, and the rest.
+func cutWord(line string) (word, rest string) {
+	word, rest, _ = strings.Cut(strings.TrimSpace(line), " ")
+	return strings.ToLower(word), strings.TrimSpace(rest)
+}
+
+func firstWord(line string) string {
+	word, _ := cutWord(line)
+	return word
+}
+
+// promptWords returns the commands of run.Session.Say that the script language lacks.
+func promptWords() []string { return append(debugger.Words(), "why", "labels") }
+
+// isKeyword reports whether run.Session.Say knows a word in lower case.
+func isKeyword(word string) bool {
+	return slices.Contains(script.Words(), word) || slices.Contains(promptWords(), word)
+}
+
+// needsInterpreting reports whether a line may be a step in the wrong form. Narration and the session's own commands
+// are never rewritten. Nor is an expression after its keyword, since a guess could make a wrong one pass.
+func needsInterpreting(line string) bool {
+	if slices.Contains(append(promptWords(), "delay", "undo", "expect", "until"), firstWord(line)) {
+		return false
+	}
+
+	e, err := script.ParseEntry(line)
+	return err != nil || e.Kind == script.Choose || e.Kind == script.All
+}
+
+// isPossible reports whether the session would accept a line at its cursor. It does not check the arguments of the
+// debugger's commands.
+func (r reader) isPossible(line string) bool {
+	switch word, rest := cutWord(line); {
+	case word == "why":
+		_, err := engine.ParseChoice(rest)
+		return err == nil
+	case line == "undo", slices.Contains(promptWords(), word):
+		return true
+	}
+
+	e, err := script.ParseEntry(line)
+	if err != nil {
+		return false
+	}
+	switch e.Kind {
+	case script.Choose:
+		return r.canTakeStep(r.world.Spell(e.Choice))
+	case script.All, script.Delay:
+		e.Choice = r.world.Spell(e.Choice)
+		_, err = e.Steps(r.world)
+	case script.Expect, script.Until:
+		_, err = script.Compile(e.Text, r.sys)
+	case script.Back:
+		return r.session.Time.Find(e.Text) != nil || (e.Text == "" && e.N <= r.session.Time.Cursor().Step)
+	}
+	return err == nil && e.Hides == 0
+}
+
+// canTakeStep reports whether a step is legal, or is a call that its busy client would queue.
+func (r reader) canTakeStep(c engine.Choice) bool {
+	spec := findSpec(c, r.sys)
+	isQueued := spec != nil && r.session.Timed() && r.world.Up(c.From) && r.world.History().Pending(c.From) != nil
+	if isQueued {
+		return r.sys.Knows(c) == nil && (spec.Refuse == nil || spec.Refuse(r.world.Node(c.From), c.Args()) == "")
+	}
+	return r.world.Legal(c) == nil
+}
+
+// FailsExpectation reports whether a line is an expectation that is false at a point, or cannot be evaluated.
+func FailsExpectation(line string, at *timeline.Point) bool {
+	e, err := script.ParseEntry(line)
+	if err != nil || e.Kind != script.Expect {
+		return firstWord(line) == "expect"
+	}
+	x, err := script.Compile(e.Text, at.State().System())
+	if err != nil {
+		return true
+	}
+
+	holds, err := x.HoldsAt(at)
+	return err != nil || !holds
+}

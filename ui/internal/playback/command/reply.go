@@ -1,0 +1,96 @@
+package command
+
+import (
+	"fmt"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/run"
+	"synod/ui/show"
+)
+
+// This file has the commands that all front ends carry out alike.
+
+// DescribeNodes returns a sentence about the state of the named node, or of each node if name is empty.
+func DescribeNodes(w *engine.World, name string) (sentences []string) {
+	ids := findNodes(name, w.System())
+	if name == "" {
+		for _, n := range w.System().Nodes() {
+			ids = append(ids, n.ID)
+		}
+	}
+
+	for _, id := range ids {
+		sentences = append(sentences, describeNode(w, id))
+	}
+	return sentences
+}
+
+func describeNode(w *engine.World, id engine.NodeID) string {
+	parts := []string{}
+	if !w.Up(id) {
+		parts = append(parts, "down")
+	}
+
+	p := w.Protocol()
+	for _, f := range p.Shown(w.Node(id).Fields()) {
+		text, where := show.Empty(f.Text), "in memory"
+		if text != f.Text {
+			text = "nothing"
+		}
+		if f.Durable {
+			where = "on disk"
+		}
+		parts = append(parts, fmt.Sprintf("%s %s, %s", p.FieldName(f.ID), text, where))
+	}
+	return fmt.Sprintf("%s, %s: %s.", p.NodeName(id), w.System().Role(id).Label(), strings.Join(parts, "; "))
+}
+
+// DescribeProperties returns a sentence about each invariant and each watched expression at the cursor.
+func DescribeProperties(s *run.Session) (sentences []string) {
+	at := s.Time.Cursor()
+	for i, p := range at.World.System().Properties() {
+		line := show.Property(p, at.Score[i])
+		sentences = append(sentences, strings.TrimPrefix(line, show.Mark(at.Score[i].State())+" ")+".")
+	}
+	if on := show.Resting(at.World); on != "" {
+		sentences = append(sentences, on)
+	}
+	for _, w := range s.Watched() {
+		sentences = append(sentences, "watched: "+w.Text+" is "+w.Value)
+	}
+	return sentences
+}
+
+// DescribePosition returns a sentence about the cursor's place in the run.
+func DescribePosition(s *run.Session) string {
+	at := s.Time.Cursor()
+	return fmt.Sprintf("Step %d of %d on branch %s; %d messages are in flight.", at.Step, s.End(), s.Time.CurrentBranch().Name, len(at.World.Flight()))
+}
+
+// DescribeSimulation returns a sentence about the settings of the scheduler.
+func DescribeSimulation(s *run.Session) string {
+	clients := "off"
+	if s.Sim.Clients {
+		clients = "on"
+	}
+	return fmt.Sprintf("Clients %s, latency %g s, loss %g%%, seed %d.", clients, s.Sim.Latency.Seconds(), 100*s.Sim.Loss, s.Sim.Seed)
+}
+
+// SetSimulation carries out the command clients, latency or loss, with a value that Read has accepted.
+// It returns why that is not possible, or "".
+func SetSimulation(s *run.Session, name, value string) (problem string) {
+	switch name {
+	case "clients":
+		s.Sim.Clients = strings.EqualFold(value, "on")
+	case "latency":
+		s.Sim.Latency = Duration(value)
+	case "loss":
+		percent := parseNumber(value)
+		if percent > 0 && s.Time.Cursor().World.System().Config().Network == engine.Fifo {
+			return "a FIFO link cannot lose just one message; cut the link instead"
+		}
+		s.Sim.Loss = percent / 100
+	}
+	return ""
+}

@@ -1,0 +1,229 @@
+package command
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/internal/prose"
+	"synod/ui/show"
+)
+
+// This file reads client requests, such as "put x 1".
+
+// assignClient returns the call for a request that names no client, or "" if no client has that operation. It prefers
+// a client that can make the call now, and then one that is up and will be able to.
+func (r reader) assignClient(request string, guess func(string, *engine.System) string) string {
+	var busy, down []string
+	for _, client := range listClients(r.sys) {
+		line := guess(r.sys.Protocol().NodeName(client)+" "+request, r.sys)
+		switch call, spec := r.parseCall(line); {
+		case spec == nil:
+		case r.world.Legal(call) == nil:
+			return line
+		case r.world.Up(client):
+			busy = append(busy, line)
+		default:
+			down = append(down, line)
+		}
+	}
+	return slices.Concat(busy, down, []string{""})[0]
+}
+
+// completeCall adds the scheduler's suggested server to a call that names none. It returns "" for a call that may
+// split a value, and any other line as it is.
+func (r reader) completeCall(line string) string {
+	call, spec := r.parseCall(line)
+	switch {
+	case spec == nil:
+	case maySplitValue(call.Args(), spec):
+		return ""
+	case spec.Via != nil && !slices.Contains(call.Args(), "via"):
+		if server := r.session.Sim.SuggestServer(call, spec); server != "" {
+			return line + " via " + r.sys.Protocol().NodeName(server)
+		}
+	}
+	return line
+}
+
+// parseCall returns the call in a line, and its operation. The operation is nil if the line is no valid call.
+func (r reader) parseCall(line string) (engine.Choice, *engine.CallSpec) {
+	call, err := engine.ParseChoice(line)
+	if err != nil {
+		return call, nil
+	}
+	call = r.world.Spell(call)
+	return call, findSpec(call, r.sys)
+}
+
+func isCall(line string) bool { return firstWord(line) == "call" }
+
+// findSpec returns the operation of a call, or nil for any other choice.
+func findSpec(c engine.Choice, sys *engine.System) *engine.CallSpec {
+	if c.Verb != engine.CallOp {
+		return nil
+	}
+	for _, spec := range sys.CallSpecs(c.From) {
+		if spec.Name == c.Kind {
+			return &spec
+		}
+	}
+	return nil
+}
+
+// listClients returns the nodes that have a client's role or, in a protocol without one, all that accept calls.
+func listClients(sys *engine.System) (clients []engine.NodeID) {
+	hasClients := slices.ContainsFunc(sys.Nodes(), func(n engine.NodeSpec) bool { return sys.Role(n.ID).Client })
+	for _, n := range sys.Nodes() {
+		if len(sys.CallSpecs(n.ID)) > 0 && sys.Role(n.ID).Client == hasClients {
+			clients = append(clients, n.ID)
+		}
+	}
+	return clients
+}
+
+// listOperations returns the distinct operations of the clients.
+func (r reader) listOperations() (specs []engine.CallSpec) {
+	for _, client := range listClients(r.sys) {
+		for _, spec := range r.sys.CallSpecs(client) {
+			if !slices.ContainsFunc(specs, func(s engine.CallSpec) bool { return s.Name == spec.Name }) {
+				specs = append(specs, spec)
+			}
+		}
+	}
+	return specs
+}
+
+func (r reader) listOperationNames() []string {
+	return prose.FormatEach(r.listOperations(), func(spec engine.CallSpec) string { return spec.Name })
+}
+
+// findOperation returns the clients' operation with a name, or nil.
+func (r reader) findOperation(name string) *engine.CallSpec {
+	if i := slices.Index(r.listOperationNames(), name); i >= 0 {
+		return &r.listOperations()[i]
+	}
+	return nil
+}
+
+// listRequestForms returns the usage of the first operations, such as "put KEY VALUE or get KEY".
+func (r reader) listRequestForms() string {
+	const maxForms = 2
+	specs := r.listOperations()
+	forms := prose.FormatEach(specs[:min(len(specs), maxForms)], func(spec engine.CallSpec) string { return formatRequest(&spec) })
+	return prose.ListWith(forms, "or")
+}
+
+// formatRequest returns an operation with its required arguments, such as "put KEY VALUE".
+func formatRequest(spec *engine.CallSpec) string {
+	words := []string{spec.Name}
+	required, _ := SplitArgs(spec)
+	for _, arg := range required {
+		words = append(words, strings.ToUpper(arg.Name))
+	}
+	return strings.Join(words, " ")
+}
+
+// SplitArgs returns the required and the optional arguments of an operation.
+func SplitArgs(spec *engine.CallSpec) (required, optional []engine.ArgSpec) {
+	if i := slices.IndexFunc(spec.Args, func(a engine.ArgSpec) bool { return a.Optional }); i >= 0 {
+		return spec.Args[:i], spec.Args[i:]
+	}
+	return spec.Args, nil
+}
+
+// maySplitValue reports whether the required arguments of a call are followed by anything but an option such as
+// "via". In "propose room 101", the language takes 101 for a round, but the user may mean a value.
+func maySplitValue(args []string, spec *engine.CallSpec) bool {
+	required, _ := SplitArgs(spec)
+	return len(args) > len(required) && !isOption(args[len(required)], spec)
+}
+
+func isOption(word string, spec *engine.CallSpec) bool {
+	return slices.Contains(spec.Args, engine.ArgSpec{Name: word, Optional: true})
+}
+
+// freeTextArgs are the names of the arguments in which a user may well type several words.
+var freeTextArgs = []string{"key", "value", "new", "lock", "message", "op"}
+
+// EndsInFreeText reports whether the last required argument of an operation is a key, a value or the like.
+func EndsInFreeText(spec *engine.CallSpec) bool {
+	required, _ := SplitArgs(spec)
+	return len(required) > 0 && slices.Contains(freeTextArgs, required[len(required)-1].Name)
+}
+
+// joinLastArgument returns the arguments with a key or value of several words made into one, and the index of that
+// one. It ends at the first option, such as "via". The result is nil if there is nothing to join.
+func joinLastArgument(args []string, spec *engine.CallSpec) (joined []string, index int) {
+	if !EndsInFreeText(spec) || !maySplitValue(args, spec) {
+		return nil, 0
+	}
+
+	required, _ := SplitArgs(spec)
+	last := len(required) - 1
+	end := last + 1
+	for end < len(args) && !isOption(args[end], spec) {
+		end++
+	}
+	word := strings.Trim(strings.Join(args[last:end], "-"), `"'`)
+	return slices.Concat(args[:last], []string{word}, args[end:]), last
+}
+
+// ReadArguments returns the call that the user means by the arguments typed for a suggested one, or what is wrong
+// with them. The user may repeat the client and the operation. The call goes to the suggested server, unless the
+// arguments name another.
+func ReadArguments(typed string, suggested engine.Choice, sys *engine.System) (call engine.Choice, problem string) {
+	spec := findSpec(suggested, sys)
+	args, problem := dropRepeatedWords(strings.Fields(typed), suggested, sys)
+	if problem != "" {
+		return call, show.Clean(problem)
+	}
+
+	required, _ := SplitArgs(spec)
+	if joined, i := joinLastArgument(args, spec); joined != nil {
+		return call, show.Clean(fmt.Sprintf("The %s must be one word, such as %s.", required[i].Name, joined[i]))
+	}
+
+	line := strings.Join(append([]string{"call", string(suggested.From), spec.Name}, args...), " ")
+	if rephrased := script.Rephrased(line, sys); isCall(rephrased) { // such as "x=1", or a value in quotes
+		line = rephrased
+	}
+	call, err := engine.ParseChoice(line)
+	if err != nil {
+		return call, show.Clean(err.Error())
+	}
+	if len(call.Args()) < len(required) {
+		example := sys.Protocol().NamedCall(spec.Name, suggested.Args())[:len(required)]
+		return call, show.Clean("The form is " + formatRequest(spec) + ", such as " + spec.Name + " " + strings.Join(example, " ") + ".")
+	}
+
+	// An invalid request stays as it is, so that its error is about the text that the user has typed.
+	_, suggestedServer := suggested.SplitVia()
+	if _, server := call.SplitVia(); server == "" && suggestedServer != "" && sys.Knows(call) == nil {
+		call.Key = strings.TrimSpace(call.Key + " via " + string(suggestedServer))
+	}
+	return call, ""
+}
+
+// dropRepeatedWords returns the typed arguments of a call without its client and operation, which the prompt shows
+// already. It refuses words that start with another operation, since they may be meant as another request.
+func dropRepeatedWords(words []string, call engine.Choice, sys *engine.System) (args []string, problem string) {
+	if len(words) > 2 && slices.Equal(findNodes(words[0], sys), []engine.NodeID{call.From}) && strings.EqualFold(words[1], call.Kind) {
+		return words[2:], ""
+	}
+	if len(words) < 2 {
+		return words, ""
+	}
+
+	typed := call
+	typed.Kind = strings.ToLower(words[0])
+	switch {
+	case typed.Kind == call.Kind:
+		return words[1:], ""
+	case findSpec(typed, sys) != nil:
+		return nil, fmt.Sprintf("This request is a %s. For a %s, press esc and then {client}.", call.Kind, typed.Kind)
+	}
+	return words, ""
+}
