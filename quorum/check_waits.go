@@ -409,6 +409,9 @@ func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
 	if r.reconcile(held, missed.object).Equal(held) {
 		return fmt.Sprintf("%s would have kept what it has.", displayName(w, r.id))
 	}
+	if _, isPut := m.Body.(put); isPut && r.standIn == HintStandsIn { // the coordinator stores a hint at its timeout
+		return fmt.Sprintf("%s misses this write until a hint or a repair brings it.", displayName(w, r.id))
+	}
 	return fmt.Sprintf("%s misses this write until it is repaired.", displayName(w, r.id))
 }
 

@@ -157,6 +157,7 @@ func TestStoreExamples(t *testing.T) {
 		{"a run checks that they meet", setup{Settings: "r=3 w=1", Promised: "WRITES-MEET"}, apart, "no node has seen both", "siblings may follow"},
 		{"write quorums meet", setup{Settings: "r=3 w=1"}, put + "; deliver; call c2 put k b via dev2; deliver", "siblings", "no node has both"},
 		{"a value beside a tombstone", setup{}, put + "; deliver; call c2 delete k via dev1; deliver; call c1 get k via dev2; deliver", "were concurrent, so a survives", "the newest"},
+		{"a hint may follow a lost put", setup{Settings: "stand-in=hint"}, put + "; deliver c1>dev1; drop dev1>dev3", "until a hint or a repair", ""},
 		{"a replica lacks a value", setup{}, put + "; deliver c1>dev1; drop dev1>dev3; deliver; crash dev2", "dev3 lacks a write of k: a.", ""},
 		{"timestamps tie", setup{Settings: "versions=lww"}, "call c2 put k b via dev2; deliver; " + put + "; deliver", "sorts last", "wins by its timestamp"},
 	})
