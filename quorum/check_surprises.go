@@ -217,8 +217,7 @@ func (s *settings) findLossBeforeAck(w *engine.World, put *engine.Op) progress.S
 // findDisjointWrite returns a surprise if no node has seen both a put that has just succeeded and the previous
 // acknowledged put of its key. A run that checks WRITES-MEET reports a violation instead.
 func (s *settings) findDisjointWrite(w *engine.World, put *engine.Op) progress.Surprise {
-	// Without vectors, a stored value does not show which writes its node has seen.
-	if s.Scheme == version.LastWriter || slices.Contains(w.System().Config().Promised, "WRITES-MEET") {
+	if slices.Contains(w.System().Config().Promised, "WRITES-MEET") {
 		return progress.Surprise{}
 	}
 
@@ -232,15 +231,14 @@ func (s *settings) findDisjointWrite(w *engine.World, put *engine.Op) progress.S
 	}
 
 	other := ops[i]
-	sawPut, sawOther := s.findCopies(w, put), s.findCopies(w, other)
-	sawBoth := slices.ContainsFunc(sawPut, func(id engine.NodeID) bool { return slices.Contains(sawOther, id) })
-	if sawBoth || sawPut == nil || sawOther == nil {
+	sawPut, sawOther, areApart := s.compareCopies(w, put, other)
+	if !areApart || sawPut == nil || sawOther == nil {
 		return progress.Surprise{}
 	}
 
 	outcome := "The two writes are concurrent, so siblings may follow."
-	if s.Scheme == version.Latest {
-		outcome = "The two writes are concurrent, and this store keeps only one of them."
+	if s.Scheme == version.Latest || s.Scheme == version.LastWriter {
+		outcome = "When the copies meet, the later timestamp wins, and the other write is lost."
 	}
 	return progress.Surprise{
 		Mark:     "writes apart",
@@ -248,6 +246,30 @@ func (s *settings) findDisjointWrite(w *engine.World, put *engine.Op) progress.S
 		Reason: fmt.Sprintf("%s is only on %s, and %s only on %s. %s",
 			other.Args[1], prose.List(displayNames(w, sawOther)), value, prose.List(displayNames(w, sawPut)), outcome),
 	}
+}
+
+// compareCopies returns the nodes that have each of two puts, and reports whether the puts have missed each other.
+func (s *settings) compareCopies(w *engine.World, a, b *engine.Op) (hasA, hasB []engine.NodeID, areApart bool) {
+	if s.Scheme != version.LastWriter {
+		hasA, hasB = s.findCopies(w, a), s.findCopies(w, b)
+		return hasA, hasB, len(without(hasA, hasB)) == len(hasA)
+	}
+
+	// A timestamp does not show which writes its node has seen. Only a partition proves that the puts have not met.
+	listHolders := func(put *engine.Op) []engine.NodeID {
+		isPut := func(e entry) bool {
+			return !e.object.Empty() && e.object.Siblings[0].Dot == version.ParseDot(put.Detail)
+		}
+		lacksPut := func(id engine.NodeID) bool {
+			return !slices.ContainsFunc(w.Node(id).(replica).store.ofKey(put.Args[0]), isPut)
+		}
+		return slices.DeleteFunc(slices.Clone(s.shape.Nodes), lacksPut)
+	}
+	hasA, hasB = listHolders(a), listHolders(b)
+	isLinkedToB := func(x engine.NodeID) bool {
+		return slices.ContainsFunc(hasB, func(y engine.NodeID) bool { return !w.Cut(engine.HostID(x), engine.HostID(y)) })
+	}
+	return hasA, hasB, !slices.ContainsFunc(hasA, isLinkedToB)
 }
 
 // copiesPromised returns the size of a put's write quorum.

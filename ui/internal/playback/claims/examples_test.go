@@ -154,6 +154,7 @@ func TestStoreExamples(t *testing.T) {
 		{"the client has given up", setup{Settings: "stand-in=hint"}, put + "; fire c1 timeout; deliver", "has already answered c1", "c1 has to wait"},
 		{"a counter starts again", setup{}, "crash dev1 lose=disk; restart dev1; " + put + "; deliver", "creates a version", "its first version"},
 		{"write quorums miss each other", setup{Settings: "r=3 w=1"}, apart, "no node has both. a is only on dev1, and b only on dev2 and dev3", "Violat"},
+		{"they miss each other without vectors", setup{Settings: "r=3 w=1 versions=lww"}, apart, "only on dev2 and dev3. When the copies meet, the later timestamp wins", "siblings"},
 		{"a run checks that they meet", setup{Settings: "r=3 w=1", Promised: "WRITES-MEET"}, apart, "no node has seen both", "siblings may follow"},
 		{"write quorums meet", setup{Settings: "r=3 w=1"}, put + "; deliver; call c2 put k b via dev2; deliver", "siblings", "no node has both"},
 		{"a value beside a tombstone", setup{}, put + "; deliver; call c2 delete k via dev1; deliver; call c1 get k via dev2; deliver", "were concurrent, so a survives", "the newest"},
