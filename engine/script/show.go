@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/prose"
 )
 
 // Panes returns the arguments of show: five panes that a lesson can introduce, four textbook diagrams
-// that its cards can draw instead of the state, the two pictures of the state, and the two forms of the
-// quorum store's grid.
+// that its cards can draw instead of the state, the two pictures of the state, the two forms of the
+// quorum store's grid, and the algorithm.
 func Panes() []string {
-	return []string{"next", "time", "check", "node", "ballots", "events", "lamport", "vectors", "history", "grid", "network", "versions", "operations"}
+	return []string{"next", "time", "check", "node", "ballots", "events", "lamport", "vectors", "history", "grid", "network", "versions", "operations", "algorithm"}
 }
 
 var (
@@ -31,14 +32,18 @@ func (l *lineParser) parseShow() error {
 		}
 	case word == "routine" && args == "":
 		return l.errorf(l.col, "unexpected end of the line; expected kinds of messages, such as show routine promise")
-	case word != "routine" && !slices.Contains(Panes(), l.e.Text):
+	case word != "routine" && word != "algorithm" && !slices.Contains(Panes(), l.e.Text):
 		return l.errorf(l.col, "unknown picture '%s'; expected %s", abbreviate(l.rest), engine.Nearest(abbreviate(l.rest), Panes()))
 	}
 	return nil
 }
 
-// checkShow returns an error if a show line declares a kind of message routine that sys does not have.
+// checkShow returns an error if a show line names a rule or a kind of message that sys does not have.
 func checkShow(text string, sys *engine.System) error {
+	if rules, isExcerpt := strings.CutPrefix(text, "algorithm "); isExcerpt {
+		return checkRuleIDs(strings.Fields(rules), sys.Protocol())
+	}
+
 	kinds, isRoutine := strings.CutPrefix(text, "routine ")
 	if !isRoutine {
 		return nil
@@ -46,6 +51,17 @@ func checkShow(text string, sys *engine.System) error {
 	for kind := range strings.FieldsSeq(kinds) {
 		if known := sys.Protocol().KindNames(); sys.Protocol().Kind(kind) == nil {
 			return fmt.Errorf("unknown kind of message '%s'; expected %s", abbreviate(kind), engine.Nearest(abbreviate(kind), known))
+		}
+	}
+	return nil
+}
+
+// checkRuleIDs returns an error if p lacks one of the rules.
+func checkRuleIDs(ids []string, p *engine.Protocol) error {
+	for _, id := range ids {
+		if p.Rule(id) == nil {
+			known := prose.FormatEach(p.Rules, func(r engine.Rule) string { return r.ID })
+			return fmt.Errorf("unknown rule '%s'; expected %s", abbreviate(id), engine.Nearest(abbreviate(id), known))
 		}
 	}
 	return nil

@@ -4,7 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"synod/engine"
 	"synod/engine/script"
+	"synod/paxos"
 )
 
 func TestShowLinesWithArgumentsAreChecked(t *testing.T) {
@@ -14,6 +16,7 @@ func TestShowLinesWithArgumentsAreChecked(t *testing.T) {
 		"show compare x [A:1]":                  "two named vectors with the same nodes",
 		"show compare x [A:1] y [A:-1]":         "two named vectors with the same nodes",
 		"show routine ping":                     "",
+		"show algorithm check-promise retry":    "",
 		"show routine":                          "expected kinds of messages",
 		"show grid now":                         "unknown picture",
 	} {
@@ -21,5 +24,13 @@ func TestShowLinesWithArgumentsAreChecked(t *testing.T) {
 		if (err == nil) != (want == "") || (err != nil && !strings.Contains(err.Error(), want)) {
 			t.Errorf("%s: got error %v, want %q", line, err, want)
 		}
+	}
+}
+
+func TestExcerptOfTheAlgorithmNamesRules(t *testing.T) {
+	src := []byte("synod: 1\nprotocol: paxos\n---\nshow algorithm retry check-promis\n")
+	err := script.Check("t.synod", src, engine.Registry{paxos.Protocol()})
+	if want := "unknown rule 'check-promis'; expected 'check-promise'"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got error %v, want %q", err, want)
 	}
 }

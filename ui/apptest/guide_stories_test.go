@@ -52,11 +52,11 @@ func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 	for p.session().Time.Next() != nil || p.session().AtScript() {
 		p.press("right")
 	}
-	p.press("y").expect("Agreement violated: pear is chosen in 1.P1 (A1, A2), and apple in").press("esc")
+	p.press("y").expect("Agreement violated: pear is chosen in 1.P1 (A1, A2), and apple in").press("y")
 	for range 4 {
 		p.press("left")
 	}
-	p.expect("A2 crashes").press("y").expect("> OFF persist-promise", "changes this step", "would be: A2 crashes. Its disk keeps its promise of 2.P2.")
+	p.expect("A2 crashes").press("y", "down").expect(" 8>", "Without persist-promise", "changes this step")
 	p.press("enter").expect("persist-promise is now on").repeat(8, "right").expect("agreement ✓").expectNot("violat")
 }
 

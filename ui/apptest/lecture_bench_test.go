@@ -3,6 +3,8 @@
 package apptest
 
 import (
+	"fmt"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -74,6 +76,7 @@ func pressAndDraw(b *testing.B, m *Model, keys string) (slowest time.Duration) {
 func BenchmarkLectureRunning(b *testing.B) {
 	views := []struct{ name, open, close string }{
 		{"network", "", ""}, {"presenter", "P", "P P"}, {"study", "tab", "esc"}, {"grid", "F", "F"}, {"sequence", "v", "v"},
+		{"algorithm", "y", "y"},
 	}
 	for _, protocol := range lectureProtocols {
 		b.Run(protocol, func(b *testing.B) {
@@ -103,7 +106,7 @@ func BenchmarkLectureKeys(b *testing.B) {
 		{"step", "left right right"}, {"moments", "; ; ' '"}, {"ends", "g G"}, {"crash", "x 1 x 1"},
 		{"grid", "F F"}, {"log", "L L"}, {"sequence", "v v"}, {"zoom-out", "v - - - + + + esc"}, {"clocks", "v V V esc"}, {"causes", "v a a esc"},
 		{"panes", "tab tab tab esc"}, {"layouts", "P P P"}, {"tree", "T T"}, {"history", "I I"}, {"panels", "p esc"},
-		{"rule", "y esc"}, {"fog", "f esc"}, {"compare", "B enter esc"}, {"copy", "Y esc"}, {"find", "/ z z z enter esc"}, {"save", "r esc"},
+		{"rule", "y down down esc esc"}, {"fog", "f esc"}, {"compare", "B enter esc"}, {"copy", "Y esc"}, {"find", "/ z z z enter esc"}, {"save", "r esc"},
 		{"names", "t"}, {"editor", "ctrl+e up esc"}, {"setup", "e esc"}, {"try", "! esc"}, {"help", "? esc"},
 	}
 	for _, protocol := range lectureProtocols {
@@ -121,4 +124,44 @@ func BenchmarkLectureKeys(b *testing.B) {
 			}
 		})
 	}
+}
+
+// BenchmarkAlgorithmFrame draws a running cluster with and without the algorithm, in turns. The target for
+// with/without is 1.2.
+func BenchmarkAlgorithmFrame(b *testing.B) {
+	for _, protocol := range []string{"paxos", "quorum", "raft"} {
+		for _, size := range []tea.WindowSizeMsg{{Width: 80, Height: 24}, {Width: 120, Height: 40}, {Width: 200, Height: 60}} {
+			b.Run(fmt.Sprintf("%s/%dx%d", protocol, size.Width, size.Height), func(b *testing.B) {
+				var with, without time.Duration
+				for b.Loop() {
+					without += timeFrames(b, protocol, size, "")
+					with += timeFrames(b, protocol, size, "y")
+				}
+				b.ReportMetric(float64(without.Microseconds())/float64(b.N*timedFrames), "µs/frame-without")
+				b.ReportMetric(with.Seconds()/without.Seconds(), "with/without")
+			})
+		}
+	}
+}
+
+// timedFrames is the first ten seconds of a cluster, in which Paxos is still busy.
+const timedFrames = int(10 * time.Second / runview.FrameInterval)
+
+// timeFrames presses keys in a new cluster, and returns the CPU time of its first frames.
+func timeFrames(b *testing.B, protocol string, size tea.WindowSizeMsg, keys string) time.Duration {
+	m, err := New(clusterOptions(b, protocol, Options{Motion: true}))
+	if err != nil {
+		b.Fatal(err)
+	}
+	m.Update(size)
+	pressAndDraw(b, m, keys)
+	runtime.GC()
+
+	began := cpuTime(b)
+	for range timedFrames {
+		m.app.CurrentRun().Advance(runview.FrameInterval)
+		m.app.Invalidate()
+		m.View()
+	}
+	return cpuTime(b) - began
 }

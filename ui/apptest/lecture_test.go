@@ -151,7 +151,7 @@ func TestAttendeesFollowPlaylistVariantsAndLabels(t *testing.T) {
 	p.press("R")
 	with.receive().expectInSync()
 	with.expect("off: ")
-	p.press("right", "right", "right", "y", "enter").expectNot("rule off")
+	p.press("right", "right", "right", "y", "down", "enter").expectNot("rule off")
 	with.receive().expectInSync().expectNot("rule off")
 	p.press("t")
 	with.receive().expectInSync()

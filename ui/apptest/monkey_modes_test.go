@@ -28,6 +28,7 @@ var screenModes = []screenMode{
 	{name: "presenter", enter: "P", leave: "P", isOn: func(p *program) bool { return p.m.app.RunScreen.IsPresenting() }},
 	{name: "prediction", enter: "Q", leave: "Q", isOn: func(p *program) bool { return p.session().Quizzing }},
 	{name: "local view", enter: "f", isOn: func(p *program) bool { return p.m.app.CurrentRun().InFog }},
+	{name: "algorithm", enter: "y", isOn: func(p *program) bool { return p.m.app.RunScreen.ShowsAlgorithm() }},
 	{name: "client history", enter: "I", isOn: func(p *program) bool {
 		screen := p.screenText()
 		isUntitledList := strings.Contains(screen, "'s propose(") && !strings.Contains(screen, "ACCEPTORS") // in the presenter layout

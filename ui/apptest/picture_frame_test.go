@@ -43,7 +43,7 @@ func TestStudyLayoutOpensOnTheDetails(t *testing.T) {
 
 func TestNoteReplacesTheCaptionAndTheEndSaysWhatToDo(t *testing.T) {
 	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("Pear is chosen, long after", "The end.  g watch again")
-	p.expectNot("A quorum (", "next:").press("y").expect("A2 accepts pear", "★ chosen: pear").press("esc")
+	p.expectNot("A quorum (", "next:").press("y", "up").expect("A2 accepts pear", "★ chosen: pear").press("y")
 	p.press("g").expect("next: P1 calls propose(pear)").expectNot("The end.")
 }
 
@@ -197,7 +197,7 @@ func TestEscapeRestoresTheNames(t *testing.T) {
 func TestGuaranteesStayPlainAtAViolation(t *testing.T) {
 	p := openPreset(t, 80, 24, "promise-lost").press("G").expectNot("◆").press("shift+tab")
 	p.expect("✗ Violated: At most one value is chosen.", "✓ Only a proposed value is chosen.").expectNot("P1a")
-	p.press("y").expect("step 12 would be: A2 crashes")
+	p.press("y", "down").expect("changes step 12")
 }
 
 func TestInterleavedPartitionMarksTheCards(t *testing.T) {

@@ -47,7 +47,7 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
 	for key, want := range map[string]string{
 		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
-		"f": "Only what ", "I": "Client operations", "y": "Rule: ", "E": "ballot", "e": "3 ▸  acceptors",
+		"f": "Only what ", "I": "Client operations", "y": "on Prepare(n)", "E": "ballot", "e": "3 ▸  acceptors",
 	} {
 		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
 		before, back := p.screenText(), "esc"
@@ -146,7 +146,7 @@ func TestNoScenarioOpensWithCutText(t *testing.T) {
 
 func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "stale-read", Options{Layout: "network"})
-	p.pressUntil("right", "has succeeded").expectNot("⇒", "Dynamo §").press("y").expect("Dynamo §")
+	p.pressUntil("right", "has succeeded").expectNot("⇒", "Dynamo §").press("y", "up").expect("Dynamo §")
 }
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {

@@ -48,7 +48,7 @@ func rightAnswerKey(q *script.Entry) string {
 func TestStepCountCoversStepsThatScriptWentBackFrom(t *testing.T) {
 	p := openLessonInPanes(t, 80, 24, "L5", Options{NoRecord: true})
 	p.m.Tell(p.session().PlayTo(run.AtEnd))
-	p.press("left").expect("step 5 of 11").press("right").expect("step 6 of 11").press("right", "right", "right").expect("step 8 of 11")
+	p.press("left").expect("step 5 of 12").press("right").expect("step 6 of 12").press("right", "right", "right").expect("step 8 of 12")
 }
 
 func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
@@ -114,8 +114,8 @@ func TestExerciseReportsUnreachableGoal(t *testing.T) {
 func TestExerciseCountsOnlyUserSteps(t *testing.T) {
 	p := openLessonInPanes(t, 80, 24, "L5", Options{}).press("enter")
 	p.m.Tell(p.session().PlayTo(run.AtEnd))
-	p.expect("Your turn: Get pear chosen", "lesson L5", "L1 has learned nothing").press("right", "right", "right").expect("step 8 of 11", "does not count. home goes back").expectNot("steps so far")
-	p.press("home").expect("step 6 of 11", "Your turn: Get pear chosen")
+	p.expect("Your turn: Get pear chosen", "lesson L5", "L1 has learned nothing").press("right", "right", "right").expect("step 8 of 12", "does not count. home goes back").expectNot("steps so far")
+	p.press("home").expect("step 6 of 12", "Your turn: Get pear chosen")
 	p.press(":").submit("deliver P1>A2 accept").press("3").expect("step 7 of", "1 step so far").expectNot("does not count")
 	p.press("home", "right").expect("1 step so far").press("right").expect("does not count")
 	p.press("home").solveExercise("L5").expect("★ Reached in 11 steps")

@@ -22,27 +22,6 @@ import (
 	"synod/ui/plain"
 )
 
-func TestRuleCardExplainsAndTogglesRule(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(6, "right")
-	p.press("y").expect("Rule: ", "Paxos Made Simple §2.2", "With it off:", "> on", "changes step ")
-	p.press("esc").expect("tab history").expectNot("With it off:")
-	const id = "prepare-first"
-	p.press("y").expect("quorum-of-votes · it takes a quorum of votes", "same phase")
-	p.selectRule(id).press("enter").expect("off: "+id, "Changed: "+id+" is now off. This is a new run of the same steps")
-	p.press("left").expect("Left out, since it is not possible here:").press("right")
-	expectRecordingReplays(t, p.session())
-	p.press("y").expect("OFF").selectRule(id).press("enter").expect("Changed: " + id + " is now on").expectNot("rule off:")
-}
-
-// selectRule selects a rule on the rule card.
-func (p *program) selectRule(id string) *program {
-	p.repeat(30, "up")
-	for n := 0; n < 60 && !strings.Contains(p.screenText(), "> on  "+id+" ") && !strings.Contains(p.screenText(), "> OFF "+id+" "); n++ {
-		p.press("down")
-	}
-	return p
-}
-
 func TestEnablingRuleRemovesViolation(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
 	p.expect("✗ agreement", "rule off: persist-promise").press("e").submit("+persist-promise")
@@ -69,14 +48,6 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 		p.press("ctrl+u").submit(line).expect(wrong)
 	}
 	p.press("esc").submit("acceptors=3").expect("That changes nothing")
-}
-
-func TestRuleCardWorksByMouse(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "basic-paxos", Options{}).repeat(3, "right")
-	p.click("A2 promises 1.P1 to P1.").expect("With it off:")
-	p.click("persist-tried").expect("> on  persist-tried")
-	p.click("persist-tried").expect("persist-tried is now off")
-	p.click("A2 promises 1.P1 to P1.").expect("With it off:").click("the rule, its source").expectNot("With it off:")
 }
 
 // What the main pane shows may not exist in the variant.
@@ -126,8 +97,7 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 		}
 		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules), func(r engine.Rule) bool { return !r.Switch })
 		for _, rule := range switches {
-			n := slices.IndexFunc(switches, func(r engine.Rule) bool { return r.ID == rule.ID })
-			p := opened().press("y").repeat(n, "down").expectWrapped("With it off").press("enter")
+			p := opened().press("y").selectSwitch(rule.ID).press("enter")
 			p.repeat(40, "right").screenText()
 			expectRecordingReplays(t, p.session())
 		}

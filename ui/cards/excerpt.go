@@ -41,7 +41,7 @@ func (sc *Scenario) addAnnouncements() {
 	for _, step := range sc.schedule.Steps() {
 		if e := step.Announcement; e != nil {
 			before := sc.cards[next-1] // the first step has a card
-			card := run.Card{Text: e.Text, Point: sc.session.Time.Find(step.Point.ID()), Grid: before.Grid, History: before.History}
+			card := run.Card{Text: e.Text, Point: sc.session.Time.Find(step.Point.ID()), Diagram: before.Diagram, Grid: before.Grid, History: before.History}
 			sc.cards = slices.Insert(sc.cards, next, card)
 			sc.authored[e.Text] = true
 		}
@@ -137,7 +137,7 @@ func (sc *Scenario) Excerpt(from string, most int) (dropped int) {
 		sc.schedule = sc.schedule.From(max(0, slices.Index(sc.schedule.Steps(), sc.timings[first].step)))
 		sc.cards = sc.cards[first:]
 		if summary := show.Clean(sc.head.Summary); summary != "" {
-			sc.cards = slices.Insert(sc.cards, 0, run.Card{Text: summary, Point: sc.cards[0].Point, Grid: sc.cards[0].Grid, History: sc.cards[0].History})
+			sc.cards = slices.Insert(sc.cards, 0, run.Card{Text: summary, Point: sc.cards[0].Point, Diagram: sc.cards[0].Diagram, Grid: sc.cards[0].Grid, History: sc.cards[0].History})
 		}
 		sc.assignTimes()
 	}

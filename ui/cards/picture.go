@@ -174,6 +174,9 @@ func (p *painter) drawCard(c run.Card, at int, press []engine.Choice) (shapes []
 func (p *painter) drawDiagram(c run.Card) []string {
 	drawing := picture.OfCard(c)
 	p.story, p.width, p.height = nil, max(pictureWidth, drawing.Width), drawing.Height
+	if picture.AlgorithmOf(c) != nil { // it does not grow with the run
+		return drawing.Elements(ink)
+	}
 	for _, told := range p.r.Story().Cards {
 		told.Diagram = c.Diagram
 		other := picture.OfCard(told.Card)

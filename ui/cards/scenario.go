@@ -212,7 +212,7 @@ func (sc *Scenario) drawPicture(out *Card, c run.Card, v *network.View) {
 		drawing := picture.OfCard(c)
 		out.Shapes = drawing.Elements(ink)
 		out.Wide, out.High = drawing.Width, drawing.Height
-		out.Description = sc.network.describe(v)
+		out.Description = cmp.Or(strings.Join(picture.DescribeCard(c), " "), sc.network.describe(v))
 	case showsHistory(c):
 		drawHistory(out, historyView(c.Point, c.History, &v.View))
 	case c.Grid:

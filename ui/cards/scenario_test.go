@@ -68,3 +68,10 @@ func TestScenarioChoosesItsPicture(t *testing.T) {
 		t.Errorf("got %s and then %s, want the network and then the history", sc.Card(0).Description, second.Description)
 	}
 }
+
+func TestScenarioShowsTheAlgorithm(t *testing.T) {
+	card := openBody(t, "show algorithm\n> Code.\ncall P1 propose pear\n> Step.\n").Card(1)
+	if !strings.Contains(fmt.Sprint(card.Shapes), "send Prepare(n)") || !strings.Contains(card.Description, "Line 3 runs") {
+		t.Errorf("got the picture %s, want the algorithm with line 3 marked", card.Description)
+	}
+}

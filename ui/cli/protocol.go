@@ -10,12 +10,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/algorithm"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 )
 
-// protocolCommand returns synod protocol, which documents a protocol's parameters, rules, calls,
+// protocolCommand returns synod protocol, which documents a protocol's algorithm, parameters, rules, calls,
 // limits and properties from its declaration.
 func (a *app) protocolCommand() *cobra.Command {
 	var differs, all bool
@@ -165,6 +168,9 @@ func (a *app) printProtocol(p *engine.Protocol, all bool) error {
 	for line := range strings.Lines("\n" + p.About) {
 		fmt.Fprintln(s.out, a.sanitize(strings.TrimSpace(line)))
 	}
+	if err := s.writeAlgorithm(declared, w.System(), a.ascii); err != nil {
+		return err
+	}
 	s.startSection("params:")
 	for i := range p.Params {
 		s.writeEntry(p.Params[i].Name, describeParam(&p.Params[i]))
@@ -189,6 +195,29 @@ func (a *app) printProtocol(p *engine.Protocol, all bool) error {
 	s.writeProperties(declared, w.System())
 	s.writeLabels(p, a.labels)
 	return s.out.Flush()
+}
+
+// writeAlgorithm writes the pseudocode, if the protocol has any. With the labels of a real system, it has that
+// system's settings too.
+func (rw *referenceWriter) writeAlgorithm(p *engine.Protocol, sys *engine.System, ascii bool) error {
+	rw.startSection("the algorithm, with the default settings:")
+	if system := playbook.FindSystem(sys.Labels()); system != nil && system.Protocol == p.Name {
+		cfg, err := script.Changed(sys, system.Overrides())
+		if err != nil {
+			return err
+		}
+		w, err := engine.New(p, cfg)
+		if err != nil {
+			return err
+		}
+		sys = w.System()
+		rw.startSection("the algorithm, with the default settings of " + system.Title + ":")
+	}
+
+	for _, line := range algorithm.Of(sys).Code(ascii) {
+		rw.writeParagraph(rw.sanitize(" "+line), "", 1)
+	}
+	return nil
 }
 
 // writeProperties lists the properties of the default system, and then those that one other setting

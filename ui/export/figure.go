@@ -39,6 +39,7 @@ type Figure struct {
 
 	isDefault bool   // its panels are the key steps, since no steps were named
 	history   string // the form of the history; "" selects it by the latest events
+	algorithm string // the argument of the show line that replaces the grid by the algorithm, or ""
 	summary   string // follows the title
 	compact   bool   // grids have narrow columns, and only a host's state beside its row
 }
@@ -259,10 +260,12 @@ func FigureOf(r *plain.Run, steps string) (f *Figure, err error) {
 // pictureWords are the arguments of show, and the first words of the header's figure, that select a picture.
 var pictureWords = []string{"network", "grid", "versions", "operations"}
 
-// setPicture selects one of pictureWords, or the network if word is empty.
+// setPicture selects one of pictureWords or the algorithm, or the network if word is empty.
 func (f *Figure) setPicture(word string) {
-	f.Grid, f.history = word != "" && word != "network", ""
-	if f.Grid && word != "grid" {
+	f.Grid, f.history, f.algorithm = word != "" && word != "network", "", ""
+	if isAlgorithm(word) {
+		f.algorithm = word
+	} else if f.Grid && word != "grid" {
 		f.history = word
 	}
 }
@@ -271,7 +274,7 @@ func (f *Figure) setPicture(word string) {
 func scriptedPicture(r *plain.Run, at *timeline.Point) (word string) {
 	current := ""
 	for _, ev := range r.Events {
-		if e := ev.Entry; e != nil && e.Kind == script.Show && slices.Contains(pictureWords, e.Text) {
+		if e := ev.Entry; e != nil && e.Kind == script.Show && (slices.Contains(pictureWords, e.Text) || isAlgorithm(e.Text)) {
 			current = e.Text
 		}
 		if ev.Point == at {

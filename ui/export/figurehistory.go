@@ -10,7 +10,9 @@ import (
 var historyWidths = [...]int{900, 640, 430}
 
 // showsHistory reports whether a panel is drawn as its protocol's history.
-func (f *Figure) showsHistory(p *Panel) bool { return picture.Choose(f.Grid, p.At) == picture.History }
+func (f *Figure) showsHistory(p *Panel) bool {
+	return !f.showsAlgorithm() && picture.Choose(f.Grid, p.At) == picture.History
+}
 
 // drawHistories draws the panels as histories. In a comparison, each is coloured where it differs from
 // the other.

@@ -24,6 +24,9 @@ func (f *Figure) addKeyPanels(m *momentIndex) error {
 	if err != nil {
 		return fmt.Errorf("in the header's figure: %w", err)
 	}
+	if scripted := scriptedPicture(m.run, points[0]); word == "" && isAlgorithm(scripted) {
+		word = scripted
+	}
 	hasGrid := slices.ContainsFunc(m.run.Start.Protocol().Roles, func(r engine.Role) bool { return r.Strip != nil })
 	if word == "" && (history.Exists(m.run.Start.System()) || hasGrid) { // a network is too fine for a slide
 		word = "grid"

@@ -64,6 +64,8 @@ func (f *Figure) drawPanelRows(ink *vector.Ink, key *legend) drawing {
 		switch {
 		case panels == nil:
 			continue
+		case f.showsAlgorithm():
+			draw = f.drawAlgorithms
 		case f.showsHistory(panels[0]):
 			draw = f.drawHistories
 		case f.Grid:

@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/plain"
@@ -140,7 +141,7 @@ func (h *handoutWriter) writeRun(r *plain.Run) (solved []*script.Event) {
 			h.writeExercise(lesson)
 			exercise = &deferredAnswer{}
 			inPlace, pending = nil, exercise
-		case e.Kind == script.Choose || e.Kind == script.Narrate:
+		case e.Kind == script.Choose || e.Kind == script.Narrate || (e.Kind == script.Show && isAlgorithm(e.Text)):
 			if pending != nil {
 				pending.events = append(pending.events, ev)
 			} else {
@@ -221,12 +222,32 @@ func (h *handoutWriter) writeEvents(all []*script.Event) {
 			}
 			continue
 		}
+		if ev.Entry.Kind == script.Show {
+			h.writeAlgorithm(ev)
+			continue
+		}
 		for part := range strings.SplitSeq(ev.Entry.Text, "\n") {
 			h.writeParagraph("", h.escapeText(part))
 			h.writeLine("")
 		}
 	}
 	h.writeDiagram(all)
+}
+
+// writeAlgorithm writes the lines that a line "show algorithm" asks for, as a block of code.
+func (h *handoutWriter) writeAlgorithm(ev *script.Event) {
+	rules, _ := algorithm.CutShow(ev.Entry.Text)
+	listing := algorithm.Of(ev.Point.State().System()).Excerpt(rules)
+	if !listing.HasCode() {
+		return
+	}
+
+	h.writeLine("```text")
+	for _, line := range listing.Code(true) {
+		h.writeLine(line)
+	}
+	h.writeLine("```")
+	h.writeLine("")
 }
 
 // writeDiagram saves and links the pictures of the steps in all: a sequence diagram if there are at

@@ -43,7 +43,7 @@ type Card struct {
 	Entry *script.Entry   // the question or the search, or nil
 	Point *timeline.Point // the point that the picture shows
 	// Diagram, if set, is the textbook diagram of the run that replaces the picture of the state,
-	// or "compare" and two version vectors.
+	// or "compare" and two version vectors, or "algorithm" and the rules of an excerpt.
 	Diagram string
 	// Grid is set if the state is drawn as the grid instead of the network.
 	Grid bool
@@ -158,14 +158,15 @@ func (b *cardBuilder) addEvent(event script.Event) {
 	case script.Choose:
 		b.flushStep()
 		b.awaitCrash(e)
-		if !event.Skipped && event.Err == nil && b.diagram == "" { // a diagram shows all steps at once
+		showsAllSteps := b.diagram != "" && !isAlgorithm(b.diagram)
+		if !event.Skipped && event.Err == nil && !showsAllSteps {
 			b.unnarrated = event.Point
 		}
 	case script.Back:
 		b.flushStep()
 	case script.Show:
 		word, _, _ := strings.Cut(e.Text, " ")
-		if slices.Contains([]string{DiagramEvents, DiagramLamport, DiagramVectors, DiagramHistory, "compare"}, word) {
+		if slices.Contains([]string{DiagramEvents, DiagramLamport, DiagramVectors, DiagramHistory, "compare"}, word) || isAlgorithm(word) {
 			b.diagram = e.Text
 		} else if isStatePicture(e) {
 			b.diagram = ""

@@ -64,8 +64,13 @@ func (s *Session) playEpilogue() {
 }
 
 // Shown reports whether the script has revealed a pane of the screen. If the script does so just after asking a
-// question, the pane stays hidden while that question is open.
+// question, the pane stays hidden while that question is open. The algorithm is shown only until the script selects
+// another picture.
 func (s *Session) Shown(pane string) bool {
+	if isAlgorithm(pane) {
+		return s.scriptedPicture() == pane
+	}
+
 	precedingQuestion, isRevealed := s.revealedAfter[pane]
 	awaitsAnswer := precedingQuestion != nil && precedingQuestion == s.Question()
 	return isRevealed && !awaitsAnswer

@@ -18,13 +18,21 @@ type staging struct {
 	highlight string // the highlight line of the last one
 }
 
-// isStatePicture reports whether e selects the grid or the network.
+// isStatePicture reports whether e selects the network, the grid or the algorithm.
 func isStatePicture(e *script.Entry) bool {
-	return e.Kind == script.Show && slices.Contains([]string{"network", "grid", "versions", "operations"}, e.Text)
+	return e.Kind == script.Show && (e.Text == "network" || isGrid(e.Text) || isAlgorithm(e.Text))
+}
+
+// isAlgorithm reports whether the argument of a show line selects the algorithm, or an excerpt of it.
+func isAlgorithm(picture string) bool {
+	word, _, _ := strings.Cut(picture, " ")
+	return word == "algorithm"
 }
 
 // isGrid reports whether the argument of a show line selects the grid, or one of its forms.
-func isGrid(picture string) bool { return picture != "" && picture != "network" }
+func isGrid(picture string) bool {
+	return slices.Contains([]string{"grid", "versions", "operations"}, picture)
+}
 
 // historyName returns the history that the argument of a show line names, or "".
 func historyName(picture string) string {

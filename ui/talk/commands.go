@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/styled"
 	"synod/presets"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/explain"
@@ -393,7 +394,7 @@ func (r *repl) answerQuestion(rest string) {
 	}
 }
 
-// printReason explains the last step, and cites the source of its rule.
+// printReason explains the last step, quotes the lines of the algorithm that it has marked, and cites the source of its rule.
 func (r *repl) printReason() {
 	story := explain.StoryAt(r.session.Time.Cursor())
 	if story.Step == nil {
@@ -404,6 +405,9 @@ func (r *repl) printReason() {
 	paragraphs := []string{story.Caption(), story.Details}
 	if r.session.Withholds() { // the outcome is the answer to an open question
 		paragraphs = []string{story.Why}
+	}
+	if r.session.Question() == nil {
+		paragraphs = append(paragraphs, algorithm.Of(story.Step.From.System()).At(story.Step).Quote()...)
 	}
 	for _, paragraph := range paragraphs {
 		if paragraph != "" {

@@ -109,11 +109,11 @@ func (e *Exhibit) Key() string {
 	return key
 }
 
-// Columns and rows are the size of a panel in cells, where nothing else decides it.
-const Columns, rows = 100, 30
+// Columns and Rows are the size of a panel in cells, where nothing else decides it.
+const Columns, Rows = 100, 30
 
 func (p *Panel) drawCells(columns int) *canvas.Canvas {
-	c := canvas.New(columns, rows, canvas.Light(), false)
+	c := canvas.New(columns, Rows, canvas.Light(), false)
 	p.Draw(c)
 	return c
 }

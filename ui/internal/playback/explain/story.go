@@ -8,7 +8,7 @@ import (
 	"synod/ui/show"
 )
 
-// Story is the one account of a step: its caption, and then what the caption leaves out. The rule card,
+// Story is the one account of a step: its caption, and then what the caption leaves out. The algorithm's view,
 // "why" in plain mode, --why and the text search all read it, so none of them can contradict the screen.
 type Story struct {
 	show.Account

@@ -9,6 +9,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/cards"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/picture/network/terminal"
 	problempicture "synod/ui/internal/solve/problem/picture"
 	"synod/ui/internal/widget/keymap"
@@ -48,6 +49,8 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	s.drawTitle(c, card)
 	rows, draw := s.layoutText(card, textWidth(r.W)), s.drawNetwork
 	switch kind := picture.Choose(card.Grid, card.Point); {
+	case showsAlgorithm(card):
+		draw = s.drawAlgorithm
 	case card.Diagram != "":
 		draw = s.drawDiagram
 	case kind == picture.History:
@@ -98,11 +101,25 @@ func (s *Screen) drawDiagram(c *canvas.Canvas, card run.Card, room int) (height,
 		terminal.DrawLine(c, 2, 1+gap+y, line)
 	}
 	for _, told := range s.reader.Story().Cards {
-		if told.Diagram != "" {
+		if told.Diagram != "" && !showsAlgorithm(told.Card) {
 			reserved = max(reserved, gap+len(problempicture.OfCard(told.Card).Lines)+1)
 		}
 	}
 	return gap + len(lines), reserved
+}
+
+func showsAlgorithm(card run.Card) bool {
+	_, ok := algorithm.CutShow(card.Diagram)
+	return ok
+}
+
+// drawAlgorithm is drawGrid for a card with the algorithm.
+func (s *Screen) drawAlgorithm(c *canvas.Canvas, card run.Card, room int) (height, reserved int) {
+	w, _ := c.Size()
+	layout := problempicture.AlgorithmOf(card).Layout(algorithm.Options{W: w, H: max(0, room), ASCII: s.course.env.ASCII})
+	gap := max(0, min(1, room-len(layout)-1))
+	algorithm.Draw(c.In(canvas.Rect{Y: 1 + gap, W: w, H: len(layout)}), layout)
+	return gap + len(layout), 0
 }
 
 // drawTitle draws the lesson's title and the user's position in the lesson.

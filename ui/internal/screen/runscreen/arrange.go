@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
@@ -24,6 +25,9 @@ func (p *plan) arrangeFrame(in *situation) {
 	// Measure everything but the views, which get the remaining rows.
 	watchRows := p.measureWatches(in.w - padding)
 	nextStepRows := max(1, p.banner.rows(in.w)) // one line, or the banner of a challenge
+	if p.hasSelectedLine() {                    // its note takes that line too
+		nextStepRows = 0
+	}
 	popup := p.measurePopup(in, nextStepRows)
 	text := p.chooseText(in, textWidth-padding).makeRoomForPopup(popup)
 	p.pages = text.pages
@@ -33,9 +37,13 @@ func (p *plan) arrangeFrame(in *situation) {
 	p.place(timelineRow, p.Layout.Timeline, bare)
 	if text.pane != nil {
 		uncovered := canvas.Rect{Y: p.Layout.Narration.Y, W: textWidth, H: p.Layout.Narration.H - popup.coveredTextRows}
-		p.place(text.pane, uncovered, padded)
+		border := padded
+		if text.pane == lineNotePane { // it has a margin of its own
+			border = bare
+		}
+		p.place(text.pane, uncovered, border)
 	}
-	if !popup.isOpen {
+	if !popup.isOpen && !p.hasSelectedLine() {
 		p.arrangeNextLine(in)
 	}
 }
@@ -111,7 +119,8 @@ func (t textArea) makeRoomForPopup(popup popupArea) textArea {
 }
 
 // chooseText decides which text goes below the timeline, and measures it at width w. In order of priority, it is
-// a node's local view, the model checker's answer, the step that the user has selected, or the narration.
+// a node's local view, the note on a line of the algorithm, the model checker's answer,
+// the step that the user has selected, or the narration.
 func (p *plan) chooseText(in *situation, w int) textArea {
 	r, v := in.run, &p.view
 	usualRows := in.usualTextRows(w)
@@ -124,6 +133,8 @@ func (p *plan) chooseText(in *situation, w int) textArea {
 	case p.showsLocalView():
 		rows := pane.SeenHeight(p.visibleView(r), w) // of the step as the node has seen it
 		text = textArea{pane: localTextPane, neededRows: rows}
+	case p.hasSelectedLine():
+		text = textArea{pane: lineNotePane, rows: lineNoteRows, neededRows: p.wrapLineNote(r, w)}
 	case p.showsCheckerAnswer(r):
 		text = textArea{pane: answerPane, neededRows: measureCheckerAnswer(v, w), mustStayVisible: true}
 	case isChoosingStep && p.mainView != detailsView: // the details view shows the selected step itself
@@ -276,12 +287,41 @@ func (p *plan) choosePanes(in *situation, area canvas.Rect) layout.Panes {
 	usualArea := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
 	request := layout.NoRequest
 	switch {
+	case p.showsAlgorithm():
+		return divideForAlgorithm(usualArea, p.offsets, in.run)
 	case p.layoutMode == layout.Study || p.mainView == detailsView:
 		request = layout.DetailsRequest
 	case p.isSideViewFocused:
 		request = layout.SideRequest
 	}
 	return layout.Divide(usualArea, p.offsets, request, in.run.Network())
+}
+
+// divideForAlgorithm is layout.Divide for the network and the algorithm. A side pane at the right gets the width that
+// the algorithm's values need, as far as the network can spare it.
+func divideForAlgorithm(area canvas.Rect, offsets layout.Offsets, r *runview.Run) layout.Panes {
+	const boxColumns = 4
+	usual := layout.Divide(area, layout.Offsets{}, layout.SideRequest, r.Network())
+	missing := max(0, algorithm.IdealWidth+boxColumns-usual.Side.W)
+	if usual.Side.X == 0 {
+		missing = 0
+	}
+
+	offsets.W -= missing
+	panes := layout.Divide(area, offsets, layout.SideRequest, r.Network())
+	panes.Offsets.W += missing
+	return panes
+}
+
+// hasAlgorithmBesideNetwork reports whether the algorithm is open in a window that has room for the network too.
+func (in *situation) hasAlgorithmBesideNetwork() bool {
+	if in.mainView != algorithmView || in.zoomed || in.chooseForm(in.w, in.h) != frameForm {
+		return false
+	}
+
+	const nextStepRows = 1
+	area := layout.Frame(in.w, in.h, layout.TextRows, nextStepRows).Main
+	return divideForAlgorithm(area, in.offsets, in.run).Side.H > 0
 }
 
 // placeWithSidePane places the views of a large window: the picture, the details, and a side pane that has
@@ -312,6 +352,8 @@ func (p *plan) chooseSideView(focus *paneKind, halves sideHalves) (view *paneKin
 	historyNeedsPane := p.hasHistory && !p.mainShowsHistory()
 
 	switch {
+	case focus == algorithmView:
+		return algorithmView, false
 	case p.detailsNeedSidePane(focus):
 		return detailsView, false
 	case !historyNeedsPane:
@@ -347,8 +389,8 @@ func (p *plan) canShareSidePane(focus *paneKind, halves sideHalves) bool {
 // placeAlone gives the whole area to the current view. Zoomed, the details go one level down.
 func (p *plan) placeAlone(area canvas.Rect) {
 	switch {
-	case p.mainView == pictureView:
-		p.place(pictureView, area, bare)
+	case p.mainView == pictureView, p.mainView == algorithmView:
+		p.place(p.mainView, area, bare)
 	case p.mainView == detailsView && p.zoomed && !p.local:
 		node, invariants := layout.CutRight(area, area.W/2)
 		p.place(nodePane, node, focused)

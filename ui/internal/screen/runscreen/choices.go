@@ -62,7 +62,7 @@ func (c *viewChoices) showFirstView() {
 func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
 	c.picture, c.history = noPicture, ""
 	switch {
-	case grid == c.prefersGrid(r):
+	case grid == c.prefersGrid(r) && r.ScriptedAlgorithm() == "":
 	case grid:
 		c.picture = gridPicture
 	default:
@@ -79,8 +79,11 @@ func (c *viewChoices) showPicture(r *runview.Run, name string) {
 	}
 }
 
-// currentView returns the main view, but tells the history from the other pictures.
+// currentView returns the main view, but tells the history and a script's algorithm from the other pictures.
 func (c *viewChoices) currentView(r *runview.Run) *paneKind {
+	if c.scriptedAlgorithm(r) != "" {
+		return algorithmView
+	}
 	if c.mainView == pictureView && c.prefersGrid(r) && r.Histories() != nil {
 		return historyView
 	}

@@ -13,6 +13,7 @@ import (
 // keyLayers says which keys lie over the base table.
 type keyLayers struct {
 	mode               runview.Mode
+	algorithm          algorithmKeys
 	clicker, challenge bool
 	readOnly           bool // the editor is open, so no key may change the run
 }
@@ -51,6 +52,9 @@ func (s *Screen) Keys() keymap.Table {
 	}
 	if _, isOutcome := layers.mode.(*compare.Outcome); isOutcome {
 		table = s.withOutcomeFooter(table)
+	}
+	if layers.algorithm != algorithmClosed {
+		table = withAlgorithmFooter(table, layers.algorithm)
 	}
 	if layers.readOnly {
 		table = s.editor.keysOver(table)
@@ -164,7 +168,7 @@ func (s *Screen) viewBindings() keymap.Table {
 		keymap.New(keymap.View, "pane", "tab", "Next view", keymap.With(s.showNextView, 1)).
 			InFooter(slotView).WithFooterText(s.nextViewName),
 		keymap.New(keymap.View, "pane before", "shift+tab", "Previous view", keymap.With(s.showNextView, -1)),
-		keymap.New(keymap.View, "rule", "y", "Why? This step's rule", s.setup.showRuleCard).ChangesRun(),
+		keymap.New(keymap.View, "rule", "y", "Why? The algorithm", s.toggleAlgorithm),
 		keymap.New(keymap.View, "beside", "B", "Compare with another run", s.promptComparison),
 		keymap.New(keymap.View, "fog", "f", "One node's local view", s.ToggleFog),
 		keymap.New(keymap.View, "told", "I", "Client operations", keymap.With(s.toggleView, operationsView)).Yielding(),

@@ -21,6 +21,9 @@ func (s *Screen) ShowsNetwork() bool { return s.plan.shows == picture.Network }
 // ShowsHistory reports whether the picture is the history.
 func (s *Screen) ShowsHistory() bool { return s.plan.shows == picture.History }
 
+// ShowsAlgorithm reports whether the algorithm is the current view.
+func (s *Screen) ShowsAlgorithm() bool { return s.plan.showsAlgorithm() }
+
 // ControlRows returns how many rows at the bottom of the window are of use only with a keyboard.
 func (s *Screen) ControlRows() int {
 	_, h := s.host.Size()

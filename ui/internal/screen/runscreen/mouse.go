@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/screen/compare"
@@ -25,6 +26,8 @@ const (
 	dragBorder
 	pinNode
 	seekPoint
+	explainStep
+	clickLine
 
 	// These may change the run.
 	seekScript
@@ -32,7 +35,6 @@ const (
 	answerQuestion
 	selectChoice
 	takeChoice
-	explainStep // the rule card has switches
 )
 
 // interpretClick returns the action for a click on a target. The right button opens a menu, and so does
@@ -47,6 +49,8 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 			return openMenu
 		}
 		return pinNode
+	case algorithm.Stop:
+		return clickLine
 	case pane.PointTarget:
 		return seekPoint
 	case moments.Ahead:
@@ -73,7 +77,7 @@ func interpretClick(p *plan, r *runview.Run, at tea.Mouse, target canvas.Target,
 	switch isText := target == (runview.NarrationTarget{}) || p.Narration.Contains(at.X, at.Y); {
 	case p.division.BorderAt(at.X, at.Y) != layout.Offsets{}:
 		return dragBorder
-	case isText && !r.Running && !p.local:
+	case isText && !r.Running && !p.local && !p.showsAlgorithm():
 		return explainStep
 	}
 	return ignoreClick
@@ -123,7 +127,9 @@ func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
 	case takeChoice:
 		return s.takeSelected()
 	case explainStep:
-		return s.setup.showRuleCard()
+		return s.toggleAlgorithm()
+	case clickLine:
+		return s.clickLine(target.(algorithm.Stop))
 	}
 	return nil
 }
@@ -140,6 +146,8 @@ func (s *Screen) Scroll(at tea.Mouse, by int) {
 	switch under := s.plan.paneAt(at.X, at.Y); {
 	case s.plan.Timeline.Contains(at.X, at.Y), under == recentStepsPane:
 		s.seekAhead(s.run.Time.Cursor().Step + by)
+	case under == algorithmView, under == lineNotePane:
+		s.moveSelectedLine(by)
 	case under == nodePane, s.plan.local:
 		s.run.CycleNode(by)
 	case under == panelView, under == s.plan.mainView && s.run.View.Focus == pane.OnLog:

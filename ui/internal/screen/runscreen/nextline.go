@@ -206,7 +206,11 @@ func adviseWhilePaused(in *situation, v *pane.View) banner {
 	}
 
 	if r.LacksNextStep() && !r.HasCheckerQuery() {
-		return newAdvice("Nothing is pending.", hint("client", intervene.NameRequests(r)), hint("select", "other steps"))
+		advice := newAdvice("Nothing is pending.", hint("client", intervene.NameRequests(r)))
+		if in.mainView != algorithmView {
+			advice.keys = append(advice.keys, hint("select", "other steps"))
+		}
+		return advice
 	}
 	return banner{}
 }
@@ -215,6 +219,9 @@ func adviseWhilePaused(in *situation, v *pane.View) banner {
 func adviseAtEnd(in *situation) banner {
 	hint := in.keys.Hint
 	again, why := hint("start", "watch again"), hint("rule", "explain this step")
+	if in.mainView == algorithmView {
+		why = hint("rule", "the picture")
+	}
 	switch {
 	case in.onFoundRun:
 		return newAdvice("The end.", hint("script", "back to your run"), why)
@@ -270,7 +277,7 @@ func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
 	if v.IsSelection && canTakeSelected {
 		keys = append(keys, f.keys.Hint("take", "take it"))
 	}
-	if len(v.Rows) > 1 {
+	if len(v.Rows) > 1 && !f.plan.showsAlgorithm() {
 		keys = append(keys, f.keys.Hint("select", "another"))
 	}
 

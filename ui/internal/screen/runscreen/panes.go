@@ -49,6 +49,7 @@ var (
 		title: "Details", name: func(*frame) string { return "What can happen next" },
 		draw: (*frame).drawNextSteps, topic: "next",
 	}
+	algorithmView  = &paneKind{title: "Algorithm", draw: (*frame).drawAlgorithm, topic: "algorithm"}
 	logView        = &paneKind{title: "Log", draw: plainly(pane.Log), topic: "log", showsSteps: true}
 	operationsView = &paneKind{title: "Client operations", draw: plainly(drawOperations), topic: "operations"}
 	treeView       = &paneKind{
@@ -74,6 +75,7 @@ var (
 	localStagePane = &paneKind{draw: plainly(pane.SeenStage), topic: "what"}
 	watchesPane    = &paneKind{draw: plainly(pane.Selection)}
 	answerPane     = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, withoutWatches(*v)) }}
+	lineNotePane   = &paneKind{draw: (*frame).drawLineNote, topic: "algorithm"}
 	nextStepPane   = &paneKind{draw: (*frame).drawNextStep}
 	selectionPane  = &paneKind{draw: func(_ *frame, c *canvas.Canvas, v *pane.View) { pane.Selection(c, onlyChoice(*v)) }, topic: "next"}
 	timelineRow    = &paneKind{draw: (*frame).drawTimelineRow, topic: "timeline"}

@@ -6,10 +6,12 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/pane"
@@ -26,6 +28,7 @@ type situation struct {
 	run    *runview.Run
 	config *Config
 
+	scriptedLines       string // the argument of the script's line "show algorithm", if that has chosen the view
 	editing, onFoundRun bool
 	brief               bool       // a lesson leaves the reasons for steps to the class
 	replayStep          *pace.Step // the step of the schedule that plays for a viewer, who takes no step; else nil
@@ -57,6 +60,11 @@ type plan struct {
 	slide           *slide     // replaces the narration, unless it is nil
 	isSummary       bool       // the slide is a summary, which has an arrangement of its own
 	replayStep      *pace.Step // as in the situation
+
+	scriptedLines string         // as in the situation
+	line          algorithm.Stop // the selected line of the algorithm, or zero
+	lineNote      algorithm.Note
+	lineText      []widget.Paragraph // wrapped
 
 	layers              keyLayers
 	inFog               bool // what only an outside observer knows is hidden
@@ -150,6 +158,7 @@ func newPlan(in *situation) *plan {
 		stage:           r.Stable.Stage, // the rows reserved for the presenter's text in earlier frames
 		banner:          in.banner,
 		replayStep:      in.replayStep,
+		scriptedLines:   in.scriptedLines,
 		nodeCursor:      isNodeSelected,
 		inFog:           in.showsLocalView(),
 	}
@@ -166,10 +175,12 @@ func (p *plan) isStandard() bool { return p.form == frameForm }
 // chooseKeyLayers returns the sets of keys that override the usual ones. A challenge uses Enter, so its keys are
 // off where Enter has another meaning.
 func (p *plan) chooseKeyLayers(in *situation) keyLayers {
-	isEnterTaken := p.showsLocalView() || p.hasListSelection(&in.run.View)
+	algorithmKeys := p.planSelectedLine(in)
+	isEnterTaken := p.showsLocalView() || p.hasListSelection(&in.run.View) || p.hasSelectedLine()
 
 	return keyLayers{
 		mode:      p.mode,
+		algorithm: algorithmKeys,
 		clicker:   p.IsPresenting(),
 		challenge: p.showsChallenge && !isEnterTaken,
 		readOnly:  in.editing, // the editor locks the run, so that no key can add a step
@@ -238,6 +249,7 @@ func (p *plan) describeStep(in *situation) {
 
 	p.setCaptionMoment(p.chooseCaptionMoment(in))
 	p.captionNewDelay(r)
+	p.replaceNotesByCaption(in)
 	if p.isStandard() && p.view.Moment != nil {
 		p.addressUserInCaption(in)
 		p.addViolationToNotes(in)
@@ -271,7 +283,7 @@ func (p *plan) setTextOptions(in *situation) {
 	v.Brief = in.brief       // omit the reason for the step, which a lesson leaves to the class
 
 	// Large letters are drawn with block characters, and need a tall window.
-	v.Big = isProjected && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII
+	v.Big = isProjected && in.h >= minBigLetterRows && !p.zoomed && !in.config.ASCII && !p.showsAlgorithm()
 
 	// The viewer of a replay sees the author's notes without the generated description.
 	isReplaying := in.replayStep != nil
@@ -403,12 +415,14 @@ func (p *plan) paneAt(x, y int) *paneKind {
 }
 
 // showTargets shows the picture of the present, in which a picker numbers its candidates, unless a mode or
-// the local view has the window.
+// the local view has the window. The algorithm stays if it has a pane of its own.
 func (in *situation) showTargets() {
 	if in.mode != nil || in.local {
 		return
 	}
-	in.showView(pictureView)
+	if !in.hasAlgorithmBesideNetwork() {
+		in.showView(pictureView)
+	}
 	if in.run.Histories() != nil {
 		in.picture = networkPicture
 	}

@@ -16,6 +16,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/document"
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
@@ -195,6 +196,10 @@ func (s *Screen) refreshSituation() *situation {
 	}
 	facts.w, facts.h = s.host.Size()
 
+	facts.scriptedLines = s.scriptedAlgorithm(s.run)
+	if facts.scriptedLines != "" {
+		facts.showAlgorithm()
+	}
 	if s.isPicking() {
 		facts.pickerRows = s.picker.Rows(facts.w)
 		facts.showTargets() // switches to the picture in which the picker numbers its options
@@ -459,7 +464,15 @@ func (s *Screen) ScreenReaderText() (text []string, selected string) {
 	if s.run.Running { // steps follow each other too fast to be read aloud
 		return append(text, s.host.Expand(noteRunning)), noSelection
 	}
-	return append(text, s.describeStepAloud()...), s.describeSelectionAloud()
+
+	text = append(text, s.describeStepAloud()...)
+	if p.showsAlgorithm() {
+		text = append(text, p.algorithmPage(s.run).Quote()...)
+	}
+	if p.hasSelectedLine() {
+		return text, p.describeLineAloud(s.run)
+	}
+	return text, s.describeSelectionAloud()
 }
 
 // describeStepAloud returns the sentences about the current step for a screen reader. It leaves out anything that
@@ -515,13 +528,15 @@ func (s *Screen) describeSelectionAloud() string {
 	return text
 }
 
-// closeInnermost closes one thing: the search's answer, the text search, the zoom, the view or
+// closeInnermost closes one thing: a selected line, the search's answer, the text search, the zoom, the view or
 // mode, the selection, a challenge, or what the user has switched on for a class. With nothing open, it goes
 // back to where the run came from.
 func (s *Screen) closeInnermost() tea.Cmd {
 	switch r := s.run; {
 	case s.task != nil:
 		s.Pause()
+	case s.plan.hasSelectedLine():
+		r.SelectLine(algorithm.Stop{})
 	case r.Asked != nil:
 		r.Forget()
 		r.Asked = nil

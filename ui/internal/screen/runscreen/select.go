@@ -66,6 +66,9 @@ func (s selection) scrollsBySteps() bool {
 func (s *Screen) selection() selection { return selection{s.run, s.mainView} }
 
 func (s *Screen) moveSelection(by int) tea.Cmd {
+	if s.plan.showsAlgorithm() {
+		return s.moveSelectedLine(by)
+	}
 	if s.selection().move(by) {
 		s.Pause()
 	}
@@ -103,12 +106,14 @@ func (s *Screen) pressNumber(n int) tea.Cmd {
 	return s.takeSelected()
 }
 
-// takeSelected acts on the selection: it goes to the selected step or branch, enters a run that
-// the model checker found, or takes the selected choice.
+// takeSelected acts on the selection: it switches a line of the algorithm, goes to the selected step or branch,
+// enters a run that the model checker found, or takes the selected choice.
 func (s *Screen) takeSelected() tea.Cmd {
 	r := s.run
 	row := r.View.Row()
 	switch next, ok := r.NextAction(); {
+	case s.plan.hasSelectedLine():
+		return s.switchSelectedLine()
 	case s.selection().scrollsBySteps() && r.View.Scroll != 0:
 		return s.seekStep(r.View.Point.Step + r.View.Scroll)
 	case s.plan.inFog:

@@ -56,14 +56,6 @@ func (s *setup) newForm() *form.Form {
 	return form.New(s.host, s.run.Time.Cursor().World.System(), network, actions...)
 }
 
-// PromptChange asks for other parameters, rules or another network, and replays the run with them.
-func (s *setup) PromptChange() tea.Cmd {
-	replay := func(line string) prompt.Result {
-		return s.replayWith(form.Changes{Overrides: line, Slow: s.run.Sim.Slow})
-	}
-	return s.host.OpenPrompt(form.Prompt(s.run.Time.Cursor().World.System(), "", replay))
-}
-
 // clusterTitle returns the title of a cluster with other settings. The run's own title may name the old ones.
 func (s *setup) clusterTitle() string { return s.run.Time.Cursor().World.Protocol().Title }
 

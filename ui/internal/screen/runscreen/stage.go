@@ -53,7 +53,11 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 	textPane := stagePane
 
 	p.slide = openingSlide(in.run)
-	if p.slide != nil {
+	switch {
+	case p.hasSelectedLine():
+		textRows = max(textRows, p.wrapLineNote(in.run, captionWidth(in.w)))
+		textPane = lineNotePane
+	case p.slide != nil:
 		const trailingBlankRow = 1
 		textRows = max(textRows, p.slide.rows(in.w)-trailingBlankRow)
 		textPane = slidePane
@@ -61,7 +65,7 @@ func (p *plan) arrangeStage(in *situation, rows int) {
 	p.SplitPresenter(rows, textRows, p.zoomed) // sets p.Main and p.Narration
 
 	border := padded
-	if p.showsNetworkOrHistory() {
+	if p.showsNetworkOrHistory() || p.showsAlgorithm() {
 		border = bare
 	}
 	p.place(p.mainView, p.Main, border)

@@ -415,7 +415,7 @@ func (f *frame) newClusterItem(c network.StatusItem, rank int) statusItem {
 		return item
 	}
 
-	item.action = "rule" // a click opens the card that explains the rules
+	item.action = "rule" // a click opens the algorithm, which has the switches
 
 	// The list outranks the step number, and could otherwise push it off the line.
 	item.shortensForStepNumber = f.hasStepInStatusLine()

@@ -10,30 +10,16 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
-	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
-	"synod/ui/internal/widget/rulecard"
 	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// showRuleCard opens a card that explains the protocol rule behind the step at the cursor. If the caption on the
-// screen is about that step, the card repeats it.
-func (s *setup) showRuleCard() tea.Cmd {
-	s.Notify("")
-
-	var shown explain.Moment
-	if m := s.run.View.Moment; m != nil && m.Step == s.run.Time.Cursor().Step {
-		shown = m.Moment
-	}
-	return s.host.OpenOverlay(rulecard.New(s, s.run.Session, shown))
-}
-
-// ToggleRule replays the run with a rule switched the other way.
-func (s *setup) ToggleRule(id string) tea.Cmd {
+// toggleRule replays the run with a rule switched the other way.
+func (s *setup) toggleRule(id string) tea.Cmd {
 	status, err := s.openVariant(script.Flipped(s.run.Time.Cursor().World.System().Config(), id), s.run.Sim.Slow)
 	if err != nil {
 		status = err.Error()

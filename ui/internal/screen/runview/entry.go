@@ -14,7 +14,7 @@ import (
 // and it does not end with an exercise.
 func (r *Run) EndsOnHistory() bool {
 	choosesView := func(e script.Entry) bool { return e.Kind == script.Show && e.Text == "network" }
-	hasOwnView := r.ShowsGrid() || slices.ContainsFunc(r.Script.Entries, choosesView)
+	hasOwnView := r.ShowsGrid() || r.ScriptedAlgorithm() != "" || slices.ContainsFunc(r.Script.Entries, choosesView)
 	return r.Histories() != nil && !hasOwnView && r.Script.Head.Lesson.Goal == "" && r.Time.Cursor().Step > 0
 }
 

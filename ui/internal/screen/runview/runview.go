@@ -91,6 +91,7 @@ type Run struct {
 	previewed engine.Choice      // the selected choice, with suggested arguments if it needs any
 
 	announced announcement
+	algorithm algorithmState
 
 	turn  int // the Session.Turn that View reflects
 	panel cachedPanel

@@ -25,6 +25,9 @@ const (
 
 // OfCard draws the run up to a card as the card's diagram. On a verdict it marks what is at fault.
 func OfCard(c run.Card) *Picture {
+	if page := AlgorithmOf(c); page != nil {
+		return drawAlgorithm(page)
+	}
 	if g, ok := comparisonOf(c); ok {
 		return g.draw()
 	}
@@ -107,6 +110,9 @@ func fieldText(n engine.Node, id string) string {
 
 // DescribeCard returns what OfCard draws as sentences.
 func DescribeCard(c run.Card) (lines []string) {
+	if page := AlgorithmOf(c); page != nil {
+		return page.QuoteAll()
+	}
 	if g, ok := comparisonOf(c); ok {
 		return g.describe()
 	}

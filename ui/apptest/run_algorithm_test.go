@@ -1,0 +1,143 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+)
+
+// adoption is a run of Paxos in which A3 refuses an Accept in step 10, and P2 adopts pear in step 12.
+const adoption = `call P1 propose pear
+deliver P1>A1 prepare
+deliver P1>A2 prepare
+deliver A1>P1 promise
+deliver A2>P1 promise
+deliver P1>A2 accept
+call P2 propose fig
+deliver P2>A2 prepare
+deliver P2>A3 prepare
+deliver P1>A3 accept
+deliver A2>P2 promise
+deliver A3>P2 promise
+`
+
+func openPaxosSteps(t *testing.T, w, h int, steps string, o Options) *program {
+	t.Helper()
+	s, err := script.Parse("steps.synod", []byte("synod: 1\nprotocol: paxos\n---\n"+steps))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.Open, o.Name = s, "steps"
+	return start(t, w, h, o)
+}
+
+// selectSwitch moves the selection of the algorithm to a switch.
+func (p *program) selectSwitch(id string) *program {
+	p.t.Helper()
+	for range 150 {
+		if strings.Contains(p.press("down").screenText(), "Without "+id+":") {
+			return p
+		}
+	}
+	p.t.Fatalf("the switch %s cannot be selected:\n%s", id, p.screenText())
+	return p
+}
+
+func TestAlgorithmStaysOpenAndMarksEachStep(t *testing.T) {
+	p := openPaxosSteps(t, 80, 24, adoption, Options{}).press("y").expect("  1·on propose(wanted)", " 14   learn v").expectNot("▶", "lines)")
+	p.repeat(10, "right").expect("✗10·on Accept(n, v), if n ≥ promised:", "no: 1.P1 < 1.P2", "A3 refuses pear.", "↑↓ switch a line off")
+	p.press("right").expect("○ 4·on Promise", "no quorum yet: 1 of 2")
+	p.press("right").expect("▶ 5·  v ←", "wanted = fig", "v = pear (A2 voted in 1.P1)")
+
+	p.press("x").expect("ACCEPTORS").expectNot("on Prepare(n)")
+	p.press("2").expect("A2 crashes", "the disk keeps (1.P1, pear)")
+	p.press("space").wait(2 * time.Second).expect("on Prepare(n)")
+	p.press("y").expect("ACCEPTORS").expectNot("on Prepare(n)")
+}
+
+func TestAlgorithmIsTrueInASCII(t *testing.T) {
+	p := openPaxosSteps(t, 80, 24, adoption, Options{ASCII: true}).press("y").repeat(10, "right")
+	p.expect("x10.on Accept(n, v), if n >= promised:", "promised := n; save it")
+	p.press("right").expect("o 4.on").press("right").expect("* 4.on").press("down").expect("* 5>  v := ", "* 4.on")
+}
+
+func TestLargeWindowShowsAlgorithmWithNetwork(t *testing.T) {
+	for _, size := range [][2]int{{120, 40}, {140, 30}, {200, 60}} {
+		p := openPaxosSteps(t, size[0], size[1], adoption, Options{}).press("y").repeat(10, "right")
+		p.expect("ACCEPTORS", "✗10·on Accept(n, v)", "no: 1.P1 < 1.P2")
+		p.press("d").expect("ACCEPTORS", "✗10·on Accept(n, v)")
+		p.press("esc", "down").expect("Without check-promise", "Switched: A3 accepts pear in 1.P1")
+	}
+}
+
+func TestSwitchingALineOffChoosesTwoValues(t *testing.T) {
+	steps := strings.Replace(adoption, "deliver P1>A2 accept\n", "deliver P1>A2 accept\ndeliver P1>A1 accept\n", 1) + "deliver P2>A2 accept\ndeliver P2>A3 accept\n"
+	p := openPaxosSteps(t, 80, 24, steps, Options{}).repeat(13, "right").press("y", "down")
+	p.expect("▶ 5>", "Without adopt-highest-vote:", "Paxos Made Simple §2.2, P2c", "switch 1 of 3", "changes this step", "enter switch off")
+	p.repeat(3, "down").expect("▶ 6>").press("up").expect("switch 1 of 3")
+	p.press("enter").expect("adopt-highest-vote is now off", "▶ 5!  v ← wanted ", "v = fig, despite pear")
+	p.press("right", "right").expect("Agreement violated")
+	expectRecordingReplays(t, p.session())
+
+	p.press("down").expect(" 5>", "enter switch on").press("enter").expect("adopt-highest-vote is now on").expectNot("rule off")
+}
+
+func TestEnterStepsUntilALineIsSelected(t *testing.T) {
+	p := openPaxosSteps(t, 80, 24, adoption, Options{}).press("y", "enter", "enter").expect("step 2 of", "▶ 7")
+	p.press("down").expect("▶ 7>", "A promise for a lower ballot is useless", "Paxos Made Simple")
+	p.press("enter").expect("This line has no switch", "step 2 of")
+	p.press("esc").expect("▶ 7").press("down", "right").expect("step 3 of", "▶ 7")
+	p.press("esc").expect("ACCEPTORS")
+}
+
+func TestClickSelectsAndSwitchesALine(t *testing.T) {
+	p := openPaxosSteps(t, 80, 24, adoption, Options{}).repeat(10, "right").click("A3 refuses pear.")
+	p.click("on Accept(n, v)").expect("✗10>", "Without check-promise").click("on Accept(n, v)").expect("▶10!on Accept(n, v):", "unchecked: 1.P1 < 1.P2")
+
+	p = openPaxosSteps(t, 80, 24, adoption, Options{}).repeat(10, "right").press("ctrl+e", "y")
+	p.click("on Accept(n, v)").click("on Accept(n, v)").expect("✗10>").expectNot("is now off")
+}
+
+func TestAlgorithmGivesNoAnswerAway(t *testing.T) {
+	steps := strings.Replace(adoption, "deliver A2>P2", "? Why?\n+ a promise\n- a crash\ndeliver A2>P2", 1)
+	p := openPaxosSteps(t, 120, 40, steps, Options{}).press("y").pressUntil("right", "a crash")
+	p.expect(" 7 on Prepare").expectNot("✗10", "no: 1.P1").selectSwitch("check-promise").expectNot("changes ", "Switched")
+	p.press("esc", "1").expect("✗10")
+
+	p = openPaxosSteps(t, 80, 24, adoption, Options{}).repeat(9, "right").press("y", "C", "right").expectNot("✗10", "A3 gets")
+	p.press("b").expect("✗10")
+}
+
+func TestProtocolWithoutPseudocodeListsRulesAndSwitches(t *testing.T) {
+	p := openPreset(t, 80, 24, "exactly-once").repeat(3, "right").press("y").expect("RULES OF THIS STEP", "▶", "RULES THAT CAN BE SWITCHED OFF", "exactly-once is off")
+	p.press("down").expect("Without exactly-once:").press("enter").expect("exactly-once is now on")
+}
+
+func TestScriptShowsTheAlgorithm(t *testing.T) {
+	steps := strings.Replace(adoption, "deliver P1>A3 accept\n", "deliver P1>A3 accept\nshow algorithm\n> Watch line 10.\n", 1) + "show algorithm check-promise\ncrash A1\nshow network\n"
+	for _, layout := range []string{"", "presenter"} {
+		p := openPaxosSteps(t, 80, 24, steps, Options{Layout: layout}).repeat(9, "right").expectNot("on Accept(n")
+		p.press("right").expect("✗10", "Watch line 10.")
+		p.press("y").expectNot("on Accept(n").press("esc").expect("✗10")
+		p.press("right", "right").expect("on Accept(n").expectNot("on Prepare(n)")
+		p.press("right").expectNot("on Accept(n")
+		expectRecordingReplays(t, p.session())
+
+		p.press("left", "left", "down", "enter").expect("is now off", "on Accept(n")
+	}
+}
+
+func TestCoreLessonsEndTheirTopicWithItsLines(t *testing.T) {
+	for id, want := range map[string][]string{
+		"L3": {"on Prepare(n)", "on Accept(n, v)"}, "L4": {"on propose", "highest-ballot vote"}, "L5": {"on propose", "on Accept(n, v)", "learn v"},
+		"L12": {"acks from W replicas", "replies from R replicas"}, "L14": {"add 1 to its own counter in", "if concurrent"},
+	} {
+		p := openLesson(t, 80, 24, id, Options{NoRecord: true})
+		for n := 0; n < 200 && !strings.Contains(p.screenText(), "pseudocode") && !strings.Contains(p.screenText(), "whole of Paxos"); n++ {
+			p.completeCard()
+		}
+		p.expect(want...).expectNot("lines)", "▶")
+	}
+}

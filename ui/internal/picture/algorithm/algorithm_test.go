@@ -1,0 +1,480 @@
+package algorithm
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/enginetest"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/canvas"
+)
+
+// settings has the configurations under which each listing is tested, besides each switch alone.
+var settings = map[string][]string{
+	"paxos": {
+		"", "nacks=true", "hosts=true", "answer=always", "answer=or-equal", "accept=equal", "contact=quorum", "learners=3 distinguished=1",
+		"-raise-on-accept -keep-highest-vote", "-check-promise -keep-highest-vote", "-check-promise -raise-on-accept",
+		"-persist-promise -persist-vote", "-raise-on-accept -persist-vote", "-raise-on-accept -persist-promise",
+	},
+	"quorum": {
+		"", "nodes=5", "nodes=5 stand-in=fallback", "stand-in=hint", "stand-in=hint -hints-are-no-replicas", "versions=lww", "versions=vectors",
+		"versions=clients", "versions=latest", "repair=none", "repair=before", "ask=enough digests=true speculate=true",
+		"notfound-ok=false", "nodes=4 stand-in=fallback pw=2 pr=2",
+	},
+}
+
+func newWorld(t testing.TB, protocol, with string) *engine.World {
+	t.Helper()
+	p := presets.Protocols().Find(protocol)
+	w, err := engine.New(p, p.Play)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if with == "" {
+		return w
+	}
+
+	cfg, err := script.Changed(w.System(), with)
+	if err == nil {
+		w, err = engine.New(p, cfg)
+	}
+	if err != nil {
+		t.Fatalf("%s with %s: %v", protocol, with, err)
+	}
+	return w
+}
+
+// eachConfiguration calls f with the start of each tested configuration of a protocol.
+func eachConfiguration(t *testing.T, protocol string, f func(with string, start *engine.World)) {
+	all := slices.Clone(settings[protocol])
+	for _, id := range presets.Protocols().Find(protocol).Switches() {
+		all = append(all, "-"+id)
+	}
+	for _, with := range all {
+		f(with, newWorld(t, protocol, with))
+	}
+}
+
+func parseProtocol(t *testing.T, protocol string) *file {
+	f, err := parse(textOf(newWorld(t, protocol, "").System()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+func TestEveryRuleIsPlacedOrListedAsOutside(t *testing.T) {
+	for protocol := range settings {
+		f, p := parseProtocol(t, protocol), presets.Protocols().Find(protocol)
+		for _, rule := range p.Rules {
+			isPlaced := slices.ContainsFunc(f.lines, func(l *line) bool { return l.hasRule(rule.ID) })
+			if isPlaced == slices.Contains(f.outside, rule.ID) {
+				t.Errorf("%s/algorithm.txt: rule %s has a line: %v; want either a line or an entry in outside", protocol, rule.ID, isPlaced)
+			}
+		}
+
+		names := slices.Clone(f.outside)
+		for _, l := range f.lines {
+			names = append(names, l.switches...)
+			for _, trigger := range l.triggers {
+				for _, e := range trigger.events {
+					names = append(names, e.rule)
+					if e.kind != "" && p.Kind(e.kind) == nil {
+						t.Errorf("%s/algorithm.txt:%d: there is no kind of message %s", protocol, l.position, e.kind)
+					}
+				}
+			}
+			if !l.isHeading && len(l.reasons) == 0 {
+				t.Errorf("%s/algorithm.txt:%d: the line has no reason", protocol, l.position)
+			}
+		}
+		for _, id := range names {
+			if id != "" && p.Rule(id) == nil {
+				t.Errorf("%s/algorithm.txt: there is no rule %s", protocol, id)
+			}
+		}
+	}
+}
+
+func TestEveryChangeOfWordingApplies(t *testing.T) {
+	for protocol := range settings {
+		f, isUsed := parseProtocol(t, protocol), map[*change]bool{}
+		eachConfiguration(t, protocol, func(_ string, start *engine.World) {
+			for _, l := range f.lines {
+				text := l.text
+				for i, c := range l.changes {
+					if c.when.holds(start.System().Config()) && strings.Contains(text, c.old) {
+						text, isUsed[&l.changes[i]] = strings.Replace(text, c.old, c.new, 1), true
+					}
+				}
+			}
+		})
+
+		for _, l := range f.lines {
+			for i, c := range l.changes {
+				if !isUsed[&l.changes[i]] {
+					t.Errorf("%s/algorithm.txt:%d: no configuration replaces %q", protocol, l.position, c.old)
+				}
+			}
+		}
+	}
+}
+
+// checker checks the marks of random runs against what the handlers have done.
+type checker struct {
+	t        *testing.T
+	with     string
+	listing  *Listing
+	outside  []string
+	lostData bool // a crash has lost what a line without "save" had just written
+}
+
+func (c *checker) fail(s *engine.Step, r *row, problem string) {
+	c.t.Helper()
+	c.t.Fatalf("with %q: %s: %s %s", c.with, s.Choice.Line(), r.quote(), problem)
+}
+
+// tell checks the page of a step, and returns the claims that enginetest.Reasons has to check.
+func (c *checker) tell(s *engine.Step) (claims []enginetest.Telling) {
+	page := c.listing.At(s)
+	for _, b := range splitBlocks(page.rows) {
+		for i := b.first; i < b.end; i++ {
+			r := &page.rows[i]
+			switch {
+			case r.mark == unmarked:
+				continue
+			case r.line == nil && !slices.Contains(c.outside, r.rule):
+				c.fail(s, r, "has no line here, and is not listed as outside")
+			case r.line == nil:
+				continue
+			case r.mark > noted && i != b.first && page.rows[b.first].mark != ran:
+				c.fail(s, r, "is reached without its guard")
+			case placeholder.MatchString(r.value):
+				c.fail(s, r, "has a placeholder in its value")
+			}
+
+			claims = append(claims, claimsOf(r)...)
+			if r.mark == ran {
+				c.checkSave(s, r)
+				c.checkVectors(s, r)
+			}
+		}
+	}
+	return claims
+}
+
+var placeholder = regexp.MustCompile(`\{(\d+|message|\w+\.\w+)\}`)
+
+// claimsOf returns the comparisons in the values of a marked row, and what its phrases mean.
+func claimsOf(r *row) (claims []enginetest.Telling) {
+	add := func(rule engine.Rule) {
+		rule.ID = r.text
+		claims = append(claims, enginetest.Telling{Rule: rule, Why: r.why})
+	}
+
+	for _, t := range r.line.triggers {
+		isRule := func(e event) bool { return e.rule != "" && e.rule == r.why.Rule }
+		if t.mark == r.mark && slices.ContainsFunc(t.events, isRule) {
+			add(engine.Rule{Decision: t.value})
+		}
+	}
+	for _, claim := range r.line.claims {
+		switch {
+		case !strings.Contains(r.text, claim.phrase):
+		case r.mark == ran:
+			add(engine.Rule{Holds: claim.expression})
+		case r.mark == failed && claim.isTest:
+			add(engine.Rule{Holds: "not (" + claim.expression + ")"})
+		}
+	}
+	return claims
+}
+
+// savedFields has, for each line that writes durable state, the fields that each form of "save" promises to keep. The
+// first entry lists all fields that the line writes. The store's runs have the one key k.
+var savedFields = map[string][][]string{
+	"persist-tried":      {{"save n", "tried"}},
+	"persist-promise":    {{"save it", "promised"}},
+	"persist-vote":       {{"save both", "promised", "voted"}, {"save n", "promised"}, {"save vote", "voted"}, {"save it", "voted"}},
+	"persist-before-ack": {{"save the result", "k"}},
+}
+
+// checkSave crashes the node that has just run a line, and checks that it keeps what the line says it has saved.
+func (c *checker) checkSave(s *engine.Step, r *row) {
+	var forms [][]string
+	for _, id := range r.switches {
+		forms = append(forms, savedFields[id]...)
+	}
+	var saved []string
+	if i := slices.IndexFunc(forms, func(form []string) bool { return strings.Contains(r.text, form[0]) }); i >= 0 {
+		saved = forms[i][1:]
+	} else if strings.Contains(r.text, "save") {
+		c.fail(s, r, "saves something that the test does not know")
+	}
+	if forms == nil {
+		return
+	}
+
+	after, node := s.World(), r.why.Node
+	crash, err := after.Explain(engine.Choice{Verb: engine.CrashHost, From: engine.NodeID(after.System().HostOf(node))})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	for _, id := range forms[0][1:] {
+		if fieldText(crash.World(), node, id) == fieldText(after, node, id) {
+			continue
+		}
+		if slices.Contains(saved, id) {
+			c.fail(s, r, "but a crash loses "+id)
+		}
+		c.lostData = true
+	}
+}
+
+func fieldText(w *engine.World, node engine.NodeID, id string) string {
+	for _, f := range w.Node(node).Fields() {
+		if f.ID == id {
+			return f.Text
+		}
+	}
+	return ""
+}
+
+var counter = regexp.MustCompile(`(\w+):(\d+)`)
+
+// isAhead reports whether the vector of one version, such as "tea {dev1:1}", has a higher counter than another's.
+func isAhead(a, b string) bool {
+	counters := func(version string) map[string]int {
+		_, vector, _ := strings.Cut(version, "{")
+		counts := map[string]int{}
+		for _, m := range counter.FindAllStringSubmatch(vector, -1) {
+			counts[m[1]], _ = strconv.Atoi(m[2])
+		}
+		return counts
+	}
+
+	theirs := counters(b)
+	for node, n := range counters(a) {
+		if n > theirs[node] {
+			return true
+		}
+	}
+	return false
+}
+
+// checkVectors checks the three results of comparing two vectors, and what the replica keeps after each.
+func (c *checker) checkVectors(s *engine.Step, r *row) {
+	result, _, _ := strings.Cut(strings.TrimSpace(r.text), ":")
+	if !slices.Contains([]string{"if newer", "if older or equal", "if concurrent"}, result) {
+		return
+	}
+
+	got, had, kept := r.why.Args[1], r.why.Args[2], r.why.Args[3]
+	ahead, behind := isAhead(got, had), isAhead(had, got)
+	isTrue := map[string]bool{
+		"if newer":          ahead && !behind && kept == got,
+		"if older or equal": !ahead && kept == had,
+		"if concurrent":     ahead && behind && !isAhead(got, kept) && !isAhead(had, kept),
+	}
+
+	// A replica that forgets a write may use its counter again. Then equal vectors have different values.
+	reusesCounters := c.with == "-persist-before-ack" || c.with == "-tombstones" || c.with == "versions=clients"
+	if !isTrue[result] && (!reusesCounters || ahead || behind) {
+		c.fail(s, r, fmt.Sprintf("but it got %s, had %s and keeps %s", got, had, kept))
+	}
+}
+
+// play takes a seeded run with faults, in which two clients compete.
+func play(t *testing.T, reasons *enginetest.Reasons, start *engine.World, seed uint64) {
+	at, dice := enginetest.Place{World: start}, enginetest.Dice(seed)
+	call := func(line string) {
+		if c, err := engine.ParseChoice("call " + line); err == nil && at.World.Legal(c) == nil {
+			at = reasons.Take(t, at, c)
+		}
+	}
+
+	if start.Protocol().Name == "paxos" {
+		call("P1 propose pear")
+		call("P2 propose fig")
+		reasons.Walk(t, at, dice, 80)
+		return
+	}
+
+	faults := &engine.Menu{Drops: engine.Any, Dups: engine.Any}
+	for i := range 10 {
+		request := []string{fmt.Sprint("put k v", i), "get k", fmt.Sprint("put k w", i), "get k", "delete k"}[dice(5)]
+		call(fmt.Sprintf("c%d %s via dev%d", 1+dice(2), request, 1+dice(3)))
+		for range 10 {
+			if choices := at.World.Enabled(faults, nil); len(choices) > 0 {
+				at = reasons.Take(t, at, enginetest.Draw(dice, choices, 3))
+			}
+		}
+	}
+	reasons.Walk(t, at, dice, 20)
+}
+
+func TestMarkedLinesAreTrue(t *testing.T) {
+	runs := testenv.Pick[uint64](4, 25)
+	for protocol := range settings {
+		outside := parseProtocol(t, protocol).outside
+		eachConfiguration(t, protocol, func(with string, start *engine.World) {
+			t.Run(protocol+" "+with, func(t *testing.T) {
+				c := &checker{t: t, with: with, listing: Of(start.System()), outside: outside}
+				reasons := &enginetest.Reasons{Where: with, Tell: c.tell}
+				for seed := range runs {
+					play(t, reasons, start, seed)
+				}
+				reasons.Report(t)
+
+				if wantsLoss := strings.Contains(with, "-persist-"); c.lostData != wantsLoss {
+					t.Errorf("a crash loses what a line has not saved: got %v, want %v", c.lostData, wantsLoss)
+				}
+			})
+		})
+	}
+}
+
+// playScenario returns the points that a script visits.
+func playScenario(t *testing.T, s *script.Script) (points []*timeline.Point) {
+	start, err := s.World(presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	player := script.NewPlayer(s, start)
+	for event, more := player.Next(); more; event, more = player.Next() {
+		if !slices.Contains(points, event.Point) {
+			points = append(points, event.Point)
+		}
+	}
+	return points
+}
+
+func layoutText(page *Page, o Options) string {
+	var lines []string
+	for _, placed := range page.Layout(o) {
+		lines = append(lines, placed.Line.String())
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestScenariosShowEveryMarkAndValue(t *testing.T) {
+	for _, preset := range testenv.Sample(t, presets.All(), 20) {
+		points := playScenario(t, preset.Script)
+		if len(points) == 0 {
+			continue
+		}
+		listing := Of(points[0].State().System())
+		for _, at := range points {
+			page := listing.At(at.Explain())
+			for _, o := range []Options{{W: 80, H: 17}, {W: 116, H: 12, ASCII: true}, {W: 50, H: 40}, {W: 20, H: 3}} {
+				checkLayout(t, fmt.Sprintf("%s@%d", preset.Name, at.Step), page, o)
+			}
+		}
+	}
+}
+
+func checkLayout(t *testing.T, where string, page *Page, o Options) {
+	t.Helper()
+	text := layoutText(page, o)
+	lines := strings.Split(text, "\n")
+	isTooWide := func(line string) bool { return canvas.Width(line) > o.W }
+	if len(lines) > o.H || (o.W >= 50 && slices.ContainsFunc(lines, isTooWide)) {
+		t.Fatalf("%s: the page does not fit in %d×%d:\n%s", where, o.W, o.H, text)
+	}
+	if o.H < 17 || !page.listing.HasCode() {
+		return
+	}
+
+	squeeze := func(s string) string { return strings.Join(strings.Fields(s), "") }
+	for _, r := range page.rows {
+		if r.mark != unmarked && !strings.Contains(squeeze(text), squeeze(r.text+r.value)) {
+			t.Fatalf("%s: the page lacks %s:\n%s", where, r.quote(), text)
+		}
+	}
+}
+
+func TestDefaultPaxosFitsTheSmallWindow(t *testing.T) {
+	page := Of(newWorld(t, "paxos", "").System()).At(nil)
+	if got, want := layoutText(page, Options{W: 80, H: 17}), layoutText(page, Options{W: 80, H: Unlimited}); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestTextFollowsSettingsSwitchesAndLabels(t *testing.T) {
+	for _, c := range []struct{ protocol, with, want, unwanted string }{
+		{"paxos", "", "10 on Accept(n, v), if n >= promised:", "Nack"},
+		{"paxos", "", "promised := n; save it", "←"},
+		{"paxos", "-check-promise", "10!on Accept(n, v):", "promised := n; accepted"},
+		{"paxos", "-adopt-highest-vote", "v := wanted", "highest-ballot"},
+		{"paxos", "nacks=true", "reply Nack", "!"},
+		{"paxos", "labels=mit", "on accept(n, v), if n >= np:", "promised"},
+		{"quorum", "", "if concurrent: keep both, as siblings", "DOWN"},
+		{"quorum", "versions=lww labels=cassandra", "on write(value):", "vector"},
+		{"quorum", "stand-in=fallback labels=riak", "VNODE", "replica"},
+	} {
+		with, labels, _ := strings.Cut(c.with, "labels=")
+		sys := newWorld(t, c.protocol, strings.TrimSpace(with)).System()
+		cfg := sys.Config()
+		cfg.Labels = labels
+		w, err := engine.New(presets.Protocols().Find(c.protocol), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if got := strings.Join(Of(w.System()).Code(true), "\n"); !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
+			t.Errorf("%s with %q: got\n%s\nwant %q and no %q", c.protocol, c.with, got, c.want, c.unwanted)
+		}
+	}
+}
+
+func TestEverySwitchCanBeSelectedAndStaysInView(t *testing.T) {
+	for _, protocol := range []string{"paxos", "quorum", "raft"} {
+		sys := newWorld(t, protocol, "").System()
+		page, missing := Of(sys).At(nil), sys.Protocol().Switches()
+
+		var seen []Stop
+		for stop := page.Move(Stop{}, 1); !slices.Contains(seen, stop); stop = page.Move(stop, 1) {
+			seen = append(seen, stop)
+			note := page.Explain(stop)
+			if note.Switch != nil {
+				missing = slices.DeleteFunc(missing, func(id string) bool { return id == note.Switch.ID })
+			}
+			if note.Reason == "" || note.Source == "" {
+				t.Errorf("%s: %s has the note %+v, want a reason and a source", protocol, page.QuoteStop(stop), note)
+			}
+			if text := layoutText(page, Options{W: 80, H: 8, Selected: stop}); !regexp.MustCompile(`(?m)^...>`).MatchString(text) {
+				t.Errorf("%s: the selected %s is not in view:\n%s", protocol, page.QuoteStop(stop), text)
+			}
+		}
+		if len(missing) > 0 {
+			t.Errorf("%s: %v cannot be selected", protocol, missing)
+		}
+	}
+}
+
+func TestExcerptKeepsWholeBlocksAndTheirNumbers(t *testing.T) {
+	got := Of(newWorld(t, "paxos", "").System()).Excerpt([]string{"persist-promise"}).Code(false)
+	want := []string{" ACCEPTOR", "  7 on Prepare(n), if n > promised:", "  8   promised ← n; save it", "  9   reply Promise(n, accepted)"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func FuzzParse(f *testing.F) {
+	f.Add("== role\nline if +a|b=c: |  text\noff a: x => y\nruns a<b >c if d!=e: {1}\nwhy: because\nlabel A: kind a")
+	f.Add("why: no line")
+	f.Fuzz(func(t *testing.T, text string) {
+		if _, err := parse(text); err != nil && !strings.HasPrefix(err.Error(), "algorithm.txt:") {
+			t.Errorf("got the error %q, want its line", err)
+		}
+	})
+}

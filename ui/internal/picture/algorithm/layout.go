@@ -1,0 +1,310 @@
+package algorithm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"synod/internal/prose"
+	"synod/internal/styled"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
+	"synod/ui/internal/picture/network/terminal"
+)
+
+// Options say how a page is laid out.
+type Options struct {
+	W, H     int
+	ASCII    bool
+	Selected Stop
+
+	FlagsSwitches bool // a line of code that has a switch gets a dot
+}
+
+// switchFlag follows the number of a line that can be switched off.
+const switchFlag = "·"
+
+// Unlimited is a width or a height that every page fits into.
+const Unlimited = 1 << 20
+
+// The columns of a page: a mark, a number and a flag, the code, and the values.
+const (
+	gutterWidth   = 4
+	codeWidth     = 46 // with the default settings and names
+	valueGap      = 2
+	minValueWidth = 20 // with less, a value goes below its line
+
+	// IdealWidth is the width at which most values fit beside their lines.
+	IdealWidth = 80
+)
+
+// Placed is one line of a page's layout.
+type Placed struct {
+	Line network.Line
+	Stop Stop // what a click on it selects
+}
+
+// looks has the symbol and the colour of each mark, and the word for it.
+var looks = [...]struct {
+	symbol, ascii string
+	style         styled.Style
+	word          string
+}{
+	unmarked: {" ", " ", styled.Plain, ""},
+	noted:    {" ", " ", styled.Bold, ""},
+	failed:   {"✗", "x", styled.Danger | styled.Bold, " fails"},
+	waiting:  {"○", "o", styled.Fresh | styled.Bold, " waits"},
+	ran:      {"▶", "*", styled.Good | styled.Bold, " runs"},
+}
+
+// operators spells out the symbols whose usual fallback of one character would change the meaning of the code.
+var operators = strings.NewReplacer("←", ":=", "≥", ">=", "≤", "<=", "≠", "!=")
+
+// Layout returns at most o.H lines of at most o.W cells. If rows are left out, their heading says how many.
+func (p *Page) Layout(o Options) (placed []Placed) {
+	l := rowLayout{Page: p, Options: o, selected: p.rowOf(o.Selected)}
+	l.valueColumn = l.findValueColumn()
+
+	lines, heights := make([][]network.Line, len(p.rows)), make([]int, len(p.rows))
+	for i := range p.rows {
+		lines[i] = l.layOutRow(i, 0)
+		heights[i] = len(lines[i])
+	}
+
+	isShown := p.fold(heights, l.selected, o.H)
+	for i := range p.rows {
+		if !isShown[i] {
+			continue
+		}
+		if hidden := p.countHidden(i, isShown); hidden > 0 {
+			if counted := l.layOutRow(i, hidden); len(counted) == heights[i] {
+				lines[i] = counted
+			}
+		}
+
+		stop := append(p.stopsOf(i), Stop{})[0]
+		if i == l.selected {
+			stop = o.Selected
+		}
+		for _, line := range lines[i] {
+			placed = append(placed, Placed{line, stop})
+		}
+	}
+	return placed
+}
+
+// countHidden returns how many rows are left out under row i, if that is a heading.
+func (p *Page) countHidden(i int, isShown []bool) (hidden int) {
+	for j := i + 1; p.rows[i].isHeading && j < len(p.rows) && !p.rows[j].isHeading; j++ {
+		if !isShown[j] {
+			hidden++
+		}
+	}
+	return hidden
+}
+
+// Draw draws a layout. A click on a line has its Stop as the target.
+func Draw(c *canvas.Canvas, layout []Placed) {
+	w, _ := c.Size()
+	for y, placed := range layout {
+		on := c
+		if placed.Stop != (Stop{}) {
+			on = c.Aim(placed.Stop)
+			on.Blank(canvas.Rect{Y: y, W: w, H: 1})
+		}
+		terminal.DrawLine(on, 0, y, placed.Line)
+	}
+}
+
+// rowLayout lays out the rows of a page.
+type rowLayout struct {
+	*Page
+	Options
+	selected    int // a row, or -1
+	valueColumn int
+}
+
+func (l *rowLayout) spell(text string) string {
+	if l.ASCII {
+		return operators.Replace(text)
+	}
+	return text
+}
+
+// findValueColumn returns the column of the values. An unusually long line pushes only its own value aside.
+func (l *rowLayout) findValueColumn() int {
+	usual := gutterWidth + codeWidth + valueGap
+	spare := max(0, l.W-IdealWidth)
+
+	column := usual
+	for i := range l.rows {
+		column = max(column, gutterWidth+canvas.Width(l.spell(l.rows[i].text))+valueGap)
+	}
+	if l.W-usual < minValueWidth {
+		return 2 * gutterWidth
+	}
+	return min(column, usual+spare)
+}
+
+// layOutRow returns the lines of row i. hidden is the number of rows that are left out under a heading.
+func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
+	r := &l.rows[i]
+	text, value, valueStyle := l.spell(r.text), r.value, looks[r.mark].style
+	if value == "" && len(r.off) > 0 {
+		value, valueStyle = prose.List(r.off)+prose.Plural(len(r.off), " is off", " are off"), styled.Danger
+	}
+
+	var phrase string
+	if i == l.selected {
+		var preview string
+		phrase, preview = l.previewSwitch(r, l.Selected.rule)
+		if preview != "" && r.value == "" {
+			value, valueStyle = preview, styled.Select
+		}
+	}
+
+	if r.isHeading {
+		return l.addValue([]network.Line{l.formatHeading(i, hidden)}, value, styled.Bold)
+	}
+
+	var lines []network.Line
+	gutter, style := l.formatGutter(i)
+	for _, part := range wrapCode(text, l.W-gutterWidth) {
+		lines = append(lines, slices.Concat(gutter, underline(part, l.spell(phrase), style)))
+		gutter = network.Line{{Text: strings.Repeat(" ", gutterWidth)}}
+	}
+	return l.addValue(lines, l.spell(value), valueStyle)
+}
+
+func (l *rowLayout) formatHeading(i, hidden int) network.Line {
+	r := &l.rows[i]
+	heading := styled.Span{Text: " " + r.text, Style: styled.Muted | styled.Bold}
+	switch {
+	case i == l.selected:
+		heading = styled.Span{Text: ">" + r.text, Style: styled.Select | styled.Bold}
+	case r.value != "":
+		heading.Style = styled.Bold
+	}
+
+	if hidden == 0 {
+		return network.Line{heading}
+	}
+	return network.Line{heading, {Text: " (+" + prose.Count(hidden, "line", "lines") + ")", Style: styled.Muted}}
+}
+
+// formatGutter returns the mark, the number and the flag of row i, and the style of its text.
+func (l *rowLayout) formatGutter(i int) (gutter network.Line, style styled.Style) {
+	r := &l.rows[i]
+	look := looks[r.mark]
+	symbol := styled.Span{Text: look.symbol, Style: look.style}
+	if l.ASCII {
+		symbol.Text = look.ascii
+	}
+
+	number := styled.Span{Text: "  ", Style: styled.Muted}
+	if r.number > 0 {
+		number.Text = fmt.Sprintf("%2d", r.number)
+	}
+	if r.mark > noted {
+		style, number.Style = look.style, look.style
+	}
+
+	flag := styled.Span{Text: " "}
+	switch {
+	case i == l.selected:
+		style = styled.Select | styled.Bold
+		flag, number.Style = styled.Span{Text: ">", Style: style}, style|styled.Filled
+	case len(r.off) > 0:
+		flag = styled.Span{Text: "!", Style: styled.Danger | styled.Bold}
+	case l.FlagsSwitches && r.number > 0 && len(r.switches) > 0:
+		flag = styled.Span{Text: switchFlag, Style: styled.Select}
+	}
+	return network.Line{symbol, number, flag}, style
+}
+
+// wrapCode breaks a line that is wider than w. The rest is indented further than its start.
+func wrapCode(text string, w int) []string {
+	if canvas.Width(text) <= w {
+		return []string{text}
+	}
+
+	const hanging = "   "
+	code := strings.TrimLeft(text, " ")
+	indent := text[:len(text)-len(code)]
+	parts := canvas.Wrap(code, max(1, w-len(indent)-len(hanging)))
+	for i := range parts {
+		if i > 0 {
+			parts[i] = hanging + parts[i]
+		}
+		parts[i] = indent + parts[i]
+	}
+	return parts
+}
+
+// underline returns a text in which the first occurrence of a phrase, if any, is underlined.
+func underline(text, phrase string, style styled.Style) network.Line {
+	before, after, found := strings.Cut(text, phrase)
+	if phrase == "" || !found {
+		return network.Line{{Text: text, Style: style}}
+	}
+	return network.Line{{Text: before, Style: style}, {Text: phrase, Style: style | styled.Underlined}, {Text: after, Style: style}}
+}
+
+// addValue adds a value to the last of a row's lines. A long value starts further left, or else goes on below, broken
+// at its semicolons. It is never cut.
+func (l *rowLayout) addValue(lines []network.Line, value string, style styled.Style) []network.Line {
+	if value == "" {
+		return lines
+	}
+	put := func(column int, text string) {
+		last := &lines[len(lines)-1]
+		gap := strings.Repeat(" ", column-last.Width())
+		*last = append(*last, styled.Span{Text: gap}, styled.Span{Text: text, Style: style})
+	}
+
+	firstFree := lines[len(lines)-1].Width() + valueGap
+	if rightmost := l.W - canvas.Width(value); rightmost >= firstFree {
+		put(max(firstFree, min(l.valueColumn, rightmost)), value)
+		return lines
+	}
+
+	if l.valueColumn > 2*gutterWidth { // the column is narrow
+		value = strings.ReplaceAll(value, "; ", ";\n")
+	}
+	for i, part := range canvas.Wrap(value, max(1, l.W-l.valueColumn)) {
+		if i > 0 || firstFree > l.valueColumn {
+			lines = append(lines, nil)
+		}
+		put(l.valueColumn, part)
+	}
+	return lines
+}
+
+// Quote returns a sentence for each marked line of the code, with its value. It spells operators in ASCII.
+func (p *Page) Quote() (sentences []string) {
+	for i := range p.rows {
+		if r := &p.rows[i]; r.number > 0 && r.mark != unmarked {
+			sentences = append(sentences, r.quote())
+		}
+	}
+	return sentences
+}
+
+// QuoteAll is like Quote for all lines of the code, with their headings.
+func (p *Page) QuoteAll() []string {
+	return prose.FormatEach(p.rows[:len(p.listing.rows)], func(r row) string { return r.quote() })
+}
+
+// QuoteStop is like Quote for the row of a stop.
+func (p *Page) QuoteStop(s Stop) string { return p.rows[p.rowOf(s)].quote() }
+
+func (r *row) quote() string {
+	text := strings.TrimSuffix(strings.TrimSpace(r.text), ":")
+	if r.number > 0 {
+		text = fmt.Sprintf(`Line %d%s: "%s"`, r.number, looks[r.mark].word, text)
+	}
+	if r.value != "" {
+		text += " (" + r.value + ")"
+	}
+	return operators.Replace(text) + "."
+}

@@ -1,0 +1,203 @@
+package algorithm
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/ui/internal/picture/network"
+)
+
+// source is implemented by a node of a protocol that has pseudocode.
+type source interface {
+	// Algorithm returns the text of algorithm.txt, or "" if it does not describe this system.
+	Algorithm() string
+}
+
+// Listing is a protocol's pseudocode as it reads in one system.
+type Listing struct {
+	system        *engine.System
+	rows          []row            // without marks; none if the protocol has no pseudocode
+	words         []engine.OwnWord // the replacements of the label set
+	isExcerpt     bool
+	omitsSwitches bool             // those that have no line
+	network       *network.Network // names messages; created on demand
+}
+
+// row is a heading, a line of pseudocode, or a rule that has no line.
+type row struct {
+	line      *line // nil for a generated row
+	rule      string
+	isHeading bool
+	number    int // of a line of pseudocode, from 1
+	text      string
+	switches  []string
+	off       []string // the switches that are off
+
+	mark  mark
+	value string
+	why   engine.Why // what has caused the mark; its Rule is empty if that is a message
+}
+
+func (r *row) isIndented() bool { return strings.HasPrefix(r.text, " ") }
+
+// Of returns the listing of a system. It panics if the protocol's algorithm.txt is malformed.
+func Of(sys *engine.System) *Listing {
+	f, err := parse(textOf(sys))
+	if err != nil {
+		panic(err)
+	}
+	return f.listingFor(sys)
+}
+
+func textOf(sys *engine.System) string {
+	for _, n := range sys.Nodes() {
+		if s, ok := n.Node.(source); ok {
+			return s.Algorithm()
+		}
+	}
+	return ""
+}
+
+func (f *file) listingFor(sys *engine.System) *Listing {
+	cfg := sys.Config()
+	l := &Listing{system: sys, words: f.wordsOf(sys.Protocol().LabelSet(sys.Labels()))}
+
+	number := 0
+	for _, def := range f.lines {
+		if !def.when.holds(cfg) {
+			continue
+		}
+
+		r := row{line: def, isHeading: def.isHeading, text: l.reword(def.textIn(cfg)), switches: def.switches}
+		r.off = slices.DeleteFunc(slices.Clone(def.switches), cfg.On)
+		if def.isHeading {
+			r.text = capitalizeHeading(r.text)
+		} else {
+			number++
+			r.number = number
+		}
+		l.rows = append(l.rows, r)
+	}
+	l.rows = withoutEmptyRoles(l.rows)
+	return l
+}
+
+// textIn returns the line as it reads in a configuration.
+func (l *line) textIn(cfg engine.Config) string {
+	text := l.text
+	for _, c := range l.changes {
+		if c.when.holds(cfg) {
+			text = strings.Replace(text, c.old, c.new, 1)
+		}
+	}
+	return text
+}
+
+// capitalizeHeading returns a heading in capitals, except for variables, which have one letter.
+func capitalizeHeading(heading string) string {
+	words := strings.Fields(heading)
+	for i, word := range words {
+		if len(word) > 1 || word == "a" {
+			words[i] = strings.ToUpper(word)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+func withoutEmptyRoles(rows []row) (kept []row) {
+	for i, r := range rows {
+		hasLines := i+1 < len(rows) && !rows[i+1].isHeading
+		if !r.isHeading || hasLines {
+			kept = append(kept, r)
+		}
+	}
+	return kept
+}
+
+// wordsOf returns the replacements that give the listing the names of a label set.
+func (f *file) wordsOf(set engine.LabelSet) (words []engine.OwnWord) {
+	words = slices.Clone(set.Words)
+	for _, l := range f.labels {
+		i := slices.IndexFunc(set.Labels, func(own engine.Label) bool { return own.Of == l.of && own.ID == l.id })
+		if i < 0 {
+			continue
+		}
+
+		own := set.Labels[i]
+		words = append(words, engine.OwnWord{Plain: l.word, Own: own.Name})
+		if l.of == "role" {
+			words = append(words, engine.OwnWord{Plain: l.word + "s", Own: cmp.Or(own.Short, own.Name+"s")})
+		}
+	}
+	return words
+}
+
+func (l *Listing) reword(text string) string {
+	if len(l.words) == 0 {
+		return text
+	}
+	return engine.Reword(text, l.words)
+}
+
+// System returns the system that the listing describes.
+func (l *Listing) System() *engine.System { return l.system }
+
+// HasCode reports whether the protocol has pseudocode.
+func (l *Listing) HasCode() bool { return len(l.rows) > 0 }
+
+// Excerpt returns the blocks that have one of the rules, under their headings. Its pages have no marks. If no
+// block has any, it returns l.
+func (l *Listing) Excerpt(rules []string) *Listing {
+	excerpt := &Listing{system: l.system, words: l.words, isExcerpt: true}
+	isWanted := func(r row) bool { return r.isHeading || slices.ContainsFunc(rules, r.line.hasRule) }
+	for _, b := range splitBlocks(l.rows) {
+		if block := l.rows[b.first:b.end]; slices.ContainsFunc(block, isWanted) {
+			excerpt.rows = append(excerpt.rows, block...)
+		}
+	}
+
+	excerpt.rows = withoutEmptyRoles(excerpt.rows)
+	if !excerpt.HasCode() {
+		return l
+	}
+	return excerpt
+}
+
+// hasRule reports whether a rule is one of the line's switches or events.
+func (l *line) hasRule(id string) bool {
+	isRule := func(e event) bool { return e.rule == id }
+	hasEvent := func(t trigger) bool { return slices.ContainsFunc(t.events, isRule) }
+	return slices.Contains(l.switches, id) || slices.ContainsFunc(l.triggers, hasEvent)
+}
+
+// block is a range of rows: a heading, or a guard with its indented lines.
+type block struct {
+	first, end int
+	heading    int // the row of its role's heading
+}
+
+func splitBlocks(rows []row) (blocks []block) {
+	heading := 0
+	for i := range rows {
+		if rows[i].isHeading {
+			heading = i
+		}
+		if rows[i].isIndented() && !rows[i-1].isHeading {
+			blocks[len(blocks)-1].end++
+		} else {
+			blocks = append(blocks, block{i, i + 1, heading})
+		}
+	}
+	return blocks
+}
+
+// Code returns the numbered lines under their headings, without marks.
+func (l *Listing) Code(ascii bool) (lines []string) {
+	page := &Page{listing: l, rows: l.rows, cause: -1}
+	for _, placed := range page.Layout(Options{W: Unlimited, H: Unlimited, ASCII: ascii}) {
+		lines = append(lines, strings.TrimRight(placed.Line.String(), " "))
+	}
+	return lines
+}

@@ -1,0 +1,182 @@
+package runscreen
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/ui/canvas"
+	"synod/ui/internal/picture/algorithm"
+	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/widget/keymap"
+	"synod/ui/pane"
+)
+
+// This file has the view of the algorithm and its keys. linenote.go has the text about a selected line.
+
+// algorithmKeys is the state of the algorithm's view, as far as it changes the key bar.
+type algorithmKeys uint8
+
+const (
+	algorithmClosed algorithmKeys = iota
+	noLineSelected
+	lineSelected
+	switchOnSelected
+	switchOffSelected
+)
+
+// scriptedAlgorithm returns the argument of the script's line "show algorithm", unless the user has chosen a view.
+func (c *viewChoices) scriptedAlgorithm(r *runview.Run) string {
+	isLeftToScript := c.mainView == pictureView && c.picture == noPicture && c.mode == nil && !c.local
+	if !isLeftToScript || c.chooseForm(algorithm.Unlimited, algorithm.Unlimited) == logForm {
+		return ""
+	}
+	return r.ScriptedAlgorithm()
+}
+
+// showAlgorithm makes the algorithm the current view. A large window keeps the network beside it.
+func (c *viewChoices) showAlgorithm() {
+	c.showView(algorithmView)
+	c.isSideViewFocused = true
+}
+
+// toggleAlgorithm opens the algorithm, or returns to the picture.
+func (s *Screen) toggleAlgorithm() tea.Cmd {
+	if s.currentView(s.run) == algorithmView {
+		s.showView(pictureView)
+		s.setGrid(s.run, s.prefersGrid(s.run))
+	} else {
+		s.showAlgorithm()
+	}
+
+	s.zoomed = false
+	s.run.SelectLine(algorithm.Stop{})
+	s.run.View.Page = 0 // the caption and the narration change places
+	s.host.SetStatus("")
+	return nil
+}
+
+// showsAlgorithm reports whether the algorithm is the current view.
+func (p *plan) showsAlgorithm() bool { return p.mainView == algorithmView && p.mode == nil }
+
+func (p *plan) hasSelectedLine() bool { return p.line != algorithm.Stop{} }
+
+func (p *plan) algorithmPage(r *runview.Run) *algorithm.Page {
+	return r.AlgorithmPage(&r.View, p.scriptedLines)
+}
+
+// planSelectedLine finds the selected line and its note, and returns the keys that apply to it.
+func (p *plan) planSelectedLine(in *situation) algorithmKeys {
+	if !p.showsAlgorithm() {
+		return algorithmClosed
+	}
+
+	stop := in.run.SelectedLine()
+	isInterrupted := in.pickerRows > 0 || in.isExport || in.run.OffersFoundRun()
+	if isInterrupted || !p.algorithmPage(in.run).Has(stop) {
+		return noLineSelected
+	}
+
+	p.line = stop
+	if stop != algorithm.StepStop {
+		p.lineNote = p.algorithmPage(in.run).Explain(stop)
+	}
+	switch {
+	case p.lineNote.Switch == nil:
+		return lineSelected
+	case p.lineNote.IsOff:
+		return switchOffSelected
+	}
+	return switchOnSelected
+}
+
+// replaceNotesByCaption drops the author's notes from the text, so that it describes the step whose lines are marked.
+// The notes stay if their script has asked for the algorithm, and where they lead up to a question.
+func (p *plan) replaceNotesByCaption(in *situation) {
+	v := &p.view
+	isAskedByUser := p.showsAlgorithm() && in.scriptedLines == ""
+	if !isAskedByUser || !p.isStandard() || v.ForViewer || v.Step == nil || runview.HidesReasons(v) {
+		return
+	}
+
+	isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
+	v.Script = slices.DeleteFunc(slices.Clone(v.Script), isNote)
+}
+
+func (f *frame) drawAlgorithm(c *canvas.Canvas, v *pane.View) {
+	w, h := c.Size()
+	options := algorithm.Options{W: w, H: h, Selected: f.plan.line, FlagsSwitches: f.plan.isStandard() && !f.isExport}
+	algorithm.Draw(c, f.Run.AlgorithmLayout(v, f.plan.scriptedLines, options))
+}
+
+// selectLine selects a line of the algorithm. The run pauses, because a selection lasts only until the next step.
+func (s *Screen) selectLine(stop algorithm.Stop) tea.Cmd {
+	s.clearStatusAndPause()
+	s.run.SelectLine(stop)
+	return nil
+}
+
+func (s *Screen) moveSelectedLine(by int) tea.Cmd {
+	return s.selectLine(s.plan.algorithmPage(s.run).Move(s.plan.line, by))
+}
+
+// clickLine selects a line, or switches it if it is selected already.
+func (s *Screen) clickLine(stop algorithm.Stop) tea.Cmd {
+	if stop == s.plan.line && !s.plan.layers.readOnly {
+		return s.switchSelectedLine()
+	}
+	return s.selectLine(stop)
+}
+
+// switchSelectedLine repeats the run with the selected switch turned the other way.
+func (s *Screen) switchSelectedLine() tea.Cmd {
+	rule := s.plan.lineNote.Switch
+	if rule == nil {
+		return s.Notify("This line has no switch. {select above} {select} select another line.")
+	}
+
+	s.showAlgorithm() // the repeated run lacks a script's line "show algorithm"
+	return s.setup.toggleRule(rule.ID)
+}
+
+// withAlgorithmFooter returns the table with the key bar of the algorithm's view.
+func withAlgorithmFooter(table keymap.Table, state algorithmKeys) keymap.Table {
+	table = slices.Clone(table)
+	for i, b := range table {
+		if state == noLineSelected {
+			table[i] = placeForAlgorithm(b)
+		} else {
+			table[i] = placeForSelectedLine(b, state)
+		}
+	}
+	return table
+}
+
+func placeForAlgorithm(b keymap.Binding) keymap.Binding {
+	switch b.Action {
+	case "select":
+		return b.InFooter(slotRequest).WithFooterPartner("select above").WithFooterWord("switch a line off")
+	case "client":
+		return b.InFooter(slotView)
+	case "delay", "pane":
+		return b.InFooter(0)
+	}
+	return b
+}
+
+func placeForSelectedLine(b keymap.Binding, state algorithmKeys) keymap.Binding {
+	switch {
+	case b.Action == "take" && state == switchOnSelected:
+		return b.InFooter(slotPlay).WithFooterWord("switch off and repeat the run")
+	case b.Action == "take" && state == switchOffSelected:
+		return b.InFooter(slotPlay).WithFooterWord("switch on")
+	case b.Action == "check" && state == switchOffSelected:
+		return b.InFooter(slotStep).WithFooterWord("find a violation")
+	case b.Action == "select":
+		return b.InFooter(slotCrash).WithFooterPartner("select above").WithFooterWord("select")
+	case b.Action == "close":
+		return b.InFooter(slotUrgent).WithFooterWord("deselect")
+	}
+	return b.InFooter(0)
+}

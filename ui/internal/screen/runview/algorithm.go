@@ -1,0 +1,113 @@
+package runview
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/picture/algorithm"
+	"synod/ui/pane"
+	"synod/ui/run"
+)
+
+// algorithmState is the algorithm's view of a run: the user's selection, and what was computed last.
+type algorithmState struct {
+	selected   algorithm.Stop
+	selectedAt *timeline.Point // the selection ends when the cursor moves
+
+	shows   []string // the arguments of the script's lines "show algorithm …"
+	scanned int      // the number of entries that were searched for them
+
+	listing *algorithm.Listing
+	page    *algorithm.Page
+	step    *engine.Step // of page; nil if it has no marks
+	excerpt string       // of page
+
+	layout  []algorithm.Placed // of page; nil until it is drawn
+	options algorithm.Options  // of layout
+
+	flipped     string // the switch that flipOutcome is about
+	flippedAt   *timeline.Point
+	flipOutcome run.Otherwise
+}
+
+// ScriptedAlgorithm returns the argument of the line "show algorithm" that applies at the cursor, or "".
+func (r *Run) ScriptedAlgorithm() string {
+	a, entries := &r.algorithm, r.Script.Entries
+	for _, e := range entries[min(a.scanned, len(entries)):] {
+		if e.Kind != script.Show {
+			continue
+		}
+		if _, ok := algorithm.CutShow(e.Text); ok && !slices.Contains(a.shows, e.Text) {
+			a.shows = append(a.shows, e.Text)
+		}
+	}
+	a.scanned = len(entries)
+
+	if i := slices.IndexFunc(a.shows, r.Shown); i >= 0 {
+		return a.shows[i]
+	}
+	return ""
+}
+
+// HidesReasons reports whether the reasons for v's step would give away an answer, or what the presenter has covered.
+func HidesReasons(v *pane.View) bool {
+	return v.Held || v.AsksLater || v.Question() != nil || v.Covered&pane.CoverSentence != 0
+}
+
+// AlgorithmPage returns the algorithm with the marks of v's step, as far as the user may see them. argument is that
+// of the show line that has asked for it, or "".
+func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
+	a, step := &r.algorithm, v.Step
+	isUnderWay := v.Travel != nil && !v.Travel.Arrived && v.Travel.To == v.Point
+	if isUnderWay || HidesReasons(v) {
+		step = nil
+	}
+
+	if sys := v.World.System(); a.listing == nil || a.listing.System() != sys {
+		a.listing, a.page = algorithm.Of(sys), nil
+	}
+	if a.page == nil || a.step != step || a.excerpt != argument {
+		rules, _ := algorithm.CutShow(argument)
+		a.page = a.listing.Excerpt(rules).At(step)
+		a.step, a.excerpt, a.layout = step, argument, nil
+	}
+	return a.page
+}
+
+// AlgorithmLayout returns the layout of AlgorithmPage.
+func (r *Run) AlgorithmLayout(v *pane.View, argument string, o algorithm.Options) []algorithm.Placed {
+	a, page := &r.algorithm, r.AlgorithmPage(v, argument)
+	o.ASCII = r.env.ASCII
+	if a.layout == nil || a.options != o {
+		a.layout, a.options = page.Layout(o), o
+	}
+	return a.layout
+}
+
+// SelectLine selects a stop of the algorithm in place of a next step. The zero Stop selects none.
+func (r *Run) SelectLine(stop algorithm.Stop) {
+	r.algorithm.selected, r.algorithm.selectedAt = stop, r.Time.Cursor()
+	if r.Browsing {
+		r.ResetSelection()
+	}
+}
+
+// SelectedLine returns the selected stop of the algorithm, or the zero Stop.
+func (r *Run) SelectedLine() algorithm.Stop {
+	a := &r.algorithm
+	if a.selectedAt != r.Time.Cursor() || r.Browsing || r.Running {
+		a.selected = algorithm.Stop{}
+	}
+	return a.selected
+}
+
+// FlipAtCursor is Flip up to the cursor. It remembers the last result, which takes a replay.
+func (r *Run) FlipAtCursor(rule string) run.Otherwise {
+	a, at := &r.algorithm, r.Time.Cursor()
+	if a.flipped != rule || a.flippedAt != at {
+		a.flipped, a.flippedAt, a.flipOutcome = rule, at, r.Flip(rule, at)
+	}
+	return a.flipOutcome
+}
