@@ -53,8 +53,9 @@ type monkey struct {
 
 var (
 	monkeyKeys     = strings.Fields("x x x d d # # # c c n n enter enter enter 1 2 3 4 5 space space left right right up down ; ' ' ^ | & % ~ @ < > u backspace backspace B B esc esc esc ctrl+l")
-	monkeyAnswers  = []string{"P1", "a2", "S3", "C c2", "c1 get", "A9", "room 101", "水"}
-	monkeyCommands = []string{"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
+	monkeyAnswers  = []string{"put x 1", "propose tea", "P1", "a2", "S3", "C c2", "c1 get", "A9", "room 101", "水"}
+	monkeyCommands = []string{"set r=1", "state", "compare", "back", "show versions", "latency 2", "hello",
+		"heal", "wait 5", "back 3", "deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak"}
 )
 
 func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {
@@ -134,6 +135,8 @@ func (m *monkey) doAnything() {
 		if strings.Contains(m.screenText(), "[ "+replay) {
 			m.click(replay)
 		}
+	case n < 25:
+		m.press("down", m.pick([]string{"1", "2", "3", "9"}))
 	default:
 		m.press(m.pick(monkeyKeys))
 	}

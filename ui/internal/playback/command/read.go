@@ -43,9 +43,7 @@ type Reading struct {
 //
 // An operation of the protocol is never a near word, and wins over a command that cannot take the line.
 func Read(typed string, s *run.Session, e Entrance) Reading {
-	w := s.Time.Cursor().World
-	r := reader{session: s, world: w, sys: w.System(), entrance: e}
-
+	r := newReader(s, e)
 	reading := r.read(typed)
 	isAboutRequest := isCall(reading.Line) || (reading.Problem != "" && r.findMeantOperation(typed) != nil)
 	if e == Requests && !isAboutRequest {
@@ -62,6 +60,11 @@ type reader struct {
 	sys      *engine.System
 	entrance Entrance
 	depth    int // 0 for the user's line, 1 for a suggestion, 2 for the suggestion of a suggestion
+}
+
+func newReader(s *run.Session, e Entrance) reader {
+	w := s.Time.Cursor().World
+	return reader{session: s, world: w, sys: w.System(), entrance: e}
 }
 
 func (r reader) read(typed string) Reading {
@@ -141,6 +144,10 @@ func (r reader) readDoubtful(typed, rephrased string) Reading {
 		respelled = r.interpret(typed, script.Meant)
 	}
 	if r.isNearWord(word) && !slices.Contains(slices.Concat(near...), respelled) { // unless both ways lead to one line
+		respelled = ""
+	}
+
+	if verb := r.findVerb(word); verb != word && verb != firstWord(respelled) { // a synonym is no misspelling
 		respelled = ""
 	}
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -74,7 +75,7 @@ func (r reader) describeProblem(typed, rephrased string) string {
 		return "the form is " + formatRequest(spec)
 	}
 	switch {
-	case rephrased != "":
+	case rephrased != "" && rephrased != typed:
 		return "cannot " + abbreviate(typed)
 	case isKeyword(word), findCommand(word) != nil, r.findVerb(word) != word, findNodes(word, r.sys) != nil:
 		return "cannot read " + quote(typed)
@@ -177,6 +178,12 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 
 // refuseOperands returns the refusal of a line that starts with a keyword, or with a synonym of one.
 func (r reader) refuseOperands(typed, verb, rest string) Reading {
+	if groups := strings.Fields(rest); verb == "partition" && len(groups) == 2 && strings.Contains(rest, ",") {
+		if refusal, ok := r.suggestPartition(typed, groups[0], groups[1]); ok {
+			return refusal
+		}
+	}
+
 	line := strings.TrimSpace(verb + " " + rest)
 	if _, err := script.ParseEntry(line); err != nil && stepForms[verb] != "" && script.Advise("", line, r.sys) == "" {
 		problem := "the form is " + stepForms[verb]
@@ -194,6 +201,20 @@ func (r reader) refuseOperands(typed, verb, rest string) Reading {
 		}
 	}
 	return Reading{Line: line}
+}
+
+// suggestPartition returns the refusal of a line such as "split A,B C", if that leaves hosts out. They would form a
+// third group, which the user may not expect: no client could reach a replica.
+func (r reader) suggestPartition(typed, first, second string) (refusal Reading, ok bool) {
+	first, second = strings.ReplaceAll(first, ",", " "), strings.ReplaceAll(second, ",", " ")
+	lines := []string{"partition " + first + " | " + second, "partition " + second}
+	listsAll := len(strings.Fields(first+" "+second)) == len(r.sys.Hosts())
+	if listsAll || !r.isPossible(lines[0]) || !r.isPossible(lines[1]) {
+		return Reading{}, false
+	}
+
+	const format = "cannot read %s; write %s, which also cuts off all other hosts, or %s, which leaves them with %s"
+	return Reading{Problem: fmt.Sprintf(format, quote(typed), lines[0], lines[1], first), Suggestions: lines}, true
 }
 
 // stepForms has the usage of the keywords of steps.

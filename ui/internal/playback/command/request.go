@@ -8,10 +8,22 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
+	"synod/ui/run"
 	"synod/ui/show"
 )
 
 // This file reads client requests, such as "put x 1".
+
+// PreviewRequest returns the call in a text that the user is still typing, such as "c1 put x 1 via A", or "". It is
+// much faster than Read, because it corrects no spelling and looks for no advice.
+func PreviewRequest(typed string, s *run.Session) string {
+	r := newReader(s, Requests)
+	line := r.interpret(typed, script.Rephrased)
+	if _, isSetting := r.findSetting(strings.TrimPrefix(typed, "set "), true); isSetting || !isCall(line) || !r.isPossible(line) {
+		return ""
+	}
+	return strings.TrimPrefix(line, "call ")
+}
 
 // assignClient returns the call for a request that names no client, or "" if no client has that operation. It prefers
 // a client that can make the call now, and then one that is up and will be able to.

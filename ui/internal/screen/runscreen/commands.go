@@ -229,6 +229,7 @@ func (c *commands) requestOrFindNext() tea.Cmd {
 	action := c.screen.interventionSituation().Request()
 	if picker, ok := action.(*intervene.Picker); ok {
 		picker.Unlisted = c.screen.readRequest
+		picker.NameUnlisted = func(typed string) string { return command.PreviewRequest(typed, c.run.Session) }
 	}
 	return c.screen.perform(action)
 }

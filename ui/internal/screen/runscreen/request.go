@@ -49,17 +49,16 @@ func (s *Screen) promptRequest(r run.Request) tea.Cmd {
 	})
 }
 
-// readRequest returns the command that sends a whole request, which the user has typed at the list of requests, or
+// readRequest returns the handler that sends a whole request, which the user has typed at the list of requests, or
 // what is wrong with it.
-func (s *Screen) readRequest(typed string) (send keymap.Command, problem string) {
+func (s *Screen) readRequest(typed string) (send keymap.Handler, problem string) {
 	reading := command.Read(typed, s.run.Session, command.Requests)
 	request, ok := parseClientRequest(reading.Line, s.run.Time.Cursor())
 	if !ok {
-		return send, show.Capital(cmp.Or(reading.Problem, "that is no request"))
+		return nil, show.Capital(cmp.Or(reading.Problem, "that is no request"))
 	}
 
-	send.Name = strings.TrimPrefix(reading.Line, "call ")
-	send.Run = func() tea.Cmd {
+	send = func() tea.Cmd {
 		result := s.sendRequest(request)
 		return s.keepPlaying(result.Status + result.Problem) // at most one of them is set
 	}

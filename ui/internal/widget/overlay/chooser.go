@@ -32,7 +32,9 @@ type Chooser struct {
 	// OptionAt returns the option that a click on the screen below stands for, or -1.
 	OptionAt func(target canvas.Target) int
 	// Unlisted, if set, returns what enter does with a typed text that names no option, or why it is refused.
-	Unlisted func(text string) (do keymap.Command, problem string)
+	Unlisted func(text string) (do keymap.Handler, problem string)
+	// NameUnlisted goes with Unlisted. It returns what the key bar says about enter, or "".
+	NameUnlisted func(text string) string
 
 	problem   string // why Unlisted has refused the last text
 	typed     string // the name that is being typed

@@ -81,7 +81,7 @@ func (ch *Chooser) submitUnlisted(h Host) tea.Cmd {
 		return nil
 	}
 	h.CloseOverlay()
-	return do.Run()
+	return do()
 }
 
 // setTyped replaces the name, and moves the cursor to its option if there is one.
@@ -131,8 +131,8 @@ func (ch *Chooser) typingHints() []keymap.Hint {
 
 	switch {
 	case ch.findTyped() < 0 && ch.Unlisted != nil:
-		if do, problem := ch.Unlisted(ch.typed); problem == "" {
-			hints = append(hints, keymap.Hint{Label: "enter", Text: show.Clean(do.Name), Key: "enter"})
+		if name := ch.NameUnlisted(ch.typed); name != "" {
+			hints = append(hints, keymap.Hint{Label: "enter", Text: show.Clean(name), Key: "enter"})
 		}
 	case ch.findTyped() < 0:
 		hints = append(hints, keymap.Hint{Label: "backspace", Text: "correct", Key: "backspace"})
