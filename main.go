@@ -5,11 +5,19 @@
 package main
 
 import (
+	"embed"
 	"os"
 
 	"synod/ui/cli"
 	"synod/ui/site"
 )
+
+// source is the module's own source, which the commands new and lab write beside a user's program. It has the tests
+// too, which site.CopySource leaves out. The folder presets is listed in parts, to omit its large test data.
+//
+//go:embed LICENSE go.mod go.sum main.go main_js.go docs engine internal paxos quorum ui
+//go:embed presets/*.go presets/*.txt presets/course presets/internal presets/playlists presets/scenarios
+var source embed.FS
 
 func main() {
 	site.Carried = source

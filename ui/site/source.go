@@ -16,6 +16,9 @@ var Carried fs.FS
 // sourceParts lists the files and directories that another module needs to build against synod.
 var sourceParts = []string{"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go", "source_gen.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui"}
 
+// releasedWebApp is the folder into which a release builds its web app. That is not source.
+const releasedWebApp = "ui/site/released"
+
 // SourceIn returns synod's source in dir. If dir is empty, it returns the embedded source, or else
 // the checkout that this program was built from.
 func SourceIn(dir string) (fs.FS, error) {
@@ -46,7 +49,7 @@ func CopySource(dir string, source fs.FS) error {
 				return nil // not every release has them
 			case err != nil:
 				return err
-			case d.IsDir() && d.Name() == "testdata":
+			case d.IsDir() && (d.Name() == "testdata" || name == releasedWebApp):
 				return fs.SkipDir
 			case d.IsDir() || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(path.Base(name), "."):
 				return nil
