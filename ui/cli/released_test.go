@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"cmp"
 
 	"github.com/adrg/xdg"
 	"github.com/spf13/cobra"
@@ -21,6 +22,11 @@ import (
 
 // testdata/released lists the commands, flags, settings, keys, JSON fields and chapter titles of each
 // release. All of them must still exist. SYNOD_RELEASE=NAME writes the current list, for a new release.
+
+// correctedInterface has the items that were wrong, with what has replaced them.
+var correctedInterface = map[string]string{
+	"json export .states[].flight.#map[][] float64": "json export .states[].flight.#map[][].#bigint string", // ITF allows no bare integer
+}
 
 func TestReleasedInterfaceStillExists(t *testing.T) {
 	now := publicInterface(t)
@@ -40,7 +46,7 @@ func TestReleasedInterfaceStillExists(t *testing.T) {
 		}
 		for line := range strings.Lines(string(text)) {
 			line = strings.TrimSpace(line)
-			if !slices.Contains(now, line) {
+			if !slices.Contains(now, cmp.Or(correctedInterface[line], line)) {
 				t.Errorf("removed since release %s: %s", strings.TrimSuffix(filepath.Base(release), ".txt"), line)
 			}
 		}

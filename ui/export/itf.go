@@ -16,8 +16,11 @@ import (
 	"synod/ui/show"
 )
 
-// The Informal Trace Format encodes sets and maps as objects with a single special key.
+// The Informal Trace Format encodes integers, sets and maps as objects with a single special key.
 type (
+	itfInt struct {
+		Value int `json:"#bigint,string"`
+	}
 	itfSet struct {
 		Set []any `json:"#set"`
 	}
@@ -154,11 +157,11 @@ func itfFlight(w *engine.World) itfMap {
 	for _, e := range w.Flight() {
 		line := show.Clean(e.Line())
 		if i, seen := at[line]; seen {
-			out.Map[i][1] = out.Map[i][1].(int) + 1
+			out.Map[i][1] = itfInt{out.Map[i][1].(itfInt).Value + 1}
 			continue
 		}
 		at[line] = len(out.Map)
-		out.Map = append(out.Map, [2]any{line, 1})
+		out.Map = append(out.Map, [2]any{line, itfInt{1}})
 	}
 	return out
 }
