@@ -45,3 +45,20 @@ func TestNotationShowsTheBallotsOfAFigure(t *testing.T) {
 		}
 	}
 }
+
+func TestLowerNackAfterAHigherOneIsIgnored(t *testing.T) {
+	w := enginetest.Setup{Settings: "nacks=true proposers=3", Before: `
+		call P1 propose pear
+		call P2 propose fig 2
+		call P3 propose tea 5
+		deliver P3>A1
+		deliver P2>A2
+		deliver P1>A1
+		deliver P1>A2
+		deliver A1>P1
+		deliver A2>P1
+		fire P1 retry`}.World(t, Protocol())
+	if got, want := w.Node("P1").(proposer).tried.String(), "6.P1"; got != want {
+		t.Errorf("P1 retries with %s, want %s", got, want)
+	}
+}

@@ -25,6 +25,8 @@ func TestVectorOrderAndMerge(t *testing.T) {
 		{"{}", "{}", "equal", "{}"},
 		{"{dev1:1}", "{}", "descends", "{dev1:1}"},
 		{"{dev1:2}", "{dev1:1}", "descends", "{dev1:2}"},
+		{"{}", "{dev1:1}", "precedes", "{dev1:1}"},
+		{"{dev1:1 dev2:1}", "{dev1:2 dev2:1}", "precedes", "{dev1:2 dev2:1}"},
 		{"{dev1:1}", "{dev2:1}", "concurrent", "{dev1:1 dev2:1}"},
 		{"{dev1:2 dev2:1}", "{dev1:1 dev2:1}", "descends", "{dev1:2 dev2:1}"},
 		{"{dev1:2 dev2:1}", "{dev1:1 dev2:2}", "concurrent", "{dev1:2 dev2:2}"},
