@@ -54,7 +54,6 @@ type app struct {
 	frame    string     // the canvas encoded for a terminal
 	upToDate bool       // the frame shows the current state
 	bar      layout.Bar // where the last frame had its status bar
-	keyBar   keymap.KeyBar
 	cursor   *tea.Position
 	animator *animation.Animator
 

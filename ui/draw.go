@@ -11,6 +11,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
@@ -121,9 +122,9 @@ func (a *app) DrawStatusBar(c *canvas.Canvas, bar layout.Bar) {
 	switch {
 	case bar.Keys.H == 0:
 	case bar.HasTwoRows():
-		a.keyBar.DrawFooter(c.In(bar.Keys), c.In(bar.Status), a.front.Keys())
+		keymap.DrawFooter(c.In(bar.Keys), c.In(bar.Status), a.front.Keys())
 	case a.status == "":
-		a.keyBar.DrawFooter(c.In(bar.Keys), nil, a.front.Keys())
+		keymap.DrawFooter(c.In(bar.Keys), nil, a.front.Keys())
 	}
 }
 

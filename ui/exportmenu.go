@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"charm.land/bubbles/v2/progress"
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
@@ -220,16 +219,16 @@ func (b *exportBox) Scroll(int) {}
 
 // Draw draws the question or the progress bar.
 func (b *exportBox) Draw(_ overlay.Host, c *canvas.Canvas) {
-	const barWidth = 48
-	inside, _ := widget.CenterBox(c, "export to "+show.Clean(filepath.Base(b.file)), barWidth+12, 4)
+	const barWidth = 54
+	inside, _ := widget.CenterBox(c, "export to "+show.Clean(filepath.Base(b.file)), barWidth+6, 4)
 	if b.estimate > 0 {
 		inside.Text(1, 0, "The file will have about "+clip.FormatSize(b.estimate)+". A trim makes it smaller.", canvas.Plain.Bold())
 		inside.Text(1, 1, "enter writes it · esc cancels", canvas.Plain)
 		return
 	}
-	permille := int(b.permille.Load())
-	inside.Text(1, 0, strings.Repeat("─", barWidth), canvas.Frame)
-	inside.Text(1, 0, strings.Repeat("━", min(barWidth, barWidth*permille/1000)), canvas.Select.Bold())
-	inside.Text(barWidth+2, 0, fmt.Sprintf("%3d %%", permille/10), canvas.Plain)
+
+	bar := progress.New(progress.WithWidth(barWidth), progress.WithFillCharacters('━', '─'))
+	bar.FullColor, bar.EmptyColor = widget.Style(canvas.Select).GetForeground(), widget.Style(canvas.Frame).GetForeground()
+	widget.DrawStyled(inside, 1, 0, bar.ViewAs(float64(b.permille.Load())/1000))
 	inside.Text(1, 1, "esc cancels", canvas.Plain)
 }

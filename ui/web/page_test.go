@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
-	uv "github.com/charmbracelet/ultraviolet"
 
 	"synod/internal/testenv"
 	"synod/presets"
@@ -16,11 +15,20 @@ import (
 	"synod/ui/canvas"
 )
 
-// keySequence pairs the browser's key names with the bytes that a terminal sends.
-var keySequence = []struct{ key, bytes string }{
-	{"ArrowRight", "\x1b[C"}, {"ArrowRight", "\x1b[C"}, {"Tab", "\t"}, {"ArrowDown", "\x1b[B"}, {"s", "s"}, {"x", "x"}, {"Tab", "\t"}, {"Enter", "\r"},
-	{"ArrowLeft", "\x1b[D"}, {"v", "v"}, {":", ":"}, {"w", "w"}, {" ", " "}, {"Backspace", "\x7f"}, {"Escape", "\x1b"}, {"G", "G"}, {"PageUp", "\x1b[5~"}, {"L", "L"},
+// keySequence pairs the browser's key names with the messages of a terminal.
+var keySequence = []struct {
+	key string
+	msg tea.KeyPressMsg
+}{
+	{"ArrowRight", special(tea.KeyRight)}, {"ArrowRight", special(tea.KeyRight)}, {"Tab", special(tea.KeyTab)}, {"ArrowDown", special(tea.KeyDown)},
+	{"s", typed('s')}, {"x", typed('x')}, {"Tab", special(tea.KeyTab)}, {"Enter", special(tea.KeyEnter)}, {"ArrowLeft", special(tea.KeyLeft)},
+	{"v", typed('v')}, {":", typed(':')}, {"w", typed('w')}, {" ", typed(' ')}, {"Backspace", special(tea.KeyBackspace)},
+	{"Escape", special(tea.KeyEscape)}, {"G", typed('G')}, {"PageUp", special(tea.KeyPgUp)}, {"L", typed('L')},
 }
+
+func special(code rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: code} }
+
+func typed(r rune) tea.KeyPressMsg { return tea.KeyPressMsg{Code: r, Text: string(r)} }
 
 // fakePage reassembles a screen from frames, as the page's script does.
 type fakePage struct{ rows [][]cell }
@@ -86,7 +94,6 @@ func TestPageMatchesTerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	terminal.Update(tea.WindowSizeMsg{Width: w, Height: h})
-	decoder := uv.EventDecoder{}
 	for i, name := range names {
 		if !page.Visit(name) || terminal.Visit(name) != nil {
 			t.Fatalf("%s cannot be opened", name)
@@ -97,8 +104,7 @@ func TestPageMatchesTerminal(t *testing.T) {
 			if k.key == "w" {
 				continue // the search replies asynchronously, so the two screens could differ
 			}
-			_, event := decoder.Decode([]byte(k.bytes))
-			terminal.Update(tea.KeyPressMsg(event.(uv.KeyPressEvent)))
+			terminal.Update(k.msg)
 			msg, ours := Key(k.key, "", false, false, false, false)
 			if !ours {
 				t.Fatalf("Key(%q) was left to the browser", k.key)

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"charm.land/bubbles/v2/help"
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
@@ -22,11 +21,6 @@ func Style(s canvas.Style) lipgloss.Style {
 		style = style.Foreground(ansi.IndexedColor(s.Role()))
 	}
 	return style
-}
-
-// NewHelp returns a Bubbles help view in the screen's colours.
-func NewHelp() help.Model {
-	return help.Model{Styles: help.Styles{ShortKey: Style(canvas.Select.Bold()), ShortDesc: Style(canvas.Muted)}}
 }
 
 // DrawStyled draws one or more lines that were rendered with styles from Style. It returns the

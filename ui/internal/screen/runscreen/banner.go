@@ -45,7 +45,7 @@ func (b banner) rows(w int) int {
 	return max(challengeRows, y+1)
 }
 
-func (b banner) draw(c *canvas.Canvas, bar *keymap.KeyBar) {
+func (b banner) draw(c *canvas.Canvas) {
 	w, h := c.Size()
 	minRows := 1
 	if b.ofChallenge {
@@ -58,7 +58,7 @@ func (b banner) draw(c *canvas.Canvas, bar *keymap.KeyBar) {
 	for i, line := range lines {
 		c.Text(1, i, line, b.style)
 	}
-	bar.Draw(c.In(canvas.Rect{Y: y, W: w, H: 1}), x, b.keys)
+	keymap.DrawHints(c.In(canvas.Rect{Y: y, W: w, H: 1}), x, b.keys)
 }
 
 // describe returns the state of the challenge as one text, for layouts that have no banner.

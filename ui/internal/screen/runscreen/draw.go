@@ -21,7 +21,6 @@ type frame struct {
 	*runview.Frame
 	plan            *plan
 	keys            keymap.Table
-	bannerBar       *keymap.KeyBar
 	picker          *intervene.Picker // nil unless one is open
 	placeInPlaylist string
 	lecture         string // the state of the lecture that the screen follows or gives
@@ -63,7 +62,6 @@ func (s *Screen) drawPlan(c *canvas.Canvas) {
 		Frame:           s.plan.newFrame(c, w, h, s.run),
 		plan:            s.plan,
 		keys:            s.Keys(),
-		bannerBar:       &s.bannerBar,
 		placeInPlaylist: s.playlist.Position(),
 		lecture:         cmp.Or(s.config.Follower.SyncStatus(), s.config.Lecture.AudienceStatus()),
 		isPlaying:       s.playing,
@@ -200,7 +198,7 @@ func (f *frame) drawNextSteps(c *canvas.Canvas, _ *pane.View) {
 	pane.Next(c, f.View)
 	w, h := c.Size()
 	if row := c.In(canvas.Rect{Y: h - 1, W: w, H: 1}); row.Empty(0) && len(f.View.Rows) > 0 && !f.isExport {
-		f.bannerBar.Draw(row, 0, []keymap.Hint{f.keys.Hint("select", "select"), f.keys.Hint("take", "take this step")})
+		keymap.DrawHints(row, 0, []keymap.Hint{f.keys.Hint("select", "select"), f.keys.Hint("take", "take this step")})
 	}
 }
 

@@ -283,7 +283,7 @@ func (f *frame) drawNextStep(c *canvas.Canvas, v *pane.View) {
 
 	// The keys go right after the last character, because the key bar may overflow into the end of this row.
 	const gap = 2
-	f.bannerBar.Draw(c, findEndOfText(c)+gap, keys)
+	keymap.DrawHints(c, findEndOfText(c)+gap, keys)
 }
 
 // findEndOfText returns the column after the last character in the first row of c.

@@ -107,9 +107,8 @@ type Screen struct {
 	playlist    catalog.Playlist
 	savedLayout recordedLayout
 	picker      *intervene.Picker // the last one that was opened
-	bannerBar   keymap.KeyBar
-	keys        keymap.Table // the table in force, or nil
-	keyLayers   keyLayers    // that keys was built for
+	keys        keymap.Table      // the table in force, or nil
+	keyLayers   keyLayers         // that keys was built for
 
 	challenges challenges
 	commands   commands

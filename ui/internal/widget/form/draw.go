@@ -70,7 +70,7 @@ func (f *Form) drawRow(c *canvas.Canvas, row int) {
 
 func (f *Form) drawKeyBar(h overlay.Host, c *canvas.Canvas) {
 	widget.ClearRow(c)
-	f.bar.Draw(c, 1, []keymap.Hint{
+	keymap.DrawHints(c, 1, []keymap.Hint{
 		{Label: keymap.JoinLabels(h.Legible("↑"), h.Legible("↓")), Text: "select", Key: "down"},
 		{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "change", Key: "right"},
 		{Label: "enter", Text: f.focusedAction().Label, Key: "enter"},

@@ -31,7 +31,6 @@ type Form struct {
 	untyped []field // the fields before its first digit
 
 	consequence playbook.Consequence // of the current values, or what is wrong with them
-	bar         keymap.KeyBar
 }
 
 // Host is what the form needs from the shell to switch to the prompt for raw settings, and back.

@@ -4,10 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"charm.land/bubbles/v2/key"
-
 	"synod/ui/canvas"
-	"synod/ui/internal/widget"
 )
 
 // LastTransientSlot is the highest footer slot for keys that come and go with a step. They are
@@ -57,19 +54,9 @@ type Hint struct {
 // Width returns the cells that the hint takes, with the gap after it.
 func (h Hint) Width() int { return canvas.Width(h.Label) + 1 + canvas.Width(h.Text) + 2 }
 
-// renderedHints caches the rendering of hints by label and text, because a key bar is part of every
-// frame and rarely changes.
-type renderedHints map[[2]string]string
-
-// maxRenderedHints bounds the cache of a KeyBar.
-const maxRenderedHints = 256
-
-// KeyBar draws rows of hints. The zero value is ready to use.
-type KeyBar struct{ rendered renderedHints }
-
-// Draw draws the hints from column x of the first row, up to the first that does not fit, and returns
+// DrawHints draws the hints from column x of the first row, up to the first that does not fit, and returns
 // the column after the gap that follows them.
-func (k *KeyBar) Draw(c *canvas.Canvas, x int, hints []Hint) int {
+func DrawHints(c *canvas.Canvas, x int, hints []Hint) int {
 	w, _ := c.Size()
 	for _, h := range hints {
 		if h == (Hint{}) {
@@ -82,7 +69,8 @@ func (k *KeyBar) Draw(c *canvas.Canvas, x int, hints []Hint) int {
 		if h.Key != "" {
 			on = c.Aim(h.Key)
 		}
-		widget.DrawStyled(on, x, 0, k.render(h))
+		afterLabel := on.Text(x, 0, h.Label, canvas.Select.Bold())
+		on.Text(on.Text(afterLabel, 0, " ", canvas.Plain), 0, h.Text, canvas.Muted)
 		if h.partner != "" {
 			c.Aim(h.partner).Text(x, 0, h.Label[:canvas.Fitting(h.Label, h.partnerWidth)], canvas.Select.Bold())
 		}
@@ -91,21 +79,10 @@ func (k *KeyBar) Draw(c *canvas.Canvas, x int, hints []Hint) int {
 	return x
 }
 
-func (k *KeyBar) render(h Hint) string {
-	id := [2]string{h.Label, h.Text}
-	if k.rendered == nil || len(k.rendered) > maxRenderedHints {
-		k.rendered = renderedHints{}
-	}
-	if k.rendered[id] == "" {
-		k.rendered[id] = widget.NewHelp().ShortHelpView([]key.Binding{key.NewBinding(key.WithKeys(h.Label), key.WithHelp(h.Label, h.Text))})
-	}
-	return k.rendered[id]
-}
-
 // DrawFooter draws the key bar on a row. Permanent keys are on the left. Transient keys, which apply only at the
 // moment, are on the right, followed by the menu's key. If everything fits except the transient keys, they move to
 // the row above. above may be nil.
-func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
+func DrawFooter(row, above *canvas.Canvas, t Table) {
 	permanent, transient := t.splitFooterHints()
 	var right []Hint
 	if b := t.Find("help"); b != nil {
@@ -122,23 +99,23 @@ func (k *KeyBar) DrawFooter(row, above *canvas.Canvas, t Table) {
 
 	onlyPermanentFit := spare >= 0 && totalWidth(transient) > spare
 	if onlyPermanentFit && above != nil {
-		k.drawAfterText(above, transient)
+		drawAfterText(above, transient)
 	} else {
 		right = append(transient, right...)
 	}
 
-	k.drawAtBothEnds(row, w, permanent, right)
+	drawAtBothEnds(row, w, permanent, right)
 }
 
 // drawAtBothEnds draws hints at the left and right ends of a row of width w. If they do not all fit, the left
 // ones are cut off.
-func (k *KeyBar) drawAtBothEnds(row *canvas.Canvas, w int, left, right []Hint) {
+func drawAtBothEnds(row *canvas.Canvas, w int, left, right []Hint) {
 	const margin, gap = 1, 2
 	rightWidth := totalWidth(right) - gap // the last hint needs no gap after it
 	rightX := w - margin - rightWidth
 
-	k.Draw(row.In(canvas.Rect{W: rightX - gap, H: 1}), margin, left)
-	k.Draw(row, rightX, right)
+	DrawHints(row.In(canvas.Rect{W: rightX - gap, H: 1}), margin, left)
+	DrawHints(row, rightX, right)
 }
 
 // splitFooterHints returns the hints of the key bar. The transient ones are drawn at the right edge, so they are
@@ -155,13 +132,13 @@ func (t Table) splitFooterHints() (permanent, transient []Hint) {
 }
 
 // drawAfterText draws hints at the right end of a row. It leaves out the first ones rather than cover text.
-func (k *KeyBar) drawAfterText(row *canvas.Canvas, hints []Hint) {
+func drawAfterText(row *canvas.Canvas, hints []Hint) {
 	const gap = 2
 	w, _ := row.Size()
 	for ; len(hints) > 0; hints = hints[1:] {
 		x := w + 1 - totalWidth(hints)
 		if x >= gap && row.In(canvas.Rect{X: x - gap, W: w - x + gap, H: 1}).Empty(0) {
-			k.Draw(row, x, hints)
+			DrawHints(row, x, hints)
 			return
 		}
 	}

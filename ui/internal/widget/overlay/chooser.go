@@ -40,7 +40,6 @@ type Chooser struct {
 	typed     string // the name that is being typed
 	refused   string // the name that matched no option, until the next key
 	usesNames bool   // an option has been marked by its name
-	bar       keymap.KeyBar
 }
 
 // Option is an item of a Chooser.
@@ -177,7 +176,7 @@ func (ch *Chooser) Draw(h Host, c *canvas.Canvas) {
 			widget.DrawStyled(area.Aim(RowTarget(i)), r.X, r.Y-hidden, rendered[i])
 		}
 	}
-	ch.bar.Draw(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, ch.hints(h))
+	keymap.DrawHints(c.In(canvas.Rect{Y: height - 1, W: w, H: 1}), 1, ch.hints(h))
 }
 
 // wrapSentences wraps as many whole sentences as fit in the rows, each on its own row if possible.

@@ -30,7 +30,6 @@ type MainMenu struct {
 	sections  []menuSection
 	section   int
 	searching bool
-	bar       keymap.KeyBar
 }
 
 type menuSection struct {
@@ -240,7 +239,7 @@ func (m *MainMenu) drawKeyBar(h Host, c *canvas.Canvas) {
 		section = keymap.Hint{Label: keymap.JoinLabels(h.Legible("←"), h.Legible("→")), Text: "section", Key: "right"}
 	}
 	widget.ClearRow(c)
-	m.bar.Draw(c, 1, []keymap.Hint{
+	keymap.DrawHints(c, 1, []keymap.Hint{
 		section, {Label: keymap.JoinLabels(h.Legible("↑"), h.Legible("↓")), Text: "select", Key: "down"},
 		{Label: "enter", Text: "do it", Key: "enter"}, search, {Label: "esc", Text: "close", Key: "esc"},
 	})
