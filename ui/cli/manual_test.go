@@ -73,7 +73,7 @@ var generatedBlock = regexp.MustCompile("(?s)<!-- (synod|file) ([^\n]*) -->\n(?:
 func TestTheManualShowsThisProgram(t *testing.T) {
 	drawn := map[string]bool{}
 	for _, p := range manualPages(t) {
-		now := generatedBlock.ReplaceAllStringFunc(p.text, func(block string) string {
+		now := generatedBlock.ReplaceAllStringFunc(withCurrentOutput(t, p.text), func(block string) string {
 			found := generatedBlock.FindStringSubmatch(block)
 			args, picture := strings.Fields(found[2]), found[5]
 			if picture != "" {
@@ -163,11 +163,11 @@ func TestReadmesAnimationLastsAtMostThirtySeconds(t *testing.T) {
 // The site's manual includes the references that the pages leave to commands.
 func TestSitesManualIncludesCommandOutput(t *testing.T) {
 	want := map[string]string{
-		"commands.html": "Run and explore:", "settings.html": "Step forward", "views.html": "STATE GRID",
+		"commands.html": "run a live cluster", "settings.html": "Step forward", "views.html": "STATE GRID",
 		"scenarios.html": "a YAML header, a line ---", "differences.html": "Apache ZooKeeper (protocol: zab",
 		"paxos-model.html": "The proposer skips Phase 1", "quorum-model.html": "A delete makes replicas forget", "raft-bugs.html": "A server votes for every candidate",
 	}
-	for _, page := range manual.PagesWithOutput(nil, commandOutput) {
+	for _, page := range manual.Pages(nil) {
 		if !strings.Contains(page.HTML, want[page.Name]) {
 			t.Errorf("%s lacks %q", page.Name, want[page.Name])
 		}

@@ -136,17 +136,9 @@ func withoutPrivateText(s *script.Script) *script.Script {
 	return &public
 }
 
-// commandOutput returns what synod prints for the arguments, including any error.
-func commandOutput(args ...string) string {
-	var out strings.Builder
-	Main(args, nil, &out, &out)
-	return out.String()
-}
-
 // writeSite builds the web app and writes the site with the extra files in more. It first checks
 // that every file may be written.
 func (a *app) writeSite(to *outputFile, s site.Settings, more []site.File) error {
-	s.Output = commandOutput
 	if err := a.checkSiteWritable(to, append(site.Folder(&site.Program{}, s), more...)); err != nil {
 		return err
 	}

@@ -1,6 +1,6 @@
 package manual
 
-// Pages renders the manual without the references that commands print.
+// PagesWithOutput is Pages. The pages include the output of commands, so it ignores the function that supplies it.
 //
-// Deprecated: Use PagesWithOutput.
-func Pages(scenes []string) []Page { return PagesWithOutput(scenes, nil) }
+// Deprecated: Use Pages.
+func PagesWithOutput(scenes []string, _ func(args ...string) string) []Page { return Pages(scenes) }

@@ -33,16 +33,14 @@ type Page struct {
 	HTML string
 }
 
-// PagesWithOutput renders the manual for a folder next to the web app's index.html. scenes lists the
+// Pages renders the manual for a folder next to the web app's index.html. scenes lists the
 // scenarios and lessons that the app offers; if it is empty, the app offers all of them.
-// output returns what synod prints for the given arguments. If it is nil, the references that
-// commands print, such as the list of keys, are left out.
-func PagesWithOutput(scenes []string, output func(args ...string) string) []Page {
+func Pages(scenes []string) []Page {
 	var out []Page
 	var index strings.Builder
 	for _, source := range docs.Pages {
 		name, text := path.Base(source), readMarkdown(source)
-		body := renderBody(insertOutput(text, output), scenes)
+		body := renderBody(outputMarker.ReplaceAllString(text, ""), scenes)
 		out = append(out, Page{name + ".html", renderPage(pageTitle(text), name, body+movedSections(name))})
 		fmt.Fprintf(&index, "<dt><a href=\"%s.html\">%s</a></dt>\n<dd>%s</dd>\n", name, pageTitle(text), headingLinks(name, body))
 	}
@@ -56,17 +54,6 @@ func PagesWithOutput(scenes []string, output func(args ...string) string) []Page
 func readMarkdown(name string) string {
 	text, _ := docs.Files.ReadFile(name + ".md")
 	return string(text)
-}
-
-// insertOutput replaces each outputMarker with what its command prints, or with nothing if output is nil.
-func insertOutput(text string, output func(args ...string) string) string {
-	return outputMarker.ReplaceAllStringFunc(text, func(marker string) string {
-		if output == nil {
-			return ""
-		}
-		args := strings.Fields(outputMarker.FindStringSubmatch(marker)[1])
-		return "```text\n" + output(args...) + "```\n"
-	})
 }
 
 // pageTitle returns the first heading of a Markdown page, escaped for HTML.
@@ -105,8 +92,8 @@ var (
 	repoLink = regexp.MustCompile(`<a href="\.\./[^"]*">([^<]*)</a>`)
 	// generatedBlock matches the marker of generated output, and the image that follows it, if any.
 	generatedBlock = regexp.MustCompile(`<!-- (?:synod|file) ([^\n]*) -->\n(?:!\[([^\n]*)\]\(([^)]*)\)\n)?`)
-	// outputMarker matches a comment that stands for the output of a command.
-	outputMarker = regexp.MustCompile(`<!-- output of synod ([^\n]*) -->\n`)
+	// outputMarker matches the comments around the output of a command.
+	outputMarker = regexp.MustCompile(`<!-- (?:output of synod [^\n]*|end of output) -->\n`)
 	// lastStep matches the last step that a command exports.
 	lastStep = regexp.MustCompile(`--steps [a-z0-9.,]*?([a-z]?[0-9]+)(?: |$)`)
 	// nameMention matches a word that may name a scenario or a lesson.

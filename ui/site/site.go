@@ -59,7 +59,7 @@ type Settings struct {
 	Cards   string  `json:"-"`      // the URL of the lecture's card stream, for the lightweight page
 	Beat    int     `json:"beat"`   // the longest interval between two events of a stream, in milliseconds
 
-	// Output, if set, returns what synod prints for some arguments. The manual then includes those references.
+	// Deprecated: Output has no effect, since the manual includes the output of commands.
 	Output func(args ...string) string `json:"-"`
 }
 
@@ -159,7 +159,7 @@ func Folder(p *Program, s Settings) []File {
 	}
 	program := File{appPage, made.Site(), func(out io.Writer) error { return writeAppPage(out, p, s, false) }}
 	files = append(append(files, program), followFiles(s)...)
-	pages := manual.PagesWithOutput(scenes, s.Output)
+	pages := manual.Pages(scenes)
 	for _, page := range pages {
 		files = append(files, File{"manual/" + page.Name, made.Site(), stringWriter(page.HTML)})
 	}

@@ -1,0 +1,134 @@
+package cli
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+)
+
+// This file generates the references in the manual's pages, which TestTheManualShowsThisProgram compares or writes.
+
+// outputBlock matches the output of a command between its two comments.
+var outputBlock = regexp.MustCompile(`(?s)(<!-- output of synod ([^\n]*) -->\n).*?(<!-- end of output -->\n)`)
+
+// withCurrentOutput returns a page with what today's program prints between those comments.
+func withCurrentOutput(t *testing.T, page string) string {
+	if strings.Count(page, "\n<!-- output of synod ") != strings.Count(page, "\n<!-- end of output -->") {
+		t.Errorf("a comment 'output of synod' lacks its 'end of output', in:\n%.80s", page)
+	}
+
+	return outputBlock.ReplaceAllStringFunc(page, func(block string) string {
+		found := outputBlock.FindStringSubmatch(block)
+		return found[1] + "\n" + formatReference(t, found[2]) + "\n" + found[3]
+	})
+}
+
+// formatReference returns the output of a command as Markdown.
+func formatReference(t *testing.T, args string) string {
+	output := mustRun(t, strings.Fields(args)...)
+	switch args {
+	case "help all":
+		return formatCommandTables()
+	case "help keys":
+		return formatKeyTables(t, output)
+	}
+	return "```text\n" + strings.TrimRight(output, "\n") + "\n```\n"
+}
+
+var markdownEscaper = strings.NewReplacer("<", "&lt;", "*", `\*`, "[", `\[`, "_", `\_`, "\n", " ")
+
+// formatCode returns text, if there is any, as a code span.
+func formatCode(text string) string {
+	switch {
+	case text == "":
+		return ""
+	case strings.Contains(text, "`"):
+		return "`` " + text + " ``"
+	}
+	return "`" + text + "`"
+}
+
+func formatRow(cells ...string) string {
+	for i, cell := range cells {
+		cells[i] = strings.ReplaceAll(cell, "|", `\|`)
+	}
+	return "| " + strings.Join(cells, " | ") + " |\n"
+}
+
+func formatHeading(cells ...string) string {
+	return formatRow(cells...) + strings.Repeat("|---", len(cells)) + "|\n"
+}
+
+// formatCommandTables returns a table of the commands, and one of their flags.
+func formatCommandTables() string {
+	root := (&app{}).rootCommand()
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd()
+
+	var out strings.Builder
+	out.WriteString(formatHeading("command", "what it does", "arguments"))
+	users := map[[2]string][]string{} // the commands that have a flag, by its name and its meaning
+	for _, cmd := range append(root.Commands(), root) {
+		if cmd.Hidden || cmd.IsAdditionalHelpTopicCommand() {
+			continue
+		}
+
+		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			if flag := [2]string{f.Name, f.Usage}; !f.Hidden {
+				users[flag] = append(users[flag], cmd.Name())
+			}
+		})
+		if cmd != root {
+			_, arguments, _ := strings.Cut(cmd.Use, " ")
+			out.WriteString(formatRow(formatCode(cmd.Name()), markdownEscaper.Replace(cmd.Short), formatCode(arguments)))
+		}
+	}
+
+	out.WriteString("\n" + formatHeading("flag", "commands", "meaning"))
+	for _, flag := range slices.SortedFunc(maps.Keys(users), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+		out.WriteString(formatRow(formatCode("--"+flag[0]), strings.Join(users[flag], ", "), markdownEscaper.Replace(flag[1])))
+	}
+	return out.String()
+}
+
+// keyRow matches a line of synod help keys: the keys, the label and the action. Either the keys or the action may be missing.
+var keyRow = regexp.MustCompile(`^  (\S.*?)? {2,}(\S.*?)(?: {2,}(\S.*))?$`)
+
+// formatKeyTables returns the output of synod help keys as one table for each screen.
+func formatKeyTables(t *testing.T, output string) string {
+	var out strings.Builder
+	for section := range strings.SplitSeq(strings.TrimSpace(output), "\n\n") {
+		lines := strings.Split(section, "\n")
+		fmt.Fprintf(&out, "\n### %s%s\n\n%s", lines[0][:1], strings.ToLower(lines[0][1:]), formatHeading("keys", "what they do", "action"))
+
+		for _, line := range lines[1:] {
+			row := keyRow.FindStringSubmatch(line)
+			switch {
+			case !strings.HasPrefix(line, " "):
+				out.WriteString(formatRow("**"+line+"**", "", ""))
+			case row == nil:
+				t.Errorf("got the line %q, want keys, a label and an action", line)
+			default:
+				out.WriteString(formatRow(formatKeys(row[1]), markdownEscaper.Replace(row[2]), formatCode(row[3])))
+			}
+		}
+	}
+	return strings.TrimPrefix(out.String(), "\n")
+}
+
+func formatKeys(keys string) string {
+	if keys == "" {
+		return "in the menu"
+	}
+
+	spans := strings.Fields(keys)
+	for i, key := range spans {
+		spans[i] = formatCode(key)
+	}
+	return strings.Join(spans, " ")
+}
