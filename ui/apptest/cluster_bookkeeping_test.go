@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/ui"
 )
 
@@ -86,4 +87,42 @@ func TestSkewedClockMakesAnEarlierPutWin(t *testing.T) {
 	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
 		p.press("ctrl+p").typeText("skew").expectNot("Skew a node's clock")
 	})
+}
+
+func TestStepKeysStopWhereARequestTurnsToAFallbackNode(t *testing.T) {
+	experiment(t, "riak", ui.Simulation{Seed: 1}, func(p *program) {
+		p.press("space").runCommands("call c1 put lunch soup via dev2", "deliver c1>dev2", "crash dev3")
+		p.pressUntil("right", "B suspects C, and turns to a fallback node for c1's request: E.")
+	})
+}
+
+func TestStepKeysSkipBookkeepingInARecording(t *testing.T) {
+	const recording = `synod: 1
+protocol: quorum
+params: {nodes: 4, versions: lww, stand-in: hint}
+---
+partition dev1  #0000000000000000 +0s seed=1 latency=1s
+wait 3  #0000000000000000 +0.3s
+fire dev2 suspect-dev1  #0000000000000000 +0s
+wait 1  #0000000000000000 +0.1s
+fire dev1 suspect-dev2  #0000000000000000 +0s
+wait 1  #0000000000000000 +0.1s
+> A note at a wait.
+fire dev3 suspect-dev1  #0000000000000000 +0s
+wait 1  #0000000000000000 +0.1s
+fire dev4 suspect-dev1  #0000000000000000 +0s
+wait 9  #0000000000000000 +0.9s
+heal  #0000000000000000 +0s
+`
+	s, err := script.Parse("recording.synod", []byte(recording))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := start(t, 80, 24, Options{Open: s, NoRecord: true, Layout: "network"})
+	if got, want := p.pressAndListSteps("right", 4), []int{0, 1, 6, 9, 11}; !slices.Equal(got, want) {
+		t.Errorf("→ stops at %v, want %v", got, want)
+	}
+	if got, want := p.pressAndListSteps("left", 4), []int{11, 9, 6, 1, 0}; !slices.Equal(got, want) {
+		t.Errorf("← stops at %v, want %v", got, want)
+	}
 }

@@ -38,14 +38,19 @@ func (f *facts) readKeys() {
 	}
 }
 
-// keyOfLastStep returns the key of the message that was just delivered or dropped. It returns "" if there is none, or
-// if lastChoice hides the step.
+// keyOfLastStep returns the key of the message that the last step has delivered or dropped, or else of the first that
+// a timer has sent. It returns "" if there is none, or if lastChoice hides the step.
 func (f *facts) keyOfLastStep() string {
-	if f.keySource == nil || !f.lastChoice().Verb.OfMessage() {
+	verb := f.lastChoice().Verb
+	if f.keySource == nil || (!verb.OfMessage() && verb != engine.FireTimer) {
 		return ""
 	}
-	if step := f.tracker.Step(f.At); step != nil && step.Taken != nil {
+
+	switch step := f.tracker.Step(f.At); {
+	case step != nil && step.Taken != nil:
 		return f.keySource.KeyOfMessage(f.World, step.Taken)
+	case step != nil && len(step.Sent) > 0:
+		return f.keySource.KeyOfMessage(f.World, step.Sent[0])
 	}
 	return ""
 }
