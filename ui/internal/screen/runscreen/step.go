@@ -131,10 +131,9 @@ func (s *Screen) Back() tea.Cmd {
 		return s.Notify("")
 	}
 
-	undone := s.run.Time.Cursor().Choice
 	status := s.run.Back()
 	if s.skipsBookkeeping() {
-		s.run.SkipBack(undone)
+		s.run.SkipBack()
 	}
 	return s.Notify(status)
 }

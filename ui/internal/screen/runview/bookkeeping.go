@@ -28,13 +28,13 @@ func (r *Run) SkipForward(result action.Result) action.Result {
 	return result
 }
 
-// SkipBack continues a step back past any bookkeeping, to where the press of the forward key began. undone is the
-// choice of that step.
-func (r *Run) SkipBack(undone engine.Choice) {
+// SkipBack continues a step back past any bookkeeping, to where the press of the forward key began.
+func (r *Run) SkipBack() {
 	at := r.Time.Cursor()
-	for r.Moments.IsBookkeeping(at, undone) && r.Moments.DescribePause(at) == "" {
+	next, _ := r.NextAction()
+	for r.Moments.IsBookkeeping(at, next) && r.Moments.DescribePause(at) == "" {
 		if at.Choice.Verb != engine.Wait {
-			undone = at.Choice
+			next = at.Choice
 		}
 		at = at.Parent
 	}
@@ -67,13 +67,17 @@ func (r *Run) peekPastWait(wait engine.Choice) (engine.Choice, bool) {
 		return ahead[1].Choice, true
 	}
 
-	if r.AtScript() {
-		coming, entries := r.Coming(), r.Player.Script().Entries
-		for i := 1; i < len(entries); i++ {
-			if &entries[i-1] == coming && entries[i].Kind == script.Choose {
-				return entries[i].Choice, true
-			}
+	if !r.AtScript() {
+		return engine.Choice{}, false
+	}
+	coming, entries := r.Coming(), r.Player.Script().Entries
+	isPastWait := false
+	for i := range entries {
+		e := &entries[i]
+		if isPastWait && e.Moves() {
+			return e.Choice, e.Kind == script.Choose
 		}
+		isPastWait = isPastWait || e == coming
 	}
 	return engine.Choice{}, false
 }
