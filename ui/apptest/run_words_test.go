@@ -1,9 +1,13 @@
 package apptest
 
 import (
+	"slices"
+	"strconv"
 	"testing"
 
+	"synod/engine"
 	"synod/ui"
+	"synod/ui/internal/screen/intervene"
 )
 
 func TestPromptUnderstandsTheScreensWords(t *testing.T) {
@@ -45,6 +49,7 @@ func TestSettingOpensTheFilledInForm(t *testing.T) {
 		}
 		p.runCommands("N=5 W=4").press("enter").expect("N=5", "W=4")
 		p.runCommands("set pw 1").expect("Press e, and type pw=1").press("e").submit("pw=1").expect("pw is now 1")
+		p.press(":").paste("set r=1\nput x 1\n").expect("Line 1 of 2 cannot be run")
 	})
 }
 
@@ -82,4 +87,44 @@ func TestNumberDeliversOnceAStepIsSelected(t *testing.T) {
 	if got := p.press("1").step(); got != before {
 		t.Errorf("step after an answer = %d, want %d", got, before)
 	}
+}
+
+func TestDuelByHandTakesAboutThirtyPresses(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		presses := 0
+		press := func(keys ...string) {
+			presses += len(keys)
+			p.press(keys...)
+		}
+		deliver := func(from, to engine.NodeID, kind string) {
+			press("down")
+			p.expect(" deliver ")
+			isWanted := func(c engine.Choice) bool { return c.From == from && c.To == to && c.Kind == kind }
+			press(strconv.Itoa(1 + slices.IndexFunc(intervene.NumberedMessages(p.world()), isWanted)))
+			p.expectTaken("deliver " + string(from+">"+to) + " " + kind)
+		}
+
+		press("n", "1", "enter", "n", "2", "enter")
+		for _, proposer := range []engine.NodeID{"P1", "P2"} {
+			for _, acceptor := range []engine.NodeID{"A1", "A2"} {
+				deliver(proposer, acceptor, "prepare")
+				deliver(acceptor, proposer, "promise")
+			}
+		}
+		deliver("P1", "A1", "accept")
+		deliver("P1", "A2", "accept")
+		press("*", "4")
+
+		p.expect("2.P1")
+		if presses > 30 {
+			t.Errorf("the duel took %d presses, want at most 30", presses)
+		}
+	})
+}
+
+func TestAlgorithmViewShowsNoMessageNumbers(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.resize(200, 60).press("n", "1", "enter", "down").expect("3 Prepare")
+		p.press("y", "down").expectNot("3 Prepare", "1-3 deliver")
+	})
 }

@@ -39,7 +39,8 @@ const (
 const (
 	helpNewCluster     = "Start again with empty nodes. The run so far stays in its recording."
 	helpReplaySteps    = "Repeat this run's requests and faults with the new settings, to see what changes."
-	msgSettingNeedsRun = "A setting needs a new run. Press {change}, and type %s"
+	msgSettingNeedsRun = "A setting needs a new run."
+	suffixTypeSetting  = " Press {change}, and type %s"
 	msgSameCluster     = "New cluster."
 	msgNothingToTry    = "There is no list of things to try for this run."
 	noteReplaced       = "A new cluster has replaced yours. "

@@ -78,7 +78,7 @@ func (s *Screen) moveSelection(by int) tea.Cmd {
 // numberedMessages returns the messages that the number keys deliver. There are some only while the user selects a
 // step in the network, and no question, vote or lesson has those keys.
 func (p *plan) numberedMessages(r *runview.Run) []engine.Choice {
-	isSelectingStep := r.Browsing && !r.Running && r.View.Focus == pane.OnNext
+	isSelectingStep := r.Browsing && !r.Running && r.View.Focus == pane.OnNext && !p.isSideViewFocused
 	hasOtherUse := r.HasOpenQuestion() || r.Question() != nil || r.View.Room != "" || r.Script.Head.Lesson.ID != ""
 	showsMessages := !p.replacesNetwork && p.hasCaption() && p.mode == nil && !p.inFog && !r.IsCovered()
 	if !isSelectingStep || hasOtherUse || !showsMessages || p.layers.readOnly {

@@ -28,13 +28,13 @@ func (s *setup) openSetup() tea.Cmd { return s.host.OpenOverlay(s.newForm()) }
 func (s *setup) proposeSetting(overrides string) prompt.Result {
 	f := s.newForm()
 	if f.Fill(overrides) {
-		return prompt.Result{Cmd: s.host.OpenOverlay(f)}
+		return prompt.Result{Cmd: s.host.OpenOverlay(f), Status: msgSettingNeedsRun, EndsBatch: true}
 	}
 
 	if err := command.CheckSetting(overrides, s.run.Time.Cursor().World.System()); err != nil {
 		return prompt.Reject(err)
 	}
-	return prompt.Result{Status: show.Clean(fmt.Sprintf(msgSettingNeedsRun, overrides)), EndsBatch: true}
+	return prompt.Result{Status: show.Clean(msgSettingNeedsRun + fmt.Sprintf(suffixTypeSetting, overrides)), EndsBatch: true}
 }
 
 // newForm returns the setup form. Its first action is a new cluster in free play, and otherwise a
