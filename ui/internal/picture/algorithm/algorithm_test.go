@@ -15,6 +15,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/canvas"
+	"synod/ui/show"
 )
 
 // settings has the configurations under which each listing is tested, besides each switch alone.
@@ -134,7 +135,8 @@ type checker struct {
 	with     string
 	listing  *Listing
 	outside  []string
-	lostData bool // a crash has lost what a line without "save" had just written
+	isMarked map[int]bool // by the position of a line
+	lostData bool         // a crash has lost what a line without "save" had just written
 }
 
 func (c *checker) fail(s *engine.Step, r *row, problem string) {
@@ -161,10 +163,12 @@ func (c *checker) tell(s *engine.Step) (claims []enginetest.Telling) {
 				c.fail(s, r, "has a placeholder in its value")
 			}
 
+			c.isMarked[r.line.position] = true
 			claims = append(claims, claimsOf(r)...)
 			if r.mark == ran {
 				c.checkSave(s, r)
 				c.checkVectors(s, r)
+				c.checkAssignment(s, r)
 			}
 		}
 	}
@@ -239,6 +243,29 @@ func (c *checker) checkSave(s *engine.Step, r *row) {
 	}
 }
 
+// assignments has, for each variable that a line of Paxos sets, its field and the pattern of its shown value.
+var assignments = map[string]struct {
+	field string
+	value *regexp.Regexp
+}{
+	"n ←":        {"tried", regexp.MustCompile(`n = ([\w.]+)`)},
+	"v ←":        {"accepting", regexp.MustCompile(`v = (\w+)`)},
+	"promised ←": {"promised", regexp.MustCompile(`(?:promised = |accepted = \()([\w.]+)`)},
+}
+
+// checkAssignment checks that the value beside an assignment is the one that the node now has.
+func (c *checker) checkAssignment(s *engine.Step, r *row) {
+	for variable, a := range assignments {
+		if !strings.HasPrefix(strings.TrimSpace(r.text), variable) {
+			continue
+		}
+		want := show.OnScreen(s.From.System(), fieldText(s.World(), r.why.Node, a.field))
+		if shown := a.value.FindStringSubmatch(r.value); shown == nil || shown[1] != want {
+			c.fail(s, r, "but the node has "+want)
+		}
+	}
+}
+
 func fieldText(w *engine.World, node engine.NodeID, id string) string {
 	for _, f := range w.Node(node).Fields() {
 		if f.ID == id {
@@ -300,23 +327,28 @@ func play(t *testing.T, reasons *enginetest.Reasons, start *engine.World, seed u
 			at = reasons.Take(t, at, c)
 		}
 	}
+	deliver := func(steps int) {
+		for range steps {
+			if choices := at.World.Enabled(&engine.Menu{Drops: engine.Any, Dups: engine.Any}, nil); len(choices) > 0 {
+				at = reasons.Take(t, at, enginetest.Draw(dice, choices, 8))
+			}
+		}
+	}
 
 	if start.Protocol().Name == "paxos" {
 		call("P1 propose pear")
 		call("P2 propose fig")
-		reasons.Walk(t, at, dice, 80)
+		for range 3 { // with constant crashes, few ballots would reach Phase 2
+			deliver(25)
+			reasons.Walk(t, at, dice, 8)
+		}
 		return
 	}
 
-	faults := &engine.Menu{Drops: engine.Any, Dups: engine.Any}
 	for i := range 10 {
 		request := []string{fmt.Sprint("put k v", i), "get k", fmt.Sprint("put k w", i), "get k", "delete k"}[dice(5)]
 		call(fmt.Sprintf("c%d %s via dev%d", 1+dice(2), request, 1+dice(3)))
-		for range 10 {
-			if choices := at.World.Enabled(faults, nil); len(choices) > 0 {
-				at = reasons.Take(t, at, enginetest.Draw(dice, choices, 3))
-			}
-		}
+		deliver(10)
 	}
 	reasons.Walk(t, at, dice, 20)
 }
@@ -324,10 +356,10 @@ func play(t *testing.T, reasons *enginetest.Reasons, start *engine.World, seed u
 func TestMarkedLinesAreTrue(t *testing.T) {
 	runs := testenv.Pick[uint64](4, 25)
 	for protocol := range settings {
-		outside := parseProtocol(t, protocol).outside
+		f, isMarked := parseProtocol(t, protocol), map[int]bool{}
 		eachConfiguration(t, protocol, func(with string, start *engine.World) {
 			t.Run(protocol+" "+with, func(t *testing.T) {
-				c := &checker{t: t, with: with, listing: Of(start.System()), outside: outside}
+				c := &checker{t: t, with: with, listing: Of(start.System()), outside: f.outside, isMarked: isMarked}
 				reasons := &enginetest.Reasons{Where: with, Tell: c.tell}
 				for seed := range runs {
 					play(t, reasons, start, seed)
@@ -339,6 +371,12 @@ func TestMarkedLinesAreTrue(t *testing.T) {
 				}
 			})
 		})
+
+		for _, l := range f.lines {
+			if testenv.Long() && !l.isHeading && !isMarked[l.position] {
+				t.Errorf("%s/algorithm.txt:%d: no run marks the line", protocol, l.position)
+			}
+		}
 	}
 }
 

@@ -156,9 +156,7 @@ func withAlgorithmFooter(table keymap.Table, state algorithmKeys) keymap.Table {
 func placeForAlgorithm(b keymap.Binding) keymap.Binding {
 	switch b.Action {
 	case "select":
-		return b.InFooter(slotRequest).WithFooterPartner("select above").WithFooterWord("switch a line off")
-	case "client":
-		return b.InFooter(slotView)
+		return b.InFooter(slotCrash).WithFooterPartner("select above").WithFooterWord("switch a line off")
 	case "delay", "pane":
 		return b.InFooter(0)
 	}
