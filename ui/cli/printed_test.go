@@ -161,3 +161,18 @@ func TestListPrintsTheScreensRanking(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyASettingThatStandsAloneGetsItsFlag(t *testing.T) {
+	for line, want := range map[string]string{
+		"store N=3 --no-clients R=1":                "play quorum --with N=3 --no-clients --with R=1",
+		"check stale-read --first --with r=1 w=1":   "check stale-read --first --with r=1 --with w=1",
+		"check stale-read --full --limit ballots=2": "check stale-read --full --limit ballots=2",
+		"stale-read --go-on --beside r=2":           "open stale-read --go-on --beside r=2",
+		"quorum n=5 r=2":                            "quorum n=5 r=2",
+	} {
+		a := &app{}
+		if got := strings.Join(a.expandShorthand(a.rootCommand(), strings.Fields(line)), " "); got != want {
+			t.Errorf("%s: got %s, want %s", line, got, want)
+		}
+	}
+}

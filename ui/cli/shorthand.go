@@ -107,9 +107,18 @@ func expandSettings(root *cobra.Command, args []string, positions []int) []strin
 		return args
 	}
 
-	for _, i := range slices.Backward(positions[1:]) {
+	// Only the command itself knows which of its flags take a value.
+	switch {
+	case cmd != root:
+		positions = findPositionalArgs(cmd, args)
+	case namesScript(source) && clusterProtocol(first) == nil:
+		open, _, _ := root.Find([]string{"open"})
+		positions = findPositionalArgs(open, args)
+	}
+
+	for _, i := range slices.Backward(positions) {
 		file, _ := cutPoint(args[i])
-		if settingWord.MatchString(args[i]) && !namesScript(file) && !strings.HasSuffix(file, scriptExt) {
+		if i > 0 && args[i-1] != "--with" && settingWord.MatchString(args[i]) && !namesScript(file) && !strings.HasSuffix(file, scriptExt) {
 			args = slices.Insert(slices.Clone(args), i, "--with")
 		}
 	}
@@ -190,24 +199,24 @@ func protocolOfAlias(word string) string {
 }
 
 // findPositionalArgs returns the indexes of the arguments before "--" that are neither flags nor their values.
-// The flags of the play command determine which flags take a value.
-func findPositionalArgs(play *cobra.Command, args []string) (indexes []int) {
+// The flags of cmd determine which flags take a value.
+func findPositionalArgs(cmd *cobra.Command, args []string) (indexes []int) {
 	for i := 0; i < len(args) && args[i] != "--"; i++ {
 		name := strings.TrimLeft(args[i], "-")
 		isFlag := name != args[i] && name != "" // a lone "-" is standard input
 		switch {
 		case !isFlag:
 			indexes = append(indexes, i)
-		case !strings.Contains(name, "=") && !isSwitch(play, name):
+		case !strings.Contains(name, "=") && !isSwitch(cmd, name):
 			i++ // the next argument is the flag's value
 		}
 	}
 	return indexes
 }
 
-// isSwitch reports whether a flag of synod play, or a parameter of any protocol, takes no value.
-func isSwitch(play *cobra.Command, name string) bool {
-	if f := play.Flag(name); f != nil {
+// isSwitch reports whether a flag of a command, or a parameter of any protocol, takes no value.
+func isSwitch(cmd *cobra.Command, name string) bool {
+	if f := cmd.Flag(name); f != nil {
 		return f.NoOptDefVal != ""
 	}
 	for _, p := range presets.Protocols() {
