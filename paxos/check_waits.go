@@ -25,8 +25,12 @@ var (
 // a quorum, and which replies each proposer and learner still waits for.
 func (a acceptor) Progress(w *engine.World) progress.Report {
 	c := a.c
-	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), Decided: c.describeDecision(w), MayDecideAgain: mayChooseAgain(w)}
+	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), MayDecideAgain: mayChooseAgain(w)}
 	c.describeCapacity(w, &r)
+
+	end, delivered := drainVotes(w) // look ahead, to the state in which the Accepts and votes in flight have arrived
+	r.Uninformed = c.findUninformed(w, end)
+	r.Decided = c.describeDecision(w, r.Uninformed)
 
 	highestFirst := c.activeProposers(w)
 	slices.SortStableFunc(highestFirst, func(a, b engine.NodeID) int {
@@ -35,10 +39,14 @@ func (a acceptor) Progress(w *engine.World) progress.Report {
 	for _, id := range highestFirst {
 		r.Waits = append(r.Waits, c.proposerWait(w, id))
 	}
-	r.Waits = append(r.Waits, c.learnerWaits(w)...)
+	for _, wait := range c.learnerWaits(w, end, delivered) {
+		if r.Uninformed.Remedy != "" { // r.Decided says so already
+			wait.Otherwise = ""
+		}
+		r.Waits = append(r.Waits, wait)
+	}
 
-	// Look ahead: the Accepts in flight may choose the first value, even if their proposer is gone.
-	end, _ := drainVotes(w)
+	// The Accepts in flight may choose the first value, even if their proposer is gone.
 	if end.Facts().Count(votes.Chosen) > 0 && w.Facts().Count(votes.Chosen) == 0 {
 		r.Decidable = card.LatestChosen(end).Value + " can still be chosen, by the Accepts in flight."
 	}
@@ -54,7 +62,7 @@ func mayChooseAgain(w *engine.World) bool {
 
 // describeDecision returns a sentence such as "fig stays chosen, but L1 has not learned it." It returns ""
 // unless exactly one value is chosen.
-func (c *cluster) describeDecision(w *engine.World) string {
+func (c *cluster) describeDecision(w *engine.World, uninformed progress.Uninformed) string {
 	chosen := card.ChosenValues(w)
 	if len(chosen) != 1 {
 		return ""
@@ -73,6 +81,9 @@ func (c *cluster) describeDecision(w *engine.World) string {
 	}
 	if len(unaware) > 0 {
 		sentence += fmt.Sprintf(", but %s %s not learned it", prose.List(unaware), prose.Plural(len(unaware), "has", "have"))
+	}
+	if uninformed.Remedy != "" {
+		sentence += ". Only a new ballot can tell " + prose.List(uninformed.Nodes)
 	}
 	return sentence + "."
 }
@@ -168,10 +179,8 @@ func countMissing(s set, quorum sets.System) int {
 }
 
 // learnerWaits describes, for each running learner that has no value yet, whether the messages in flight are
-// enough for it to learn one.
-func (c *cluster) learnerWaits(w *engine.World) (waits []progress.Wait) {
-	end, delivered := drainVotes(w) // look ahead, to the state in which those messages have arrived
-
+// enough for it to learn one. end and delivered are the results of drainVotes.
+func (c *cluster) learnerWaits(w, end *engine.World, delivered []*engine.Message) (waits []progress.Wait) {
 	for _, id := range c.learners {
 		l := w.Node(id).(learner)
 		if !w.Up(id) || l.learnt != "" {
@@ -293,14 +302,20 @@ func (c *cluster) canGetValueChosen(w *engine.World, id engine.NodeID) bool {
 	linked := c.runningAcceptors(w)
 	voters := linked
 	if id != "" {
-		linked = c.acceptors.Linked(w, id)
-		for _, a := range c.acceptors {
-			if w.Cut(w.System().HostOf(id), w.System().HostOf(a)) {
-				voters &^= c.acceptors.Bit(a)
-			}
-		}
+		linked, voters = c.acceptors.Linked(w, id), c.acceptorsThatHear(w, id)
 	}
 	return (!c.prepareFirst || c.quorum1.Has(linked)) && c.quorum2.Has(voters)
+}
+
+// acceptorsThatHear returns the running acceptors that get a proposer's requests, even if it gets no reply.
+func (c *cluster) acceptorsThatHear(w *engine.World, id engine.NodeID) set {
+	hearing := c.runningAcceptors(w)
+	for _, a := range c.acceptors {
+		if w.Cut(w.System().HostOf(id), w.System().HostOf(a)) {
+			hearing &^= c.acceptors.Bit(a)
+		}
+	}
+	return hearing
 }
 
 func (c *cluster) runningProposers(w *engine.World) []engine.NodeID {
@@ -323,9 +338,11 @@ func (c *cluster) findShortfall(w *engine.World, id engine.NodeID) *progress.Sho
 		return tooFewUp
 	}
 
-	tooFewReached := c.shortfallAmong(w, c.acceptors.Linked(w, id))
+	linked := c.acceptors.Linked(w, id)
+	tooFewReached := c.shortfallAmong(w, linked)
 	if tooFewReached != nil {
 		tooFewReached.Asker = card.Name(w, id) // the text becomes "P1 reaches only A1" instead of "Only A1 is up"
+		tooFewReached.IsOneWay = c.acceptorsThatHear(w, id) != linked
 	}
 	return tooFewReached
 }
@@ -396,6 +413,9 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 		r.LacksQuorum = true
 	case unable != nil:
 		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
+		if spoiler, victim := c.findSpoiler(w); spoiler != "" {
+			r.Capacity += fmt.Sprintf(" Yet %s's retries can keep preempting %s.", card.Name(w, spoiler), card.Name(w, victim))
+		}
 		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
 	case len(w.Cuts()) == 0 && up != c.acceptors.All(): // the only faults are crashes, so name the surviving acceptors
 		r.Capacity = fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))

@@ -2,6 +2,7 @@ package paxos
 
 import (
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/paxos/internal/card"
 )
 
@@ -41,6 +42,8 @@ func (l learner) Card() engine.Card {
 	if l.learnt != "" || len(l.tallies) == 0 {
 		return c
 	}
+	c.Rows[0].Rank = subject.OptionalRank // a narrow card gives up "learned –" rather than the label of the count
+
 	var best tally
 	for _, t := range l.tallies {
 		if l.counted(t).Size() >= l.counted(best).Size() {
@@ -80,6 +83,7 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	if lacksQuorum && !c.isBlocked(w) {
 		items[0] = engine.Status{Text: "no quorum for new ballots", Risk: true}
 	}
+	items = append(items, c.describeSpoiler(w)...)
 	items = append(items, card.DisjointQuorums(c.quorum1, c.quorum2)...)
 	items = append(items, card.ChosenStatus(w)...)
 	items = append(items, c.describeWaits(w)...)

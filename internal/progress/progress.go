@@ -52,6 +52,14 @@ type LossSource[State, Message any] interface {
 	DescribeLoss(now State, m Message) string
 }
 
+// SilenceSource is implemented by a node that may refuse a request without a reply. State is *engine.World, and
+// Message is *engine.Message.
+type SilenceSource[State, Message any] interface {
+	// DescribeSilence returns a sentence on what the sender of m does, now that this node has refused m and has
+	// sent nothing. It does not name this node, so that it also suits several refusals.
+	DescribeSilence(now State, m Message) string
+}
+
 // TimeoutSource is implemented by a client that declares no wait, and does not give up when it times out.
 type TimeoutSource interface {
 	// DescribeTimeout returns what the client does without a response. It completes "c1 …".
@@ -102,6 +110,15 @@ type Report struct {
 	MayDecideAgain bool
 	// Decidable is a sentence about what the messages in flight can decide even if no node waits for it.
 	Decidable string
+	// Uninformed is who has not learned what is decided.
+	Uninformed Uninformed
+}
+
+// Uninformed lists the passive nodes, such as learners, to which the messages in flight cannot bring a decision.
+type Uninformed struct {
+	Nodes  []string
+	Reason string // sentences: why they never learn it unless there is a new request; "" if they still may
+	Remedy string // a short sentence, if there is a Reason and a new request would tell them
 }
 
 // Wait is one attempt of a node to collect replies.
@@ -144,6 +161,7 @@ type Shortfall struct {
 	Among     string // the nodes that count, if not all do
 	Missing   int    // how many of Down have to restart; 0 if it matters which
 	HasCuts   bool   // some links are cut, so a restart may not be enough
+	IsOneWay  bool   // Asker can send to more nodes than Available, but cannot hear from them
 	Rule      string // such as "a quorum is 2"
 }
 
@@ -182,6 +200,10 @@ func (s Shortfall) String() string {
 // reachable names the nodes on its side of the partition.
 func (s Shortfall) describePartition(reachable string) string {
 	switch {
+	case s.IsOneWay && reachable == "":
+		return "No reply reaches " + s.Asker
+	case s.IsOneWay:
+		return s.Asker + " gets replies only from " + reachable
 	case reachable == "" && s.Among != "": // only some nodes count, such as "the voters"
 		return s.Asker + " reaches none of " + s.Among
 	case reachable == "":

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/playback/command"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/show"
 )
@@ -103,6 +104,10 @@ func (r *repl) printWhyIdle() {
 	if heldByUser := s.Sim.Instructions().Delayed; heldByUser != "" {
 		r.printf("Only delayed messages are left: delay releases one.")
 		return
+	}
+
+	if remedy := outlook.SuggestRemedy(s.Time.Cursor().State()); remedy != "" {
+		r.printf("%s", remedy)
 	}
 
 	// If a slow network is putting off a step, the wait may only look endless: that step is still to come.

@@ -50,6 +50,7 @@ type Moment struct {
 // pluralForm is the wording of a moment for several nodes, in which {node} is still to be filled.
 type pluralForm struct {
 	headline, reason string
+	silence          string   // a sentence that follows reason; that of the latest node applies to all
 	names            []string // of the nodes so far, sorted
 }
 
@@ -70,7 +71,7 @@ func findMoment(p *timeline.Point, s *engine.Step) (Moment, bool) {
 	for _, find := range byImportance {
 		m, found := find()
 		if found {
-			return f.withStake(m), true
+			return f.withSilence(f.withStake(m)), true
 		}
 	}
 	return Moment{}, false
@@ -91,6 +92,26 @@ func (f momentFinder) withStake(m Moment) Moment {
 	return m
 }
 
+// withSilence returns a refusal without a reply with what the sender does next, if the protocol says so. That replaces
+// all but the first sentence of its reason.
+func (f momentFinder) withSilence(m Moment) Moment {
+	if m.Kind != Refusal || f.step.Taken == nil || len(f.step.Sent) > 0 {
+		return m
+	}
+	silence := show.Clean(outlook.DescribeSilence(f.at.State(), f.step.Taken))
+	if silence == "" {
+		return m
+	}
+
+	first, _ := cutSentence(m.Reason)
+	m.Reason = first + " " + silence
+	if m.plural != nil {
+		m.plural.reason, _ = cutSentence(m.plural.reason)
+		m.plural.silence = silence
+	}
+	return m
+}
+
 // Merge returns the one moment that two like ones make, such as "A1 and A2 refuse pear", or false if
 // they do not merge.
 func Merge(earlier, later Moment) (Moment, bool) {
@@ -101,10 +122,10 @@ func Merge(earlier, later Moment) (Moment, bool) {
 	merged := earlier
 	merged.Nodes = sortedUnion(earlier.Nodes, later.Nodes)
 	names := sortedUnion(a.names, b.names)
-	merged.plural = &pluralForm{a.headline, a.reason, names}
+	merged.plural = &pluralForm{a.headline, a.reason, b.silence, names}
 	if len(names) > 1 {
 		merged.Headline = strings.ReplaceAll(a.headline, nodesPlaceholder, prose.List(names))
-		merged.Reason = strings.ReplaceAll(a.reason, nodesPlaceholder, prose.List(names))
+		merged.Reason = strings.TrimSpace(strings.ReplaceAll(a.reason, nodesPlaceholder, prose.List(names)) + " " + b.silence)
 	}
 	return merged, true
 }

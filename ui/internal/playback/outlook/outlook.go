@@ -134,6 +134,18 @@ func DescribeStake(before, after *engine.World, c engine.Choice) string {
 	return ""
 }
 
+// DescribeSilence returns the protocol's sentence on what the sender of m does in w, after the receiver has refused m
+// without a reply. It returns "" if the protocol has none.
+func DescribeSilence(w *engine.World, m *engine.Message) string {
+	if source, ok := w.Node(m.To).(progress.SilenceSource[*engine.World, *engine.Message]); ok {
+		return relabel(w, source.DescribeSilence(w, m))
+	}
+	return ""
+}
+
+// SuggestRemedy returns a short sentence if only a new request can tell some nodes what is decided, and else "".
+func SuggestRemedy(w *engine.World) string { return relabel(w, Of(w).Uninformed.Remedy) }
+
 // describeStep explains how a fault or a repair affects the cluster's progress. It returns zero for any other step.
 func describeStep(before, after *engine.World, c engine.Choice, delayed delay.Set) Consequence {
 	ch, ok := classifyChange(before, after, c)

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/internal/screen/intervene"
@@ -175,7 +176,9 @@ func adviseOnLastFault(in *situation, v *pane.View, last whatif.Intervention) ba
 // it returns an empty banner.
 func adviseOnRun(in *situation, v *pane.View) banner {
 	r, hint := in.run, in.keys.Hint
-	switch {
+	switch remedy := suggestRemedy(r); {
+	case remedy != "":
+		return newAdvice(remedy, hint("client", intervene.NameRequests(r)))
 	case r.LateProposal != nil && r.Running:
 		return newAdvice("Your proposal came too late.", hint("reset", "start over with it"))
 	case awaitsFirstRequest(r):
@@ -184,6 +187,14 @@ func adviseOnRun(in *situation, v *pane.View) banner {
 		return banner{}
 	}
 	return adviseWhilePaused(in, v)
+}
+
+// suggestRemedy returns why an idle cluster needs another request, such as that a learner has missed votes, or "".
+func suggestRemedy(r *runview.Run) string {
+	if !r.Timed() || !r.Idle() || r.IsReplaying() || r.HasCheckerQuery() {
+		return ""
+	}
+	return outlook.SuggestRemedy(r.Time.Cursor().State())
 }
 
 // adviseWhilePaused returns a banner that tells the user what comes next, if that is not an ordinary step.
