@@ -32,7 +32,7 @@ func (a acceptor) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*eng
 		if mayChooseAgain(w) {
 			write.Status = progress.Undecided
 		}
-		write.Why = a.c.describeDefeat(w, value, firstChosen, steps)
+		write.Why = a.c.describeDefeat(w, op, firstChosen, steps)
 		return write
 	case a.c.findHolders(w, value) != 0:
 		return progress.NewWrite(progress.Undecided, value, "still possible")
@@ -70,11 +70,17 @@ func describeAdoption(w *engine.World, op *engine.Op, chosenIn string) string {
 	return ""
 }
 
-// describeDefeat explains why the ballot in which another value was chosen has not adopted value. It returns "" if
-// the steps do not show that.
-func (c *cluster) describeDefeat(w *engine.World, value string, winner engine.Fact, steps iter.Seq[*engine.Step]) string {
+// describeDefeat explains why the ballot in which another value was chosen has not adopted the value of op, or why
+// that value got no vote. It returns "" if the steps do not show that.
+func (c *cluster) describeDefeat(w *engine.World, op *engine.Op, winner engine.Fact, steps iter.Seq[*engine.Step]) string {
+	value := op.Args[0]
 	voters := c.findVoters(w.Facts(), value)
 	if voters == 0 {
+		for f := range w.Facts().Of(factBound) {
+			if f.Node == op.Client && f.Value == winner.Value {
+				return fmt.Sprintf("A promise reported a vote for %s, so %s adopted it in place of %s.", f.Value, card.Name(w, f.Node), value)
+			}
+		}
 		return "No acceptor accepted " + value + "."
 	}
 

@@ -8,28 +8,52 @@ import (
 
 	"synod/engine"
 	"synod/internal/progress"
+	"synod/internal/prose"
 	"synod/quorum/version"
 )
 
 // TraceWrite implements [progress.WriteSource] for a put. It counts the replicas that the value has ever reached.
 // Those that hold it at the end would mislead, because later puts replace it.
-func (r replica) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
+func (r replica) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
 	if op.Name != "put" {
 		return progress.Write{}
 	}
-	key, value := op.Args[0], op.Args[1]
-	own, isReplaced := r.findWritesOf(w, op)
-	hasValue := func(o version.Object) bool {
-		return slices.ContainsFunc(own, func(write writeRecord) bool { return slices.ContainsFunc(o.Siblings, write.mayHaveCreated) })
-	}
 
-	var reached, kept, withSiblings int
+	t := tracedPut{Op: op}
+	t.versions, t.isReplaced = r.findWritesOf(w, op)
+	t.missedBy = r.findMissingGet(w, t)
+
+	write := r.findFate(w, t, steps)
+	write.WasMissed = t.missedBy != nil
+	write.Split, write.AfterHeal = r.describeSplit(w, t)
+	return write
+}
+
+// tracedPut is a put whose fate is sought.
+type tracedPut struct {
+	*engine.Op
+	versions   []writeRecord // see findWritesOf
+	isReplaced bool          // see findWritesOf
+	missedBy   *engine.Op    // the first get that was stale for lack of it, or nil
+}
+
+// isIn reports whether an object has the value that the put has written.
+func (t tracedPut) isIn(o version.Object) bool {
+	return slices.ContainsFunc(t.versions, func(write writeRecord) bool { return slices.ContainsFunc(o.Siblings, write.mayHaveCreated) })
+}
+
+// findFate returns where the value of a put is, or has been.
+func (r replica) findFate(w *engine.World, t tracedPut, steps iter.Seq[*engine.Step]) progress.Write {
+	key, value, hasValue := t.Args[0], t.Args[1], t.isIn
+
+	var reached []engine.NodeID
+	var kept, withSiblings int
 	replicas := r.replicasOf(key, r.latestView(w))
 	for _, id := range replicas {
 		if !r.hasReceived(w, id, key, value, hasValue) {
 			continue
 		}
-		reached++
+		reached = append(reached, id)
 
 		held := w.Node(id).(replica).ownObject(key)
 		if hasValue(held) {
@@ -46,28 +70,181 @@ func (r replica) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.S
 	})
 	isInFlight := slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
 		_, isRequest := e.Body.(clientPut)
-		return (isRequest && e.Key == op.ID) || slices.ContainsFunc(entriesToStore(e.Body), holdsValue)
+		return (isRequest && e.Key == t.ID) || slices.ContainsFunc(entriesToStore(e.Body), holdsValue)
 	})
 
 	switch n := len(replicas); {
-	case reached == 0 && isStored:
+	case reached == nil && isStored:
 		return progress.NewWrite(progress.Undecided, value, "only in a hint")
-	case reached == 0 && isInFlight:
+	case reached == nil && isInFlight:
 		return progress.NewWrite(progress.Undecided, value, "only in flight")
-	case reached == 0:
+	case reached == nil:
 		return progress.NewWrite(progress.Undecided, value, "on no replica")
 	case withSiblings > 0:
 		write := newCountedWrite(value, "sibling on", "is a sibling on", withSiblings, n)
 		write.IsSibling = true
 		return write
-	case isReplaced || kept == reached:
-		return newCountedWrite(value, "reached", "reached", reached, n)
+	case t.isReplaced || kept == len(reached):
+		return describeReach(w, t, countArrivals(t, reached, steps), n)
 	case isStored:
 		return newCountedWrite(value, "left on", "is left on", kept, n)
 	case isInFlight:
 		return progress.NewWrite(progress.Undecided, value, "only in flight")
 	}
 	return progress.NewWrite(progress.Lost, value, "lost")
+}
+
+// arrivals counts the replicas that a value has reached, by how it got there.
+type arrivals struct {
+	inTime    int // by the put's own messages
+	late      int // likewise, but after a get that has missed the value had begun
+	handedOff int
+	repaired  int // in any other way, such as by read repair
+}
+
+// countArrivals returns how the value of a put has reached the given replicas, during the steps since its call.
+func countArrivals(t tracedPut, replicas []engine.NodeID, steps iter.Seq[*engine.Step]) (a arrivals) {
+	others := slices.Clone(replicas)
+	var gotHandoff []engine.NodeID
+	isLate := false
+	for step := range steps {
+		if t.missedBy != nil && !isLate {
+			pending := step.From.History().Pending(t.missedBy.Client)
+			isLate = pending != nil && pending.ID == t.missedBy.ID
+		}
+
+		m := step.Taken
+		if step.Choice.Verb != engine.DeliverMsg || !slices.Contains(others, m.To) {
+			continue
+		}
+		_, isPut := m.Body.(put)
+		isCoordinated := slices.ContainsFunc(step.Facts, func(f engine.Fact) bool { return f.Kind == "put" })
+		if hint, isHandoff := m.Body.(handoff); isHandoff && hint.key == t.Args[0] && t.isIn(hint.object) {
+			gotHandoff = append(gotHandoff, m.To)
+		}
+		if m.Key != t.ID || !(isPut || isCoordinated) {
+			continue
+		}
+
+		others = slices.DeleteFunc(others, func(id engine.NodeID) bool { return id == m.To })
+		if isLate {
+			a.late++
+		} else {
+			a.inTime++
+		}
+	}
+
+	for _, id := range others {
+		if slices.Contains(gotHandoff, id) {
+			a.handedOff++
+		} else {
+			a.repaired++
+		}
+	}
+	return a
+}
+
+// describeReach returns a fate such as "2 of 3, then repaired". The count is what the put itself delivered.
+func describeReach(w *engine.World, t tracedPut, a arrivals, replicas int) progress.Write {
+	write := newCountedWrite(t.Args[1], "reached", "reached", a.inTime, replicas)
+	switch others := a.late + a.handedOff + a.repaired; {
+	case a.late > 0:
+		write.Label += fmt.Sprintf(", later %d", a.inTime+others)
+		write.Predicate += fmt.Sprintf(" before %s's get, and %d more later", displayName(w, t.missedBy.Client), others)
+	case a.repaired > 0:
+		write.Label = fmt.Sprintf("%d of %d, then repaired", a.inTime, replicas)
+		write.Predicate += fmt.Sprintf(", and %d more by a later repair", others)
+	case a.handedOff > 0:
+		write.Label = fmt.Sprintf("%d of %d, then handed off", a.inTime, replicas)
+		write.Predicate += fmt.Sprintf(", and %d more by a later handoff", others)
+	}
+	return write
+}
+
+// findMissingGet returns the first get that began after a put had succeeded, and found neither its version nor a
+// later one. It returns nil if there is none before the key's next delete.
+func (s *settings) findMissingGet(w *engine.World, t tracedPut) (first *engine.Op) {
+	if t.Outcome != engine.OK {
+		return nil
+	}
+
+	for op := range w.History().Recent() { // newest first
+		switch {
+		case op.ID == t.ID:
+			return first
+		case len(op.Args) == 0 || op.Args[0] != t.Args[0]:
+		case isDelete(op): // a later get may rightly find nothing
+			first = nil
+		case op.Name == "get" && op.Outcome == engine.OK && t.HappensBefore(op):
+			found := version.ParseObject(s.Scheme, op.Detail)
+			isCovered := func(x writeRecord) bool { return s.covers(found, version.Sibling{Value: x.value, Dot: x.dot}) }
+			if !t.isIn(found) && !slices.ContainsFunc(t.versions, isCovered) {
+				first = op
+			}
+		}
+	}
+	return first
+}
+
+// describeSplit returns where the value of a put and a rival value are, if cut links separate them and neither has
+// reached the other side. afterHeal says what the store will make of the two. Otherwise both results are "".
+func (s *settings) describeSplit(w *engine.World, t tracedPut) (split, afterHeal string) {
+	if len(w.Cuts()) == 0 {
+		return "", ""
+	}
+	key, value := t.Args[0], t.Args[1]
+	holders, held := s.findStoring(w, key, t.isIn)
+
+	for _, id := range s.shape.Nodes {
+		isConnected := func(holder engine.NodeID) bool { return !w.Cut(w.System().HostOf(holder), w.System().HostOf(id)) }
+		if holders == nil || slices.ContainsFunc(holders, isConnected) || s.hasReceived(w, id, key, value, t.isIn) {
+			continue
+		}
+
+		for _, e := range w.Node(id).(replica).store.ofKey(key) {
+			for _, rival := range listLive(e.object) {
+				hasRival := func(o version.Object) bool { return slices.Contains(listLive(o), rival) }
+				hasSeenRival := func(holder engine.NodeID) bool { return s.hasReceived(w, holder, key, rival, hasRival) }
+				if hasRival(held) || slices.ContainsFunc(holders, hasSeenRival) {
+					continue
+				}
+
+				rivalHolders, _ := s.findStoring(w, key, hasRival)
+				split = fmt.Sprintf("%s is on %s, and %s on %s", value, listDisplayNames(w, holders), rival, listDisplayNames(w, rivalHolders))
+				merged := s.Merge(held, e.object)
+				return split, describeMerge(value, rival, t.isIn(merged), hasRival(merged))
+			}
+		}
+	}
+	return "", ""
+}
+
+// findStoring returns the nodes that store an object of key that matches, and the last such object.
+func (s *settings) findStoring(w *engine.World, key string, matches func(version.Object) bool) (holders []engine.NodeID, held version.Object) {
+	for _, id := range s.shape.Nodes {
+		entries := w.Node(id).(replica).store.ofKey(key)
+		if i := slices.IndexFunc(entries, func(e entry) bool { return matches(e.object) }); i >= 0 {
+			holders, held = append(holders, id), entries[i].object
+		}
+	}
+	return holders, held
+}
+
+func listDisplayNames(w *engine.World, ids []engine.NodeID) string {
+	return prose.List(prose.FormatEach(ids, func(id engine.NodeID) string { return displayName(w, id) }))
+}
+
+// describeMerge says which of two values a merge after a heal will keep.
+func describeMerge(value, rival string, keepsValue, keepsRival bool) string {
+	switch {
+	case keepsValue && keepsRival:
+		return "Neither put had seen the other's value, so after a heal they will become siblings."
+	case keepsValue:
+		return fmt.Sprintf("After a heal, %s will replace %s.", value, rival)
+	case keepsRival:
+		return fmt.Sprintf("After a heal, %s will replace %s.", rival, value)
+	}
+	return "After a heal, a later write will replace both."
 }
 
 // newCountedWrite returns a fate such as "reached 2 of 3".

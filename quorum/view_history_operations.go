@@ -152,6 +152,9 @@ func (c *keyChart) addOverlapNotes(out *chart.Chart, columns []*requestRecord, w
 	writeColumn := slices.Index(columns, write)
 	readColumn := slices.Index(columns, read)
 	out.Table.Argued = []int{writeColumn, readColumn}
+
+	hasReplied := func(id engine.NodeID) bool { return c.finds(read.parts[c.index(id)].object, write) }
+	out.Table.IsReassuring = slices.ContainsFunc(overlap(write, read), hasReplied) && c.finds(read.quorum.object, write)
 }
 
 // addReadVerdict sets the chart's verdict on whether a read has found the write before it. If the read allows no

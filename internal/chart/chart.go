@@ -86,6 +86,8 @@ type Table struct {
 	Columns []Column
 	Arrows  []Arrow
 	Argued  []int // the columns without which the chart's last note would mislead
+	// IsReassuring is set if that note says why a read has found a write, and not why it could have missed it.
+	IsReassuring bool
 }
 
 // Row is a node.

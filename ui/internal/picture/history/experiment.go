@@ -115,16 +115,17 @@ func hasDecision(c chart.Column) bool {
 	return slices.ContainsFunc(c.Forms[0].Lanes, hasGoodFoot)
 }
 
-// quoteArgument takes the reason from the history of the run with the faults, if that explains a violation or how
-// a read has found a write.
+// quoteArgument takes the reason from the table of the run with the faults, if its note explains the headline: the
+// violation that the faults have caused, or how a read has found a write despite them.
 func (x *experiment) quoteArgument() {
 	c := x.runs[withFaults].chart
 	switch {
-	case len(c.Notes) == 0:
-	case c.IsViolation() && x.Verdict != whatif.Changed: // the faults have no part in it
-	case c.IsViolation():
-		x.reason = c.Notes[0][0].Words()
-	case c.Table != nil && c.Table.Argued != nil:
+	case len(c.Notes) == 0 || c.Table == nil:
+	case x.Verdict == whatif.Changed:
+		if c.IsViolation() {
+			x.reason = c.Notes[0][0].Words()
+		}
+	case c.Table.IsReassuring && !c.IsViolation():
 		x.reason = c.Notes[len(c.Notes)-1][0].Words()
 		for _, i := range c.Table.Argued {
 			c.Table.Columns[i].Rank = highestRank

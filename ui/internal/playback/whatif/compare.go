@@ -77,7 +77,7 @@ func (a *Account) Compare(s *sim.Sim, t *timeline.Timeline) *Comparison {
 	c := runs.newComparison(words)
 	c.Faults = x.faults
 	c.Scope = joinSentences(
-		runs.describeSharedViolation(),
+		runs.describeOtherViolation(words),
 		describeSkipped(x.userSide.skipped),
 		x.describeScriptedOutage(),
 		runs.describeOverrun(),
@@ -103,8 +103,9 @@ func WithSettings(s *sim.Sim, otherStart, end *timeline.Point, change string) *C
 	// Play the whole script, and then go on until the open requests have ended.
 	runs.playTo(horizon{scriptSteps: len(script), goesBeyondScript: true})
 
-	c := runs.newComparison(wordingForSettings(change))
-	c.Scope = joinSentences(runs.describeSharedViolation(), x.describeScope())
+	words := wordingForSettings(change)
+	c := runs.newComparison(words)
+	c.Scope = joinSentences(runs.describeOtherViolation(words), x.describeScope())
 	return c
 }
 
@@ -191,9 +192,9 @@ func (p *runPair) playToExposeDamage() {
 	}
 }
 
-// hasHiddenDamage reports whether both runs have the same outcome so far, but a later request may reveal a difference.
+// hasHiddenDamage reports whether both runs give the same answers so far, but a later request may reveal a difference.
 func (p *runPair) hasHiddenDamage() bool {
-	return p.findDifference().kind == noDifference && p.findDamage().canAffectRequests
+	return p.findDifference().kind.mayWorsen() && p.findDamage().canAffectRequests
 }
 
 // describeScriptedOutage returns a sentence about the crashes and cuts in the part of the script that the user

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/progress"
+	"synod/ui/internal/playback/guarantee"
 )
 
 // ending is how a request has ended on one side.
@@ -57,33 +58,47 @@ func (r requestResults) isNewSibling() bool {
 	return r.changed.write.IsSibling && !r.baseline.write.IsSibling
 }
 
+// isSplit reports whether only the changed run keeps the request's value apart from a rival value.
+func (r requestResults) isSplit() bool {
+	return r.changed.write.Split != "" && r.baseline.write.Split == ""
+}
+
+// wasMissed reports whether the request is a write that a stale read has missed in either run.
+func (r requestResults) wasMissed() bool {
+	return r.changed.write.WasMissed || r.baseline.write.WasMissed
+}
+
 // isAffected reports whether the request's row in the ledger differs between the two runs.
 func (r requestResults) isAffected() bool {
 	return r.baseline.result != r.changed.result || r.baseline.isRetried != r.changed.isRetried || r.hasOtherFate()
 }
 
-// maxEarlierRequests is how many of the requests that have ended before the comparison starts are looked at.
-const maxEarlierRequests = 4
+// Of the requests that have ended before the comparison starts, the latest minEarlierRequests are looked at. If none
+// of them is a write, so are the earlier ones back to a write, but at most maxEarlierRequests.
+const minEarlierRequests, maxEarlierRequests = 4, 16
 
 // listRequests returns the requests of the comparison in order. A request that has ended before it starts counts
-// if a fault has changed the fate of its value, or if it is a proposal, which competes with the later ones.
+// if a fault has changed the fate of its value, if a read has missed it, or if it is a proposal, which competes with
+// the later ones.
 func (p *runPair) listRequests() (requests []requestResults) {
 	compare := func(r trackedRequest) requestResults {
 		return requestResults{key: r.key, call: r.choice, baseline: p.baseline.endingOf(r.key), changed: p.changed.endingOf(r.key)}
 	}
 
 	start := p.changed.start().State()
-	earlierCount := 0
+	earlierCount, hasWrite := 0, false
 	for op := range start.History().Recent() {
 		if op.Outcome == engine.Pending {
 			continue
 		}
-		if earlier := compare(requestOf(op)); earlier.hasOtherFate() || isProposal(start.System(), op.Client) {
+		earlier := compare(requestOf(op))
+		if earlier.hasOtherFate() || earlier.wasMissed() || earlier.isSplit() || isProposal(start.System(), op.Client) {
 			requests = slices.Insert(requests, 0, earlier)
 		}
 
 		earlierCount++
-		if earlierCount == maxEarlierRequests {
+		hasWrite = hasWrite || earlier.isWrite()
+		if earlierCount == maxEarlierRequests || (hasWrite && earlierCount >= minEarlierRequests) {
 			break
 		}
 	}
@@ -121,6 +136,7 @@ type difference struct {
 	kind            differenceKind
 	property        *engine.Property // the guarantee whose violation is caused or avoided
 	chosenInChanged []string         // the chosen values on the changed side
+	uninformed      []string         // the learners that lack the chosen value on the changed side only
 	request         *requestResults  // a request that ends differently, or nil
 }
 
@@ -133,20 +149,37 @@ const (
 	otherDecision
 	otherResult
 	otherFate // a value is lost in one run only, although its client gets the same answer
+
+	// After the following, a further request may still reveal something worse.
+	splitValues     // the sides of a partition hold different values
+	lesserViolation // the faults have violated a guarantee, but no client or learner can tell
+	otherLearners   // a learner lacks the chosen value
 )
 
-// findDifference returns the most important difference between the two runs. A violated guarantee ranks first,
-// then two different chosen values, a different result of a write, a value that only one run has lost, any other
-// different result, and last a value that only one run has chosen.
+// mayWorsen reports whether a further request may reveal a more important difference.
+func (k differenceKind) mayWorsen() bool { return k == noDifference || k >= splitValues }
+
+// isHeadlineViolation reports whether a violation of p leads a verdict: it is harm, or the run is about p.
+func isHeadlineViolation(sys *engine.System, p *engine.Property) bool {
+	return p != nil && (p.ID == sys.Config().About || guarantee.IsHarm(sys, p))
+}
+
+// findDifference returns the most important difference between the two runs. A violation that is harm ranks first,
+// then two different chosen values, a different result of a write, a value that only one run has lost, different
+// values on the sides of a partition, any other different result, and a value that only one run has chosen. A lesser
+// violation and a learner without the value come last.
 func (p *runPair) findDifference() difference {
-	chosen := chosenValues(p.changed.World())
-	if caused := p.changed.violationNotIn(p.baseline); caused != nil {
+	sys, chosen := p.changed.World().System(), chosenValues(p.changed.World())
+	caused := p.changed.violationNotIn(p.baseline)
+	if isHeadlineViolation(sys, caused) {
 		return difference{kind: causedViolation, property: caused, chosenInChanged: chosen, request: p.findViolatingRequest(caused)}
 	}
 
 	avoided := p.baseline.violationNotIn(p.changed)
-	differingRequest := cmp.Or(p.firstRequest(requestResults.isWriteWithOtherAnswer), p.firstRequest(requestResults.endsDifferently))
+	differingWrite := p.firstRequest(requestResults.isWriteWithOtherAnswer)
+	differingRequest := cmp.Or(differingWrite, p.firstRequest(requestResults.endsDifferently))
 	lostWrite := p.firstRequest(requestResults.isLostOnOneSide)
+	splitWrite := p.firstRequest(requestResults.isSplit)
 
 	chosenInBaseline := chosenValues(p.baseline.World())
 	choseDifferentValues := chosen != nil && chosenInBaseline != nil && !slices.Equal(chosen, chosenInBaseline)
@@ -156,19 +189,34 @@ func (p *runPair) findDifference() difference {
 	isTooEarlyToTell := differingRequest == nil && p.findUnfinished() != nil
 
 	d := difference{kind: noDifference, chosenInChanged: chosen, request: differingRequest}
+	if !isTooEarlyToTell {
+		d.uninformed = p.findNewlyUninformed()
+	}
+
 	switch {
-	case avoided != nil && !isTooEarlyToTell:
+	case isHeadlineViolation(sys, avoided) && !isTooEarlyToTell:
 		d.kind = avoidedViolation
 		d.property = avoided
 	case choseDifferentValues:
 		d.kind = otherDecision
-	case lostWrite != nil && p.firstRequest(requestResults.isWriteWithOtherAnswer) == nil:
+	case lostWrite != nil && differingWrite == nil:
 		d.kind = otherFate
 		d.request = lostWrite
+	case splitWrite != nil && differingWrite == nil:
+		d.kind = splitValues
+		d.request = splitWrite
 	case differingRequest != nil:
 		d.kind = otherResult
 	case hasOnlyOneChosen && !isTooEarlyToTell:
 		d.kind = otherDecision
+	case caused != nil:
+		d.kind = lesserViolation
+		d.property = caused
+	case d.uninformed != nil:
+		d.kind = otherLearners
+	case avoided != nil && !isTooEarlyToTell:
+		d.kind = avoidedViolation
+		d.property = avoided
 	}
 	return d
 }
@@ -176,12 +224,8 @@ func (p *runPair) findDifference() difference {
 // findViolatingRequest returns the request whose response has violated a property in the changed run, such as a
 // stale read. It returns nil if another kind of step was the violation, or if the request ends alike in both runs.
 func (p *runPair) findViolatingRequest(property *engine.Property) *requestResults {
-	end := p.changed.Point
-	stepsSinceViolation := end.Step - p.changed.tallyOf(property).At
-	violation := end.Up(stepsSinceViolation)
-
 	// If the violating step delivers a response, that response has ended the operation to blame.
-	op := finishedOpOfReceiver(violation)
+	op := finishedOpOfReceiver(p.changed.pointOfViolation(property))
 	if op == nil {
 		return nil
 	}
@@ -218,8 +262,13 @@ func (d difference) appearsIn(replay *side) bool {
 	}
 
 	switch d.kind {
-	case causedViolation:
+	case causedViolation, lesserViolation:
 		return violatesProperty()
+	case splitValues:
+		return replay.endingOf(d.request.key).write.Split == d.request.changed.write.Split
+	case otherLearners:
+		uninformed := replay.findUninformed().Nodes
+		return !slices.ContainsFunc(d.uninformed, func(node string) bool { return !slices.Contains(uninformed, node) })
 	case otherDecision:
 		return slices.Equal(chosenValues(replay.World()), d.chosenInChanged)
 	case otherResult:

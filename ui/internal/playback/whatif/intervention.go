@@ -197,6 +197,8 @@ func Describe(w *engine.World, c engine.Choice) string {
 		return phrase + " that cuts off " + prose.List(names)
 	case c.Verb == engine.CrashHost && c.Kind != "": // Kind is the storage that the crash destroys
 		return "the loss of " + nameNode(w, c.From) + "'s " + c.Kind
+	case c.Verb == engine.CutLink && c.N == engine.OneWay:
+		return phrase + " from " + nameNode(w, c.From) + " to " + nameNode(w, c.To)
 	case c.To != "": // "the cut between A and B"
 		return phrase + " between " + nameNode(w, c.From) + " and " + nameNode(w, c.To)
 	case c.From != "": // "the restart of A"

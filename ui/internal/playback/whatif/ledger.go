@@ -37,14 +37,19 @@ type LedgerCell struct {
 }
 
 // selectRequests returns the requests for the ledger in the order of their calls, and a count of the others. It
-// prefers cited, which may be nil, then the writes that the faults have affected, then other changed answers.
-func (p *runPair) selectRequests(cited *requestResults) (listed []requestResults, rest string) {
+// prefers cited and the write that overlaps it, which may be nil, then a write that a stale read has missed, then the
+// writes that the faults have affected, then other changed answers.
+func (p *runPair) selectRequests(cited, overlapping *requestResults) (listed []requestResults, rest string) {
 	sys := p.changed.World().System()
 	is := func(wanted *requestResults) func(requestResults) bool {
 		return func(r requestResults) bool { return wanted != nil && r.key == wanted.key }
 	}
 	preferences := []func(requestResults) bool{
 		is(cited),
+		is(overlapping),
+		func(r requestResults) bool { return r.changed.write.WasMissed },
+		requestResults.wasMissed,
+		requestResults.isSplit,
 		func(r requestResults) bool {
 			return isProposal(sys, r.call.From) && r.changed.write.Status == progress.Kept
 		},

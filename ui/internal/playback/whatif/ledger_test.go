@@ -24,7 +24,7 @@ import (
 
 // forEachExperiment calls check for seeded runs with automatic clients and one to three faults.
 func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.Comparison)) {
-	for i, config := range []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos"} {
+	for i, config := range []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos", "quorum r=1 w=1"} {
 		for seed := range cmp.Or(*seeds, testenv.Pick[uint64](3, 20)) {
 			t.Run(fmt.Sprint(config, " ", seed), func(t *testing.T) {
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
@@ -107,6 +107,8 @@ func TestSeededExperiments(t *testing.T) {
 
 		wantSameRequests(t, c)
 		wantCitedOnPage(t, c, page)
+		wantReasonForHeadline(t, c)
+		wantFatesOfState(t, c)
 		lost += wantLostStaysLost(t, c)
 		wantNoFoldBesideEmptyRows(t, c, 80, smallPageRows)
 		wantNoFoldBesideEmptyRows(t, c, 120, 36)
@@ -142,6 +144,74 @@ func wantCitedOnPage(t *testing.T, c *whatif.Comparison, page string) {
 	for _, text := range want {
 		if !strings.Contains(picture, text) {
 			t.Errorf("the picture and its faults lack %q", text)
+		}
+	}
+}
+
+// readPage returns the text of a comparison's page, with its headline.
+func readPage(c *whatif.Comparison) string {
+	return c.Headline + " " + strings.Join(history.OfComparison(c, len(c.Steps)-1, "", "").LedgerSentences(), " ")
+}
+
+// wantReasonForHeadline checks that each kind of reason appears only under a headline that it explains.
+func wantReasonForHeadline(t *testing.T, c *whatif.Comparison) {
+	t.Helper()
+	const sameAnswers = "did not change|answer is the same|affected no request"
+	for reason, headline := range map[string]string{
+		"share no node":               "stale read",
+		"did not reply with":          "stale read",
+		"must overlap|happen to over": sameAnswers,
+		"either order is correct":     "returns",
+		"[Aa]fter a heal":             "different values",
+		"never sent again":            "never learn",
+		"store only the timestamps":   "^$",
+	} {
+		if regexp.MustCompile(reason).MatchString(readPage(c)) && !regexp.MustCompile(headline).MatchString(c.Headline) {
+			t.Errorf("got the reason %q under the headline %q", reason, c.Headline)
+		}
+	}
+}
+
+// wantFatesOfState checks that a stale read has a row for a write that it has missed, and that the headline names
+// a learner exactly if the idle cluster has left it without the chosen value.
+func wantFatesOfState(t *testing.T, c *whatif.Comparison) {
+	t.Helper()
+	isMissed := func(row whatif.LedgerRow) bool { return row.Cells[0].Write.WasMissed || row.Cells[1].Write.WasMissed }
+	if strings.Contains(c.Headline, "stale read") && !slices.ContainsFunc(c.LedgerAt(len(c.Steps)-1).Rows, isMissed) {
+		t.Errorf("the ledger lacks the missed write: %s", readPage(c))
+	}
+
+	f := c.ChangedRun()
+	if f.World().Protocol().Name != "paxos" {
+		return
+	}
+	for i := 0; i < 300 && f.Step(); i++ {
+	}
+	isIgnorant := func(field engine.Field) bool { return field.ID == "learnt" && field.Text == "-" }
+	lacksValue := f.World().Facts().Count("chosen") > 0 && slices.ContainsFunc(f.World().Node("L1").Fields(), isIgnorant)
+	if isNamed := regexp.MustCompile("L1 (never learns|has not learned)").MatchString(c.Headline); isNamed != lacksValue {
+		t.Errorf("L1 lacks the value: %v, but the headline is %q", lacksValue, c.Headline)
+	}
+}
+
+func TestPageSaysWhatTheFaultDid(t *testing.T) {
+	const split = "partition A c1; call c1 put k pear via A; 3s; call c2 put k fig via B; 3s"
+	for _, row := range []struct{ config, commands, want string }{
+		{"paxos", "call P1 propose pear; crash L1", "Either way, pear is chosen. With your crash, L1 never learns it."},
+		{"paxos", "call P1 propose pear; 9s; crash A1 lose=disk", "Your crash changed no answer so far. The vote for pear survives on A2 and A3"},
+		{"quorum r=1 w=1", split, "the sides hold different values: pear is on A, and fig on B and C."},
+		{"quorum r=1 w=1", split, "after a heal they will become siblings"},
+		{"quorum r=1 w=1 versions=lww", split, "After a heal, fig will replace pear."},
+		{
+			"quorum r=1 w=1", "partition C; call c1 put k pear via A; 9s; heal; call c2 get k via C; 9s",
+			"with it: returns ok, pear reached 2 of 3 replicas, and 1 more by a later repair.",
+		},
+	} {
+		s := play(t, row.config, 1)
+		s.Sim.Clients = false
+		do(t, s, row.commands)
+		if page := readPage(s.CompareWithoutFaults()); !strings.Contains(page, row.want) {
+			t.Errorf("%s: %s: got %q, want %q", row.config, row.commands, page, row.want)
 		}
 	}
 }

@@ -207,3 +207,8 @@ func (s *side) tallyOf(property *engine.Property) engine.Tally {
 	i := slices.IndexFunc(s.World().System().Properties(), func(o engine.Property) bool { return o.ID == property.ID })
 	return s.Point.Score[i]
 }
+
+// pointOfViolation returns the point at which this side has first violated a property.
+func (s *side) pointOfViolation(property *engine.Property) *timeline.Point {
+	return s.Point.Up(s.Point.Step - s.tallyOf(property).At)
+}

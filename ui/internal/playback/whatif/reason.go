@@ -3,6 +3,7 @@ package whatif
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/engine/timeline"
@@ -19,7 +20,13 @@ import (
 func (p *runPair) explainDifference(d difference, cited *requestResults, damage damage) string {
 	switch {
 	case d.kind == causedViolation:
-		return show.OnScreenIn(p.changed.World(), p.changed.tallyOf(d.property).Broken)
+		return p.changed.explainViolation(d.property)
+	case d.kind == lesserViolation: // the headline has the reason
+		return ""
+	case d.kind == splitValues:
+		return d.request.changed.write.AfterHeal
+	case d.kind == otherLearners:
+		return cmp.Or(p.changed.findUninformed().Reason, damage.description)
 	case damage.isBlocked:
 		return damage.description
 	case cited == nil:
@@ -30,7 +37,48 @@ func (p *runPair) explainDifference(d difference, cited *requestResults, damage 
 	if d.kind == otherFate {
 		return takeover
 	}
+
+	if d.kind == otherResult && d.chosenInChanged != nil { // the headline is about the answer, not about the value's fate
+		return p.changed.explainAnswer(cited.changed)
+	}
+
 	return joinSentences(p.changed.explainAnswer(cited.changed), takeover)
+}
+
+// explainViolation returns how this side has violated a property.
+func (s *side) explainViolation(property *engine.Property) string {
+	return show.OnScreenIn(s.World(), s.tallyOf(property).Broken)
+}
+
+// findOverlappingWrite returns a write that explains why the read in d returns different values: only one answer has
+// its value, and it overlaps the read. It returns nil if there is none, or if d is about something else.
+func (p *runPair) findOverlappingWrite(d difference) *requestResults {
+	read := d.request
+	if d.kind != otherResult || read.isWrite() || read.baseline.state != succeeded || read.changed.state != succeeded {
+		return nil
+	}
+
+	overlaps := func(write, read ending) bool {
+		isMade := write.op != nil && read.op != nil
+		endsBefore := isMade && write.op.HappensBefore(read.op) && !read.isRetried // op is only the last attempt
+		return isMade && !endsBefore && !read.op.HappensBefore(write.op)
+	}
+	return p.firstRequest(func(r requestResults) bool {
+		isIn := func(answer ending) bool {
+			return slices.Contains(strings.Fields(answer.op.Value), r.baseline.write.Value)
+		}
+		isDecisive := r.isWrite() && isIn(read.baseline) != isIn(read.changed)
+		return isDecisive && (overlaps(r.changed, read.changed) || overlaps(r.baseline, read.baseline))
+	})
+}
+
+// explainOverlap returns a sentence about a read and the write that overlaps it, or "" if write is nil.
+func (p *runPair) explainOverlap(read, write *requestResults) string {
+	if write == nil {
+		return ""
+	}
+	w := p.changed.World()
+	return nameRequest(w, read.call) + " and " + nameRequest(w, write.call) + " overlapped, so either order is correct"
 }
 
 // explainSameAnswers returns how the changed run has coped with the faults, or what is left of them.

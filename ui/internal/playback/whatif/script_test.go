@@ -288,7 +288,7 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 
 	s = openScenario(t, "promise-lost", "1")
 	do(t, s, "crash L1")
-	wantVerdict(t, s, whatif.Unchanged, "the script adds the crash of A2")
+	wantVerdict(t, s, whatif.Changed, "L1 never learns a value", "the script adds the crash of A2")
 }
 
 func TestWhatIfIsPlayedThroughItsElection(t *testing.T) {

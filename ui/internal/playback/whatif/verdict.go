@@ -53,19 +53,20 @@ func (p *runPair) newComparison(words wording) *Comparison {
 	}
 	d, unfinished := p.findDifference(), p.findUnfinished()
 	damage := p.findDamage()
+	overlapping := p.findOverlappingWrite(d)
 
 	switch {
 	case d.kind != noDifference:
 		c.Verdict = Changed
 		c.cited = p.chooseCited(d)
-		c.Headline = joinSentences(p.describeDifference(d, words, damage), words.sufficientFaults, p.describeNewSibling(d))
-		c.Reason = p.explainDifference(d, c.cited, damage)
-		c.PrefersHistory = d.kind == causedViolation || c.Reason == ""
+		c.Headline = joinSentences(p.describeDifference(d, words, damage), words.sufficientFaults, p.describeNewSibling(d), p.remarkOnLearners(d))
+		c.Reason = cmp.Or(p.explainOverlap(d.request, overlapping), p.explainDifference(d, c.cited, damage))
+		c.PrefersHistory = d.kind == causedViolation
 	case unfinished != nil:
 		c.Verdict = Unfinished
 		c.cited = unfinished
 		c.Headline = p.describeUnfinished(unfinished, words)
-		c.Reason = damage.description
+		c.Reason = cmp.Or(damage.description, describeCapacity(p.changed.World()))
 	default:
 		c.cited = cmp.Or(p.firstRequest(requestResults.isNewSibling), p.firstRequest(requestResults.hasOtherFate))
 		c.Verdict, c.Headline = p.judgeSameAnswers(c.cited, words, damage)
@@ -74,11 +75,12 @@ func (p *runPair) newComparison(words wording) *Comparison {
 			c.cited, remark = p.pointOutWrite(words)
 			c.Headline = joinSentences(c.Headline, remark)
 		}
+		c.Headline = joinSentences(c.Headline, p.remarkOnLearners(d))
 		c.Reason = p.explainSameAnswers(damage)
 		c.PrefersHistory = !damage.isBlocked
 	}
 
-	c.listed, c.rest = p.selectRequests(c.cited)
+	c.listed, c.rest = p.selectRequests(c.cited, overlapping)
 	c.Headline = show.Clean(joinSentences(c.Headline))
 	c.Reason = show.Clean(joinSentences(c.Reason))
 	return c
@@ -128,6 +130,13 @@ func (p *runPair) chooseCited(d difference) *requestResults {
 func (p *runPair) describeDifference(d difference, words wording, damage damage) string {
 	chosenInBaseline := chosenValues(p.baseline.World())
 	switch {
+	case d.kind == splitValues:
+		return words.aboutChangedRun("the sides hold different values: " + d.request.changed.write.Split)
+	case d.kind == lesserViolation:
+		return joinSentences(words.subject+" changed no answer so far", p.describeDanger(d.property))
+	case d.kind == otherLearners:
+		object := prose.Plural(len(d.chosenInChanged), "it", "a value")
+		return joinSentences("Either way, "+describeChoice(d.chosenInChanged), words.aboutChangedRun(p.describeUninformed(object)))
 	case d.kind == causedViolation && d.request == nil:
 		return "With " + words.cause + ": " + d.property.Broke()
 	case d.kind == causedViolation:
@@ -150,6 +159,18 @@ func (p *runPair) describeDifference(d difference, words wording, damage damage)
 		return joinSentences(words.aboutChangedRun("the cluster is blocked"), p.describeEnding(d.request))
 	}
 	return words.aboutChangedRun(p.describeEnding(d.request))
+}
+
+// describeDanger returns what a lesser violation in the changed run means for the data or, if the protocol does not
+// say, how it came about.
+func (p *runPair) describeDanger(property *engine.Property) string {
+	if violation := p.changed.pointOfViolation(property); violation.Parent != nil {
+		if risk := outlook.DescribeAt(violation).Risk; risk != "" {
+			return risk
+		}
+	}
+	first, _, _ := strings.Cut(p.changed.explainViolation(property), ". ")
+	return "But " + first
 }
 
 // describeNewSibling returns a sentence about a conflict that only the changed run leaves, if d is merely about a read.
@@ -258,12 +279,19 @@ func nameRequest(w *engine.World, c engine.Choice) string {
 	return fmt.Sprintf("%s's %s(%s)", nameNode(w, c.From), c.Kind, strings.Join(args, ", "))
 }
 
-// describeSharedViolation returns a sentence about the most important guarantee that both runs violate, or "".
-func (p *runPair) describeSharedViolation() string {
+// describeOtherViolation returns a sentence about the most important guarantee that both runs violate, or else about
+// a lesser one that only the changed run violates, if the headline is about none. Otherwise it returns "".
+func (p *runPair) describeOtherViolation(words wording) string {
+	sys := p.changed.World().System()
 	for _, i := range show.Violations(p.changed.Point) {
-		if property := &p.changed.World().System().Properties()[i]; slices.Contains(violatedAt(p.baseline.Point), property.ID) {
+		if property := &sys.Properties()[i]; slices.Contains(violatedAt(p.baseline.Point), property.ID) {
 			return "In both runs: " + property.Broke()
 		}
+	}
+
+	caused := p.changed.violationNotIn(p.baseline)
+	if caused != nil && p.findDifference().property == nil {
+		return "With " + words.cause + ": " + caused.Broke()
 	}
 	return ""
 }

@@ -48,7 +48,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"paxos", promised + "drop A1>P1; drop A2>P1; 30s", "Your 2 faults cost a timeout"},
 		{"paxos", promised + "crash A1; crash A2", "the cluster is blocked. P1's propose(pear) is blocked"},
 		{"paxos", promised + "crash P1; 9s; call P2 propose fig", "fig is chosen instead of pear. P1 crashed, which ended its request. No acceptor accepted pear."},
-		{"paxos", promised + "partition L1", "L1 still waits to learn"},
+		{"paxos", promised + "partition L1", "L1 never learns it. L1 missed votes"},
 		{"paxos -adopt-highest-vote", "call P1 propose pear; 9s; call P2 propose fig; crash L1", "Either way, fig and pear are chosen."},
 		{"quorum", "crash C; call c1 put k v via A at ONE", "every answer is the same, but v reached 2 of 3 replicas."},
 		{"quorum", "crash B; crash C; call c1 put k v via A", "c1's put(k, v) gets no result, but v reached 1 of 3 replicas. Faults 1 and 2 together are enough for that. Only A is up"},
