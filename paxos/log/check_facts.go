@@ -74,7 +74,8 @@ func (c *cluster) proposalVoters(facts engine.Facts, key string) set {
 func (c *cluster) describeChoosers(facts engine.Facts, slot int, value string) string {
 	var parts []string
 	for f := range slots.VotesIn(facts, slot) {
-		part := c.acceptors.Names(votes.For(c.acceptors, facts, f.Key, value)) + " in " + f.Key
+		n, _ := ballot.ParseAt(f.Key)
+		part := c.acceptors.Names(votes.For(c.acceptors, facts, f.Key, value)) + " in " + n.String()
 		if f.Value == value && isMajority(votes.For(c.acceptors, facts, f.Key, value), c.proposalVoters(facts, f.Key)) && !slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}

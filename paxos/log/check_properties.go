@@ -96,10 +96,16 @@ func reachabilityProperties() []engine.Property {
 func (c *cluster) checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	slot, _ := strconv.Atoi(fresh.Key)
 	for f := range before.With(factChosen, fresh.Key) {
-		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("in slot %d, '%s' is chosen (%s) and '%s' (%s)", slot,
-				f.Value, c.describeChoosers(before, slot, f.Value), fresh.Value, c.describeChoosers(before, slot, fresh.Value)))
+		if f.Value == fresh.Value {
+			continue
 		}
+
+		first, second := parseCommand(f.Value).opText(), parseCommand(fresh.Value).opText()
+		if first == second { // only their request IDs tell them apart
+			first, second = f.Value, fresh.Value
+		}
+		return engine.Breaks(fmt.Sprintf("in slot %d, '%s' is chosen (%s) and '%s' (%s)", slot,
+			first, c.describeChoosers(before, slot, f.Value), second, c.describeChoosers(before, slot, fresh.Value)))
 	}
 	return engine.Holds()
 }

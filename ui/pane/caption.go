@@ -180,6 +180,7 @@ func (v *View) momentCaption(t stepText) caption {
 		reason = "At step " + strconv.Itoa(m.Step) + ": " + reason
 	}
 	t.setCaption(m.Headline, reason)
+	t.blocked = omitSentences(t.blocked, m.Headline+" "+reason) // both may state what a crash puts at risk
 
 	// Any headline covers the node's own milestones. The headline of a decision covers the other milestones too.
 	coversAllMilestones := m.Kind == explain.Decided || (v.isShortCaption() && m.IsDecision())
@@ -197,6 +198,12 @@ func (v *View) momentCaption(t stepText) caption {
 		c.ink = canvas.Good
 	}
 	return c
+}
+
+// omitSentences returns text without the sentences that occur in other.
+func omitSentences(text, other string) string {
+	isRepeated := func(sentence string) bool { return strings.Contains(other, strings.TrimSpace(sentence)) }
+	return strings.TrimSpace(strings.Join(slices.DeleteFunc(strings.SplitAfter(text, ". "), isRepeated), ""))
 }
 
 // captionIndent returns the column of the caption's text, which leaves room for the step's number.

@@ -100,7 +100,7 @@ func (a *arranger) shareWidth(groups []*group, room int) map[*group]int {
 		}
 	}
 	tight := func(g *group) int { return g.tightWidth }
-	narrow(func(*group) int { return minSinkWidth }, func(g *group) bool { return g.role.Sink })
+	narrow(func(g *group) int { return max(minSinkWidth, g.wordWidth) }, func(g *group) bool { return g.role.Sink })
 	narrow(tight, func(g *group) bool { return g.role.Hub })
 	narrow(tight, func(*group) bool { return true })
 	slack := func(g *group) int {
@@ -259,6 +259,7 @@ func (a *arranger) sizeColumnCard(g *group, area Rect, ifTooShort cardStyle) slo
 
 	frameless := slot{Rect: area}
 	frameless.H = max(1, g.cardHeightIn(area, needed, desired))
+	frameless.isTabular = frameless.H == 1 && needed > 1 && area.Y > 0 && g.sharesMainFields() && g.fitsTable(frameless)
 
 	switch {
 	case linesInFrame >= needed:
@@ -331,10 +332,16 @@ func (a *arranger) addHeadings(c *arrangement) {
 	}
 	y := max(0, top-1)
 
+	// If a host plays several roles, as a proposer that is an acceptor too, no role's name suits just one column.
+	hasMixedHosts := slices.ContainsFunc(a.hosts, func(h *host) bool { return len(h.nodes) > 1 })
+
 	for _, g := range a.groups {
 		card := c.slots[g.hosts[0].index]
 		if card.isTabular {
 			c.headings = append(c.headings, g.tableHeading(card)...)
+			continue
+		}
+		if hasMixedHosts {
 			continue
 		}
 

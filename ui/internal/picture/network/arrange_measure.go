@@ -23,6 +23,7 @@ type group struct {
 
 	fullWidth, tightWidth int // the card widths at which rows fit in their full and in their tight form
 	titleWidth            int // the card width at which the name and the state fit into the top edge
+	wordWidth             int // the card width at which no word of up to maxValueWidth letters is broken
 	widthHint, linesHint  int
 	knowsOnlyInitialState bool // only the first state was measured, so the hints replace the samples
 	// labelWidth is the padding of labels, or -1 for none. It only grows during a run, so that values
@@ -54,6 +55,7 @@ func New(worlds ...*engine.World) *Network { return NewWithout("", worlds...) }
 // determines the system, and must not be nil.
 func NewWithout(hidden Hidden, worlds ...*engine.World) *Network {
 	n := newUnmeasured(worlds[0].System(), hidden)
+	n.initial = worlds[0]
 	samples := n.sampleStates(worlds)
 
 	// The layout depends on which groups ever have a log, and on which exchange messages.
@@ -117,8 +119,18 @@ func (n *Network) noteLogs(w *engine.World) {
 }
 
 // measureCards derives each group's card widths and common labels from some states of a run, beginning with the initial
-// state. Each group keeps one sample card of each size that occurs, up to maxSamples.
+// state.
 func (n *Network) measureCards(states []*engine.World) {
+	n.addSampleCards(states)
+	for _, g := range n.groups {
+		g.knowsOnlyInitialState = len(states) == 1 // as in a run without a script
+		g.headingLabels = g.sharedLabels()
+		g.measure()
+	}
+}
+
+// addSampleCards gives each group one sample card of each size that occurs in the states, up to maxSamples.
+func (n *Network) addSampleCards(states []*engine.World) {
 	var noFrame *facts // the cards are not drawn
 
 	seenSizes := map[string]bool{}
@@ -133,12 +145,6 @@ func (n *Network) measureCards(states []*engine.World) {
 				g.samples = append(g.samples, card)
 			}
 		}
-	}
-
-	for _, g := range n.groups {
-		g.knowsOnlyInitialState = len(states) == 1 // as in a run without a script
-		g.headingLabels = g.sharedLabels()
-		g.measure()
 	}
 }
 
@@ -247,6 +253,10 @@ func (g *group) measure() {
 		g.widthHint = max(g.widthHint, c.widthHint)
 		g.linesHint = max(g.linesHint, c.linesHint)
 		g.titleWidth = max(g.titleWidth, c.titleWidth())
+		for i := range c.rows {
+			word := c.rows[i].format(tightForm, noPadding).longestWord()
+			g.wordWidth = max(g.wordWidth, min(word, maxValueWidth)+frameWidth)
+		}
 	}
 
 	// If the samples are only from the start of the run, a host that can be elected will get a longer title later.

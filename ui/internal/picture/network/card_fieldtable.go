@@ -84,3 +84,10 @@ func (g *group) tableHeading(first slot) []Text {
 	name := Line{{Text: g.heading, Style: Muted}}
 	return []Text{{g.innerOf(first).X, y, labels}, {first.X - name.Width(), y, name}}
 }
+
+// fitsTable reports whether a card is wide enough for the labels above it, and for a last value such as "1.P1 pear★",
+// which is a little longer than its label.
+func (g *group) fitsTable(card slot) bool {
+	const overhang = 2
+	return g.innerOf(card).W >= Width(strings.Join(g.headingLabels, " "))+overhang
+}

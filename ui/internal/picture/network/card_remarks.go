@@ -148,7 +148,11 @@ func (cl *cardLayer) addRoleName(card *Card, h *host) {
 		name[0].Text = "  " + strings.ToUpper(name[0].Text)
 		place.left = place.right - name.Width()
 	} else {
-		place.left = card.Texts[0].X + card.Texts[0].Line.Width() // after the title
+		title := card.Texts[0]
+		if title.Line[len(title.Line)-1].Style&Filled != 0 { // its background covers the space after it
+			name[0].Text = " " + name[0].Text
+		}
+		place.left = title.X + title.Line.Width()
 		place.right = min(place.right, place.left+name.Width())
 	}
 	if x, found := card.findGap(place, card.Y, name.Width()); found {

@@ -748,7 +748,8 @@ func (ml *messageLayer) locateDots(d *messageDraft) (way Path, fraction float64)
 func (ml *messageLayer) placeDotsOnLane(group []*messageDraft, dots Line, fraction float64) bool {
 	width := dots.Width()
 	at, found := ml.findFixedPlace(group[0].route, width, fraction)
-	if !found || !ml.room.isFree(at.x, at.y, width) {
+	isBesideLink := found && !group[0].route.isOnLane(at) // a dot has no text that would say where it belongs
+	if !found || isBesideLink || !ml.room.isFree(at.x, at.y, width) {
 		return false
 	}
 

@@ -58,6 +58,7 @@ func (f *facts) readNotes() []cardNote {
 	// seem to be about the current request, so quorums are marked only while they are emphasized.
 	if f.keepsOldQuorums() || f.emphasizesQuorums() {
 		f.noteQuorums(notes)
+		f.clearLostQuorums(notes)
 	}
 
 	// The picker overwrites each host's note at most once. The steps are sorted newest first, so the newest wins.
@@ -66,6 +67,7 @@ func (f *facts) readNotes() []cardNote {
 	for _, step := range f.recent {
 		picker.offerStep(step)
 		picker.closeQuorums(step)
+		picker.closeAbandoned(step)
 	}
 	return picker.picked
 }
@@ -118,6 +120,16 @@ func (p *notePicker) closeQuorums(s recentStep) {
 		for _, id := range q.Nodes {
 			p.isFinal[p.byID[id].index] = true
 		}
+	}
+}
+
+// closeAbandoned ends the offers for a host that has timed out or crashed in a step. Its older decisions belong to
+// an attempt that is over, such as an earlier ballot.
+func (p *notePicker) closeAbandoned(s recentStep) {
+	c := s.Choice
+	isTimeout := c.Verb == engine.FireTimer && p.sys.Role(c.From).Timer(c.Kind).Bar
+	if isTimeout || c.Verb == engine.CrashHost {
+		p.isFinal[p.byID[c.From].index] = true
 	}
 }
 

@@ -1,6 +1,11 @@
 package network
 
-import "synod/engine"
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/ui/internal/playback/explain"
+)
 
 // lostDataSteps is the number of steps for which a card recalls that its host has lost data.
 const lostDataSteps = 60
@@ -23,6 +28,26 @@ func (f *facts) noteLostData() {
 			text := describeLostData(lost)
 			note.texts = []string{text + " at step " + itoa(p.Step), text}
 			note.style = Danger
+		}
+	}
+}
+
+// clearLostQuorums removes the badge of a quorum from each host that has lost its data since that quorum formed.
+// "accept quorum" would contradict a card without a vote.
+func (f *facts) clearLostQuorums(notes []cardNote) {
+	for p := f.At; p.Parent != nil && f.At.Step-p.Step < explain.QuorumLifetime; p = p.Parent {
+		c := p.Choice
+		if c.Verb != engine.CrashHost || c.Kind == "" || c.Kind == engine.Volatile {
+			continue
+		}
+
+		h, atCrash := f.byID[c.From], f.tracker.Quorums(p)
+		hasJoinedSince := func(q, old *engine.Quorum) bool {
+			isNew := q != nil && (old == nil || q.Tint != old.Tint || !slices.Equal(q.Nodes, old.Nodes))
+			return isNew && f.isAmong(h, q.Nodes)
+		}
+		if !hasJoinedSince(f.overlap.Write, atCrash.Write) && !hasJoinedSince(f.overlap.Read, atCrash.Read) {
+			notes[h.index] = cardNote{}
 		}
 	}
 }

@@ -321,7 +321,17 @@ func (r *reader) formatOpResult(w *engine.World, op *engine.Op, request engine.R
 // formatCall returns an operation without its options, such as put(x, 1).
 func (n *Network) formatCall(id engine.NodeID, name string, args []string) string {
 	args = n.operandsOf(id, name, n.sys.Protocol().NamedCall(name, n.nameHosts(id, name, args)))
+	if len(args) == 0 && n.hasOptionalOperand(id, name) { // "edit()" would look like an empty edit
+		return sanitize(name)
+	}
 	return sanitize(name + "(" + strings.Join(args, ", ") + ")")
+}
+
+// hasOptionalOperand reports whether the first argument of a call is an operand that may be left out.
+func (n *Network) hasOptionalOperand(id engine.NodeID, name string) bool {
+	return slices.ContainsFunc(n.sys.CallSpecs(id), func(spec engine.CallSpec) bool {
+		return spec.Name == name && len(spec.Args) > 0 && spec.Args[0].Optional && spec.Args[0].Name != "via"
+	})
 }
 
 // nameHosts returns the arguments of a call with each acceptor replaced by the host whose card shows it.

@@ -69,6 +69,9 @@ type Network struct {
 	names         *engine.Protocol
 	lastReadState *engine.World
 
+	initial    *engine.World // the first of the measured states
+	valueWidth int           // see makeRoomForValues
+
 	hidden      Hidden
 	hosts       []*host // in the order of the system
 	byID        map[engine.NodeID]*host
@@ -118,6 +121,7 @@ func (v *View) isObsolete(m *engine.Message) bool { return v.Spare != nil && v.S
 // Layout lays out one frame of w by h cells.
 func (n *Network) Layout(v *View, w, h int) *Picture {
 	view := n.completeView(v)
+	n.makeRoomForValues(view.World)
 
 	// A delivery is animated in two phases: the message arrives, and then the replies depart. During the first phase,
 	// the picture still shows the previous state.

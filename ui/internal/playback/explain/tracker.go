@@ -8,14 +8,14 @@ import (
 )
 
 const (
-	// quorumLifetime is the number of steps for which a quorum is shown at most.
-	quorumLifetime = 400
+	// QuorumLifetime is the number of steps for which a quorum is shown at most.
+	QuorumLifetime = 400
 	// maxLookBack is the number of steps that are read after a jump. Their states are all resident.
 	maxLookBack = timeline.Window - 1
 	// maxWrites is the number of write quorums that a read may be compared with.
 	maxWrites = 16
 	// maxCachedSteps and maxCachedQuorums bound the caches of a Tracker.
-	maxCachedSteps, maxCachedQuorums = 128, 4 * quorumLifetime
+	maxCachedSteps, maxCachedQuorums = 128, 4 * QuorumLifetime
 )
 
 // Overlap is the last write quorum of a key, and the read quorum that has followed it. Either may be
@@ -69,7 +69,7 @@ func (t *Tracker) Step(p *timeline.Point) *engine.Step {
 // Quorums returns the named quorums at p, for the key that the last one was about.
 func (t *Tracker) Quorums(p *timeline.Point) Overlap {
 	recent := t.quorumsAt(p)
-	isShown := func(q datedQuorum) bool { return q.Quorum != nil && p.Step-q.step < quorumLifetime }
+	isShown := func(q datedQuorum) bool { return q.Quorum != nil && p.Step-q.step < QuorumLifetime }
 	latest := recent.latest
 	switch {
 	case !isShown(latest):
@@ -103,7 +103,7 @@ func (t *Tracker) quorumsAt(p *timeline.Point) recentQuorums {
 	for i, q := range slices.Backward(path) {
 		recent = recent.withStep(t.Step(q), q.Step)
 		// After a jump, the first summaries may lack a quorum from before the path.
-		if len(path) < maxLookBack || len(path)-i >= quorumLifetime {
+		if len(path) < maxLookBack || len(path)-i >= QuorumLifetime {
 			t.quorums[q] = recent
 		}
 	}
