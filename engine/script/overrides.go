@@ -227,7 +227,9 @@ var (
 
 // splitOverrides returns the words of a text such as "N = 5, R=3 -RULE".
 func splitOverrides(overrides string) []string {
-	return strings.Fields(commaBeforeSetting.ReplaceAllString(spacedEquals.ReplaceAllString(text.Plain(overrides), "="), " $1"))
+	overrides = spacedEquals.ReplaceAllString(text.Plain(overrides), "=")
+	overrides = quotedSetting.ReplaceAllString(overrides, "=$1$2")
+	return strings.Fields(commaBeforeSetting.ReplaceAllString(overrides, " $1"))
 }
 
 // Changed reports whether the script has overrides of its file's configuration; see Under.
