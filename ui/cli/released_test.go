@@ -78,6 +78,7 @@ func publicInterface(t *testing.T) []string {
 	addChapterTitles(t, add)
 	for _, line := range []string{
 		"run promise-lost --json", "run most-frequent-wins --json", "run raft-figure-8 --json", "list --json", "check promise-lost --at 5 --json", "check first-steps --json",
+		"check basic-paxos --json", // its follow-up searches do not all finish
 		"check chosen-but-unknown --at chosen --node P2 --unknown chosen() --json", "walk promise-lost --runs 2000 --seed 7 --json",
 		"walk fixed-pause --timed --runs 20 --seed 7 --json", "course export", "quorum --n 5 --r 2 --w 4 --p 0.01 --json",
 		"quorum --sets A1+A2,A2+A3,A1+A3 --partition A1+A2,A3 --json", "staleness --n 3 --r 1 --w 1 --latency lnkd-disk --trials 2000 --json",
