@@ -36,7 +36,10 @@ func (a *app) update(msg tea.Msg) tea.Cmd {
 			r.View.Cache.Changed()
 		}
 		return a.lecture.WatchAudience()
-	case tea.KeyPressMsg, tea.MouseClickMsg, tea.MouseWheelMsg:
+	case tea.KeyPressMsg, tea.MouseClickMsg, tea.MouseWheelMsg, tea.PasteMsg:
+		if a.runScreen.FinishStride() {
+			a.Invalidate()
+		}
 		if s, ok := a.front.(screen.Preparer); ok && !a.upToDate {
 			s.PrepareInput()
 		}

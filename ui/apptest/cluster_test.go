@@ -234,7 +234,7 @@ func TestReplayKeepsRecordedTiming(t *testing.T) {
 	})
 }
 
-func TestFilmOfClusterKeepsItsDuration(t *testing.T) {
+func TestFilmOfClusterMovesAndPauses(t *testing.T) {
 	recording := recordCluster(t, "paxos", 3*time.Second)
 	film, err := ui.Film(Options{Open: recording, Motion: true, Speed: 1}, 80, 24, export.Stretch{Last: recording.Choices()})
 	if err != nil {
@@ -245,14 +245,14 @@ func TestFilmOfClusterKeepsItsDuration(t *testing.T) {
 	pauses := 0
 	for f := range film.Frames {
 		screens = append(screens, frameText(f))
-		if f.Hold <= time.Second/20 { // the time between two frames of moving messages
+		if f.Hold <= time.Second/4 { // the longest time between two frames of moving messages
 			moving += f.Hold
 		} else {
 			pauses++
 		}
 	}
-	if len(screens) != film.Count || moving < 2*time.Second || moving > 3500*time.Millisecond || pauses < 2 {
-		t.Errorf("got %d frames with %v of motion and %d pauses, want %d with about 3 s, and pauses at a key moment and the end", len(screens), moving, pauses, film.Count)
+	if len(screens) != film.Count || moving < 3*time.Second || pauses < 2 {
+		t.Errorf("got %d frames with %v of motion and %d pauses, want %d with at least 3 s, and pauses at a key moment and the end", len(screens), moving, pauses, film.Count)
 	}
 	if last := screens[len(screens)-1]; strings.Contains(last, "? menu") || strings.Count(last, "\n") != 24 {
 		t.Errorf("want 24 rows without a key bar, got\n%s", last)

@@ -148,7 +148,7 @@ func TestClickerLeavesOutAnUndoneFault(t *testing.T) {
 	p.expect("A read after a missed write")
 }
 
-func TestClassicFiguresStopAtEveryNoteWithinTwentyPresses(t *testing.T) {
+func TestClassicFiguresStopAtEveryNoteWithinTwoDozenPresses(t *testing.T) {
 	figures := 0
 	for _, preset := range presets.All() {
 		if preset.Script.Head.Group != "Classic figures" {
@@ -163,8 +163,8 @@ func TestClassicFiguresStopAtEveryNoteWithinTwentyPresses(t *testing.T) {
 			words = append(words, strings.Fields(strings.ReplaceAll(p.screenText(), "┃", ""))...)
 			stops = append(stops, run.Time.Cursor().Step)
 		}
-		if len(stops) > 20 {
-			t.Errorf("%s takes %d presses, want at most 20: %v", preset.Name, len(stops), stops)
+		if len(stops) > 24 {
+			t.Errorf("%s takes %d presses, want at most 24: %v", preset.Name, len(stops), stops)
 		}
 
 		shown := strings.Join(words, " ")

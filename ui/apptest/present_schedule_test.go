@@ -47,9 +47,8 @@ func TestRunningClusterStandsStillForAtMostAThirdOfItsFirstMinute(t *testing.T) 
 	for _, config := range testenv.Sample(t, []string{"paxos", "quorum", "raft"}, 1) {
 		for seed := range uint64(testenv.Pick(1, 4)) {
 			withHoldingCluster(t, config, Options{Play: &ui.Simulation{Seed: seed + 1, Clients: true}}, func(p *program) {
-				const samples = int(time.Minute / stillFrame)
-				still := 0
-				for range samples {
+				still, samples := 0, 0
+				for ; samples < int(time.Minute/stillFrame) && !p.session().Idle(); samples++ { // Paxos finishes earlier
 					before := p.session().Sim.Frame().Now
 					if p.wait(stillFrame).session().Sim.Frame().Now-before < stillFrame/20 {
 						still++

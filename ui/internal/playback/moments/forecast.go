@@ -3,6 +3,7 @@ package moments
 import (
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/playback/delay"
 )
 
 // Forecast finds the key moments in the part of a script that has not been played yet. It plays that
@@ -73,6 +74,11 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 func (f *Forecast) Add(next *timeline.Point) *Moment {
 	f.found = f.found.advanceTo(next)
 	return f.found.latest
+}
+
+// AfterDelays is like Index.AfterDelays. p must be the step that was added last.
+func (f *Forecast) AfterDelays(p *timeline.Point, delayed delay.Set) *Moment {
+	return f.found.addDelays(p, delayed).latest
 }
 
 // flushText turns the narration and chapter titles collected at the current point into one note, and empties f.text.

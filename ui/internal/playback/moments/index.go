@@ -389,7 +389,7 @@ func ReadingTime(text string) time.Duration {
 	return max(minHold, total)
 }
 
-// Hold returns how long the picture stands still at m: 0 if it is no stop. Of a repetition only the
+// Hold returns how long the caption of m stays: 0 if it is no stop. Of a repetition only the
 // headline is read, since its reason is known.
 func (m *Moment) Hold() time.Duration {
 	switch {

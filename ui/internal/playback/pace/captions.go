@@ -23,18 +23,18 @@ type captionTrack struct {
 // mayChange reports whether step i may yet lose its caption, or get a longer hold.
 func (t *captionTrack) mayChange(i int) bool { return t.unread > 0 && t.from <= i }
 
-// assign sets the caption of the newest of the steps, and holds the picture for it if it is a stop or the
-// last step.
-func (t *captionTrack) assign(steps []*Step, pauses, isLast bool) {
+// assign sets the caption of the newest of the steps, and holds the picture for it if it is the last step. held is the
+// caption for which a hold begins at that step, or nil.
+func (t *captionTrack) assign(steps []*Step, held *moments.Moment, isLast bool) {
 	st := steps[len(steps)-1]
 	m := st.Moment
 	switch {
 	case st.Text != nil || !st.isForward:
 		t.replace(steps, nil)
 	case m == nil:
-	case m.IsStop() && pauses:
-		t.replace(steps, shorten(m, m.Hold()))
-		st.Holds[0] = max(st.Holds[0], t.unread)
+	case held != nil:
+		t.replace(steps, held)
+		t.isEssential = true
 	case hasEssentialMoment(st):
 		t.replace(steps, shorten(m, 0))
 		t.isEssential = true

@@ -57,10 +57,10 @@ func TestShortClipKeepsEssentialCaptions(t *testing.T) {
 	}
 }
 
-func TestIdleTimeIsCutOnlyFromShortenedClips(t *testing.T) {
+func TestIdleTimeIsCut(t *testing.T) {
 	s := recordCrash(t, "paxos", "A3", 4)
-	whole, short := scheduleOf(t, s, script.Head{}), scheduleOf(t, s, script.Head{NoPauses: true})
-	if moving := whole.Length() - whole.Pauses(); moving < 19*time.Second || short.Length() > moving-2*time.Second {
-		t.Errorf("the run moves for %v, and lasts %v without pauses; want about 20 s, and less", moving, short.Length())
+	whole := scheduleOf(t, s, script.Head{})
+	if moving := whole.Length() - whole.Pauses(); moving < 5*time.Second || moving > 15*time.Second {
+		t.Errorf("20 s with a long wait for a timeout take %v without the pauses, want 5 to 15 s", moving)
 	}
 }

@@ -4,7 +4,6 @@
 package pace
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -26,12 +25,10 @@ type Pacer struct {
 	session *run.Session
 	label   LabelFunc
 
-	seen    *timeline.Point // the last point that has been considered for a hold
-	held    *moments.Moment // whose caption is being held, or nil
-	waiting *moments.Moment // a stop that the cluster has passed under that caption, or nil
-	left    time.Duration   // of the hold
-	rate    float64         // the simulated time that passes in a unit of real time, during the hold
-	budget  time.Duration   // the simulated time that may still pass during it
+	seen *timeline.Point // the last point that has been considered for a hold
+	held *moments.Moment // whose caption is being held, or nil
+	hold hold
+	left time.Duration // of the hold
 
 	lookahead lookahead
 }
@@ -60,71 +57,56 @@ func (p *Pacer) Elapse(elapsed time.Duration, speed float64) (result action.Resu
 	return p.session.ElapseUntil(simulated, p.holdIfDue)
 }
 
-// A hold begins with a still picture of its moment. The rest is in slow motion, at a rate that is within these
-// bounds unless the stops follow each other too closely.
-const (
-	stillTime                = 600 * time.Millisecond
-	minSlowRate, maxSlowRate = 0.1, 0.5
-)
-
 // elapseSlowly lets some real time of a hold pass. The cluster moves on under the caption.
 func (p *Pacer) elapseSlowly(elapsed time.Duration, speed float64) (result action.Result, on bool) {
+	before := p.hold.length() - p.left
 	p.left -= elapsed
-	if p.held.Hold()-p.left <= stillTime || p.budget <= 0 {
+	advance := p.hold.advanceAt(before+elapsed) - p.hold.advanceAt(before)
+	if advance == 0 {
 		return action.Result{}, true
 	}
 
-	simulated := min(p.budget, time.Duration(float64(elapsed)*p.rate*speed))
-	p.budget -= simulated
-	return p.session.ElapseUntil(simulated, func() bool {
-		stop := p.stopAtCursor()
-		if stop != nil && (p.waiting != nil || stop.Note != nil) { // findBudget cannot foresee a note or a request
+	return p.session.ElapseUntil(time.Duration(float64(advance)*speed), func() bool {
+		if p.stopAtCursor() != nil { // timeUntilStop cannot foresee a note or a request
 			return p.holdIfDue()
 		}
-		p.seen, p.waiting = p.session.Time.Cursor(), cmp.Or(p.waiting, stop)
+		p.seen = p.session.Time.Cursor()
 		return false
 	})
 }
 
-// findBudget returns the simulated time that may pass under the held caption. That is the time until the next stop.
-// If this would look like a standstill, the cluster passes that one stop, whose caption then has to wait. A note is
-// shown only at its own step, so no time passes.
-func (p *Pacer) findBudget() time.Duration {
-	const maxSteps = 40
+// timeUntilStop returns the simulated time that can pass before the stop after the held one, or the limit if that is
+// less. A note is shown only at its own step, so no time can pass under it.
+func (p *Pacer) timeUntilStop(limit time.Duration) time.Duration {
+	const maxSteps = 100
 	s, at := p.session, p.session.Time.Cursor()
 	if p.held.Note != nil || !at.Timing.Timed() {
 		return 0
 	}
 
-	fork := s.Sim.Fork(at)
-	fork.Instructions = s.Sim.Instructions()
-	now, slowTime := fork.Now()+s.Sim.Frame().Elapsed, float64(p.held.Hold()-stillTime)
-	least, budget := time.Duration(minSlowRate*slowTime), time.Duration(maxSlowRate*slowTime)
-
-	forecast, last := s.Moments.NewForecast(at, nil), p.held
-	for i := 0; i < maxSteps && fork.Step() && fork.Now()-now <= budget; i++ {
-		m := forecast.Add(fork.Point)
-		if m == nil || m.Step != fork.Point.Step || m.First == last.First || !m.IsStop() {
-			continue
-		}
-
-		untilStop := fork.Now() - now - time.Millisecond
-		if untilStop >= least || last != p.held {
-			return max(0, untilStop)
-		}
-		budget, last = least, m
+	continuation := p.scheduledAfter
+	if s.Inputs.IsWhatIf(at) && s.IsReplaying() {
+		continuation = s.Inputs.StepsAfter
 	}
-	return budget
+
+	// The clock stops just short of a step, which would otherwise be taken.
+	until, steps := -s.Sim.Frame().Elapsed-time.Millisecond, 0
+	for st := range p.stepsAhead(continuation) {
+		until += delayOf(st.Point)
+		steps++
+
+		m := st.newMoment()
+		if until >= limit || steps == maxSteps || st.Text != nil || (m != nil && m.IsStop()) {
+			return max(0, min(until, limit))
+		}
+	}
+	return limit
 }
 
-// holdIfDue starts a hold if the cursor has come to a stop, or if it is the turn of a waiting caption. It reports
-// whether a hold is in force.
+// holdIfDue starts a hold if the cursor has come to a stop. It reports whether a hold is in force.
 func (p *Pacer) holdIfDue() bool {
-	switch {
-	case p.session.Time.Cursor() != p.seen:
+	if p.session.Time.Cursor() != p.seen {
 		p.startHold(p.stopAtCursor())
-	case p.left <= 0 && p.waiting != nil:
-		p.startHold(p.waiting)
 	}
 	return p.left > 0
 }
@@ -136,23 +118,22 @@ func (p *Pacer) startHold(m *moments.Moment) {
 		return
 	}
 	p.held, p.left = m, m.Hold()
-	p.budget = p.findBudget()
-	p.rate = float64(p.budget) / float64(p.left-stillTime)
+	p.hold = newHold(p.left, p.timeUntilStop(maxAdvance(p.left)))
 }
 
 // Release ends any hold. There will be none at the cursor, where the user has had time to read.
 func (p *Pacer) Release() {
 	p.seen = p.session.Time.Cursor()
-	p.held, p.waiting, p.left = nil, nil, 0
+	p.held, p.left = nil, 0
 }
 
 // Holding returns the moment whose caption is held and the part of the hold that is left, from 1
 // to 0. The moment is nil if there is no hold.
 func (p *Pacer) Holding() (m *moments.Moment, left float64) {
-	if (p.left <= 0 && p.waiting == nil) || p.seen != p.session.Time.Cursor() {
+	if p.left <= 0 || p.seen != p.session.Time.Cursor() {
 		return nil, 0
 	}
-	return p.held, float64(max(0, p.left)) / float64(p.held.Hold())
+	return p.held, float64(p.left) / float64(p.hold.length())
 }
 
 func (p *Pacer) hasOnlyRoutineMessages() bool {
@@ -244,11 +225,13 @@ func (p *Pacer) NextStop() (step int, known bool) {
 // MaxSearchSteps is how far PlayToNext looks for a key moment.
 const MaxSearchSteps = 300
 
+// routineStride is the number of steps after which a routine moment will do for a stop.
+const routineStride = 60
+
 // PlayToNext takes the steps of autoplay up to the next key moment. A routine one ends it only if no
 // stop follows soon, so that a steady cluster moves on in small strides. found is false if it ended
 // for another reason, which the result then may give.
 func (p *Pacer) PlayToNext() (result action.Result, found bool) {
-	const routineStride = 60
 	s := p.session
 	for steps := range MaxSearchSteps {
 		before := s.Time.Cursor()

@@ -145,8 +145,7 @@ func (p *Player) MoveTo(to Position) {
 	p.settleQuestions(to.Phase)
 	p.at = to
 	if to.Phase == len(p.Step().Holds) && to.Elapsed > 0 {
-		simulated := float64(to.Elapsed.Milliseconds()) * float64(p.Step().delay) / float64(p.Step().Travel)
-		p.session.Sim.Pass(p.session.Sim.Until(timeline.Timing{Delay: int64(simulated)}))
+		passTimeUpTo(p.session, p.Step().simulatedAt(to.Elapsed))
 	}
 }
 

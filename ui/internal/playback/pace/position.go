@@ -51,26 +51,49 @@ func (s *Schedule) TimeAt(p Position) time.Duration {
 	return at
 }
 
-// maxGlide is the time in which the messages of a step without timing move to their new places.
-const maxGlide = 500 * time.Millisecond
+const (
+	// maxGlide is the time in which the messages of a step without timing move to their new places.
+	maxGlide = 3 * time.Second
+	// maxGlideFrames and maxSlowInterval limit the frames of slow movements, most of which would repeat the one before.
+	maxGlideFrames  = 15
+	maxSlowInterval = 250 * time.Millisecond
+)
 
-// Glide returns the part of that movement which is still to come at a position, from 1 down to 0.
-func (s *Schedule) Glide(p Position) float64 {
+// glideLength returns how long the messages at a position's step glide, or 0 if they do not.
+func (s *Schedule) glideLength(p Position) time.Duration {
 	st := s.Step(p.Step)
 	if p.Step == 0 || p.Phase > 0 || !st.isForward || st.isTimed() {
 		return 0
 	}
-	return max(0, 1-float64(p.Elapsed)/float64(min(maxGlide, st.Holds[0]/2+1)))
+	return min(maxGlide, multiply(st.Holds[0], 0.75))
 }
 
-// FrameLength returns how long the picture at a position stays: up to the end of a hold or, while the
-// cluster runs, for the interval or up to the next hold.
+// Glide returns the part of that movement which is still to come at a position, from 1 down to 0. It begins fast,
+// because the picture shows what the caption says only once the step's own message has arrived.
+func (s *Schedule) Glide(p Position) float64 {
+	length := s.glideLength(p)
+	if p.Elapsed >= length {
+		return 0
+	}
+	left := 1 - float64(p.Elapsed)/float64(length)
+	return left * left
+}
+
+// FrameLength returns how long the picture at a position stays: up to the end of a hold or, while messages
+// move, for the interval or up to the next hold. Slow movements get longer intervals.
 func (s *Schedule) FrameLength(p Position, interval time.Duration) time.Duration {
 	st := s.Step(p.Step)
 	left := st.phaseLength(p.Phase) - p.Elapsed
-	if p.Phase < len(st.Holds) {
+	switch glide := s.glideLength(p); {
+	case p.Elapsed < glide:
+		return min(left, max(interval, multiply(glide, 1.0/maxGlideFrames)))
+	case p.Phase < len(st.Holds):
 		return left
+	case p.Elapsed < st.slow.length():
+		slowness := float64(st.slow.length()) / float64(st.slow.advance)
+		interval = max(interval, min(maxSlowInterval, multiply(interval, slowness)))
 	}
+
 	for i := p.Step + 1; left < interval && s.Step(i) != nil && s.Step(i).Holds[0] == 0; i++ {
 		left += s.Step(i).Travel
 	}
@@ -83,9 +106,6 @@ func (s *Schedule) Frames(interval time.Duration) iter.Seq2[Position, time.Durat
 		var length time.Duration
 		for p, on := s.Advance(Position{}, 0); on; p, on = s.Advance(p, length) {
 			length = s.FrameLength(p, interval)
-			if s.Glide(p) > 0 {
-				length = min(length, interval)
-			}
 			if !yield(p, length) {
 				return
 			}

@@ -17,16 +17,20 @@ import (
 // animations all follow it, so they agree. It is computed only as far as it is asked for.
 //
 // Steps keep their recorded time, or take a second, divided by the header's speed. The picture stands
-// still until the author's text can be read and, unless the header turns pauses off, at key moments.
+// still until the author's text can be read. Unless the header turns pauses off, each stop has a hold.
 type Schedule struct {
 	reader      *stepReader
 	first, last int // the numbers of moves before the first and the last step
 	speed       float64
 	pauses      bool
+	standsStill bool // nothing moves during a hold
 
 	steps      []*Step
 	isComplete bool
 	motion     time.Duration // the length of the steps without any pause
+	hold       hold          // the latest
+	advanced   time.Duration // how much of hold.advance the steps have used
+	stops      stopFinder
 	captions   captionTrack
 	action     string
 	actionLeft time.Duration
@@ -37,14 +41,15 @@ const ToEnd = math.MaxInt
 
 const (
 	untimedStep = time.Second
-	maxIdle     = time.Second
+	maxIdle     = time.Second             // how much is shown of a stretch without messages
 	actionTime  = 2500 * time.Millisecond // how long a fault's key is shown
 )
 
 // NewSchedule returns the schedule from one move of a script to another; 0 is the start. It ignores
 // the header's trim.
 func NewSchedule(s *script.Script, start *engine.World, first, last int) *Schedule {
-	return &Schedule{reader: newStepReader(s, start), first: first, last: last, speed: cmp.Or(s.Head.Speed, 1), pauses: !s.Head.NoPauses}
+	whole := Schedule{reader: newStepReader(s, start), last: last, speed: cmp.Or(s.Head.Speed, 1), pauses: !s.Head.NoPauses}
+	return whole.From(first)
 }
 
 // ScheduleOf returns the playback schedule of a script as exports show it: without undone or removed branches,
@@ -128,7 +133,16 @@ func AtSpeed(s *script.Script, factor float64, noPauses bool) *script.Script {
 
 // From returns the schedule that starts at step i of this one.
 func (s *Schedule) From(i int) *Schedule {
-	return &Schedule{reader: s.reader, first: s.first + i, last: s.last, speed: s.speed, pauses: s.pauses}
+	stops := stopFinder{hasNotes: s.reader.hasNotes}
+	return &Schedule{reader: s.reader, first: s.first + i, last: s.last, speed: s.speed, pauses: s.pauses, stops: stops}
+}
+
+// WithoutMotion returns the schedule for an animation in which each step is one frame with a caption of its own. The
+// frame of a stop then has to stay for the whole hold.
+func (s *Schedule) WithoutMotion() *Schedule {
+	still := s.From(0)
+	still.standsStill = true
+	return still
 }
 
 // IsNarrated reports whether the script has narration or a question.
@@ -159,7 +173,7 @@ func (s *Schedule) Length() (length time.Duration) {
 	return length
 }
 
-// Pauses returns the part of the length for which the picture stands still, so that a text can be read.
+// Pauses returns how much longer playing takes because the picture waits or slows down for a text to be read.
 func (s *Schedule) Pauses() time.Duration {
 	length := s.Length() // it plans the steps
 	return length - s.motion
@@ -168,36 +182,35 @@ func (s *Schedule) Pauses() time.Duration {
 // planStep adds the next step.
 func (s *Schedule) planStep() {
 	moves := s.first + len(s.steps)
-	st := s.reader.read(moves)
-	var next *Step
-	if moves < s.last {
-		next = s.reader.read(moves + 1)
-	}
+	st, next := s.reader.read(moves), s.readAfter(moves)
 	s.isComplete = next == nil
 	if st == nil {
 		return
 	}
-	s.reader.findMoment(st, next)
+	st.findMoment(next)
+	s.reader.addChapter(st)
 	var previous *Step
 	if len(s.steps) > 0 {
 		previous = s.steps[len(s.steps)-1]
 		s.reader.announceRewind(st, moves)
 	}
-	st.IsStop = s.reader.isStop(previous, st, next)
+	st.IsStop = s.stops.visit(previous, st, next)
 
 	st.Holds = readingTimes(st.Text)
 	switch {
 	case next != nil && s.reader.isPassedOver(moves): // it takes no time
 	case next != nil && next.isTimed():
-		st.delay = time.Duration(next.Point.Timing.Delay) * time.Millisecond
-		st.Travel = s.scale(s.cutIdleTime(st))
+		st.delay, st.Travel = delayOf(next.Point), s.travelTime(next)
 		s.motion += st.Travel
 	default:
 		st.Holds[0] = max(st.Holds[0], s.scale(untimedStep))
 		s.motion += s.scale(untimedStep)
 	}
+
+	held := s.beginHold(st, moves)
+	s.slowDown(st)
 	s.steps = append(s.steps, st)
-	s.captions.assign(s.steps, s.pauses, s.isComplete)
+	s.captions.assign(s.steps, held, s.isComplete)
 
 	if st.Action != "" {
 		s.action, s.actionLeft = st.Action, actionTime
@@ -208,19 +221,61 @@ func (s *Schedule) planStep() {
 	s.actionLeft -= st.Length()
 }
 
-// cutIdleTime returns the simulated time that is shown after a step. A schedule that is faster than normal or
-// has no pauses shows at most maxIdle of a stretch without messages.
-func (s *Schedule) cutIdleTime(st *Step) time.Duration {
-	if (s.pauses && s.speed <= 1) || st.Point.State().InFlight() > 0 {
-		return st.delay
+// readAfter returns the step that follows so many moves, or nil if the schedule ends there.
+func (s *Schedule) readAfter(moves int) *Step {
+	if moves >= s.last {
+		return nil
 	}
-	return min(st.delay, maxIdle)
+	return s.reader.read(moves + 1)
 }
 
-// scale returns how long d lasts at the schedule's speed, in the milliseconds that every format can hold.
-func (s *Schedule) scale(d time.Duration) time.Duration {
-	return time.Duration(float64(d) / s.speed).Round(time.Millisecond)
+// beginHold begins a hold if st, the step after so many moves, is a stop without a text. It returns the caption
+// that is held, or nil.
+func (s *Schedule) beginHold(st *Step, moves int) *moments.Moment {
+	m := st.Moment
+	if !s.pauses || st.Text != nil || !st.isForward || m == nil || !m.IsStop() {
+		return nil
+	}
+
+	caption := shorten(m, m.Hold())
+	length := moments.ReadingTime(CaptionText(caption))
+	s.hold, s.advanced = newHold(length, s.timeUntilStop(moves, maxAdvance(length))), 0
+	st.Holds[0] = max(st.Holds[0], s.hold.still)
+	return caption
 }
+
+// timeUntilStop returns how long the run can move on at normal speed after so many moves, before it comes to a step
+// that needs a caption of its own. It looks no further than the limit.
+func (s *Schedule) timeUntilStop(moves int, limit time.Duration) (until time.Duration) {
+	for ; until < limit && !s.standsStill; moves++ {
+		next := s.readAfter(moves)
+		if next == nil || !next.isTimed() {
+			break
+		}
+		until += s.travelTime(next)
+
+		next.Moment = next.newMoment()
+		needsCaption := next.Moment != nil && (next.Moment.IsStop() || hasEssentialMoment(next))
+		if needsCaption || next.Text != nil {
+			break
+		}
+	}
+	return until
+}
+
+// slowDown lengthens the part of a step's Travel that lies within the latest hold.
+func (s *Schedule) slowDown(st *Step) {
+	advance := min(st.Travel, s.hold.advance-s.advanced)
+	st.slow = hold{slow: s.hold.timeFor(s.advanced+advance) - s.hold.timeFor(s.advanced), advance: advance}
+	st.Travel += st.slow.length() - advance
+	s.advanced += advance
+}
+
+// travelTime returns the time from the step before a timed one to that step, without slow motion.
+func (s *Schedule) travelTime(to *Step) time.Duration { return s.scale(shownDelay(to.Point, maxIdle)) }
+
+// scale returns how long d lasts at the schedule's speed.
+func (s *Schedule) scale(d time.Duration) time.Duration { return multiply(d, 1/s.speed) }
 
 // readingTimes returns the Holds for the author's text at a step.
 func readingTimes(text []*script.Entry) []time.Duration {

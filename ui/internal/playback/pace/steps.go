@@ -37,6 +37,7 @@ type Step struct {
 	Travel time.Duration
 
 	delay        time.Duration   // the simulated time that passes during Travel
+	slow         hold            // the first part of Travel, which is in slow motion under a caption
 	isForward    bool            // the move is a step, not a "back"
 	isJump       bool            // the move is a "back"
 	hasTrial     bool            // a lesson asks for a search here
@@ -50,6 +51,12 @@ func (st *Step) Length() time.Duration {
 		length += hold
 	}
 	return length
+}
+
+// simulatedAt returns the simulated time that has passed after some of the step's Travel.
+func (st *Step) simulatedAt(elapsed time.Duration) time.Duration {
+	atNormalSpeed := func(d time.Duration) time.Duration { return st.slow.advanceAt(d) + max(0, d-st.slow.length()) }
+	return rescale(atNormalSpeed(elapsed), atNormalSpeed(st.Travel), st.delay)
 }
 
 // isTimed reports whether the move to the step took simulated time.
@@ -225,26 +232,36 @@ func nameTarget(p *timeline.Point) string {
 	return target
 }
 
-// findMoment sets st.Moment if a key moment, which may span several steps, ends at st. In a script without
-// narration or chapters, an important moment also begins a chapter. next is the following step, or nil.
-func (r *stepReader) findMoment(st, next *Step) {
-	m := st.latestMoment
-	reachesThisStep := m != nil && m.Stop == st.Point.Step
-	if !reachesThisStep {
-		return
+// newMoment returns the key moment that begins at st or that st directly continues, or nil.
+func (st *Step) newMoment() *moments.Moment {
+	if m := st.latestMoment; m != nil && m.Stop == st.Point.Step {
+		return m
 	}
-	if next != nil && next.latestMoment != nil {
+	return nil
+}
+
+// findMoment sets st.Moment if a key moment, which may span several steps, ends at st. next is the following step, or nil.
+func (st *Step) findMoment(next *Step) {
+	m := st.newMoment()
+	if m != nil && next != nil && next.latestMoment != nil {
 		continuesInNextStep := next.latestMoment.First == m.First && next.latestMoment.Stop > m.Stop
 		if continuesInNextStep {
 			return
 		}
 	}
 	st.Moment = m
+}
+
+// addChapter makes an important key moment begin a chapter, in a script without narration or chapters.
+func (r *stepReader) addChapter(st *Step) {
+	m := st.Moment
+	if m == nil || r.isNarrated || r.hasChapters {
+		return
+	}
 
 	isDecisionOrHigher := m.Class() <= moments.Decision // the most important class has the lowest value
 	hasTimelineLabel := m.Mark != ""
-	isImportant := m.IsStop() && (isDecisionOrHigher || hasTimelineLabel)
-	if isImportant && !r.isNarrated && !r.hasChapters {
+	if m.IsStop() && (isDecisionOrHigher || hasTimelineLabel) {
 		st.Chapters = []string{strings.TrimSuffix(m.Headline, ".")}
 	}
 }

@@ -5,15 +5,40 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/show"
 )
 
 // This file has the stops of a schedule: the steps that a presenter's clicker moves between.
 
-// isStop reports whether a clicker pauses at st. previous and next are its neighbours, or nil.
-func (r *stepReader) isStop(previous, st, next *Step) bool {
+// stopFinder decides which of the steps of a run are stops. It must visit them in order.
+type stopFinder struct {
+	hasNotes bool            // the run has narration
+	last     *moments.Moment // the key moment of the last stop, or nil
+}
+
+// visit reports whether a clicker pauses at st. previous and next are its neighbours, or nil.
+func (f *stopFinder) visit(previous, st, next *Step) bool {
+	if !f.isStop(previous, st, next) {
+		return false
+	}
+	f.last = st.newMoment()
+	return true
+}
+
+// isNews reports whether m is worth a stop, and does not repeat the caption of the last one. A moment that
+// was still incomplete there is no repetition of itself.
+func (f *stopFinder) isNews(m *moments.Moment) bool {
+	if m == nil || !m.IsStop() {
+		return false
+	}
+	return f.last == nil || f.last.First == m.First || !m.Repeats(f.last.Moment)
+}
+
+func (f *stopFinder) isStop(previous, st, next *Step) bool {
 	switch {
 	case previous == nil, next == nil, st.Announcement != nil:
 		return true
@@ -21,15 +46,17 @@ func (r *stepReader) isStop(previous, st, next *Step) bool {
 		return st.Text != nil
 	case next.isJump: // an ending
 		return true
+	case st.Point.Choice.Verb == engine.CallOp: // the steps after it make no sense to a class that has missed it
+		return true
 	case st.isTimed():
-		return st.Text != nil || st.hasTrial || (st.Moment != nil && st.Moment.IsStop())
-	case !r.hasNotes:
+		return st.Text != nil || st.hasTrial || f.isNews(st.Moment)
+	case !f.hasNotes:
 		return true
 	}
 
 	// A chapter's title is shown with its first step, and a question is answered by the step after it.
 	followsHeading := previous.has(script.Chapter) || previous.has(script.Ask)
-	return followsHeading || st.has(script.Narrate) || st.has(script.Ask) || st.has(script.Evidence) || st.hasTrial || st.isDecisive()
+	return followsHeading || st.has(script.Narrate) || st.has(script.Ask) || st.has(script.Evidence) || st.hasTrial || f.isDecisive(st)
 }
 
 func (st *Step) has(kind script.EntryKind) bool {
@@ -38,7 +65,7 @@ func (st *Step) has(kind script.EntryKind) bool {
 
 // isDecisive reports whether a step of a narrated script deserves a pause even without a note: it decides a
 // value, violates an invariant, or begins an important key moment.
-func (st *Step) isDecisive() bool {
+func (f *stopFinder) isDecisive(st *Step) bool {
 	if show.Climax(st.Point) {
 		return true
 	}
@@ -48,7 +75,7 @@ func (st *Step) isDecisive() bool {
 	if m == nil || m.First != st.Point.Step || st.Point.Choice.Verb == engine.DropMsg {
 		return false
 	}
-	return m.IsStop() || (m.Kind == explain.Response && !m.Routine)
+	return f.isNews(m) || (m.Kind == explain.Response && !m.Routine)
 }
 
 // FindStop returns the index of the nearest step after the current one (by = 1) or before it (by = -1) that
@@ -72,19 +99,49 @@ func (p *Player) GoTo(index int) action.Result {
 	}
 
 	for p.at.Step < index {
-		p.at = Position{Step: p.at.Step + 1}
-		var result action.Result
-		if p.isNextInScript(p.Step()) {
-			p.session.Inputs.Follows = true
-			result = p.session.Step()
-		}
-		p.jumpTo(p.Step().Point)
-
-		if result.Kind != action.Done && result.Kind != action.ScriptGoesBack && !result.IsEnd() {
+		if result := p.stepForward(); result.Kind != action.Done {
 			return result
 		}
 	}
 	return action.Result{}
+}
+
+// StrideTo returns the stride that does what GoTo does at once, for a later step. It returns nil if the script rewinds
+// on the way.
+func (p *Player) StrideTo(index int) *Stride {
+	var path []*timeline.Point
+	for i := p.at.Step + 1; i <= index; i++ {
+		st := p.Schedule.Step(i)
+		if !st.isForward {
+			return nil
+		}
+		path = append(path, st.Point)
+	}
+
+	return newStride(p.session, path, func() (action.Result, bool) {
+		result := p.stepForward()
+		goesOn := result.Kind == action.Done && p.at.Step < index
+		if !goesOn {
+			p.selectEnding()
+		}
+		return result, goesOn
+	})
+}
+
+// stepForward moves to the next step of the schedule, and returns what the script has to report there, apart from
+// its own rewinds and its end.
+func (p *Player) stepForward() (result action.Result) {
+	p.at = Position{Step: p.at.Step + 1}
+	if p.isNextInScript(p.Step()) {
+		p.session.Inputs.Follows = true
+		result = p.session.Step()
+	}
+	p.jumpTo(p.Step().Point)
+
+	if result.Kind == action.ScriptGoesBack || result.IsEnd() {
+		return action.Result{}
+	}
+	return result
 }
 
 // selectEnding makes the session's current line the one that the schedule follows from here. A script that is still

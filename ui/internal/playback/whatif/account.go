@@ -2,6 +2,7 @@ package whatif
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"synod/engine"
@@ -412,6 +413,20 @@ func (a *Account) Upcoming(p *timeline.Point) (sim.Event, bool) {
 	f := a.forecastFrom(p)
 	next := f.whatIf.Point
 	return sim.Event{Choice: next.Choice, Timing: next.Timing}, f.hasStep
+}
+
+// StepsAfter yields the steps that the what-if at p would take, as points outside the timeline.
+func (a *Account) StepsAfter(p *timeline.Point) iter.Seq[*timeline.Point] {
+	return func(yield func(*timeline.Point) bool) {
+		if _, hasStep := a.Upcoming(p); !hasStep {
+			return
+		}
+
+		ahead := a.forecastFrom(p).whatIf
+		for yield(ahead.Point) && ahead.stepAlongScript() {
+			continue
+		}
+	}
 }
 
 // forecastFrom plays one step on a copy of the what-if at p, which must exist. The result is cached, because

@@ -95,9 +95,10 @@ func (a *Animator) Stop() {
 }
 
 // Start animates the change since a snapshot, if r is the same run exactly one step further. A step
-// in simulated time is not animated, because its messages have their own positions.
+// in simulated time is not animated, because its messages have their own positions. Nor is a step whose
+// glide in the network is already under way.
 func (a *Animator) Start(before Snapshot, r *runview.Run, inNetwork bool) tea.Cmd {
-	if before.run == nil || before.run != r || r.Timed() {
+	if before.run == nil || before.run != r || r.Timed() || (inNetwork && r.Gliding > 0) {
 		return nil
 	}
 	to, speed := r.View.Point, r.View.Speed

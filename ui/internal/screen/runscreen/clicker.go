@@ -120,6 +120,22 @@ func (s *Screen) goToStep(player *pace.Player, index int) tea.Cmd {
 	return s.Notify(result.Text)
 }
 
+// playToStep is like goToStep for a later step, but shows the steps on the way.
+func (s *Screen) playToStep(player *pace.Player, index int) tea.Cmd {
+	if stride := player.StrideTo(index); stride != nil {
+		return s.beginStride(stride)
+	}
+	return s.goToStep(player, index)
+}
+
+// playToKeyMoment is like nextMoment, but shows the steps on the way if there are not too many.
+func (s *Screen) playToKeyMoment() tea.Cmd {
+	if stride := s.run.Pace.StrideToKeyMoment(); stride != nil && !s.run.Quizzing {
+		return s.beginStride(stride)
+	}
+	return s.nextMoment()
+}
+
 // hasQuestionOrRecapLeft reports whether a question or a lesson's recap remains at the current step.
 func (s *Screen) hasQuestionOrRecapLeft() bool {
 	return s.run.Question() != nil || s.run.HasDeferredQuestion() || s.course.isRecapNext()
@@ -230,7 +246,7 @@ func (s *Screen) advanceToStop() tea.Cmd {
 				return s.Notify("")
 			}
 			r.Free = false
-			return s.goToStep(player, stop)
+			return s.playToStep(player, stop)
 		}
 	}
 
@@ -242,7 +258,7 @@ func (s *Screen) advanceToStop() tea.Cmd {
 	case r.Challenge().HasMove && !r.HasStepsToReplay():
 		return s.challenges.takeMove()
 	case s.clicksByMoments():
-		return s.nextMoment()
+		return s.playToKeyMoment()
 	}
 	return s.advanceOneStep()
 }

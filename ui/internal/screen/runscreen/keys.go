@@ -109,7 +109,7 @@ func (s *Screen) playbackBindings() keymap.Table {
 		keymap.New(keymap.Run, "faster", "> .", "Faster", keymap.With(s.switches.scaleSpeed, 2)),
 		keymap.New(keymap.Run, "clients", "@", "Automatic clients", s.switches.toggleClients).Yielding().ChangesRun(),
 		keymap.New(keymap.Run, "latency", "~", "Message latency", s.switches.cycleLatency).Yielding().ChangesRun(),
-		keymap.New(keymap.Run, "holds", "^", "Hold at key moments", s.switches.toggleHolds).Yielding(),
+		keymap.New(keymap.Run, "holds", "^", "Slow motion at key moments", s.switches.toggleHolds).Yielding(),
 		keymap.New(keymap.Run, "reset", "R", "Start over", s.restart).ChangesRun(),
 		keymap.New(keymap.Run, "sandbox", "s", "Free play: leave the script", s.toggleFreePlay).ChangesRun(),
 		s.homeBinding(),

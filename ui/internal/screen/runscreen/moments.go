@@ -78,12 +78,13 @@ func (s *Screen) playToNextMoment() string {
 	return status
 }
 
-// heldMoment returns the moment that a running cluster is holding at, or nil, and how much of the hold is left.
-func heldMoment(r *runview.Run) (m *moments.Moment, left float64) {
+// heldMoment returns the moment that a running cluster is holding at, or nil.
+func heldMoment(r *runview.Run) *moments.Moment {
 	if !r.Running {
-		return nil, 0
+		return nil
 	}
-	return r.Pace.Holding()
+	m, _ := r.Pace.Holding()
+	return m
 }
 
 // isTooFastToRead reports whether the caption is that of a key moment, because the steps follow
@@ -92,11 +93,14 @@ func (s *shared) isTooFastToRead() bool {
 	if step := s.currentReplayStep(); step != nil {
 		return step.Text == nil
 	}
+	if s.stride != nil {
+		return true
+	}
 	if s.playing && !s.run.Timed() && !s.run.Quizzing && !s.config.NoHold {
 		return s.run.Says() == nil
 	}
 
-	held, _ := heldMoment(s.run)
+	held := heldMoment(s.run)
 	return s.run.Running && (held == nil || held.Note == nil)
 }
 

@@ -330,7 +330,7 @@ func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesSt
 // momentWhileRunning returns the key moment to show while the cluster runs, or nil. A caption stays for a while so
 // that it can be read, but a later intervention by the user replaces it at once.
 func momentWhileRunning(r *runview.Run) *moments.Moment {
-	if held, _ := heldMoment(r); held != nil {
+	if held := heldMoment(r); held != nil {
 		return held
 	}
 

@@ -24,10 +24,10 @@ func (s *shared) Play() {
 
 // Pause stops playing, and cancels any task.
 func (s *shared) Pause() {
-	s.playing, s.task, s.scheduled = false, nil, nil
+	s.playing, s.task, s.scheduled, s.stride = false, nil, nil, nil
 	s.clock.Stop()
 	if s.run != nil {
-		s.run.Running = false
+		s.run.Running, s.run.Gliding = false, 0
 	}
 }
 
@@ -61,10 +61,14 @@ func (s *shared) showProgress(result action.Result, on bool) {
 // scheduleTick makes sure that a tick is on its way exactly if the run is moving.
 func (s *Screen) scheduleTick() tea.Cmd {
 	r := s.run
-	r.Running = s.playing && r.Timed()
-	held, _ := heldMoment(s.run)
+	r.Running = (s.playing || s.stride != nil) && r.Timed()
+	held := heldMoment(s.run)
 	isScheduled := s.playing && s.staysOnSchedule()
+	r.Gliding = s.glide()
+
 	switch idle := r.Running && !isScheduled && held == nil && r.Idle(); {
+	case s.stride != nil:
+		return s.clock.Schedule(runview.FrameInterval)
 	case s.task != nil && !s.host.HasDialog(), !s.playing && s.task == nil && r.Pace.IsLookingAhead():
 		return s.clock.Schedule(taskPause)
 	case !s.playing || s.host.HasDialog() || (idle && s.host.Status() == ""):
@@ -84,10 +88,24 @@ func (s *Screen) scheduleTick() tea.Cmd {
 	return s.clock.Schedule(stillFrameInterval)
 }
 
+// glide returns the part of the last step's movement that is still to come, if a stride or a schedule decides that.
+func (s *Screen) glide() float64 {
+	switch {
+	case s.stride != nil:
+		return s.stride.Glide()
+	case s.playing && s.scheduled != nil && s.config.Env.Motion && !s.host.HasDialog():
+		return s.scheduled.Schedule.Glide(s.scheduled.Position())
+	}
+	return 0
+}
+
 // onTick advances the run by the time that has passed.
 func (s *Screen) onTick(elapsed time.Duration) {
 	r := s.run
 	switch {
+	case s.stride != nil:
+		s.continueStride(elapsed)
+		return
 	case s.task != nil:
 		s.continueTask()
 		return

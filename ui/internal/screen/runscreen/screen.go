@@ -97,6 +97,7 @@ type shared struct {
 	scheduled *pace.Player  // what playing follows, or nil if the run sets its own pace
 	replay    replay        // for playing
 	clicker   replay        // for page down and page up
+	stride    *pace.Stride  // the motion to the clicker's next stop, or nil
 }
 
 // Screen is the run screen. It lives as long as the program, so that the user's view settings

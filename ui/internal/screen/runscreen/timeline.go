@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
 	"synod/engine/script"
@@ -35,11 +34,11 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 }
 
 // drawStepCounter draws a text such as "step 3 of 9" that ends at column right. While a running cluster slows down
-// to let the user read about a key moment, it draws a countdown instead.
+// to let the user read about a key moment, it says so instead, with the key that turns this off.
 func (f *frame) drawStepCounter(row *canvas.Canvas, right, step int, outline moments.Outline) {
-	if held, fractionLeft := heldMoment(f.Run); held != nil {
-		countdown := fmt.Sprintf(" slow for %.0fs", math.Ceil(fractionLeft*held.Hold().Seconds()))
-		row.Aim(f.buttonFor("holds")).Text(right-len(countdown), 0, countdown, canvas.Select)
+	if heldMoment(f.Run) != nil {
+		label := f.Expand(" {holds} slow motion")
+		row.Aim(f.buttonFor("holds")).Text(right-canvas.Width(label), 0, label, canvas.Select)
 		return
 	}
 

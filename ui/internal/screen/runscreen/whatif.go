@@ -6,17 +6,16 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/playback/action"
-	"synod/ui/internal/playback/explain"
-	"synod/ui/internal/playback/moments"
-	"synod/ui/internal/playback/pace"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/widget/keymap"
 )
 
 // Page down plays a what-if, compares it with the script, and then returns to the script.
 
-const msgBackFromWhatIf = "Back at the script, where your what-if began."
+const (
+	msgWhatIfEnds     = "The what-if ends here. Page down compares it with the script."
+	msgBackFromWhatIf = "Back at the script, where your what-if began."
+)
 
 // tryOpenComparison compares the run with the same run without the user's faults. If the user has
 // injected no faults, it does nothing and returns false.
@@ -109,7 +108,7 @@ func (s *Screen) advanceWhatIf() tea.Cmd {
 		return s.leaveWhatIf()
 	}
 	if s.run.HasStepsToReplay() {
-		return s.playWhatIfToStop()
+		return s.beginStride(s.run.Pace.StrideInWhatIf())
 	}
 	if s.tryOpenComparison() {
 		return s.Notify("")
@@ -134,37 +133,6 @@ func (s *Screen) leaveWhatIf() tea.Cmd {
 		r.Time.EndAtCursor()
 	}
 	return tea.Batch(s.CloseMode(), s.Notify(msgBackFromWhatIf))
-}
-
-// playWhatIfToStop plays the script on after the user's fault, up to the next step that a class should see or
-// that has something to report.
-func (s *Screen) playWhatIfToStop() tea.Cmd {
-	r := s.run
-	for range pace.MaxSearchSteps {
-		result := r.Step()
-		if result.Kind == action.WhatIfOver {
-			return s.Notify("The what-if ends here. Page down compares it with the script.")
-		}
-
-		isOrdinaryStep := result.Kind == action.Done
-		if s.isAtMajorMoment() || !isOrdinaryStep || !r.HasStepsToReplay() {
-			return s.Notify(result.Text)
-		}
-	}
-	return s.Notify("")
-}
-
-// isAtMajorMoment reports whether the step at the cursor begins a failure, a response, or a key moment that
-// is at least as important as a decision. Routine moments do not count.
-func (s *Screen) isAtMajorMoment() bool {
-	at := s.run.Time.Cursor()
-	m := s.run.Moments.At(at)
-	if m == nil || m.First != at.Step || m.Routine {
-		return false
-	}
-
-	isImportant := m.Class() <= moments.Decision // the most important class is the lowest
-	return isImportant || m.Kind == explain.Failure || m.Kind == explain.Response
 }
 
 // playWhatIfToEnd plays the rest of the script after the user's fault, in the background if that takes long. At the

@@ -1,0 +1,117 @@
+package apptest
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui"
+	"synod/ui/canvas"
+	"synod/ui/export"
+	"synod/ui/run"
+)
+
+func filmRun(t testing.TB, s *script.Script, w, h int, noHold bool) *export.Film {
+	t.Helper()
+	film, err := ui.Film(Options{Open: s, Motion: true, Speed: 1, NoHold: noHold}, w, h, export.Stretch{Last: s.Choices()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return film
+}
+
+func improvisedRun(t testing.TB) *script.Script {
+	t.Helper()
+	const path = "testdata/improvised.synod"
+	src, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := script.Parse(path, src)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// recordSeed returns the first half minute of a cluster, or less if it has nothing left to do.
+func recordSeed(t *testing.T, protocol string, seed uint64) *script.Script {
+	s, err := run.Play(protocol, "", seed, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.StartRecording("test", protocol, nil)
+	s.Advance(30 * time.Second)
+
+	recording, err := s.Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recording
+}
+
+// measureStills returns the length of an animation, and for how much of it no cell of the picture changes for a second
+// or more.
+func measureStills(film *export.Film) (length, still time.Duration) {
+	firstRow, timelineRow := 1, film.H-6
+	var shown []canvas.Glyph
+	var unchanged time.Duration
+	endStill := func() {
+		if unchanged >= time.Second {
+			still += unchanged
+		}
+		unchanged = 0
+	}
+
+	for f := range film.Frames {
+		if picture := f.Cells[firstRow*f.W : timelineRow*f.W]; !slices.Equal(picture, shown) {
+			endStill()
+			shown = slices.Clone(picture)
+		}
+		unchanged += f.Hold
+		length += f.Hold
+	}
+	endStill()
+	return length, still
+}
+
+func TestReplayStandsStillForAtMostTwoFifthsOfItsLength(t *testing.T) {
+	films := map[string]*export.Film{"improvised": filmRun(t, improvisedRun(t), 80, 24, false)}
+	for seed := range uint64(testenv.Pick(0, 5)) {
+		for _, protocol := range []string{"paxos", "quorum"} {
+			films[fmt.Sprint(protocol, ", seed ", seed+1)] = filmRun(t, recordSeed(t, protocol, seed+1), 120, 40, false)
+		}
+	}
+
+	for name, film := range films {
+		length, still := measureStills(film)
+		t.Logf("%s: still for %v of %v (%d%%)", name, still, length, 100*still/length)
+		if still > length*2/5 {
+			t.Errorf("%s stands still for %v of %v, want at most two fifths", name, still, length)
+		}
+	}
+}
+
+// BenchmarkReplayGIF exports a run with slow motion under its captions and, as the baseline, without any hold. The
+// target is at most twice the baseline's size and time.
+func BenchmarkReplayGIF(b *testing.B) {
+	for _, noHold := range []bool{true, false} {
+		b.Run(fmt.Sprint("no-hold=", noHold), func(b *testing.B) {
+			film := filmRun(b, improvisedRun(b), 120, 40, noHold)
+			var size byteCounter
+			for b.Loop() {
+				size = 0
+				if err := film.GIF(&size); err != nil {
+					b.Fatal(err)
+				}
+			}
+			b.ReportMetric(float64(size)/1000, "kB")
+			b.ReportMetric(float64(film.Count), "frames")
+		})
+	}
+}

@@ -1,0 +1,117 @@
+package pace_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/run"
+)
+
+// forEachStartCluster calls test with a way to start each cluster of the start screen, with several seeds.
+func forEachStartCluster(t *testing.T, test func(t *testing.T, start func() *run.Session)) {
+	for _, protocol := range []string{"paxos", "quorum", "multi-paxos", "raft"} {
+		t.Run(protocol, func(t *testing.T) {
+			for seed := range uint64(testenv.Pick(2, 10)) {
+				test(t, func() *run.Session {
+					s, err := run.Play(protocol, "", seed+1, presets.Protocols())
+					if err != nil {
+						t.Fatal(err)
+					}
+					s.StartRecording("test", protocol, nil)
+					return s
+				})
+			}
+		})
+	}
+}
+
+func TestClusterPassesNoStopUnderAnEarlierCaption(t *testing.T) {
+	const frame = 50 * time.Millisecond
+	forEachStartCluster(t, func(t *testing.T, start func() *run.Session) {
+		s := start()
+		pacer := pace.New(s, func(*engine.Message) (string, bool) { return "", false })
+		shown := map[int]time.Duration{} // by the moment's first step
+		for range 90 * time.Second / frame {
+			pacer.Elapse(frame, 1)
+			held, _ := pacer.Holding()
+			if held == nil {
+				continue
+			}
+
+			shown[held.First] += frame
+			for _, m := range s.Moments.Line(s.Time.Cursor()) {
+				if m.IsStop() && m.First > held.First {
+					t.Fatalf("seed %d: the picture has passed %q under the caption %q", s.Sim.Seed, m.Headline, held.Headline)
+				}
+			}
+		}
+
+		held, _ := pacer.Holding()
+		for _, m := range s.Moments.Line(s.Time.Cursor()) {
+			isOver := m.Stop < s.Time.Cursor().Step && (held == nil || held.First != m.First)
+			if want := min(m.Hold(), moments.ReadingTime(m.Headline)); isOver && shown[m.First] < want-frame {
+				t.Errorf("seed %d: %q is held for %v, want at least %v", s.Sim.Seed, m.Headline, shown[m.First], want)
+			}
+		}
+
+		unheld := start()
+		unheld.Advance(s.Sim.Frame().Now + time.Second)
+		if !strings.HasPrefix(unheld.Record.Text(), s.Record.Text()) {
+			t.Errorf("seed %d: holds change the steps", s.Sim.Seed)
+		}
+	})
+}
+
+func TestReplayPassesNoStopUnderAnEarlierCaption(t *testing.T) {
+	forEachStartCluster(t, func(t *testing.T, start func() *run.Session) {
+		s := start()
+		s.Advance(30 * time.Second)
+		schedule := scheduleOf(t, s, script.Head{})
+		checkSchedule(t, schedule.Steps())
+
+		var stop *moments.Moment
+		for _, st := range schedule.Steps() {
+			if st.Moment != nil && st.Moment.IsStop() {
+				stop = st.Moment
+			}
+			if stop != nil && (st.Caption == nil || st.Caption.Stop < stop.Stop) {
+				t.Fatalf("seed %d: step %d has passed %q under the caption %q", s.Sim.Seed, st.Point.Step, stop.Headline, pace.CaptionText(st.Caption))
+			}
+		}
+
+		if got, still := schedule.Length(), schedule.WithoutMotion().Length(); got >= still {
+			t.Errorf("seed %d: the replay lasts %v, want less than the %v that it takes with still holds", s.Sim.Seed, got, still)
+		}
+	})
+}
+
+func TestClickerStopsAtEveryRequestAndRepeatsNoCaption(t *testing.T) {
+	s, err := run.Play("quorum", "", 1, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Sim.Clients = false
+	s.StartRecording("test", "quorum", nil)
+	s.Say("call c1 put room blue via A")
+	s.Say("call c2 put room green via B")
+	s.Advance(10 * time.Second)
+
+	var stops string
+	for _, st := range scheduleOf(t, s, script.Head{}).Steps() {
+		if st.IsStop {
+			stops += pace.CaptionText(st.Moment) + "\n"
+		}
+	}
+	for _, want := range []string{"c1 asks", "c2 asks", "the vectors are concurrent"} {
+		if strings.Count(stops, want) != 1 {
+			t.Errorf("got the stops\n%swant exactly one with %q", stops, want)
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package whatif_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/testenv"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/run"
+)
+
+func describeStop(p *timeline.Point) string {
+	return fmt.Sprintf("%d %s #%x", p.Step, p.Choice.Line(), p.State().Fingerprint())
+}
+
+// clickThroughWhatIf plays the what-if at the cursor to its end as page down does, and returns its stops.
+func clickThroughWhatIf(s *run.Session) (stops []string) {
+	for pacer := pace.New(s, nil); s.IsReplaying(); {
+		pacer.StrideInWhatIf().Finish()
+		stops = append(stops, describeStop(s.Time.Cursor()))
+	}
+	return stops
+}
+
+// savedStops saves the run with a note at the cursor, and returns that file's stops on the way there from a step.
+func savedStops(t *testing.T, s *run.Session, after int) (stops []string) {
+	if err := s.Annotate(script.Narrate, "The what-if ends."); err != nil {
+		t.Fatal(err)
+	}
+	schedule, err := pace.LectureOf(snapshotOfLine(t, s).Script, s.Time.Start().State())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	steps := schedule.Steps()
+	end := slices.IndexFunc(steps, func(st *pace.Step) bool {
+		return slices.ContainsFunc(st.Text, func(e *script.Entry) bool { return e.Text == "The what-if ends." })
+	})
+	line := steps[end].Point.Line()
+	for _, st := range steps[:end+1] {
+		if st.IsStop && st.Point.Step > after && st.Point.On(line) {
+			stops = append(stops, describeStop(st.Point))
+		}
+	}
+	return stops
+}
+
+func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
+	compared := map[string]int{}
+	for _, start := range walkStarts {
+		for seed := range uint64(testenv.Pick(5, 60)) {
+			s, source := beginWalk(t, start, seed)
+			if source == nil { // a running cluster has no script, but its recording has
+				s.Advance(12 * time.Second)
+				s = open(t, snapshotOfLine(t, s).Script, "")
+				s.PlayTo(fmt.Sprint(1 + seed%11))
+			}
+
+			log := walk(s, rand.New(rand.NewPCG(seed, 7)))
+			from := s.Time.Cursor()
+			if !s.Inputs.IsWhatIf(from) || !s.IsReplaying() {
+				continue
+			}
+
+			got := clickThroughWhatIf(s)
+			if want := savedStops(t, s, from.Step); !slices.Equal(got, want) {
+				t.Errorf("%s, seed %d, after %q: got the stops\n%s\nwant\n%s", start, seed, log, strings.Join(got, "\n"), strings.Join(want, "\n"))
+			}
+			for _, line := range log {
+				verb, _, _ := strings.Cut(line, " ")
+				compared[verb]++
+			}
+		}
+	}
+
+	t.Log(compared)
+	if compared["delay"] == 0 || compared["drop"] == 0 || compared["crash"] == 0 {
+		t.Errorf("the compared walks have %v, want delays, drops and crashes", compared)
+	}
+}
