@@ -12,7 +12,24 @@ func (p proposer) TestCases(*engine.World) []checkplan.Case {
 		propose := checkplan.Request{Node: string(p.c.proposers[0]), Call: "propose " + checkplan.Value}
 		cases = append(cases, checkplan.Case{Requests: []checkplan.Request{propose, propose}, Crashes: 1})
 	}
+
+	// A quorum misses a promise or a vote only if every acceptor that it shares with the other quorum has forgotten it.
+	isForgetful := !p.c.persistPromise || !p.c.persistVote
+	if shared := p.c.leastOverlap(); isForgetful && shared > 1 {
+		cases = append(cases, checkplan.Case{Requests: cases[0].Requests, Crashes: shared})
+	}
 	return cases
+}
+
+// leastOverlap returns how many acceptors a Phase 1 and a Phase 2 quorum share at least, or 0 if size alone does not
+// make a quorum.
+func (c *cluster) leastOverlap() int {
+	size1, isBySize1 := c.quorum1.Least()
+	size2, isBySize2 := c.quorum2.Least()
+	if !isBySize1 || !isBySize2 {
+		return 0
+	}
+	return max(0, size1+size2-len(c.acceptors))
 }
 
 // HarmInvariants implements [checkplan.HarmSource].

@@ -50,7 +50,10 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 		clusters = append(clusters, "quorum "+settings, "quorum nodes=5 "+settings)
 	}
 	for _, settings := range harmfulRules["paxos"] {
-		clusters = append(clusters, "paxos "+settings, "paxos acceptors=4 "+settings, "paxos acceptors=5 "+settings)
+		clusters = append(clusters, "paxos "+settings)
+		if settings != needsLargeModel {
+			clusters = append(clusters, "paxos acceptors=4 "+settings, "paxos acceptors=5 "+settings)
+		}
 	}
 
 	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "paxos acceptors=4 -check-promise", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
@@ -63,8 +66,8 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 			if status != exitFailure || !strings.Contains(output, question+"\nYES, counterexample") {
 				t.Errorf("synod check: got status %d and %q, want YES to %q", status, output, question)
 			}
-			if isLesser := strings.Contains(output, noHarmNote); isLesser != slices.Contains(beyondBudget, cluster) {
-				t.Errorf("got %q; a lesser violation is expected only of %q", output, beyondBudget)
+			if strings.Contains(output, noHarmNote) {
+				t.Errorf("got %q, want a violation that does harm", output)
 			}
 		})
 	}
@@ -72,8 +75,8 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 
 const noHarmNote = "no run in which a client or a learner would notice"
 
-// beyondBudget lists the clusters whose harm the default budget of states does not reach.
-var beyondBudget = []string{}
+// needsLargeModel are the rules for which the default budget of states finds no violation with more than three acceptors.
+const needsLargeModel = "-raise-on-accept -keep-highest-vote"
 
 func TestCheckPrefersHarmWithinTheUsersBounds(t *testing.T) {
 	for flags, want := range map[string]string{
