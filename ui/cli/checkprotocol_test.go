@@ -56,7 +56,7 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 		}
 	}
 
-	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "paxos acceptors=4 -check-promise", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
+	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "paxos acceptors=4 -persist-promise", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
 	for _, cluster := range testenv.Pick(quickSample, clusters) {
 		t.Run(cluster, func(t *testing.T) {
 			protocol, settings, _ := strings.Cut(cluster, " ")
@@ -77,6 +77,13 @@ const noHarmNote = "no run in which a client or a learner would notice"
 
 // needsLargeModel are the rules for which the default budget of states finds no violation with more than three acceptors.
 const needsLargeModel = "-raise-on-accept -keep-highest-vote"
+
+func TestCheckReportsALesserViolationIfItFindsNoHarm(t *testing.T) {
+	status, output := runMain("check", "paxos", "--with", "acceptors=1 proposers=1 -persist-promise")
+	if status != exitFailure || !strings.Contains(output, "has lost that promise") || !strings.Contains(output, noHarmNote) {
+		t.Errorf("got status %d and %q, want a lost promise with a note", status, output)
+	}
+}
 
 func TestCheckPrefersHarmWithinTheUsersBounds(t *testing.T) {
 	for flags, want := range map[string]string{
