@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,12 +15,20 @@ import (
 //	Only A1 has voted. ? Is pear chosen? | Yes | +No = One vote is no majority.
 //
 // The question follows "? ", a bar precedes each answer, "+" marks the right one, and "=" adds an explanation.
+// Answers about quorums have that sign too, as in "R = 2, W = 2 = Any two majorities overlap."
 
 // paragraphSign separates the paragraphs of a note.
 const paragraphSign = " ¶ "
 
 // questionStart matches the sign before a question. After a note it needs answers, so that "vraiment ? Oui" is text.
 var questionStart = regexp.MustCompile(`^\?|\s(\?)\s[^|]*\|`)
+
+// The text around " = " tells an equation from the start of an explanation.
+var (
+	trailingVariable = regexp.MustCompile(`(^|[^\pL\d'’])\pL$`)                                 // "R", or "R + W"
+	numericValue     = regexp.MustCompile(`^[\d\[](.*[^.!?])?$`)                                // "2", or "[1 0 0]"
+	sentenceStart    = regexp.MustCompile(`^(\p{Lu}\p{Ll}+[ .,:!'’]|\p{Lu}\d* \p{Ll}.*[.!?]$)`) // "The …", or "A2 has voted."
+)
 
 // parseNoteLine returns the note in a line of the prompt, and its question in the scenario language. Either may be "".
 func parseNoteLine(line string) (note, question string, err error) {
@@ -38,17 +47,58 @@ func parseQuestion(line string) (string, error) {
 	q := script.Entry{Kind: script.Ask, Text: strings.TrimSpace(parts[0])}
 	for _, part := range parts[1:] {
 		part, isRight := strings.CutPrefix(strings.TrimSpace(part), "+")
-		text, because, _ := strings.Cut(part, " = ")
+		text, because := cutExplanation(part)
 		q.Answers = append(q.Answers, script.Answer{Text: strings.TrimSpace(text), Right: isRight, Because: strings.TrimSpace(because)})
 	}
 
+	repeated := findRepeatedAnswer(q.Answers)
 	switch {
 	case q.Text == "" || len(q.Answers) < 2 || slices.ContainsFunc(q.Answers, func(a script.Answer) bool { return a.Text == "" }):
 		return "", errors.New("a question needs a text and two answers, as in: ? Is it chosen? | Yes | +No")
+	case repeated != "":
+		return "", describeRepeatedAnswer(repeated, line)
 	case !slices.ContainsFunc(q.Answers, func(a script.Answer) bool { return a.Right }):
 		return "", errors.New("no answer is marked as right; put + before it, as in: | +No")
 	}
 	return q.String(), nil
+}
+
+// cutExplanation splits an answer at the first " = " that is not part of an equation.
+func cutExplanation(answer string) (text, because string) {
+	const sign = " = "
+	terms := strings.Split(answer, sign)
+	for i := 1; i < len(terms); i++ {
+		if !isEquation(strings.TrimSpace(terms[i-1]), strings.TrimSpace(terms[i])) {
+			return strings.Join(terms[:i], sign), strings.Join(terms[i:], sign)
+		}
+	}
+	return answer, ""
+}
+
+// isEquation reports whether "left = right" gives a value to a variable, or a number to a name.
+func isEquation(left, right string) bool {
+	if trailingVariable.MatchString(left) {
+		return !sentenceStart.MatchString(right)
+	}
+	return numericValue.MatchString(right)
+}
+
+// findRepeatedAnswer returns a text that two answers share, or "".
+func findRepeatedAnswer(answers []script.Answer) string {
+	for i, a := range answers {
+		if slices.ContainsFunc(answers[:i], func(b script.Answer) bool { return strings.EqualFold(a.Text, b.Text) }) {
+			return a.Text
+		}
+	}
+	return ""
+}
+
+// describeRepeatedAnswer returns the error for a line with the same answer twice.
+func describeRepeatedAnswer(answer, line string) error {
+	if strings.Contains(line, answer+" = ") {
+		return fmt.Errorf("two answers are '%s'; if = is part of them, leave out the spaces around it", answer)
+	}
+	return fmt.Errorf("two answers are '%s'; change or remove one", answer)
 }
 
 // formatNoteLine is the inverse of parseNoteLine. It leaves out a question that the line cannot hold, such as one
@@ -76,6 +126,9 @@ func formatNoteLine(note, question string) (line string, isComplete bool) {
 	}
 
 	whole := strings.Join(parts, " | ")
+	if findRepeatedAnswer(q.Answers) != "" { // a file may have such a question, and its author must be able to correct it
+		return whole, true
+	}
 	if sameNote, sameQuestion, _ := parseNoteLine(whole); sameNote != note || sameQuestion != question {
 		return line, false
 	}
