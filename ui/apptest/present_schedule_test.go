@@ -117,6 +117,32 @@ func TestLectureMadeOnTheScreenStopsAtItsQuestionAndBothEndings(t *testing.T) {
 	}
 }
 
+func TestLectureNumbersItsEndingsWithoutUndoneBranches(t *testing.T) {
+	p := presentFile(t, prepareLecture(t)).expect("2 endings")
+	p.pageDownTo("ending 1").expectNot("branch", "┳b", "┳c").pageDownTo("Back to step 8")
+	p.pageDownTo("ending 2").expect("A1 crashes").expectNot("branch", "┳a", "┳b")
+	p.press("[").expect("ending 1").press("[").expect("ending 2").press("]").expect("ending 1")
+	p.press("B", "enter").expect("ending 2").expectNot("branch")
+}
+
+func TestFirstEndingIsNamedBeforeTheSecondIsPlayed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const lecture = "synod: 1\nprotocol: paxos\nmenu: {crashes: any}\n---\ncall P1 propose pear\ncrash A1\n> One.\nback 1\ncrash A2\n> Two.\n"
+	if err := os.WriteFile("lecture.synod", []byte(lecture), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	presentFile(t, "lecture.synod").expect("2 endings").pageDownTo("ending 1").expect("One.").pageDownTo("ending 2").expect("Two.")
+}
+
+// pageDownTo presses page down until the screen shows a text.
+func (p *program) pageDownTo(text string) *program {
+	p.t.Helper()
+	for presses := 0; presses < 60 && !strings.Contains(p.screenText(), text); presses++ {
+		p.press("pgdown")
+	}
+	return p.expect(text)
+}
+
 func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 	original := readFile(t, prepareLecture(t))
 	want := presentFile(t, "lecture.synod").listStops()

@@ -23,7 +23,7 @@ func DescribeRewind(from, to, next *timeline.Point) string {
 	case from.Step < to.Step && to.Up(to.Step-from.Step) == from:
 		text = fmt.Sprintf("On to step %d.", to.Step)
 	case from.Step < to.Step || from.Up(from.Step-to.Step) != to:
-		text = fmt.Sprintf("Back to step %d of an earlier branch.", to.Step)
+		text = fmt.Sprintf("Back to step %d of an earlier ending.", to.Step)
 	}
 
 	if next == nil || next.Step <= to.Step || next.Up(next.Step-to.Step-1) == to.Children()[0] {

@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -122,7 +123,7 @@ func (s *Screen) promptSecondRun() tea.Cmd {
 		return prompt.Result{Status: s.host.Status()}
 	}
 
-	suggestion := s.run.Guess(s.run.LastCompared)
+	suggestion := s.run.Guess(cmp.Or(s.run.LastCompared, s.suggestOtherEnding()))
 	return s.host.OpenPrompt(prompt.Prompt{Label: "beside ", Value: suggestion, Suggested: true, Hint: hintCompare, Submit: submit})
 }
 
@@ -132,12 +133,18 @@ func (s *Screen) Compare(other *catalog.Beside) error {
 		return nil
 	}
 	second, err := s.run.OpenSecond(other.Words, other.Open, s.config.Env.Protocols)
-	if err == nil {
-		s.afterWalk("Comparing", func(p *timeline.Point) { second.Pairs.At(p) }, func() {
-			s.showComparison(compare.New(s, second), second.Words)
-		})
+	if err != nil {
+		return err
 	}
-	return err
+
+	if len(second.Run) > 0 && s.namesEndings() {
+		end := second.Run[len(second.Run)-1]
+		second.Title = cmp.Or(nameEnding(listEndings(s.run), end), second.Title)
+	}
+	s.afterWalk("Comparing", func(p *timeline.Point) { second.Pairs.At(p) }, func() {
+		s.showComparison(compare.New(s, second), second.Words)
+	})
+	return nil
 }
 
 // Pairing returns what the comparison on the screen shows, or nil if there is none or it is about a

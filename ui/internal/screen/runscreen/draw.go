@@ -27,6 +27,9 @@ type frame struct {
 
 	isPlaying, isMoving  bool // a run that plays does not move behind a dialog
 	isExport, isFollower bool
+
+	namesEndings bool   // the audience is told about endings, not about branches
+	ending       string // such as "ending 2", or ""
 }
 
 // newFrame returns the drawing context for run r in a window of w by h cells. c is nil if the caller only arranges
@@ -68,6 +71,8 @@ func (s *Screen) drawPlan(c *canvas.Canvas) {
 		isMoving:        s.playing && !s.host.HasDialog(),
 		isExport:        s.isExport,
 		isFollower:      s.config.Follower != nil,
+		namesEndings:    s.namesEndings(),
+		ending:          s.nameCurrentEnding(),
 	}
 	f.Expand = s.host.Expand
 	if s.isPicking() {

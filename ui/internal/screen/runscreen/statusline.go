@@ -545,7 +545,9 @@ func (f *frame) positionItems() (items []statusItem) {
 	}
 
 	// A built-in scenario explains its branches in its narration, and needs no names for them.
-	if r.Moments.HasForks(r.Time) && !r.FollowsScenario() {
+	if f.ending != "" {
+		items = append(items, textItem(f.ending, network.Plain, rankCluster))
+	} else if r.Moments.HasForks(r.Time) && !r.FollowsScenario() && !f.namesEndings {
 		branch := textItem("branch "+r.Time.CurrentBranch().Name, network.Plain, rankCluster)
 		branch.action = "tree"
 		items = append(items, branch)

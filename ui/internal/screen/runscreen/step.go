@@ -210,8 +210,6 @@ func (s *Screen) seekEnd() tea.Cmd {
 	return s.playToEnd(nil)
 }
 
-func (s *Screen) switchBranch(by int) tea.Cmd { return s.Notify(s.run.Branch(by)) }
-
 // seekNodeStep goes to the next or previous step that involves the selected node, and keeps that
 // node selected. Going forward it plays the script as far as necessary.
 func (s *Screen) seekNodeStep(by int) tea.Cmd {

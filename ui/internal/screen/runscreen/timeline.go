@@ -21,6 +21,8 @@ func (f *frame) drawTimelineRow(row *canvas.Canvas, visible *pane.View) {
 	hasStatusLine := f.plan.Header.H != 0 // which has its own label for a what-if
 	if f.Run.IsInWhatIf() && !hasStatusLine {
 		x = row.Text(x, 0, " what-if ", canvas.Select.Bold().Reverse()) + gap
+	} else if f.ending != "" && !hasStatusLine {
+		x = row.Text(x, 0, fmt.Sprintf("%-9s", f.ending), canvas.Plain.Bold()) + gap
 	}
 
 	// Room is left for the highest step number, so that the timeline stays in place while it is dragged.
@@ -57,6 +59,9 @@ func (f *frame) simplifyOutline(v *pane.View) moments.Outline {
 		outline.Moments = slices.DeleteFunc(slices.Clone(outline.Moments), isNote)
 	}
 
+	if f.namesEndings {
+		outline.Leaving = nil
+	}
 	if f.Run.FollowsScenario() {
 		outline.SetNarrated(f.Run.Script) // leaves out the forks and marks that the script explains
 	}

@@ -1,0 +1,137 @@
+package runscreen
+
+import (
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/screen/runview"
+)
+
+// An audience sees no undone steps, so the letters of a run's branches would have gaps for it. It is told about
+// endings instead: the ways in which the kept steps end, numbered in the order in which they were made. An improvised
+// what-if is no ending, and changes no number.
+
+// lastKeptPoint returns the last point of b that is neither undone nor removed, or nil.
+func lastKeptPoint(r *runview.Run, b *timeline.Branch) *timeline.Point {
+	for _, p := range slices.Backward(b.Points) {
+		if !r.Moments.IsHidden(p) {
+			return p
+		}
+	}
+	return nil
+}
+
+// listEndings returns the last point of each ending, or nil if the run has only one.
+func listEndings(r *runview.Run) (endings []*timeline.Point) {
+	isInLecture := func(p *timeline.Point) bool {
+		return p != nil && !r.Moments.IsHidden(p) && !r.Inputs.HasFaultInWhatIf(p)
+	}
+	for _, b := range r.Time.Branches() {
+		if p := lastKeptPoint(r, b); isInLecture(p) && !slices.ContainsFunc(p.Children(), isInLecture) {
+			endings = append(endings, p)
+		}
+	}
+	if len(endings) < 2 {
+		return nil
+	}
+	return endings
+}
+
+// listScheduledEndings is listEndings for a schedule, which also knows the endings that have yet to be played.
+func listScheduledEndings(schedule *pace.Schedule) (endings []*timeline.Point) {
+	steps := schedule.Steps()
+	for i, st := range steps {
+		isLeft := i == len(steps)-1 || steps[i+1].Point.Parent != st.Point
+		if isLeft && len(st.Point.Children()) == 0 && !slices.Contains(endings, st.Point) {
+			endings = append(endings, st.Point)
+		}
+	}
+	if len(endings) < 2 {
+		return nil
+	}
+	return endings
+}
+
+// namesEndings reports whether the screen is for an audience. A built-in scenario explains its branches in its
+// narration, and needs no names for them.
+func (s *Screen) namesEndings() bool {
+	return (s.IsPresenting() || s.plan.replayStep != nil || s.isExport) && !s.run.FollowsScenario()
+}
+
+// nameCurrentEnding returns the name of the ending at the cursor, or "" if the screen shows none.
+func (s *Screen) nameCurrentEnding() string {
+	r := s.run
+	isJump := func(e script.Entry) bool { return e.Kind == script.Back }
+	if !s.namesEndings() || r.IsInWhatIf() || (len(r.Time.Branches()) == 1 && !slices.ContainsFunc(r.Script.Entries, isJump)) {
+		return ""
+	}
+
+	player := s.scheduled
+	if player == nil {
+		player = s.findClickerPlayer()
+	}
+	if player != nil && player.IsAtCursor() {
+		return nameEnding(listScheduledEndings(player.Schedule), player.Step().Point)
+	}
+	return nameEnding(listEndings(r), r.Time.Cursor())
+}
+
+// nameEnding returns "ending 2" if only that ending passes through p, "3 endings" if several do, and otherwise "".
+func nameEnding(endings []*timeline.Point, p *timeline.Point) string {
+	var numbers []int
+	for i, end := range endings {
+		if passesThrough(end, p) {
+			numbers = append(numbers, i+1)
+		}
+	}
+
+	switch len(numbers) {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf("ending %d", numbers[0])
+	}
+	return fmt.Sprintf("%d endings", len(numbers))
+}
+
+// passesThrough reports whether p is end or one of its ancestors. It goes from fork to fork, so a long run costs no more.
+func passesThrough(end, p *timeline.Point) bool {
+	for end != nil && end.Branch != p.Branch {
+		end = end.Branch.Fork
+	}
+	return end != nil && p.Step <= end.Step
+}
+
+// switchBranch goes to the next or the previous branch. In a lecture, it passes over those that are no endings.
+func (s *Screen) switchBranch(by int) tea.Cmd {
+	r := s.run
+	endings := listEndings(r)
+	if endings == nil || !s.namesEndings() {
+		return s.Notify(r.Branch(by))
+	}
+
+	current := slices.IndexFunc(endings, func(end *timeline.Point) bool { return end.On(r.Time.Line()) })
+	if current < 0 { // from a what-if, go to the first ending or the last
+		current = min(0, -by)
+	}
+	end := endings[(current+by+len(endings))%len(endings)]
+
+	r.Visit(end.Branch)
+	r.Seek(end.Step) // the rest of that branch may be undone
+	return s.Notify("")
+}
+
+// suggestOtherEnding returns the branch of an ending that is not on the screen, or "" outside a lecture.
+func (s *Screen) suggestOtherEnding() string {
+	for _, end := range listEndings(s.run) {
+		if s.namesEndings() && !end.On(s.run.Time.Line()) {
+			return end.Branch.Name
+		}
+	}
+	return ""
+}
