@@ -30,8 +30,8 @@ func (sc *Scenario) addGuidance() {
 		card.Text = pace.CaptionText(step.Moment)
 		if card.Title == "" && step.Chapters != nil {
 			card.Title = strings.Join(step.Chapters, " · ")
-			card.Text = withoutHeading(card.Text, card.Title) // the caption may begin with the same words
 		}
+		card.Text = sentencesOfTitle(card.Title).add(card.Text)
 	}
 }
 
@@ -62,10 +62,6 @@ func narratedParagraphs(s *script.Script) map[string]bool {
 		}
 	}
 	return paragraphs
-}
-
-func withoutHeading(text, heading string) string {
-	return strings.TrimSpace(strings.TrimPrefix(text, heading+"."))
 }
 
 // hasViolationCaption reports whether card i has the automatic caption that announces a violated invariant.
