@@ -72,7 +72,11 @@ func (cl *cardLayer) addTimer(card *Card, h *host, bottom freeStretch) {
 
 	// The name must leave room for the bar. add writes the first wording that fits, and moves bottom.right before it.
 	bottom.left += minTimerBar
-	bottom.add(card, Muted, " "+cmp.Or(timer.name, "timer")+" ", " "+timer.name, " timer")
+	name := cmp.Or(timer.name, "timer")
+	if strings.Contains(name, "timeout") { // without a time beside it, that word says that the timer has fired
+		name = "timer"
+	}
+	bottom.add(card, Muted, " "+name+" ", " "+name, " timer")
 
 	barStart := card.X + 1 // after the corner
 	barEnd := bottom.right // before the name, if that was written
