@@ -58,7 +58,7 @@ var countArgs = sharedArgs{
 	{"client", "node"},
 	{"write", "value"}, // "put of soup"
 	{"counted", "node"},
-	{"overlapRemark", "text"},
+	{"readRemark", "node"},
 	{"waiting", "node"},
 	{"merge", "text"},
 	{"countedNodes", "node"},

@@ -83,6 +83,15 @@ func levelClause(level string) string {
 	return ", at level " + level
 }
 
+// readRemark returns the last sentence about a read quorum: how to resolve the siblings that it has found, or else
+// whether it meets every write quorum.
+func (r replica) readRemark(op *operation) string {
+	if !op.write && len(listLive(op.responses.merged(r.Scheme))) > 1 {
+		return " To resolve these siblings, " + string(op.client()) + " puts a merged value."
+	}
+	return r.overlapRemark(op)
+}
+
 // overlapRemark describes whether the quorum of a read meets every write quorum. It is empty where R and
 // W alone do not decide that.
 func (r replica) overlapRemark(op *operation) string {
