@@ -13,7 +13,7 @@ import (
 //go:embed course/*.synod
 var courseFiles embed.FS
 
-// tourFiles has a tour of real systems that was once part of lesson 27. Its scenes still open by name.
+// tourFiles has the scenes that were once part of lesson 27, such as a tour of real systems. They still open by name.
 //
 //go:embed course/tour/*.synod
 var tourFiles embed.FS

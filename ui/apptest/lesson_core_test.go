@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/presets"
+	"synod/ui"
 	"synod/ui/run"
 	"synod/ui/store"
 )
@@ -80,7 +81,7 @@ func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
 
 func TestCoreCourseEndsWithWhatWasLearned(t *testing.T) {
 	p := failReview(t, "L27").expect("Sources:", "the last lesson of the core course. esc lists")
-	p.press("left", "left", "left").expect("What you have learned")
+	p.repeat(4, "left").expect("What you have learned")
 }
 
 func TestPlaceInRemovedSceneResumesAtTheNext(t *testing.T) {
@@ -93,9 +94,29 @@ func TestPlaceInRemovedSceneResumesAtTheNext(t *testing.T) {
 }
 
 func TestCoreCourseCoversRestartsLivelockAndVectors(t *testing.T) {
-	openCard(t, "L27", "write to its disk").expect("of 42")
-	openCard(t, "L27", "This is a livelock")
-	openCard(t, "L27", "Which vector")
+	openCard(t, "L5", "A2 forgot its promise").expect("'agreement' is violated")
+	openCard(t, "L5", "This is a livelock")
+	openCard(t, "L14", "What is its vector?").expectNot("buffet [A:2")
+	openCard(t, "L27", "always safe")
+}
+
+func TestQuestionsMissedInLesson27AreReviewedWhereTheyMoved(t *testing.T) {
+	useTempDataFolder(t)
+	err := store.ChangeProgress(func(all *store.Progress) {
+		for _, name := range []string{"1-disk", "2-duel", "3-vectors"} {
+			released, _ := presets.Find("L27-quorums-or-paxos-price-" + name)
+			l := presets.Lesson{Scenes: []presets.Preset{released}}
+			all.Answered("L27", l.Questions()[0].Text, false)
+		}
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	scenes, err := ui.ReviewScenes()
+	if err != nil || len(scenes) != 3 {
+		t.Errorf("got %d questions to review and error %v, want 3", len(scenes), err)
+	}
 }
 
 func TestCardSaysThatARuleIsOff(t *testing.T) {

@@ -341,7 +341,7 @@ func TestLessonStatesItsMinimumSize(t *testing.T) {
 
 func TestCourseIntroducesTermsBeforeUsingThem(t *testing.T) {
 	later := map[string]string{ // the first lesson in which each term may appear
-		"learner": "L5", "quorum": "L3", "phase": "L3", "disk": "L6", "memory": "L6",
+		"learner": "L5", "quorum": "L3", "phase": "L3", "disk": "L5", "memory": "L5",
 		"ballot": "L3", "proposer": "L3", "acceptor": "L3", "promise": "L3", "prepare": "L3", "majority": "L1", "leader": "L9", "log": "L10", "replica": "L12",
 	}
 	for _, l := range presets.Course() {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"synod/engine/script"
@@ -82,9 +83,47 @@ func TestReturnRestoresPlace(t *testing.T) {
 func TestEnterAtEndShowsExercise(t *testing.T) {
 	for _, id := range []string{"L2", "L5"} {
 		l, _ := presets.FindLesson(id)
-		r, _, err := run.Enter(l, len(l.Scenes)-1, run.AtEnd, store.Place{}, nil, openPreset)
+		scene := slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Script == l.Exercise() })
+		r, _, err := run.Enter(l, scene, run.AtEnd, store.Place{}, nil, openPreset)
 		if err != nil || r.Card().Kind != run.YourTurn {
 			t.Errorf("%s: got card %+v and error %v, want the exercise", id, r.Card(), err)
+		}
+	}
+}
+
+// A lesson that gains or loses a card elsewhere keeps the student's place in its exercise.
+func TestPlaceInExerciseSurvivesChangeOfLength(t *testing.T) {
+	l, _ := presets.FindLesson("L5")
+	r, _, err := run.Enter(l, 0, run.AtEnd, store.Place{}, nil, openPreset)
+	if err != nil {
+		t.Fatal(err)
+	}
+	place := r.Place()
+	place.Of -= 7
+
+	again, _, err := run.Return(l, place, nil, openPreset)
+	if err != nil || again.Card().Kind != run.YourTurn {
+		t.Errorf("got card %+v and error %v, want the exercise", again.Card(), err)
+	}
+}
+
+// A question that follows an exercise is about the solved run.
+func TestReviewAfterExerciseShowsSolvedRun(t *testing.T) {
+	for _, l := range presets.Course() {
+		scene := slices.IndexFunc(l.Scenes, func(p presets.Preset) bool { return p.Script == l.Exercise() })
+		entries := l.Exercise().Entries
+		begin := slices.IndexFunc(entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == l.Exercise().Head.Lesson.Begins })
+		for i := begin; i < len(entries); i++ {
+			if entries[i].Kind != script.Ask {
+				continue
+			}
+			r, err := run.Once(l, scene, &entries[i], openPreset)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got, want := r.Run.Took(), l.Exercise().Head.Lesson.Par; got != want || r.Waits() == "" {
+				t.Errorf("%s: %q is shown after %d steps, want it open after %d", l.ID, entries[i].Text, got, want)
+			}
 		}
 	}
 }

@@ -109,7 +109,8 @@ func (r *Reader) isOfThisEdition(to store.Place) bool {
 // another edition of the lesson: the nearest one at the same step, or else simply the nearest.
 func (r *Reader) nearestCard(to store.Place) int {
 	cards := r.Story().Cards
-	if to.Of == 0 { // in the exercise, or after it
+	hasExercise := r.Run.Script.Head.Lesson.Goal != ""
+	if to.Of == 0 || (hasExercise && to.Card >= len(cards)) { // in the exercise, or after it
 		return max(to.Card, len(cards))
 	}
 	best := min(to.Card, len(cards)-1)

@@ -63,13 +63,44 @@ func Once(l presets.Lesson, at int, q *script.Entry, open func(presets.Preset) (
 			q = e
 		}
 	}
-	r.Run.GoTo(q)
+	if followsExercise(r.Run.Script, q) {
+		r.playSolution()
+	} else {
+		r.Run.GoTo(q)
+	}
 	card := slices.IndexFunc(r.Row(), func(c Card) bool { return c.Entry == q })
 	if card < 0 {
 		return nil, fmt.Errorf("lesson %s has no question '%s' any more", l.ID, asked)
 	}
 	r.showCard(card)
 	return r, nil
+}
+
+// followsExercise reports whether s asks q only once its exercise is solved.
+func followsExercise(s *script.Script, q *script.Entry) bool {
+	for i := range s.Entries {
+		switch e := &s.Entries[i]; {
+		case e == q:
+			return false
+		case e.Kind == script.Mark && e.Text == s.Head.Lesson.Begins:
+			return true
+		}
+	}
+	return false
+}
+
+// playSolution solves the scene's exercise as its author does, so that the text after it has its picture. That does
+// not count as the student's solution.
+func (r *Reader) playSolution() {
+	progress := r.Run.Progress
+	r.Run.Progress.Lesson = ""
+	defer func() { r.Run.Progress = progress }()
+
+	r.skipToEnd()
+	for _, c := range r.Run.Script.Head.Lesson.Solution {
+		r.Run.Choose(c)
+	}
+	r.Run.Solved()
 }
 
 // switchScene makes scene n current, opening it if necessary, at the card where it was left.

@@ -76,8 +76,25 @@ func ReadProgress() (Progress, error) {
 	if p.Lessons == nil {
 		p.Lessons = map[string]Done{}
 	}
+	for i, missed := range p.Missed {
+		p.Missed[i] = cmp.Or(movedQuestions[missed], missed)
+	}
 	return p, nil
 }
+
+// movedQuestions maps the questions that a release asked in another lesson to their place today.
+var movedQuestions = map[Missed]Missed{
+	{"L27", restartQuestion}:  {"L5", restartQuestion},
+	{"L27", livenessQuestion}: {"L5", livenessQuestion},
+	{"L27", "The store's price is that clients must merge. c2 has read these two siblings, and writes a merged cart through B. Which vector does that write get?"}: {
+		"L14", "Buffet goes through A, with the context [A:1 B:1 C:0]. What is its vector?",
+	},
+}
+
+const (
+	restartQuestion  = "What must an acceptor write to its disk before it replies?"
+	livenessQuestion = "A majority is up, and no message to it is lost. Must a value be chosen in the end?"
+)
 
 // ChangeProgress reads the progress, applies change and saves it. It does not overwrite an
 // unreadable file.
