@@ -12,7 +12,7 @@ import (
 // repeat that explanation.
 func TestCounterexampleEndsWithVerdict(t *testing.T) {
 	invariants := map[string][]string{
-		"L4": {"agreement"}, "L5": {"learned is chosen"}, "L6": {"agreement"}, "L7": {"one value per ballot"},
+		"L4": {"agreement"}, "L5": {"learned is chosen", "agreement"}, "L6": {"agreement"}, "L7": {"one value per ballot"},
 		"L14": {"replicas converge"}, "L18": {"acknowledged records survive"}, "L19": {"leader completeness"},
 		"L21": {"the clock condition"}, "L22": {"linearizable", "causally consistent"}, "L23": {"election safety"},
 		"L24": {"state machine safety"}, "L25": {"leader completeness"}, "L26": {"linearizable"},
