@@ -85,6 +85,15 @@ func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
 	}
 }
 
+func TestMotionTellsTheRequestAndNoOldCaption(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startBuiltInLecture(t, true).repeat(4, "pgdown").wait(3 * time.Second).expect("Predict:")
+		p.press("pgdown").wait(stillFrame).expectNot("starts ballot", "must propose")
+
+		p.pressUntil("pgdown", "Next: c1 asks A").press("pgdown").wait(stillFrame).expect("c1 asks A to set lunch").expectNot("Next:")
+	})
+}
+
 func TestWhatIfStopsAtTheReasonForItsOutcome(t *testing.T) {
 	p := startBuiltInLecture(t, false).repeat(3, "pgdown").press("x", "1")
 	p.pressUntil("pgdown", "P2 must propose pear").expect("what-if").pressUntil("pgdown", "pear is chosen")

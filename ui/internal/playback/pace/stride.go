@@ -5,6 +5,7 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/run"
 )
 
@@ -21,6 +22,7 @@ const (
 // that their messages can be seen to travel.
 type Stride struct {
 	session *run.Session
+	from    *timeline.Point
 	// takeStep moves the session on by one step. If goesOn is false, the stride ends there.
 	takeStep func() (result action.Result, goesOn bool)
 
@@ -37,7 +39,7 @@ type leg struct {
 
 // newStride returns the stride along a path of consecutive steps that begins after the cursor.
 func newStride(session *run.Session, path []*timeline.Point, takeStep func() (action.Result, bool)) *Stride {
-	s := &Stride{session: session, takeStep: takeStep, legs: make([]leg, len(path))}
+	s := &Stride{session: session, from: session.Time.Cursor(), takeStep: takeStep, legs: make([]leg, len(path))}
 
 	var total time.Duration
 	for i, to := range path {
@@ -94,6 +96,15 @@ func (s *Stride) finishLeg() {
 	if !goesOn || !isAsPlanned {
 		s.legs = nil
 	}
+}
+
+// Caption returns the key moment to show during the stride, or nil. That is the latest, even if it is only a request,
+// unless it is older than the stop that the stride has left.
+func (s *Stride) Caption() *moments.Moment {
+	if m := s.session.Moments.At(s.session.Time.Cursor()); m != nil && m.Step >= s.from.Step {
+		return m
+	}
+	return nil
 }
 
 // Glide is like Schedule.Glide, for the step that the stride has taken last.

@@ -93,9 +93,6 @@ func (s *shared) isTooFastToRead() bool {
 	if step := s.currentReplayStep(); step != nil {
 		return step.Text == nil
 	}
-	if s.stride != nil {
-		return true
-	}
 	if s.playing && !s.run.Timed() && !s.run.Quizzing && !s.config.NoHold {
 		return s.run.Says() == nil
 	}

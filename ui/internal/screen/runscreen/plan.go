@@ -30,13 +30,14 @@ type situation struct {
 
 	scriptedLines       string // the argument of the script's line "show algorithm", if that has chosen the view
 	editing, onFoundRun bool
-	brief               bool       // a lesson leaves the reasons for steps to the class
-	replayStep          *pace.Step // the step of the schedule that plays for a viewer, who takes no step; else nil
-	isTooFastToRead     bool       // the steps follow each other too fast to be read
-	banner              banner     // of the challenge, or the invitation to one
-	summarySlide        *slide     // of the demonstration that ends at the cursor, or nil
-	hasNextScene        bool       // in the playlist
-	isExport            bool       // nobody can press a key
+	brief               bool         // a lesson leaves the reasons for steps to the class
+	replayStep          *pace.Step   // the step of the schedule that plays for a viewer, who takes no step; else nil
+	stride              *pace.Stride // the motion to a clicker's next stop, or nil
+	isTooFastToRead     bool         // the steps follow each other too fast to be read
+	banner              banner       // of the challenge, or the invitation to one
+	summarySlide        *slide       // of the demonstration that ends at the cursor, or nil
+	hasNextScene        bool         // in the playlist
+	isExport            bool         // nobody can press a key
 	keys                keymap.Table
 	pickerRows          int // 0 unless a picker is open
 	statusRows          int
@@ -319,6 +320,8 @@ func (p *plan) chooseCaptionMoment(in *situation) (m *moments.Moment, replacesSt
 		return nil, false
 	case p.local: // the screen shows only what one node knows, and a key moment could tell more
 		return nil, false
+	case in.stride != nil:
+		return in.stride.Caption(), true
 	case in.isTooFastToRead && in.replayStep == nil:
 		return momentWhileRunning(r), true
 	case presentsScript: // the lecturer talks about each step by itself

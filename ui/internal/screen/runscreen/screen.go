@@ -185,6 +185,7 @@ func (s *Screen) refreshSituation() *situation {
 		onFoundRun:        s.suspended != nil, // the user's run is suspended while the model checker's is shown
 		brief:             s.course.wantsBriefNarration(),
 		replayStep:        s.currentReplayStep(),
+		stride:            s.stride,
 		isTooFastToRead:   s.isTooFastToRead(),
 		banner:            s.challenges.currentBanner(),
 		hasNextScene:      s.playlist.Next() != nil,
