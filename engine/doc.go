@@ -21,8 +21,8 @@
 //   - [New] validates the protocol and returns the initial state.
 //
 // The package example is a complete protocol with a counterexample. The manual explains
-// the register of "synod new". Authors can skip every name whose comment says
-// "It is exported for the model checker."
+// the register of "synod new". Authors can skip the names that are exported for the model checker: those in
+// parts.go, reduce.go and symmetry.go, such as [Parts], [Lab] and [Rest], and the methods in numbering.go.
 //
 // # Vocabulary
 //

@@ -39,7 +39,7 @@ type Invariance struct {
 }
 
 // HighestGiven returns the highest ballot or term that the initial state or a call of the fault
-// model names. It is exported for the model checker.
+// model names.
 func (sys *System) HighestGiven() (highest int) {
 	nb := sys.Numbering()
 	if nb == nil {
@@ -56,14 +56,13 @@ func (sys *System) HighestGiven() (highest int) {
 	return highest
 }
 
-// Only returns the parts with only the facts of the given kinds. It is exported for the model
-// checker.
+// Only returns the parts with only the facts of the given kinds.
 func (p Parts) Only(kinds []string) Parts {
 	return p.mapFacts(func(f Fact) (Fact, bool) { return f, slices.Contains(kinds, f.Kind) })
 }
 
 // OnlyLatest returns the parts without those facts of a kind whose key starts with a lower number
-// than another's. It is exported for the model checker.
+// than another's.
 func (p Parts) OnlyLatest(kind string) Parts {
 	number := func(f Fact) string { return f.Key[:len(f.Key)-len(strings.TrimLeft(f.Key, "0123456789"))] }
 	highest := ""
@@ -89,8 +88,7 @@ func (p Parts) mapFacts(replace func(Fact) (Fact, bool)) Parts {
 	return p
 }
 
-// Numbers returns the distinct ballots or terms in the parts, in ascending order. It is exported
-// for the model checker.
+// Numbers returns the distinct ballots or terms in the parts, in ascending order.
 func (sys *System) Numbers(p Parts) (all []int) {
 	nb := sys.Numbering()
 	if nb == nil {
@@ -111,8 +109,7 @@ func (sys *System) Numbers(p Parts) (all []int) {
 }
 
 // Renumber returns the parts with each ballot or term n replaced by to(n), and with all clocks set
-// back to 0. Messages keep their order. Without a Numbering it returns p. It is exported for the
-// model checker.
+// back to 0. Messages keep their order. Without a Numbering it returns p.
 func (sys *System) Renumber(p Parts, to func(int) int) Parts {
 	nb := sys.Numbering()
 	if nb == nil {

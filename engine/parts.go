@@ -9,14 +9,13 @@ import (
 // each distinct part, and computes the effect of an input on a host only once. This file provides
 // that decomposition. It runs the ordinary Step on a state that contains only the parts involved.
 
-// Host is the state of one host: its nodes, their timers, its clock and whether it is up. It is
-// exported for the model checker.
+// Host is the state of one host: its nodes, their timers, its clock and whether it is up.
 type Host struct {
 	slots []slot // one per node of the host, in node order
 	state hostState
 }
 
-// HostAt returns the state of the i-th host. It is exported for the model checker.
+// HostAt returns the state of the i-th host.
 func (w *World) HostAt(i int) Host {
 	h := Host{state: w.hosts[i]}
 	for _, n := range w.sys.nodesOn[i] {
@@ -28,7 +27,7 @@ func (w *World) HostAt(i int) Host {
 }
 
 // NodeIn returns the state of a node within h, a state of the i-th host, or nil if the node runs
-// elsewhere. It is exported for the model checker.
+// elsewhere.
 func (sys *System) NodeIn(i int, h Host, id NodeID) Node {
 	for k, n := range sys.nodesOn[i] {
 		if sys.nodes[n].ID == id {
@@ -38,11 +37,11 @@ func (sys *System) NodeIn(i int, h Host, id NodeID) Node {
 	return nil
 }
 
-// Down reports whether the host is down. It is exported for the model checker.
+// Down reports whether the host is down.
 func (h Host) Down() bool { return h.state.down }
 
 // Deadline returns the number of ticks until the host's next timer with a future deadline may fire,
-// or 0 if there is none. It is exported for the model checker.
+// or 0 if there is none.
 func (h Host) Deadline() (ticks int64) {
 	for _, s := range h.slots {
 		for _, t := range s.timers {
@@ -54,14 +53,14 @@ func (h Host) Deadline() (ticks int64) {
 	return ticks
 }
 
-// Later returns the host with its clock advanced by ticks. It is exported for the model checker.
+// Later returns the host with its clock advanced by ticks.
 func (h Host) Later(ticks int64) Host {
 	h.state.clock += ticks
 	return h
 }
 
 // AppendHost appends an encoding that distinguishes the states of the i-th host. Unlike a
-// fingerprint, it includes each node's call count. It is exported for the model checker.
+// fingerprint, it includes each node's call count.
 func (sys *System) AppendHost(b []byte, i int, h Host) []byte {
 	b = AppendInt(AppendBool(b, h.state.down), sys.hashedClock(i, h.state))
 	for _, s := range h.slots {
@@ -70,8 +69,7 @@ func (sys *System) AppendHost(b []byte, i int, h Host) []byte {
 	return b
 }
 
-// HostTerm returns what the state h of the i-th host adds to a fingerprint. It is exported for the
-// model checker.
+// HostTerm returns what the state h of the i-th host adds to a fingerprint.
 func (sys *System) HostTerm(i int, h Host) uint64 {
 	sum := sys.hashHostState(i, h.state)
 	for k, n := range sys.nodesOn[i] {
@@ -81,20 +79,16 @@ func (sys *System) HostTerm(i int, h Host) uint64 {
 	return sum
 }
 
-// Ends returns the indexes of the sending and receiving host of m. It is exported for the model
-// checker.
+// Ends returns the indexes of the sending and receiving host of m.
 func (sys *System) Ends(m *Message) (from, to int) { return sys.hostOf[m.from], sys.hostOf[m.to] }
 
-// Term returns what the message adds to a fingerprint on an unordered network. It is exported for
-// the model checker.
+// Term returns what the message adds to a fingerprint on an unordered network.
 func (m *Message) Term() uint64 { return m.hash }
 
-// Link returns an ID for the message's pair of sender and receiver. It is exported for the model
-// checker.
+// Link returns an ID for the message's pair of sender and receiver.
 func (m *Message) Link() uint32 { return uint32(m.from)<<16 | uint32(m.to) }
 
 // LinkTerm returns what a FIFO link with the given messages, oldest first, adds to a fingerprint.
-// It is exported for the model checker.
 func LinkTerm(queue []*Message) uint64 {
 	var link uint32
 	var folded uint64
@@ -104,8 +98,7 @@ func LinkTerm(queue []*Message) uint64 {
 	return hashLink(link, folded)
 }
 
-// Local is the result of one input to a host, independent of the rest of the state. It is exported
-// for the model checker.
+// Local is the result of one input to a host, independent of the rest of the state.
 type Local struct {
 	Host         Host
 	Sent         []*Message
@@ -116,21 +109,18 @@ type Local struct {
 }
 
 // Quiet reports whether the step has no effect outside the host: no message, fact or change to the
-// history. It is exported for the model checker.
+// history.
 func (l *Local) Quiet() bool { return len(l.Sent) == 0 && len(l.Seen) == 0 && !l.Tells() }
 
-// Tells reports whether the step may change the client history. It is exported for the model
-// checker.
+// Tells reports whether the step may change the client history.
 func (l *Local) Tells() bool {
 	return len(l.results) > 0 || l.calledOp != nil || len(l.crashedNodes) > 0
 }
 
-// TellsAs reports whether two steps give clients the same responses. It is exported for the model
-// checker.
+// TellsAs reports whether two steps give clients the same responses.
 func (l *Local) TellsAs(p *Local) bool { return slices.Equal(l.results, p.results) }
 
-// Lab computes steps on parts of states. It is not safe for concurrent use. It is exported for the
-// model checker.
+// Lab computes steps on parts of states. It is not safe for concurrent use.
 type Lab struct {
 	w     World
 	s     Step
@@ -138,7 +128,7 @@ type Lab struct {
 	hosts []hostState
 }
 
-// NewLab returns a Lab for the states of w's system. It is exported for the model checker.
+// NewLab returns a Lab for the states of w's system.
 func NewLab(w *World) *Lab {
 	l := &Lab{slots: slices.Clone(w.slots), hosts: make([]hostState, len(w.hosts))}
 	l.w = World{sys: w.sys, slots: l.slots, hosts: l.hosts}
@@ -156,7 +146,7 @@ func (l *Lab) loadHost(i int, h Host) {
 
 // Choices returns the choices that the state h of host i enables on its own: timers, calls,
 // restart, crash and clock advances. The caller must still check the remaining fault budget,
-// pending operations, the order of calls and bans. It is exported for the model checker.
+// pending operations, the order of calls and bans.
 func (l *Lab) Choices(i int, h Host, m *Menu) []Choice {
 	l.loadHost(i, h)
 	all := *m
@@ -179,7 +169,7 @@ func unboundedUnlessZero(bound int) int {
 	return Any
 }
 
-// Deliver delivers m to host i in state h. It is exported for the model checker.
+// Deliver delivers m to host i in state h.
 func (l *Lab) Deliver(i int, h Host, m *Message) (o Local, err error) {
 	l.loadHost(i, h)
 	l.s.reset(&l.w, m.Choice(DeliverMsg))
@@ -190,15 +180,13 @@ func (l *Lab) Deliver(i int, h Host, m *Message) (o Local, err error) {
 	return l.collectResult(i), nil
 }
 
-// Within reports whether delivering m to host i in state h stays within menu.Bounds. It is exported
-// for the model checker.
+// Within reports whether delivering m to host i in state h stays within menu.Bounds.
 func (l *Lab) Within(i int, h Host, m *Message, menu *Menu) bool {
 	l.loadHost(i, h)
 	return !l.w.exceedsLimit(menu, m.Choice(DeliverMsg), m)
 }
 
-// Take applies a choice returned by [Lab.Choices] to host i in state h. It is exported for the
-// model checker.
+// Take applies a choice returned by [Lab.Choices] to host i in state h.
 func (l *Lab) Take(i int, h Host, c Choice) (o Local, err error) {
 	l.loadHost(i, h)
 	l.s.reset(&l.w, c)
@@ -232,7 +220,7 @@ func (l *Lab) collectResult(i int) Local {
 }
 
 // Learn returns the facts that are new after recording seen, including derived ones, and the change
-// in the fingerprint. It is exported for the model checker.
+// in the fingerprint.
 func (l *Lab) Learn(known Facts, seen []Fact) ([]Fact, uint64) {
 	base := l.w
 	base.facts = known
@@ -243,8 +231,7 @@ func (l *Lab) Learn(known Facts, seen []Fact) ([]Fact, uint64) {
 	return slices.Clone(l.s.Facts), l.s.fp + l.s.longFacts.hashSum()
 }
 
-// And returns the set with the facts added. None of them may be in the set. It is exported for the
-// model checker.
+// And returns the set with the facts added. None of them may be in the set.
 func (fs Facts) And(fresh []Fact) Facts {
 	for _, f := range fresh {
 		fs = fs.withFact(f)
@@ -253,14 +240,14 @@ func (fs Facts) And(fresh []Fact) Facts {
 }
 
 // Pending is like And, but does not index the facts, which is cheaper for a set that is read once and
-// not extended. It is exported for the model checker.
+// not extended.
 func (fs Facts) Pending(fresh []Fact) Facts {
 	fs.fresh = fresh
 	return fs
 }
 
 // Tell applies the result of a step to the history. It returns the new history, the change in the
-// fingerprint and whether an operation returned. It is exported for the model checker.
+// fingerprint and whether an operation returned.
 func (h History) Tell(o *Local) (next History, delta uint64, returned bool) {
 	next = h
 	if o.calledOp != nil {
@@ -282,7 +269,7 @@ func (h History) Tell(o *Local) (next History, delta uint64, returned bool) {
 	return next, delta, returned
 }
 
-// Term returns what the history adds to a fingerprint. It is exported for the model checker.
+// Term returns what the history adds to a fingerprint.
 func (h History) Term() uint64 {
 	var sum uint64
 	for _, op := range h.Ops() {
@@ -291,7 +278,7 @@ func (h History) Term() uint64 {
 	return sum
 }
 
-// Term returns what the facts add to a fingerprint. It is exported for the model checker.
+// Term returns what the facts add to a fingerprint.
 func (fs Facts) Term() uint64 {
 	var sum uint64
 	var scratch []byte
@@ -306,7 +293,7 @@ func (fs Facts) Term() uint64 {
 }
 
 // JudgeHost returns the worst verdict of OnNode over the nodes that differ between two states of
-// the i-th host. It is exported for the model checker.
+// the i-th host.
 func (p *Property) JudgeHost(sys *System, i int, before, after Host) (worst Verdict) {
 	for k, n := range sys.nodesOn[i] {
 		if before.slots[k].hash != after.slots[k].hash {
@@ -317,13 +304,13 @@ func (p *Property) JudgeHost(sys *System, i int, before, after Host) (worst Verd
 }
 
 // Rest is the part of a state other than hosts, messages, facts and history: the cut links and the
-// used fault budget. It is exported for the model checker.
+// used fault budget.
 type Rest struct {
 	cuts []cut
 	used budgetUse
 }
 
-// Rest returns the cut links and the used fault budget. It is exported for the model checker.
+// Rest returns the cut links and the used fault budget.
 func (w *World) Rest() Rest { return Rest{w.cuts, w.used.cappedTo(&w.sys.cfg.Menu)} }
 
 // cappedTo returns u with each counter reduced to what affects state equality under m.
@@ -334,8 +321,7 @@ func (u budgetUse) cappedTo(m *Menu) budgetUse {
 	return u
 }
 
-// AppendTo appends an encoding that distinguishes values of Rest. It is exported for the model
-// checker.
+// AppendTo appends an encoding that distinguishes values of Rest.
 func (r Rest) AppendTo(b []byte) []byte {
 	for _, c := range r.cuts {
 		b = append(b, byte(c.from), byte(c.to))
@@ -347,8 +333,7 @@ func (r Rest) AppendTo(b []byte) []byte {
 	return AppendInt(b, int64(r.used.calls))
 }
 
-// Term returns what the cut links and the used fault budget add to a fingerprint under m. It is
-// exported for the model checker.
+// Term returns what the cut links and the used fault budget add to a fingerprint under m.
 func (r Rest) Term(m *Menu) uint64 {
 	sum := r.used.hash(m)
 	for _, c := range r.cuts {
@@ -357,15 +342,13 @@ func (r Rest) Term(m *Menu) uint64 {
 	return sum
 }
 
-// Cut reports whether the link between two host indexes is cut. It is exported for the model
-// checker.
+// Cut reports whether the link between two host indexes is cut.
 func (r Rest) Cut(from, to int) bool {
 	_, found := slices.BinarySearchFunc(r.cuts, cut{from, to}, compareCuts)
 	return found
 }
 
-// FewerCrashes yields r with each smaller count of used crashes. It is exported for the model
-// checker.
+// FewerCrashes yields r with each smaller count of used crashes.
 func (r Rest) FewerCrashes() iter.Seq[Rest] {
 	return func(yield func(Rest) bool) {
 		for r.used.faults[faultCrash] > 0 {
@@ -378,7 +361,7 @@ func (r Rest) FewerCrashes() iter.Seq[Rest] {
 }
 
 // Offers reports whether m has budget left for c, if c is a crash, drop, duplication, clock advance
-// or call. It returns true for other choices. It is exported for the model checker.
+// or call. It returns true for other choices.
 func (r Rest) Offers(m *Menu, c Choice) bool {
 	w := World{used: r.used}
 	switch c.Verb {
@@ -396,14 +379,14 @@ func (r Rest) Offers(m *Menu, c Choice) bool {
 	return true
 }
 
-// Links returns the cuts and heals that m allows. It is exported for the model checker.
+// Links returns the cuts and heals that m allows.
 func (l *Lab) Links(r Rest, m *Menu) []Choice {
 	w := l.w
 	w.cuts, w.used = r.cuts, r.used
 	return w.appendLinkChoices(m, nil)
 }
 
-// After returns r updated for taking c. It is exported for the model checker.
+// After returns r updated for taking c.
 func (l *Lab) After(r Rest, c Choice) Rest {
 	menu := &l.w.sys.cfg.Menu
 	switch c.Verb {
@@ -428,7 +411,7 @@ func (l *Lab) After(r Rest, c Choice) Rest {
 	return r
 }
 
-// Parts is a state decomposed into its parts. It is exported for the model checker.
+// Parts is a state decomposed into its parts.
 type Parts struct {
 	Hosts   []Host
 	Flight  []*Message
@@ -438,7 +421,7 @@ type Parts struct {
 	Print   uint64 // the fingerprint, or 0 to let Build compute it
 }
 
-// Build assembles a state from its parts. It is exported for the model checker.
+// Build assembles a state from its parts.
 func (sys *System) Build(p Parts) *World {
 	w := &World{
 		sys: sys, slots: make([]slot, len(sys.nodes)), hosts: make([]hostState, len(sys.hosts)),
@@ -482,8 +465,7 @@ func (sys *System) hashFlight(flight []Envelope) (sum uint64) {
 	return sum
 }
 
-// Apart decomposes the state into its parts; [System.Build] is its inverse. It is exported for the
-// model checker.
+// Apart decomposes the state into its parts; [System.Build] is its inverse.
 func (w *World) Apart() Parts {
 	p := Parts{Facts: w.facts, History: w.history, Rest: w.Rest()}
 	for i := range w.hosts {

@@ -14,8 +14,7 @@ type Pruner interface {
 	Prune() Node
 }
 
-// PruneHost returns h, a state of the i-th host, with each [Pruner] pruned. It is exported for the
-// model checker.
+// PruneHost returns h, a state of the i-th host, with each [Pruner] pruned.
 func (sys *System) PruneHost(i int, h Host) Host {
 	for k, n := range sys.nodesOn[i] {
 		if node, ok := h.slots[k].node.(Pruner); ok {
@@ -28,7 +27,7 @@ func (sys *System) PruneHost(i int, h Host) Host {
 }
 
 // Watched returns the same set, which calls onRead with the kind of fact that each lookup asks for,
-// or with "" if it depends on all kinds. It is exported for the model checker.
+// or with "" if it depends on all kinds.
 func (fs Facts) Watched(onRead func(kind string)) Facts {
 	fs.onRead = onRead
 	return fs
@@ -41,8 +40,7 @@ func (fs *Facts) noteRead(kind string) {
 }
 
 // Derives reports whether Setup.Derive may conclude something when f is recorded. It is false only
-// if Derive returns without a conclusion and without looking at any earlier fact. It is exported for
-// the model checker.
+// if Derive returns without a conclusion and without looking at any earlier fact.
 func (l *Lab) Derives(f Fact) (may bool) {
 	if derive := l.w.sys.setup.Derive; derive != nil {
 		none := Facts{protocol: l.w.sys.protocol}.Watched(func(string) { may = true })
@@ -52,7 +50,7 @@ func (l *Lab) Derives(f Fact) (may bool) {
 }
 
 // Explain is [Lab.Deliver], but also returns the IDs of the rules that the step applies, separated
-// by spaces. It is exported for the model checker.
+// by spaces.
 func (l *Lab) Explain(i int, h Host, m *Message) (o Local, rules string, err error) {
 	l.s.Explain = true
 	o, err = l.Deliver(i, h, m)
@@ -65,7 +63,7 @@ func (l *Lab) Explain(i int, h Host, m *Message) (o Local, rules string, err err
 }
 
 // Rename applies r to h, a state of the i-th host, and to a message for it. The resulting state
-// belongs to host r[i]. It is exported for the model checker.
+// belongs to host r[i].
 func (l *Lab) Rename(r Renaming, i int, h Host, m *Message) (Host, *Message) {
 	sys := l.w.sys
 	renamed := sys.renameHost(r, h)
@@ -79,8 +77,7 @@ func (l *Lab) Rename(r Renaming, i int, h Host, m *Message) (Host, *Message) {
 }
 
 // CallReductions returns Setup.AlikeRoutes and Setup.Settled. The first is false once a step has been
-// taken, if a ban may single out a node, or if crashes have other losses than the default. It is
-// exported for the model checker.
+// taken, if a ban may single out a node, or if crashes have other losses than the default.
 func (w *World) CallReductions() (alikeRoutes bool, settled func(string, History, []Choice) bool) {
 	sys := w.sys
 	isSpecific := func(b Ban) bool {

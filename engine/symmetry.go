@@ -14,14 +14,12 @@ type Renamer interface {
 // maxRenamings is the largest number of permutations that symmetry reduction tries.
 const maxRenamings = 720
 
-// Renaming is a permutation of host indexes that exchanges nodes of the same role. It is exported
-// for the model checker.
+// Renaming is a permutation of host indexes that exchanges nodes of the same role.
 type Renaming []int
 
 // Renamings returns all permutations of the nodes of Alike roles, starting with the identity. It
 // permutes only nodes that are alone on their host, and no role that a call or ban of the fault
-// model singles out. It returns nil if there is only the identity or there are more than 720. It is
-// exported for the model checker.
+// model singles out. It returns nil if there is only the identity or there are more than 720.
 func (sys *System) Renamings() []Renaming {
 	identity := make(Renaming, len(sys.hosts))
 	for i := range identity {
@@ -62,8 +60,7 @@ func (sys *System) isNamedInCalls(role string) bool {
 	})
 }
 
-// Sink reports whether Role.Sink applies to the node in this configuration. It is exported for the
-// model checker.
+// Sink reports whether Role.Sink applies to the node in this configuration.
 func (sys *System) Sink(id NodeID) bool {
 	r := sys.Role(id)
 	return r != nil && r.Sink && !sys.isAsymmetric(r.ID)
@@ -117,8 +114,7 @@ func (sys *System) nodeRenamer(r Renaming) func(NodeID) NodeID {
 	}
 }
 
-// HostTermUnder is [System.HostTerm] after applying the renaming r. It is exported for the model
-// checker.
+// HostTermUnder is [System.HostTerm] after applying the renaming r.
 func (sys *System) HostTermUnder(r Renaming, i int, h Host) uint64 {
 	return sys.HostTerm(r[i], sys.renameHost(r, h))
 }
@@ -137,7 +133,7 @@ func (sys *System) renameHost(r Renaming, h Host) Host {
 }
 
 // MessageTermUnder is [Message.Term] after applying r to the sender and receiver. The body must not
-// name an Alike node. It is exported for the model checker.
+// name an Alike node.
 func (sys *System) MessageTermUnder(r Renaming, m *Message) uint64 {
 	return sys.renameMessage(r, m).hash
 }
@@ -157,14 +153,14 @@ func (sys *System) renameNodeIndex(r Renaming, n int) int {
 }
 
 // FactTermUnder returns what a fact adds to a fingerprint after applying r to its node. The key and
-// value must not name an Alike node. It is exported for the model checker.
+// value must not name an Alike node.
 func (sys *System) FactTermUnder(r Renaming, f Fact) uint64 {
 	f.Node = sys.nodeRenamer(r)(f.Node)
 	t, _ := f.hash(nil)
 	return t
 }
 
-// RestTermUnder is [Rest.Term] after applying the renaming r. It is exported for the model checker.
+// RestTermUnder is [Rest.Term] after applying the renaming r.
 func (sys *System) RestTermUnder(r Renaming, rest Rest, m *Menu) uint64 {
 	sum := rest.used.hash(m)
 	for _, c := range rest.cuts {
@@ -176,7 +172,7 @@ func (sys *System) RestTermUnder(r Renaming, rest Rest, m *Menu) uint64 {
 // Even reports whether a step of host i commutes with the renaming r, as symmetry reduction
 // requires. The step is the delivery of m or, if m is nil, the choice c; result is its outcome
 // without the renaming. False means that a node stores the ID of another without implementing
-// [Renamer], or treats one node as special. It is exported for the model checker.
+// [Renamer], or treats one node as special.
 func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Local) bool {
 	sys := l.w.sys
 	at := r[i]

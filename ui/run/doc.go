@@ -11,7 +11,7 @@
 //   - [Session.Undo] asks Session.Inputs for the drop, and moves the cursor back to step 4, from where the script
 //     goes on. Nothing is deleted: the steps stay in the timeline, and the recording marks them as undone.
 //
-// A what-if is a script that goes on after the user's fault.
+// A what-if is a script that goes on after the user's fault. The trim is the range of steps that replays and exports show.
 //
 // Session is the run, and Reader leads through a lesson card by card. Methods that act return a
 // message for the user, which is empty if there is nothing to report. A word in braces in a

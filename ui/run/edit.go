@@ -10,7 +10,7 @@ import (
 	"synod/ui/show"
 )
 
-// trimRange is the steps of the current line between which replays and exports run. An end of 0 is
+// trimRange is the trim: the steps of a line between which replays and exports run. An end of 0 is
 // the end of the line.
 type trimRange struct{ begin, end int }
 
@@ -40,15 +40,15 @@ func (s *Session) Trim() (begin, end int) {
 	return 0, 0
 }
 
-// TrimPoint returns the point that ties the trim, the range of steps that a replay shows, to a branch. That is step 9
+// TrimPoint returns the point that ties the trim to a branch. That is step 9
 // for a replay from 3 to 9, and step 3 for a replay from 3 on. It is nil if there is no trim, or if the trim comes
 // from the script's header and the script has not reached that step yet.
 func (s *Session) TrimPoint() *timeline.Point { return s.trimAnchor }
 
-// hasTrim reports whether replays are limited to a range of steps.
+// hasTrim reports whether there is a trim.
 func (s *Session) hasTrim() bool { return s.trim != (trimRange{}) }
 
-// isOnTrimmedLine reports whether the trim, the range of steps that a replay shows, belongs to the current path
+// isOnTrimmedLine reports whether the trim belongs to the current path
 // through the timeline. Without a trim, it is always true.
 func (s *Session) isOnTrimmedLine() bool {
 	switch {
@@ -62,7 +62,7 @@ func (s *Session) isOnTrimmedLine() bool {
 	return true
 }
 
-// isTrimOnOtherBranch reports whether replays are limited to a range of steps that is not on the current branch.
+// isTrimOnOtherBranch reports whether there is a trim that is not on the current branch.
 func (s *Session) isTrimOnOtherBranch() bool { return s.hasTrim() && !s.isOnTrimmedLine() }
 
 // SetTrim makes replays show only the steps from begin to end of the current line, and records that. It replaces
@@ -98,7 +98,7 @@ func (s *Session) trimEdit() script.Entry {
 	return recfile.TrimEdit(s.trim.begin, s.trim.end, point)
 }
 
-// trackTrim keeps the trim, the range of steps that a replay shows, valid after the cursor has moved.
+// trackTrim keeps the trim valid after the cursor has moved.
 func (s *Session) trackTrim() {
 	if !s.hasTrim() {
 		return
@@ -162,8 +162,8 @@ func pointAtStep(p *timeline.Point, step int) *timeline.Point {
 func (s *Session) recordEdit(edit script.Entry) {
 	s.Record.ensureFile()
 
-	// Replays may be trimmed to a range of steps. The recording drops that range if the user merely explores another
-	// branch. An edit shows that the user is working on the trimmed run, so the range is recorded again.
+	// The recording drops the trim if the user merely explores another branch. An edit shows that the user is working on
+	// the trimmed run, so the trim is recorded again.
 	if s.edits == 0 {
 		s.recordTrimBefore(edit)
 	}
@@ -173,7 +173,7 @@ func (s *Session) recordEdit(edit script.Entry) {
 	s.markViewChanged()
 }
 
-// recordTrimBefore records the trim, the range of steps that a replay shows, when the user is about to make a first
+// recordTrimBefore records the trim when the user is about to make a first
 // edit. The header has only the step numbers. This entry also names their branch, so that the edited recording replays
 // that branch wherever the user quits.
 func (s *Session) recordTrimBefore(firstEdit script.Entry) {
@@ -209,7 +209,7 @@ func (s *Session) endOfSavedFile() *timeline.Point {
 	case hasUnplayedScript && s.endsOnScript(tip):
 		return nil // ending at the tip would cut off the rest of the script
 	case s.isTrimOnOtherBranch():
-		return nil // the range of steps that a replay shows refers to the branch on which the file ends
+		return nil // the trim refers to the branch on which the file ends
 	}
 	return tip
 }

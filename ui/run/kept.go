@@ -71,7 +71,7 @@ func (s *Session) selectLine(end *timeline.Point) {
 	s.Time.EndAtCursor()
 }
 
-// dropHiddenTrim discards the trim, the range of steps that a replay shows, if its branch was undone or removed.
+// dropHiddenTrim discards the trim if its branch was undone or removed.
 // The most recent earlier trim on a visible branch takes its place, if there is one.
 func (s *Session) dropHiddenTrim() {
 	if !s.branches().IsHidden(s.trimAnchor) {

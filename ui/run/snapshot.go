@@ -33,7 +33,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	}
 	s.repeatPendingInputs(whole, endID)
 
-	// The header gets the range of steps that replays show. An exercise keeps its recorded header.
+	// The header gets the trim. An exercise keeps its recorded header.
 	isExercise := s.Script.Head.Lesson.Goal != ""
 	if !isExercise {
 		whole.Head.Begin = s.trim.begin
@@ -107,7 +107,7 @@ func (s *Session) finishScriptedSnapshot(tip *timeline.Point) (unplayed, endID s
 }
 
 // replayedBranchEnd returns the last point so far of the branch that replays show. That is the current branch, unless
-// replays are trimmed to a range of steps on another one.
+// the trim is on another one.
 func (s *Session) replayedBranchEnd() *timeline.Point {
 	if !s.isTrimOnOtherBranch() {
 		return s.visibleLineEnd() // the current branch, without undone steps
@@ -135,7 +135,7 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 		endOnHiddenBranch(snapshot, s.Record.ID(s.lineEnd()))
 	}
 
-	// If replays are limited (trimmed) to some steps of another branch, Snapshot has ended on that branch.
+	// If the trim is on another branch, Snapshot has ended on that branch.
 	if s.isTrimOnOtherBranch() {
 		snapshot.Head.Begin, snapshot.Head.End = s.Trim()
 		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
