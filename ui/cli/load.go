@@ -176,6 +176,9 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 	if err == nil {
 		s, warnings, err = recfile.Resolve(s)
 	}
+	if warnings != nil && !isPlayable(s) { // the caller reports why, and that is the cause
+		warnings = nil
+	}
 	if !a.isResuming {
 		a.warnOfIgnoredLines(warnings)
 	}
@@ -184,6 +187,11 @@ func (a *app) parseSource(src source) (*script.Script, string, error) {
 		a.warnIfPresetChanged(s)
 	}
 	return s, scriptBaseName(src.name), err
+}
+
+func isPlayable(s *script.Script) bool {
+	_, err := s.World(presets.Protocols())
+	return err == nil
 }
 
 // parseBeforeDamage parses the lines of a recording before the one that err names. It returns nil
