@@ -121,7 +121,18 @@ func Return(l presets.Lesson, to store.Place, kept *script.Script, open func(pre
 	}
 	create := r.Run.Record.Create // the replayed steps are already on disk; the next step starts a new file
 	r.Run.Record.Create = nil
-	if kept != nil && !r.Run.Retake(kept) {
+	isRetaken := kept != nil && r.Run.Retake(kept)
+
+	// If the narrated run has changed, the recorded steps leave it before its exercise. Play it first, then.
+	if isRetaken && r.Run.exercise.set == nil && reachesExercise(kept, r.Run.Script) {
+		if r, err = NewReader(l, scene, open); err != nil {
+			return nil, "", err
+		}
+		r.Run.Record.Create = nil
+		r.skipToEnd()
+		isRetaken, to.Card = r.Run.Retake(kept), -1
+	}
+	if kept != nil && !isRetaken {
 		if to.Card < 0 {
 			to.Card = r.chapterStartCard()
 		}
@@ -151,6 +162,11 @@ func Return(l presets.Lesson, to store.Place, kept *script.Script, open func(pre
 	r.showCard(to.Card)
 	r.Run.Record.Create = create
 	return r, msg, nil
+}
+
+// reachesExercise reports whether a recording of a scene has the mark at which the scene's exercise begins.
+func reachesExercise(kept, scene *script.Script) bool {
+	return slices.ContainsFunc(kept.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == scene.Head.Lesson.Begins })
 }
 
 // Rejoin opens the lesson that recording kept belongs to, at its end or at the point at.At. ok is

@@ -127,3 +127,21 @@ func TestReviewAfterExerciseShowsSolvedRun(t *testing.T) {
 		}
 	}
 }
+
+// Lesson 5 has gained a step before its exercise since these recordings were made.
+func TestReleasedRecordingResumesInItsExercise(t *testing.T) {
+	files, _ := filepath.Glob("../../presets/testdata/recordings/*/L05-milestones.synod")
+	if len(files) == 0 {
+		t.Fatal("got no recordings of lesson 5")
+	}
+	for _, file := range files {
+		kept, err := run.ReadRecording(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, msg, ok := run.Rejoin(kept, store.Place{}, openPreset)
+		if !ok || msg != "" || r.Run.Took() == 0 {
+			t.Errorf("%s: got %v, %q, want the student's steps in the exercise", file, ok, msg)
+		}
+	}
+}
