@@ -47,4 +47,3 @@ func listFiles(t *testing.T, files fs.FS) (names []string) {
 	}
 	return names
 }
-

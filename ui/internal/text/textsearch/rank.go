@@ -122,7 +122,7 @@ func (idx *Index) addWords(document int, words []string, weight float64) {
 type Hit struct {
 	Index int     // of the document
 	Score float64 // about 1 for a document that is all about every word; a matching phrase adds up to 1
-	Words int // how many of the query's keywords the document has
+	Words int     // how many of the query's keywords the document has
 	// IsByPrefix is set if the document has a known keyword only as the start of a longer word, as "lockstep" has "lock".
 	IsByPrefix bool
 }
