@@ -64,10 +64,15 @@ func (r *repl) openNextScene() {
 		here := r.reader.Lesson.Scenes[r.reader.Scene].Name
 		r.opts.Scene = max(r.opts.Scene, slices.IndexFunc(r.opts.Playlist, func(s Scene) bool { return s.Name == here }))
 	}
-	if r.opts.Scene+1 >= len(r.opts.Playlist) {
+	switch {
+	case len(r.opts.Playlist) == 0:
+		r.printf("No: next opens the next entry of a lecture or a course. To take a step, write step.")
+		return
+	case r.opts.Scene+1 >= len(r.opts.Playlist):
 		r.printf("%s To take a step, write step.", run.MsgLastScene)
 		return
 	}
+
 	r.opts.Scene++
 	to := r.opts.Playlist[r.opts.Scene]
 	if err := r.openScript(to.Script, to.Name, ""); err != nil {

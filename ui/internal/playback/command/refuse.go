@@ -168,6 +168,11 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 	if findNodes(words[0], r.sys) != nil {
 		head = 2
 	}
+
+	// In "read from B", the last words name a server, and are no key.
+	if last := words[len(words)-1]; spec.Via != nil && len(words) > head+1 && words[len(words)-2] != "via" && findNodes(last, r.sys) != nil {
+		return Reading{Problem: "the form is " + formatRequest(spec) + " via " + last}
+	}
 	if joined, _ := joinLastArgument(words[head:], spec); joined != nil {
 		if refusal, ok := r.suggest(problem, [][]string{{strings.Join(slices.Concat(words[:head], joined), " ")}}); ok {
 			return refusal
