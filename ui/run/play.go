@@ -35,8 +35,8 @@ func (s *Session) Step() action.Result {
 		return resultOf(action.WhatIfOver)
 	}
 
-	if _, isDue := s.dueRequest(); isDue { // the script has queued it, and ended
-		return action.Report(s.issueQueued())
+	if call, isDue := s.dueRequest(); isDue { // the script has queued it, and ended
+		return action.Report(s.Choose(call))
 	}
 
 	// A counterexample to liveness ends in a cycle, which starts over.

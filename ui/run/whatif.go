@@ -54,8 +54,8 @@ func (s *Session) peekWhatIfChoice() engine.Choice {
 
 // continueWhatIf takes a queued request that is due, or else the next step of the what-if.
 func (s *Session) continueWhatIf() action.Result {
-	if _, isDue := s.dueRequest(); isDue {
-		return action.Report(s.issueQueued())
+	if call, isDue := s.dueRequest(); isDue {
+		return action.Report(s.Choose(call))
 	}
 	return s.takeWhatIfStep()
 }

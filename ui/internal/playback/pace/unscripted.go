@@ -55,7 +55,14 @@ func (p *Pacer) scheduledAfter(from *timeline.Point) iter.Seq[*timeline.Point] {
 // findPath returns the steps after the cursor up to the first stop, or else as many as there are, up to a limit. They
 // are the rest of the current line, and then the steps that continuation yields after its end.
 func (p *Pacer) findPath(continuation func(*timeline.Point) iter.Seq[*timeline.Point], limit int, isStop func(previous, st, next *Step) bool) (path []*timeline.Point, found bool) {
+	// The step after a chapter's title or a question is a stop, even if the user has delayed a message in between.
 	previous := &Step{Point: p.session.Time.Cursor()}
+	for _, kind := range []script.EntryKind{script.Chapter, script.Ask} {
+		if p.session.Annotation(kind) != "" {
+			previous.Text = append(previous.Text, &script.Entry{Kind: kind})
+		}
+	}
+
 	var st *Step
 	endsAtStep := func(next *Step) bool {
 		st.findMoment(next)

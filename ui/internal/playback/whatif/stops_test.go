@@ -53,7 +53,7 @@ func savedStops(t *testing.T, s *run.Session, after int) (stops []string) {
 
 func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
 	compared := map[string]int{}
-	for _, start := range walkStarts {
+	for i, start := range walkStarts {
 		for seed := range uint64(testenv.Pick(5, 60)) {
 			s, source := beginWalk(t, start, seed)
 			if source == nil { // a running cluster has no script, but its recording has
@@ -62,7 +62,7 @@ func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
 				s.PlayTo(fmt.Sprint(1 + seed%11))
 			}
 
-			log := walk(s, rand.New(rand.NewPCG(seed, 7)))
+			log := walk(s, rand.New(rand.NewPCG(seed, uint64(i))))
 			from := s.Time.Cursor()
 			if !s.Inputs.IsWhatIf(from) || !s.IsReplaying() {
 				continue
@@ -79,7 +79,6 @@ func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
 		}
 	}
 
-	t.Log(compared)
 	if compared["delay"] == 0 || compared["drop"] == 0 || compared["crash"] == 0 {
 		t.Errorf("the compared walks have %v, want delays, drops and crashes", compared)
 	}
