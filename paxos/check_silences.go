@@ -3,6 +3,7 @@ package paxos
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/progress"
@@ -96,11 +97,27 @@ func (c *cluster) findUninformed(w, end *engine.World) (u progress.Uninformed) {
 	}
 
 	pronoun := prose.Plural(len(ids), "it", "them")
-	u.Reason = fmt.Sprintf("%s missed votes, which are never sent again. Only a new ballot can tell %s.", names, pronoun)
-	isDeaf := func(id engine.NodeID) bool { return !w.Up(id) || c.isCutOff(w, id) }
+	u.Reason = names + " missed votes, which are never sent again."
+	if repairs := c.listRepairsToHear(w, ids); repairs != nil {
+		u.Reason += fmt.Sprintf(" It takes %s and then a new ballot to tell %s.", strings.Join(repairs, ", "), pronoun)
+		return u
+	}
+
+	u.Reason += " Only a new ballot can tell " + pronoun + "."
 	canStartBallot := func(id engine.NodeID) bool { return c.canGetValueChosen(w, id) }
-	if !slices.ContainsFunc(ids, isDeaf) && slices.ContainsFunc(c.runningProposers(w), canStartBallot) {
+	if slices.ContainsFunc(c.runningProposers(w), canStartBallot) {
 		u.Remedy = fmt.Sprintf("%s missed votes: only a new ballot can tell %s.", names, pronoun)
 	}
 	return u
+}
+
+// listRepairsToHear returns what must happen before the given learners can hear a quorum, such as "a restart".
+func (c *cluster) listRepairsToHear(w *engine.World, learners []engine.NodeID) (repairs []string) {
+	if slices.ContainsFunc(learners, func(id engine.NodeID) bool { return !w.Up(id) }) {
+		repairs = append(repairs, "a restart")
+	}
+	if slices.ContainsFunc(learners, func(id engine.NodeID) bool { return c.isCutOff(w, id) }) {
+		repairs = append(repairs, "a heal")
+	}
+	return repairs
 }

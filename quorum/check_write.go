@@ -83,6 +83,10 @@ func (r replica) findFate(w *engine.World, t tracedPut, steps iter.Seq[*engine.S
 	case withSiblings > 0:
 		write := newCountedWrite(value, "sibling on", "is a sibling on", withSiblings, n)
 		write.IsSibling = true
+		if kept > withSiblings {
+			write.Label = fmt.Sprintf("on %d of %d, sibling on %d", kept, n, withSiblings)
+			write.Predicate = fmt.Sprintf("is on %d of %d replicas, and a sibling on %d of them", kept, n, withSiblings)
+		}
 		return write
 	case t.isReplaced || kept == len(reached):
 		return describeReach(w, t, countArrivals(t, reached, steps), n)

@@ -12,9 +12,11 @@ import (
 // damage is something that is wrong only at the end of the changed side. It is zero if there is none.
 type damage struct {
 	description       string
-	isBlocked         bool // the whole cluster is
-	canAffectRequests bool // a later request may fail or return another value because of it
+	blockage          string // a clause such as "the cluster is blocked", or "" if some request can still finish
+	canAffectRequests bool   // a later request may fail or return another value because of it
 }
+
+func (d damage) isBlocked() bool { return d.blockage != "" }
 
 // settledState plays a copy of the run a little further, without new requests, and returns its state. A replica
 // whose update is still in flight then does not look stale.
@@ -38,7 +40,11 @@ func (p *runPair) findDamage() damage {
 	changedOutlook, baselineOutlook := outlook.Of(changed), outlook.Of(baseline)
 
 	if changedOutlook.IsBlocked && !baselineOutlook.IsBlocked {
-		return damage{description: changedOutlook.Capacity, isBlocked: true, canAffectRequests: true}
+		blockage := "the cluster is blocked"
+		if changedOutlook.IsPerKey { // another key may have its replicas among the nodes that are left
+			blockage = "every key in use is blocked"
+		}
+		return damage{description: changedOutlook.Capacity, blockage: blockage, canAffectRequests: true}
 	}
 	if changedOutlook.IsPerKey && changedOutlook.LacksQuorum && !baselineOutlook.LacksQuorum {
 		return damage{description: changedOutlook.Capacity, canAffectRequests: true}

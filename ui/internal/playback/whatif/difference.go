@@ -199,7 +199,7 @@ func (p *runPair) findDifference() difference {
 		d.property = avoided
 	case choseDifferentValues:
 		d.kind = otherDecision
-	case lostWrite != nil && differingWrite == nil:
+	case lostWrite != nil && differingWrite == nil && !lostWrite.isSplit(): // a heal may yet lose a value that is split
 		d.kind = otherFate
 		d.request = lostWrite
 	case splitWrite != nil && differingWrite == nil:

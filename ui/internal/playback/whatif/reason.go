@@ -27,7 +27,7 @@ func (p *runPair) explainDifference(d difference, cited *requestResults, damage 
 		return d.request.changed.write.AfterHeal
 	case d.kind == otherLearners:
 		return cmp.Or(p.changed.findUninformed().Reason, damage.description)
-	case damage.isBlocked:
+	case damage.isBlocked():
 		return damage.description
 	case cited == nil:
 		return ""
@@ -84,7 +84,7 @@ func (p *runPair) explainOverlap(read, write *requestResults) string {
 // explainSameAnswers returns how the changed run has coped with the faults, or what is left of them.
 func (p *runPair) explainSameAnswers(damage damage) string {
 	w := p.changed.World()
-	if damage.isBlocked {
+	if damage.isBlocked() {
 		return damage.description
 	}
 	if leader := p.findNewLeader(); leader != "" {

@@ -77,7 +77,7 @@ func (p *runPair) newComparison(words wording) *Comparison {
 		}
 		c.Headline = joinSentences(c.Headline, p.remarkOnLearners(d))
 		c.Reason = p.explainSameAnswers(damage)
-		c.PrefersHistory = !damage.isBlocked
+		c.PrefersHistory = !damage.isBlocked()
 	}
 
 	c.listed, c.rest = p.selectRequests(c.cited, overlapping)
@@ -155,8 +155,8 @@ func (p *runPair) describeDifference(d difference, words wording, damage damage)
 			show.Capital(words.changedHeading) + ", " + changed.Value + " " + changed.Predicate
 	case chosenInBaseline != nil && d.chosenInChanged != nil: // the same value, or d would be about the values
 		return joinSentences("Either way, "+describeChoice(chosenInBaseline), words.aboutChangedRun(p.describeAnswer(d.request)))
-	case damage.isBlocked:
-		return joinSentences(words.aboutChangedRun("the cluster is blocked"), p.describeEnding(d.request))
+	case damage.isBlocked():
+		return joinSentences(words.aboutChangedRun(damage.blockage), p.describeEnding(d.request))
 	}
 	return words.aboutChangedRun(p.describeEnding(d.request))
 }
@@ -228,8 +228,8 @@ func (p *runPair) judgeSameAnswers(write *requestResults, words wording, damage 
 	}
 
 	switch {
-	case damage.isBlocked:
-		headline = words.aboutChangedRun("the cluster is blocked, but no answer has changed yet")
+	case damage.isBlocked():
+		headline = words.aboutChangedRun(damage.blockage + ", but no answer has changed yet")
 	case write != nil:
 		fate := write.changed.write
 		headline = words.aboutChangedRun("every answer is the same, but " + fate.Value + " " + fate.Predicate)
