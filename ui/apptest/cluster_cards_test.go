@@ -38,6 +38,28 @@ func TestEdgeLosesItsMarkWithTheBallotOrTheDisk(t *testing.T) {
 	})
 }
 
+func TestEdgeLosesItsMarkWithWhatACrashForgets(t *testing.T) {
+	const promised = "call P1 propose pear; deliver P1>A1; deliver A1>P1"
+	const accepted = promised + "; deliver P1>A1; deliver A1>P1; deliver A1>L1"
+	for _, row := range []struct {
+		off, steps, mark string
+		isKept           bool
+	}{
+		{"persist-vote", accepted, "accept quorum", false},
+		{"persist-vote", promised, "promise quorum", true},
+		{"persist-promise", accepted, "accept quorum", true},
+		{"persist-promise", promised, "promise quorum", false},
+	} {
+		steps := strings.ReplaceAll(row.steps+"; crash A1; restart A1\n", "; ", "\n")
+		withOwnFile(t, "synod: 1\nprotocol: paxos\nparams: {acceptors: 1}\noff: ["+row.off+"]\n---\n"+steps, func(p *program) {
+			screen := p.resize(80, 24).press("G").screenText()
+			if got := strings.Contains(screen, row.mark); got != row.isKept {
+				t.Errorf("without %s, %q is kept: got %v, want %v:\n%s", row.off, row.mark, got, row.isKept, screen)
+			}
+		})
+	}
+}
+
 func TestWipedDiskStatesItsRiskOnce(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
 		p.resize(80, 24).runCommands("crash A3", "call P1 propose pear").wait(time.Minute)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/timeline"
 	"synod/ui/internal/playback/explain"
 )
 
@@ -37,11 +38,19 @@ func (f *facts) noteLostData() {
 func (f *facts) clearLostQuorums(notes []cardNote) {
 	for p := f.At; p.Parent != nil && f.At.Step-p.Step < explain.QuorumLifetime; p = p.Parent {
 		c := p.Choice
-		if c.Verb != engine.CrashHost || c.Kind == "" || c.Kind == engine.Volatile {
+		if c.Verb != engine.CrashHost {
 			continue
 		}
 
-		h, atCrash := f.byID[c.From], f.tracker.Quorums(p)
+		h := f.byID[c.From]
+		if c.Kind == "" || c.Kind == engine.Volatile { // it loses a promise or a vote only if that was not on disk
+			if f.hasForgotten(h, f.overlap.Write, p) || f.hasForgotten(h, f.overlap.Read, p) {
+				notes[h.index] = cardNote{}
+			}
+			continue
+		}
+
+		atCrash := f.tracker.Quorums(p)
 		hasJoinedSince := func(q, old *engine.Quorum) bool {
 			isNew := q != nil && (old == nil || q.Tint != old.Tint || !slices.Equal(q.Nodes, old.Nodes))
 			return isNew && f.isAmong(h, q.Nodes)
@@ -50,6 +59,27 @@ func (f *facts) clearLostQuorums(notes []cardNote) {
 			notes[h.index] = cardNote{}
 		}
 	}
+}
+
+// hasForgotten reports whether a crash has taken from h the promise or the vote that made it a member of q, and it has
+// not regained that since. q may be nil.
+func (f *facts) hasForgotten(h *host, q *engine.Quorum, crash *timeline.Point) bool {
+	if q == nil || q.Tint.Round == 0 { // only a ballot can be found on a card
+		return false
+	}
+	return slices.ContainsFunc(q.Nodes, func(id engine.NodeID) bool {
+		isHeldIn := func(w *engine.World) bool { return showsBallotOf(w.Node(id), q) }
+		return f.byID[id] == h && isHeldIn(crash.Parent.State()) && !isHeldIn(crash.State()) && !isHeldIn(f.World)
+	})
+}
+
+// showsBallotOf reports whether a node's card has the ballot of q: in a promise if q reads, and else in a vote.
+func showsBallotOf(node engine.Node, q *engine.Quorum) bool {
+	card, ok := node.(engine.CardNode)
+	return ok && slices.ContainsFunc(card.Card().Rows, func(row engine.Row) bool {
+		_, isVote := row.Value.(engine.Vote)
+		return row.Tint == q.Tint && isVote != q.Reads
+	})
 }
 
 // describeLostData returns the words for what a crash has destroyed, given its name in a script.
