@@ -150,7 +150,7 @@ func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 }
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
-	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂ B C D c1 cut off", "✂ cut off")
+	openPresetWith(t, 80, 24, "sloppy-quorum", Options{Layout: "network"}).stepTo(3).expect("hint for B  put acks", "✂ side 2: B C D c1", "✂ side 2")
 }
 
 // expectOnPages turns to the last page of the text, and checks that the pages have each paragraph in full.

@@ -11,7 +11,7 @@ import (
 type cardLayer struct {
 	*surface
 	decided map[*host]string // the word for what a host's quorum has just decided, such as "chosen"
-	cutOff  map[*host]Style  // the smaller side of a partition that has no wall
+	cutOff  map[*host]Span   // the words for the smaller side of a partition that has no wall
 
 	// The rest is only for rows.
 	logs  *logColumns
@@ -373,8 +373,8 @@ func (cl *cardLayer) formatTabSign(c *content, nameStyle Style) Span {
 		return Span{Text: sanitize(key), Style: Select | Filled | Bold}
 	case c.down:
 		return Span{Text: "✗", Style: Danger | Bold | nameStyle&Filled}
-	case cl.cutOff[c.host] != Plain && cl.shape != rowShape: // a wide card has room for words
-		return Span{Text: cutMark, Style: cl.cutOff[c.host] | Bold}
+	case cl.cutOff[c.host].Text != "" && cl.shape != rowShape: // a wide card has room for words
+		return Span{Text: cutMark, Style: cl.cutOff[c.host].Style}
 	case c.leads && !cl.ASCII:
 		return Span{Text: "♛", Style: nameStyle}
 	}

@@ -21,11 +21,11 @@ func (cl *cardLayer) addRemarks(card *Card, c *content) {
 
 // formatCutOff returns the wordings for a host on the smaller side of a partition, or nil.
 func (cl *cardLayer) formatCutOff(h *host) []Line {
-	style, isCutOff := cl.cutOff[h]
+	words, isCutOff := cl.cutOff[h]
 	if !isCutOff {
 		return nil
 	}
-	return []Line{{{Text: " " + cutMark + " cut off ", Style: style | Bold}}, {{Text: cutMark, Style: style | Bold}}}
+	return []Line{{{Text: " " + cutMark + " " + words.Text + " ", Style: words.Style}}, {{Text: cutMark, Style: words.Style}}}
 }
 
 // describeHidden returns the wordings for what the card leaves out, longest first, or nil if it is complete.

@@ -37,13 +37,13 @@ func (f *frame) crossesWall(m message) bool {
 	return m.from != m.to && !f.cuts.has(m.from, m.to) && f.border.isCrossedBy(f.plan.route(m.from, m.to).Path)
 }
 
-// markSmallerSides has the cards of all hosts outside the main side say that they are cut off.
+// markSmallerSides has the cards of all hosts outside the main side say so.
 func (f *frame) markSmallerSides(sides []byte, style Style) {
 	main := f.findMainSide(sides)
-	f.cards.cutOff = map[*host]Style{}
+	f.cards.cutOff = map[*host]Span{}
 	for _, h := range f.hosts {
 		if side := sides[h.index]; side != noSide && side != main {
-			f.cards.cutOff[h] = style
+			f.cards.cutOff[h] = Span{Text: f.describeSide(sides, side), Style: style | Bold}
 		}
 	}
 }

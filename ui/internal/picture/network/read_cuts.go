@@ -102,6 +102,19 @@ func (n *Network) findMainSide(sides []byte) byte {
 	return byte(slices.Index(weights, slices.Max(weights)))
 }
 
+// describeSide returns the words for a side of a partition other than the main one. A side of a store that has a
+// client and a node gets only a number: it may go on serving, because the store's quorums need not be majorities.
+func (n *Network) describeSide(sides []byte, side byte) string {
+	members := slices.DeleteFunc(slices.Clone(n.hosts), func(h *host) bool { return sides[h.index] != side })
+	isServer := func(h *host) bool { return !n.isOutsider(h) }
+	if n.extras.hasTable && slices.ContainsFunc(members, n.isOutsider) && slices.ContainsFunc(members, isServer) {
+		return "side " + itoa(int(side))
+	}
+	return cutOffWords
+}
+
+const cutOffWords = "cut off"
+
 // noSide is the side of a host that reaches several parts of a partitioned network.
 const noSide = 0
 

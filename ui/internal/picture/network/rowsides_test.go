@@ -44,7 +44,7 @@ func TestPartitionIsAWallOrMarksTheSmallerSide(t *testing.T) {
 		{fiveServersHeader, "S1 S2", "S3 S4 S5 are still a majority", []engine.HostID{"S1", "S2"}}, // c1 is above them
 		{fiveServersHeader, "S2 S4", "✂ S2 S4 cut off", []engine.HostID{"S2", "S4"}},
 		{fiveAcceptorsHeader, "A1 A4", "A2 A3 A5 are still a majority", []engine.HostID{"A1", "A4"}},
-		{"protocol: quorum", "dev3 c2", "cut off", []engine.HostID{"dev3", "c2"}},
+		{"protocol: quorum", "dev3 c2", "✂ side 2: dev3 c2", []engine.HostID{"dev3", "c2"}},
 	} {
 		r := play(t, c.header, "partition "+c.partition)
 		pic := r.net.Layout(r.view(), 80, 17)
@@ -53,6 +53,12 @@ func TestPartitionIsAWallOrMarksTheSmallerSide(t *testing.T) {
 		}
 		wantText(t, statusText(r.net, r.view()), c.status)
 	}
+}
+
+func TestSideOfAStoreThatMayServeIsNotCalledCutOff(t *testing.T) {
+	r := play(t, "protocol: quorum\nparams: {nodes: 6, stand-in: fallback}", "partition dev1 dev2 dev3 c1", "call c2 put lunch tea via dev5")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "c2"), "✂ side 2")
+	wantNoText(t, r.rowsScreen()+statusText(r.net, r.view()), "cut off")
 }
 
 func TestMessageDoesNotCrossThePartition(t *testing.T) {

@@ -70,6 +70,27 @@ func (n *Network) Status(v *View) []StatusItem {
 	return append(conditions, others...)
 }
 
+// listSmallerSides returns the hosts on each side but the main one, such as "side 2: C c2" and "A1 cut off". The sides
+// that are cut off come last, and share those words.
+func (n *Network) listSmallerSides(sides []byte, main byte) []string {
+	var numbered, cutOff []string
+	for side := byte(1); side <= slices.Max(sides); side++ {
+		names := strings.Join(namesOnSide(n.hosts, sides, side), " ")
+		switch words := n.describeSide(sides, side); {
+		case side == main:
+		case words == cutOffWords:
+			cutOff = append(cutOff, names)
+		default:
+			numbered = append(numbered, words+": "+names)
+		}
+	}
+
+	if cutOff != nil {
+		cutOff[len(cutOff)-1] += " " + cutOffWords
+	}
+	return append(numbered, cutOff...)
+}
+
 // describePartition returns the items that say who is cut off, and whether the others are still a majority. It leaves
 // the consequence to a store, whose quorums need not be majorities, and to a protocol that reports a blockage.
 func (n *Network) describePartition(v *View, conditions []StatusItem) (items []StatusItem) {
@@ -82,16 +103,11 @@ func (n *Network) describePartition(v *View, conditions []StatusItem) (items []S
 		items = append(items, StatusItem{Long: Line{{Text: long, Style: style}}, Short: Line{{Text: short, Style: style}}, isPartition: true})
 	}
 
-	var smaller []string
-	for side := range slices.Max(sides) {
-		if side+1 != main {
-			smaller = append(smaller, strings.Join(namesOnSide(n.hosts, sides, side+1), " "))
-		}
-	}
+	smaller := n.listSmallerSides(sides, main)
 	if smaller == nil {
 		return nil
 	}
-	cutOff := cutMark + " " + strings.Join(smaller, " | ") + " cut off"
+	cutOff := cutMark + " " + strings.Join(smaller, " | ")
 	add(cutOff, cutOff, Danger)
 
 	voters := n.listVoters()
