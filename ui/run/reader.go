@@ -65,6 +65,10 @@ func Once(l presets.Lesson, at int, q *script.Entry, open func(presets.Preset) (
 	}
 	if followsExercise(r.Run.Script, q) {
 		r.playSolution()
+		entries := r.Run.Script.Entries
+		for i := 0; i < len(entries) && &entries[i] != q; i++ { // only q is left to answer
+			r.Run.markDone(&entries[i])
+		}
 	} else {
 		r.Run.GoTo(q)
 	}
