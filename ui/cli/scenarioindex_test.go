@@ -14,12 +14,12 @@ import (
 // without a scenario, the list says so.
 func TestListFindsScenariosByCommonPhrases(t *testing.T) {
 	cases := map[string]string{
-		"split-brain":                  "rmq-mirrors-ignore",
+		"split-brain":                  "quorums-or-paxos",
 		"what about distributed locks": "lock-paused-holder",
 		"GC pause":                     "fenced-writer",
 		"etcd distributed lock":        "etcd-lock-is-a-lease",
-		"Did my write succeed?":        "etcd-leader-loss",
-		"an odd number of nodes":       "etcd-four-members",
+		"Did my write succeed?":        "error-is-not-failure",
+		"an odd number of nodes":       "flexible-quorums",
 		"Kleppmann":                    "shopping-cart",
 		"redlock":                      "There is no scenario about 'redlock' yet",
 		"Postgres":                     "There is no scenario about 'postgres' yet",
