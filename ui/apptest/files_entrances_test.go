@@ -36,7 +36,7 @@ var telltaleRecordings = []string{
 // The recordings since 2026-12-26 were made by hand. The others replay a scenario, and add one branch.
 func TestEntrancesAgreeOnRecordedExperiments(t *testing.T) {
 	var paths []string
-	for _, name := range telltaleRecordings {
+	for _, name := range testenv.Sample(t, telltaleRecordings, 3) {
 		paths = append(paths, releasedRecordings+name+".synod")
 	}
 	if testenv.Long() {
@@ -47,8 +47,9 @@ func TestEntrancesAgreeOnRecordedExperiments(t *testing.T) {
 
 //synod:release
 func TestEntrancesAgreeOnRecordingsOfAllReleases(t *testing.T) {
+	testenv.NeedLong(t, "it opens hundreds of recordings in every way")
 	paths, _ := filepath.Glob(releasedRecordings + "*/*.synod")
-	checkEntrances(t, testenv.Sample(t, paths, 200), testenv.Pick(1, 4))
+	checkEntrances(t, paths, 2)
 }
 
 // checkEntrances checks each recording with some formats of export, which take turns.

@@ -493,8 +493,9 @@ func TestChoicesNameWhatDistinguishesThem(t *testing.T) {
 
 // The keys that the third hints name solve every exercise in par.
 func TestLastHintNamesTheKey(t *testing.T) {
+	testenv.NeedLong(t, "it solves each exercise by its hints")
 	press := regexp.MustCompile(`Press\s+(\d)\.`)
-	for _, l := range testenv.Sample(t, presets.Course(), 13) {
+	for _, l := range presets.Course() {
 		t.Run(l.ID, func(t *testing.T) {
 			p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true})
 			for p.reader().Card().Kind != run.YourTurn {

@@ -149,6 +149,7 @@ func TestClickerLeavesOutAnUndoneFault(t *testing.T) {
 }
 
 func TestClassicFiguresStopAtEveryNoteWithinTwoDozenPresses(t *testing.T) {
+	testenv.NeedLong(t, "it presents every classic figure")
 	figures := 0
 	for _, preset := range presets.All() {
 		if preset.Script.Head.Group != "Classic figures" {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 )
 
 // adoption is a run of Paxos in which A3 refuses an Accept in step 10, and P2 adopts pear in step 12.
@@ -130,6 +131,7 @@ func TestScriptShowsTheAlgorithm(t *testing.T) {
 }
 
 func TestCoreLessonsEndTheirTopicWithItsLines(t *testing.T) {
+	testenv.NeedLong(t, "it reads five lessons")
 	for id, want := range map[string][]string{
 		"L3": {"on Prepare(n)", "on Accept(n, v)"}, "L4": {"on propose", "highest-ballot vote"}, "L5": {"on propose", "on Accept(n, v)", "learn v"},
 		"L12": {"acks from W replicas", "replies from R replicas"}, "L14": {"add 1 to its own counter in", "if concurrent"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -27,6 +28,7 @@ func (p *program) exportFigure() string {
 }
 
 func TestEveryViewIsSharedWithItsHeadline(t *testing.T) {
+	testenv.NeedLong(t, "it exports every view")
 	views := []string{"", "F", "v", "T", "x 1", "x 1 B"}
 	for name, layout := range map[string]string{"promise-lost": "presenter", "stale-read": "network", "raft-basic": "network"} {
 		preset, _ := presets.Find(name)

@@ -56,7 +56,7 @@ func TestCheckerFindsHarmOfEveryRule(t *testing.T) {
 		}
 	}
 
-	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "paxos acceptors=4 -persist-promise", "quorum nodes=4 -count-replicas", "quorum -compare-versions"}
+	quickSample := []string{"paxos -quorum-of-votes", "paxos -persist-tried", "quorum -compare-versions"}
 	for _, cluster := range testenv.Pick(quickSample, clusters) {
 		t.Run(cluster, func(t *testing.T) {
 			protocol, settings, _ := strings.Cut(cluster, " ")

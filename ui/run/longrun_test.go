@@ -3,6 +3,8 @@ package run
 import (
 	"runtime"
 	"testing"
+
+	"synod/internal/testenv"
 )
 
 // bytesPerStep plays n steps, and returns the memory that each allocates on average.
@@ -16,6 +18,7 @@ func (c cluster) bytesPerStep(n int) uint64 {
 
 // The store names its timers after requests, so the scheduler meets new ones as long as the run lasts.
 func TestCostOfAStepDoesNotGrowAfterFaults(t *testing.T) {
+	testenv.NeedLong(t, "it takes 20,000 steps")
 	c := playLong(t, "quorum")
 	c.takeSteps(2000)
 	early := c.bytesPerStep(2000)

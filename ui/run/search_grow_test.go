@@ -42,7 +42,7 @@ func TestSmallestQuestionFinishesAtRandomMoments(t *testing.T) {
 	const twoSeconds = workload.StateBudget / 5
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, protocol := range []string{"paxos", "quorum"} {
-		for seed := range uint64(testenv.Pick(2, 5)) {
+		for seed := range uint64(testenv.Pick(1, 5)) {
 			c := play(t, protocol, 1+seed)
 			c.run(float64(random.IntN(20)))
 			if r := c.askSmallest(twoSeconds).Report; !r.Exhausted || r.Vacuous() {

@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/show"
@@ -162,6 +163,7 @@ func takesWords(p *engine.Protocol) bool {
 }
 
 func TestKeysAndValuesStayAsTypedInEveryProtocol(t *testing.T) {
+	testenv.NeedLong(t, "it draws runs of every protocol")
 	forEachProtocol(t, func(t *testing.T, p *engine.Protocol) {
 		tallies := map[string]*tally{}
 		forEachMaskedRun(t, p, func(line []*timeline.Point) { checkWords(line, tallies) })

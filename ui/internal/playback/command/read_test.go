@@ -2,9 +2,11 @@ package command_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/command"
 	"synod/ui/run"
@@ -65,7 +67,7 @@ func TestLinesHaveTheirMeaning(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	for row := range strings.Lines(string(text)) {
+	for _, row := range testenv.Sample(t, slices.Collect(strings.Lines(string(text))), 8) {
 		if strings.HasPrefix(row, "#") {
 			continue
 		}
@@ -115,6 +117,7 @@ func TestListOfRequestsTakesOnlyRequests(t *testing.T) {
 
 // A slip in a command that only looks at the run must never change the run.
 func TestSlipsOfHarmlessCommandsDoNoHarm(t *testing.T) {
+	testenv.NeedLong(t, "it reads every slip of each command")
 	s := openState(t, "P2")
 	for _, line := range []string{"help", "state A3", "status A3", "status"} {
 		word, rest, _ := strings.Cut(line, " ")

@@ -5,12 +5,14 @@ import (
 
 	"synod/engine/explore"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/ask"
 	"synod/ui/internal/playback/followup"
 )
 
 func TestResultDependsOnlyOnTheBudget(t *testing.T) {
+	testenv.NeedLong(t, "it repeats several searches")
 	preset, _ := presets.Find("basic-paxos")
 	start, err := preset.Script.World(presets.Protocols())
 	if err != nil {

@@ -178,6 +178,7 @@ func TestSidesGetTheSameRequestsAndEndAsPlayingOnAndUndoingDo(t *testing.T) {
 }
 
 func TestComparisonSurvivesSaving(t *testing.T) {
+	testenv.NeedLong(t, "it saves and compares many experiments")
 	forEachRun(t, func(t *testing.T, begin func() *run.Session, random *rand.Rand) {
 		s := begin()
 		injectFaults(s, random, 1+random.IntN(4))
