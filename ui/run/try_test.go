@@ -20,7 +20,7 @@ func TestVerdictOfEachTryItCard(t *testing.T) {
 		"L2":  "agreement holds in all 40 states",
 		"L3":  "agreement holds in all 381 states",
 		"L4":  "agreement is violated after 3 steps",
-		"L5":  "learned is chosen is violated after 1 step",
+		"L5":  "learned is chosen is violated after 1 step; agreement is violated after 4 steps",
 		"L6":  "agreement holds in all 291 states; agreement is violated after 9 steps",
 		"L7":  "one value per ballot is violated after 7 steps",
 		"L8":  "agreement holds in all 504 states",
