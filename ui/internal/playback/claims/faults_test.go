@@ -32,6 +32,8 @@ type futures struct {
 	allows func(c engine.Choice) bool
 	isGoal func(s *engine.Step) bool
 	seen   map[uint64]bool
+	// unoffered are further steps to try: legal, but not among the enabled choices.
+	unoffered []engine.Choice
 	// isRuledOut reports whether a calculation shows that the goal cannot be reached. It may be nil.
 	isRuledOut func(w *engine.World) bool
 }
@@ -39,7 +41,7 @@ type futures struct {
 const maxFutures = 200
 
 func (fs futures) reaches(w *engine.World) bool {
-	for _, c := range w.Enabled(&engine.Menu{}, nil) {
+	for _, c := range append(w.Enabled(&engine.Menu{}, nil), fs.unoffered...) {
 		if (c.Verb != engine.DeliverMsg && c.Verb != engine.FireTimer) || !fs.allows(c) || len(fs.seen) >= maxFutures {
 			continue
 		}
@@ -224,7 +226,15 @@ func checkStoreFault(f *frame) {
 		return startsRound || slices.ContainsFunc(s.Sent, func(m *engine.Message) bool { return m.Key == c.Wait.ID && strings.HasSuffix(m.Kind, "-ok") })
 	}
 	if m := faultCanClaim.FindStringSubmatch(c.Text); m != nil && m[3] == "finish its" {
-		futures{allows: ofRequest, isGoal: succeeds(m[1])}.checkPossible(f, "can finish", f.world, claimsPossible(m[2]))
+		// A coordinator writes to a restarted replica only once it has stopped suspecting it.
+		var trusts []engine.Choice
+		if restart := f.step.Choice; restart.Verb == engine.RestartHost && claimsPossible(m[2]) {
+			for _, id := range f.world.System().Hosts() {
+				trusts = append(trusts, engine.Choice{Verb: engine.FireTimer, From: engine.NodeID(id), Kind: "trust-" + string(restart.From)})
+			}
+		}
+		allows := func(step engine.Choice) bool { return ofRequest(step) || strings.HasPrefix(step.Kind, "trust-") }
+		futures{allows: allows, unoffered: trusts, isGoal: succeeds(m[1])}.checkPossible(f, "can finish", f.world, claimsPossible(m[2]))
 	} else if m != nil {
 		futures{allows: ofRequest, isGoal: hasQuorum}.checkPossible(f, "can get its quorum", f.world, claimsPossible(m[2]))
 	}
