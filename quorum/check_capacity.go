@@ -11,7 +11,7 @@ import (
 	"synod/quorum/ring"
 )
 
-// This file says whether new requests can get a quorum. On a ring with more than N nodes, the answer depends on the
+// This file computes whether new requests can get a quorum. On a ring with more than N nodes, the answer depends on the
 // key: if B and C are down, a key on B, C and D has no quorum, while a key on D, E and A has one. So each sentence
 // then names its key, and the key that is worst off comes first.
 

@@ -58,7 +58,7 @@ func (p *Page) rowOf(s Stop) int {
 // Has reports whether s is on the page.
 func (p *Page) Has(s Stop) bool { return p.rowOf(s) >= 0 }
 
-// Move returns the stop that is so many stops below another. A move by one wraps around, and a longer one ends at
+// Move returns the stop at the given distance below another. A move by one wraps around, and a longer one ends at
 // the edge. A move by one enters a line at its first switch, which is the main one.
 // From no stop, a move up leads to the step, and a move down to the line that matters most.
 func (p *Page) Move(from Stop, by int) Stop {

@@ -49,8 +49,8 @@ func Main(sys *engine.System) string {
 	return ""
 }
 
-// IsHarm reports whether a violation of p is harm. That is so if p is about what clients are told, and if the
-// protocol declares it. For a protocol that declares nothing, it is so for the main invariant.
+// IsHarm reports whether a violation of p is harm. It is if p concerns what clients are told, or if the
+// protocol declares it. For a protocol that declares nothing, only the main invariant counts.
 func IsHarm(sys *engine.System, p *engine.Property) bool {
 	if p.OnHistory != nil {
 		return true
