@@ -173,7 +173,12 @@ func TestReleasedProgramRecordingReplaysWithoutTheProgram(t *testing.T) {
 
 func TestReleasedSeededPipesGiveTheSameRun(t *testing.T) {
 	fingerprint := regexp.MustCompile(` #([0-9a-f]{16})\b`)
-	pipes := slices.Concat(readLines(t, "testdata/released/2026-12-28/pipes.txt"), readLines(t, "testdata/released/2026-12-29/pipes.txt"))
+	files, _ := filepath.Glob("testdata/released/*/pipes.txt")
+	var pipes []string
+	for _, file := range files {
+		pipes = append(pipes, readLines(t, file)...)
+	}
+
 	for _, line := range pipes {
 		fields := strings.Split(line, " | ")
 		args, input, want := fields[0], strings.ReplaceAll(fields[1], "; ", "\n")+"\n", fields[2]

@@ -1,14 +1,16 @@
 package link_test
 
 import (
-	"cmp"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/link"
+	"synod/ui/plain"
 )
 
 func TestReleasedLinksStillDecode(t *testing.T) {
@@ -16,6 +18,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-26", "play-paxos", "play-quorum")
 	checkReleasedLinks(t, "2026-12-26b", "play-paxos", "trimmed-with-notes")
 	checkReleasedLinks(t, "2026-12-29", "whatif-crash", "paxos-delay-release", "store-queued-request")
+	checkReleasedLinks(t, "2026-12-29b", "algorithm-whatif-saved", "paxos-two-endings-trim", "store-clock-skew")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
@@ -26,11 +29,7 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 	}
 	links := strings.Fields(string(text))
 	for i, name := range recordings {
-		src, err := os.ReadFile("../../presets/testdata/recordings/" + release + "/" + name + ".synod")
-		if err != nil {
-			t.Fatal(err)
-		}
-		want, err := script.Parse(name, src)
+		want, _, err := recfile.Read("../../presets/testdata/recordings/" + release + "/" + name + ".synod")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -40,10 +39,23 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		steps := stepLines(want)
-		steps = steps[:cmp.Or(want.Head.End, len(steps))] // a link ends with the trim
-		if !slices.Equal(stepLines(got), steps) {
+		if steps := stepLinesUpToTrim(t, want); !slices.Equal(stepLines(got), steps) {
 			t.Errorf("%s: steps = %q, want %q", name, stepLines(got), steps)
 		}
 	}
+}
+
+// stepLinesUpToTrim returns the steps of a recording, without those after the end of its trim, which a link lacks.
+func stepLinesUpToTrim(t *testing.T, s *script.Script) []string {
+	steps := stepLines(s)
+	if s.Head.End == 0 {
+		return steps
+	}
+
+	played, err := plain.Play(s, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	cut := played.End.Branch.Tip().Step - s.Head.End
+	return steps[:len(steps)-cut]
 }
