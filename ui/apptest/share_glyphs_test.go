@@ -1,14 +1,19 @@
-package raster_test
+package apptest
 
 import (
+	"strings"
 	"testing"
+
+	"github.com/go-fonts/dejavu/dejavusansmono"
+	"github.com/go-fonts/dejavu/dejavusansmonobold"
+	"golang.org/x/image/font/sfnt"
 
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/export"
+	"synod/ui/glyph"
 	"synod/ui/plain"
-	"synod/ui/raster"
 )
 
 // The animation of every scenario has all its frames, and no character on them is drawn as a
@@ -36,7 +41,7 @@ func TestScenarioScreensHaveNoMissingGlyphs(t *testing.T) {
 					continue
 				}
 				known[text] = true
-				if raster.Lacks(text, false) || raster.Lacks(text, true) {
+				if glyph.Of(text) == nil && (fontLacks(t, dejavusansmono.TTF, text) || fontLacks(t, dejavusansmonobold.TTF, text)) {
 					t.Errorf("%s, step %d: %q is drawn as a box", p.Name, f.Step, text)
 				}
 			}
@@ -45,4 +50,17 @@ func TestScenarioScreensHaveNoMissingGlyphs(t *testing.T) {
 			t.Errorf("%s: got %d frames ending at %s%d, want %d ending at %s", p.Name, frames, last.Branch, last.Step, film.Count, r.End.ID())
 		}
 	}
+}
+
+// fontLacks reports whether a TrueType font has no glyph for some rune of text.
+func fontLacks(t *testing.T, ttf []byte, text string) bool {
+	t.Helper()
+	font, err := sfnt.Parse(ttf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ContainsFunc(text, func(r rune) bool {
+		index, err := font.GlyphIndex(nil, r)
+		return err != nil || index == 0
+	})
 }
