@@ -15,11 +15,18 @@ jobs:
     runs-on: ubuntu-latest
     container: golang:1.26-bookworm # Debian, because Ubuntu's Chromium is a snap
     timeout-minutes: 120
+    env:
+      SYNOD_NO_SKIP: "1" # a step that cannot run fails the job
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the API is compared with released commits
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Install micromamba, which installs the Python linters and GoReleaser
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run
       - run: .ci/release
         if: startsWith(github.ref, 'refs/tags/v')
