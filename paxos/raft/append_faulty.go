@@ -119,11 +119,11 @@ func (s *server) mutateMerge(m appendEntries, keep int, added entries) (int, ent
 		return keep, added
 	}
 	skip := max(0, len(m.entries)-len(added))
-	if other := s.decideNumber("keep", keep, s.snapshot.index, len(s.log), subject{}); other != keep {
+	if other := s.decideNumber("keep", keep, s.snapshot.index, len(s.log), siteSubject{}); other != keep {
 		keep, skip = other, min(max(0, other-m.prevLog.index), len(m.entries))
 		added = m.entries[skip:]
 	}
-	if other := s.decideNumber("skip", skip, 0, maxMutatedValue, subject{}); other != skip {
+	if other := s.decideNumber("skip", skip, 0, maxMutatedValue, siteSubject{}); other != skip {
 		added = m.entries[min(other, len(m.entries)):]
 	}
 	return keep, added
@@ -149,7 +149,7 @@ func (s *server) faultyFollowCommit(m appendEntries, matched, correct int, fx *e
 		return s.restoreSnapshot().commitTo(to, fx), true
 	}
 	index := max(s.commitIndex, s.uncapCommit(m.leaderCommit, matched, fx))
-	index = s.decideNumber("commitTo", index, s.snapshot.index, len(s.log), subject{})
+	index = s.decideNumber("commitTo", index, s.snapshot.index, len(s.log), siteSubject{})
 	switch {
 	case index == correct:
 		return next, false

@@ -39,7 +39,7 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	s.faultyKeepTally(&previous, fx)
 	s.explainCandidacy(transfer, fx)
 	s.faultyCandidacy(fx)
-	s.finishSite("becomeCandidate", subject{})
+	s.finishSite("becomeCandidate", siteSubject{})
 	s.broadcast(requestVote{term: s.term, candidate: s.id, lastLog: s.lastLogID(), transfer: transfer}, fx) // Send RequestVote.
 	if next, handled := s.faultyKeepPreVotes(&previous, fx); handled {
 		return next
@@ -105,7 +105,7 @@ func (s server) addVote(from engine.NodeID, fx *engine.Effects) server {
 func (s server) maybeWinElection(fx *engine.Effects) server {
 	won := s.hasQuorum(s.votes)
 	won = s.faultyElectionQuorum(won, fx)
-	if !s.decideQuorum("quorum.election", won, subject{servers: s.votes}) {
+	if !s.decideQuorum("quorum.election", won, siteSubject{servers: s.votes}) {
 		return s
 	}
 	if s.role == preCandidate {
@@ -128,7 +128,7 @@ func (s server) becomeLeader(fx *engine.Effects) server {
 	s.role, s.voteTally = leader, voteTally{}
 	s.leaderState = s.cluster.newLeaderState(len(s.log))
 	s = s.markActive(s.servers.List(voters)...)
-	s.finishSite("becomeLeader", subject{})
+	s.finishSite("becomeLeader", siteSubject{})
 	if s.decideIf("becomeLeader.noop", s.noop) {
 		s = s.storeEntries(len(s.log), entries{{s.term, noopValue}}, fx)
 	}

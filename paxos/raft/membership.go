@@ -274,7 +274,7 @@ func (s server) hasPendingConfig() bool {
 // stepDownIfRemoved makes a leader step down once its own removal or demotion is committed.
 func (s server) stepDownIfRemoved(fx *engine.Effects) server {
 	isRemoved := s.latestConfig(s.commitIndex).voters&s.servers.Bit(s.id) == 0
-	if s.role != leader || !s.decideAbout("commit.stepsDown", isRemoved, subject{index: s.commitIndex}) {
+	if s.role != leader || !s.decideAbout("commit.stepsDown", isRemoved, siteSubject{index: s.commitIndex}) {
 		return s
 	}
 	if s.faultyLeadsAfterRemoval(fx) {

@@ -76,7 +76,7 @@ func (s server) replayState(n int) stateMachine {
 // mutateSnapshotState gives a new snapshot the state that the server has, with any mutated effects,
 // or the state at another index.
 func (s server) mutateSnapshotState() server {
-	switch index := s.decideNumber("stateIndex", s.snapshot.index, 0, len(s.log), subject{}); index {
+	switch index := s.decideNumber("stateIndex", s.snapshot.index, 0, len(s.log), siteSubject{}); index {
 	case s.commitIndex:
 		s.snapshot.state = s.state
 	case s.snapshot.index:

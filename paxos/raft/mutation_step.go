@@ -72,7 +72,7 @@ func (s server) runHandler(in engine.Input) (next server, reason string) {
 		}
 	}()
 	st := s.step
-	s.checkAssertion(st.handler(), subject{})
+	s.checkAssertion(st.handler(), siteSubject{})
 	if s.decideIf("handled", true) {
 		s = s.handle(in, st.fx)
 	} else if in.Kind == engine.Fire {
@@ -85,8 +85,8 @@ func (s server) runHandler(in engine.Input) (next server, reason string) {
 	if st.resetsTimer && st.heardLeader {
 		s.holdElectionTimer(st.fx)
 	}
-	s = s.assignVariables(st.handler(), subject{})
-	s.finishSite("step", subject{})
+	s = s.assignVariables(st.handler(), siteSubject{})
+	s.finishSite("step", siteSubject{})
 	if in.Kind == engine.Restart && s.mutations.usesBackground() {
 		st.fx.Arm(timerBackground)
 	}
@@ -154,11 +154,11 @@ func (st *mutatedStep) explain(reason string) {
 
 // decideIf returns the outcome of a decision.
 func (s *server) decideIf(name string, correct bool) bool {
-	return s.decideAbout(name, correct, subject{})
+	return s.decideAbout(name, correct, siteSubject{})
 }
 
 // decideAbout is decideIf for a site that has a subject.
-func (s *server) decideAbout(name string, correct bool, about subject) bool {
+func (s *server) decideAbout(name string, correct bool, about siteSubject) bool {
 	if s.step == nil {
 		return correct
 	}
@@ -166,7 +166,7 @@ func (s *server) decideAbout(name string, correct bool, about subject) bool {
 }
 
 // decideNumber returns a number. The server panics if a mutation takes it outside the range from lo to hi.
-func (s *server) decideNumber(name string, correct, lo, hi int, about subject) int {
+func (s *server) decideNumber(name string, correct, lo, hi int, about siteSubject) int {
 	if s.step == nil {
 		return correct
 	}
@@ -176,7 +176,7 @@ func (s *server) decideNumber(name string, correct, lo, hi int, about subject) i
 	return correct
 }
 
-func (s server) evaluateNamed(name string, correct int, about subject) int {
+func (s server) evaluateNamed(name string, correct int, about siteSubject) int {
 	for i := range s.mutations.all {
 		if m := &s.mutations.all[i]; m.Name == name || (m.value == name && m.site == s.step.handler()) {
 			return s.evaluate(m, correct, about)
@@ -186,7 +186,7 @@ func (s server) evaluateNamed(name string, correct int, about subject) int {
 }
 
 // evaluate returns the value of m, and records it if it differs from the correct one.
-func (s server) evaluate(m *mutation, correct int, about subject) int {
+func (s server) evaluate(m *mutation, correct int, about siteSubject) int {
 	value := m.Eval(&frame{&s, about, correct})
 	if st := s.step; value != correct && st.fx.Explaining() && m.value != valuePanics.name && m.extra < 0 {
 		c := mutatedValue{m.Name, s.formatValue(m.kind, value), s.formatValue(m.kind, correct), m.String()}
@@ -212,7 +212,7 @@ func (s server) requireRange(name string, value, lo, hi int) int {
 }
 
 // checkAssertion makes the server panic if the site's value panics is true.
-func (s server) checkAssertion(at string, about subject) {
+func (s server) checkAssertion(at string, about siteSubject) {
 	for i := range s.mutations.all {
 		if m := &s.mutations.all[i]; m.site == at && m.value == valuePanics.name && s.evaluate(m, 0, about) != 0 {
 			panic(serverPanic{s, m.Name + " is true (" + m.Expression + ")"})
@@ -221,7 +221,7 @@ func (s server) checkAssertion(at string, about subject) {
 }
 
 // finishSite applies the assignments and the assertion of a site that has ended.
-func (s *server) finishSite(at string, about subject) {
+func (s *server) finishSite(at string, about siteSubject) {
 	if s.step != nil {
 		*s = s.assignVariables(at, about)
 		s.checkAssertion(at, about)
@@ -230,7 +230,7 @@ func (s *server) finishSite(at string, about subject) {
 
 // assignVariables applies a site's mutations of state variables and extra variables, in the order of
 // the file.
-func (s server) assignVariables(at string, about subject) server {
+func (s server) assignVariables(at string, about siteSubject) server {
 	for i := range s.mutations.all {
 		switch m := &s.mutations.all[i]; {
 		case m.site != at:
@@ -241,7 +241,7 @@ func (s server) assignVariables(at string, about subject) server {
 			s = s.assignVariable(m, about)
 		case s.role == leader:
 			for _, id := range s.peersOfSite(at, about) {
-				s = s.assignVariable(m, subject{peer: id, index: about.index})
+				s = s.assignVariable(m, siteSubject{peer: id, index: about.index})
 			}
 		}
 	}
@@ -249,7 +249,7 @@ func (s server) assignVariables(at string, about subject) server {
 }
 
 // peersOfSite returns the servers for which a site assigns nextIndex and matchIndex.
-func (s server) peersOfSite(at string, about subject) []engine.NodeID {
+func (s server) peersOfSite(at string, about siteSubject) []engine.NodeID {
 	switch {
 	case about.peer != "":
 		return []engine.NodeID{about.peer}
@@ -259,7 +259,7 @@ func (s server) peersOfSite(at string, about subject) []engine.NodeID {
 	return s.servers.Others(s.id)
 }
 
-func (s server) assignVariable(m *mutation, about subject) server {
+func (s server) assignVariable(m *mutation, about siteSubject) server {
 	peer := s.servers.Index(about.peer)
 	correct := m.variable.read(&s, peer)
 	if value := s.evaluate(m, correct, about); value != correct {
@@ -285,7 +285,7 @@ func (s *server) broadcast(body engine.Body, fx *engine.Effects) {
 }
 
 func (s server) sendMutated(to engine.NodeID, body engine.Body, fx *engine.Effects) {
-	at, about, earlier := messageName(body), subject{peer: to, out: body}, len(s.step.changes)
+	at, about, earlier := messageName(body), siteSubject{peer: to, out: body}, len(s.step.changes)
 	for i := range s.mutations.all {
 		m := &s.mutations.all[i]
 		if m.site != at {
@@ -318,8 +318,8 @@ func (s *server) resetElectionTimer(fx *engine.Effects) {
 }
 
 // describeEntry returns the subject of the site apply.
-func (s *server) describeEntry(index int) subject {
-	about := subject{index: index}
+func (s *server) describeEntry(index int) siteSubject {
+	about := siteSubject{index: index}
 	if s.step != nil && s.lastConfigIndex(index) == index {
 		config := s.latestConfig(index)
 		about.servers = config.voters | config.learners
@@ -328,7 +328,7 @@ func (s *server) describeEntry(index int) subject {
 }
 
 // decideQuorum returns the outcome of the named count, with any mutations of it.
-func (s *server) decideQuorum(name string, enough bool, about subject) bool {
+func (s *server) decideQuorum(name string, enough bool, about siteSubject) bool {
 	if s.step == nil {
 		return enough
 	}

@@ -24,12 +24,12 @@ type variable = formula.Variable[*frame]
 // frame is the environment in which a mutation is evaluated.
 type frame struct {
 	s *server
-	subject
+	siteSubject
 	correct int
 }
 
-// subject is what a site is dealing with.
-type subject struct {
+// siteSubject is what a site is dealing with.
+type siteSubject struct {
 	peer    engine.NodeID // if empty, the sender of the message that is being handled
 	index   int
 	servers sets.Set    // acks or config

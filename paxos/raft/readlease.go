@@ -52,7 +52,7 @@ func (s server) grantReadLease(fx *engine.Effects) server {
 // extendLease extends the read lease once a majority has confirmed the read w, counting from when
 // the leader asked.
 func (s server) extendLease(w pendingRequest, fx *engine.Effects) server {
-	confirmed := s.leaseReads && s.decideQuorum("quorum.read", s.hasQuorum(w.acks), subject{servers: w.acks})
+	confirmed := s.leaseReads && s.decideQuorum("quorum.read", s.hasQuorum(w.acks), siteSubject{servers: w.acks})
 	if until := w.askedAt + s.electionTimeout; confirmed && !s.leaseGivenUp && until > s.leaseExpiry {
 		s.leaseExpiry = until
 		fx.Why("lease", itoa(int(until)))

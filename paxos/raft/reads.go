@@ -93,7 +93,7 @@ func (s server) onConfirmLeaderReply(from engine.NodeID, m confirmLeaderReply, f
 func (s server) hasReadQuorum(acks sets.Set, fx *engine.Effects) bool {
 	enough := s.hasQuorum(acks)
 	enough = s.faultyReadQuorum(enough, acks, fx)
-	return s.decideQuorum("quorum.read", enough, subject{servers: acks})
+	return s.decideQuorum("quorum.read", enough, siteSubject{servers: acks})
 }
 
 // findPending returns the position of a request in s.pending, or -1.

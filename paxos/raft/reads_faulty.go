@@ -61,7 +61,7 @@ func (s *server) faultyReadQuorum(enough bool, acks sets.Set, fx *engine.Effects
 // faultyReadAtOtherIndex moves the state machine of a copy of the server to the mutated read index.
 func (s *server) faultyReadAtOtherIndex() {
 	applied := len(s.committedLog())
-	if index := s.decideNumber("read.index", applied, 0, len(s.log), subject{}); index != applied {
+	if index := s.decideNumber("read.index", applied, 0, len(s.log), siteSubject{}); index != applied {
 		s.commitIndex, s.state = index, s.replayState(index)
 	}
 }

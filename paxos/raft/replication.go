@@ -39,9 +39,9 @@ func (s server) broadcastAppend(fx *engine.Effects) server {
 // of them has been compacted, it sends the snapshot.
 func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 	next := s.nextIndex[s.servers.Index(to)]
-	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, subject{peer: to}) {
+	if s.decideAbout("replicate.snapshot", next <= s.snapshot.index, siteSubject{peer: to}) {
 		s = s.sendSnapshot(to, fx)
-		s.finishSite("replicate", subject{peer: to, index: s.snapshot.index})
+		s.finishSite("replicate", siteSubject{peer: to, index: s.snapshot.index})
 		return s
 	}
 	prevIndex := next - 1
@@ -49,7 +49,7 @@ func (s server) sendAppend(to engine.NodeID, fx *engine.Effects) server {
 	prevIndex, lastIndex = s.faultyBatch(to, prevIndex, lastIndex)
 	prevLog := entryID{s.log.termAt(prevIndex), prevIndex}
 	s.send(to, appendEntries{s.term, prevLog, s.log[min(prevIndex, lastIndex):lastIndex], s.commitIndex}, fx)
-	s.finishSite("replicate", subject{peer: to, index: lastIndex})
+	s.finishSite("replicate", siteSubject{peer: to, index: lastIndex})
 	return s
 }
 
@@ -102,7 +102,7 @@ func (s server) onAppendRejected(from engine.NodeID, m appendEntriesReply, fx *e
 	hasMoved := lowered != s.nextIndex[i]
 	s.nextIndex[i] = lowered
 	s.explainRejection(from, m.index, hasMoved, fx)
-	s.finishSite("appendRejected", subject{peer: from})
+	s.finishSite("appendRejected", siteSubject{peer: from})
 	if s.decideIf("appendRejected.retries", hasMoved) {
 		s = s.sendAppend(from, fx)
 	}
@@ -119,7 +119,7 @@ func (s server) onAppendAccepted(from engine.NodeID, m appendEntriesReply, fx *e
 	s.matchIndex[i] = max(s.matchIndex[i], m.index)
 	s.nextIndex[i] = max(s.nextIndex[i], s.matchIndex[i]+1)
 	s.explainAcknowledgement(from, m.index, fx)
-	s.finishSite("appendAccepted", subject{peer: from})
+	s.finishSite("appendAccepted", siteSubject{peer: from})
 	if s.decideIf("appendAccepted.continues", needsNextBatch) {
 		s = s.sendAppend(from, fx)
 	}
@@ -136,8 +136,8 @@ func (s server) maybeCommit(fx *engine.Effects) server {
 	for to > s.commitIndex && !s.hasCommitQuorum(to) {
 		to--
 	}
-	to = s.decideNumber("commit.index", to, 0, len(s.log), subject{index: to})
-	if to <= s.commitIndex || !s.decideAbout("commit.allowed", s.mayCommit(to, fx), subject{index: to}) {
+	to = s.decideNumber("commit.index", to, 0, len(s.log), siteSubject{index: to})
+	if to <= s.commitIndex || !s.decideAbout("commit.allowed", s.mayCommit(to, fx), siteSubject{index: to}) {
 		return s
 	}
 	s.faultyExplainCommitQuorum(to, fx)
@@ -162,7 +162,7 @@ func (s server) hasCommitQuorum(index int) bool {
 	replicas := s.replicasOf(index)
 	enough := s.hasQuorum(replicas)
 	enough = s.faultyCommitQuorum(enough, replicas)
-	return s.decideQuorum("quorum.commit", enough, subject{index: index, servers: replicas})
+	return s.decideQuorum("quorum.commit", enough, siteSubject{index: index, servers: replicas})
 }
 
 // mayCommit reports whether the leader may commit the entry at index, which a majority stores. An

@@ -28,7 +28,7 @@ func (s *server) faultyBatch(to engine.NodeID, prevIndex, lastIndex int) (int, i
 	if s.step == nil {
 		return prevIndex, lastIndex
 	}
-	about := subject{peer: to}
+	about := siteSubject{peer: to}
 	prevIndex = s.decideNumber("replicate.firstIndex", prevIndex+1, 1, maxMutatedValue, about) - 1
 	lastIndex = s.decideNumber("replicate.lastIndex", s.endOfBatch(prevIndex), 0, len(s.log), about)
 	if prevIndex < lastIndex {
@@ -74,7 +74,7 @@ func (s *server) faultyKeepNextIndex(from engine.NodeID, m appendEntriesReply, f
 		return next, false
 	}
 	next = *s
-	next.finishSite("appendRejected", subject{peer: from})
+	next.finishSite("appendRejected", siteSubject{peer: from})
 	if next.decideIf("appendRejected.retries", false) {
 		next = next.sendAppend(from, fx)
 	}

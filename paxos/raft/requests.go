@@ -71,7 +71,7 @@ func (s server) commitWithoutReply(fx *engine.Effects) server {
 // A scenario file can inject bugs at the hooks decideNumber, decideIf and finishSite. In correct Raft, the
 // first two return their second argument, and the last does nothing.
 func (s server) propose(value, id string, fx *engine.Effects) server {
-	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, subject{})
+	term := s.decideNumber("propose.term", s.term, 0, maxMutatedValue, siteSubject{})
 	s = s.storeEntries(len(s.log), entries{{term, value}}, fx)
 	s.matchIndex = withIndex(s.matchIndex, s.servers.Index(s.id), len(s.log)) // the leader counts its own copy
 	if fx.Explaining() {
@@ -82,7 +82,7 @@ func (s server) propose(value, id string, fx *engine.Effects) server {
 	if waitingID := s.faultyReplyBeforeCommit(id, value, fx); waitingID != "" {
 		s.pending = append(slices.Clip(s.pending), pendingRequest{id: waitingID, index: len(s.log)})
 	}
-	s.finishSite("propose", subject{})
+	s.finishSite("propose", siteSubject{})
 
 	s = s.commitWithoutReply(fx) // the leader may be a majority by itself
 	if s.decideIf("propose.replicates", true) {

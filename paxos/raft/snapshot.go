@@ -44,7 +44,7 @@ func (s server) compactableIndex() int { return len(s.committedLog()) - s.compac
 
 // onCompact replaces the applied entries with a snapshot, apart from the last compactKeep.
 func (s server) onCompact(fx *engine.Effects) server {
-	s = s.takeSnapshot(s.decideNumber("index", s.compactableIndex(), 0, len(s.log), subject{}))
+	s = s.takeSnapshot(s.decideNumber("index", s.compactableIndex(), 0, len(s.log), siteSubject{}))
 	s.faultySnapshotState()
 	fx.Why("compact", itoa(s.snapshot.index))
 	return s

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	shown "synod/internal/subject"
+	"synod/internal/subject"
 	"synod/paxos/guarded"
 	"synod/paxos/internal/command"
 )
@@ -22,7 +22,7 @@ type stateMachine interface {
 	// table returns the state for a panel.
 	table() engine.Table
 	// service returns what clients care about, for the picture.
-	service(c *cluster, w *engine.World) shown.Service
+	service(c *cluster, w *engine.World) subject.Service
 	// String summarizes the state for the user; appendTo encodes it.
 	String() string
 	appendTo(b []byte) []byte

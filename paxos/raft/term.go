@@ -60,7 +60,7 @@ func (s server) becomeFollower(fx *engine.Effects) server {
 	fx.Disarm(timerTransfer)
 	s.stopLeaseTimers(wasLeader, fx)
 	s.startElectionTimer(wasLeader, fx)
-	s.finishSite("becomeFollower", subject{})
+	s.finishSite("becomeFollower", siteSubject{})
 	return s
 }
 

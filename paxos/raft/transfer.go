@@ -36,7 +36,7 @@ func (s server) maybeSendTimeoutNow(fx *engine.Effects) server {
 		return s
 	}
 	switch match := s.matchIndex[s.servers.Index(s.transferee)]; {
-	case s.decideAbout("transfer.caughtUp", match >= len(s.log), subject{peer: s.transferee}):
+	case s.decideAbout("transfer.caughtUp", match >= len(s.log), siteSubject{peer: s.transferee}):
 		fx.Why("timeout-now", string(s.transferee), itoa(len(s.log)))
 	case s.catchUpFirst:
 		fx.Why("catch-up-first", string(s.transferee), itoa(match), itoa(len(s.log)))
