@@ -182,7 +182,7 @@ func TestChallengeConditionsCompile(t *testing.T) {
 			conditions = append(conditions, guide.When)
 		}
 		for _, condition := range conditions {
-			x, err := c.compileCached(condition)
+			x, err := c.expressions.compile(condition)
 			if err == nil {
 				_, err = x.HoldsAt(c.Time.Cursor())
 			}

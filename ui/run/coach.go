@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -47,17 +46,17 @@ func (s *Session) Coach() (search func() Coached) {
 	}
 	var needs []*script.Expr
 	for _, need := range s.Script.Head.Lesson.Needs {
-		test, err := s.compileCached(need.When)
+		test, err := s.expressions.compile(need.When)
 		if err != nil {
 			return nil // cannot happen with a valid script
 		}
 		needs = append(needs, test)
 	}
-	isDeclaredLost := s.compileLostConditions()
+	isDeclaredLost := x.compileLostConditions()
 	x.cancel()
 	ctx, stop := context.WithCancel(context.Background())
 	x.cancel, x.coached = stop, at
-	start, goal, known, look := x.set.Start(), x.set.Goal(), maps.Clone(x.paths), s.goalSearcher(ctx)
+	start, goal, known, look := x.set.Start(), x.set.Goal(), maps.Clone(x.paths), x.goalSearcher(ctx, s.Rest)
 	return func() Coached {
 		found := map[*timeline.Point]*goalPath{}
 		for p := at; p != start.Parent && known[p] == nil; p = p.Parent {
@@ -87,10 +86,10 @@ func (s *Session) Coach() (search func() Coached) {
 
 // compileLostConditions returns a function that reports whether the exercise gives a reason why its
 // goal is unreachable from a state. The default reason, whose condition is true, does not count.
-func (s *Session) compileLostConditions() func(*engine.World) bool {
+func (x *exercise) compileLostConditions() func(*engine.World) bool {
 	var conditions []*script.Expr
-	for _, lost := range s.Script.Head.Lesson.Lost {
-		condition, err := s.compileCached(lost.When)
+	for _, lost := range x.head.Lesson.Lost {
+		condition, err := x.expressions.compile(lost.When)
 		if err == nil && lost.When != "true" {
 			conditions = append(conditions, condition)
 		}
@@ -105,9 +104,9 @@ func (s *Session) compileLostConditions() func(*engine.World) bool {
 
 // goalSearcher returns a function that finds a shortest path to a state in which goal holds, within
 // the exercise's fault model. That function returns nil if the search was inconclusive.
-func (s *Session) goalSearcher(ctx context.Context) func(from *timeline.Point, goal *script.Expr) *goalPath {
-	menu, rest := s.exercise.set.Menu(), s.Rest
-	for _, ban := range s.Script.Head.Never { // the cards do not offer these steps
+func (x *exercise) goalSearcher(ctx context.Context, rest func()) func(from *timeline.Point, goal *script.Expr) *goalPath {
+	menu := x.set.Menu()
+	for _, ban := range x.head.Never { // the cards do not offer these steps
 		if !isConditional(ban) {
 			menu.Never = append(slices.Clip(menu.Never), ban)
 		}
@@ -173,9 +172,9 @@ func (s *Session) Parts() (parts []Part) {
 		return nil
 	}
 	for i, need := range s.Script.Head.Lesson.Needs {
-		p := Part{"·", s.interpolate(need.Say, at)}
+		p := Part{"·", s.expressions.interpolate(need.Say, at)}
 		switch w := s.exercise.paths[at]; {
-		case s.holdsAt(need.When, at):
+		case s.expressions.holdsAt(need.When, at):
 			p.Mark = "✓"
 		case w != nil && w.unreachable && i < len(w.deadParts) && w.deadParts[i]:
 			p.Mark = "✗"
@@ -188,29 +187,29 @@ func (s *Session) Parts() (parts []Part) {
 // OutOfReach explains since when and why the goal is unreachable. It returns "" unless the goal is
 // known or presumed to be unreachable.
 func (s *Session) OutOfReach() string {
-	return s.describeDeadEnd(0, s.unreachableSince())
+	return s.exercise.describeDeadEnd(0, s.exercise.unreachableSince())
 }
 
 // OutOfReach is Session.OutOfReach for cards, which count steps from the start of the exercise, and take
 // routine steps back together with the student's.
 func (r *Reader) OutOfReach() string {
-	since := r.Run.unreachableSince()
+	since := r.Run.exercise.unreachableSince()
 	if since == nil {
 		return ""
 	}
-	return r.Run.describeDeadEnd(r.Run.exercise.set.Start().Step, r.Run.decisionBehind(since))
+	return r.Run.exercise.describeDeadEnd(r.Run.exercise.set.Start().Step, r.Run.decisionBehind(since))
 }
 
 // describeDeadEnd returns the text of OutOfReach, with the steps counted from origin. mistake is the
 // first step that going back undoes.
-func (s *Session) describeDeadEnd(origin int, mistake *timeline.Point) string {
-	x, since, why := &s.exercise, s.unreachableSince(), noteLostAnyhow
+func (x *exercise) describeDeadEnd(origin int, mistake *timeline.Point) string {
+	since, why := x.unreachableSince(), noteLostAnyhow
 	if since == nil {
 		return ""
 	}
-	for _, l := range s.Script.Head.Lesson.Lost {
-		if s.holdsAt(l.When, since) {
-			why = ", because " + strings.TrimSuffix(s.interpolate(l.Because, since), ".")
+	for _, l := range x.head.Lesson.Lost {
+		if x.expressions.holdsAt(l.When, since) {
+			why = ", because " + strings.TrimSuffix(x.expressions.interpolate(l.Because, since), ".")
 			break
 		}
 	}
@@ -229,8 +228,8 @@ func (s *Session) describeDeadEnd(origin int, mistake *timeline.Point) string {
 
 // unreachableSince returns the first point on the way to the cursor from which the goal is known to
 // be unreachable, or nil.
-func (s *Session) unreachableSince() *timeline.Point {
-	x, since := &s.exercise, s.Time.Cursor()
+func (x *exercise) unreachableSince() *timeline.Point {
+	since := x.time.Cursor()
 	lost := func(p *timeline.Point) bool { return x.paths[p] != nil && x.paths[p].unreachable }
 	if !x.inside || !lost(since) {
 		return nil
@@ -241,54 +240,10 @@ func (s *Session) unreachableSince() *timeline.Point {
 	return since
 }
 
-// compileCached compiles an expression from the header. It caches the result, because the screen
-// evaluates these on every key press.
-func (s *Session) compileCached(text string) (x *script.Expr, err error) {
-	known := s.exercise.compiled
-	x = known[text]
-	if x == nil {
-		if x, err = script.Compile(text, s.Time.Start().World.System()); err == nil {
-			known[text] = x
-		}
-	}
-	return x, err
-}
-
-func (s *Session) holdsAt(test string, at *timeline.Point) bool {
-	x, err := s.compileCached(test)
-	if err != nil {
-		return false
-	}
-	yes, err := x.HoldsAt(at)
-	return yes && err == nil
-}
-
-var inBraces = regexp.MustCompile(`\{([^{}]+)\}`)
-
-// interpolate is expandExpressions for a text that is displayed.
-func (s *Session) interpolate(text string, at *timeline.Point) string {
-	return show.Clean(s.expandExpressions(text, at))
-}
-
-// expandExpressions replaces each {expression} in text by its value at a point.
-func (s *Session) expandExpressions(text string, at *timeline.Point) string {
-	return inBraces.ReplaceAllStringFunc(text, func(m string) string {
-		x, err := s.compileCached(m[1 : len(m)-1])
-		if err != nil {
-			return m
-		}
-		v, err := x.EvalAt(at)
-		if err != nil {
-			return m
-		}
-		return fmt.Sprint(v)
-	})
-}
-
 // currentGuides returns the hints by state of the challenge at the cursor, or else of the script's
 // exercise.
 func (s *Session) currentGuides() []script.Guide {
-	if s.isInChallenge() {
+	if s.challenge.isActive() {
 		return s.challenge.lesson.Guides
 	}
 	return s.Script.Head.Lesson.Guides
@@ -296,7 +251,7 @@ func (s *Session) currentGuides() []script.Guide {
 
 // currentGuide returns the index of the first guide that holds at the cursor, or -1.
 func (s *Session) currentGuide() int {
-	return slices.IndexFunc(s.currentGuides(), func(g script.Guide) bool { return s.holdsAt(g.When, s.Time.Cursor()) })
+	return slices.IndexFunc(s.currentGuides(), func(g script.Guide) bool { return s.expressions.holdsAt(g.When, s.Time.Cursor()) })
 }
 
 // stateHints is Hint for goals whose hints depend on the state. A challenge declares the last hint,
@@ -312,20 +267,21 @@ func (s *Session) stateHints() (given []string, more bool) {
 	if x.guide != current {
 		x.guide, x.hints = current, 0
 	}
-	x.revealHint(s.maxHints())
+	x.revealHint()
 	guide := s.currentGuides()[current]
 	for n, text := range []string{guide.Look, guide.Rule, ""}[:x.hints] {
 		switch {
 		case n < len(hintNames)-1:
-			text = s.nameNodes(s.interpolate(text, at))
-		case s.isInChallenge():
-			text = s.revealMove(current)
+			text = s.nameNodes(s.expressions.interpolate(text, at))
+		case s.challenge.isActive():
+			text = s.challenge.revealMove(current)
+			s.markViewChanged()
 		default:
-			text = s.interpolate(s.describeBestMove(), at)
+			text = s.expressions.interpolate(x.describeBestMove(s.Rest), at)
 		}
-		given = append(given, fmt.Sprintf(noteHint, n+1, s.maxHints(), hintNames[n], text))
+		given = append(given, fmt.Sprintf(noteHint, n+1, x.maxHints(), hintNames[n], text))
 	}
-	return given, x.hints < s.maxHints()
+	return given, x.hints < x.maxHints()
 }
 
 // HintedMove returns the step that the last hint has given away at the cursor, or the zero value.
@@ -337,11 +293,11 @@ func (s *Session) HintedMove() engine.Choice {
 }
 
 // describeBestMove describes the first step of a shortest path from the cursor to the goal.
-func (s *Session) describeBestMove() string {
-	x, at := &s.exercise, s.Time.Cursor()
+func (x *exercise) describeBestMove(rest func()) string {
+	at := x.time.Cursor()
 	w := x.paths[at]
 	if w == nil {
-		w = s.goalSearcher(context.Background())(at, x.set.Goal())
+		w = x.goalSearcher(context.Background(), rest)(at, x.set.Goal())
 	}
 	if w == nil || len(w.steps) == 0 {
 		return noteNoMove

@@ -16,6 +16,10 @@ import (
 
 // exercise is the state of the exercise that a script sets.
 type exercise struct {
+	head        *script.Head
+	time        *timeline.Timeline
+	expressions *expressions
+
 	set          *script.Exercise // nil if there is none, or the script has not reached it
 	here         script.Standing
 	inside       bool            // the cursor is in the exercise
@@ -31,25 +35,23 @@ type exercise struct {
 	epilogue     string // the first narration after the solution
 	guide        int    // index of the state-dependent guide that hints refers to
 
-	paths    map[*timeline.Point]*goalPath // search results, by starting point
-	coached  *timeline.Point               // where the last search started
-	cancel   func()                        // cancels that search
-	compiled map[string]*script.Expr       // cache for compileCached
+	paths   map[*timeline.Point]*goalPath // search results, by starting point
+	coached *timeline.Point               // where the last search started
+	cancel  func()                        // cancels that search
 }
 
-// updateExercise recomputes the progress of the exercise at the cursor.
-func (s *Session) updateExercise() {
-	x := &s.exercise
+// update recomputes the progress of the exercise at the cursor.
+func (x *exercise) update(player *script.Player) {
 	if x.set == nil {
-		x.set, x.err = s.Player.Exercise()
+		x.set, x.err = player.Exercise()
 	}
 	x.inside = false
 	if x.set == nil || x.err != nil {
 		return
 	}
-	x.here, x.inside, x.err = x.set.At(s.Time.Cursor())
+	x.here, x.inside, x.err = x.set.At(x.time.Cursor())
 	if x.inside {
-		x.inDemo = x.set.Shown(s.Time.Cursor())
+		x.inDemo = x.set.Shown(x.time.Cursor())
 		if x.inDemo {
 			x.here = script.Standing{}
 		}
@@ -62,11 +64,11 @@ func (s *Session) Goal() string {
 	if !s.exercise.inside {
 		return ""
 	}
-	return s.goalLine()
+	return s.exercise.describeGoal()
 }
 
-func (s *Session) goalLine() string {
-	x, l := &s.exercise, &s.Script.Head.Lesson
+func (x *exercise) describeGoal() string {
+	l := &x.head.Lesson
 	task := strings.TrimSuffix(show.Clean(cmp.Or(l.Task, l.Goal)), ".")
 	switch {
 	case x.err != nil:
@@ -125,22 +127,22 @@ func (s *Session) Hint() (given []string, more bool) {
 	if status := s.Challenge(); status.Verdict != playbook.Open {
 		return []string{status.Text}, false
 	}
-	if (x.inside || s.isInChallenge()) && len(s.currentGuides()) > 0 {
+	if (x.inside || s.challenge.isActive()) && len(s.currentGuides()) > 0 {
 		return s.stateHints()
 	}
 	if !x.inside || len(all) == 0 {
 		return nil, false
 	}
-	x.revealHint(s.maxHints())
+	x.revealHint()
 	for n := range x.hints {
-		given = append(given, s.hintLine(n+1))
+		given = append(given, x.hintLine(n+1))
 	}
-	return given, x.hints < s.maxHints()
+	return given, x.hints < x.maxHints()
 }
 
-// revealHint counts one more hint, up to limit.
-func (x *exercise) revealHint(limit int) {
-	if x.hints < limit {
+// revealHint counts one more hint, if there is one.
+func (x *exercise) revealHint() {
+	if x.hints < x.maxHints() {
 		x.hints++
 		x.helped++
 	}
@@ -150,15 +152,15 @@ func (x *exercise) revealHint(limit int) {
 var hintNames = [...]string{"where to look", "which rule", "the move"}
 
 // maxHints returns the number of hints available. Homework omits the last one, the move.
-func (s *Session) maxHints() int {
-	if s.Script.Head.Lesson.NoMoves {
+func (x *exercise) maxHints() int {
+	if x.head.Lesson.NoMoves {
 		return len(hintNames) - 1
 	}
 	return len(hintNames)
 }
 
-func (s *Session) hintLine(n int) string {
-	return fmt.Sprintf(noteHint, n, s.maxHints(), hintNames[n-1], show.Clean(s.Script.Head.Lesson.Hints[n-1]))
+func (x *exercise) hintLine(n int) string {
+	return fmt.Sprintf(noteHint, n, x.maxHints(), hintNames[n-1], show.Clean(x.head.Lesson.Hints[n-1]))
 }
 
 // Exercising reports whether the cursor is in an exercise.

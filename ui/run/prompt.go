@@ -161,7 +161,7 @@ func (s *Session) addRemark(e script.Entry) (problem string) {
 	}
 
 	if isNoteOrTitle {
-		s.edits++ // other lines, such as comments, do not count as edits
+		s.editing.count++ // other lines, such as comments, do not count as edits
 	}
 	s.appendRemark(&e)
 	return ""
@@ -187,7 +187,7 @@ func (s *Session) canAppendAnnotation() bool {
 
 	// Once a text has been edited, all later notes are edits too. So are the notes of a run that is trimmed to a range
 	// of steps, because the first edit also records which branch that range is on.
-	usesEdits := s.hasTextEdit || s.trimAnchor != nil
+	usesEdits := s.editing.hasTextEdit || s.editing.trimAnchor != nil
 
 	// If steps follow this point, the recording can end here only by jumping back. In a script, a note after a jump
 	// replaces the point's earlier notes.

@@ -36,8 +36,8 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	// The header gets the trim. An exercise keeps its recorded header.
 	isExercise := s.Script.Head.Lesson.Goal != ""
 	if !isExercise {
-		whole.Head.Begin = s.trim.begin
-		whole.Head.End = s.trim.end
+		whole.Head.Begin = s.editing.trim.begin
+		whole.Head.End = s.editing.trim.end
 	}
 	return whole, nil
 }
@@ -99,7 +99,7 @@ func (s *Session) finishScriptedSnapshot(tip *timeline.Point) (unplayed, endID s
 	// The whole script has been played, but the user may since have switched to another of its branches. A
 	// hand-written scenario still ends where its author ended it. The exception is a trim, which limits replays to
 	// some steps of tip's branch: it is valid only if the file ends on that branch.
-	if !s.isScriptARecording() && !s.hasTrim() {
+	if !s.isScriptARecording() && !s.editing.hasTrim() {
 		endOfScript := s.Player.At()
 		return "", s.Record.ID(endOfScript), nil
 	}
@@ -112,8 +112,8 @@ func (s *Session) replayedBranchEnd() *timeline.Point {
 	if !s.isTrimOnOtherBranch() {
 		return s.visibleLineEnd() // the current branch, without undone steps
 	}
-	if s.trimAnchor != nil { // a point in the range
-		return s.trimAnchor.Branch.Tip()
+	if s.editing.trimAnchor != nil { // a point in the range
+		return s.editing.trimAnchor.Branch.Tip()
 	}
 
 	// Only a range from the script's header can lack an anchor, and only until its steps are played. So the branch is

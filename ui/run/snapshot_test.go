@@ -110,8 +110,8 @@ func TestSnapshotKeepsStepsBranchesAndEdits(t *testing.T) {
 			}
 		}
 		next, check := reopenSnapshot(t, s), playThrough(t, reopenSnapshot(t, s))
-		if got, want := describeTree(check), describeTree(playThrough(t, s)); !slices.Equal(got, want) || check.trim != s.trim {
-			t.Fatalf("round %d: got %d points and the trim %v, want %d and %v, in\n%s", round, len(got), check.trim, len(want), s.trim, check.Script.Print())
+		if got, want := describeTree(check), describeTree(playThrough(t, s)); !slices.Equal(got, want) || check.editing.trim != s.editing.trim {
+			t.Fatalf("round %d: got %d points and the trim %v, want %d and %v, in\n%s", round, len(got), check.editing.trim, len(want), s.editing.trim, check.Script.Print())
 		}
 		s = next
 		s.PlayTo(strconv.Itoa(1 + rng.IntN(8)))

@@ -87,7 +87,7 @@ func (s *Session) takeWhatIfStep() action.Result {
 // what-ifs are disabled, one is under way, the user has left the script, or the user has a task to solve.
 func (s *Session) newWhatIf() (whatIf script.Entry, ok bool) {
 	at := s.Time.Cursor()
-	hasTask := s.isLessonOrExercise() || s.isInChallenge()
+	hasTask := s.isLessonOrExercise() || s.challenge.isActive()
 	if !s.Inputs.ContinuesScripts || s.Free || hasTask || s.isWhatIf() || s.simulationStartsAtCursor() {
 		return whatIf, false
 	}
