@@ -15,6 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/playback/witness"
 	"synod/ui/show"
 )
 
@@ -114,7 +115,7 @@ func Say(r *explore.Report, w *engine.World, a About) Answer {
 		More:      reportNotes(r, w, a),
 		Cost:      a.describeCost(r),
 	}
-	return a.modelSizes.addToAnswer(answer, r, w, a.Property == nil)
+	return a.modelSizes.addToAnswer(answer, r, a.Property == nil)
 }
 
 // Reaching reports whether the query is about reachability rather than an invariant.
@@ -212,6 +213,7 @@ func (a About) statement(r *explore.Report, w *engine.World, bounds string) stri
 func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 	return slices.Concat(
 		a.causeNotes(r, w),
+		a.scopeNotes(r, w),
 		a.harmNotes(r, w),
 		a.unboundedNotes(r, w),
 		a.exerciseNotes(r, w),
@@ -221,8 +223,9 @@ func reportNotes(r *explore.Report, w *engine.World, a About) []string {
 		a.modelNotes(r, w),
 		stageNotes(r, w, a),
 		a.switchedOffNotes(r, w),
+		a.witnessNotes(r, w),
 		traceNotes(r, w),
-		a.coverageNotes(r),
+		a.coverageNotes(r, w),
 	)
 }
 
@@ -246,6 +249,44 @@ func (a About) causeNotes(r *explore.Report, w *engine.World) (out []string) {
 	hasViolation := r.Broken != nil
 	if assumptionNote := show.Resting(w); assumptionNote != "" && !hasViolation {
 		out = append(out, assumptionNote)
+	}
+	return out
+}
+
+// scopeNotes says what was tried by a search that has found no run, apart from its bounds: where it started, which
+// calls it made, and which other models were searched.
+func (a About) scopeNotes(r *explore.Report, w *engine.World) (out []string) {
+	if r.Broken != nil || r.Found || a.Node != "" {
+		return nil
+	}
+
+	if a.At != nil {
+		out = append(out, phrase("searched-from", strconv.Itoa(a.At.Step)))
+	}
+	if calls := w.System().Config().Menu.Calls; len(calls) > 0 {
+		out = append(out, phrase("list-of-calls", prose.JoinFunc(calls, ", ", formatCall)))
+	}
+	if size := a.modelSizes.unfinishedSize; size != "" {
+		out = append(out, phrase("larger-size-unfinished", size))
+	}
+	if notes := a.modelSizes.extraNotes; notes != "" {
+		out = append(out, notes)
+	}
+	return out
+}
+
+// witnessNotes says where each rule that is switched off matters, if a check of invariants has not shown it.
+func (a About) witnessNotes(r *explore.Report, w *engine.World) (out []string) {
+	if r.Broken != nil || r.Found || a.Node != "" || a.Reaching() {
+		return nil
+	}
+
+	p := w.System().Protocol()
+	for _, rule := range witness.RulesOff(w.System()) {
+		known, _ := witness.Find(p, rule)
+		if note := witness.Describe(p, rule); note != "" {
+			out = append(out, strings.TrimSpace(note+" "+known.Remark))
+		}
 	}
 	return out
 }
@@ -301,11 +342,11 @@ func hasMergedSteps(r *explore.Report) bool {
 
 // coverageNotes returns the notes on what a search has not shown: invariants that no step exercised, liveness, runs
 // beyond the depth at which it stopped, and states that reductions skipped.
-func (a About) coverageNotes(r *explore.Report) (out []string) {
+func (a About) coverageNotes(r *explore.Report, w *engine.World) (out []string) {
 	isSafe := r.Exhausted && r.Broken == nil
 	hasUnexercisedInvariants := len(r.Idle) > 0
 	if isSafe && hasUnexercisedInvariants {
-		out = append(out, describeUnexercised(r))
+		out = append(out, describeUnexercised(r, w.System()))
 	}
 
 	// A proof of safety is easily mistaken for a proof that the protocol makes progress.
@@ -330,7 +371,11 @@ func (a About) coverageNotes(r *explore.Report) (out []string) {
 // switchedOffNotes warns that a verdict without a counterexample does not make the rules that are
 // switched off unnecessary, and names the limits that may hide one.
 func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
-	off := w.System().Config().Off
+	isForProgress := func(rule string) bool { // no larger search would find a counterexample
+		known, _ := witness.Find(w.System().Protocol(), rule)
+		return known.IsForProgress
+	}
+	off := slices.DeleteFunc(slices.Clone(w.System().Config().Off), isForProgress)
 	if len(off) == 0 || !r.Exhausted || r.Broken != nil || r.Found || a.Node != "" || a.Reaching() || r.Vacuous() {
 		return nil
 	}
@@ -391,12 +436,16 @@ func (a About) describeCompleteDepth(r *explore.Report) string {
 }
 
 // describeUnexercised lists the properties that the search never exercised.
-func describeUnexercised(r *explore.Report) string {
-	ids := strings.Join(r.Idle, ", ")
+func describeUnexercised(r *explore.Report, sys *engine.System) string {
 	if r.Vacuous() {
-		return phrase("vacuous", ids)
+		return phrase("vacuous", strings.Join(r.Idle, ", "))
 	}
-	return phrase("idle", ids)
+	return phrase("idle", prose.JoinFunc(r.Idle, ", ", func(id string) string {
+		if p := Property(sys, id); p != nil && p.Name != id {
+			return "'" + p.Name + "' (" + id + ")"
+		}
+		return id
+	}))
 }
 
 // goalBlockers returns what blocks progress in w, if the goal is unreachable or needs a restart or

@@ -126,7 +126,7 @@ func (a *app) printAnswer(ctx context.Context, r *explore.Report, plan *searchPl
 	if outcome.written {
 		details = append(details, "The run is saved in "+sf.trace.path+".")
 	}
-	return a.printLines(append(details, wrap(answer.Cost)...)...)
+	return a.printLines(append(details, wrap(answer.Cost+plan.cost.describeTotal())...)...)
 }
 
 // printAnswerJSON prints the result of a search and of its follow-up searches as one JSON document.
@@ -140,7 +140,7 @@ func (a *app) printAnswerJSON(ctx context.Context, answer ask.Answer, r *explore
 
 	doc.addSensitivity(plan.findSensitivity(ctx, r, sf), sf)
 	doc.addSmallerSearches(outcome.smaller.Decided, sf)
-	return a.printJSON(doc)
+	return a.printJSON(plan.cost.addTo(doc))
 }
 
 // addAssumptions records the parts of a search's start state that the user has dictated, and that the protocol may
@@ -302,8 +302,7 @@ func newChecked(r *explore.Report, answer ask.Answer, about ask.About, run []eng
 	c := Checked{
 		Synod: plain.FormatVersion, Question: answer.Question, Answer: answerWord(r, about), Text: answer.Short, Bounds: answer.Bounds, Notes: answer.More, Goal: about.Goal, Why: r.Why, Against: answer.Against,
 		Network: r.Network.String(), Exhausted: r.Exhausted, StoppedBy: r.Stopped, Worlds: r.States, Steps: r.Steps,
-		Depth: r.Depth, Whole: r.Whole, Largest: r.Largest, Workers: r.Workers, Seconds: about.Took.Seconds(), Odds: r.Collision(),
-		Bytes:   int(about.Bytes) / max(1, r.States),
+		Depth: r.Depth, Whole: r.Whole, Largest: r.Largest, Workers: r.Workers, Odds: r.Collision(),
 		Reduced: nonNilCopy(r.Reduced), Misfits: r.Misfits, Reached: nonNilCopy(r.Held), Never: nonNilCopy(r.Never), Idle: nonNilCopy(r.Idle), Length: r.Length, Trace: choiceLines(run),
 	}
 	c.Untested = r.Exhausted && r.Broken == nil && r.Vacuous()

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -88,17 +87,14 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps, replacedCalls: ss.replacedCalls}
 
 	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
-	began := time.Now()
-	heapBefore := heapBytes()
-	r, err := ask.Ever(ctx, w, plan.query.Goal, o, *plan.query.Fair)
+	r, err := plan.measure(ctx, func(ctx context.Context) (*explore.Report, error) {
+		return ask.Ever(ctx, w, plan.query.Goal, o, *plan.query.Fair)
+	})
 	if scriptErr := (*script.Error)(nil); errors.As(err, &scriptErr) {
 		return usageErrorf("--%s: %w", flag, err)
 	} else if err != nil {
 		return usageErrorf("%w", err)
 	}
-	plan.query.Took = time.Since(began)
-	heapAfter := heapBytes()
-	plan.query.Bytes = heapAfter - min(heapBefore, heapAfter) // the heap may have shrunk
 
 	a.clearProgress()
 	return a.concludeLiveness(ctx, r, ss, plan, sf)

@@ -12,6 +12,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/workload"
 	"synod/ui/plain"
 )
 
@@ -28,6 +29,8 @@ type searchStart struct {
 	hasBounds     bool            // --with sets bounds of the search
 	isAtMark      bool            // the search starts at checkMark because --at was not given
 	skippedSteps  int             // the steps in a user's file that the search ignores because --at was not given
+
+	leavesCallsOpen bool // the user checks a property of a protocol, and names no calls
 }
 
 // checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a
@@ -48,6 +51,9 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	}
 
 	ss := &searchStart{hasBounds: len(bounds) > 0}
+	setsCalls := func(bound string) bool { return strings.HasPrefix(bound, "calls=") }
+	ss.leavesCallsOpen = sf.namesProtocol && sf.checksProperty && len(sf.calls) == 0 && !slices.ContainsFunc(bounds, setsCalls)
+
 	if ss.initial, err = s.World(presets.Protocols()); err != nil {
 		return nil, err
 	}
@@ -87,6 +93,9 @@ func (ss *searchStart) buildFaultModel(header script.Head, bounds []string, sf *
 	faultModel := ask.MenuAt(header, reachedState)
 	if sf.isLiveness() {
 		faultModel = ask.Fairly(faultModel) // lets timers fire, since progress depends on them
+	}
+	if ss.leavesCallsOpen {
+		faultModel.Crashes = max(faultModel.Crashes, workload.CrashesNeeded(reachedState))
 	}
 
 	headerCalls := header.Config.Menu.Calls // the client calls that the bound "calls=menu" selects

@@ -112,10 +112,11 @@ func TestCheckWritesAgainIfFinishedWriteIsEverywhere(t *testing.T) {
 	}
 }
 
-func TestVerdictKeepsOnlyTheWarningAboutRules(t *testing.T) {
+func TestVerdictSaysWhatWasTried(t *testing.T) {
+	const tried = "Searched from step 0, with put(lunch, pear), get(lunch). No run tested 'failed means failed'."
 	for settings, want := range map[string]string{
-		"quorum nodes=4":                "",
-		"quorum -hints-are-no-replicas": "A larger run may still need hints-are-no-replicas.",
+		"quorum nodes=4":                tried,
+		"quorum -hints-are-no-replicas": tried + " The scenario hint-is-no-replica shows why safety needs hints-are-no-replicas.",
 	} {
 		answer, notes := play(t, settings, 1).answerSafetyCheck()
 		isComplete := strings.HasPrefix(answer.Short, "No: they hold") && strings.HasSuffix(answer.Short, "(put, get) and 1 crash.")
