@@ -107,7 +107,7 @@ func paxosAndStoreScenarios() []presets.Preset {
 }
 
 func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
-	const entries = "←→ step  x crash  d drop  # delay  n request  tab "
+	const entries = "←→ step  x crash  d drop  n request  y why  tab "
 	withOwnFile(t, commentedScenario, func(p *program) {
 		p.resize(80, 24).expect(entries, "_ edit  r save")
 		p.press("G").expect(entries, "The end.", "_ edit  r save")

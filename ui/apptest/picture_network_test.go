@@ -28,7 +28,7 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	}
 	p := (&program{t: t, m: m}).resize(80, 24).press("right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
-	p.expect("space play   ←→ step  x crash  d drop  # delay  n request  tab ", "? menu")
+	p.expect("space play   ←→ step  x crash  d drop  n request  y why  tab ", "? menu")
 	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear").press("shift+tab").expect("if taken: A2 promises").expectNot("◉ here", "(1)")
 }
 

@@ -26,18 +26,20 @@
 //	if WORDS: OLD => NEW   any other change of wording; changes apply in order
 //	runs EVENTS: VALUE     the line has run, with this value beside it
 //	waits EVENTS: VALUE    it waits for a quorum
-//	fails EVENTS: VALUE    its condition is false
+//	fails EVENTS: VALUE    its condition is false, so the node refuses a message or reports an error
+//	skips EVENTS: VALUE    its condition is false, and nothing is wrong
 //	notes EVENTS: VALUE    only the value is shown
 //	covers EVENTS:         the rules belong to the line, but do not mark it
 //	why: TEXT              the reason for the line
 //	means PHRASE: EXPR     for tests: true if the line runs while it has the phrase; see engine.Rule.Holds
-//	tests PHRASE: EXPR     the same, and false if the line fails
+//	tests PHRASE: EXPR     the same, and false if the line fails or is skipped
 //
 // A line, a mark and a reason may end their arguments with "if WORDS". Each word must hold: +RULE, -RULE, NAME=VALUE,
 // NAME!=VALUE, or several of them joined by "|" for "or". An event is a rule, whose arguments are {1}, {2} and so on,
 // or >KIND or <KIND for a message that a node sends or receives, which is {message}. RULE>KIND and RULE<KIND require
 // both of the same node. If several marks apply, the first in the table above wins, and among equals the last.
 //
-// Two rows belong to no line. "label WORD: kind ID" replaces a word if the run's label set renames that kind of message,
+// Three rows belong to no line. "label WORD: kind ID" replaces a word if the run's label set renames that kind of message,
 // or likewise a field or a role. "outside: RULES" lists the rules that deliberately have no line.
+// "exempt PARAMETERS: REASON" lists parameters that leave the text as it is.
 package algorithm

@@ -17,7 +17,8 @@ type folder struct {
 // fold reports for each row whether it is shown in h lines, given the lines that it takes. selected is a row, or -1.
 //
 // The selected and the marked rows come first, then the rest of their blocks, then the headings. Any other block is
-// shown whole or not at all: those of the active role, and then those of the roles nearest to it.
+// shown whole or not at all: those with a switch that is off, those of the active role, and then those of the roles
+// nearest to it.
 func (p *Page) fold(heights []int, selected, h int) []bool {
 	f := &folder{rows: p.rows, heights: heights, blocks: splitBlocks(p.rows), isShown: make([]bool, len(p.rows)), free: h}
 
@@ -43,9 +44,12 @@ func (p *Page) fold(heights []int, selected, h int) []bool {
 	for _, b := range f.blocks {
 		f.show(b.heading)
 	}
-	if len(p.rows) > 0 {
-		f.fill(append(essential, 0)[0])
+	for i := range p.rows {
+		if len(p.rows[i].off) > 0 {
+			f.showBlock(f.blockOf(i))
+		}
 	}
+	f.fill(append(essential, 0)[0])
 	return f.isShown
 }
 

@@ -19,6 +19,7 @@ type Options struct {
 	Selected Stop
 
 	FlagsSwitches bool // a line of code that has a switch gets a dot
+	AllowsColumns bool // code that is too long for H may go on in a second column
 }
 
 // switchFlag follows the number of a line that can be switched off.
@@ -30,10 +31,12 @@ const Unlimited = 1 << 20
 // The columns of a page: a mark, a number and a flag, the code, and the values.
 const (
 	gutterWidth   = 4
-	codeWidth     = 46 // with the default settings and names
+	codeWidth     = 46 // of most lines
 	valueGap      = 2
 	minValueWidth = 20 // with less, a value goes below its line
 
+	// MinWidth is the width at which no line wraps with the default settings and names.
+	MinWidth = 57
 	// IdealWidth is the width at which most values fit beside their lines.
 	IdealWidth = 80
 )
@@ -42,6 +45,8 @@ const (
 type Placed struct {
 	Line network.Line
 	Stop Stop // what a click on it selects
+
+	rect canvas.Rect
 }
 
 // looks has the symbol and the colour of each mark, and the word for it.
@@ -52,6 +57,7 @@ var looks = [...]struct {
 }{
 	unmarked: {" ", " ", styled.Plain, ""},
 	noted:    {" ", " ", styled.Bold, ""},
+	skipped:  {"–", "-", styled.Plain, " does not apply"},
 	failed:   {"✗", "x", styled.Danger | styled.Bold, " fails"},
 	waiting:  {"○", "o", styled.Fresh | styled.Bold, " waits"},
 	ran:      {"▶", "*", styled.Good | styled.Bold, " runs"},
@@ -60,8 +66,24 @@ var looks = [...]struct {
 // operators spells out the symbols whose usual fallback of one character would change the meaning of the code.
 var operators = strings.NewReplacer("←", ":=", "≥", ">=", "≤", "<=", "≠", "!=")
 
-// Layout returns at most o.H lines of at most o.W cells. If rows are left out, their heading says how many.
+// emptyPageText replaces a page without rows.
+const emptyPageText = "This protocol has no pseudocode, and no rule that can be switched off. The rules that a step applies appear here."
+
+// Layout returns the lines that fit into o.W by o.H cells, in reading order. If rows are left out, their heading says
+// how many.
 func (p *Page) Layout(o Options) (placed []Placed) {
+	if len(p.rows) == 0 {
+		lines := canvas.Wrap(emptyPageText, max(1, o.W-1))
+		for y, text := range lines[:min(len(lines), o.H)] {
+			placed = append(placed, Placed{Line: network.Line{{Text: " " + text}}, rect: canvas.Rect{Y: y, W: o.W, H: 1}})
+		}
+		return placed
+	}
+
+	hasColumns := o.AllowsColumns && o.W >= minColumnsWidth && len(p.listing.rows) > o.H
+	if hasColumns {
+		o.W = (o.W - columnGap) / 2
+	}
 	l := rowLayout{Page: p, Options: o, selected: p.rowOf(o.Selected)}
 	l.valueColumn = l.findValueColumn()
 
@@ -71,8 +93,19 @@ func (p *Page) Layout(o Options) (placed []Placed) {
 		heights[i] = len(lines[i])
 	}
 
-	isShown := p.fold(heights, l.selected, o.H)
+	var isShown []bool
+	columnBreak := len(p.rows)
+	if hasColumns {
+		isShown, columnBreak = p.foldIntoColumns(heights, l.selected, o.H)
+	} else {
+		isShown = p.fold(heights, l.selected, o.H)
+	}
+
+	next := canvas.Rect{W: o.W, H: 1}
 	for i := range p.rows {
+		if i == columnBreak {
+			next.X, next.Y = o.W+columnGap, 0
+		}
 		if !isShown[i] {
 			continue
 		}
@@ -87,7 +120,8 @@ func (p *Page) Layout(o Options) (placed []Placed) {
 			stop = o.Selected
 		}
 		for _, line := range lines[i] {
-			placed = append(placed, Placed{line, stop})
+			placed = append(placed, Placed{line, stop, next})
+			next.Y++
 		}
 	}
 	return placed
@@ -105,14 +139,13 @@ func (p *Page) countHidden(i int, isShown []bool) (hidden int) {
 
 // Draw draws a layout. A click on a line has its Stop as the target.
 func Draw(c *canvas.Canvas, layout []Placed) {
-	w, _ := c.Size()
-	for y, placed := range layout {
+	for _, placed := range layout {
 		on := c
 		if placed.Stop != (Stop{}) {
 			on = c.Aim(placed.Stop)
-			on.Blank(canvas.Rect{Y: y, W: w, H: 1})
+			on.Blank(placed.rect)
 		}
-		terminal.DrawLine(on, 0, y, placed.Line)
+		terminal.DrawLine(on, placed.rect.X, placed.rect.Y, placed.Line)
 	}
 }
 
@@ -151,7 +184,10 @@ func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 	r := &l.rows[i]
 	text, value, valueStyle := l.spell(r.text), r.value, looks[r.mark].style
 	if value == "" && len(r.off) > 0 {
-		value, valueStyle = prose.List(r.off)+prose.Plural(len(r.off), " is off", " are off"), styled.Danger
+		remark := prose.List(r.off) + prose.Plural(len(r.off), " is off", " are off")
+		if gutterWidth+canvas.Width(text+remark)+valueGap <= l.W { // otherwise the flag is enough
+			value, valueStyle = remark, styled.Danger
+		}
 	}
 
 	var phrase string

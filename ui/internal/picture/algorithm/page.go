@@ -17,6 +17,7 @@ type mark uint8
 const (
 	unmarked mark = iota
 	noted
+	skipped
 	failed
 	waiting
 	ran
@@ -63,15 +64,24 @@ func (p *Page) markLines() (unplaced []engine.Why) {
 			if !t.when.holds(cfg) {
 				continue
 			}
+
+			var last engine.Why
+			var values []string
 			for j, why := range s.Whys {
 				if slices.ContainsFunc(t.events, func(e event) bool { return traffic.matchesRule(e, why) }) {
 					isPlaced[j] = true
-					p.setMark(r, t, why, nil)
+					last = why
+					values = append(values, show.Fill(s, why, p.listing.reword(t.value)))
 				}
 			}
+			if values != nil {
+				r.setMark(t.mark, last, joinValues(values))
+			}
+
 			for _, e := range t.events {
 				if m, node := traffic.find(e, ""); m != nil && e.rule == "" {
-					p.setMark(r, t, engine.Why{Node: node}, m)
+					value := strings.ReplaceAll(p.listing.reword(t.value), "{message}", p.nameMessage(m))
+					r.setMark(t.mark, engine.Why{Node: node}, value)
 				}
 			}
 		}
@@ -85,19 +95,22 @@ func (p *Page) markLines() (unplaced []engine.Why) {
 	return unplaced
 }
 
-// setMark marks a row for a rule, or for the message m if that is not nil, unless the row has a higher mark.
-func (p *Page) setMark(r *row, t trigger, why engine.Why, m *engine.Message) {
-	if t.mark == unmarked || t.mark < r.mark {
-		return
+// setMark marks the row, unless it has a higher mark.
+func (r *row) setMark(m mark, why engine.Why, value string) {
+	if m != unmarked && m >= r.mark {
+		r.mark, r.why, r.value = m, why, show.Clean(value)
 	}
+}
 
-	r.mark, r.why = t.mark, why
-	template := p.listing.reword(t.value)
-	if m != nil {
-		r.value = show.Clean(strings.ReplaceAll(template, "{message}", p.nameMessage(m)))
-	} else {
-		r.value = show.Clean(show.Fill(p.step, why, template))
+// joinValues returns the values of a line that a step may have run several times, such as once for each slot of a log.
+// Of many values, it keeps the first and the last.
+func joinValues(values []string) string {
+	const maxValues = 3
+	values = slices.Compact(slices.DeleteFunc(values, func(value string) bool { return value == "" }))
+	if len(values) > maxValues {
+		return values[0] + " … " + values[len(values)-1]
 	}
+	return strings.Join(values, "; ")
 }
 
 // traffic is the messages that nodes have received and sent in a step.

@@ -14,6 +14,7 @@ type file struct {
 	lines   []*line
 	labels  []label
 	outside []string // the rules that have no line
+	exempt  []string // the parameters that do not change the text
 }
 
 // line is a heading or a line of pseudocode, with its wordings for all settings.
@@ -59,7 +60,7 @@ type reason struct {
 // claim is what a phrase of a line asserts about a step. Only tests evaluate it.
 type claim struct {
 	phrase, expression string
-	isTest             bool // it is false if the line fails
+	isTest             bool // it is false if the line fails or is skipped
 }
 
 // label is a word of the listing that stands for a kind of message, a field or a role.
@@ -81,7 +82,7 @@ func (c condition) holds(cfg engine.Config) bool {
 	return !slices.ContainsFunc(c, isFalse)
 }
 
-var marksByKeyword = map[string]mark{"runs": ran, "waits": waiting, "fails": failed, "notes": noted, "covers": unmarked}
+var marksByKeyword = map[string]mark{"runs": ran, "waits": waiting, "fails": failed, "skips": skipped, "notes": noted, "covers": unmarked}
 
 // parse reads the text of an algorithm.txt.
 func parse(text string) (*file, error) {
@@ -113,6 +114,11 @@ func (f *file) addRow(position int, row string) error {
 	switch keyword := words[0]; {
 	case keyword == "outside":
 		f.outside = append(f.outside, strings.Fields(text)...)
+	case keyword == "exempt":
+		if trimText(text) == "" {
+			return errors.New("expected the reason why the parameters do not change the text")
+		}
+		f.exempt = append(f.exempt, words[1:]...)
 	case keyword == "label":
 		target := strings.Fields(text)
 		if len(words) != 2 || len(target) != 2 {

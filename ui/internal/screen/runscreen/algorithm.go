@@ -21,6 +21,7 @@ type algorithmKeys uint8
 const (
 	algorithmClosed algorithmKeys = iota
 	noLineSelected
+	nothingToSwitch // no line is selected, and the protocol has no switch
 	lineSelected
 	switchOnSelected
 	switchOffSelected
@@ -75,6 +76,9 @@ func (p *plan) planSelectedLine(in *situation) algorithmKeys {
 	stop := in.run.SelectedLine()
 	isInterrupted := in.pickerRows > 0 || in.isExport || in.run.OffersFoundRun()
 	if isInterrupted || !p.algorithmPage(in.run).Has(stop) {
+		if !in.run.Listing().HasSwitches() {
+			return nothingToSwitch
+		}
 		return noLineSelected
 	}
 
@@ -106,7 +110,7 @@ func (p *plan) replaceNotesByCaption(in *situation) {
 
 func (f *frame) drawAlgorithm(c *canvas.Canvas, v *pane.View) {
 	w, h := c.Size()
-	options := algorithm.Options{W: w, H: h, Selected: f.plan.line, FlagsSwitches: f.plan.isStandard() && !f.isExport}
+	options := algorithm.Options{W: w, H: h, Selected: f.plan.line, FlagsSwitches: f.plan.isStandard() && !f.isExport, AllowsColumns: true}
 	algorithm.Draw(c, f.Run.AlgorithmLayout(v, f.plan.scriptedLines, options))
 }
 
@@ -131,6 +135,10 @@ func (s *Screen) clickLine(stop algorithm.Stop) tea.Cmd {
 
 // switchSelectedLine repeats the run with the selected switch turned the other way.
 func (s *Screen) switchSelectedLine() tea.Cmd {
+	if !s.run.Listing().HasSwitches() {
+		return s.Notify("This protocol has no rule that can be switched off.")
+	}
+
 	rule := s.plan.lineNote.Switch
 	if rule == nil {
 		return s.Notify("This line has no switch. {select above} {select} select another line.")
@@ -144,8 +152,8 @@ func (s *Screen) switchSelectedLine() tea.Cmd {
 func withAlgorithmFooter(table keymap.Table, state algorithmKeys) keymap.Table {
 	table = slices.Clone(table)
 	for i, b := range table {
-		if state == noLineSelected {
-			table[i] = placeForAlgorithm(b)
+		if state == noLineSelected || state == nothingToSwitch {
+			table[i] = placeForAlgorithm(b, state)
 		} else {
 			table[i] = placeForSelectedLine(b, state)
 		}
@@ -153,10 +161,16 @@ func withAlgorithmFooter(table keymap.Table, state algorithmKeys) keymap.Table {
 	return table
 }
 
-func placeForAlgorithm(b keymap.Binding) keymap.Binding {
+func placeForAlgorithm(b keymap.Binding, state algorithmKeys) keymap.Binding {
 	switch b.Action {
 	case "select":
-		return b.InFooter(slotCrash).WithFooterPartner("select above").WithFooterWord("switch a line off")
+		word := "switch a line off"
+		if state == nothingToSwitch {
+			word = "select a line"
+		}
+		return b.InFooter(slotCrash).WithFooterPartner("select above").WithFooterWord(word)
+	case "rule":
+		return b.WithFooterWord("close").IfFooterHasRoom()
 	case "delay", "pane":
 		return b.InFooter(0)
 	}

@@ -49,7 +49,7 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 	note := &p.lineNote
 	text = []widget.Paragraph{{Text: note.Reason, Style: canvas.Plain.Bold()}, {Text: note.Details}}
 	remarks := []string{note.Source}
-	if note.Switch == nil && note.IsCode && p.isStandard() {
+	if note.Switch == nil && note.IsCode && p.isStandard() && r.Listing().HasSwitches() {
 		remarks = append(remarks, "only lines with a dot have a switch")
 	}
 	if rule := note.Switch; rule != nil {

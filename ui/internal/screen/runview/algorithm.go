@@ -56,6 +56,16 @@ func HidesReasons(v *pane.View) bool {
 	return v.Held || v.AsksLater || v.Question() != nil || v.Covered&pane.CoverSentence != 0
 }
 
+// Listing returns the run's pseudocode.
+func (r *Run) Listing() *algorithm.Listing { return r.algorithm.listingOf(r.View.World.System()) }
+
+func (a *algorithmState) listingOf(sys *engine.System) *algorithm.Listing {
+	if a.listing == nil || a.listing.System() != sys {
+		a.listing, a.page = algorithm.Of(sys), nil
+	}
+	return a.listing
+}
+
 // AlgorithmPage returns the algorithm with the marks of v's step, as far as the user may see them. argument is that
 // of the show line that has asked for it, or "".
 func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
@@ -65,12 +75,10 @@ func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
 		step = nil
 	}
 
-	if sys := v.World.System(); a.listing == nil || a.listing.System() != sys {
-		a.listing, a.page = algorithm.Of(sys), nil
-	}
+	listing := a.listingOf(v.World.System())
 	if a.page == nil || a.step != step || a.excerpt != argument {
 		rules, _ := algorithm.CutShow(argument)
-		a.page = a.listing.Excerpt(rules).At(step)
+		a.page = listing.Excerpt(rules).At(step)
 		a.step, a.excerpt, a.layout = step, argument, nil
 	}
 	return a.page
