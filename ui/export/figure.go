@@ -270,11 +270,16 @@ func (f *Figure) setPicture(word string) {
 	}
 }
 
+// selectsPicture reports whether e, which may be nil, is a show line that replaces the picture.
+func selectsPicture(e *script.Entry) bool {
+	return e != nil && e.Kind == script.Show && (slices.Contains(pictureWords, e.Text) || isAlgorithm(e.Text))
+}
+
 // scriptedPicture returns the picture that the script asks for at a point, or "".
 func scriptedPicture(r *plain.Run, at *timeline.Point) (word string) {
 	current := ""
 	for _, ev := range r.Events {
-		if e := ev.Entry; e != nil && e.Kind == script.Show && (slices.Contains(pictureWords, e.Text) || isAlgorithm(e.Text)) {
+		if e := ev.Entry; selectsPicture(e) {
 			current = e.Text
 		}
 		if ev.Point == at {

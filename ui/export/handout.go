@@ -223,7 +223,9 @@ func (h *handoutWriter) writeEvents(all []*script.Event) {
 			continue
 		}
 		if ev.Entry.Kind == script.Show {
-			h.writeAlgorithm(ev)
+			for _, line := range formatCodeBlock(algorithm.Requested(ev.Entry.Text, ev.Point), true) {
+				h.writeLine(line)
+			}
 			continue
 		}
 		for part := range strings.SplitSeq(ev.Entry.Text, "\n") {
@@ -232,22 +234,6 @@ func (h *handoutWriter) writeEvents(all []*script.Event) {
 		}
 	}
 	h.writeDiagram(all)
-}
-
-// writeAlgorithm writes the lines that a line "show algorithm" asks for, as a block of code.
-func (h *handoutWriter) writeAlgorithm(ev *script.Event) {
-	rules, _ := algorithm.CutShow(ev.Entry.Text)
-	listing := algorithm.Of(ev.Point.State().System()).Excerpt(rules)
-	if !listing.HasCode() {
-		return
-	}
-
-	h.writeLine("```text")
-	for _, line := range listing.Code(true) {
-		h.writeLine(line)
-	}
-	h.writeLine("```")
-	h.writeLine("")
 }
 
 // writeDiagram saves and links the pictures of the steps in all: a sequence diagram if there are at

@@ -1,8 +1,10 @@
 package algorithm
 
 import (
+	"slices"
 	"strings"
 
+	"synod/engine/script"
 	"synod/engine/timeline"
 )
 
@@ -13,16 +15,48 @@ func CutShow(argument string) (rules []string, ok bool) {
 	return strings.Fields(rest), word == "algorithm"
 }
 
-// Scripted returns the page that the argument of a show line asks for at a point, or nil if it asks for something
-// else. It is for cards and figures, where nothing can be selected, so code is not followed by other switches. With
-// hidesStep, the page has no marks.
-func Scripted(argument string, at *timeline.Point, hidesStep bool) *Page {
+// ShowLines finds the lines "show algorithm" of one script, which may grow. The zero value is ready for use.
+type ShowLines struct {
+	arguments []string
+	scanned   int // the number of entries that were searched
+}
+
+// Current returns the argument of the line for which isShown reports true, or "".
+func (l *ShowLines) Current(s *script.Script, isShown func(argument string) bool) string {
+	for _, e := range s.Entries[min(l.scanned, len(s.Entries)):] {
+		if e.Kind != script.Show {
+			continue
+		}
+		if _, ok := CutShow(e.Text); ok && !slices.Contains(l.arguments, e.Text) {
+			l.arguments = append(l.arguments, e.Text)
+		}
+	}
+	l.scanned = len(s.Entries)
+
+	if i := slices.IndexFunc(l.arguments, isShown); i >= 0 {
+		return l.arguments[i]
+	}
+	return ""
+}
+
+// Requested returns the listing that the argument of a show line asks for at a point, or nil if it asks for something else.
+func Requested(argument string, at *timeline.Point) *Listing {
 	rules, ok := CutShow(argument)
 	if !ok {
 		return nil
 	}
+	return Of(at.State().System()).Excerpt(rules)
+}
 
-	listing := Of(at.State().System()).Excerpt(rules)
+// Scripted returns the page that the argument of a show line asks for at a point, or nil if it asks for something
+// else. It is for cards and figures, where nothing can be selected, so code is not followed by other switches. With
+// hidesStep, the page has no marks.
+func Scripted(argument string, at *timeline.Point, hidesStep bool) *Page {
+	listing := Requested(argument, at)
+	if listing == nil {
+		return nil
+	}
+
 	listing.omitsSwitches = listing.HasCode()
 	if hidesStep {
 		return listing.At(nil)

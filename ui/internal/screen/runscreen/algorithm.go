@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -63,8 +64,11 @@ func (p *plan) showsAlgorithm() bool { return p.mainView == algorithmView && p.m
 
 func (p *plan) hasSelectedLine() bool { return p.line != algorithm.Stop{} }
 
+// showArgument returns the argument of the scripted or typed line "show algorithm" that has chosen the view, or "".
+func (p *plan) showArgument() string { return cmp.Or(p.scriptedLines, p.typedLines) }
+
 func (p *plan) algorithmPage(r *runview.Run) *algorithm.Page {
-	return r.AlgorithmPage(&r.View, p.scriptedLines)
+	return r.AlgorithmPage(&r.View, p.showArgument())
 }
 
 // planSelectedLine finds the selected line and its note, and returns the keys that apply to it.
@@ -111,7 +115,7 @@ func (p *plan) replaceNotesByCaption(in *situation) {
 func (f *frame) drawAlgorithm(c *canvas.Canvas, v *pane.View) {
 	w, h := c.Size()
 	options := algorithm.Options{W: w, H: h, Selected: f.plan.line, FlagsSwitches: f.plan.isStandard() && !f.isExport, AllowsColumns: true}
-	algorithm.Draw(c, f.Run.AlgorithmLayout(v, f.plan.scriptedLines, options))
+	algorithm.Draw(c, f.Run.AlgorithmLayout(v, f.plan.showArgument(), options))
 }
 
 // selectLine selects a line of the algorithm. The run pauses, because a selection lasts only until the next step.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/ui/internal/picture"
+	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget/layout"
@@ -23,6 +24,7 @@ type viewChoices struct {
 	panel             int  // the protocol panel that panelView shows
 	picture           pictureChoice
 	history           string // which of the protocol's histories is shown; with "", the script or the run chooses
+	typedLines        string // the argument of a typed line "show algorithm", if that has chosen the view
 	diagram           pane.Space
 	zoomed            bool
 	offsets           layout.Offsets
@@ -45,6 +47,7 @@ func (c *viewChoices) showView(view *paneKind) {
 	c.mainView = view
 	c.mode = nil // the comparison
 	c.local = false
+	c.typedLines = ""
 	c.isSideViewFocused = false
 }
 
@@ -70,8 +73,14 @@ func (c *viewChoices) setGrid(r *runview.Run, grid bool) {
 	}
 }
 
-// showPicture shows the network or the named history. For any other name, the run chooses the history.
+// showPicture shows the network, the algorithm or the named history. For any other name, the run chooses the history.
 func (c *viewChoices) showPicture(r *runview.Run, name string) {
+	if _, ok := algorithm.CutShow(name); ok {
+		c.showAlgorithm()
+		c.typedLines = name
+		return
+	}
+
 	c.showView(pictureView)
 	c.setGrid(r, name != "network")
 	if slices.Contains(r.Histories(), name) {

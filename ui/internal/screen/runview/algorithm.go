@@ -1,10 +1,7 @@
 package runview
 
 import (
-	"slices"
-
 	"synod/engine"
-	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/pane"
@@ -16,9 +13,7 @@ type algorithmState struct {
 	selected   algorithm.Stop
 	selectedAt *timeline.Point // the selection ends when the cursor moves
 
-	shows   []string // the arguments of the script's lines "show algorithm …"
-	scanned int      // the number of entries that were searched for them
-
+	shows   algorithm.ShowLines
 	listing *algorithm.Listing
 	page    *algorithm.Page
 	step    *engine.Step // of page; nil if it has no marks
@@ -34,21 +29,7 @@ type algorithmState struct {
 
 // ScriptedAlgorithm returns the argument of the line "show algorithm" that applies at the cursor, or "".
 func (r *Run) ScriptedAlgorithm() string {
-	a, entries := &r.algorithm, r.Script.Entries
-	for _, e := range entries[min(a.scanned, len(entries)):] {
-		if e.Kind != script.Show {
-			continue
-		}
-		if _, ok := algorithm.CutShow(e.Text); ok && !slices.Contains(a.shows, e.Text) {
-			a.shows = append(a.shows, e.Text)
-		}
-	}
-	a.scanned = len(entries)
-
-	if i := slices.IndexFunc(a.shows, r.Shown); i >= 0 {
-		return a.shows[i]
-	}
-	return ""
+	return r.algorithm.shows.Current(r.Script, r.Shown)
 }
 
 // HidesReasons reports whether the reasons for v's step would give away an answer, or what the presenter has covered.
