@@ -109,3 +109,29 @@ func TestColumnOfAScenariosStepDoesNotDependOnTheLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestLongRunIsRoughlyToScale(t *testing.T) {
+	o := Outline{End: 231}
+	for step := 5; step < o.End; step += 7 {
+		m := momentAt(step, explain.Declared, "put yam")
+		if step == 75 || step == 96 {
+			m = momentAt(step, explain.Fault, "B down")
+		}
+		o.Moments = append(o.Moments, m)
+		if step > 150 {
+			m.Routine = true
+		}
+	}
+
+	row := o.LayOut(62)
+	for step := range o.End {
+		if got, want := row.Column(step), row.evenColumn(step); max(got-want, want-got) > row.Width/4 {
+			t.Fatalf("step %d is in column %d, want it near %d; labels: %v", step, got, want, row.Labels)
+		}
+	}
+	for _, l := range row.Labels {
+		if l.Class == Fault && l.Text != "B down" {
+			t.Errorf("a fault has the label %q, want its words", l.Text)
+		}
+	}
+}
