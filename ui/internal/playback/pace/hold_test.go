@@ -1,12 +1,14 @@
 package pace_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/moments"
@@ -81,7 +83,8 @@ func TestReplayPassesNoStopUnderAnEarlierCaption(t *testing.T) {
 			if st.Moment != nil && st.Moment.IsStop() {
 				stop = st.Moment
 			}
-			if stop != nil && (st.Caption == nil || st.Caption.Stop < stop.Stop) {
+			isUntold := stop == st.Moment && st.Caption == nil
+			if stop != nil && (isUntold || (st.Caption != nil && st.Caption.Stop < stop.Stop)) {
 				t.Fatalf("seed %d: step %d has passed %q under the caption %q", s.Sim.Seed, st.Point.Step, stop.Headline, pace.CaptionText(st.Caption))
 			}
 		}
@@ -112,6 +115,57 @@ func TestClickerStopsAtEveryRequestAndRepeatsNoCaption(t *testing.T) {
 	for _, want := range []string{"c1 asks", "c2 asks", "the vectors are concurrent"} {
 		if strings.Count(stops, want) != 1 {
 			t.Errorf("got the stops\n%swant exactly one with %q", stops, want)
+		}
+	}
+}
+
+func TestPaxosDeliversItsFirstMessagePromptly(t *testing.T) {
+	const frame, seeds = 50 * time.Millisecond, 40
+	isDelivery := func(p *timeline.Point) bool { return p.Choice.Verb == engine.DeliverMsg }
+
+	waits := make([]time.Duration, seeds)
+	for i := range waits {
+		s, err := run.Play("paxos", "", uint64(i+1), presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		pacer := pace.New(s, func(*engine.Message) (string, bool) { return "", false })
+		for ; !slices.ContainsFunc(s.Time.Line(), isDelivery); waits[i] += frame {
+			pacer.Elapse(frame, 1)
+		}
+	}
+
+	slices.Sort(waits)
+	if median := waits[seeds/2]; median > 5*time.Second {
+		t.Errorf("the first delivery takes %v in the median, want at most 5 s", median)
+	}
+}
+
+func TestReplayTellsTheUsersRequestsAndTheFirstOfEachKind(t *testing.T) {
+	for seed := range uint64(3) {
+		s, err := run.Play("quorum", "", seed+1, presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.StartRecording("test", "quorum", nil)
+		s.Say("call c1 put room blue via A")
+		s.Say("call c2 put room green via B")
+		s.Say("> A note.")
+		s.Advance(25 * time.Second)
+
+		for _, h := range []script.Head{{}, {Speed: 4, NoPauses: true}} {
+			steps, seen := scheduleOf(t, s, h).Steps(), map[string]bool{}
+			checkSchedule(t, steps)
+			for _, st := range steps {
+				c := st.Point.Choice
+				if c.Verb != engine.CallOp || seen[c.Kind] || (h.NoPauses && st.Point.Step > 2) {
+					continue
+				}
+				seen[c.Kind] = st.Point.Step > 2
+				if st.Caption == nil || st.Caption.Headline != st.Moment.Headline {
+					t.Errorf("seed %d: %s has the caption %q, want its own", seed+1, c.Line(), pace.CaptionText(st.Caption))
+				}
+			}
 		}
 	}
 }

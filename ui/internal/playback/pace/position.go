@@ -52,7 +52,7 @@ func (s *Schedule) TimeAt(p Position) time.Duration {
 }
 
 const (
-	// maxGlide is the time in which the messages of a step without timing move to their new places.
+	// maxGlide is the time in which the messages of a step without timing move to their new places, under a note.
 	maxGlide = 3 * time.Second
 	// maxGlideFrames and maxSlowInterval limit the frames of slow movements, most of which would repeat the one before.
 	maxGlideFrames  = 15
@@ -65,7 +65,12 @@ func (s *Schedule) glideLength(p Position) time.Duration {
 	if p.Step == 0 || p.Phase > 0 || !st.isForward || st.isTimed() {
 		return 0
 	}
-	return min(maxGlide, multiply(st.Holds[0], 0.75))
+
+	length := multiply(st.Holds[0], 0.75)
+	if st.Text == nil { // only an author's text may hold the picture still for long
+		return length
+	}
+	return min(maxGlide, length)
 }
 
 // Glide returns the part of that movement which is still to come at a position, from 1 down to 0. It begins fast,

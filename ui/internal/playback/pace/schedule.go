@@ -2,6 +2,7 @@ package pace
 
 import (
 	"cmp"
+	"iter"
 	"math"
 	"slices"
 	"strings"
@@ -23,7 +24,6 @@ type Schedule struct {
 	first, last int // the numbers of moves before the first and the last step
 	speed       float64
 	pauses      bool
-	standsStill bool // nothing moves during a hold
 
 	steps      []*Step
 	isComplete bool
@@ -134,14 +134,15 @@ func AtSpeed(s *script.Script, factor float64, noPauses bool) *script.Script {
 // From returns the schedule that starts at step i of this one.
 func (s *Schedule) From(i int) *Schedule {
 	stops := stopFinder{hasNotes: s.reader.hasNotes}
-	return &Schedule{reader: s.reader, first: s.first + i, last: s.last, speed: s.speed, pauses: s.pauses, stops: stops}
+	captions := captionTrack{holds: s.pauses, isReplay: true}
+	return &Schedule{reader: s.reader, first: s.first + i, last: s.last, speed: s.speed, pauses: s.pauses, stops: stops, captions: captions}
 }
 
 // WithoutMotion returns the schedule for an animation in which each step is one frame with a caption of its own. The
 // frame of a stop then has to stay for the whole hold.
 func (s *Schedule) WithoutMotion() *Schedule {
 	still := s.From(0)
-	still.standsStill = true
+	still.captions.standsStill = true
 	return still
 }
 
@@ -150,7 +151,7 @@ func (s *Schedule) IsNarrated() bool { return s.reader.isNarrated }
 
 // Step returns step i, from 0, or nil if there is none.
 func (s *Schedule) Step(i int) *Step {
-	for !s.isComplete && (len(s.steps) <= i || s.captions.mayChange(i)) {
+	for !s.isComplete && len(s.steps) <= i {
 		s.planStep()
 	}
 	if i >= len(s.steps) {
@@ -182,7 +183,7 @@ func (s *Schedule) Pauses() time.Duration {
 // planStep adds the next step.
 func (s *Schedule) planStep() {
 	moves := s.first + len(s.steps)
-	st, next := s.reader.read(moves), s.readAfter(moves)
+	st, next := s.read(moves), s.readAfter(moves)
 	s.isComplete = next == nil
 	if st == nil {
 		return
@@ -207,10 +208,8 @@ func (s *Schedule) planStep() {
 		s.motion += s.scale(untimedStep)
 	}
 
-	held := s.beginHold(st, moves)
-	s.slowDown(st)
+	s.planCaption(st, moves)
 	s.steps = append(s.steps, st)
-	s.captions.assign(s.steps, held, s.isComplete)
 
 	if st.Action != "" {
 		s.action, s.actionLeft = st.Action, actionTime
@@ -221,46 +220,67 @@ func (s *Schedule) planStep() {
 	s.actionLeft -= st.Length()
 }
 
+// read returns the step after so many moves, or nil.
+func (s *Schedule) read(moves int) *Step {
+	st := s.reader.read(moves)
+	if st != nil && st.isAutomatic {
+		isFirstOfKind := st.likeRequest < max(1, s.first)
+		st.TellsRequest = isFirstOfKind && s.pauses
+	}
+	return st
+}
+
 // readAfter returns the step that follows so many moves, or nil if the schedule ends there.
 func (s *Schedule) readAfter(moves int) *Step {
 	if moves >= s.last {
 		return nil
 	}
-	return s.reader.read(moves + 1)
+	return s.read(moves + 1)
 }
 
-// beginHold begins a hold if st, the step after so many moves, is a stop without a text. It returns the caption
-// that is held, or nil.
-func (s *Schedule) beginHold(st *Step, moves int) *moments.Moment {
-	m := st.Moment
-	if !s.pauses || st.Text != nil || !st.isForward || m == nil || !m.IsStop() {
-		return nil
+// planCaption chooses the caption of st, the step after so many moves, and gives the viewer time to read it.
+func (s *Schedule) planCaption(st *Step, moves int) {
+	if h := s.captions.visit(st, s.stepsAfter(moves)); h.length() > 0 {
+		s.hold, s.advanced = h, 0
+		if s.captions.isHeld(st) {
+			st.Holds[0] = max(st.Holds[0], h.still)
+		} else { // the step's own time has been counted already
+			st.Holds[0] += h.still
+		}
+	}
+	s.slowDown(st)
+
+	st.Caption = s.captions.shown
+	if st.TellsRequest && st.Text != nil && st.Moment != nil {
+		st.Caption = shorten(st.Moment, 0)
+		st.Holds[0] += readingTime(st.Caption)
 	}
 
-	caption := shorten(m, m.Hold())
-	length := moments.ReadingTime(CaptionText(caption))
-	s.hold, s.advanced = newHold(length, s.timeUntilStop(moves, maxAdvance(length))), 0
-	st.Holds[0] = max(st.Holds[0], s.hold.still)
-	return caption
+	s.captions.unread -= st.Length()
+	if s.isComplete {
+		st.Holds[0] += max(0, s.captions.unread)
+	}
 }
 
-// timeUntilStop returns how long the run can move on at normal speed after so many moves, before it comes to a step
-// that needs a caption of its own. It looks no further than the limit.
-func (s *Schedule) timeUntilStop(moves int, limit time.Duration) (until time.Duration) {
-	for ; until < limit && !s.standsStill; moves++ {
-		next := s.readAfter(moves)
-		if next == nil || !next.isTimed() {
-			break
-		}
-		until += s.travelTime(next)
+// stepsAfter yields the steps that follow so many moves, with their intervals.
+func (s *Schedule) stepsAfter(moves int) iter.Seq[*Step] {
+	return func(yield func(*Step) bool) {
+		for n := moves; ; n++ {
+			st := s.readAfter(n)
+			if st == nil {
+				return
+			}
 
-		next.Moment = next.newMoment()
-		needsCaption := next.Moment != nil && (next.Moment.IsStop() || hasEssentialMoment(next))
-		if needsCaption || next.Text != nil {
-			break
+			st.interval = s.scale(untimedStep)
+			if st.isTimed() {
+				st.interval = s.travelTime(st)
+			}
+			st.unhurried = st.interval
+			if !yield(st) {
+				return
+			}
 		}
 	}
-	return until
 }
 
 // slowDown lengthens the part of a step's Travel that lies within the latest hold.

@@ -52,12 +52,7 @@ func TestEveryCaptionCanBeRead(t *testing.T) {
 		s.Seek(9)
 		s.Say("> A note.")
 		for _, h := range []script.Head{{}, {NoPauses: true}, {Speed: 4}, {Speed: 4, NoPauses: true}} {
-			shown := map[*moments.Moment]time.Duration{}
-			schedule := scheduleOf(t, s, h)
-			for i := 0; schedule.Step(i) != nil; i++ {
-				shown[schedule.Step(i).Caption] += schedule.Step(i).Length()
-			}
-			delete(shown, nil)
+			shown := timeCaptions(scheduleOf(t, s, h).Steps())
 			if len(shown) == 0 {
 				t.Errorf("%s at speed %g has no caption", protocol, h.Speed)
 			}

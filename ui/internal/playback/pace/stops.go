@@ -5,7 +5,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
@@ -109,13 +108,13 @@ func (p *Player) GoTo(index int) action.Result {
 // StrideTo returns the stride that does what GoTo does at once, for a later step. It returns nil if the script rewinds
 // on the way.
 func (p *Player) StrideTo(index int) *Stride {
-	var path []*timeline.Point
+	var path []*Step
 	for i := p.at.Step + 1; i <= index; i++ {
 		st := p.Schedule.Step(i)
 		if !st.isForward {
 			return nil
 		}
-		path = append(path, st.Point)
+		path = append(path, st)
 	}
 
 	return newStride(p.session, path, func() (action.Result, bool) {

@@ -29,12 +29,26 @@ func lectureOf(t *testing.T, s *script.Script) *pace.Schedule {
 	return schedule
 }
 
+// timeCaptions returns how long each caption is shown, apart from those that only grow into the next.
+func timeCaptions(steps []*pace.Step) map[*moments.Moment]time.Duration {
+	shown := map[*moments.Moment]time.Duration{}
+	var previous *moments.Moment
+	for _, st := range steps {
+		if c := st.Caption; c != nil {
+			shown[c] += st.Length()
+			if previous != nil && previous.First == c.First && previous.Stop < c.Stop {
+				delete(shown, previous)
+			}
+		}
+		previous = st.Caption
+	}
+	return shown
+}
+
 // checkSchedule checks that every text has its reading time, and that every question, ending and rewind is a stop.
 func checkSchedule(t *testing.T, steps []*pace.Step) {
 	t.Helper()
-	shown := map[*moments.Moment]time.Duration{}
 	for i, st := range steps {
-		shown[st.Caption] += st.Length()
 		var needed time.Duration
 		for _, e := range st.Text {
 			needed += moments.ReadingTime(strings.ReplaceAll(e.Text, "\n", ""))
@@ -54,8 +68,7 @@ func checkSchedule(t *testing.T, steps []*pace.Step) {
 		}
 	}
 
-	delete(shown, nil)
-	for caption, got := range shown {
+	for caption, got := range timeCaptions(steps) {
 		if want := moments.ReadingTime(pace.CaptionText(caption)); got < want {
 			t.Errorf("%q is shown for %v, want %v", caption.Headline, got, want)
 		}

@@ -1,8 +1,10 @@
 package pace
 
 import (
+	"slices"
 	"time"
 
+	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/moments"
@@ -14,6 +16,8 @@ const (
 	maxStride = 2 * time.Second
 	// maxStrideIdle is how much a stride shows of a stretch without messages.
 	maxStrideIdle = 300 * time.Millisecond
+	// minStrideCaption is the least time for which a stride tells a request: a second, and a few frames.
+	minStrideCaption = 1100 * time.Millisecond
 	// strideGlide is the normal time between two steps without timing.
 	strideGlide = 700 * time.Millisecond
 )
@@ -22,7 +26,7 @@ const (
 // that their messages can be seen to travel.
 type Stride struct {
 	session *run.Session
-	from    *timeline.Point
+	request *moments.Moment // see Caption
 	// takeStep moves the session on by one step. If goesOn is false, the stride ends there.
 	takeStep func() (result action.Result, goesOn bool)
 
@@ -38,11 +42,12 @@ type leg struct {
 }
 
 // newStride returns the stride along a path of consecutive steps that begins after the cursor.
-func newStride(session *run.Session, path []*timeline.Point, takeStep func() (action.Result, bool)) *Stride {
-	s := &Stride{session: session, from: session.Time.Cursor(), takeStep: takeStep, legs: make([]leg, len(path))}
+func newStride(session *run.Session, path []*Step, takeStep func() (action.Result, bool)) *Stride {
+	s := &Stride{session: session, takeStep: takeStep, legs: make([]leg, len(path))}
 
 	var total time.Duration
-	for i, to := range path {
+	for i, st := range path {
+		to := st.Point
 		s.legs[i].to = to
 		if to.Timing.Timed() {
 			s.legs[i].length = shownDelay(to, maxStrideIdle)
@@ -55,7 +60,20 @@ func newStride(session *run.Session, path []*timeline.Point, takeStep func() (ac
 	for i := range s.legs {
 		s.legs[i].length = rescale(s.legs[i].length, total, min(total, maxStride))
 	}
+	s.request = s.findRequest(path)
 	return s
+}
+
+// findRequest returns the headline of the last request on a stride's path that leaves time to see it, or nil.
+func (s *Stride) findRequest(path []*Step) *moments.Moment {
+	var left time.Duration
+	for i, st := range slices.Backward(path) {
+		if st.Point.Choice.Verb == engine.CallOp && st.Moment != nil && left >= minStrideCaption {
+			return shorten(st.Moment, 0)
+		}
+		left += s.legs[i].length
+	}
+	return nil
 }
 
 // Elapse moves on for some real time. on is false once the stride has ended, and result is then what it has to report.
@@ -98,13 +116,13 @@ func (s *Stride) finishLeg() {
 	}
 }
 
-// Caption returns the key moment to show during the stride, or nil. That is the latest, even if it is only a request,
-// unless it is older than the stop that the stride has left.
+// Caption returns the request that the stride has passed, or nil if the text of the previous stop is to stay. A stride is
+// too short for any other text, and that of the next stop may answer a question.
 func (s *Stride) Caption() *moments.Moment {
-	if m := s.session.Moments.At(s.session.Time.Cursor()); m != nil && m.Step >= s.from.Step {
-		return m
+	if s.request == nil || s.session.Time.Cursor().Step < s.request.Step {
+		return nil
 	}
-	return nil
+	return s.request
 }
 
 // Glide is like Schedule.Glide, for the step that the stride has taken last.

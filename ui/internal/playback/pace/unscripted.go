@@ -7,6 +7,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/playback/moments"
 )
 
 // This file finds a clicker's next stop in a run that has no schedule, by playing ahead outside the timeline.
@@ -21,7 +22,7 @@ func (p *Pacer) StrideInWhatIf() *Stride {
 
 	path, _ := p.findPath(s.Inputs.StepsAfter, MaxSearchSteps, stops.visit)
 	if path == nil { // the step is a queued request, or the script's, so nothing is known of it
-		path = []*timeline.Point{{}}
+		path = []*Step{{Point: &timeline.Point{}}}
 	}
 	return newStride(s, path, func() (action.Result, bool) { return s.Step(), true })
 }
@@ -41,6 +42,9 @@ func (p *Pacer) StrideToKeyMoment() *Stride {
 	return newStride(s, path, s.Autoplay)
 }
 
+// stepSource yields the steps that would follow a point.
+type stepSource func(*timeline.Point) iter.Seq[*timeline.Point]
+
 // scheduledAfter yields the steps that the scheduler would take after a point.
 func (p *Pacer) scheduledAfter(from *timeline.Point) iter.Seq[*timeline.Point] {
 	return func(yield func(*timeline.Point) bool) {
@@ -54,7 +58,7 @@ func (p *Pacer) scheduledAfter(from *timeline.Point) iter.Seq[*timeline.Point] {
 
 // findPath returns the steps after the cursor up to the first stop, or else as many as there are, up to a limit. They
 // are the rest of the current line, and then the steps that continuation yields after its end.
-func (p *Pacer) findPath(continuation func(*timeline.Point) iter.Seq[*timeline.Point], limit int, isStop func(previous, st, next *Step) bool) (path []*timeline.Point, found bool) {
+func (p *Pacer) findPath(continuation stepSource, limit int, isStop func(previous, st, next *Step) bool) (path []*Step, found bool) {
 	// The step after a chapter's title or a question is a stop, even if the user has delayed a message in between.
 	previous := &Step{Point: p.session.Time.Cursor()}
 	for _, kind := range []script.EntryKind{script.Chapter, script.Ask} {
@@ -66,7 +70,7 @@ func (p *Pacer) findPath(continuation func(*timeline.Point) iter.Seq[*timeline.P
 	var st *Step
 	endsAtStep := func(next *Step) bool {
 		st.findMoment(next)
-		path = append(path, st.Point)
+		path = append(path, st)
 		found = isStop(previous, st, next)
 		previous = st
 		return found || len(path) == limit
@@ -84,8 +88,17 @@ func (p *Pacer) findPath(continuation func(*timeline.Point) iter.Seq[*timeline.P
 	return path, found
 }
 
+// newStep returns the step to a point, with the note that the session has there.
+func (p *Pacer) newStep(point *timeline.Point, latestMoment *moments.Moment) *Step {
+	st := &Step{Point: point, isForward: true, latestMoment: latestMoment}
+	if note := p.session.Moments.NoteAt(point); note != nil {
+		st.Text = []*script.Entry{note.Note}
+	}
+	return st
+}
+
 // stepsAhead yields the steps after the cursor, with the notes and key moments that a stepReader would give them.
-func (p *Pacer) stepsAhead(continuation func(*timeline.Point) iter.Seq[*timeline.Point]) iter.Seq[*Step] {
+func (p *Pacer) stepsAhead(continuation stepSource) iter.Seq[*Step] {
 	s := p.session
 	return func(yield func(*Step) bool) {
 		forecast := s.Moments.NewForecast(s.Time.Cursor(), nil)
@@ -98,10 +111,7 @@ func (p *Pacer) stepsAhead(continuation func(*timeline.Point) iter.Seq[*timeline
 				}
 			}
 
-			st = &Step{Point: point, isForward: true, latestMoment: forecast.Add(point)}
-			if note := s.Moments.NoteAt(point); note != nil {
-				st.Text = []*script.Entry{note.Note}
-			}
+			st = p.newStep(point, forecast.Add(point))
 			return true
 		}
 

@@ -1,7 +1,6 @@
 package runscreen
 
 import (
-	"fmt"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -42,21 +41,6 @@ func listEndings(r *runview.Run) (endings []*timeline.Point) {
 	return endings
 }
 
-// listScheduledEndings is listEndings for a schedule, which also knows the endings that have yet to be played.
-func listScheduledEndings(schedule *pace.Schedule) (endings []*timeline.Point) {
-	steps := schedule.Steps()
-	for i, st := range steps {
-		isLeft := i == len(steps)-1 || steps[i+1].Point.Parent != st.Point
-		if isLeft && len(st.Point.Children()) == 0 && !slices.Contains(endings, st.Point) {
-			endings = append(endings, st.Point)
-		}
-	}
-	if len(endings) < 2 {
-		return nil
-	}
-	return endings
-}
-
 // namesEndings reports whether the screen is for an audience. A built-in scenario explains its branches in its
 // narration, and needs no names for them.
 func (s *Screen) namesEndings() bool {
@@ -73,38 +57,12 @@ func (s *Screen) nameCurrentEnding() string {
 
 	player := s.scheduled
 	if player == nil {
-		player = s.findClickerPlayer()
+		player = s.clicker.findLecturePlayer()
 	}
 	if player != nil && player.IsAtCursor() {
-		return nameEnding(listScheduledEndings(player.Schedule), player.Step().Point)
+		return pace.NameEnding(player.Schedule.Endings(), player.Step().Point)
 	}
-	return nameEnding(listEndings(r), r.Time.Cursor())
-}
-
-// nameEnding returns "ending 2" if only that ending passes through p, "3 endings" if several do, and otherwise "".
-func nameEnding(endings []*timeline.Point, p *timeline.Point) string {
-	var numbers []int
-	for i, end := range endings {
-		if passesThrough(end, p) {
-			numbers = append(numbers, i+1)
-		}
-	}
-
-	switch len(numbers) {
-	case 0:
-		return ""
-	case 1:
-		return fmt.Sprintf("ending %d", numbers[0])
-	}
-	return fmt.Sprintf("%d endings", len(numbers))
-}
-
-// passesThrough reports whether p is end or one of its ancestors. It goes from fork to fork, so a long run costs no more.
-func passesThrough(end, p *timeline.Point) bool {
-	for end != nil && end.Branch != p.Branch {
-		end = end.Branch.Fork
-	}
-	return end != nil && p.Step <= end.Step
+	return pace.NameEnding(listEndings(r), r.Time.Cursor())
 }
 
 // switchBranch goes to the next or the previous branch. In a lecture, it passes over those that are no endings.

@@ -5,46 +5,76 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/ui/canvas"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/pace"
+	"synod/ui/pane"
 )
 
 // This file shows the steps between two stops of a clicker. Any input first finishes that motion, so a key does the
 // same whether or not the user has waited for the stop.
 
 // beginStride starts the motion to the next stop. It cuts to the stop if nothing is to move, or to be seen too early.
-func (s *Screen) beginStride(stride *pace.Stride) tea.Cmd {
-	s.clearStatusAndPause()
-	s.run.Pace.Release()
-	s.stride = stride
-
-	if !s.config.Env.Motion || s.presenter.covering || s.mode != nil {
-		s.FinishStride()
-	} else {
-		s.continueStride(0)
+func (c *clicker) beginStride(stride *pace.Stride) tea.Cmd {
+	c.clearStatusAndPause()
+	c.run.Pace.Release()
+	if !c.config.Env.Motion || c.presenter.covering || c.view.mode != nil {
+		c.endStride(stride.Finish())
+		return nil
 	}
+
+	c.keptText = c.copyText()
+	c.stride = stride
+	c.continueStride(0)
 	return nil
 }
 
-func (s *Screen) continueStride(elapsed time.Duration) {
-	if result, on := s.stride.Elapse(elapsed); !on {
-		s.endStride(result)
+// copyText returns the text on the screen, or nil if the layout has none. It may be a caption, a note, a question or a
+// slide, none of which can be drawn once the run has moved on.
+func (c *clicker) copyText() *canvas.Canvas {
+	c.host.Redraw() // the last frame may be from before this stop
+	area, window := c.plan.Narration, c.host.Canvas()
+	if area.H <= 0 {
+		return nil
+	}
+
+	text := canvas.New(area.W, area.H, window.Theme(), c.config.ASCII)
+	copyCells(text, window.In(area))
+	return text
+}
+
+var keptTextPane = &paneKind{draw: func(f *frame, c *canvas.Canvas, _ *pane.View) { copyCells(c, f.plan.keptText) }}
+
+func copyCells(to, from *canvas.Canvas) {
+	left, top := from.Origin()
+	w, h := from.Size()
+	for y := range h {
+		for x := range w {
+			text, style := from.Cell(left+x, top+y)
+			to.Text(x, y, text, style)
+		}
 	}
 }
 
-// FinishStride goes straight to the stop that the screen is moving to, and reports whether there is one.
-func (s *Screen) FinishStride() bool {
-	if s.stride == nil {
+func (c *clicker) continueStride(elapsed time.Duration) {
+	if result, on := c.stride.Elapse(elapsed); !on {
+		c.endStride(result)
+	}
+}
+
+// finishStride goes straight to the stop that the screen is moving to, and reports whether there is one.
+func (c *clicker) finishStride() bool {
+	if c.stride == nil {
 		return false
 	}
-	s.endStride(s.stride.Finish())
+	c.endStride(c.stride.Finish())
 	return true
 }
 
 // endStride pauses at the stop, and shows what the steps had to report.
-func (s *Screen) endStride(result action.Result) {
+func (c *clicker) endStride(result action.Result) {
 	if result.Kind == action.WhatIfOver {
 		result.Text = msgWhatIfEnds
 	}
-	s.Notify(result.Text)
+	c.Notify(result.Text)
 }
