@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -91,5 +92,35 @@ func TestExportedPagePlaysAsLongAsCast(t *testing.T) {
 	})()`)
 	if got != "the same" {
 		t.Errorf("the page plays for %s s, want %s s", got, want)
+	}
+}
+
+// Next passes over no request and no ending, and the address of each card opens that card again.
+func TestExportedPageTellsRequestsAndReopensEachCard(t *testing.T) {
+	const position, text = `document.querySelector("#seek").value`, `document.querySelector("main").innerText.replace(/\s+/g, " ")`
+	b := newPhone(t)
+	for name, wanted := range map[string][]string{
+		"lunch":       {"c1 asks A", "c2 asks B", "2 endings", "ending 2"},
+		"two-endings": {"step 19 of 19 ending 1", "step 15 of 15 ending 2"},
+	} {
+		file, _ := filepath.Abs("../apptest/testdata/" + name + ".synod")
+		b.openExport(file)
+
+		seen := ""
+		for b.eval(`document.querySelector("#next").disabled`) != "true" {
+			before := b.eval("location.href")
+			b.eval(`document.querySelector("#next").click()`)
+			b.waitForValue(fmt.Sprintf(`location.href !== %q && location.hash !== "#0"`, before), "true")
+			want := b.eval(position)
+			seen += b.eval(text) + "\n"
+
+			b.eval("globalThis.isOld = true; location.reload()")
+			b.waitForValue(`!globalThis.isOld && document.querySelector("#picture *") && `+position, want)
+		}
+		for _, want := range wanted {
+			if !strings.Contains(seen, want) {
+				t.Errorf("%s: Next shows\n%swant %q in it", name, seen, want)
+			}
+		}
 	}
 }
