@@ -42,9 +42,54 @@ func TestProgramContinuesDemoFromItsFrame(t *testing.T) {
 	}
 }
 
+func TestIdleDemoStartsAgainUntilTheUserTakesItOver(t *testing.T) {
+	for actions, want := range map[string]bool{"": true, "host A1": true, "captions on,hold on,code on": true, "captions on,host A1": false} {
+		c := resumeDemo(t, 0)
+		for line := range strings.SplitSeq(actions, ",") {
+			action, argument, _ := strings.Cut(line, " ")
+			c.Act(action, argument)
+		}
+
+		first := c.session
+		for range time.Minute / frameInterval {
+			c.Advance(frameInterval)
+		}
+		if got := c.session != first; got != want {
+			t.Errorf("after %q, the demo starts again: %t, want %t", actions, got, want)
+		}
+	}
+}
+
+func TestPlayShowsTheRunningAlgorithm(t *testing.T) {
+	c := resumeDemo(t, 0)
+	c.Act("code", "on")
+	c.Act("step", "")
+	for _, landscape := range []bool{false, true} {
+		f := c.Frame(landscape)
+		shapes := strings.Join(f.Shapes, "")
+		if !strings.Contains(shapes, "on Accept(n, v)") || !strings.Contains(f.Description, `runs: "on Prepare`) {
+			t.Errorf("got the picture %s, want the algorithm with the Prepare's line marked", f.Description)
+		}
+		if got := strings.Contains(shapes, "data-host"); got != landscape {
+			t.Errorf("the network is shown: %t, want %t", got, landscape)
+		}
+	}
+}
+
+// startRaft returns a cluster that has committed its first entries.
+func startRaft(t *testing.T) *Cluster {
+	t.Helper()
+	c, err := StartCluster("raft", 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Advance(15 * time.Second)
+	return c
+}
+
 func TestClusterReplacesLostLeader(t *testing.T) {
 	for fault, repair := range map[string]string{"host": "host", "partition": "heal"} {
-		c := resumeDemo(t, 0)
+		c := startRaft(t)
 		old := leadersOf(c)[0]
 		c.Act(fault, old)
 		c.Advance(time.Minute)
@@ -59,7 +104,7 @@ func TestClusterReplacesLostLeader(t *testing.T) {
 }
 
 func TestOnlyLostMajorityIsWarnedOf(t *testing.T) {
-	c := resumeDemo(t, 0)
+	c := startRaft(t)
 	leader := leadersOf(c)[0]
 	followers := slices.DeleteFunc([]string{"S1", "S2", "S3"}, func(id string) bool { return id == leader })
 
@@ -99,7 +144,7 @@ func TestActionsWorkWithEveryProtocol(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		actions := []string{"back", "request", "step", "loss on", "partition", "heal", "host nobody", "clients off", "step"}
+		actions := []string{"code on", "back", "request", "step", "loss on", "partition", "heal", "host nobody", "clients off", "step"}
 		for _, h := range c.Frame(false).Hosts {
 			actions = append(actions, "host "+h.ID, "host "+h.ID)
 		}

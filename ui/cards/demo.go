@@ -2,13 +2,13 @@ package cards
 
 import "time"
 
-// The demo is the cluster that the front page shows while the program loads. It starts when the
-// first entries are committed.
+// The demo is the cluster that the site opens on. Its first run is recorded, to be shown while the program loads. Paxos
+// comes to an end, so the demo then starts again, with the next seed.
 const (
-	demoProtocol = "raft"
+	demoProtocol = "paxos"
 	demoSeed     = 1
-	demoWarmUp   = 150 // frames
-	demoLength   = 240 // frames
+	demoWarmUp   = time.Second     // the first Prepares are then in flight
+	demoRest     = 4 * time.Second // for which the idle cluster is shown
 
 	frameInterval = 100 * time.Millisecond
 )
@@ -34,7 +34,7 @@ func RecordDemo() (*Demo, error) {
 		f.Picture, f.Shapes = table.intern(f.Shapes), nil
 		return f
 	}
-	for range demoLength {
+	for first := c.session; c.session == first; {
 		d.Portrait, d.Landscape = append(d.Portrait, record(false)), append(d.Landscape, record(true))
 		c.Advance(frameInterval)
 	}
@@ -46,7 +46,29 @@ func RecordDemo() (*Demo, error) {
 func ResumeDemo(frame int) (*Cluster, error) {
 	c, err := StartCluster(demoProtocol, demoSeed)
 	if err == nil {
-		c.Advance(time.Duration(demoWarmUp+frame) * frameInterval)
+		c.Advance(demoWarmUp + time.Duration(frame)*frameInterval)
+		c.isDemo = true
 	}
 	return c, err
+}
+
+// restartIdleDemo notes that some time has passed, and starts the demo again once it has rested.
+func (c *Cluster) restartIdleDemo(elapsed time.Duration) {
+	held, _ := c.pacer.Holding()
+	if !c.isDemo || held != nil || !c.session.Idle() {
+		c.idleTime = 0
+		return
+	}
+
+	c.idleTime += elapsed
+	if c.idleTime >= demoRest {
+		c.restart("", c.session.Sim.Seed+1)
+	}
+}
+
+// noteIntervention makes the demo the user's own run, on a page whose timeline lets them study it. The front page has no
+// other way to start again, so there the demo only waits longer.
+func (c *Cluster) noteIntervention() {
+	c.isDemo = c.isDemo && !c.captions
+	c.idleTime = 0
 }

@@ -27,7 +27,7 @@ func (b *builder) writeFrontPage(out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	ways := wayIn("play.html", "Play", "Run a cluster", "Pick a protocol, crash its leader, drop messages and partition the network.")
+	ways := wayIn("play.html", "Play", "Run a cluster", "Pick a protocol, crash a node, drop messages and partition the network.")
 	if n := len(b.lessons); n > 0 {
 		ways += wayIn(lessonIndexPage, "Learn", prose.Count(n, "lesson", "lessons"), "One idea at a time, each with questions and an exercise.")
 	}
