@@ -170,3 +170,16 @@ func TestRunShowsTheWholeExperiment(t *testing.T) {
 		}
 	}
 }
+
+func TestKafkaConsumerResumesAtDivergingOffset(t *testing.T) {
+	for name, row := range map[string]struct{ faults, offset string }{
+		"empty log":   {"play 4; crash R2; crash R3; play 25; crash R1; restart R2; play 20; play 20; play 20; play 20", "0"},
+		"regrown log": {"play 14; partition R2 R3; play 20; crash c2; crash R1; heal; play 30; play 30; play 30; play 90; restart c2", "[1-9]"},
+	} {
+		recording := recordPipe(t, "kafka --seed 1 --with -clean-election", strings.ReplaceAll(row.faults+"; play 60; ", "; ", "\n"))
+		resumed := regexp.MustCompile(`(?s)diverges at (` + row.offset + `)\b.*?call c2 consume (\S+).*read-ok \S+ \(\w+@[2-9]`).FindStringSubmatch(recording)
+		if resumed == nil || resumed[1] != resumed[2] || strings.Count(recording, "diverges at") != 1 {
+			t.Errorf("%s: want one truncation at offset %s, and new records from there, got:\n%s", name, row.offset, recording)
+		}
+	}
+}
