@@ -30,7 +30,7 @@ const (
 	drawsExample = "the conditions at the first fault, such as draws=clients=true&loss=0.1"
 )
 
-var validDraws = regexp.MustCompile(`^(?:none|clients=(?:true|false)&loss=(?:0(?:\.\d+)?|1)(?:&slow=[\w%+.~-]+)*)$`)
+var validDraws = regexp.MustCompile(`^(?:none|clients=(?:true|false)&loss=(?:0(?:\.\d+)?|1)(?:&slow=[\w%+.~-]+)*(?:&since=\d{1,9})?)$`)
 
 // schedulerComment matches a step, its instructions to the scheduler, and any further comment.
 var schedulerComment = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\] delayed\[(\S*)\](\s+# .*)?$`)

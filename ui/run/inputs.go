@@ -84,7 +84,7 @@ func (s *Session) withLatencyKey(input script.Entry) script.Entry {
 	if input.Author != script.You || at.Timing.Keyed != "" {
 		return input
 	}
-	return recfile.WithLatencyKey(input, s.Inputs.PendingAt(at).LatencyKey)
+	return recfile.WithLatencyKey(input, s.Inputs.InstructionsAt(at).LatencyKey)
 }
 
 // scriptInputsAt returns the inputs that the script has made at p for a step that it has yet to take.

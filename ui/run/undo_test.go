@@ -46,6 +46,31 @@ func TestUndoLeadsToTheUndisturbedRun(t *testing.T) {
 	}
 }
 
+func TestUndoAfterRewindLeavesOneRun(t *testing.T) {
+	for config, node := range map[string]string{"paxos": "A1", "quorum versions=lww": "dev1", "raft": "S1"} {
+		c := play(t, config, 3)
+		for _, faultAt := range []int{9, 4, 12} {
+			c.forwardTo(c.Time.Cursor().Step + 5)
+			c.forwardTo(14)
+			end := c.Time.Cursor()
+
+			c.Seek(faultAt)
+			if faultAt != 4 {
+				c.do("crash " + node)
+			} else if err := c.Delay(c.world().Flight()[0].Choice(engine.DeliverMsg)); err != nil {
+				t.Fatal(err)
+			}
+			c.Forward()
+			c.Undo()
+
+			c.forwardTo(end.Step)
+			if got := c.Time.Cursor(); got != end {
+				t.Errorf("%s, fault after step %d: got to %s, want %s", config, faultAt, got.ID(), end.ID())
+			}
+		}
+	}
+}
+
 func TestUndoReturnsToTheScriptAndSparesItsFaults(t *testing.T) {
 	p, _ := presets.Find("promise-lost")
 	for _, playedBefore := range []string{"3", AtEnd} {

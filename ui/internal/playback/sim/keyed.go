@@ -87,20 +87,20 @@ func (sc *schedule) tablePositionFor(p *timeline.Point) tablePosition {
 
 	isFirstFault := usesDrawTable(p)
 	if isFirstFault {
-		return tablePosition{table: sc.sharedDrawTable(p)} // all counts start at zero
+		return sc.firstTablePosition(p)
 	}
 	return tablePosition{} // no table is needed yet
 }
 
-// sharedDrawTable returns the table of random draws for a run whose first fault is the step from sc to p. Filling
+// firstTablePosition opens the table of random draws for a run whose first fault is the step from sc to p. Filling
 // a table is costly, so it is cached for other runs that branch off at sc with the same settings.
-func (sc *schedule) sharedDrawTable(p *timeline.Point) *drawTable {
+func (sc *schedule) firstTablePosition(p *timeline.Point) tablePosition {
 	// The draws depend only on the seed, the latency and the conditions (such as the loss rate) that Keyed encodes.
 	settings := timeline.Timing{Seed: p.Timing.Seed, Latency: p.Timing.Latency, Keyed: p.Timing.Keyed}
-	if sc.cachedTable == nil || sc.cachedTable.timing != settings {
-		sc.cachedTable = newDrawTable(*sc, p.Parent, settings)
+	if table := sc.cachedPosition.table; table == nil || table.timing != settings {
+		sc.cachedPosition = sc.openTable(p.Parent, settings)
 	}
-	return sc.cachedTable
+	return sc.cachedPosition
 }
 
 // newDrawTable returns an empty table for the random numbers of the undisturbed run, which goes on from p without

@@ -73,7 +73,7 @@ func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 func (a *Account) isDisturbance(p *timeline.Point) bool {
 	record := a.steps[p]
 	isFault := record.author == User && IsFault(p.Choice, p.Timing.Timed())
-	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed
+	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed && !sim.IsDeferredKey(p.Timing.Keyed)
 	return isFault || record.userDelays != nil || record.startedWhatIf != nil || changesDraws
 }
 
