@@ -212,7 +212,7 @@ func validNames(sys *engine.System, kind argKind) (format string, names []string
 	case argMessage:
 		return "protocol " + sys.Protocol().Name + " has no messages of kind '%s'", sys.Protocol().KindNames()
 	case argProperty:
-		return "the scenario does not check a property '%s'", propertyNames(sys)
+		return "protocol " + sys.Protocol().Name + " has no property '%s'", propertyNames(sys)
 	}
 	return "", nil
 }
@@ -236,14 +236,13 @@ func factNames(sys *engine.System) (names []string) {
 	return names
 }
 
-// propertyNames returns the promised properties, followed by those that would be promised if
-// anything could exercise them.
+// propertyNames returns the promised properties, followed by the protocol's other ones.
 func propertyNames(sys *engine.System) (names []string) {
 	for _, p := range sys.Properties() {
 		names = append(names, p.ID)
 	}
 	for _, p := range sys.AllProperties() {
-		if sys.Moot(p.ID) && !slices.Contains(names, p.ID) {
+		if !slices.Contains(names, p.ID) {
 			names = append(names, p.ID)
 		}
 	}
@@ -422,11 +421,7 @@ func (v *view) propertyIs(property string, state engine.State) (any, error) {
 	if v.point == nil {
 		return nil, fmt.Errorf("held() and broken() need a whole run, and cannot be evaluated in a single state")
 	}
-	i := slices.Index(propertyNames(v.w.System()), property)
-	if i >= len(v.point.Score) {
-		return false, nil
-	}
-	t := v.point.Score[i]
+	t := tallyAt(v.point, property)
 	if t.State() == engine.Unjudged { // false would make !broken(…) pass
 		return nil, fmt.Errorf("%s is not judged since step %d: %s", property, t.Since, t.Unjudged)
 	}

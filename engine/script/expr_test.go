@@ -111,7 +111,7 @@ func TestExpressionErrors(t *testing.T) {
 		`up(true)`:                      "4: an argument of up is a boolean; expected a text in quotes",
 		`facts("votd")`:                 "1: protocol election has no facts of kind 'votd'; expected 'voted'?",
 		`flight("asks")`:                "1: protocol election has no messages of kind 'asks'; expected 'ask'?",
-		`held("AGREE")`:                 "1: the scenario does not check a property 'AGREE'; expected one of ONE, SOME",
+		`held("AGREE")`:                 "1: protocol election has no property 'AGREE'; expected one of ONE, SOME",
 		`len(1..1000000) > 3`:           "6: ranges ('..') are not supported; expected a list such as facts(\"chosen\")",
 		`let x = 1; x`:                  "5: declarations are not supported; expected one expression",
 		`now()`:                         "1: unknown name 'now'; expected one of none, one, up or 26 others",
