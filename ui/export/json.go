@@ -4,20 +4,40 @@ import (
 	"io"
 	"slices"
 
+	"synod/ui/internal/file/recfile"
 	"synod/ui/plain"
 )
 
-// JSON writes the document that synod run --json prints, restricted to the events in s.
+// JSON writes the document that synod run --json prints, restricted to the events in s and the endings that fork
+// within it.
 func JSON(out io.Writer, r *plain.Run, s Stretch) error {
 	d := r.Document()
 	if s.From > 1 || s.To < r.End.Step {
-		line, at := r.Line(), map[string]bool{}
-		for _, p := range line[max(0, s.From-1) : min(s.To, r.End.Step)+1] {
-			at[p.ID()] = true
-		}
+		isSelected := selectPoints(r, s)
 		d.Events = slices.DeleteFunc(d.Events, func(e plain.EventInfo) bool {
-			return !at[e.Point] || (e.Step > 0 && e.Step < s.From)
+			return !isSelected[e.Point] || (e.Step > 0 && e.Step < s.From)
 		})
 	}
 	return plain.JSON(out, d)
+}
+
+// selectPoints returns the IDs of the points in s, and of those on the kept branches that fork before its last step.
+func selectPoints(r *plain.Run, s Stretch) map[string]bool {
+	line, isSelected := r.Line(), map[string]bool{}
+	last := line[min(s.To, r.End.Step)]
+	for _, p := range line[max(0, s.From-1) : last.Step+1] {
+		isSelected[p.ID()] = true
+	}
+	if s.One {
+		return isSelected
+	}
+
+	branches := recfile.BranchesOf(r.Events)
+	for _, ev := range r.Events { // a point follows its parent
+		p := ev.Point
+		if p != nil && !p.On(line) && p.Parent != last && !branches.IsHidden(p) && isSelected[p.Parent.ID()] {
+			isSelected[p.ID()] = true
+		}
+	}
+	return isSelected
 }

@@ -232,7 +232,10 @@ func (r *Run) Document() Document {
 			d.Events = append(d.Events, e)
 		}
 	}
-	d.Properties, d.Assumed = Properties(sys.Properties(), r.End.Score), r.End.World.Assumed()
+
+	judged := r.judgedPoint()
+	d.Properties = Properties(sys.Properties(), judged.Score)
+	d.Assumed = judged.World.Assumed()
 	return d
 }
 

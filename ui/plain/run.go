@@ -57,6 +57,10 @@ func (r *Run) addEvent(ev script.Event) {
 	}
 }
 
+// judgedPoint returns the point whose properties are the run's verdict. It is after End if the user of a recording has
+// stepped back before quitting.
+func (r *Run) judgedPoint() *timeline.Point { return recfile.JudgedPoint(r.Script, r.Events, r.End) }
+
 // Line returns the points from the start to the end of the run.
 func (r *Run) Line() []*timeline.Point { return r.End.Line() }
 

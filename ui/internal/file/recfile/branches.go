@@ -30,8 +30,8 @@ func HidesBranches(s *script.Script) bool {
 	return s.Head.Lesson.ID == "" && slices.ContainsFunc(s.Entries, HidesBranch)
 }
 
-// branchesOf returns the statuses of the steps of a played script.
-func branchesOf(events []script.Event) *Branches {
+// BranchesOf returns the statuses of the steps of a played script.
+func BranchesOf(events []script.Event) *Branches {
 	var branches Branches
 	for _, ev := range events {
 		if !ev.Skipped && ev.Err == nil {
@@ -189,7 +189,7 @@ func KeptEnd(played *script.Script, events []script.Event, last *timeline.Point)
 	if !HidesBranches(played) {
 		return last
 	}
-	if branches := branchesOf(events); branches.IsHidden(last) {
+	if branches := BranchesOf(events); branches.IsHidden(last) {
 		return branches.VisibleEnd(last)
 	}
 	return last

@@ -26,7 +26,7 @@ type Selection struct {
 
 // Visible selects the steps that the user has neither undone nor removed.
 func Visible(events []script.Event) Selection {
-	branches := branchesOf(events)
+	branches := BranchesOf(events)
 	last := events[len(events)-1].Point
 	path := last.Line()
 
@@ -138,7 +138,7 @@ func newCopier(events []script.Event, selection Selection) *copier {
 	return &copier{
 		Selection:  selection,
 		experiment: readExperiment(events),
-		branches:   branchesOf(events),
+		branches:   BranchesOf(events),
 		at:         start,
 		branchOf:   map[*timeline.Point]int{start: 0},
 		tips:       []*timeline.Point{start},

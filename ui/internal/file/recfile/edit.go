@@ -28,8 +28,15 @@ var (
 	trimEdit   = regexp.MustCompile(`^[Ee]dit\s+trim\s+(\d{1,7})\s+(\d{1,7})(?:\s+([a-z]+\d+))?$`)
 	headerEdit = regexp.MustCompile(`^[Ee]dit\s+(title|speed|pauses)\s+(.*)$`)
 
-	// anyEdit matches all of these, even if they are damaged.
-	anyEdit = regexp.MustCompile(`(?i)^edit\W+(?:[a-z]*\d+|trim|title|speed|pauses|note|chapter|question)\b|^\S+\s+[a-z]+\d+\s+(?:note|chapter|question)\s+"`)
+	// anyEdit matches all of these, even if they are damaged. It does not match a remark that merely starts alike, such
+	// as "Edit 2: moved the crash earlier" or "Edit title before Monday".
+	anyEdit = regexp.MustCompile(strings.Join([]string{
+		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|[a-z]+\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
+		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
+		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
+		`^edit\s+[a-z]+\d+\s+(?:\S+\s+)?"`,                 // the kind of text is misspelt or missing
+		`^\S+\s+[a-z]+\d+\s+(?:note|chapter|question)\s+"`, // the first word is misspelt
+	}, "|"))
 )
 
 // textWords names the kinds of text that can be edited.
@@ -125,7 +132,7 @@ func applyEdits(s *script.Script) (warnings []string) {
 		}
 	}
 
-	if p, stop := o.trimmed, o.current().at; p != nil && !(p.leadsTo(stop.tipToward(stop)) && p.leadsTo(stop.tipToward(o.lastWritten()))) {
+	if p := o.trimmed; p != nil && !(p.leadsTo(o.current().at.firstTip()) && p.leadsTo(o.branchEnd())) {
 		o.add(script.Entry{Kind: script.Back, Text: p.id(), Comment: toTrimComment})
 	}
 	s.Entries = o.entries()
@@ -157,8 +164,7 @@ func (o *outline) applyTrimEdit(h *script.Head, begin, end int, point string) er
 	h.Begin, h.End = begin, end
 	o.trimmed = o.byName[point]
 	if o.trimmed == nil {
-		at := o.current().at
-		o.trimmed = at.tipToward(at).ancestorAt(max(begin, end))
+		o.trimmed = o.current().at.firstTip().ancestorAt(max(begin, end))
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package recfile
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -28,13 +29,13 @@ type stepKey struct {
 
 // point is a node of an outline.
 type point struct {
-	parent         *point
-	children       []*point
-	arrival        script.Entry // the step that leads here
-	delays         string       // the lines of the delays that precede that step
-	branch, step   int
-	visits         []*visit
-	firstKeptChild int // an index into children; the earlier ones may be undone or removed
+	parent       *point
+	children     []*point
+	arrival      script.Entry // the step that leads here
+	delays       string       // the lines of the delays that precede that step
+	branch, step int
+	visits       []*visit
+	isHidden     bool // its step was undone or removed, and has not been taken again
 }
 
 func (p *point) id() string { return timeline.BranchName(p.branch) + strconv.Itoa(p.step) }
@@ -50,12 +51,46 @@ func (p *point) ancestorAt(step int) *point {
 // leadsTo reports whether the way to another point passes through p.
 func (p *point) leadsTo(other *point) bool { return other.ancestorAt(p.step) == p }
 
-// markChildrenPossiblyHidden notes that one of p's children has been undone or removed. A later step may keep it
-// again, so only children that are added later are known to be kept.
-func (p *point) markChildrenPossiblyHidden() { p.firstKeptChild = len(p.children) }
+// subtree returns p and its descendants.
+func (p *point) subtree() []*point {
+	points := []*point{p}
+	for i := 0; i < len(points); i++ {
+		points = append(points, points[i].children...)
+	}
+	return points
+}
 
-// keptChildren returns the children that were added after the last undo or removal at p.
-func (p *point) keptChildren() []*point { return p.children[p.firstKeptChild:] }
+// hide marks the step to p, and all that follow it, as undone or removed.
+func (p *point) hide() {
+	for _, later := range p.subtree() {
+		later.isHidden = true
+	}
+}
+
+// restore keeps the steps that lead to p.
+func (p *point) restore() {
+	for ; p.isHidden; p = p.parent {
+		p.isHidden = false
+	}
+}
+
+// firstKeptChild returns the oldest child that is not hidden, or nil. On a hidden branch, it is the oldest child.
+func (p *point) firstKeptChild() *point {
+	for _, child := range p.children {
+		if p.isHidden || !child.isHidden {
+			return child
+		}
+	}
+	return nil
+}
+
+// firstTip descends from p to the end of its oldest kept branch.
+func (p *point) firstTip() *point {
+	for p.firstKeptChild() != nil {
+		p = p.firstKeptChild()
+	}
+	return p
+}
 
 // visit is a move to a point, followed by the entries up to the next move. The first has no move.
 type visit struct {
@@ -77,15 +112,6 @@ func (v *visit) isBareMoveBack() bool {
 	return len(v.entries) == 1 && v.entries[0].Kind == script.Back && v.entries[0].Hides == 0
 }
 
-// lastWritten returns the point of the last step or text.
-func (o *outline) lastWritten() *point {
-	last := len(o.visits) - 1
-	for o.visits[last].isBareMoveBack() {
-		last--
-	}
-	return o.visits[last].at
-}
-
 func (o *outline) moveTo(p *point) {
 	o.inputs = nil
 	v := &visit{at: p}
@@ -103,6 +129,9 @@ func (o *outline) add(e script.Entry) {
 	switch {
 	case e.Kind == script.Choose:
 		o.moveTo(o.childOf(at, e))
+		o.current().at.restore()
+	case e.Kind == script.Keep:
+		at.restore()
 	case e.Kind == script.Back:
 		o.moveTo(o.backTarget(e))
 	case e.Kind == script.Mark:
@@ -110,8 +139,8 @@ func (o *outline) add(e script.Entry) {
 	case IsInput(e):
 		o.inputs = AddInput(o.inputs, e)
 	}
-	if HidesBranch(e) {
-		o.current().at.markChildrenPossiblyHidden()
+	if fork := o.current().at; HidesBranch(e) && fork.step < at.step {
+		at.ancestorAt(fork.step + 1).hide()
 	}
 
 	v := o.current()
@@ -182,40 +211,75 @@ func (o *outline) entries() []script.Entry {
 	return append(all, o.endMarker...)
 }
 
-// EndAt makes a recording end at the point with the given ID. If that is "", it ends at the tip of the
-// line on which it stops: the "back" with which the user left a rewound run is not part of that run.
+// EndAt makes a recording end at the point with the given ID. If that is "", it ends at the end of its branch: the
+// "back" with which the user left a rewound run is not part of that run.
 func EndAt(s *script.Script, id string) {
-	if s.Head.Encoding == 0 || !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+	o := outlineWithJumps(s)
+	if o == nil {
 		return
 	}
-	o := newOutline()
-	for _, e := range s.Entries {
-		o.add(e)
-	}
-	stop := o.current().at
+
+	end := cmp.Or(o.byName[id], o.branchEnd())
 	for o.current().isBareMoveBack() {
 		o.visits = o.visits[:len(o.visits)-1]
 	}
-	end, last := o.byName[id], o.current().at
-	if end == nil {
-		end = stop.tipToward(last)
-	}
-	if end != last {
+	if end != o.current().at {
 		o.add(script.Entry{Kind: script.Back, Text: end.id()})
 	}
 	s.Entries = o.entries()
 }
 
-// tipToward descends from p to the end of a branch, by way of last if that is a descendant of p. It avoids steps
-// that may have been undone or removed.
-func (p *point) tipToward(last *point) *point {
-	if p.leadsTo(last) {
-		p = last
+// JudgedPoint returns the point whose properties are the verdict on a played script that stops at last. For a
+// recording, that is the end of its branch, as with EndAt.
+func JudgedPoint(played *script.Script, events []script.Event, last *timeline.Point) *timeline.Point {
+	o := outlineWithJumps(played)
+	if o == nil {
+		return last
 	}
-	for len(p.keptChildren()) > 0 {
-		p = p.keptChildren()[0]
+
+	// The point is found by its move, because its ID differs if a corrected rule has left steps out.
+	movesLeft := slices.Index(o.visits, o.branchEnd().visits[0])
+	for _, ev := range events {
+		if ev.Entry == nil || !ev.Entry.Moves() {
+			continue
+		}
+		movesLeft--
+		if movesLeft == 0 && IsAfter(ev.Point, last) {
+			return KeptEnd(played, events, ev.Point)
+		}
 	}
-	return p
+	return last
+}
+
+// branchEnd returns the end of the branch on which the recording stops. If it stops before a fork, that is the kept
+// branch that the user has visited last.
+func (o *outline) branchEnd() *point {
+	stop := o.current().at
+	isEnd := map[*point]bool{}
+	for _, p := range stop.subtree() {
+		isEnd[p] = p.isHidden == stop.isHidden && p.firstKeptChild() == nil
+	}
+
+	for _, v := range slices.Backward(o.visits) {
+		if isEnd[v.at] {
+			return v.at
+		}
+	}
+	return stop
+}
+
+// outlineWithJumps returns the outline of a recording that goes back somewhere, or else nil. In a written scenario,
+// the author has chosen where the run ends.
+func outlineWithJumps(s *script.Script) *outline {
+	if s.Head.Encoding == 0 || !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Back }) {
+		return nil
+	}
+
+	o := newOutline()
+	for _, e := range s.Entries {
+		o.add(e)
+	}
+	return o
 }
 
 // WithoutTiming returns entries without their fingerprints and times. Branches that differed only in those merge, so

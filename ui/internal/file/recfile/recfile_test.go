@@ -1,6 +1,7 @@
 package recfile
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -74,6 +75,18 @@ func TestEditChangedByHandIsReadOrReportedWithItsLine(t *testing.T) {
 	}
 }
 
+func TestRemarkIsNoEdit(t *testing.T) {
+	for _, remark := range []string{
+		"Edit 2: moved the crash earlier", "edit 3", "EDIT: note the crash", "Edit title before Monday", "edit: trim this later",
+		"edit a1 later", "edit question 2 for the exam", "Edit speed if it drags", "edit 2 note the crash", "edit v2: shorter",
+	} {
+		s, warnings, err := Load("x", []byte(header+crashA1+"# "+remark+"\n"))
+		if err != nil || warnings != nil || slices.ContainsFunc(s.Entries, IsEdit) {
+			t.Errorf("%s: got the warnings %q and the error %v, want an ordinary comment", remark, warnings, err)
+		}
+	}
+}
+
 func TestRemarkBeforeAFingerprintHidesNothing(t *testing.T) {
 	const first = "you crash A2  #0000000000000002 +1s seed=5 latency=1s\n"
 	for line, want := range map[string]string{
@@ -91,9 +104,11 @@ func TestRemarkBeforeAFingerprintHidesNothing(t *testing.T) {
 func TestRewoundRecordingEndsAtTipOfItsLine(t *testing.T) {
 	twoBranches := crashA1 + crashA2 + "back 1\n" + crashA3
 	for body, want := range map[string]string{
-		crashA1 + crashA2 + "back 2\n": crashA1 + crashA2,
-		twoBranches + "back 2\n":       twoBranches,
-		twoBranches + "back a2\n":      twoBranches + "back a2\n",
+		crashA1 + crashA2 + "back 2\n":   crashA1 + crashA2,
+		twoBranches + "undo 1\n":         twoBranches + "undo 1\nback a2\n",
+		twoBranches + "back 2\nmark m\n": twoBranches + "back 2\nmark m\nback b2\n",
+		twoBranches + "back 2\n":         twoBranches,
+		twoBranches + "back a2\n":        twoBranches + "back a2\n",
 	} {
 		s := resolveText(t, body)
 		EndAt(s, "")

@@ -341,7 +341,7 @@ func (u *upgrader) upgradeHiding(hiding script.Hiding, line int) bool {
 
 	if last == len(u.tree.visits)-2 && u.tree.current().isBareMoveBack() {
 		u.tree.current().entries[0].Hides = hiding
-		fork.markChildrenPossiblyHidden()
+		first.hide()
 		return true
 	}
 	u.tree.add(script.Entry{Kind: script.Back, Text: first.id(), Line: line})

@@ -89,7 +89,8 @@ func TestReleasedRecordingsHaveNoOldCommentOnceLoaded(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if isLeft := slices.ContainsFunc(s.Entries, (&upgrader{old: s}).isOutdated); isLeft != (warnings != nil) {
+		warnings = warnings[:len(warnings)-len(CheckStaging(&s.Head, s.Entries...))]
+		if isLeft := slices.ContainsFunc(s.Entries, (&upgrader{old: s}).isOutdated); isLeft != (len(warnings) > 0) {
 			t.Errorf("%s: an old comment is left: %t, but got the warnings %q", path, isLeft, warnings)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/file/document"
@@ -186,6 +187,27 @@ var copyPaths = map[string]func(t *testing.T, s *run.Session, source *script.Scr
 	"replayed from the log": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
 		log := parse(t, s.Record.Whole())
 		recfile.EndAt(log, s.Record.ID(s.Time.Cursor()))
+		return reopen(t, log)
+	},
+	"rewound before quitting": func(t *testing.T, s *run.Session, _ *script.Script) *run.Session {
+		end := s.Time.Cursor()
+		if slices.ContainsFunc(end.Children(), func(p *timeline.Point) bool { return !s.Moments.IsHidden(p) }) {
+			return reopen(t, snapshotOfLine(t, s).Script) // the branch goes on beyond the user's line
+		}
+		s.Record.Move(end)
+		s.Record.Move(end.Up((end.Step + 1) / 2))
+
+		log := parse(t, s.Record.Whole())
+		played, err := plain.Play(log, presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, want := played.Document().Properties, plain.Properties(end.World.System().Properties(), end.Score)
+		if !slices.Equal(got, want) {
+			t.Errorf("got the verdict %v, want %v, for:\n%s", got, want, log.Print())
+		}
+
+		recfile.EndAt(log, "")
 		return reopen(t, log)
 	},
 	"resumed": func(t *testing.T, s *run.Session, source *script.Script) *run.Session {
