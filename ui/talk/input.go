@@ -79,6 +79,7 @@ func (r *repl) readEvalLoop(lines <-chan input, ended <-chan error, prompt bool)
 		} else if next.end {
 			return next.err
 		}
+		r.lineNumber++
 		if len(next.line) > maxLineLen {
 			r.printf(msgLongLine, maxLineLen)
 			continue

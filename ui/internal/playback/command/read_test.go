@@ -139,9 +139,26 @@ func FuzzRead(f *testing.F) {
 	s := openState(f, "S2")
 	f.Fuzz(func(t *testing.T, line string, entrance uint8) {
 		before := s.Time.Cursor()
-		command.Read(line, s, command.Entrance(entrance%3))
+		command.Read(line, s, command.Entrance(entrance%4))
 		if s.Time.Cursor() != before {
 			t.Errorf("reading %q has moved the cursor", line)
 		}
 	})
+}
+
+func TestPipeWarnsWherePromptsRefuse(t *testing.T) {
+	for line, want := range map[string]string{
+		"set speed 5": "call c1 put speed 5", "set read true": "call c1 put read true", "set n 2": "call c1 put n 2", "set loss 5": "call c1 put loss 5",
+		"hide Z9": "hide Z9", "highlight Z9": "highlight Z9", "show routine putt": "show routine putt", "show algorithm nope": "show algorithm nope",
+	} {
+		s := openState(t, "S0")
+		if got := command.Read(line, s, command.Pipe); !strings.HasPrefix(got.Line, want) || got.Warning == "" {
+			t.Errorf("%s in a pipe: got %+v, want %s and a warning", line, got, want)
+		}
+		for _, prompt := range []command.Entrance{command.Screen, command.Plain} {
+			if got := command.Read(line, s, prompt); got.Line != "" {
+				t.Errorf("%s in entrance %d: got %s, want it not executed", line, prompt, got.Line)
+			}
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -23,6 +24,39 @@ var simulationSetting = regexp.MustCompile(`(?i)^(?:(clients)(?: ?= ?| to | )(on
 func findSimulationCommand(text string) string {
 	if m := simulationSetting.FindStringSubmatch(text); m != nil {
 		return strings.ToLower(m[1]+m[3]) + " " + m[2] + m[4]
+	}
+	return ""
+}
+
+// readPipedWrite reads "set KEY VALUE" in a pipe as a write, although KEY is also a setting. It reports whether the
+// line is one.
+func (r reader) readPipedWrite(typed string) (reading Reading, ok bool) {
+	word, rest := cutWord(typed)
+	if r.entrance != Pipe || word != "set" || len(strings.Fields(rest)) != 2 || strings.Contains(rest, "=") {
+		return Reading{}, false
+	}
+
+	remedy := r.adviseOnSetting(rest)
+	line := r.interpret(typed, script.Rephrased)
+	if remedy == "" || !isCall(line) {
+		return Reading{}, false
+	}
+
+	reading = execute(typed, line)
+	reading.Warning = quote(typed) + " writes a key; " + remedy
+	return reading, true
+}
+
+// adviseOnSetting says how to change the setting in a text such as "r 1". It returns "" if the text has none.
+func (r reader) adviseOnSetting(text string) string {
+	if line := findSimulationCommand(text); line != "" {
+		return cmp.Or(findCommand(firstWord(line)).in(r.entrance), "to change the setting, write "+line)
+	}
+	if overrides, ok := r.findSetting(text, true); ok {
+		return "to change the setting, start synod with --with '" + overrides + "'"
+	}
+	if name := firstWord(text); r.findParam(name) != nil {
+		return "to change the setting, start synod with --with " + name + "=VALUE"
 	}
 	return ""
 }
@@ -120,7 +154,7 @@ func (r reader) formatNamedSwitch(name string, isOn bool) (override string, ok b
 
 // readSetting returns the reading of some overrides. Plain mode cannot start another run, so it names the flag.
 func (r reader) readSetting(overrides string) Reading {
-	if r.entrance != Plain {
+	if !r.entrance.isPlain() {
 		return Reading{Setting: overrides}
 	}
 	if err := CheckSetting(overrides, r.sys); err != nil {
