@@ -14,6 +14,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/runname"
 	"synod/ui/internal/screen/rolescreen"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/share/clip"
@@ -30,8 +31,9 @@ const linkedRunName = "from-a-link"
 // openAddress implements Model.Visit. A scenario from Options.Offer or from the course gets that
 // list as its playlist.
 func (a *app) openAddress(address string) error {
-	name, at, _ := strings.Cut(address, "@")
-	if link.Is(name) {
+	target := runname.FindFragment(address)
+	name, at := target.Name, target.Point
+	if target.Kind == runname.Encoded {
 		return a.openLink(name, at)
 	}
 	if lecture, ok := catalog.FindDemonstration(name, a.env.Protocols); ok {
@@ -48,10 +50,10 @@ func (a *app) openAddress(address string) error {
 	scenes := toCatalog(a.options.Offer)
 	i := slices.IndexFunc(scenes, func(s catalog.Scene) bool { return s.Name == name && s.LessonID() == "" })
 	if i < 0 {
-		p, ok := presets.Find(name)
-		if !ok {
+		if target.Kind == runname.Unknown {
 			return fmt.Errorf("there is no scenario '%s' here", show.Clean(name))
 		}
+		p := target.Preset
 		name, scenes = p.Name, []catalog.Scene{{Name: p.Name, Script: p.Script}}
 		if p.Script.Head.Lesson.ID != "" {
 			scenes = catalog.Course("").Scenes
@@ -184,8 +186,7 @@ func withOpeningPoint(address string, shared *plain.Run, cursor *timeline.Point)
 		return address
 	}
 
-	withoutSuffix, _, _ := strings.Cut(address, "@")
-	return withoutSuffix + "@" + counterpart.ID()
+	return runname.FindFragment(address).Name + "@" + counterpart.ID()
 }
 
 // lessonTokenPrefix starts the resume token of a lesson, whose position is in the saved progress.

@@ -32,7 +32,7 @@ func (a *app) fmtCommand() *cobra.Command {
 		case text == string(src.text):
 			return nil
 		}
-		return refusalAsUsageError(store.Replace(args[0], store.Text(text)))
+		return refusalAsUsageError(store.Replace(src.name, store.Text(text)))
 	})
 	cmd.Flags().BoolVarP(&write, "write", "w", false, "change the file in place instead of printing it")
 	to.addFlags(cmd)

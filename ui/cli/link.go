@@ -14,7 +14,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/config"
-	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/runname"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/show"
@@ -69,7 +69,6 @@ func (a *app) exportLink(arg string, e *exportFlags) error {
 	if err != nil {
 		return err
 	}
-	recfile.EndAt(s, "")
 	r, err := playToShow(s)
 	if err != nil {
 		return err
@@ -120,40 +119,30 @@ func isUnchangedPreset(name string, s *script.Script) bool {
 	return ok && p.Script.Print() == s.Print()
 }
 
-// cutLink splits a link such as https://example.org/#basic-paxos@3 into what it opens, and the point at which it opens.
-func cutLink(address string) (run, at string) {
-	_, fragment, _ := strings.Cut(address, "#")
-	run, at, _ = strings.Cut(fragment, "@")
-	return run, at
-}
-
 // isLink reports whether arg is a link to a run or to a built-in scenario, and not the name of a file.
-func isLink(arg string) bool {
-	run, _ := cutLink(arg)
-	if run == "" || strings.ContainsAny(arg, " \t\n") {
+func isLink(arg string) bool { return runname.Find(arg, "").IsLink }
+
+// opensAtItsBeginning reports whether name is a link whose only point, such as @0, repeats where its run begins. An
+// exported link has that suffix.
+func opensAtItsBeginning(name, point string) bool {
+	t := runname.Find(name, "")
+	if t.Kind != runname.Encoded || t.Point != "" {
 		return false
 	}
-	_, isPreset := presets.Find(run)
-	return (link.Is(run) || isPreset) && !isRegularFile(arg)
-}
 
-// opensAtItsBeginning reports whether arg is a link whose suffix, such as @0, only repeats where its run begins. An
-// exported link has that suffix.
-func opensAtItsBeginning(arg string) bool {
-	run, at := cutLink(arg)
-	s, err := link.Read(run)
-	return err == nil && at == strconv.Itoa(s.Head.Begin)
+	s, err := link.Read(t.Name)
+	return err == nil && point == strconv.Itoa(s.Head.Begin)
 }
 
 // followLink returns what src links to if its text is only a link, as in the file that an export writes. Otherwise it
 // returns src.
-func followLink(src source) (source, error) {
+func (a *app) followLink(src source) (source, error) {
 	if len(src.text) > maxPlaylistLine {
 		return src, nil
 	}
 	content, _ := text.Read(src.text) // what is not text is reported later
-	if address := strings.TrimFunc(content, text.Unseen); isLink(address) {
-		return readLink(address)
+	if t := runname.Find(strings.TrimFunc(content, text.Unseen), ""); t.IsLink {
+		return a.readTarget(t)
 	}
 	return src, nil
 }
@@ -162,17 +151,12 @@ func followLink(src source) (source, error) {
 const linkedRunName = "the run in the link"
 
 // readLink returns the run in a link.
-func readLink(address string) (source, error) {
-	run, at := cutLink(address)
-	if p, ok := presets.Find(run); ok {
-		return source{name: p.Name, text: p.Source, preset: true, isLink: true, at: at}, nil
-	}
-
-	c, err := link.Decode(run)
+func readLink(t runname.Target) (source, error) {
+	c, err := link.Decode(t.Name)
 	if err != nil {
 		return source{}, usageErrorf("%w", err)
 	}
-	src := source{name: linkedRunName, text: []byte(c.Run.Print()), isLink: true, at: at}
+	src := source{name: linkedRunName, text: []byte(c.Run.Print()), isLink: true, at: t.Point}
 	if c.Beside != "" {
 		src.beside = &ui.Beside{Words: show.Clean(c.Beside), Open: c.Second}
 	}

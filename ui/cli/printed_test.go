@@ -102,7 +102,7 @@ func TestProtocolPageNamesTheCheckForItsStepCounts(t *testing.T) {
 
 func TestRunPrintsACompleteRunOfEveryProtocol(t *testing.T) {
 	const maxLines = 60
-	names := slices.DeleteFunc(append(playableProtocols(), "store"), namesScript)
+	names := slices.DeleteFunc(append(playableProtocols(), "store"), func(name string) bool { return resolveName(name).isScript() })
 	for _, name := range testenv.Sample(t, names, 4) {
 		text := mustRun(t, "run", name)
 		isComplete := strings.Count(text, "has not returned") == strings.Count(text, "lock has not returned") // a waiter may stay in line

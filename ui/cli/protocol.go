@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -29,8 +30,9 @@ func (a *app) protocolCommand() *cobra.Command {
 		case len(args) == 0:
 			return a.printProtocols()
 		}
-		p := presets.Protocols().Find(args[0])
-		if p == nil {
+		m := resolveName(args[0])
+		p := cmp.Or(m.protocol, m.playedProtocol())
+		if p == nil || m.isSystem() {
 			return unknownProtocolError(args[0])
 		}
 		if _, err := p.Labelled(a.labels); err != nil {

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"synod/engine/script"
@@ -11,6 +12,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/moments"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/plain"
 	"synod/ui/run"
@@ -27,20 +29,19 @@ const (
 	sampleTail     = 3 * time.Second  // the longest wait for the last messages; heartbeats never end
 )
 
-// namesCluster returns the protocol or real system that arg names, or "". A scenario or a file has priority.
-func namesCluster(arg string) string {
-	if protocol := protocolOfAlias(arg); protocol != "" {
-		return protocol
+// runsSample reports whether synod run takes a name for a cluster. A file of that name has priority, unless the
+// command line has a flag that only a cluster takes.
+func (a *app) runsSample(m meaning, hasSeed bool) bool {
+	hasClusterFlag := hasSeed
+	for _, p := range a.parameters {
+		hasClusterFlag = hasClusterFlag || p.given
 	}
-	if clusterProtocol(arg) == nil || namesScript(arg) || isRegularFile(arg+scriptExt) {
-		return ""
-	}
-	return arg
+	return m.isOnlyCluster() || (m.cluster != "" && m.IsFile() && hasClusterFlag)
 }
 
 // runProtocol prints a sample run of a protocol or a real system.
-func (a *app) runProtocol(name string, flags runFlags) error {
-	cluster, _, err := a.loadCluster(name)
+func (a *app) runProtocol(m meaning, flags runFlags) error {
+	cluster, err := a.loadCluster(m)
 	if err != nil {
 		return err
 	}
@@ -53,10 +54,7 @@ func (a *app) runProtocol(name string, flags runFlags) error {
 		return err
 	}
 
-	switch {
-	case flags.asJSON:
-		return a.playJSON(recording)
-	case flags.why:
+	if flags.why {
 		return a.playPlain(recording, plain.Options{ASCII: a.ascii, Why: true})
 	}
 
@@ -64,7 +62,29 @@ func (a *app) runProtocol(name string, flags runFlags) error {
 	if err != nil {
 		return err
 	}
+	if flags.asJSON {
+		return a.printSampleJSON(r)
+	}
 	return a.printLines(narrateSample(r, settings.Seed)...)
+}
+
+// printSampleJSON prints a sample run, with the properties that its protocol reports without promising them. These are
+// scored in a replay, so that no step reports their violation.
+func (a *app) printSampleJSON(r *plain.Run) error {
+	extended := *r.Script
+	cfg := &extended.Head.Config
+	if p := r.Start.Protocol(); slices.Equal(cfg.Promised, p.Play.Promised) { // a real system may have its own list
+		cfg.Promised = slices.Concat(cfg.Promised, playbook.Of(p.Name).Reported)
+	}
+
+	replay, err := playScript(&extended)
+	if err != nil {
+		return err
+	}
+
+	document := r.Document()
+	document.Properties = plain.Properties(replay.Start.System().Properties(), replay.End.Score)
+	return a.printJSON(document)
 }
 
 // recordSample returns the recording of a short run in which all requests return, if it finds one. A request may

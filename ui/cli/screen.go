@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/config"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/runname"
 	"synod/ui/internal/file/shellword"
 	"synod/ui/plain"
 	"synod/ui/run"
@@ -166,10 +166,10 @@ func (a *app) openCommand() *cobra.Command {
 			return err
 		}
 
-		switch {
-		case last:
+		if last {
 			return a.continueLast(cmd.Flags().Changed("layout"))
-		case namesOnlyProtocol(args[0]) && beside == "":
+		}
+		if m := resolveName(args[0]); (m.isProtocol() || m.isOnlyCluster()) && beside == "" {
 			return a.playCluster(args[0], playFlags{})
 		}
 		return a.openNamed(args[0], beside)
@@ -252,18 +252,9 @@ func (a *app) loadBeside(what string) error {
 
 // splitStartPoint returns FILE for an argument FILE@14, and stores 14 as the point to open at.
 func (a *app) splitStartPoint(arg string) string {
-	source, point := cutPoint(arg)
+	source, point := runname.Split(arg, "")
 	a.screen.at = cmp.Or(point, a.screen.at)
 	return source
-}
-
-// cutPoint splits an argument FILE@14 into FILE and 14. It leaves the name of an existing file alone.
-func cutPoint(arg string) (source, point string) {
-	i := strings.LastIndexByte(arg, '@')
-	if _, err := os.Stat(arg); err == nil || i < 1 || i == len(arg)-1 {
-		return arg, ""
-	}
-	return arg[:i], arg[i+1:]
 }
 
 // addGoOnFlag adds --go-on to a command that plays recordings.

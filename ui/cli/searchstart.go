@@ -12,6 +12,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/ask"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/plain"
 )
@@ -30,7 +31,8 @@ type searchStart struct {
 	isAtMark      bool            // the search starts at checkMark because --at was not given
 	skippedSteps  int             // the steps in a user's file that the search ignores because --at was not given
 
-	leavesCallsOpen bool // the user checks a property of a protocol, and names no calls
+	listedProperties []string // those of the file, which a trace keeps
+	leavesCallsOpen  bool     // the user checks a property of a protocol, and names no calls
 }
 
 // checkMark is the mark at which the check of a scenario's invariants starts by default. It lets a
@@ -45,12 +47,17 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 		return nil, err
 	}
 
+	listedProperties := s.Head.Config.Promised
+	if s.Head.Encoding != 0 {
+		prepareRecording(s)
+	}
+
 	s, bounds, err := a.overrideSettings(s, sf.off)
 	if err != nil {
 		return nil, err
 	}
 
-	ss := &searchStart{hasBounds: len(bounds) > 0}
+	ss := &searchStart{hasBounds: len(bounds) > 0, listedProperties: listedProperties}
 	setsCalls := func(bound string) bool { return strings.HasPrefix(bound, "calls=") }
 	ss.leavesCallsOpen = sf.namesProtocol && sf.checksProperty && len(sf.calls) == 0 && !slices.ContainsFunc(bounds, setsCalls)
 
@@ -67,6 +74,20 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 
 	ss.menu, err = ss.buildFaultModel(s.Head, bounds, sf)
 	return ss, err
+}
+
+// prepareRecording makes a recording end at the end of its branch, and removes its reachability properties. It lists
+// those of its cluster, such as "a read repairs a replica", but makes no claim that they happen in this run.
+func prepareRecording(s *script.Script) {
+	recfile.EndAt(s, "")
+	w, err := s.World(presets.Protocols())
+	if err != nil {
+		return // the caller reports it
+	}
+
+	cfg := &s.Head.Config
+	isReachability := func(id string) bool { return id != cfg.About && ask.Property(w.System(), id).Sometimes }
+	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), isReachability)
 }
 
 // overrideSettings returns s with the settings of the --with flag, and with the given protocol rules switched off.
@@ -225,6 +246,7 @@ func (ss *searchStart) traceScript(title, expect string, p *engine.Property, run
 	s.Head.Version = script.LanguageVersion
 	s.Head.Title, s.Head.Guided, s.Head.Encoding, s.Head.Begin = title, false, 0, 0
 	s.Head.End, s.Head.Figure = 0, ""
+	s.Head.Config.Promised = ss.listedProperties
 	s.Head.Lesson = script.Lesson{} // a trace is not an exercise
 	if cfg := &s.Head.Config; p != nil {
 		cfg.About = p.ID

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"cmp"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,10 +9,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/presets"
-	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/file/runname"
 )
 
 // startWords maps the items of the start screen to the commands that replace them if an
@@ -45,7 +42,6 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		return a.expandShorthand(root, expanded)
 	}
 
-	args = resolveAlias(args, positions)
 	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
 		a.addCompletions(root)
 		return a.expandForCompletion(root, play, args)
@@ -58,24 +54,28 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 	asksForText := slices.Contains(args, "--json") || slices.Contains(args, "--why")
 	isCommand := func(name string) bool { return slices.Contains(commandNames(root), name) }
 
+	name := nameAfterCommand(args, positions)
 	switch {
 	case word == "play":
 		// The line is complete, but cobra has to learn the flags of its protocol.
-		a.addParameterFlags(play, protocolToPlay(args, positions))
+		a.addParameterFlags(play, resolveArgument(name).playedProtocol())
 		return args
 
-	case word == "run" && wordCount == 2 && a.hasScreen() && !asksForText && namesOnlyProtocol(args[positions[1]]):
+	case word == "run" && wordCount == 2 && a.hasScreen() && !asksForText && resolveName(name).isProtocol():
 		// On a terminal, "run raft" means "play raft", with the same flags.
 		return a.expandShorthand(root, slices.Insert(rest, 0, "play"))
 
-	case word == "run" && wordCount == 2 && namesCluster(args[positions[1]]) != "":
+	case word == "run" && wordCount == 2 && resolveName(name).Kind != runname.Scenario:
 		run, _, _ := root.Find([]string{"run"})
-		a.addParameterFlags(run, protocolOf(namesCluster(args[positions[1]])))
+		a.addParameterFlags(run, resolveName(name).protocol)
 		return args
 
-	case word == "help" && len(rest) == 1 && namesOnlyProtocol(rest[0]) && !isCommand(rest[0]):
+	case word == "help" && wordCount == 2 && len(rest) == 1 && !isCommand(name) && resolveName(name).cluster != "":
 		// "help raft", without flags, means "protocol raft".
-		return []string{"protocol", rest[0]}
+		if m := resolveName(name); m.isSystem() {
+			return []string{"protocol", m.protocol.Name, "--labels", m.cluster}
+		}
+		return []string{"protocol", name}
 
 	case word == "replay" && len(rest) == 0 && canOpenStartScreen:
 		// "replay" alone opens the start screen's list of recordings.
@@ -102,23 +102,23 @@ func expandSettings(root *cobra.Command, args []string, positions []int) []strin
 		return args
 	}
 
-	source, _ := cutPoint(first)
-	if cmd == root && clusterProtocol(strings.ToLower(first)) == nil && protocolOfAlias(first) == "" && !namesScript(source) {
-		return args
-	}
-
 	// Only the command itself knows which of its flags take a value.
 	switch {
 	case cmd != root:
 		positions = findPositionalArgs(cmd, args)
-	case namesScript(source) && clusterProtocol(first) == nil:
+	case resolveArgument(first).startsCluster():
+	case resolveArgument(first).isScript():
 		open, _, _ := root.Find([]string{"open"})
 		positions = findPositionalArgs(open, args)
+	default:
+		return args
 	}
 
 	for _, i := range slices.Backward(positions) {
-		file, _ := cutPoint(args[i])
-		if i > 0 && args[i-1] != "--with" && settingWord.MatchString(args[i]) && !namesScript(file) && !strings.HasSuffix(file, scriptExt) {
+		if i == 0 || args[i-1] == "--with" || !settingWord.MatchString(args[i]) {
+			continue
+		}
+		if m := resolveArgument(args[i]); m.Kind == runname.ImpliedFile || (!m.isScript() && !strings.HasSuffix(m.Name, scriptExt)) {
 			args = slices.Insert(slices.Clone(args), i, "--with")
 		}
 	}
@@ -128,34 +128,30 @@ func expandSettings(root *cobra.Command, args []string, positions []int) []strin
 // settingWord matches an argument that starts with NAME=VALUE.
 var settingWord = regexp.MustCompile(`^[A-Za-z][\w-]*=[^/]+$`)
 
-// protocolToPlay returns the protocol of a "play" command line. positions are the indexes of the arguments
-// that are not flags: that of "play" itself, and that of the optional name after it.
-func protocolToPlay(args []string, positions []int) string {
+// nameAfterCommand returns the second word of a command line, or else the default protocol. positions are the indexes
+// of the arguments that are not flags.
+func nameAfterCommand(args []string, positions []int) string {
 	if len(positions) < 2 {
 		return defaultProtocol
 	}
-	return protocolOf(args[positions[1]])
+	return args[positions[1]]
 }
 
 // expandName returns the full command line for a first word that is not a command. rest has the other arguments.
 // ok is false if the word is unknown.
 func (a *app) expandName(root, play *cobra.Command, word string, rest []string, canOpenStartScreen bool) (args []string, ok bool) {
-	source, _ := cutPoint(word) // FILE, of FILE@STEP
-	lower := strings.ToLower(word)
-
-	switch {
-	case protocolOfAlias(word) != "": // a second pass resolves the alias
-		return a.expandShorthand(root, slices.Concat([]string{"play", word}, rest)), true
-	case clusterProtocol(lower) != nil:
-		a.addParameterFlags(play, protocolOf(lower))
-		return slices.Concat([]string{"play", lower}, rest), true
-	case namesScript(source):
-		return slices.Concat([]string{"open", word}, rest), true
-	}
+	m := resolveArgument(word)
 
 	// An item of the start screen, such as "browse", opens there. Failing that, it becomes a command, such as "list".
+	lower := strings.ToLower(word)
 	command, isStartItem := startWords[lower]
+
 	switch {
+	case m.startsCluster():
+		a.addParameterFlags(play, m.protocol)
+		return slices.Concat([]string{"play", m.cluster}, rest), true
+	case m.isSpeltOut(), m.isScript() && !isStartItem:
+		return slices.Concat([]string{"open", word}, rest), true
 	case !isStartItem:
 		return nil, false
 	case canOpenStartScreen:
@@ -163,39 +159,6 @@ func (a *app) expandName(root, play *cobra.Command, word string, rest []string, 
 		return rest, true
 	}
 	return slices.Concat(command, rest), true
-}
-
-// resolveAlias returns args with the alias of a protocol replaced by the protocol's name, if the command takes
-// one. positions are the indexes of the arguments that are not flags.
-func resolveAlias(args []string, positions []int) []string {
-	if len(positions) < 2 {
-		return args
-	}
-	command := args[positions[0]]
-	name := args[positions[1]]
-	if !slices.Contains([]string{"play", "check", "protocol"}, command) {
-		return args
-	}
-
-	args = slices.Clone(args)
-	args[positions[1]] = cmp.Or(protocolOfAlias(name), name)
-	return args
-}
-
-// protocolOfAlias returns the protocol for which word is an alias, or "". A protocol, scenario or file of
-// that name has priority.
-func protocolOfAlias(word string) string {
-	for _, l := range playbook.Listings() {
-		if !slices.Contains(l.Aliases, strings.ToLower(word)) {
-			continue
-		}
-
-		isTaken := presets.Protocols().Find(word) != nil || namesScript(word) || isRegularFile(word+scriptExt)
-		if !isTaken {
-			return l.Protocol
-		}
-	}
-	return ""
 }
 
 // findPositionalArgs returns the indexes of the arguments before "--" that are neither flags nor their values.
@@ -234,31 +197,9 @@ func findParam(params []engine.Param, name string) *engine.Param {
 	return nil
 }
 
-// protocolOf returns the name of the protocol that an argument of synod play runs, or "". Errors are
-// left to the command.
-func protocolOf(arg string) string {
-	if p := clusterProtocol(arg); p != nil {
-		return p.Name
-	}
-	source, _ := cutPoint(arg)
-	if preset, ok := presets.Find(source); ok {
-		return preset.Script.Head.Protocol
-	}
-	if info, err := os.Stat(source); err != nil || !info.Mode().IsRegular() || info.Size() > script.MaxFileSize {
-		return ""
-	}
-	text, _ := os.ReadFile(source)
-	s, err := script.Parse(source, text)
-	if err != nil {
-		return ""
-	}
-	return s.Head.Protocol
-}
-
 // addParameterFlags makes --NAME VALUE stand for --with NAME=VALUE, for each parameter of a protocol
-// whose name no flag has.
-func (a *app) addParameterFlags(play *cobra.Command, protocol string) {
-	p := presets.Protocols().Find(protocol)
+// whose name no flag has. p may be nil.
+func (a *app) addParameterFlags(play *cobra.Command, p *engine.Protocol) {
 	if p == nil {
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/file/runname"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/link"
 	"synod/ui/show"
@@ -124,12 +125,11 @@ func (s *Session) Beside(words string, protocols engine.Registry) (*Second, erro
 		title := "branch " + run[len(run)-1].Branch.Name
 		return &Second{Words: words, Title: title, Pairs: timeline.InStep(s.Time.Start(), run), Run: run, head: &s.Script.Head, account: s.Inputs}, nil
 	}
-	if p, ok := presets.Find(words); ok {
-		return s.Abreast(p.Script, words, protocols)
-	}
-	if _, fragment, _ := strings.Cut(words, "#"); link.Is(fragment) {
-		fragment, _, _ = strings.Cut(fragment, "@")
-		linked, err := link.Read(fragment)
+	switch target := runname.FindWithoutFiles(words); target.Kind {
+	case runname.Scenario:
+		return s.Abreast(target.Preset.Script, target.Name, protocols)
+	case runname.Encoded:
+		linked, err := link.Read(target.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -241,7 +241,7 @@ func playToEnd(s *script.Script, w *engine.World) (line []*timeline.Point, event
 		}
 		events = append(events, event)
 	}
-	return player.At().Line(), events, err
+	return recfile.JudgedPoint(s, events, player.At()).Line(), events, err
 }
 
 // Twin returns the result of the query "what can this node not know?", for display beside the current run. secondRun
