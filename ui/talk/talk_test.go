@@ -70,6 +70,15 @@ func TestNumberAnswersOpenQuestion(t *testing.T) {
 	}
 }
 
+func TestGotoIsAbsoluteAndStopsAtAQuestion(t *testing.T) {
+	out := transcript(t, "first-steps", "goto 3", "goto 2", "where", "goto 99", "quit")
+	for _, want := range []string{"Step 3: ", "Step 2 of", "Stopped at step 5", "Answer with a number"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("no %q in\n%s", want, out)
+		}
+	}
+}
+
 // FuzzTalk checks that any input gives printable output and no error.
 func FuzzTalk(f *testing.F) {
 	for _, lines := range []string{

@@ -39,6 +39,7 @@ var nearWords = []nearPhrase{
 	{`rewind|previous|prev`, `(.*)`, []string{"back $1", "back"}},
 	{`redo`, anything, []string{"forward"}},
 	{`continue|resume|unpause`, anything, []string{"run"}},
+	{`go|jump|seek`, `(?:to )?(?:step )?(\d+)`, []string{"goto $1"}},
 	{`go`, `(.*)`, []string{"$1", "run"}},
 	{`faster|slower|slow`, anything, []string{"speed"}},
 
@@ -63,6 +64,8 @@ var nearWords = []nearPhrase{
 var nearForms = []nearPhrase{
 	{`step`, `back(?:wards?)?(.*)`, []string{"back$1", "back"}},
 	{`step|next|forward`, `(?:forward ?)?(\d*) ?(?:steps?|times?|messages?|events?)?`, []string{"step $1"}},
+	{`goto`, `step (\d+)`, []string{"goto $1"}},
+	{`\d+`, ``, []string{"goto $w"}},
 	{`back|undo`, `(\d+)(?: steps?)?`, []string{"back $1"}},
 	{`run|play`, `(?:for )?([\d.]+) ?(?:sec|secs|seconds?)?`, []string{"$w $1"}},
 	{`run|play|step`, `(until .+)`, []string{"$1", "run"}},
