@@ -98,7 +98,7 @@ func TestExportedPagePlaysAsLongAsCast(t *testing.T) {
 // Next passes over no request and no ending, and the address of each card opens that card again.
 func TestExportedPageTellsRequestsAndReopensEachCard(t *testing.T) {
 	const position, text = `document.querySelector("#seek").value`, `document.querySelector("main").innerText.replace(/\s+/g, " ")`
-	b := newPhone(t)
+	b := &lessonPage{appPage: &appPage{browser: startBrowser(t)}} // it needs no site
 	for name, wanted := range map[string][]string{
 		"lunch":       {"c1 asks A", "c2 asks B", "2 endings", "ending 2"},
 		"two-endings": {"step 19 of 19 ending 1", "step 15 of 15 ending 2"},
