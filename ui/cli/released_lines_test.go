@@ -45,7 +45,7 @@ var pinnedClusters = []pinnedCluster{
 
 // correctedLines matches the lines that a release has misread, with the reason for the correction.
 var correctedLines = []struct{ release, pattern, reason string }{
-	{"2026-12-29", `^set \S+(=| to )`, "it asks for a setting, but wrote a key"},
+	{"2026-12-29", `^set \S+=`, "it asks for a setting, but wrote a key"},
 }
 
 func TestReleasedLinesKeepTheirEffect(t *testing.T) {
