@@ -89,7 +89,7 @@ func (p *Protocol) Labelled(name string) (*Protocol, error) {
 	for _, own := range set.Says {
 		if r := q.Rule(own.Rule); r != nil {
 			r.Instead = r.Instead.filterCopy(func(in *Instead) bool { return in.Field != own.Field })
-			*r.fieldByName(own.Field) = own.Text
+			r.setField(own.Field, own.Text, "")
 		}
 	}
 	return &q, nil

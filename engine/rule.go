@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/internal/prose"
+	"synod/internal/ranked"
 )
 
 // Rule is one rule of a protocol, with the sentences that explain it when a node applies it; see
@@ -63,6 +64,41 @@ type Rule struct {
 	// Instead lists the rule's variants in reverse order of declaration. If several apply to a
 	// field, the one declared first wins.
 	Instead *Instead
+
+	ranks [len(rankedFields)]ranked.Ranks
+}
+
+// rankedFields are the fields of a rule whose sentences have ranks.
+var rankedFields = [...]string{"did", "why", "reason"}
+
+// Ranked returns the sentences of Did, Why and Reason with their ranks, for front ends; see [ParseRules].
+func (r *Rule) Ranked() (did, why, reason ranked.Text) {
+	return r.ranks[0].Apply(r.Did), r.ranks[1].Apply(r.Why), r.ranks[2].Apply(r.Reason)
+}
+
+// setField replaces a text field, together with its ranks.
+func (r *Rule) setField(name, text string, ranks ranked.Ranks) {
+	*r.fieldByName(name) = text
+	if i := slices.Index(rankedFields[:], name); i >= 0 {
+		r.ranks[i] = ranks
+	}
+}
+
+// parseRanks moves the markers of ranks out of the rule's texts and those of its variants.
+func (r *Rule) parseRanks() (err error) {
+	for i, name := range rankedFields {
+		field := r.fieldByName(name)
+		*field, r.ranks[i], err = ranked.Parse(*field)
+		for in := r.Instead; in != nil && err == nil; in = in.Next {
+			if in.Field == name {
+				in.Text, in.ranks, err = ranked.Parse(in.Text)
+			}
+		}
+		if err != nil {
+			return fmt.Errorf("'%s' of [%s]: %w", name, r.ID, err)
+		}
+	}
+	return nil
 }
 
 // Instead is a variant of one field of a rule, as an element of a linked list. It applies if an ID
@@ -73,6 +109,8 @@ type Instead struct {
 	Field   string
 	Text    string
 	Next    *Instead
+
+	ranks ranked.Ranks
 }
 
 // filterCopy returns a copy of the list. f may modify each copied element, and returns false to
@@ -130,6 +168,12 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 //
 // A line "== topic" sets the topic of the rules that follow, and the words classic, prominent and
 // recalls after the ID set the fields of those names.
+//
+// A caption that does not fit loses its last sentences. In did, why and reason, a marker such as
+// "{rank background}" changes that for the sentences after it. The ranks, of which the last is cut
+// first, are action, risk, quorum, request, reason (the default), forecast and background. They must
+// not rise within a field. A sentence above the default must make sense alone, since it also appears
+// below the headline of another rule.
 func ParseRules(catalogue string) ([]Rule, error) {
 	var rules []Rule
 	var topic string
@@ -181,6 +225,12 @@ func ParseRules(catalogue string) ([]Rule, error) {
 		}
 	}
 	flushField()
+
+	for i := range rules {
+		if err := rules[i].parseRanks(); err != nil {
+			return nil, err
+		}
+	}
 	return rules, nil
 }
 
@@ -294,7 +344,7 @@ func (r *Rule) in(w *World) *Rule {
 func (r *Rule) applyVariants(lacks func(id string) bool) (applied bool) {
 	for in := r.Instead; in != nil; in = in.Next {
 		if slices.ContainsFunc(in.Without, lacks) {
-			*r.fieldByName(in.Field) = in.Text
+			r.setField(in.Field, in.Text, in.ranks)
 			applied = true
 		}
 	}
