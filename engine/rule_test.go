@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/ranked"
 )
 
 const testRules = `
@@ -60,5 +61,21 @@ func TestTopicAppliesToTheRulesThatFollow(t *testing.T) {
 	}
 	if want := "a::first b:votes: c:votes:third d:logs:"; err != nil || strings.Join(got, " ") != want {
 		t.Errorf("got %v, error %v; want %s", got, err, want)
+	}
+}
+
+func TestVariantHasItsOwnRanksAndNoMarkers(t *testing.T) {
+	p := newProbes(nil, "a")
+	p.Rules = engine.MustRules("[keep switch]\noff: No.\n[r]\nwhy: One. {rank background} Two.\nwhy without keep: {rank risk} One. Two.\n")
+	for off, want := range map[string]ranked.Rank{"": ranked.Background, "keep": ranked.Risk} {
+		r := newWorld(t, p, engine.Config{Off: strings.Fields(off)}).System().Protocol().Rule("r")
+		if _, why, _ := r.Ranked(); r.Why != "One. Two." || why[1].Rank != want {
+			t.Errorf("without %q: got %q as %v, want no marker and the rank %v", off, r.Why, why, want)
+		}
+	}
+
+	_, err := engine.ParseRules("[r]\nwhy: {rank urgent} One.\n")
+	if want := "'why' of [r]: unknown rank 'urgent'; expected background"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got error %v, want %q", err, want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 	"synod/paxos/votes"
@@ -388,7 +389,7 @@ func (c *cluster) harderQuorum(available set) (quorum sets.System, name string) 
 func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	up := c.runningAcceptors(w)
 	if lack := c.shortfallAmong(w, up); lack != nil {
-		r.Capacity = lack.String()
+		r.Capacity = lack.Explain()
 		r.LacksQuorum = true
 		return
 	}
@@ -405,22 +406,22 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	list := func(ids []engine.NodeID) string { return prose.List(card.Names(w, ids)) }
 	switch {
 	case able == nil && unable == nil:
-		r.Capacity = "No proposer is up to start a ballot."
+		r.Capacity = ranked.New(ranked.Quorum, "No proposer is up to start a ballot.")
 	case able == nil:
 		// One proposer serves as the example, if possible an active one, which has a ballot in progress.
 		activeFirst := append(c.activeProposers(w), unable...)
 		r.Capacity = c.findShortfall(w, activeFirst[0]).ForCluster()
 		r.LacksQuorum = true
 	case unable != nil:
-		r.Capacity = fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable))
+		r.Capacity = ranked.New(ranked.Quorum, fmt.Sprintf("%s can reach a quorum, but %s cannot.", list(able), list(unable)))
 		if spoiler, victim := c.findSpoiler(w); spoiler != "" {
-			r.Capacity += fmt.Sprintf(" Yet %s's retries can keep preempting %s.", card.Name(w, spoiler), card.Name(w, victim))
+			r.Capacity = r.Capacity.Add(ranked.Request, fmt.Sprintf("Yet %s's retries can keep preempting %s.", card.Name(w, spoiler), card.Name(w, victim)))
 		}
 		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
 	case len(w.Cuts()) == 0 && up != c.acceptors.All(): // the only faults are crashes, so name the surviving acceptors
-		r.Capacity = fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are"))
+		r.Capacity = ranked.New(ranked.Forecast, fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")))
 	default:
-		r.Capacity = list(able) + prose.Plural(len(able), " is", " are") + " connected to a quorum."
+		r.Capacity = ranked.New(ranked.Forecast, list(able)+prose.Plural(len(able), " is", " are")+" connected to a quorum.")
 	}
 }
 

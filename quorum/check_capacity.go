@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/quorum/ring"
 )
 
@@ -121,27 +122,32 @@ func (s *settings) describeCapacity(w *engine.World, v view) progress.Report {
 	case k.hasBothQuorums():
 		hasStrandedClient := func(k keyCapacity) bool { return s.listStrandedClients(w, v, k) != nil }
 		s.describeCoordinators(w, v, keys[max(0, slices.IndexFunc(keys, hasStrandedClient))], &r)
+	case !slices.ContainsFunc(s.clients, w.Up): // no key is to blame
+		r.Capacity = k.writeLack.describeForCluster(w)
+		r.Capacity[0].Rank = ranked.Quorum
+		return r
 	case !k.hasNoQuorum():
 		r.Capacity = s.describeOneMissingQuorum(w, v, k)
 		r.CapacityFirst = true
 	case r.IsPerKey:
-		r.Capacity = s.describeKeysWithoutQuorum(w, v, keys) + " " + s.explainNoQuorum(w, v, k)
+		r.Capacity = ranked.Join(ranked.New(ranked.Quorum, s.describeKeysWithoutQuorum(w, v, keys)), s.explainNoQuorum(w, v, k))
 		r.CapacityFirst = true
 	default:
 		r.Capacity = s.explainNoQuorum(w, v, k)
 	}
 
-	r.Capacity += describeLevels(k.write, k.read)
+	r.Capacity = r.Capacity.Add(r.Capacity[0].Rank, describeLevels(k.write, k.read)) // it qualifies the first sentence
 	return r
 }
 
 // describeOneMissingQuorum describes a key that can be read or written, but not both.
-func (s *settings) describeOneMissingQuorum(w *engine.World, v view, k keyCapacity) string {
+func (s *settings) describeOneMissingQuorum(w *engine.World, v view, k keyCapacity) ranked.Text {
 	requests, lack := "writes", k.writeLack
 	if lack == nil {
 		requests, lack = "reads", k.readLack
 	}
-	return fmt.Sprintf("New %s%s reach no quorum%s. %s", requests, s.nameKey(v, "of", k.key), s.contrastWorkingKey(w, v), lack.describeForCluster(w))
+	loss := fmt.Sprintf("New %s%s reach no quorum%s.", requests, s.nameKey(v, "of", k.key), s.contrastWorkingKey(w, v))
+	return ranked.Join(ranked.New(ranked.Quorum, loss), lack.describeForCluster(w))
 }
 
 // describeKeysWithoutQuorum returns a sentence such as "lunch has no quorum, but dinner has one."
@@ -172,14 +178,14 @@ func (s *settings) contrastWorkingKey(w *engine.World, v view) string {
 }
 
 // explainNoQuorum says why a key can be neither read nor written.
-func (s *settings) explainNoQuorum(w *engine.World, v view, k keyCapacity) string {
+func (s *settings) explainNoQuorum(w *engine.World, v view, k keyCapacity) ranked.Text {
 	if k.readLack.need < k.writeLack.need || k.writeLack.isDueToForwarding() { // the write's shortfall does not explain both
 		return k.readLack.describeForCluster(w)
 	}
-	return k.writeLack.describeForCluster(w) + s.describeIdleQuorum(w, v, k.write)
+	return k.writeLack.describeForCluster(w).Add(ranked.Background, s.describeIdleQuorum(w, v, k.write))
 }
 
-// describeIdleQuorum returns a sentence, after a space, about the nodes that could get a quorum for op if a
+// describeIdleQuorum returns a sentence about the nodes that could get a quorum for op if a
 // client reached them. It returns "" if there are none.
 func (s *settings) describeIdleQuorum(w *engine.World, v view, op operation) string {
 	var idle []engine.NodeID
@@ -191,7 +197,7 @@ func (s *settings) describeIdleQuorum(w *engine.World, v view, op operation) str
 	if idle == nil {
 		return ""
 	}
-	return fmt.Sprintf(" %s %s a quorum, but no client.", prose.List(displayNames(w, idle)), prose.Plural(len(idle), "reaches", "reach"))
+	return prose.List(displayNames(w, idle)) + prose.Plural(len(idle), " has", " have") + " a quorum, but no client."
 }
 
 // describeCoordinators sets r.Capacity to a sentence such as "Reads and writes can reach a quorum via B or C, but
@@ -213,30 +219,34 @@ func (s *settings) describeCoordinators(w *engine.World, v view, k keyCapacity, 
 	lacksOnlyClients := !slices.ContainsFunc(unusable, func(id engine.NodeID) bool {
 		return s.isReachableByClient(w, id) || s.shortfallAt(w, v, id, k.write) != nil || s.shortfallAt(w, v, id, k.read) != nil
 	})
-	r.Capacity = "Reads and writes" + s.nameKey(v, "of", k.key) + " can reach a quorum via " + listNames(usable)
+	rank := ranked.Forecast
+	text := "Reads and writes" + s.nameKey(v, "of", k.key) + " can reach a quorum via " + listNames(usable)
 	switch {
 	case usable == nil:
-		r.Capacity = "No one node can reach both a read and a write quorum" + s.nameKey(v, "for", k.key) + "."
+		rank = ranked.Quorum
+		text = "No one node can reach both a read and a write quorum" + s.nameKey(v, "for", k.key) + "."
 	case unusable == nil:
-		r.Capacity += "."
+		text += "."
 	case lacksOnlyClients:
-		r.Capacity += ". No client reaches " + listNames(unusable) + "."
+		text += ". No client reaches " + listNames(unusable) + "."
 	default:
-		r.Capacity += ", but not via " + listNames(unusable) + "."
+		text += ", but not via " + listNames(unusable) + "."
 	}
-	r.Capacity += describePartialService(w, without(readers, usable), "reads") + describePartialService(w, without(writers, usable), "writes")
+	onlyReads := describePartialService(w, without(readers, usable), "reads")
+	onlyWrites := describePartialService(w, without(writers, usable), "writes")
+	r.Capacity = ranked.New(rank, text).Add(ranked.Forecast, onlyReads, onlyWrites)
 
 	r.Stranded = s.describeStrandedClients(w, v, k)
 	r.CapacityFirst = r.Stranded != "" || unusable != nil
 }
 
-// describePartialService returns a sentence, after a space, about the nodes that can coordinate only one kind of
+// describePartialService returns a sentence about the nodes that can coordinate only one kind of
 // request. It returns "" if there are none.
 func describePartialService(w *engine.World, nodes []engine.NodeID, requests string) string {
 	if len(nodes) == 0 {
 		return ""
 	}
-	return " " + prose.List(displayNames(w, nodes)) + " can serve only " + requests + "."
+	return prose.List(displayNames(w, nodes)) + " can serve only " + requests + "."
 }
 
 // without returns the nodes that are not excluded.
@@ -282,7 +292,7 @@ func (s *settings) findUsableKey(w *engine.World, v view, clients []engine.NodeI
 	return ""
 }
 
-// describeLevels returns a sentence, after a space, that names the consistency levels of write and read.
+// describeLevels returns a sentence that names the consistency levels of write and read.
 // It returns "" if both use the defaults.
 func describeLevels(write, read operation) string {
 	var levels []string
@@ -295,5 +305,5 @@ func describeLevels(write, read operation) string {
 	if levels == nil {
 		return ""
 	}
-	return " This assumes " + prose.List(levels) + "."
+	return "This assumes " + prose.List(levels) + "."
 }

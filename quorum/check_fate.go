@@ -256,7 +256,7 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 	var lacked []string // each list of values once, in order
 	behind := map[string][]engine.NodeID{}
 	for _, id := range replicas {
-		values := listMissingValues(w.Node(id).(replica).ownObject(key), newest)
+		values := prose.List(listMissingValues(w.Node(id).(replica).ownObject(key), newest))
 		if !w.Up(id) || values == "" || canPutArrive(w, id, key) {
 			continue
 		}
@@ -270,22 +270,23 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 	for i, values := range lacked {
 		nodes := behind[values]
 		if i == 0 {
-			values = "a write of " + key + ": " + values
+			writes := prose.Plural(len(listMissingValues(w.Node(nodes[0]).(replica).ownObject(key), newest)), "a write", "writes")
+			values = writes + " of " + key + ": " + values
 		}
 		sentences = append(sentences, prose.List(displayNames(w, nodes))+prose.Plural(len(nodes), " lacks ", " lack ")+values+".")
 	}
 	return strings.Join(sentences, " ")
 }
 
-// listMissingValues formats the siblings of newest that own lacks, or returns "".
-func listMissingValues(own, newest version.Object) string {
+// listMissingValues names the siblings of newest that own lacks.
+func listMissingValues(own, newest version.Object) []string {
 	var values []string
 	for _, sibling := range newest.Siblings {
 		if !slices.Contains(own.Siblings, sibling) {
 			values = append(values, sibling.Value)
 		}
 	}
-	return prose.List(slices.Compact(withTombstones(values)))
+	return slices.Compact(withTombstones(values))
 }
 
 // canPutArrive reports whether a put of key is in flight to the receiver, and nothing blocks its delivery.

@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/quorum/ring"
 )
 
@@ -34,9 +35,9 @@ func (lack *shortfall) describeForwarding(w *engine.World) string {
 }
 
 // describeForCluster explains the shortfall of the coordinator that comes closest to a quorum.
-func (lack *shortfall) describeForCluster(w *engine.World) string {
+func (lack *shortfall) describeForCluster(w *engine.World) ranked.Text {
 	if lack.isDueToForwarding() {
-		return lack.describeForwarding(w) + "."
+		return ranked.New(ranked.Reason, lack.describeForwarding(w)+".")
 	}
 	return lack.named(w).ForCluster()
 }
@@ -92,10 +93,17 @@ func (s *settings) shortfallWithoutCoordinator(w *engine.World, op operation) *s
 	lack.Down = prose.Strings(s.shape.Nodes)
 	lack.Rule = "no client reaches a coordinator"
 
-	// If a node is running, the nodes are down only from a client's point of view, so name a client.
-	if slices.ContainsFunc(s.shape.Nodes, w.Up) {
-		lack.Asker = string(s.clients[0])
+	if !slices.ContainsFunc(s.shape.Nodes, w.Up) {
+		return lack
 	}
+
+	// A node is running, so the clients are cut off, or down.
+	if i := slices.IndexFunc(s.clients, w.Up); i >= 0 {
+		lack.Asker = string(s.clients[i])
+		return lack
+	}
+	lack.Down, lack.Missing, lack.HasCuts = prose.Strings(s.clients), 1, len(w.Cuts()) > 0
+	lack.Rule = "only clients make requests"
 	return lack
 }
 
@@ -198,7 +206,7 @@ func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.
 		replicas := nodesOf(slices.DeleteFunc(slices.Clone(s.primarySeats(op.key, v)), isIgnored))
 		lack.hasFallback = slices.ContainsFunc(lack.Available, func(id string) bool { return !slices.Contains(replicas, engine.NodeID(id)) })
 		if len(replicas) < len(s.shape.Nodes) {
-			lack.Among = "the nodes that count for " + op.key
+			lack.Among = nameCountedNodes(op.key, x, lack.hasFallback)
 		}
 		lack.Down = prose.Strings(slices.DeleteFunc(replicas, isAvailable))
 		slices.Sort(lack.Available)
@@ -206,6 +214,19 @@ func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.
 		return lack
 	}
 	return nil
+}
+
+// nameCountedNodes returns a phrase such as "the replicas of lunch" for the nodes that can meet a requirement.
+func nameCountedNodes(key string, x requirement, hasFallback bool) string {
+	switch {
+	case x.centre != allCentres:
+		return "the replicas of " + key + " in one data centre"
+	case x.class == ofPrimary:
+		return "the primaries of " + key
+	case hasFallback:
+		return "the nodes that may hold " + key
+	}
+	return "the replicas of " + key
 }
 
 // seatsWithout returns the seats that a coordinator can use once it suspects the absent nodes.

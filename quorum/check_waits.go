@@ -329,7 +329,8 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 
 	request := call.name + c.nameKey(c.latestView(w), "of", call.key)
 	if wait.CanFinish && isResultInFlight(w, call.id) {
-		wait.Goal = fmt.Sprintf("finish its %s: the result was sent earlier, and is on its way", request)
+		wait.Goal = "finish its " + request
+		wait.Cause = ": the result was sent earlier, and is on its way"
 	} else {
 		wait.Goal = fmt.Sprintf("finish its %s via %s", request, displayName(w, call.via))
 	}
@@ -341,7 +342,7 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 	}
 
 	if !wait.CanFinish {
-		wait.Hindrance = c.describeHindrance(w)
+		wait.Cause = c.describeHindrance(w)
 	}
 	return wait
 }
@@ -351,9 +352,11 @@ func (c client) resultWait(w *engine.World) progress.Wait {
 func (c client) describeHindrance(w *engine.World) string {
 	// The client may be cut off from its coordinator.
 	coordinator := c.pending.via
-	if reason := unreachableReason(w, c.id, coordinator); reason != "" {
-		// Named replaces node IDs by display names. The reason contains no user text that it could garble.
-		return ": " + w.System().Protocol().Named(reason)
+	switch {
+	case !w.Up(coordinator):
+		return ": " + displayName(w, coordinator) + " is down"
+	case !w.Connected(c.id, coordinator):
+		return ": their link is cut"
 	}
 
 	// Or its put may have been forwarded to a node that cannot receive it.

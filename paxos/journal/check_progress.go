@@ -2,7 +2,6 @@ package journal
 
 import (
 	"fmt"
-	"strings"
 
 	"synod/engine"
 	"synod/internal/progress"
@@ -92,7 +91,7 @@ func (n namenode) Progress(w *engine.World) progress.Report {
 	if sentences == nil {
 		sentences = []string{"No NameNode is running."}
 	}
-	return progress.Report{Capacity: strings.Join(sentences, " "), CapacityFirst: true, LacksQuorum: !canWrite, IsBlocked: !canWrite}
+	return progress.Report{Capacity: progress.RankCapacity(!canWrite, sentences...), CapacityFirst: true, LacksQuorum: !canWrite, IsBlocked: !canWrite}
 }
 
 // isSuperseded reports whether too many JournalNodes have promised a higher epoch for this NameNode to write.

@@ -169,7 +169,7 @@ func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acc
 		return a
 	}
 	if !a.c.acceptance.MayVote(a.promised, m.N) {
-		fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), a.promised.String(), m.N.String(), strconv.Itoa(m.Slot))
+		a.whyRefuse(from, m, fx)
 		a.maybeSendNack(from, m.N, fx)
 		return a
 	}
@@ -279,4 +279,14 @@ func (a acceptor) whyVote(m Accept, fx *engine.Effects) {
 	default:
 		fx.Why("vote-unasked", slot, n, v, was)
 	}
+}
+
+// whyRefuse narrates the refusal of an Accept. The screen has one name for an acceptor and its server, so a leader
+// may seem to refuse itself.
+func (a acceptor) whyRefuse(from engine.NodeID, m Accept, fx *engine.Effects) {
+	remark := ""
+	if from == a.server {
+		remark = " The proposal is its own: in this model, a leader does not see its own acceptor's promise."
+	}
+	fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), a.promised.String(), m.N.String(), strconv.Itoa(m.Slot), remark)
 }

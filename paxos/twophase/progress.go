@@ -2,7 +2,6 @@ package twophase
 
 import (
 	"slices"
-	"strings"
 
 	"synod/engine"
 	"synod/internal/progress"
@@ -29,7 +28,7 @@ func (co coordinator) Progress(w *engine.World) progress.Report {
 	}
 	r.IsBlocked = r.IsBlocked && r.Waits == nil // a coordinator that collects votes will still answer its client
 	r.LacksQuorum = r.IsBlocked
-	r.Capacity = strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+	r.Capacity = progress.RankCapacity(r.LacksQuorum, sentences...)
 	return r
 }
 

@@ -43,7 +43,8 @@ func (m member) Progress(w *engine.World) progress.Report {
 	}
 
 	isBlocked := writers == 0
-	return progress.Report{Capacity: text, CapacityFirst: true, Stranded: o.describeStranded(writers), LacksQuorum: isBlocked, IsBlocked: isBlocked}
+	capacity := progress.RankCapacity(isBlocked, text)
+	return progress.Report{Capacity: capacity, CapacityFirst: true, Stranded: o.describeStranded(writers), LacksQuorum: isBlocked, IsBlocked: isBlocked}
 }
 
 func (o outlook) name(id engine.NodeID) string { return o.w.System().Protocol().NodeName(id) }

@@ -24,8 +24,8 @@ var (
 	catalogueFrames = flag.String("catalogue.frames", "", "a file for a frame of each shape, with the commands that lead to it")
 )
 
-// The size of a caption at 80×24.
-const captionWidth, captionRows = 78, 3
+// The place and size of a caption at 80×24.
+const captionTop, captionWidth, captionRows = 19, 78, 3
 
 // The catalogue records what a user reads at 80×24. Regenerate it, and read the diff:
 //
@@ -84,6 +84,8 @@ func (n *shapeCount) String() string {
 
 func (c *catalogue) addFrame(p *program, stop tourStop) {
 	caption := readCaption(p)
+	expectSoundCaption(p, stop.path, caption)
+
 	var fresh []string
 	for _, sentence := range caption.sentences {
 		shape := c.findShape(sentence, p.world())
@@ -158,7 +160,10 @@ var (
 // readCaption returns the caption of the current frame, which must have 80×24 cells.
 func readCaption(p *program) (caption screenCaption) {
 	rows := strings.Split(p.screenText(), "\n")
-	caption.pages = []string{joinWords(strings.Join(rows[19:19+captionRows], " "))}
+	if !strings.Contains(rows[captionTop-1], "█") {
+		p.t.Fatalf("want the timeline above three rows of text, got:\n%s", p.screenText())
+	}
+	caption.pages = []string{joinWords(strings.Join(rows[captionTop:captionTop+captionRows], " "))}
 
 	view := p.m.app.RunScreen.Run().View // as the frame has left it
 	draw := func(c *canvas.Canvas, page int) string {

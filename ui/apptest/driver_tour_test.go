@@ -68,7 +68,7 @@ func (tr tour) play(t *testing.T, visit func(*program, tourStop)) {
 		advance := func() (steps int) {
 			for range 2 + random.IntN(14) {
 				if before := p.step(); p.press("right").step() > before {
-					steps++
+					steps += p.step() - before // one key may pass several routine steps
 					visit(p, tourStop{path: fmt.Sprintf("%s; step %d", path, steps), steps: steps})
 				}
 			}
@@ -145,7 +145,7 @@ func (tr tour) listRequests() []string {
 		return []string{"put lunch stew at LOCAL_QUORUM", "get lunch at LOCAL_QUORUM", "put dinner taco at EACH_QUORUM", "delete lunch at LOCAL_ONE"}
 	case tr.config == "cassandra":
 		return []string{"put lunch stew at ALL", "put dinner taco at ANY", "get lunch at ONE", "get lunch at ALL", "delete lunch"}
-	case slices.Contains(storeConfigs, tr.config):
+	case !slices.Contains(paxosConfigs, tr.config):
 		return []string{"put lunch stew", "put dinner taco", "delete lunch"}
 	}
 	return nil

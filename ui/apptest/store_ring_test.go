@@ -37,7 +37,7 @@ func TestPutsOnBothSidesOfAPartitionBecomeSiblings(t *testing.T) {
 
 		p.runCommands("heal").waitFor("the vectors are concurrent").waitFor("○ idle")
 		p.sendSuggested(c1Get, "c1 get lunch via D").waitFor("The get of lunch finds fig and pear").waitFor("○ idle")
-		p.sendSuggested(c1Put, "c1 put lunch rice via").waitFor("rice replaces the siblings fig and pear.").waitFor("○ idle")
+		p.sendSuggested(c1Put, "c1 put lunch rice via").waitFor("rice replaces the siblings: fig and pear.").waitFor("○ idle")
 		p.expectNot("violat", "replicas differ")
 	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/ranked"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/scene"
@@ -93,18 +94,22 @@ const maxCachedSteps = 4096
 type stepText struct {
 	show.Sentence
 	events  []event
-	asides  []event // the lemmas and unpromised properties that it violates
-	refusal string  // the comparison by which the receiver refuses the message
-	blocked string  // what newly blocks progress
+	asides  []event     // the lemmas and unpromised properties that it violates
+	refusal string      // the comparison by which the receiver refuses the message
+	blocked ranked.Text // what newly blocks progress
 	// consequence is what a fault means if it does not block. Only an observer knows it.
-	consequence string
+	consequence ranked.Text
+	whyRanks    ranked.Ranks
 }
 
 // setCaption replaces the two texts that the screen shows for the step: the headline, and the reason below it.
-func (t *stepText) setCaption(headline, reason string) {
+func (t *stepText) setCaption(headline string, reason ranked.Text) {
 	t.Did = headline
-	t.Why = reason
+	t.Why, t.whyRanks = reason.Flatten()
 }
+
+// rankedReason returns the sentences of Why with their ranks.
+func (t *stepText) rankedReason() ranked.Text { return t.whyRanks.Apply(t.Why) }
 
 // event is an outcome of a step that gets its own line: a milestone, a response or a violation.
 type event struct {
@@ -239,12 +244,12 @@ func newStepText(p *timeline.Point) stepText {
 		return stepText{}
 	}
 
-	t := stepText{Sentence: account.Sentence, refusal: show.Refusal(account.Step), consequence: account.Consequence}
+	t := stepText{Sentence: account.Sentence, refusal: show.Refusal(account.Step), consequence: account.Effect}
 	eventsNotInReason := account.BesideWhy() // leaves out the state lost in a crash, which the reason describes
 	for _, e := range eventsNotInReason {
 		switch {
 		case e.Kind == show.Blocked:
-			t.blocked = e.Text
+			t.blocked, t.consequence = account.Effect, nil
 		case e.Kind == show.Violated && e.IsAside:
 			t.asides = append(t.asides, formatEvent(e, p))
 		default:

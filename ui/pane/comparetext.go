@@ -361,7 +361,7 @@ func (b *Beside) addStep(area *textArea, i, w int, allActions bool) {
 			outcomes = append(outcomes, line{x: indent, text: e.glyph + " " + e.text, ink: e.style}.wrap(w)...)
 		}
 	}
-	blockage := line{x: indent, text: t.blocked, ink: canvas.Danger}.wrap(w)
+	blockage := line{x: indent, text: t.blocked.String(), ink: canvas.Danger}.wrap(w)
 	area.add(outcomeRank, append(outcomes, blockage...))
 
 	// If one text serves both runs but their reasons differ, make clear that this reason holds for only one.

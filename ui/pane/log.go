@@ -66,7 +66,7 @@ func logEntry(v *View, p *timeline.Point, w int) []line {
 	if p.Step > v.Point.Step {
 		lacks = canvas.Muted
 	}
-	out = append(out, wrapLine(line{x: x, text: t.blocked, ink: lacks}, w, false)...)
+	out = append(out, wrapLine(line{x: x, text: t.blocked.String(), ink: lacks}, w, false)...)
 	return append(out, wrapLine(line{x: x, text: t.Why, ink: why}, w, false)...)
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/internal/ranked"
 	"synod/ui/canvas"
-	"synod/ui/internal/playback/explain"
 )
 
 // Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
@@ -17,12 +17,6 @@ func Pages(v *View, w, h int) int { return len(cachedWhatContent(v, w).pagesFor(
 // hasNote reports whether an author has written about the step at the cursor.
 func (v *View) hasNote() bool {
 	return slices.ContainsFunc(v.Heard(), func(e *script.Entry) bool { return e.Kind == script.Narrate })
-}
-
-// needsWholeReason reports whether the reason is the point of the step. Any other reason is shortened
-// to the sentences that fit, so that stepping does not turn into reading.
-func (v *View) needsWholeReason() bool {
-	return !v.Running && v.isAtMoment() && v.Moment.Kind == explain.Violation
 }
 
 // pagesFor divides the caption below a picture into pages of h lines, and caches them. It returns nil if the text is
@@ -64,25 +58,46 @@ func (wc *whatContent) buildPages(v *View, w, h int) [][]line {
 	return [][]line{p.page}
 }
 
-// paginateCaption divides the caption into pages of w by h cells. An ordinary reason is not worth another page,
-// so it gets only the sentences that fit on the last one.
+// paginateCaption divides the caption into pages of w by h cells. An author's text, the step's action and outcomes, a
+// risk to data and a new blockage get as many pages as they need. The other sentences are cut by rank to the room that
+// is left, so that stepping does not turn into reading.
 func paginateCaption(v *View, w, h int) [][]line {
 	const unlimitedWidth = 1 << 30 // each paragraph then takes one line
-	p := paginator{w: w, h: h}
+	content := cachedWhatContent(v, unlimitedWidth)
 
-	for i, b := range cachedWhatContent(v, unlimitedWidth).blocks {
-		for _, paragraph := range b.lines {
-			switch {
-			case paragraph.beside != nil:
-				p.addAnswers(paragraph)
-			case i == reasonBlock && !v.needsWholeReason():
-				p.fillPage(paragraph)
-			default:
-				p.addParagraph(paragraph)
-			}
+	var paragraphs []line
+	for _, b := range content.blocks[:blockageBlock] {
+		paragraphs = append(paragraphs, b.lines...)
+	}
+
+	start := paginator{w: w, h: h}
+	for _, paragraph := range paragraphs {
+		if paragraph.beside != nil {
+			start.addAnswers(paragraph)
+		} else {
+			start.addParagraph(paragraph)
 		}
 	}
-	return append(p.full, p.page)
+	endsWithLongHeadline := len(paragraphs) == 1 && len(content.blockage) == 0 && len(start.page) > 1
+
+	layOut := func(kept ranked.Text) [][]line {
+		p := paginator{w, h, slices.Clone(start.full), slices.Clone(start.page)}
+		reason := kept.Without(content.blockage)
+		paragraph := line{text: v.formatReason(reason)}
+		if endsWithLongHeadline && p.runOn(paragraph) {
+			return append(p.full, p.page)
+		}
+
+		p.addParagraph(v.formatBlockage(kept.Without(reason)))
+		p.addParagraph(paragraph)
+		return append(p.full, p.page)
+	}
+
+	pages := len(layOut(ranked.Join(content.blockage.AtLeast(ranked.Quorum), content.reason.AtLeast(ranked.Risk))))
+	if v.Running { // no key turns a page
+		pages = len(start.full) + 1
+	}
+	return layOut(ranked.Join(content.blockage, content.reason).Fit(func(kept ranked.Text) bool { return len(layOut(kept)) <= pages }))
 }
 
 // paginator breaks paragraphs into pages of w by h cells, between sentences.
@@ -116,6 +131,26 @@ func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest stri
 	}
 	p.page = append(p.page, fitting...)
 	return rest
+}
+
+// runOn starts a paragraph on the page's last line, if it fits on the page in that way and in no other. It reports
+// whether it has added the paragraph.
+func (p *paginator) runOn(paragraph line) bool {
+	free := p.h - len(p.page)
+	if len(paragraph.wrap(p.w)) <= free {
+		return false
+	}
+
+	last := &p.page[len(p.page)-1]
+	paragraph.text = last.text + " " + paragraph.text
+	lines := paragraph.wrap(p.w)
+	if len(lines)-1 > free {
+		return false
+	}
+
+	last.beside = &line{x: canvas.Width(last.text), text: strings.TrimPrefix(lines[0].text, last.text)}
+	p.page = append(p.page, lines[1:]...)
+	return true
 }
 
 // addAnswers adds the answers to a question, which were laid out side by side for an unlimited width.

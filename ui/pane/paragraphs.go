@@ -17,7 +17,7 @@ func Paragraphs(v *View) (paragraphs []string) {
 	blocks := &cachedWhatContent(&filtered, unlimitedWidth).blocks
 
 	note := blocks[narrationBlock].lines
-	step := slices.Concat(blocks[stepBlock].lines, blocks[outcomeBlock].lines)
+	step := slices.Concat(blocks[stepBlock].lines, blocks[outcomeBlock].lines, blocks[blockageBlock].lines)
 	isBeforeFirstStep := v.Point.Parent == nil
 
 	var lines []line

@@ -3,6 +3,7 @@ package pane
 import (
 	"strings"
 
+	"synod/internal/ranked"
 	"synod/ui/canvas"
 	"synod/ui/show"
 )
@@ -117,7 +118,8 @@ func WhatHeight(v *View, w int) (all, must int) {
 	a := cachedWhatContent(v, w)
 	for i, b := range a.blocks {
 		all += len(b.lines)
-		if i != reasonBlock {
+		mayBeCut := i == reasonBlock || (i == blockageBlock && (v.Terse || len(a.blocks[stepBlock].lines) > longStep))
+		if !mayBeCut {
 			must += len(b.lines)
 		}
 	}
@@ -154,26 +156,28 @@ const (
 	questionBlock
 	stepBlock
 	outcomeBlock
+	blockageBlock
 	reasonBlock
 	blockCount
 )
 
 // whatContent is the content of the What pane, wrapped to one width.
 type whatContent struct {
-	blocks          [blockCount]block
-	cite            string
-	pages           byWidth[[][]line] // by height
-	favorsNarration bool              // the narration gets its lines before the step does, as in a lesson
+	blocks           [blockCount]block
+	blockage, reason ranked.Text // the sentences of blockageBlock and reasonBlock
+	cite             string
+	pages            byWidth[[][]line] // by height
+	favorsNarration  bool              // the narration gets its lines before the step does, as in a lesson
 }
 
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
 // restates the step. The explanation of an answer is high, because the user has just read what
 // precedes it.
-var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock, narrationBlock, reasonBlock}
+var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock, blockageBlock, narrationBlock, reasonBlock}
 
 // lessonPriority is the order in a lesson, whose narration matters more than the step's
 // description.
-var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock, outcomeBlock, reasonBlock}
+var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock, outcomeBlock, blockageBlock, reasonBlock}
 
 // longStep is the number of lines beyond which the description of a step yields to the narration
 // and the picture.
@@ -296,26 +300,30 @@ func (wc *whatContent) fillStep(v *View, w int) {
 		return
 	}
 
+	if !v.hidesGlobalFacts() { // no single node knows of a blockage
+		wc.blockage = t.blocked
+		wc.blocks[blockageBlock].lines = v.formatBlockage(t.blocked).wrap(w)
+	}
+	wc.reason = t.rankedReason()
 	wc.blocks[reasonBlock].lines = v.reasonLines(t.Why, w)
 	if isFullPane {
 		wc.cite = t.Cite()
 	}
 }
 
-// outcomeLines renders a step's outcomes at width w, followed by the reason why the cluster is blocked, if it is.
+// outcomeLines renders a step's outcomes at width w.
 func (v *View) outcomeLines(t *stepText, w int) (lines []line) {
 	indent := v.captionIndent()
 	for _, e := range t.events {
 		outcome := line{x: indent, text: e.glyph + " " + e.text, ink: e.style}
 		lines = append(lines, outcome.wrap(w)...)
 	}
-
-	// A blockage is a global fact, because no single node knows of it.
-	if v.showsReasons() && !v.hidesGlobalFacts() {
-		blockage := line{x: indent, text: t.blocked, ink: canvas.Danger}
-		lines = append(lines, blockage.wrap(w)...)
-	}
 	return lines
+}
+
+// formatBlockage returns the sentences on why the cluster is blocked as an unwrapped line.
+func (v *View) formatBlockage(blockage ranked.Text) line {
+	return line{x: v.captionIndent(), text: blockage.String(), ink: canvas.Danger}
 }
 
 // reasonLines wraps a step's reason to width w. A terse caption starts each sentence on a new row, unless reminders

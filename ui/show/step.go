@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/ranked"
 )
 
 // Sentence describes what a step did and which rule caused it. The texts come from the protocol's
@@ -21,6 +22,13 @@ type Sentence struct {
 	// Lead and Rest tell the same as Did and Why, with each reason after its own action. Lead is the
 	// main action, and Rest is its reason and the further actions with theirs.
 	Lead, Rest string
+
+	leadRanks, restRanks ranked.Ranks
+}
+
+// Ranked returns the sentences of Lead and Rest with their ranks, by which a caption is cut.
+func (s Sentence) Ranked() (lead, rest ranked.Text) {
+	return s.leadRanks.Apply(s.Lead), s.restRanks.Apply(s.Rest)
 }
 
 // Step describes a step, which must come from World.Explain. If several rules applied, their
@@ -136,8 +144,8 @@ func (nr *narrator) buildSentence(s *engine.Step) Sentence {
 	if main > 0 {
 		mainFirst := slices.Concat(nr.applied[main:main+1], nr.applied[:main], nr.applied[main+1:])
 		reordered := joinRules(s, mainFirst)
-		sentence.Lead = reordered.Lead
-		sentence.Rest = reordered.Rest
+		sentence.Lead, sentence.leadRanks = reordered.Lead, reordered.leadRanks
+		sentence.Rest, sentence.restRanks = reordered.Rest, reordered.restRanks
 	}
 	return sentence
 }
@@ -148,31 +156,31 @@ func (nr *narrator) buildSentence(s *engine.Step) Sentence {
 //	Did:  action1 action2    Why:  reason1 reason2
 //	Lead: action1            Rest: reason1 action2 reason2
 func joinRules(s *engine.Step, applied []appliedRule) Sentence {
-	var actions, reasons, rest []string
-	var lead string
+	var actions []string
+	var lead, reasons, rest ranked.Text
 	for _, r := range applied {
-		action := dropRepeats(r.fill(s, r.Did), actions)
-		appendUnique(&actions, action)
-		if lead == "" {
-			lead = action
-		} else {
-			appendUnique(&rest, action)
-		}
+		fill := func(template string) string { return r.fill(s, template) }
+		did, why, _ := r.Ranked()
 
-		// Two rules may share part of a reason, so duplicates are removed sentence by sentence.
-		for reason := range strings.SplitAfterSeq(r.fill(s, r.Why), ". ") {
-			reason = strings.TrimSuffix(reason, " ")
-			appendUnique(&reasons, reason)
-			appendUnique(&rest, reason)
+		action := dropRepeats(did.Map(fill), actions)
+		appendUnique(&actions, action.String())
+		reason := why.Map(fill).Without(reasons) // two rules may share part of a reason
+		reasons = append(reasons, reason...)
+
+		if lead == nil {
+			lead, action = action, nil
 		}
+		if len(action) > 0 && action[0].Rank < ranked.Reason { // a reason must not outlast its action
+			reason = reason.Cap(action[0].Rank)
+		}
+		rest = ranked.Join(rest, action, reason)
 	}
 
-	phase, source := citeRules(applied)
-	return Sentence{
-		Did: strings.Join(actions, " "), Why: strings.Join(reasons, " "),
-		Lead: lead, Rest: strings.Join(rest, " "),
-		Phase: phase, Source: source, Rule: firstProtocolRule(applied),
-	}
+	sentence := Sentence{Did: strings.Join(actions, " "), Why: reasons.String(), Rule: firstProtocolRule(applied)}
+	sentence.Lead, sentence.leadRanks = lead.Flatten()
+	sentence.Rest, sentence.restRanks = rest.Flatten()
+	sentence.Phase, sentence.Source = citeRules(applied)
+	return sentence
 }
 
 // citeRules returns where the rules appear in the literature, such as "Phase 1(b)" and "Paxos Made Simple §2.2".
@@ -196,11 +204,14 @@ func firstProtocolRule(applied []appliedRule) string {
 	return ""
 }
 
-// dropRepeats removes the first sentence of an action if an earlier one starts with it too, as when
-// each role of a host reports that the host crashes.
-func dropRepeats(action string, earlier []string) string {
-	first, rest, found := strings.Cut(action, ". ")
-	if found && !slices.Contains(earlier, action) && slices.ContainsFunc(earlier, func(e string) bool { return strings.HasPrefix(e, first+".") }) {
+// dropRepeats removes an action that repeats an earlier one, or its first sentence if an earlier one starts with that
+// too, as when each role of a host reports that the host crashes.
+func dropRepeats(action ranked.Text, earlier []string) ranked.Text {
+	first, rest := action.CutFirst()
+	switch {
+	case slices.Contains(earlier, action.String()):
+		return nil
+	case len(rest) > 0 && slices.ContainsFunc(earlier, func(e string) bool { return strings.HasPrefix(e, first) }):
 		return rest
 	}
 	return action

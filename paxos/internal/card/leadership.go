@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
@@ -63,16 +64,16 @@ func (l Leadership) Describe(r *progress.Report) {
 
 // addStaleLeaders extends a sentence such as "S2 and S3 are a majority, and can elect a leader." with a warning for
 // each stale leader, such as "S1 still acts as leader, but cannot commit new entries."
-func (l Leadership) addStaleLeaders(whoCanLead string) string {
+func (l Leadership) addStaleLeaders(whoCanLead string) ranked.Text {
 	warnings := l.describeStaleLeaders()
 
 	// The warnings are the main news if a leader has lost its majority and has no successor yet.
 	hasLostMajority := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads && !c.hasMajority() })
 	hasSuccessor := slices.ContainsFunc(l.Contenders, Contender.CanCommit)
 	if hasLostMajority && !hasSuccessor {
-		return strings.Join(append(warnings, whoCanLead), " ")
+		return ranked.New(ranked.Quorum, warnings...).Add(ranked.Reason, whoCanLead)
 	}
-	return strings.Join(append([]string{whoCanLead}, warnings...), " ")
+	return ranked.New(ranked.Reason, whoCanLead).Add(ranked.Quorum, warnings...)
 }
 
 // canStillCommit reports whether wait is for the acks of a log entry, and enough of them can still arrive.
@@ -82,17 +83,17 @@ func canStillCommit(wait progress.Wait) bool {
 }
 
 // describeNoMajority returns the shortfall of the server that is closest to a majority.
-func (l Leadership) describeNoMajority() string {
+func (l Leadership) describeNoMajority() ranked.Text {
 	if len(l.Contenders) == 0 {
-		return "No server is running."
+		return ranked.New(ranked.Quorum, "No server is running.")
 	}
 
 	best := slices.MaxFunc(l.Contenders, func(a, b Contender) int { return a.Reached.Size() - b.Reached.Size() })
 	lack := findShortfall(l.World, best.ID, l.Members, best.Voters)
 	if lack.Asker != "" {
-		return "No server reaches a majority. " + lack.ForCluster()
+		return ranked.Join(ranked.New(ranked.Quorum, "No server reaches a majority."), lack.ForCluster())
 	}
-	return lack.String()
+	return lack.Explain()
 }
 
 // findViableLeaders returns the leader that can commit, or else the servers that could be elected, with a

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
+	"synod/internal/ranked"
 	"synod/ui/show"
 )
 
@@ -36,8 +37,8 @@ func buildStory(account show.Account, m Moment) Story {
 	}
 
 	narration := s.Account.Sentence
-	faultEffect, otherEvents := splitFaultEffect(&s.Account)
-	s.Events = otherEvents
+	faultEffect := s.Effect.String()
+	s.Events = slices.DeleteFunc(s.BesideWhy(), func(e show.Event) bool { return e.Kind == show.Blocked }) // faultEffect has its text
 
 	// Most moments only repeat the step's narration. A violation, or a headline by the protocol, adds to it.
 	hasOwnCaption := m.Headline != "" && (m.IsDeclared || m.Kind == Violation)
@@ -47,7 +48,8 @@ func buildStory(account show.Account, m Moment) Story {
 	case faultEffect != "":
 		s.Headline, s.Reason = FaultHeadline(narration), faultEffect
 	default:
-		s.Headline, s.Reason = SplitNarration(narration)
+		headline, reason := SplitNarration(narration)
+		s.Headline, s.Reason = headline, reason.String()
 	}
 
 	alreadySaid := s.Caption()
@@ -56,27 +58,13 @@ func buildStory(account show.Account, m Moment) Story {
 	return s
 }
 
-// splitFaultEffect returns what a step's fault means for the cluster, or "", and the events to list separately. An
-// account has that effect as a Blocked event if the fault blocks the cluster, and otherwise as its Consequence.
-func splitFaultEffect(account *show.Account) (effect string, otherEvents []show.Event) {
-	isBlocked := func(e show.Event) bool { return e.Kind == show.Blocked }
-	effect = account.Consequence
-	if i := slices.IndexFunc(account.Events, isBlocked); i >= 0 {
-		effect = account.Events[i].Text
-	}
-
-	events := account.BesideWhy() // all except those that the step's reason already describes
-	return effect, slices.DeleteFunc(events, isBlocked)
-}
-
 // Caption returns the headline and its reason.
 func (s *Story) Caption() string { return strings.TrimSpace(s.Headline + " " + s.Reason) }
 
 // SplitNarration divides the narration of an ordinary step into a headline, which is its first sentence, and a
 // reason.
-func SplitNarration(s show.Sentence) (headline, reason string) {
-	headline, rest := cutSentence(s.Lead)
-	return headline, strings.TrimSpace(rest + " " + s.Rest)
+func SplitNarration(s show.Sentence) (headline string, reason ranked.Text) {
+	return ranked.Join(s.Ranked()).CutFirst()
 }
 
 // omitSaid joins the sentences of the texts, except those that occur in said.
