@@ -97,7 +97,16 @@ func paginateCaption(v *View, w, h int) [][]line {
 	if v.Running { // no key turns a page
 		pages = len(start.full) + 1
 	}
-	return layOut(ranked.Join(content.blockage, content.reason).Fit(func(kept ranked.Text) bool { return len(layOut(kept)) <= pages }))
+
+	// Counting cells is much cheaper than a layout, and rules out most texts that are too long.
+	freeRows := (pages-len(start.full))*h - len(start.page)
+	if endsWithLongHeadline {
+		freeRows++
+	}
+	fits := func(kept ranked.Text) bool {
+		return canvas.Width(kept.String()) <= freeRows*(w+1) && len(layOut(kept)) <= pages
+	}
+	return layOut(ranked.Join(content.blockage, content.reason).Fit(fits))
 }
 
 // paginator breaks paragraphs into pages of w by h cells, between sentences.
@@ -118,6 +127,13 @@ func (p *paginator) fillPage(paragraph line) (rest string) { return p.fillUpTo(s
 
 func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest string) {
 	text := paragraph.text
+	if len(text) <= p.w*p.h { // most texts fit whole, and need no search for gaps
+		if lines := wrapLine(paragraph, p.w, true); len(p.page)+len(lines) <= p.h {
+			p.page = append(p.page, lines...)
+			return ""
+		}
+	}
+
 	gaps := append(boundary.FindAllStringIndex(text, p.w*p.h), []int{len(text), len(text)})
 	var fitting []line
 	rest = text
