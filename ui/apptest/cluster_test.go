@@ -278,7 +278,7 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 
 func TestModelCheckerAnswersAboutRunningCluster(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "paxos learners=0 -prepare-first", Options{}))
-	p.press("n", "1", "enter", "n", "2", "enter").pressAndWait("w").expect("‖ paused", "YES").expectWrapped("enter steps through it")
+	p.press("n", "1", "enter", "n", "2", "enter").pressAndWait("w").expect("‖ paused", "Safety fails").expectWrapped("enter steps through it")
 	p.press("enter").pressUntil("right", "✗ ")
 }
 

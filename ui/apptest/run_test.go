@@ -180,7 +180,7 @@ func TestUnknownProtocolIsFullyDisplayed(t *testing.T) {
 	p.expect("A lock", "rule off: one-holder", "c1 calls lock()")
 	p.press("enter").expect("c1's ask reaches K").press("enter").expect("★ granted to c1")
 	p.press("p").expect("held by c1").press("esc")
-	p.pressAndWait("w").expect("YES, counterexample in 2 steps").press("enter", "right", "right").expect("✗ ‘one holder’ violated")
+	p.pressAndWait("w").expect("A run of 2 steps from here violates").press("enter", "right", "right").expect("✗ ‘one holder’ violated")
 }
 
 func TestPlayingFollowsSpeedAndStopsAtQuestion(t *testing.T) {

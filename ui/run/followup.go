@@ -70,6 +70,12 @@ func (s *Session) LearnMore(f Further) string {
 	msg := f.describe(query.question)
 	if foundWithLooserBounds := f.result.Looser.On; len(foundWithLooserBounds) > 0 {
 		s.offerRun(query, foundWithLooserBounds[0])
+		return msg
+	}
+
+	// The verdict stays, and so must its notes, which the message replaces.
+	if msg != "" && query.isAboutInvariants() {
+		msg = strings.Join(query.answer.More, " ") + " " + msg
 	}
 	return msg
 }

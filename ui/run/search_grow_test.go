@@ -61,7 +61,7 @@ func TestUnfinishedQuestionSaysWhatWasTried(t *testing.T) {
 }
 
 func TestSecondCheckSearchesOnWithoutABudget(t *testing.T) {
-	c := play(t, "paxos -adopt-highest-vote", 1)
+	c := play(t, "paxos quorum1=1", 1)
 	search, _ := c.CanBreak()
 	c.Asked.cancel() // stands for a budget that is spent
 	if answer, _, err := c.Learn(search()); err != nil || !strings.HasSuffix(answer.Short, msgSearchOn) {
@@ -115,10 +115,14 @@ func TestCheckWritesAgainIfFinishedWriteIsEverywhere(t *testing.T) {
 func TestVerdictSaysWhatWasTried(t *testing.T) {
 	const tried = "Searched from step 0, with put(lunch, pear), get(lunch). No run tested 'failed means failed'."
 	for settings, want := range map[string]string{
-		"quorum nodes=4":                tried,
-		"quorum -hints-are-no-replicas": tried + " The scenario hint-is-no-replica shows why safety needs hints-are-no-replicas.",
+		"quorum nodes=4": tried,
+		"quorum nodes=2 n=2 -hints-are-no-replicas": tried + " The scenario hint-is-no-replica shows why safety needs hints-are-no-replicas.",
 	} {
-		answer, notes := play(t, settings, 1).answerSafetyCheck()
+		c := play(t, settings, 1)
+		answer, notes := c.answerSafetyCheck()
+		if c.OffersElsewhere() { // the verdict comes second
+			answer, notes = c.answerSafetyCheck()
+		}
 		isComplete := strings.HasPrefix(answer.Short, "No: they hold") && strings.HasSuffix(answer.Short, "(put, get) and 1 crash.")
 		if got := strings.Join(notes, " "); !isComplete || got != want {
 			t.Errorf("%s: got %q with the notes %q, want a verdict on a put and a get with %q", settings, answer.Short, got, want)
@@ -128,7 +132,7 @@ func TestVerdictSaysWhatWasTried(t *testing.T) {
 
 func TestScenarioCheckFindsWhatARuleProtects(t *testing.T) {
 	c := openText(t, "synod: 1\nprotocol: paxos\noff: [quorum-of-votes]\nabout: AGREE\nmenu:\n  calls: [P1 propose pear]\n---\n")
-	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Question, "learned is chosen") || !c.OffersWalk() {
+	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Short, "learned is chosen") || !c.OffersWalk() {
 		t.Errorf("got %q %q, want a counterexample to 'learned is chosen'", answer.Question, answer.Short)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/playback/ruleoff"
 	"synod/ui/show"
 )
 
@@ -283,24 +284,7 @@ func (s *Session) replayStep(w *engine.World, p *timeline.Point) (step *engine.S
 		if s.outlines == nil || len(s.outlines) > maxReplaySteps {
 			s.outlines = map[*timeline.Point]string{}
 		}
-		s.outlines[p] = outlineOf(p.Explain())
+		s.outlines[p] = ruleoff.Outline(p.Explain())
 	}
-	return step, c == p.Choice && outlineOf(step) == s.outlines[p]
-}
-
-// outlineOf summarizes a step's effects, for comparing runs: the results returned, the fields changed and the messages
-// sent. It leaves out the narration, since toggling a rule may change only the wording. It returns "" for nil.
-func outlineOf(step *engine.Step) string {
-	if step == nil {
-		return ""
-	}
-
-	lines := show.Outcomes(step.From, step.World())
-	for _, change := range show.Changes(step) {
-		lines = append(lines, string(change.Node)+" "+change.Field.ID+" "+change.Field.Text)
-	}
-	for _, m := range step.Sent {
-		lines = append(lines, m.Line())
-	}
-	return strings.Join(lines, "\n")
+	return step, c == p.Choice && ruleoff.Outline(step) == s.outlines[p]
 }

@@ -21,6 +21,7 @@ const (
 	failed
 	waiting
 	ran
+	broken // the step differs because a switch of the line is off
 )
 
 // Page is a listing with the marks of one step.
@@ -47,6 +48,18 @@ func (l *Listing) At(step *engine.Step) *Page {
 		p.addSwitches()
 	}
 	return p
+}
+
+// MarkBroken marks the line at which the step goes wrong because a switch is off. Of several lines with that switch, it
+// prefers those that the step has used.
+func (p *Page) MarkBroken(rule string) {
+	isUsed := func(r row) bool { return slices.Contains(r.off, rule) && r.mark != unmarked }
+	hasUsedLine := slices.ContainsFunc(p.rows, isUsed)
+	for i, r := range p.rows {
+		if isUsed(r) || (!hasUsedLine && slices.Contains(r.off, rule)) {
+			p.rows[i].mark = broken
+		}
+	}
 }
 
 // markLines marks the lines of the step, and returns the rules that it has applied elsewhere.

@@ -78,7 +78,7 @@ func (p *plan) planSelectedLine(in *situation) algorithmKeys {
 	}
 
 	stop := in.run.SelectedLine()
-	isInterrupted := in.pickerRows > 0 || in.isExport || in.run.OffersFoundRun()
+	isInterrupted := in.pickerRows > 0 || in.isExport || in.run.Inquiry() != nil
 	if isInterrupted || !p.algorithmPage(in.run).Has(stop) {
 		if !in.run.Listing().HasSwitches() {
 			return nothingToSwitch
@@ -100,10 +100,10 @@ func (p *plan) planSelectedLine(in *situation) algorithmKeys {
 }
 
 // replaceNotesByCaption drops the author's notes from the text, so that it describes the step whose lines are marked.
-// The notes stay if their script has asked for the algorithm, and where they lead up to a question.
+// The notes stay if their script has asked for the algorithm or is the model checker's, and where they lead up to a question.
 func (p *plan) replaceNotesByCaption(in *situation) {
 	v := &p.view
-	isAskedByUser := p.showsAlgorithm() && in.scriptedLines == ""
+	isAskedByUser := p.showsAlgorithm() && in.scriptedLines == "" && !in.onFoundRun
 	if !isAskedByUser || !p.isStandard() || v.ForViewer || v.Step == nil || runview.HidesReasons(v) {
 		return
 	}
@@ -121,6 +121,7 @@ func (f *frame) drawAlgorithm(c *canvas.Canvas, v *pane.View) {
 // selectLine selects a line of the algorithm. The run pauses, because a selection lasts only until the next step.
 func (s *Screen) selectLine(stop algorithm.Stop) tea.Cmd {
 	s.clearStatusAndPause()
+	s.run.DropCheckerQuery() // its text would hide the note on the line
 	s.run.SelectLine(stop)
 	return nil
 }
@@ -188,7 +189,7 @@ func placeForSelectedLine(b keymap.Binding, state algorithmKeys) keymap.Binding 
 	case b.Action == "take" && state == switchOffSelected:
 		return b.InFooter(slotPlay).WithFooterWord("switch on")
 	case b.Action == "check" && state == switchOffSelected:
-		return b.InFooter(slotStep).WithFooterWord("find a violation")
+		return b.InFooter(slotStep).WithFooterWord("what goes wrong")
 	case b.Action == "select":
 		return b.InFooter(slotCrash).WithFooterPartner("select above").WithFooterWord("select")
 	case b.Action == "close":

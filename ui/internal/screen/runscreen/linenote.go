@@ -53,7 +53,7 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 		remarks = append(remarks, "only lines with a dot have a switch")
 	}
 	if rule := note.Switch; rule != nil {
-		text = append(text, widget.Paragraph{Text: "Without " + rule.ID + ": " + rule.Off})
+		without := rule.Off
 		if note.Count > 1 {
 			remarks = append(remarks, fmt.Sprintf("switch %d of %d", note.Nth, note.Count))
 		}
@@ -61,7 +61,13 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 			var effect string
 			effect, extras = describeSwitching(r, note)
 			remarks = append(remarks, effect)
+
+			if rule.Breaks != "" { // what goes wrong matters more than how
+				without = rule.Breaks + "."
+				extras = append(extras, widget.Paragraph{Text: "If off: " + rule.Off})
+			}
 		}
+		text = append(text, widget.Paragraph{Text: "Without " + rule.ID + ": " + without})
 	}
 
 	remarks = slices.DeleteFunc(remarks, func(s string) bool { return s == "" })
@@ -83,10 +89,6 @@ func describeSwitching(r *runview.Run, note *algorithm.Note) (effect string, mor
 		if flipped.Step != nil {
 			more = append(more, widget.Paragraph{Text: "Switched: " + prose.FirstSentences(show.Step(flipped.Step).Did, maxTextWidth)})
 		}
-	}
-
-	if breaks := note.Switch.Breaks; breaks != "" {
-		more = append(more, widget.Paragraph{Text: "What goes wrong: " + breaks + "."})
 	}
 	return effect, more
 }

@@ -4,6 +4,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/algorithm"
+	"synod/ui/internal/playback/ruleoff"
 	"synod/ui/pane"
 	"synod/ui/run"
 )
@@ -60,6 +61,9 @@ func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
 	if a.page == nil || a.step != step || a.excerpt != argument {
 		rules, _ := algorithm.CutShow(argument)
 		a.page = listing.Excerpt(rules).At(step)
+		if step != nil {
+			a.page.MarkBroken(ruleoff.MissingRule(v.Point))
+		}
 		a.step, a.excerpt, a.layout = step, argument, nil
 	}
 	return a.page

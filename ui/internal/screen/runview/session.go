@@ -39,3 +39,9 @@ func (r *Run) OriginalScript() *script.Script { return r.First() }
 
 // LastScriptedUpToCursor returns the point at which the run left its script, or the cursor if it has not left it.
 func (r *Run) LastScriptedUpToCursor() *timeline.Point { return r.Left() }
+
+// DropCheckerQuery cancels the model checker's search, or removes its answer.
+func (r *Run) DropCheckerQuery() {
+	r.Forget()
+	r.Asked = nil
+}

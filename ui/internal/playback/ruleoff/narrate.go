@@ -1,0 +1,149 @@
+package ruleoff
+
+import (
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/ui/ask"
+	"synod/ui/internal/playback/explain"
+	"synod/ui/show"
+)
+
+// maxAnswerLength is the length of a question and its answer that fit three lines of 80 columns, together with the
+// key that steps through the run.
+const maxAnswerLength = 195
+
+// Ask returns the question about some rules.
+func Ask(rules []string) string { return "What goes wrong without " + prose.List(rules) + "?" }
+
+// Describe returns a question and its answer: what the rules protect, and where the run starts. If the failure does not
+// depend on all the rules that were asked about, the question names only those on which it does.
+func (f *Failure) Describe(asked []string) (question, answer string) {
+	run := "A run of " + show.Steps(len(f.Steps)) + " " + [...]string{
+		Here:           "from here",
+		Beginning:      "from the beginning",
+		DefaultCluster: "in another cluster, with the default settings,",
+		Scenario:       "in another cluster",
+	}[f.Origin]
+
+	if f.Violated == nil {
+		return Ask(f.Rules), "Progress fails, but not safety. " + f.witness.Remark + " " + run + " shows it"
+	}
+	run += " violates '" + f.Violated.Name + "'"
+	if f.Rules == nil {
+		return Ask(asked), "Not shown, because this cluster fails anyway. " + run
+	}
+
+	question = Ask(f.Rules)
+	if remark := f.witness.Remark; remark != "" {
+		return question, "Safety fails. " + remark + " " + run
+	}
+	answer = "Safety fails. " + run
+	if withReason := answer + ": " + f.describeViolation(); len(question)+len(withReason) <= maxAnswerLength {
+		return question, withReason
+	}
+	return question, answer
+}
+
+// describeViolation returns the first sentence of the reason for the violation, with the names on the screen.
+func (f *Failure) describeViolation() string {
+	_, why := ask.Violated(f.end, f.Violated)
+	why = show.OnScreenIn(f.end.World, explain.SimplifyViolation(why, f.end.World.History()))
+	why, _, _ = strings.Cut(why, ". ")
+	return show.Clean(why)
+}
+
+// causeMark names the step in which a missing rule first shows. That rule is the last that the header switches off.
+const causeMark = "missing-rule"
+
+// MissingRule returns the rule whose absence shows in the step to a point of a failure's script, or "".
+func MissingRule(at *timeline.Point) string {
+	if off := at.State().System().Config().Off; at.Name == causeMark && len(off) > 0 {
+		return off[len(off)-1]
+	}
+	return ""
+}
+
+// ShowsMissingRule reports whether a script is that of a failure for which a rule is to blame.
+func ShowsMissingRule(s *script.Script) bool {
+	return slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Kind == script.Mark && e.Text == causeMark })
+}
+
+// Script returns the run with its narration. It includes the user's steps, so it should be opened after f.Shared.
+func (f *Failure) Script() *script.Script {
+	s := &script.Script{Head: f.head}
+	isBlamed := func(rule string) bool { return slices.Contains(f.Rules, rule) }
+	s.Head.Config.Off = append(slices.DeleteFunc(slices.Clone(f.head.Config.Off), isBlamed), f.Rules...)
+
+	add := func(e script.Entry) {
+		e.Line = len(s.Entries) + 1
+		s.Entries = append(s.Entries, e)
+	}
+
+	for _, p := range f.end.Line() {
+		if p.Step > 0 {
+			add(script.Entry{Kind: script.Choose, Choice: p.Choice})
+		}
+		if f.isCause(p) {
+			add(script.Entry{Kind: script.Mark, Text: causeMark})
+		}
+		for _, note := range f.listNotes(p) {
+			add(script.Entry{Kind: script.Narrate, Text: note})
+		}
+	}
+	return s
+}
+
+func (f *Failure) mainRule() string { return f.Rules[len(f.Rules)-1] }
+
+func (f *Failure) isCause(p *timeline.Point) bool { return f.Rules != nil && p.Step == f.cause.step }
+
+// listNotes returns the narration after the step to p. Where there is none, the screen shows its usual caption.
+func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
+	if f.isCause(p) && f.cause.withRule != nil {
+		notes = f.contrast(p)
+	}
+	notes = append(notes, f.notes[p.Step]...)
+
+	if p.Step == f.Shared && f.Rules != nil {
+		if notes == nil {
+			notes = []string{f.describeSwitch()}
+		}
+		notes[len(notes)-1] += " The missing rule first shows in step " + prose.Number(f.cause.step) + ". {forward} goes on."
+	}
+	if p == f.end && notes == nil && f.Rules != nil && f.Violated != nil {
+		notes = []string{"With " + prose.List(f.Rules) + ", these steps do not lead to that."}
+	}
+	return notes
+}
+
+// contrast returns the notes on what the step to p does without the rule, and what it would do with it. Of the sentences
+// that both accounts have, they keep only the first, which says who acts.
+func (f *Failure) contrast(p *timeline.Point) []string {
+	without, with := listSentences(p.Explain()), listSentences(f.cause.withRule)
+	if slices.Equal(without, with) {
+		return []string{strings.Join(without, "") + f.describeSwitch()}
+	}
+
+	describe := func(own, other []string) string {
+		isShared := func(sentence string) bool { return slices.Contains(other, sentence) }
+		rest := slices.DeleteFunc(slices.Clone(own[1:]), isShared)
+		return strings.TrimSpace(own[0] + strings.Join(rest, ""))
+	}
+	return []string{"Without the rule: " + describe(without, with), "With the rule: " + describe(with, without)}
+}
+
+// listSentences returns the sentences about a step, each with a space after it.
+func listSentences(step *engine.Step) []string {
+	return strings.SplitAfter(show.Step(step).Did+" ", ". ")
+}
+
+// describeSwitch says what the protocol does while the rule is off.
+func (f *Failure) describeSwitch() string {
+	rule := f.end.World.Protocol().Rule(f.mainRule())
+	return "Without " + rule.ID + ": " + rule.Off
+}

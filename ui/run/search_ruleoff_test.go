@@ -1,0 +1,172 @@
+package run
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/engine/explore"
+	"synod/engine/script"
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/ask"
+	"synod/ui/internal/playback/guarantee"
+	"synod/ui/show"
+)
+
+// listSwitchesOfListings returns "PROTOCOL -RULE" for each switch of each protocol that has pseudocode.
+func listSwitchesOfListings(t testing.TB) (clusters []string) {
+	hasListing := func(n engine.NodeSpec) bool {
+		_, ok := n.Node.(interface{ Algorithm() string })
+		return ok
+	}
+	for _, p := range presets.Protocols() {
+		if p.Outside || !slices.ContainsFunc(play(t, p.Name, 1).Time.Start().World.System().Nodes(), hasListing) {
+			continue
+		}
+		for _, rule := range p.Switches() {
+			clusters = append(clusters, p.Name+" -"+rule)
+		}
+	}
+	return clusters
+}
+
+func hasSucceeded(op *engine.Op) bool { return op.Outcome == engine.OK }
+
+// finishRequest lets the cluster run until a request has succeeded, even if it violates an invariant on the way.
+func (c cluster) finishRequest() cluster {
+	c.t.Helper()
+	for range 600 {
+		if slices.ContainsFunc(c.Time.Cursor().World.History().Ops(), hasSucceeded) {
+			return c
+		}
+		c.Advance(100 * time.Millisecond)
+	}
+	c.t.Fatal("no request has succeeded")
+	return c
+}
+
+func followToEnd(t testing.TB, source *script.Script) cluster {
+	c := openScript(t, source)
+	for c.Player.Upcoming() != nil {
+		c.Follow()
+	}
+	return c
+}
+
+// canAnswerRequest reports whether a pending request can succeed without another fault or a repair.
+func (c cluster) canAnswerRequest() bool {
+	w := c.Time.Cursor().World
+	start, err := ask.From(w, engine.Menu{NoRepair: true, Bounds: []engine.Bound{{Limit: "ballots", N: 4}}}, engine.Bag)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	isAnswered := func(w *engine.World) (bool, error) { return slices.ContainsFunc(w.History().Ops(), hasSucceeded), nil }
+	r, err := explore.Search(c.t.Context(), start, explore.Options{Goal: isAnswered})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return r.Found
+}
+
+// expectRuleIsNeeded checks that w offers a run which fails as its answer says, and does not with the rule on.
+func (c cluster) expectRuleIsNeeded(rule string) {
+	t, askedAt := c.t, c.Time.Cursor()
+	answer, _ := c.answerSafetyCheck()
+	if !c.OffersElsewhere() || c.Time.Cursor() != askedAt || len(answer.Statement) > 200 {
+		t.Fatalf("got %q at step %d, want three lines and a run at step %d", answer.Statement, c.Time.Cursor().Step, askedAt.Step)
+	}
+
+	without := followToEnd(t, c.TakeElsewhere().Script)
+	sys := without.Time.Cursor().World.System()
+	for _, off := range sys.Config().Off {
+		if !strings.Contains(answer.Statement, off) {
+			t.Errorf("got %q, want it to name %s, which is off in its run", answer.Statement, off)
+		}
+	}
+	variant, err := without.Under(script.Flipped(sys.Config(), rule), presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	with := followToEnd(t, variant.Script)
+
+	violations := show.Violations(without.Time.Cursor())
+	if strings.HasPrefix(answer.Short, "Progress fails") {
+		if len(violations) > 0 || without.canAnswerRequest() || !with.canAnswerRequest() {
+			t.Errorf("%q: want a safe run that is stuck only without the rule", answer.Short)
+		}
+		return
+	}
+
+	named := slices.IndexFunc(sys.Properties(), func(p engine.Property) bool { return strings.Contains(answer.Short, "violates '"+p.Name+"'") })
+	if !slices.Contains(violations, named) || slices.Contains(show.Violations(with.Time.Cursor()), named) {
+		t.Fatalf("%q: got the violations %v after %d steps, want %d, and only without the rule", answer.Short, violations, without.Time.Cursor().Step, named)
+	}
+	declaresHarm := sys.Protocol().Name != "multi-paxos"
+	if declaresHarm && !guarantee.IsHarm(sys, &sys.Properties()[named]) {
+		t.Errorf("got %q, want harm", answer.Short)
+	}
+}
+
+//synod:release
+func TestEverySwitchLeadsToAFailingRun(t *testing.T) {
+	clusters := []string{"paxos -retry", "paxos -persist-promise"}
+	if testenv.Long() {
+		clusters = listSwitchesOfListings(t)
+	}
+	for _, settings := range clusters {
+		_, rule, _ := strings.Cut(settings, " -")
+		t.Run(settings+" at the start", func(t *testing.T) { play(t, settings, 1).expectRuleIsNeeded(rule) })
+		t.Run(settings+" after a request", func(t *testing.T) { play(t, settings, 1).finishRequest().expectRuleIsNeeded(rule) })
+	}
+}
+
+func TestAnswerSaysWhereARuleMatters(t *testing.T) {
+	for _, row := range testenv.Sample(t, [][2]string{
+		{"quorum -unknown-is-not-failed", "from here violates 'failed means failed'"},
+		{"paxos -prepare-first", "from the beginning violates 'agreement'"},
+		{"paxos -unique-ballots", "(answer=or-equal). A run of 14 steps in another cluster"},
+		{"paxos -unique-ballots answer=or-equal", "from the beginning"},
+		{"paxos -count-once acceptors=1", "in another cluster, with the default settings,"},
+		{"paxos -persist-promise acceptors=1 proposers=1", "in another cluster violates 'agreement'"},
+		{"paxos -retry -prepare-first", "What goes wrong without prepare-first?"},
+		{"paxos -prepare-first -retry", "What goes wrong without retry?"},
+		{"quorum r=1 w=1 -hints-are-no-replicas", "(stand-in=hint)"}, // its own stale reads are not the rule's fault
+	}, 3) {
+		if answer, _ := play(t, row[0], 1).finishRequest().answerSafetyCheck(); !strings.Contains(answer.Statement, row[1]) {
+			t.Errorf("%s: got %q, want %q", row[0], answer.Statement, row[1])
+		}
+	}
+}
+
+func TestFileWithCheckKeepsItsQuestion(t *testing.T) {
+	c := openText(t, "synod: 1\nprotocol: paxos\noff: [retry]\ncheck:\n  calls: [P1 propose pear]\nabout: VALID\n---\n")
+	answer, notes := c.answerSafetyCheck()
+	if !strings.HasPrefix(answer.Short, "No: it holds") || !slices.Contains(notes, "The scenario no-retry shows why progress needs retry.") {
+		t.Errorf("got %q with %q, want No and the rule's scenario", answer.Short, notes)
+	}
+}
+
+// BenchmarkRuleOff measures w after a finished request, for each switch of Paxos and the store. The targets are
+// five seconds for the slowest and two for the median.
+func BenchmarkRuleOff(b *testing.B) {
+	var times []time.Duration
+	for b.Loop() {
+		for _, protocol := range []string{"paxos", "quorum"} {
+			for _, rule := range presets.Protocols().Find(protocol).Switches() {
+				c := play(b, protocol+" -"+rule, 1).finishRequest()
+				began := time.Now()
+				if answer, _ := c.answerSafetyCheck(); !c.OffersElsewhere() {
+					b.Errorf("%s: got %q, want a run", rule, answer.Short)
+				}
+				times = append(times, time.Since(began))
+			}
+		}
+	}
+
+	slices.Sort(times)
+	b.ReportMetric(float64(times[len(times)/2].Milliseconds()), "median-ms")
+	b.ReportMetric(float64(slices.Max(times).Milliseconds()), "slowest-ms")
+}
