@@ -61,6 +61,8 @@ type Rule struct {
 	// Corrected, if not 0, is the EncodingVersion that introduced the rule as a correction. An older
 	// recording may differ from a step that applies the rule, and is strictly compared up to there.
 	Corrected int
+	// Formerly is a clause on what happened before that correction, for the notice in an older recording.
+	Formerly string
 	// Instead lists the rule's variants in reverse order of declaration. If several apply to a
 	// field, the one declared first wins.
 	Instead *Instead
@@ -162,7 +164,7 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 
 // ParseRules parses a catalogue of rules. Each rule starts with a line "[id]", or "[id switch]" if
 // it can be switched off, followed by lines "field: text". The fields are name, phase, source, args,
-// did, why, decision, refusal, compared, headline, reason, mark, off, breaks, holds, stays and corrected;
+// did, why, decision, refusal, compared, headline, reason, mark, off, breaks, holds, stays, corrected and formerly;
 // see [Rule]. "field without a b: text" is a variant for when a or b is switched off. An indented
 // line continues the previous one, and # starts a comment line.
 //
@@ -244,6 +246,8 @@ func (r *Rule) fieldByName(name string) *string {
 	switch name {
 	case "name":
 		return &r.Name
+	case "formerly":
+		return &r.Formerly
 	case "phase":
 		return &r.Phase
 	case "source":

@@ -50,8 +50,20 @@ func playRecording(t *testing.T, text string) (p *script.Player, notices string)
 
 func TestRecordingOfATimestampTiePlaysOnAndSaysSo(t *testing.T) {
 	_, notices := playRecording(t, tieRecording)
-	if want := "step 6: a rule was corrected after this was recorded (tombstone-wins-tie)"; !strings.Contains(notices, want) {
+	want := "step 6: a rule was corrected after this was recorded (tombstone-wins-tie), so the run differs from here on; " +
+		"formerly, a value could win against a delete with the same timestamp"
+	if !strings.Contains(notices, want) {
 		t.Errorf("notices = %q, want %q", notices, want)
+	}
+}
+
+func TestCorrectedRulesSayWhatWasWrong(t *testing.T) {
+	for _, p := range presets.Protocols() {
+		for _, rule := range p.Rules {
+			if (rule.Corrected > 0) != (rule.Formerly != "") {
+				t.Errorf("%s [%s]: got only one of 'corrected:' and 'formerly:', want both", p.Name, rule.ID)
+			}
+		}
 	}
 }
 

@@ -311,9 +311,12 @@ func (p *Player) checkFingerprint(e *Entry, q *timeline.Point, ev *Event) error 
 func (p *Player) reportDivergence(e *Entry, q *timeline.Point, ev *Event) error {
 	got := q.World.Fingerprint()
 	switch rule := p.findCorrectedRule(q); {
-	case rule != "":
+	case rule != nil:
 		p.corrected = true
-		ev.Notice = fmt.Sprintf("line %d, step %d: a rule was corrected after this was recorded (%s), so the run differs from here on", e.Line, q.Step, rule)
+		ev.Notice = fmt.Sprintf("line %d, step %d: a rule was corrected after this was recorded (%s), so the run differs from here on", e.Line, q.Step, rule.ID)
+		if rule.Formerly != "" {
+			ev.Notice += "; formerly, " + rule.Formerly
+		}
 	case p.isOutdated():
 		ev.Notice = fmt.Sprintf("line %d, step %d: a rule was corrected after this was recorded, so the run differs from here on", e.Line, q.Step)
 	case p.script.GoOn:
@@ -325,17 +328,17 @@ func (p *Player) reportDivergence(e *Entry, q *timeline.Point, ev *Event) error 
 	return nil
 }
 
-// findCorrectedRule returns the ID of a rule that the step to q applies and that was corrected after
-// the file was recorded, or "".
-func (p *Player) findCorrectedRule(q *timeline.Point) string {
+// findCorrectedRule returns a rule that the step to q applies and that was corrected after
+// the file was recorded, or nil.
+func (p *Player) findCorrectedRule(q *timeline.Point) *engine.Rule {
 	if step := q.Explain(); step != nil {
 		for _, why := range step.Whys {
 			if rule := q.World.System().Protocol().Rule(why.Rule); rule != nil && rule.Corrected > p.script.Head.Encoding {
-				return rule.ID
+				return rule
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // firstTrackedEncoding is the encoding after which every correction is declared in Rule.Corrected.
