@@ -219,18 +219,20 @@ func (s *settings) describeCoordinators(w *engine.World, v view, k keyCapacity, 
 	lacksOnlyClients := !slices.ContainsFunc(unusable, func(id engine.NodeID) bool {
 		return s.isReachableByClient(w, id) || s.shortfallAt(w, v, id, k.write) != nil || s.shortfallAt(w, v, id, k.read) != nil
 	})
+	servingNothing := without(without(unusable, readers), writers)
+
 	rank := ranked.Forecast
 	text := "Reads and writes" + s.nameKey(v, "of", k.key) + " can reach a quorum via " + listNames(usable)
 	switch {
 	case usable == nil:
 		rank = ranked.Quorum
 		text = "No one node can reach both a read and a write quorum" + s.nameKey(v, "for", k.key) + "."
-	case unusable == nil:
+	case len(servingNothing) == 0:
 		text += "."
 	case lacksOnlyClients:
 		text += ". No client reaches " + listNames(unusable) + "."
 	default:
-		text += ", but not via " + listNames(unusable) + "."
+		text += ", but not via " + listNames(servingNothing) + "."
 	}
 	onlyReads := describePartialService(w, without(readers, usable), "reads")
 	onlyWrites := describePartialService(w, without(writers, usable), "writes")

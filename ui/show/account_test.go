@@ -42,7 +42,7 @@ func TestAccountListsAllOutcomes(t *testing.T) {
 		{toyProtocol(), engine.Config{}, "crash c", ""},
 		{toyProtocol(), engine.Config{}, "call a put pear\ndeliver a>c\ncrash c", "▼ lost from memory: mind pear"},
 		{toyProtocol(), engine.Config{}, "call c put fig\ncrash c lose=disk",
-			"▼ lost, disk included: mind fig | → c's put(fig) may or may not take effect (unknown outcome)"},
+			"▼ lost, disk included: mind fig | → c's put(fig) ends with an outcome that is unknown to c"},
 		{enginetest.Lock(), loose, double, "★ granted to c2 | ✗ one holder: the lock was granted to c1 and to c2"},
 		{enginetest.Lock(), loose, double + "\ndeliver K>c1", "→ c1's lock() returns locked"},
 	} {

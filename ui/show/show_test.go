@@ -182,8 +182,8 @@ func TestOutcomes(t *testing.T) {
 	for _, row := range []struct{ lines, want string }{
 		{"call c1 lock", ""},
 		{"call c1 lock\ndeliver c1>K\ndeliver K>c1", "c1's lock() returns locked"},
-		{"call c1 lock\ndeliver c1>K\ndeliver K>c1\ncall c2 lock\ncrash c2", "c2's lock() may or may not take effect (unknown outcome)"},
-		{"call c1 lock\ncrash c1", "c1's lock() may or may not take effect (unknown outcome)"},
+		{"call c1 lock\ndeliver c1>K\ndeliver K>c1\ncall c2 lock\ncrash c2", "c2's lock() ends with an outcome that is unknown to c2"},
+		{"call c1 lock\ncrash c1", "c1's lock() ends with an outcome that is unknown to c1"},
 	} {
 		s, w := playChoices(t, enginetest.Lock(), row.lines)
 		if got := strings.Join(show.Outcomes(s.From, w), "; "); got != row.want {

@@ -125,7 +125,7 @@ func (l Leadership) describeStaleLeaders() (sentences []string) {
 		case !c.hasMajority():
 			sentences = append(sentences, name+" still acts as leader, but cannot commit new entries.")
 		case c.IsOutdated:
-			sentences = append(sentences, name+" acts as leader only until it hears of a higher "+l.Epoch+".")
+			sentences = append(sentences, name+" still acts as leader, but its "+l.Epoch+" is outdated.")
 		}
 	}
 	return sentences
