@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"synod/ui/internal/solve/textbook/notation"
+	"synod/ui/internal/solve/textbook/vectors"
 )
 
 // spellingsOf maps the standard form of a problem to other ways to write it. ¶ stands for a newline.
@@ -272,6 +273,7 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 		"A1: (5, 3, 7)¶A2: (5, -, -)":         {notation.Paxos, notation.Raft},
 		"Paxos¶S1: (1, 7)¶S2: (2, 7)":         {notation.Paxos, ""},
 		"A: {A:2, B:1}¶B: {A:1, B:2}":         {notation.Vectors, ""},
+		"a = {}¶b = {}":                       {notation.Vectors, notation.Raft},
 		"N = 5¶S1: 1 1¶S2: 1":                 {notation.Raft, ""},
 		"S1: (x, 1) (y, 2)¶S2: (x, 1) (z, 3)": {notation.Raft, notation.Vectors},
 	} {
@@ -280,6 +282,25 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 			t.Errorf("%s: %v", input, err)
 		} else if got := [2]notation.Kind{p.Kind, p.Other}; got != want {
 			t.Errorf("%s: got the kind and the other %q, want %q", input, got, want)
+		}
+	}
+}
+
+func TestEmptyVectorCountsAsZeros(t *testing.T) {
+	for input, want := range map[string]vectors.Order{
+		"a = {}¶b = {}":                          vectors.Equal,
+		"Are [] and [] concurrent?":              vectors.Equal,
+		"a = []¶b = [0, 0]":                      vectors.Equal,
+		"a = [1, 0]¶b = []":                      vectors.After,
+		"{}¶{A:1}":                               vectors.Before,
+		"All begin with {}.¶a = {A:1}¶b = {B:1}": vectors.Concurrent,
+	} {
+		p, err := notation.Read(expand(input), notation.Vectors)
+		if err != nil {
+			t.Fatalf("%s: %v", input, err)
+		}
+		if got := vectors.Compare(p.Vectors.Versions[0].Vector, p.Vectors.Versions[1].Vector).Order(); got != want {
+			t.Errorf("%s: got %s, want %s", input, got, want)
 		}
 	}
 }
