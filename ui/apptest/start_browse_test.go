@@ -28,3 +28,15 @@ func TestMoreProtocolsListsTheWrongOnesLast(t *testing.T) {
 		t.Errorf("want the %d wrong protocols at the end of the menu, got:\n%s", len(wrong), p.screenText())
 	}
 }
+
+func TestBrowseDefinesATermAboveTheResults(t *testing.T) {
+	const definition = "ballot: A numbered attempt"
+	p := startScreen(t, 80, 24, Options{NoRecord: true}).click("Browse").press("/").paste("What is a ballot?").click("enter ok")
+	_, definitionRow := p.locate(definition)
+	if _, resultRow := p.locate("> First steps"); definitionRow > resultRow {
+		t.Errorf("got the definition below the first result:\n%s", p.screenText())
+	}
+
+	p.resize(48, 14).expect(definition, "> First steps").press("esc").expectNot(definition)
+	p.press("/").paste("vector clock, ballot and quorum").expectValidFrame()
+}

@@ -170,6 +170,11 @@ func TestResizeAdaptsLayout(t *testing.T) {
 	x.waitForText("too small").press("q").waitForText("ready>").requireRestored()
 }
 
+func TestListDefinesATermOnlyOnATerminal(t *testing.T) {
+	x := openTerminal(t, 80, 24).runCommand("synod list what is a ballot").waitForText("A numbered attempt", "synod open first-steps")
+	x.runCommand("synod list what is a ballot | sed -n '1s/^/first: /p'").waitForText("first: synod open first-steps")
+}
+
 func TestSuspendAndResume(t *testing.T) {
 	x := openTerminal(t, 100, 30).runCommand("synod open stale-read").waitForText("step 0 of").press("Enter").waitForText("step 1 of")
 	x.press("C-z").waitForText("Stopped").requireRestored()

@@ -91,3 +91,50 @@ func favourCore(hits []textsearch.Hit, entries []Entry) {
 		groups[h.Words] = groups[h.Words][1:]
 	}
 }
+
+// basicTerms lists the terms that a scenario or a lesson introduces. Ranking cannot find these, because it favours
+// titles, and a title names a basic term mostly where something goes wrong with it.
+var basicTerms = map[string][]string{
+	"first-steps":         {"consensus", "Paxos", "proposer", "acceptor", "ballot", "promise", "majority", "chosen", "crash"},
+	"basic-paxos":         {"Phase 1", "Phase 2", "proposal", "prepare", "accept", "accepted", "ballot number", "proposal number"},
+	"two-of-three":        {"quorum", "quorum store", "replica"},
+	"quorum-read-write":   {"coordinator", "read quorum", "write quorum", "replication factor", "N", "R", "W"},
+	"concurrent-siblings": {"version vector", "vector clock", "sibling"},
+	"log-basic":           {"Multi-Paxos"},
+	"L1":                  {"node", "client"},
+	"L2":                  {"invariant", "model checker"},
+	"L3":                  {"counterexample"},
+}
+
+// findIntroduction returns the name of the entry that introduces all the terms that a query asks about, or "".
+func findIntroduction(query string) string {
+	question := textsearch.ParseQuestion(query)
+	if len(question.Terms) == 0 {
+		return ""
+	}
+	if question.Scope != "" {
+		question.Terms = append(question.Terms, question.Scope)
+	}
+
+	for name, terms := range basicTerms {
+		isMissing := func(key string) bool {
+			return !slices.ContainsFunc(terms, func(term string) bool { return textsearch.TermKey(term) == key })
+		}
+		if !slices.ContainsFunc(question.Terms, isMissing) {
+			return name
+		}
+	}
+	return ""
+}
+
+// favourIntroduction puts the introduction first if a query asks about a basic term.
+func favourIntroduction(query string, hits []textsearch.Hit, entries []Entry) []textsearch.Hit {
+	name := findIntroduction(query)
+	index := slices.IndexFunc(entries, func(e Entry) bool { return e.Name == name })
+	if index < 0 {
+		return hits
+	}
+
+	hits = slices.DeleteFunc(hits, func(h textsearch.Hit) bool { return h.Index == index })
+	return slices.Insert(hits, 0, textsearch.Hit{Index: index, Score: 1})
+}

@@ -54,13 +54,14 @@ func ScenarioCommand(name string) string {
 }
 
 // Search returns the entries that match a query or come near, the best first. An entry that the query names exactly
-// is the best. Otherwise the core leads; see favourCore.
+// is the best. Otherwise the core leads; see favourIntroduction and favourCore.
 func Search(query string) (found []Entry) {
 	entries, index := searchIndex()
 	hits := index.Rank(query)
 	if !namesOtherSubject(query, entries, index) {
 		favourCore(hits, entries)
 	}
+	hits = favourIntroduction(query, hits, entries)
 
 	named := 0
 	for i, hit := range hits {

@@ -102,3 +102,21 @@ func TestEveryScenarioIsInOneOfSevenTopics(t *testing.T) {
 		}
 	}
 }
+
+func TestBasicTermLeadsToItsIntroduction(t *testing.T) {
+	for query, want := range map[string]string{
+		"acceptor":                   "first-steps",
+		"What are ballots in Paxos?": "first-steps",
+		"what does prepare mean":     "basic-paxos",
+		"what is a replica":          "two-of-three",
+		"define coordinator":         "quorum-read-write",
+		"explain Multi-Paxos":        "log-basic",
+		"what is a client":           "L1",
+		"invariant":                  "L2",
+		"acceptor crashes":           "promise-lost",
+	} {
+		if got := catalog.Search(query)[0].Name; got != want {
+			t.Errorf("%s: got %s first, want %s", query, got, want)
+		}
+	}
+}

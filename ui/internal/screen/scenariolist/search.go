@@ -9,6 +9,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/text/textsearch"
+	"synod/ui/internal/widget/glossary"
 	"synod/ui/internal/widget/prompt"
 )
 
@@ -32,8 +33,13 @@ func (s *Screen) setFilter(filter string) {
 	s.filter = strings.TrimSpace(filter)
 	s.items = s.all
 	s.selected = 0
+	s.definitions = nil
 	if s.filter == "" {
 		return
+	}
+
+	if s.hasCatalog() && len(s.filter) > 1 { // the first letter of "what" does not ask about W
+		s.definitions = glossary.Define(s.filter)
 	}
 
 	var closeMatches, looseMatches []item

@@ -1,5 +1,5 @@
 // Package glossary collects and searches the terms of the screen and the protocols, and is the
-// overlay that looks them up.
+// overlay that looks them up. The core is the general terms, with those of Paxos and the quorum store.
 package glossary
 
 import (
@@ -15,6 +15,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/internal/widget"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/overlay"
 	"synod/ui/show"
 )
@@ -80,7 +81,7 @@ func sortDistinct(all []show.Meaning) []show.Meaning {
 }
 
 // Match returns the entries whose term matches the query, exact matches first, and separately
-// those that match only in their definition.
+// those that match only in their definition. Among equal matches of the term, the core comes first.
 func Match(all []show.Meaning, query string) (byTerm, byDefinition []show.Meaning) {
 	var partial []show.Meaning
 	words := textsearch.Fields(query)
@@ -94,7 +95,7 @@ func Match(all []show.Meaning, query string) (byTerm, byDefinition []show.Meanin
 			byDefinition = append(byDefinition, m)
 		}
 	}
-	return append(byTerm, partial...), byDefinition
+	return append(putCoreFirst(byTerm), putCoreFirst(partial)...), byDefinition
 }
 
 // Search returns both results of Match as one list.
@@ -105,6 +106,8 @@ func Search(all []show.Meaning, query string) []show.Meaning {
 
 // browser is the overlay: a list of terms above the definition of the selected one.
 type browser struct{ overlay.Picker[show.Meaning] }
+
+var closeButton = keymap.Hint{Label: "esc", Text: "close", Key: "esc"}
 
 // NewOverlay returns the overlay for looking up the given terms.
 func NewOverlay(terms []show.Meaning) overlay.Paster {
@@ -120,9 +123,13 @@ func (b *browser) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
 }
 
 func (b *browser) Click(h overlay.Host, target canvas.Target) tea.Cmd {
+	if target == closeButton.Key {
+		return h.CloseOverlay()
+	}
+
 	row, ok := target.(overlay.RowTarget)
 	if !ok {
-		return h.CloseOverlay()
+		return b.ClickOutside(h)
 	}
 	b.Selected = int(row)
 	return nil
@@ -131,10 +138,12 @@ func (b *browser) Click(h overlay.Host, target canvas.Target) tea.Cmd {
 func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
 	const termWidth, definitionRows = 26, 5
 	w, h := c.Size()
-	inside, box := widget.CenterBox(c, "glossary · type to search · esc closes", min(w-4, 84), min(h-2, 26))
+	inside, box := widget.CenterBox(c, "glossary · type to search", min(w-4, 84), min(h-2, 26))
 	w, h = inside.Size()
 	rows := max(1, h-2-definitionRows)
-	b.DrawInput(host, inside, box)
+	buttonX := w + 1 - closeButton.Width()
+	b.DrawInput(host, inside.In(canvas.Rect{W: buttonX, H: 1}), box)
+	keymap.DrawHints(inside, buttonX, []keymap.Hint{closeButton})
 	b.DrawRows(inside.In(canvas.Rect{Y: 1, W: w, H: rows}), func(row *canvas.Canvas, m *show.Meaning, style canvas.Style) {
 		row.TextMax(2, 0, termWidth-1, m.Word, style)
 		row.TextMax(2+termWidth, 0, w-3-termWidth, cmp.Or(m.Kind, m.Says), canvas.Plain)

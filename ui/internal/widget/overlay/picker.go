@@ -48,6 +48,14 @@ func (p *Picker[T]) Paste(text string) (overflow string) {
 	return overflow
 }
 
+// ClickOutside closes the overlay, unless that would discard a typed filter.
+func (p *Picker[T]) ClickOutside(h Host) tea.Cmd {
+	if p.input.String() != "" {
+		return nil
+	}
+	return h.CloseOverlay()
+}
+
 // DrawInput draws the filter on the first row inside a box, whose outer rectangle in the window is box.
 func (p *Picker[T]) DrawInput(h Host, c *canvas.Canvas, box canvas.Rect) {
 	w, _ := c.Size()
