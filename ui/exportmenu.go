@@ -199,7 +199,11 @@ func (b *exportBox) tick() tea.Cmd {
 
 // HandleKey cancels the export, or consents to a large file.
 func (b *exportBox) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
-	switch key := msg.String(); {
+	return b.press(h, msg.String())
+}
+
+func (b *exportBox) press(h overlay.Host, key string) tea.Cmd {
+	switch {
 	case key == "esc":
 		b.cancel()
 		h.SetStatus(msgExportCancelled)
@@ -211,8 +215,11 @@ func (b *exportBox) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {
 	return nil
 }
 
-// Click does nothing, so that a stray click does not cancel the export.
-func (b *exportBox) Click(overlay.Host, canvas.Target) tea.Cmd { return nil }
+// Click presses a button. A stray click does not cancel the export.
+func (b *exportBox) Click(h overlay.Host, target canvas.Target) tea.Cmd {
+	button, _ := target.(keymap.Button)
+	return b.press(h, string(button))
+}
 
 // Scroll does nothing.
 func (b *exportBox) Scroll(int) {}
@@ -221,14 +228,16 @@ func (b *exportBox) Scroll(int) {}
 func (b *exportBox) Draw(_ overlay.Host, c *canvas.Canvas) {
 	const barWidth = 54
 	inside, _ := widget.CenterBox(c, "export to "+show.Clean(filepath.Base(b.file)), barWidth+6, 4)
+	buttons := inside.In(canvas.Rect{Y: 1, W: barWidth, H: 1})
+	cancel := keymap.Hint{Label: "esc", Text: "cancel", Key: "esc"}
 	if b.estimate > 0 {
 		inside.Text(1, 0, "The file will have about "+clip.FormatSize(b.estimate)+". A trim makes it smaller.", canvas.Plain.Bold())
-		inside.Text(1, 1, "enter writes it · esc cancels", canvas.Plain)
+		keymap.DrawHints(buttons, 1, []keymap.Hint{{Label: "enter", Text: "write it", Key: "enter"}, cancel})
 		return
 	}
 
 	bar := progress.New(progress.WithWidth(barWidth), progress.WithFillCharacters('━', '─'))
 	bar.FullColor, bar.EmptyColor = widget.Style(canvas.Select).GetForeground(), widget.Style(canvas.Frame).GetForeground()
 	widget.DrawStyled(inside, 1, 0, bar.ViewAs(float64(b.permille.Load())/1000))
-	inside.Text(1, 1, "esc cancels", canvas.Plain)
+	keymap.DrawHints(buttons, 1, []keymap.Hint{cancel})
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -72,6 +73,10 @@ func TestRandomEventsKeepFrameValid(t *testing.T) {
 			p.m.Update(tea.WindowSizeMsg{Width: 1 + rng.IntN(220), Height: 1 + rng.IntN(70)})
 		case 1:
 			p.m.Update(tea.MouseClickMsg{X: rng.IntN(p.width()), Y: rng.IntN(p.height()), Button: []tea.MouseButton{tea.MouseLeft, tea.MouseLeft, tea.MouseRight}[rng.IntN(3)]})
+		case 6:
+			if button := []string{"enter ok", "esc cancel"}[rng.IntN(2)]; strings.Contains(p.screenText(), button) {
+				p.click(button)
+			}
 		case 4:
 			x, y := rng.IntN(p.width()), rng.IntN(p.height())
 			p.drag(x, y, x+rng.IntN(17)-8, y+rng.IntN(9)-4)

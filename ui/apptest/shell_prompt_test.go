@@ -105,7 +105,7 @@ func TestEveryPromptDeletesAWord(t *testing.T) {
 	for _, key := range []string{":", "/", "W", "e", "B", "m", "r", "Y", "K"} {
 		p := openSample(t, 120, 40).press("right", key, "ctrl+u").typeText("ab").press("left", "alt+d")
 		line := strings.Split(p.screenText(), "\n")[p.m.View().Cursor.Y]
-		line = strings.TrimSpace(line)
+		line = strings.TrimSpace(strings.Replace(line, "enter ok  esc cancel", "", 1))
 		if !strings.HasSuffix(line, "a") || strings.HasSuffix(line, "ab") {
 			t.Errorf("prompt %s: line = %q, want it to end in a", key, line)
 		}

@@ -148,7 +148,8 @@ func (f *Form) submit(h overlay.Host) tea.Cmd {
 	return result.Cmd
 }
 
-// Click changes a field or performs an action. A click outside the form closes it.
+// Click changes a field or performs an action. A click outside the form closes it, unless that would discard
+// a changed parameter or rule.
 func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
 	switch t := clicked.(type) {
 	case keymap.Button:
@@ -162,6 +163,10 @@ func (f *Form) Click(h overlay.Host, clicked canvas.Target) tea.Cmd {
 			return f.submit(h)
 		}
 		f.adjustField(t.by)
+		return nil
+	}
+
+	if f.formatOverrides() != "" {
 		return nil
 	}
 	return h.CloseOverlay()
