@@ -19,6 +19,8 @@ type Picker struct {
 	Offers     func() []Offer // for the current selection; enter takes the first
 	ConfirmKey string         // acts like enter, unless an offer has that key
 	Mark       func(v *network.View)
+
+	numbered []engine.Choice // the messages that have number keys, if the options are messages
 }
 
 // pickableHosts returns the hosts in the order of their numbers: those in the middle of the picture
