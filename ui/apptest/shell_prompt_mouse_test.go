@@ -58,3 +58,11 @@ func TestStrayClickKeepsAChangedSetup(t *testing.T) {
 		p.click("esc cancel").expectNot("esc cancel")
 	})
 }
+
+func TestClickCancelsAnExport(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := openPreset(t, 80, 24, "basic-paxos").press("ctrl+x").click("GIF")
+	x, y := p.locate("enter ok")
+	p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft}) // its command is not run, so the export stays pending
+	p.click("export to").click("esc cancel").expect("The export is cancelled")
+}
