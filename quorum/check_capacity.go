@@ -130,7 +130,12 @@ func (s *settings) describeCapacity(w *engine.World, v view) progress.Report {
 		r.Capacity = s.describeOneMissingQuorum(w, v, k)
 		r.CapacityFirst = true
 	case r.IsPerKey:
-		r.Capacity = ranked.Join(ranked.New(ranked.Quorum, s.describeKeysWithoutQuorum(w, v, keys)), s.explainNoQuorum(w, v, k))
+		for _, k := range keys {
+			if k.hasNoQuorum() {
+				r.KeysWithoutQuorum = append(r.KeysWithoutQuorum, k.key)
+			}
+		}
+		r.Capacity = ranked.Join(ranked.New(ranked.Quorum, s.describeKeysWithoutQuorum(w, v, r.KeysWithoutQuorum)), s.explainNoQuorum(w, v, k))
 		r.CapacityFirst = true
 	default:
 		r.Capacity = s.explainNoQuorum(w, v, k)
@@ -151,14 +156,7 @@ func (s *settings) describeOneMissingQuorum(w *engine.World, v view, k keyCapaci
 }
 
 // describeKeysWithoutQuorum returns a sentence such as "lunch has no quorum, but dinner has one."
-func (s *settings) describeKeysWithoutQuorum(w *engine.World, v view, keys []keyCapacity) string {
-	var names []string
-	for _, k := range keys {
-		if k.hasNoQuorum() {
-			names = append(names, k.key)
-		}
-	}
-
+func (s *settings) describeKeysWithoutQuorum(w *engine.World, v view, names []string) string {
 	text := prose.List(names) + prose.Plural(len(names), " has", " have") + " no quorum"
 	canStillFinish := func(c client) bool { return slices.Contains(names, c.pending.key) && s.canSucceed(w, c.pending.id) }
 	if slices.ContainsFunc(s.waitingClients(w), canStillFinish) {

@@ -93,19 +93,22 @@ func (s *settings) describeLostValues(before, after *engine.World, crashed engin
 	}
 
 	rarest := slices.MinFunc(losses, func(a, b lostValue) int { return len(a.holders) - len(b.holders) })
+	name, survivor := rarest.value, "The value "+rarest.value
+	if rarest.value == version.Deleted {
+		name, survivor = "the tombstone of "+rarest.key, "The tombstone of "+rarest.key
+	}
 	if len(rarest.holders) == 0 {
-		return fmt.Sprintf("It had the only stored copy of %s%s.", rarest.value, describeCopyInFlight(after, rarest.key, rarest.value))
+		return fmt.Sprintf("It had the only stored copy of %s%s.", name, describeCopyInFlight(after, rarest.key, rarest.value))
 	}
 
-	survivor := rarest.value
 	if rarest.isReplaced {
-		survivor += ", or a newer one,"
+		survivor += ", or a newer version,"
 	}
-	text := fmt.Sprintf("The value %s survives on %s.", survivor, prose.List(displayNames(after, rarest.holders)))
+	text := fmt.Sprintf("%s survives on %s.", survivor, prose.List(displayNames(after, rarest.holders)))
 
 	// The restarted node replies "not found", and that one reply may be a read quorum.
 	readQuorum := s.quorumSize(&operation{key: rarest.key, write: false})
-	if readQuorum == 1 && s.notfoundOK {
+	if readQuorum == 1 && s.notfoundOK && rarest.value != version.Deleted {
 		text += " With R = 1, a read can miss it once " + displayName(after, crashed) + " is back."
 	}
 	return text
@@ -121,10 +124,10 @@ type lostValue struct {
 // listLostValues returns the values that a node stored before its crash, and no longer stores after it.
 func (s *settings) listLostValues(before, after *engine.World, crashed engine.NodeID) (losses []lostValue) {
 	for _, e := range before.Node(crashed).(replica).store.list() {
-		for _, value := range listLive(e.object) {
-			holders, isReplaced := s.findHolders(after, e, value)
+		for _, x := range e.object.Siblings {
+			holders, isReplaced := s.findHolders(after, e, x.Value)
 			if !slices.Contains(holders, crashed) {
-				losses = append(losses, lostValue{key: e.key, value: value, holders: holders, isReplaced: isReplaced})
+				losses = append(losses, lostValue{key: e.key, value: x.Value, holders: holders, isReplaced: isReplaced})
 			}
 		}
 	}
@@ -134,18 +137,18 @@ func (s *settings) listLostValues(before, after *engine.World, crashed engine.No
 // findHolders returns the nodes, up or down, that store value or a newer version. original is the entry that
 // contained value before a crash. isReplaced is true if some holder has a newer version instead of the value.
 func (s *settings) findHolders(w *engine.World, original entry, value string) (holders []engine.NodeID, isReplaced bool) {
-	hasValue := func(e entry) bool { return isLive(e.object, value) }
+	storesValue := func(e entry) bool { return hasValue(e.object, value) }
 
 	// A merge drops a value only in favour of a newer version, so a trial merge tests for one.
 	hasNewerVersion := func(e entry) bool {
 		merged := s.Merge(e.object, original.object)
-		return !isLive(merged, value)
+		return !hasValue(merged, value)
 	}
 
 	for _, id := range s.shape.Nodes {
 		stored := w.Node(id).(replica).store.ofKey(original.key)
 		switch {
-		case slices.ContainsFunc(stored, hasValue):
+		case slices.ContainsFunc(stored, storesValue):
 			holders = append(holders, id)
 		case slices.ContainsFunc(stored, hasNewerVersion):
 			holders = append(holders, id)
@@ -155,8 +158,10 @@ func (s *settings) findHolders(w *engine.World, original entry, value string) (h
 	return holders, isReplaced
 }
 
-// isLive reports whether value is one of the object's siblings, and is not a tombstone.
-func isLive(o version.Object, value string) bool { return slices.Contains(listLive(o), value) }
+// hasValue reports whether value, which may be version.Deleted, is one of the object's siblings.
+func hasValue(o version.Object, value string) bool {
+	return slices.ContainsFunc(o.Siblings, func(x version.Sibling) bool { return x.Value == value })
+}
 
 // listLive returns the values of an object, without its tombstones.
 func listLive(o version.Object) []string {
@@ -166,18 +171,18 @@ func listLive(o version.Object) []string {
 // describeCopyInFlight returns a clause about a put of the value that can still arrive, or "".
 func describeCopyInFlight(w *engine.World, key, value string) string {
 	for _, e := range w.Flight() {
-		if m, ok := e.Body.(put); ok && m.key == key && isLive(m.object, value) && w.Blocked(e.Message) == "" {
+		if m, ok := e.Body.(put); ok && m.key == key && hasValue(m.object, value) && w.Blocked(e.Message) == "" {
 			return ", but a put in flight still carries it"
 		}
 	}
 	return ""
 }
 
-// describeHiddenWrite warns that a read can miss the last acknowledged put of its key. That happens if a
-// coordinator can get a read quorum, but cannot reach any node that holds the put. Otherwise it returns "".
+// describeHiddenWrite warns that a read can miss the last acknowledged write of its key. That happens if a
+// coordinator can get a read quorum, but cannot reach any node that holds the write. Otherwise it returns "".
 func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) string {
 	lastWrite := findLastAckedWrite(w, read.key)
-	if lastWrite == nil || isDelete(lastWrite) {
+	if lastWrite == nil || !hasCountableCopies(w, lastWrite) {
 		return ""
 	}
 	holders := s.findCopies(w, lastWrite)
@@ -195,9 +200,8 @@ func (s *settings) describeHiddenWrite(w *engine.World, v view, read operation) 
 		return ""
 	}
 
-	value := lastWrite.Args[1]
-	return fmt.Sprintf("The acknowledged write of %s is only on %s, so a read%s via %s can miss it.",
-		value, prose.List(displayNames(w, holders)), s.nameKey(v, "of", read.key), prose.ListWith(displayNames(w, cutOff), "or"))
+	return fmt.Sprintf("The acknowledged %s is only on %s, so a read%s via %s can miss it.",
+		nameAckedWrite(lastWrite), prose.List(displayNames(w, holders)), s.nameKey(v, "of", read.key), prose.ListWith(displayNames(w, cutOff), "or"))
 }
 
 // findLastAckedWrite returns the newest successful put or delete of key among the recent operations, or nil.
@@ -253,11 +257,21 @@ func (s *settings) describeLag(w *engine.World, v view, key string) string {
 		newest = s.Merge(newest, w.Node(id).(replica).ownObject(key))
 	}
 
+	// A deleted value is no write to catch up on, even if it wins the merge because its tombstone is gone.
+	merged := newest
+	newest.Siblings = slices.DeleteFunc(slices.Clone(merged.Siblings), func(x version.Sibling) bool { return s.findDeleteOf(w, key, merged, x) != nil })
+	replicas = slices.DeleteFunc(replicas, func(id engine.NodeID) bool { return !w.Up(id) || canWriteArrive(w, id, key) })
+	if newest.Live() == version.Nothing {
+		if text := s.describeDeletedCopies(w, replicas, key); text != "" || wasDropped(w.Facts(), key) {
+			return text
+		}
+	}
+
 	var lacked []string // each list of values once, in order
 	behind := map[string][]engine.NodeID{}
 	for _, id := range replicas {
 		values := prose.List(listMissingValues(w.Node(id).(replica).ownObject(key), newest))
-		if !w.Up(id) || values == "" || canPutArrive(w, id, key) {
+		if values == "" {
 			continue
 		}
 		if behind[values] == nil {
@@ -289,10 +303,12 @@ func listMissingValues(own, newest version.Object) []string {
 	return slices.Compact(withTombstones(values))
 }
 
-// canPutArrive reports whether a put of key is in flight to the receiver, and nothing blocks its delivery.
-func canPutArrive(w *engine.World, receiver engine.NodeID, key string) bool {
+// canWriteArrive reports whether a write of key is in flight to the receiver, and nothing blocks its delivery.
+func canWriteArrive(w *engine.World, receiver engine.NodeID, key string) bool {
 	return slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
 		m, isPut := e.Body.(put)
-		return isPut && m.key == key && e.To == receiver && w.Blocked(e.Message) == ""
+		removal, isRemove := e.Body.(remove)
+		isWrite := (isPut && m.key == key) || (isRemove && removal.key == key)
+		return isWrite && e.To == receiver && w.Blocked(e.Message) == ""
 	})
 }

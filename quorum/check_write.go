@@ -12,65 +12,84 @@ import (
 	"synod/quorum/version"
 )
 
-// TraceWrite implements [progress.WriteSource] for a put. It counts the replicas that the value has ever reached.
-// Those that hold it at the end would mislead, because later puts replace it.
+// TraceWrite implements [progress.WriteSource] for a put or a delete. It counts the replicas that the value or the
+// tombstone has ever reached. Those that hold it at the end would mislead, because later writes replace it.
 func (r replica) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
-	if op.Name != "put" {
+	if !isWriteOp(op) {
 		return progress.Write{}
 	}
 
-	t := tracedPut{Op: op}
+	t := tracedWrite{Op: op}
 	t.versions, t.isReplaced = r.findWritesOf(w, op)
 	t.missedBy = r.findMissingGet(w, t)
 
 	write := r.findFate(w, t, steps)
 	write.WasMissed = t.missedBy != nil
 	write.Split, write.AfterHeal = r.describeSplit(w, t)
+	if isDelete(op) {
+		write.Value, write.ReadAs = "the delete", version.Nothing
+	}
 	return write
 }
 
-// tracedPut is a put whose fate is sought.
-type tracedPut struct {
+// tracedWrite is a put or a delete whose fate is sought.
+type tracedWrite struct {
 	*engine.Op
 	versions   []writeRecord // see findWritesOf
 	isReplaced bool          // see findWritesOf
 	missedBy   *engine.Op    // the first get that was stale for lack of it, or nil
 }
 
-// isIn reports whether an object has the value that the put has written.
-func (t tracedPut) isIn(o version.Object) bool {
-	return slices.ContainsFunc(t.versions, func(write writeRecord) bool { return slices.ContainsFunc(o.Siblings, write.mayHaveCreated) })
+// isIn reports whether an object has a version that the request has written.
+func (t tracedWrite) isIn(o version.Object) bool {
+	return slices.ContainsFunc(t.versions, func(write writeRecord) bool { return write.isIn(o) })
 }
 
-// findFate returns where the value of a put is, or has been.
-func (r replica) findFate(w *engine.World, t tracedPut, steps iter.Seq[*engine.Step]) progress.Write {
-	key, value, hasValue := t.Args[0], t.Args[1], t.isIn
+// isPurgedBy reports whether a replica has purged the tombstone of a delete in one of the steps.
+func (t tracedWrite) isPurgedBy(id engine.NodeID, steps iter.Seq[*engine.Step]) bool {
+	for step := range steps {
+		c := step.Choice
+		isReaping := (c.Verb == engine.FireTimer && c.Kind == reapTimer) || (c.Verb == engine.DeliverMsg && c.Kind == reap{}.Kind())
+		if isReaping && c.Actor() == id && t.isIn(step.From.Node(id).(replica).ownObject(t.Args[0])) {
+			return true
+		}
+	}
+	return false
+}
+
+// findFate returns where the value of a write is, or has been.
+func (r replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine.Step]) progress.Write {
+	key, value := t.Args[0], writtenValue(t.Op)
 
 	var reached []engine.NodeID
-	var kept, withSiblings int
+	var kept, purged, withSiblings int
 	replicas := r.replicasOf(key, r.latestView(w))
 	for _, id := range replicas {
-		if !r.hasReceived(w, id, key, value, hasValue) {
+		if !r.hasReached(w, id, t) {
 			continue
 		}
 		reached = append(reached, id)
 
 		held := w.Node(id).(replica).ownObject(key)
-		if hasValue(held) {
+		switch {
+		case t.isIn(held), isDelete(t.Op) && (held.Tombstone() || !r.tombstones): // another delete's tombstone does as well
 			kept++
+		case isDelete(t.Op) && t.isPurgedBy(id, steps):
+			purged++
 		}
-		if hasValue(held) && len(listLive(held)) > 1 {
+		if t.isIn(held) && len(held.Siblings) > 1 && !held.Tombstone() {
 			withSiblings++
 		}
 	}
 
-	holdsValue := func(e entry) bool { return e.key == key && hasValue(e.object) }
+	holdsValue := func(e entry) bool { return e.key == key && t.isIn(e.object) }
 	isStored := slices.ContainsFunc(r.shape.Nodes, func(id engine.NodeID) bool {
 		return slices.ContainsFunc(w.Node(id).(replica).store.ofKey(key), holdsValue)
 	})
 	isInFlight := slices.ContainsFunc(w.Flight(), func(e engine.Envelope) bool {
 		_, isRequest := e.Body.(clientPut)
-		return (isRequest && e.Key == t.ID) || slices.ContainsFunc(entriesToStore(e.Body), holdsValue)
+		_, isRemove := e.Body.(remove)
+		return ((isRequest || isRemove) && e.Key == t.ID) || slices.ContainsFunc(entriesToStore(e.Body), holdsValue)
 	})
 
 	switch n := len(replicas); {
@@ -88,7 +107,12 @@ func (r replica) findFate(w *engine.World, t tracedPut, steps iter.Seq[*engine.S
 			write.Predicate = fmt.Sprintf("is on %d of %d replicas, and a sibling on %d of them", kept, n, withSiblings)
 		}
 		return write
-	case t.isReplaced || kept == len(reached):
+	case purged > 0 && !isStored && !t.isReplaced && len(reached) < n: // the other replicas will never get it
+		write := newCountedWrite(value, "reached", "reached", len(reached), n)
+		write.Label = fmt.Sprintf("%d of %d, then purged", len(reached), n)
+		write.Predicate += ", and its tombstone was purged"
+		return write
+	case t.isReplaced || kept == len(reached) || purged > 0:
 		return describeReach(w, t, countArrivals(t, reached, steps), n)
 	case isStored:
 		return newCountedWrite(value, "left on", "is left on", kept, n)
@@ -96,6 +120,14 @@ func (r replica) findFate(w *engine.World, t tracedPut, steps iter.Seq[*engine.S
 		return progress.NewWrite(progress.Undecided, value, "only in flight")
 	}
 	return progress.NewWrite(progress.Lost, value, "lost")
+}
+
+// hasReached reports whether a write has ever reached a replica.
+func (s *settings) hasReached(w *engine.World, id engine.NodeID, t tracedWrite) bool {
+	if isDelete(t.Op) {
+		return slices.ContainsFunc(t.versions, func(x writeRecord) bool { return s.hasAppliedDelete(w, id, t.Args[0], x) })
+	}
+	return s.hasReceived(w, id, t.Args[0], t.Args[1], t.isIn)
 }
 
 // arrivals counts the replicas that a value has reached, by how it got there.
@@ -106,8 +138,8 @@ type arrivals struct {
 	repaired  int // in any other way, such as by read repair
 }
 
-// countArrivals returns how the value of a put has reached the given replicas, during the steps since its call.
-func countArrivals(t tracedPut, replicas []engine.NodeID, steps iter.Seq[*engine.Step]) (a arrivals) {
+// countArrivals returns how the value of a write has reached the given replicas, during the steps since its call.
+func countArrivals(t tracedWrite, replicas []engine.NodeID, steps iter.Seq[*engine.Step]) (a arrivals) {
 	others := slices.Clone(replicas)
 	var gotHandoff []engine.NodeID
 	isLate := false
@@ -122,11 +154,12 @@ func countArrivals(t tracedPut, replicas []engine.NodeID, steps iter.Seq[*engine
 			continue
 		}
 		_, isPut := m.Body.(put)
+		_, isRemove := m.Body.(remove)
 		isCoordinated := slices.ContainsFunc(step.Facts, func(f engine.Fact) bool { return f.Kind == "put" })
 		if hint, isHandoff := m.Body.(handoff); isHandoff && hint.key == t.Args[0] && t.isIn(hint.object) {
 			gotHandoff = append(gotHandoff, m.To)
 		}
-		if m.Key != t.ID || !(isPut || isCoordinated) {
+		if m.Key != t.ID || !(isPut || isRemove || isCoordinated) {
 			continue
 		}
 
@@ -149,8 +182,8 @@ func countArrivals(t tracedPut, replicas []engine.NodeID, steps iter.Seq[*engine
 }
 
 // describeReach returns a fate such as "2 of 3, then repaired". The count is what the put itself delivered.
-func describeReach(w *engine.World, t tracedPut, a arrivals, replicas int) progress.Write {
-	write := newCountedWrite(t.Args[1], "reached", "reached", a.inTime, replicas)
+func describeReach(w *engine.World, t tracedWrite, a arrivals, replicas int) progress.Write {
+	write := newCountedWrite(writtenValue(t.Op), "reached", "reached", a.inTime, replicas)
 	switch others := a.late + a.handedOff + a.repaired; {
 	case a.late > 0:
 		write.Label += fmt.Sprintf(", later %d", a.inTime+others)
@@ -165,9 +198,9 @@ func describeReach(w *engine.World, t tracedPut, a arrivals, replicas int) progr
 	return write
 }
 
-// findMissingGet returns the first get that began after a put had succeeded, and found neither its version nor a
+// findMissingGet returns the first get that began after a write had succeeded, and found neither its version nor a
 // later one. It returns nil if there is none before the key's next delete.
-func (s *settings) findMissingGet(w *engine.World, t tracedPut) (first *engine.Op) {
+func (s *settings) findMissingGet(w *engine.World, t tracedWrite) (first *engine.Op) {
 	if t.Outcome != engine.OK {
 		return nil
 	}
@@ -180,9 +213,7 @@ func (s *settings) findMissingGet(w *engine.World, t tracedPut) (first *engine.O
 		case isDelete(op): // a later get may rightly find nothing
 			first = nil
 		case op.Name == "get" && op.Outcome == engine.OK && t.HappensBefore(op):
-			found := version.ParseObject(s.Scheme, op.Detail)
-			isCovered := func(x writeRecord) bool { return s.covers(found, version.Sibling{Value: x.value, Dot: x.dot}) }
-			if !t.isIn(found) && !slices.ContainsFunc(t.versions, isCovered) {
+			if s.isMissedBy(w, t, version.ParseObject(s.Scheme, op.Detail)) {
 				first = op
 			}
 		}
@@ -190,29 +221,39 @@ func (s *settings) findMissingGet(w *engine.World, t tracedPut) (first *engine.O
 	return first
 }
 
-// describeSplit returns where the value of a put and a rival value are, if cut links separate them and neither has
+// isMissedBy reports whether the result of a get lacks a write. For a delete, it must also have a deleted value.
+func (s *settings) isMissedBy(w *engine.World, t tracedWrite, found version.Object) bool {
+	isCovered := func(x writeRecord) bool { return s.covers(found, x.sibling()) }
+	if t.isIn(found) || slices.ContainsFunc(t.versions, isCovered) {
+		return false
+	}
+	return !isDelete(t.Op) || slices.ContainsFunc(found.Siblings, func(x version.Sibling) bool { return s.findDeleteOf(w, t.Args[0], found, x) != nil })
+}
+
+// describeSplit returns where the value of a write and a rival value are, if cut links separate them and neither has
 // reached the other side. afterHeal says what the store will make of the two. Otherwise both results are "".
-func (s *settings) describeSplit(w *engine.World, t tracedPut) (split, afterHeal string) {
+func (s *settings) describeSplit(w *engine.World, t tracedWrite) (split, afterHeal string) {
 	if len(w.Cuts()) == 0 {
 		return "", ""
 	}
-	key, value := t.Args[0], t.Args[1]
+	key, value := t.Args[0], nameValue(writtenValue(t.Op))
 	holders, held := s.findStoring(w, key, t.isIn)
 
 	for _, id := range s.shape.Nodes {
 		isConnected := func(holder engine.NodeID) bool { return !w.Cut(w.System().HostOf(holder), w.System().HostOf(id)) }
-		if holders == nil || slices.ContainsFunc(holders, isConnected) || s.hasReceived(w, id, key, value, t.isIn) {
+		if holders == nil || slices.ContainsFunc(holders, isConnected) || s.hasReached(w, id, t) {
 			continue
 		}
 
 		for _, e := range w.Node(id).(replica).store.ofKey(key) {
-			for _, rival := range listLive(e.object) {
-				hasRival := func(o version.Object) bool { return slices.Contains(listLive(o), rival) }
-				hasSeenRival := func(holder engine.NodeID) bool { return s.hasReceived(w, holder, key, rival, hasRival) }
-				if hasRival(held) || slices.ContainsFunc(holders, hasSeenRival) {
+			for _, x := range e.object.Siblings {
+				hasRival := func(o version.Object) bool { return slices.Contains(o.Siblings, x) }
+				hasSeenRival := func(holder engine.NodeID) bool { return s.hasReceived(w, holder, key, x.Value, hasRival) }
+				if hasValue(held, x.Value) || slices.ContainsFunc(holders, hasSeenRival) {
 					continue
 				}
 
+				rival := nameValue(x.Value)
 				rivalHolders, _ := s.findStoring(w, key, hasRival)
 				split = fmt.Sprintf("%s is on %s, and %s on %s", value, listDisplayNames(w, holders), rival, listDisplayNames(w, rivalHolders))
 				merged := s.Merge(held, e.object)
@@ -242,7 +283,7 @@ func listDisplayNames(w *engine.World, ids []engine.NodeID) string {
 func describeMerge(value, rival string, keepsValue, keepsRival bool) string {
 	switch {
 	case keepsValue && keepsRival:
-		return "Neither put had seen the other's value, so after a heal they will become siblings."
+		return "Neither write had seen the other, so after a heal they will become siblings."
 	case keepsValue:
 		return fmt.Sprintf("After a heal, %s will replace %s.", value, rival)
 	case keepsRival:
@@ -261,16 +302,16 @@ func newCountedWrite(value, label, verb string, count, replicas int) progress.Wr
 	}
 }
 
-// findWritesOf returns the versions that coordinators have created for a put; a duplicated request may have several.
-// isReplaced is set if a later write was meant to replace the put.
-func (s *settings) findWritesOf(w *engine.World, put *engine.Op) (own []writeRecord, isReplaced bool) {
+// findWritesOf returns the versions that coordinators have created for a write; a duplicated request may have several.
+// isReplaced is set if a later write was meant to replace it.
+func (s *settings) findWritesOf(w *engine.World, request *engine.Op) (own []writeRecord, isReplaced bool) {
 	var laterContexts version.Vector
-	for f := range w.Facts().With("put", put.Args[0]) { // newest first
-		if own != nil && !strings.HasPrefix(f.Value, put.ID+" ") {
+	for f := range w.Facts().With("put", request.Args[0]) { // newest first
+		if own != nil && !strings.HasPrefix(f.Value, request.ID+" ") {
 			continue
 		}
 
-		if write := parseWrite(f); write.op == put.ID {
+		if write := parseWrite(f); write.op == request.ID {
 			own = append(own, write)
 			isReplaced = isReplaced || laterContexts.Covers(write.dot)
 		} else {
@@ -281,9 +322,9 @@ func (s *settings) findWritesOf(w *engine.World, put *engine.Op) (own []writeRec
 		return own, isReplaced
 	}
 
-	// Under last-writer-wins, a write replaces every put that had ended when it began.
+	// Under last-writer-wins, a write replaces every other that had ended when it began.
 	for op := range w.History().Recent() {
-		if isWriteOp(op) && op.Args[0] == put.Args[0] && put.HappensBefore(op) {
+		if isWriteOp(op) && op.Args[0] == request.Args[0] && request.HappensBefore(op) {
 			return own, true
 		}
 	}

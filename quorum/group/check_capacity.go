@@ -44,7 +44,9 @@ func (m member) Progress(w *engine.World) progress.Report {
 
 	isBlocked := writers == 0
 	capacity := progress.RankCapacity(isBlocked, text)
-	return progress.Report{Capacity: capacity, CapacityFirst: true, Stranded: o.describeStranded(writers), LacksQuorum: isBlocked, IsBlocked: isBlocked}
+	report := progress.Report{Capacity: capacity, CapacityFirst: true, LacksQuorum: isBlocked, IsBlocked: isBlocked}
+	report.Stranded, report.StrandedNodes = o.describeStranded(writers)
+	return report
 }
 
 func (o outlook) name(id engine.NodeID) string { return o.w.System().Protocol().NodeName(id) }
@@ -176,16 +178,17 @@ func (o outlook) describeUnsupervised(id engine.NodeID) string {
 	return o.name(id) + " can still commit on its side."
 }
 
-// describeStranded returns a sentence about the clients that reach none of the writers, or "".
-func (o outlook) describeStranded(writers set) string {
+// describeStranded returns a sentence about the clients that reach none of the writers, or "", and those clients.
+func (o outlook) describeStranded(writers set) (sentence string, clients []string) {
 	var stranded []string
 	for _, id := range o.clients {
 		if writers != 0 && o.w.Up(id) && o.reachedBy(id)&writers == 0 {
 			stranded = append(stranded, o.name(id))
+			clients = append(clients, string(id))
 		}
 	}
 	if stranded == nil {
-		return ""
+		return "", nil
 	}
-	return prose.List(stranded) + prose.Plural(len(stranded), " is", " are") + " cut off from any possible leader."
+	return prose.List(stranded) + prose.Plural(len(stranded), " is", " are") + " cut off from any possible leader.", clients
 }

@@ -55,8 +55,8 @@ func (l Leadership) Describe(r *progress.Report) {
 	}
 
 	r.Capacity = l.addStaleLeaders(whoCanLead)
-	r.CapacityFirst = true                  // show it before r.Waits: who can lead matters more than any one request
-	r.Stranded = l.describeStranded(viable) // such as "S3 is cut off from the leader."
+	r.CapacityFirst = true // show it before r.Waits: who can lead matters more than any one request
+	r.Stranded, r.StrandedNodes = l.describeStranded(viable)
 
 	hasLeader := slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads })
 	r.IsLeaderStuck = hasLeader && !slices.ContainsFunc(l.Contenders, Contender.CanCommit)
@@ -131,9 +131,9 @@ func (l Leadership) describeStaleLeaders() (sentences []string) {
 	return sentences
 }
 
-// describeStranded returns a sentence such as "S3 and c1 are cut off from the leader.", or "" if no follower
-// or client is cut off. viable holds the working leader, or else the servers that could be elected.
-func (l Leadership) describeStranded(viable []Contender) string {
+// describeStranded returns a sentence such as "S3 and c1 are cut off from the leader.", and those nodes, or ""
+// if no follower or client is cut off. viable holds the working leader, or else the servers that could be elected.
+func (l Leadership) describeStranded(viable []Contender) (sentence string, nodes []string) {
 	w := l.World
 
 	var stranded []string
@@ -143,15 +143,16 @@ func (l Leadership) describeStranded(viable []Contender) string {
 		isServed := slices.ContainsFunc(viable, func(c Contender) bool { return w.Connected(node.ID, c.ID) })
 		if (isFollower || isClient) && !isServed {
 			stranded = append(stranded, Name(w, node.ID))
+			nodes = append(nodes, string(node.ID))
 		}
 	}
 	if stranded == nil {
-		return ""
+		return "", nil
 	}
 
 	from := "any possible leader"
 	if slices.ContainsFunc(viable, Contender.CanCommit) {
 		from = "the leader"
 	}
-	return fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from)
+	return fmt.Sprintf("%s %s cut off from %s.", prose.List(stranded), prose.Plural(len(stranded), "is", "are"), from), nodes
 }

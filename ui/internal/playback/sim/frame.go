@@ -13,6 +13,7 @@ type Frame struct {
 	Messages []Message     // in send order
 	Timers   []Timer       // those that are running; suspended ones are left out
 	Losses   []Loss        // oldest first
+	Starved  Starvation
 }
 
 // Message is a message on its way. Compare it with those of the state by Message.Same.
@@ -45,7 +46,7 @@ const lossDisplay = 8 * Tick
 func (s *Sim) Frame() Frame {
 	sc := s.scheduleWithDelays()
 	lastStepAt := sc.now
-	f := Frame{Now: lastStepAt + s.elapsed, Elapsed: s.elapsed}
+	f := Frame{Now: lastStepAt + s.elapsed, Elapsed: s.elapsed, Starved: s.Starvation()}
 
 	f.Messages = make([]Message, len(sc.messages))
 	for i, m := range sc.messages {

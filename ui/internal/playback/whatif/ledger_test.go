@@ -207,7 +207,7 @@ func TestPageSaysWhatTheFaultDid(t *testing.T) {
 		{"paxos", "call P1 propose pear; partition L1", "It takes a heal and then a new ballot to tell it."},
 		{"paxos", "call P1 propose pear; crash L1; 9s; restart L1", "Only a new ballot can tell it."},
 		{"quorum", "call c1 put k pear via A; 9s; crash C; call c2 put k fig via A; 9s", "pear is on 3 of 3 replicas, and a sibling on 2 of them"},
-		{"quorum nodes=5", "call c1 put k pear via A; 9s; crash A; crash B; crash C; crash D", "every key in use is blocked"},
+		{"quorum nodes=5", "call c1 put k pear via A; 9s; crash A; crash B; crash C; crash D", "With your 4 faults, k has no quorum"},
 		{
 			"quorum r=1 w=1", "partition C; call c1 put k pear via A; 9s; heal; call c2 get k via C; 9s",
 			"with it: returns ok, pear reached 2 of 3 replicas, and 1 more by a later repair.",
