@@ -3,7 +3,6 @@ package quorum
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 
 	"synod/engine"
@@ -38,19 +37,45 @@ func (s *settings) PlaceKey(w *engine.World, key string) *engine.HashRing {
 		}
 	}
 
-	// A ring with too many parts to draw shows each node once.
-	scaleNote := ""
-	if s.shape.Size() <= maxPlacedParts {
-		placed.Tokens = s.placeTokens(v)
-		placed.At = s.shape.KeyPosition(key)
-	} else {
-		placed.Tokens, placed.At = s.spaceNodes(v, placed.Replicas)
-		scaleNote = s.describeScale()
+	switch {
+	case s.shape.Size() <= maxPlacedParts:
+		placed.Tokens, placed.At = s.placeTokens(v), s.shape.KeyPosition(key)
+	case s.numCentres() > 1 && key != "": // the walk passes nodes whose centre is full, so no order would explain it
+		placed.Tokens, placed.At = s.sketchRing(v, placed.Replicas[:1], nil)
+	default:
+		placed.Tokens, placed.At = s.sketchRing(v, placed.Replicas, s.walkToFallbacks(v, placed))
 	}
 
-	// The picture has one note, and the effect of a node joining takes precedence.
-	placed.Note = cmp.Or(s.describeJoin(v), scaleNote)
+	placed.Note = s.describeRing(v, placed)
 	return placed
+}
+
+// describeRing returns the note below a ring: what a joining node has taken, and what the picture alone does not show.
+func (s *settings) describeRing(v view, placed *engine.HashRing) string {
+	parts := fmt.Sprintf("%d ring partitions", s.shape.Size())
+	if s.shape.Kind == ring.Hash {
+		parts = fmt.Sprintf("%d tokens per node", s.shape.Size()/len(s.shape.Nodes))
+	}
+	join := s.describeJoin(v)
+	distinct := slices.Compact(slices.Sorted(slices.Values(placed.Replicas)))
+
+	switch {
+	case s.numCentres() > 1 && join != "":
+		return join + "; placed by data centre"
+	case s.numCentres() > 1:
+		return "placed by data centre"
+	case len(distinct) < len(placed.Replicas): // Riak does not skip a node that it has met
+		return "a node counts twice (" + cmp.Or(join, parts) + ")"
+	case len(placed.Tokens) > len(v.members) && join != "":
+		return join + " (nodes reappear)"
+	case len(placed.Tokens) > len(v.members):
+		return "a node can reappear (" + parts + ")"
+	case join != "" || s.shape.Size() <= maxPlacedParts:
+		return join
+	case s.shape.Kind == ring.Hash:
+		return parts
+	}
+	return "not to scale"
 }
 
 // describeJoin says how much of the ring its newest member has taken over: "25% moved to dev4". It returns "" if
@@ -78,28 +103,77 @@ func (s *settings) placeTokens(v view) (tokens []engine.Token) {
 	return tokens
 }
 
-// spaceNodes stands for a ring with too many parts to draw. It spaces the members evenly, in an order that does not
-// depend on the key, and returns the key's place before the first of its replicas.
-func (s *settings) spaceNodes(v view, replicas []engine.NodeID) (tokens []engine.Token, at float64) {
-	count := float64(len(v.members))
-	for i, id := range v.members {
-		tokens = append(tokens, engine.Token{At: float64(i) / count, Node: id, New: s.hasJoined(id)})
+// walkToFallbacks returns the further nodes that the walk from a key meets after its replicas, up to its last fallback
+// node. A coordinator that keeps a hint itself is not found by a walk.
+func (s *settings) walkToFallbacks(v view, placed *engine.HashRing) (further []engine.NodeID) {
+	if s.standIn != FallbackStandsIn {
+		return nil
 	}
 
-	first := 0
-	if len(replicas) > 0 {
-		first = slices.Index(v.members, replicas[0])
+	wanted := without(placed.Fallbacks, placed.Replicas)
+	start := s.shape.Start(placed.Key)
+	for i := 0; i < s.shape.Size() && len(without(wanted, further)) > 0; i++ {
+		owner := s.shape.Owner((start+i)%s.shape.Size(), v.members)
+		if owner != "" && !slices.Contains(placed.Replicas, owner) && !slices.Contains(further, owner) {
+			further = append(further, owner)
+		}
 	}
-	return tokens, math.Mod(float64(first)-0.5+count, count) / count
+	return further
 }
 
-// describeScale says what the picture of spaceNodes leaves out. With many random tokens, a key's replicas need not be
-// neighbours in it.
-func (s *settings) describeScale() string {
-	if s.shape.Kind == ring.Hash {
-		return fmt.Sprintf("%d tokens per node", s.shape.Size()/len(s.shape.Nodes))
+// sketchRing returns the tokens and the key's position for a ring with too many parts to draw. Each member has a fixed
+// token, and these are evenly spaced. No one order suits all keys, so extra tokens make the replicas, and then the
+// further nodes, follow the key. With extra tokens in lower case:
+//
+//	replicas A B E:  ◆ A B e C D E
+//	replicas E C D:  A B ◆ e C D E
+func (s *settings) sketchRing(v view, replicas, further []engine.NodeID) (tokens []engine.Token, keyAt float64) {
+	start := chooseKeyGap(v.members, replicas)
+	gaps := fillGaps(v.members, start, slices.Concat(replicas, further))
+
+	for i, member := range v.members {
+		stretch := append([]engine.NodeID{member}, gaps[i]...)
+		for j, id := range stretch {
+			at := (float64(i) + float64(j)/float64(len(stretch))) / float64(len(v.members))
+			if id == keyPlaceholder {
+				keyAt = at
+			} else {
+				tokens = append(tokens, engine.Token{At: at, Node: id, New: s.hasJoined(id)})
+			}
+		}
 	}
-	return "not to scale"
+	return tokens, keyAt
+}
+
+// keyPlaceholder marks the key among the tokens of a gap.
+const keyPlaceholder engine.NodeID = ""
+
+// fillGaps returns what the gap after each member's fixed token must hold, so that the key is in the gap start, and
+// the nodes of walk follow it.
+func fillGaps(members []engine.NodeID, start int, walk []engine.NodeID) [][]engine.NodeID {
+	gaps := make([][]engine.NodeID, len(members))
+	gaps[start] = []engine.NodeID{keyPlaceholder}
+
+	gap := start
+	for _, id := range walk {
+		if next := (gap + 1) % len(members); members[next] == id {
+			gap = next
+		} else {
+			gaps[gap] = append(gaps[gap], id)
+		}
+	}
+	return gaps
+}
+
+// chooseKeyGap returns the gap from which a walk over the replicas crowds the ring least.
+func chooseKeyGap(members, replicas []engine.NodeID) int {
+	crowding := make([]int, len(members))
+	for start := range members {
+		for _, gap := range fillGaps(members, start, replicas) {
+			crowding[start] += len(gap) * len(gap)
+		}
+	}
+	return slices.Index(crowding, slices.Min(crowding))
 }
 
 // fallbacksOf returns the nodes that hold a hint for a key, or that a coordinator is using as fallbacks

@@ -44,14 +44,13 @@ func TestMessagesOfAnotherKeyNameIt(t *testing.T) {
 
 func TestNodesKeepTheirPlacesOnTheRing(t *testing.T) {
 	for _, params := range []string{"  nodes: 6\n", "  nodes: 5\n  ring: hash\n  vnodes: 16\n"} {
-		var first []engine.Token
+		fixed := play(t, "protocol: quorum\nparams:\n"+params, "crash c1").last.World.HashRing().Tokens // there is no key yet
 		for i := range 40 {
 			r := play(t, "protocol: quorum\nparams:\n"+params, fmt.Sprintf("call c1 get k%d", i))
 			tokens := r.last.World.HashRing().Tokens
-			if i == 0 {
-				first = tokens
-			} else if !slices.Equal(tokens, first) {
-				t.Fatalf("the ring of k%d is %v, want %v", i, tokens, first)
+			hasMoved := func(token engine.Token) bool { return !slices.Contains(tokens, token) }
+			if slices.ContainsFunc(fixed, hasMoved) || len(tokens) > len(fixed)+2 {
+				t.Fatalf("the ring of k%d is %v, want %v and at most two more", i, tokens, fixed)
 			}
 		}
 	}

@@ -29,7 +29,7 @@ func describeTotal(undrawn []message, isJustSent func(*message) bool) []string {
 		age = "other"
 	}
 	count := prose.Count(len(undrawn), age+" message", age+" messages")
-	return []string{count + " in flight", count, itoa(len(undrawn)) + " more"}
+	return []string{count + " in flight", count, "+" + prose.Count(len(undrawn), "msg", "msgs")}
 }
 
 // placeTotal writes one of the wordings near the bottom left corner, and reports whether there was room. It covers a
@@ -72,7 +72,7 @@ func (ml *messageLayer) placeTotal(wordings []string) bool {
 		return false
 	}
 
-	explicit := wordings[:len(wordings)-1] // the last does not say what it counts
+	explicit := wordings[:len(wordings)-1] // the last is abbreviated
 	return place(offLinks, ml.isAwayFromCards, explicit) || place(offLinks, acceptAnyPlace, wordings) || place(ml.room, acceptAnyPlace, wordings)
 }
 
