@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"synod/internal/settingname"
 )
 
 // ParamKind is the type of a parameter.
@@ -211,12 +213,22 @@ func (p Param) canonicalValue(v string) string {
 	return v
 }
 
+// adviseOnUnknown says what to write in place of a setting that names no parameter.
+func (p *Protocol) adviseOnUnknown(s Setting) string {
+	names := paramNames(p.Params)
+	isMisspelt := slices.Contains(names, strings.ReplaceAll(s.Name, "_", "-"))
+	if advice, ok := settingname.Find(p.Name, s.Name, strings.Join(s.Values, ",")); ok && !isMisspelt {
+		return advice.Text
+	}
+	return "expected " + Nearest(s.Name, names)
+}
+
 // validate checks the settings and switched-off rules against the protocol's declaration.
 func (c Config) validate(p *Protocol) error {
 	for i, s := range c.Settings {
 		j := slices.IndexFunc(p.Params, func(q Param) bool { return q.Name == s.Name })
 		if j < 0 {
-			return configErrorf("params", s.Name, "protocol %s has no parameter '%s'; expected %s", p.Name, s.Name, Nearest(s.Name, paramNames(p.Params)))
+			return configErrorf("params", s.Name, "protocol %s has no parameter '%s'; %s", p.Name, s.Name, p.adviseOnUnknown(s))
 		}
 		if slices.ContainsFunc(c.Settings[:i], func(o Setting) bool { return o.Name == s.Name }) {
 			return configErrorf("params", s.Name, "parameter '%s' is given twice", s.Name)

@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/settingname"
 	"synod/presets"
 	"synod/ui/internal/file/runname"
 )
@@ -218,6 +219,9 @@ func (a *app) addParameterFlags(play *cobra.Command, p *engine.Protocol) {
 	play.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		if sizes := sizeFlags(p); sizes != nil && countsNodes(unknownFlag(err)) {
 			return usageErrorf("%s; the size of a %s cluster is set with %s", err, p.Name, prose.ListWith(sizes, "or"))
+		}
+		if advice, ok := settingname.Find(p.Name, unknownFlag(err), ""); ok {
+			return usageErrorf("%s; %s", err, advice.Text)
 		}
 		return suggestFlag(cmd, err, p.Params)
 	})
