@@ -3,6 +3,7 @@ package run
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/engine"
@@ -20,8 +21,12 @@ func (s *Session) Say(line string) (msg, problem string) {
 		return "", ""
 	}
 	msg, problem = s.execLine(line)
-	if problem == "" {
-		return msg, ""
+
+	// The advice for files ignores the state, so it could suggest a step that is not possible now.
+	word, _, _ := strings.Cut(line, " ")
+	isStep := slices.Contains(engine.Verbs(), word) || word == "delay" || word == "release"
+	if problem == "" || isStep {
+		return msg, show.Clean(problem)
 	}
 	return msg, show.Clean(script.Advise(problem, line, s.Time.Cursor().World.System()))
 }

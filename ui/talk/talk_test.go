@@ -48,6 +48,16 @@ func TestEveryScenarioPlays(t *testing.T) {
 	}
 }
 
+func TestStatusNamesViolations(t *testing.T) {
+	const want = ": agreement violated."
+	if out := transcript(t, "promise-lost", "status"); strings.Contains(out, want) {
+		t.Errorf("got a violation at the start, want none:\n%s", out)
+	}
+	if out := transcript(t, "promise-lost", strings.Repeat("\n", 60), "status"); !strings.Contains(out, want) {
+		t.Errorf("got no %q in\n%s", want, out)
+	}
+}
+
 func TestViolationIsReportedOnce(t *testing.T) {
 	out := transcript(t, "promise-lost", `until false`, "", "")
 	if n := strings.Count(out, "Violated: "); n == 0 {

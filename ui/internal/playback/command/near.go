@@ -9,9 +9,11 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/prose"
 )
 
 // nearPhrase is something that users type, with the lines that they may mean. These are only suggested.
+// A phrase may leave out only the fillers that it spells out, never an arbitrary word.
 type nearPhrase struct {
 	words string   // a regular expression for the first word
 	rest  string   // and one for the rest of the line
@@ -24,28 +26,37 @@ const (
 	questions    = `explain|what|what's|who|which|how|is|are|did|has`
 	phrasalVerbs = `take|bring|shut|power|turn|switch`
 	hostVerbs    = `crash|restart|partition`
+	viewVerbs    = `inspect|describe|print|dump|list|ls|nodes`
+
+	wholeNetwork = `(?:the |all ?)?(?:network ?)?(?:partitions?|links?|cuts?|everything)?`
+	views        = `(?:me )?(?:the |all )?(status|state|network|messages|history|grid|properties|invariants|nodes|help)(?: in flight)?`
+	nodeState    = `(?:(?:me|the|of|node|acceptor|proposer|learner|replica|server|client|state|status) )*(\w+?)(?:'?s)?(?: [a-z]+)?`
 )
 
 // nearWords are words that are no commands. None is ever respelled, so that "health" does not heal.
 var nearWords = []nearPhrase{
-	{`health|stats|info`, `(.*)`, []string{"status $1", "status"}},
-	{`inspect|describe|print|dump|list|ls|nodes`, `(.*)`, []string{"$1", "state $1", "state"}},
-	{`messages`, anything, []string{"network"}},
-	{`history`, anything, []string{"grid"}},
-	{`invariants`, anything, []string{"properties"}},
+	{`health|stats|info`, `(.*)`, []string{"status $1"}},
+	{viewVerbs, `(?:all|everything|cluster)?`, []string{"state"}},
+	{viewVerbs, views, []string{"$1"}},
+	{viewVerbs, nodeState, []string{"state {host $1}"}},
+	{`messages`, `(?:in flight)?`, []string{"network"}},
+	{`history`, ``, []string{"grid"}},
+	{`invariants`, ``, []string{"properties"}},
 	{`explain`, ``, []string{"why"}},
 	{questions, anything, nil}, // see refuseQuestion
 
-	{`rewind|previous|prev`, `(.*)`, []string{"back $1", "back"}},
-	{`redo`, anything, []string{"forward"}},
-	{`continue|resume|unpause`, anything, []string{"run"}},
-	{`go|jump|seek`, `(?:to )?(?:step )?(\d+)`, []string{"goto $1"}},
-	{`go`, `(.*)`, []string{"$1", "run"}},
-	{`faster|slower|slow`, anything, []string{"speed"}},
+	{`rewind|previous|prev`, `(.*)`, []string{"back $1"}},
+	{`redo`, ``, []string{"forward"}},
+	{`continue|resume|unpause|go`, `(?:on)?`, []string{"run"}},
+	{`resume|unpause`, `(\w+)`, []string{"restart $1"}},
+	{`go`, `((?:back|forward).*)`, []string{"$1"}},
+	{`go|jump|seek`, `(?:to )?(.+)`, []string{"goto $1"}},
+	{`faster|slower|slow`, `(?:it )?(?:down|motion|please)?`, []string{"speed"}},
+	{`slow`, `(?:down )?(\w+)`, []string{"delay {message $1}"}},
 
 	{`put|get|read|write|set|delete|propose`, anything, nil}, // in a protocol that has no such request
 
-	{`wipe|erase`, `(?:.* )?(\w+)(?:'s)?(?: disk)?`, []string{"crash $1 lose=disk"}},
+	{`wipe|erase`, `(?:the )?(?:disk (?:of |on )?|node )?(\w+)(?:'s)?(?: disk)?`, []string{"crash $1 lose=disk"}},
 	{`shutdown`, `(.*)`, []string{"crash $1"}},
 	{phrasalVerbs, `(?:down|off) (.+)|(.+) (?:down|off|offline)`, []string{"crash $1$2", "$1$2 off"}},
 	{phrasalVerbs, `(?:back up|back|up|on) (.+)|(.+?) (?:back up|back online|back|up|on|online)`, []string{"restart $1$2", "$1$2 on"}},
@@ -54,37 +65,52 @@ var nearWords = []nearPhrase{
 	{`enable`, `(.+)`, []string{"$1 on", "restart $1"}},
 	{`sync|synchronize|synchronise`, `(\w+) (?:and |with |to )?(\w+)`, []string{"$1 exchange $2"}},
 	{`replay`, `(.+)`, []string{"dup $1"}},
-	{`fix|connect|repair|restore`, `(.*)`, []string{"heal $1", "restart $1", "heal"}},
+	{`fix|connect|restore`, wholeNetwork, []string{"heal"}},
+	{`connect`, `(.+)`, []string{"heal $1"}},
+	{`fix|restore`, `(.+)`, []string{"restart $1", "heal $1"}},
+	{`repair`, `(?:the )?(?:network|partition|links?)`, []string{"heal"}},
+	{`repair`, `(\w+)`, []string{"restart $1", "$1 exchange {node}"}},
 	{`uncrash|unkill|unstop|unfail`, `(.*)`, []string{"restart $1"}},
-	{`unpartition|unisolate|unsplit|undisconnect|uncut|unblock`, `(.*)`, []string{"heal $1", "heal"}},
-	{`undrop|undup|unlose|unduplicate`, anything, []string{"undo"}},
+	{`unpartition|unisolate|unsplit|undisconnect|uncut|unblock`, `(.*)`, []string{"heal $1"}},
+	{`undrop|undup|unlose|unduplicate`, ``, []string{"undo"}},
 }
 
 // nearForms start with a known word, but go on in a way that it does not accept.
 var nearForms = []nearPhrase{
-	{`step`, `back(?:wards?)?(.*)`, []string{"back$1", "back"}},
+	{`step`, `back(?:wards?)?(.*)`, []string{"back$1"}},
 	{`step|next|forward`, `(?:forward ?)?(\d*) ?(?:steps?|times?|messages?|events?)?`, []string{"step $1"}},
 	{`goto`, `step (\d+)`, []string{"goto $1"}},
 	{`\d+`, ``, []string{"goto $w"}},
-	{`back|undo`, `(\d+)(?: steps?)?`, []string{"back $1"}},
+	{`back|undo`, `(\d+) steps?`, []string{"back $1"}},
+	{`back|undo`, `(?:a |one |(?:the )?last )?step`, []string{"back"}},
+	{`back`, `to step (\d+)`, []string{"goto $1"}},
+	{`back|goto`, `(?:to )?(?:the )?(?:start|beginning)`, []string{"goto 0"}},
+	{`run|play`, `(?:for )?(\d+) steps?`, []string{"step $1"}},
 	{`run|play`, `(?:for )?([\d.]+) ?(?:sec|secs|seconds?)?`, []string{"$w $1"}},
-	{`run|play|step`, `(until .+)`, []string{"$1", "run"}},
-	{`run|play`, `(?:the|it|all|on|to|sim|cluster|for).*`, []string{"run"}},
+	{`run|play|step`, `(until .+)`, []string{"$1"}},
+	{`run|play`, `(?:to |until )?(?:the )?(?:it|all|on|end|done|idle|sim|simulation|cluster)`, []string{"run"}},
 	{`network`, `((?:partition|split|heal).*)`, []string{"$1"}},
-	{`undo`, `.+`, []string{"undo"}},
-	{`why`, `(?:did|does|do|is|was|are|has|not|no|can|so|that|this|\w+\d)\b.*`, []string{"why"}},
-	{`show|state|status`, `(?:(?:me|the|of|node|state|status) )*(\w+)(?:'s)?(?: \w+)?`, []string{"$1", "state $1", "state"}},
-	{`check|verify`, `[\w -]*`, []string{"properties"}},
+	{`undo`, `that|it|last`, []string{"undo"}},
+	{`show`, views, []string{"$1"}},
+	{`show|state|status`, nodeState, []string{"state {host $1}"}},
+	{`check|verify`, `(?:the |all )?(?:safety|agreement|consistency|invariants?|properties)?`, []string{"properties"}},
 	{`stop`, ``, []string{"pause"}},
 	{`start`, ``, []string{"run"}},
 	{`start|restart`, `over|again`, []string{"reset"}},
 
 	{`disconnect`, `(\w+) (?:from |and )?(\w+)`, []string{"cut $1 $2"}},
-	{`heal`, `(?:the |all )?(?:network|partitions?|links?|cuts?|cluster|\w+)`, []string{"heal"}},
-	{hostVerbs, `(?:the |a |one )?leader`, []string{"$w {leader}"}},
-	{hostVerbs, `(?:the |a |an |one |all ?)?(?:random )?(?:(?:node|server|replica|acceptor|proposer|learner|everything|cluster|network)s?)?`, []string{"$w {host}"}},
+	{`cut|heal`, `(?:the )?(?:link|connection) (?:between )?(.+)`, []string{"$w $1"}},
+	{`isolate`, `(\w+) and (\w+)`, []string{"partition $1 $2"}},
+	{`partition`, `(.+ from .+) and (\w+)`, []string{"partition $1 $2"}},
+	{`heal`, wholeNetwork, []string{"heal"}},
+	{`heal`, `(\w+)`, []string{"heal {links $1}"}},
+	{`fire|timeout`, `(\w+)`, []string{"fire $1 {timer $1}"}},
+	{hostVerbs, ``, []string{"$w {host}"}},
+	{hostVerbs, `(?:the |a |an |one )?(?:random )?(\w+)`, []string{"$w {host $1}"}},
 	{hostVerbs, `the (.+)`, []string{"$w $1"}},
 	{messageVerbs, `(?:the |a |one )?(?:next ?|random )?(?:messages?|packets?)?`, []string{"$w {message}"}},
+	{`deliver|drop|dup`, `(?:all )?(?:the )?([\w-]+?)(?: message)?s`, []string{"$w all $1"}},
+	{`deliver|drop|dup`, `(?:the )?(?:message|packet)s ((?:to|for|from) \w+)`, []string{"$w all $1"}},
 	{messageVerbs, `(?:the |a |one )?(?:next )?([\w-]+)(?: messages?)?`, []string{"$w {message $1}"}},
 	{messageVerbs, `(?:the |a )?(?:next )?(?:message|packet)s? (?:to|for) (\w+)`, []string{"$w {node}>$1"}},
 	{messageVerbs, `(?:the |a )?(?:next )?(?:message|packet)s? from (\w+)`, []string{"$w $1>{node}"}},
@@ -96,10 +122,6 @@ var nearForms = []nearPhrase{
 
 	{`[\w-]+`, `(\w+)( .+)?`, []string{"{node $1} $w$2"}},
 	{`\w+`, `(\w+)`, []string{"fire $w $1"}},
-	{`\w+`, `(\w+) (?:to|is|as) (\w+)`, []string{"$w $1 $2"}},
-	{`\w+`, `(.+) (?:on|to|at|in|from|through|using) (?:node |replica |server )?(\w+)`, []string{"$w $1 via $2"}},
-	{`\w+`, `(.+) (?:from|by|as|on|at|via|with) (\w+)`, []string{"{node $2} $w $1"}},
-	{`\w+`, `(?:the )?(?:key|value) (.+)`, []string{"$w $1"}},
 }
 
 // compiledPhrase is a nearPhrase with its regular expressions.
@@ -150,6 +172,16 @@ func (r reader) listNearLines(line string) (groups [][]string) {
 	return groups
 }
 
+// findNearForm returns the usage of the one command that a near word leads to, or "".
+func findNearForm(word, rest string) string {
+	for _, p := range compilePhrases()[:len(nearWords)] {
+		if len(p.meant) == 1 && p.words.MatchString(word) && p.rest.MatchString(rest) {
+			return forms[firstWord(p.rest.ReplaceAllString(rest, p.meant[0]))]
+		}
+	}
+	return ""
+}
+
 // findVerb returns the keyword for which a word is a synonym, such as "crash" for "kill", or else the word.
 func (r reader) findVerb(word string) string {
 	example := string(r.sys.Nodes()[0].ID)
@@ -161,11 +193,16 @@ func (r reader) findVerb(word string) string {
 	return word
 }
 
-var placeholder = regexp.MustCompile(`\{(node|host|leader|message)(?: (\S+))?\}`)
+var placeholder = regexp.MustCompile(`\{(node|host|message|links|timer)(?: (\S+))?\}`)
 
-// expand returns the lines in which the placeholder of a template has each of its values. {node} and {host} stand for
-// any host, {leader} for that of a leader, and {message} for any message in flight. {message WORD} must have that
-// kind or node, and {node WORD} is WORD if that names a node.
+// expand returns the lines in which the placeholder of a template has each of its values:
+//
+//	{node}          any host
+//	{node WORD}     WORD, if that names a node
+//	{host WORD}     the same, or any host with that role
+//	{message WORD}  any message in flight with that kind or node
+//	{links WORD}    the cut links of that node
+//	{timer WORD}    its timers
 func (r reader) expand(template string) (lines []string) {
 	m := placeholder.FindStringSubmatch(template)
 	if m == nil {
@@ -173,37 +210,64 @@ func (r reader) expand(template string) (lines []string) {
 	}
 
 	var values []string
-	switch kind, word := m[1], m[2]; {
+	switch kind, word, nodes := m[1], m[2], findNodes(m[2], r.sys); {
 	case kind == "message":
 		values = r.listMessages(word)
-	case word == "":
-		values = r.listHosts(kind == "leader")
-	case findNodes(word, r.sys) != nil:
+	case kind == "node" && word == "":
+		values = prose.FormatEach(r.sys.Hosts(), r.nameHost)
+	case kind == "host" && nodes == nil:
+		values = r.listHosts(word)
+	case nodes == nil:
+	case kind == "links":
+		values = r.listCutLinks(r.sys.HostOf(nodes[0]))
+	case kind == "timer":
+		values = prose.FormatEach(r.world.Timers(nodes[0]), func(t engine.Timer) string { return t.Name })
+	default:
 		values = []string{word}
 	}
 
 	for _, value := range values {
-		lines = append(lines, strings.Replace(template, m[0], value, 1))
+		lines = append(lines, strings.TrimSpace(strings.Replace(template, m[0], value, 1)))
 	}
 	return lines
 }
 
-// listHosts returns the names of the hosts, or only of those with a leader. Those in the middle of the picture come
-// first.
-func (r reader) listHosts(onlyLeaders bool) []string {
-	var hubs, others []string
-	for _, n := range r.sys.Nodes() {
-		role := r.sys.Role(n.ID)
-		name := r.sys.Protocol().NodeName(engine.NodeID(r.sys.HostOf(n.ID)))
-		switch {
-		case onlyLeaders && (role.Leads == nil || !role.Leads(r.world.Node(n.ID))):
-		case role.Hub:
-			hubs = append(hubs, name)
-		default:
-			others = append(others, name)
+func (r reader) nameHost(h engine.HostID) string { return r.sys.Protocol().NodeName(engine.NodeID(h)) }
+
+// listHosts returns the names of the hosts with a role, which may be "leader". A word such as "node", or none, stands
+// for every role but the clients'. The hosts in the middle of the picture come first.
+func (r reader) listHosts(word string) (names []string) {
+	word = strings.ToLower(word)
+	isAnyRole := slices.Contains([]string{"", "node", "host", "machine", "server"}, word) && r.sys.Protocol().Role(word) == nil
+
+	for _, isHub := range []bool{true, false} {
+		for _, n := range r.sys.Nodes() {
+			role := r.sys.Role(n.ID)
+			leads := word == "leader" && role.Leads != nil && role.Leads(r.world.Node(n.ID))
+			hasRole := leads || word == role.ID || strings.EqualFold(word, role.Label()) || (isAnyRole && !role.Client)
+			if hasRole && role.Hub == isHub {
+				names = appendNew(names, r.nameHost(r.sys.HostOf(n.ID)))
+			}
 		}
 	}
-	return append(hubs, others...)
+	return names
+}
+
+// listCutLinks returns the cut links of a host as operands of "heal". If no other link is cut, that needs no operand.
+func (r reader) listCutLinks(host engine.HostID) (operands []string) {
+	hasOthers := false
+	for _, link := range r.world.Cuts() {
+		if i := slices.Index(link[:], host); i >= 0 {
+			operands = appendNew(operands, r.nameHost(host)+" "+r.nameHost(link[1-i]))
+		} else {
+			hasOthers = true
+		}
+	}
+
+	if len(operands) > 1 && !hasOthers {
+		return []string{""}
+	}
+	return operands
 }
 
 // listMessages returns the first messages in flight as the operands of a step. Unless word is empty, it must be a

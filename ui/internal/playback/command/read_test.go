@@ -47,7 +47,7 @@ func enter(s *run.Session, line string, e command.Entrance) (result string, read
 	reading = command.Read(line, s, e)
 	_, flag, isSetting := strings.Cut(reading.Problem, "--with '")
 	switch {
-	case isSetting, reading.Setting != "":
+	case isSetting && reading.Suggestions == nil, reading.Setting != "":
 		return "setting " + reading.Setting + strings.TrimSuffix(flag, "'"), reading
 	case reading.Problem != "":
 		return "refused " + reading.Problem, reading
@@ -94,7 +94,7 @@ func checkLine(t *testing.T, state, line string, e command.Entrance, want string
 	}
 
 	for _, suggestion := range reading.Suggestions {
-		if got, _ := enter(openState(t, state), suggestion, e); !strings.HasPrefix(got, "does ") {
+		if got, _ := enter(openState(t, state), suggestion, e); strings.HasPrefix(got, "refused ") {
 			t.Errorf("%s in entrance %d suggests %s: got %q, want it accepted", line, e, suggestion, got)
 		}
 	}
@@ -149,6 +149,8 @@ func FuzzRead(f *testing.F) {
 func TestPipeWarnsWherePromptsRefuse(t *testing.T) {
 	for line, want := range map[string]string{
 		"set speed 5": "call c1 put speed 5", "set read true": "call c1 put read true", "set n 2": "call c1 put n 2", "set loss 5": "call c1 put loss 5",
+		"write quorum 3": "call c1 put quorum 3", "read repair": "call c1 get repair", "set w=all": "call c1 put w all",
+		"set allow_mult=false": "call c1 put allow_mult false", "set gc_grace_seconds 5": "call c1 put gc_grace_seconds 5",
 		"hide Z9": "hide Z9", "highlight Z9": "highlight Z9", "show routine putt": "show routine putt", "show algorithm nope": "show algorithm nope",
 	} {
 		s := openState(t, "S0")

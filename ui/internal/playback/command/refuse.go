@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
+	"synod/ui/show"
 )
 
 // This file words refusals. It tests each suggestion by reading it.
@@ -71,9 +73,6 @@ func (r reader) advise(a advice) Reading {
 // describeProblem returns the first part of the refusal of a line. rephrased is its reading, or "".
 func (r reader) describeProblem(typed, rephrased string) string {
 	word := firstWord(typed)
-	if spec := r.findMeantOperation(typed); spec != nil {
-		return "the form is " + formatRequest(spec)
-	}
 	switch {
 	case rephrased != "" && rephrased != typed:
 		return "cannot " + abbreviate(typed)
@@ -105,26 +104,29 @@ func (r reader) findMeantOperation(line string) *engine.CallSpec {
 // error says where the line goes wrong.
 func (r reader) refuse(typed string) Reading {
 	word, rest := cutWord(typed)
-	if spec := r.findMeantOperation(typed); spec != nil {
-		return r.refuseArguments(typed, spec)
-	}
-
 	if verb := r.findVerb(word); isKeyword(verb) && findCommand(word) == nil {
 		return r.refuseOperands(typed, verb, rest)
+	}
+	if questionWords.MatchString(word) {
+		return r.refuseQuestion()
 	}
 	if _, err := script.ParseEntry(typed); err == nil || isKeyword(word) {
 		return Reading{Line: typed}
 	}
 
 	problem := r.describeProblem(typed, "")
-	switch near := r.listNearCommands(word); {
-	case questionWords.MatchString(word):
-		return r.refuseQuestion()
+	switch near, nodes := r.listNearCommands(word), findNodes(word, r.sys); {
+	case len(nodes) == 1 && len(r.sys.CallSpecs(nodes[0])) == 1:
+		name := r.sys.Protocol().NodeName(nodes[0])
+		return Reading{Problem: problem + "; the only operation of " + name + " is call " + name + " " + show.Usage(&r.sys.CallSpecs(nodes[0])[0])}
+	case findCommand(word) != nil:
+		return Reading{Problem: problem + ": " + word + " takes no argument"}
 	case r.isNearWord(word):
-	case near != nil && findNodes(word, r.sys) == nil:
+		if form := findNearForm(word, rest); form != "" {
+			return Reading{Problem: problem + "; the nearest is " + form}
+		}
+	case near != nil && nodes == nil && r.depth == 0:
 		return r.refuseMisspelt(typed, near)
-	case r.entrance != Requests && script.Advise(problem, typed, r.sys) != problem:
-		return Reading{Problem: script.Advise(problem, typed, r.sys)}
 	}
 
 	examples := []string{"step"}
@@ -134,15 +136,15 @@ func (r reader) refuse(typed string) Reading {
 	return Reading{Problem: problem + "; try " + prose.ListWith(append(examples, "help"), "or")}
 }
 
-var questionWords = regexp.MustCompile(`^(?:` + questions + `)$`)
+var (
+	questionWords    = regexp.MustCompile(`^(?:` + questions + `)$`)
+	questionAfterWhy = regexp.MustCompile(`(?i)^(?:(?:did|does|do|is|was|are|has)(?:n'?t)?|not|no|can|so|that|this|\w+\d)\b`)
+)
 
 // refuseQuestion returns the refusal of a question in English, which names the commands that answer most of them.
 func (r reader) refuseQuestion() Reading {
 	glossary := advice{screen: "{words} opens the glossary", plain: "synod glossary TERM explains a term"}
-	return Reading{
-		Problem:     "questions are not understood; status describes the cluster, why explains the last step, and " + glossary.in(r.entrance),
-		Suggestions: []string{"status", "why"},
-	}
+	return Reading{Problem: "questions are not understood; status describes the cluster, why explains the last step, and " + glossary.in(r.entrance)}
 }
 
 // refuseNonRequest returns the refusal of a line at the list of requests. A single word may be a value.
@@ -156,29 +158,19 @@ func (r reader) refuseNonRequest(typed string) Reading {
 	return Reading{Problem: problem + "; the form is " + r.listRequestForms()}
 }
 
-// refuseArguments returns the refusal of a request whose arguments do not fit its operation.
-func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
-	problem := "the form is " + formatRequest(spec)
-	if required, _ := SplitArgs(spec); len(required) > 0 {
-		problem += ", with one word of letters or digits for each argument"
+// refuseAmbiguous returns the refusal of a line that has a second reading beside its rephrased one, and reports
+// whether it has.
+func (r reader) refuseAmbiguous(typed, rephrased string) (refusal Reading, ok bool) {
+	verb, operands := cutWord(rephrased)
+	if first, second, isSplit := strings.Cut(operands, " | "); verb == "partition" && isSplit && !strings.Contains(typed, "|") {
+		return r.suggestPartition(typed, first, second)
 	}
 
-	words := strings.Fields(typed)
-	head := 1
-	if findNodes(words[0], r.sys) != nil {
-		head = 2
+	word, rest := cutWord(typed)
+	if _, spec := r.parseCall(rephrased); spec != nil && spec.Name == "get" && word == "read" && r.namesNode(rest) && r.entrance != Requests {
+		return r.suggest(rest+" may be a node or a key", [][]string{{"state " + rest, "get " + rest}})
 	}
-
-	// In "read from B", the last words name a server, and are no key.
-	if last := words[len(words)-1]; spec.Via != nil && len(words) > head+1 && words[len(words)-2] != "via" && findNodes(last, r.sys) != nil {
-		return Reading{Problem: "the form is " + formatRequest(spec) + " via " + last}
-	}
-	if joined, _ := joinLastArgument(words[head:], spec); joined != nil {
-		if refusal, ok := r.suggest(problem, [][]string{{strings.Join(slices.Concat(words[:head], joined), " ")}}); ok {
-			return refusal
-		}
-	}
-	return Reading{Problem: problem}
+	return Reading{}, false
 }
 
 // refuseOperands returns the refusal of a line that starts with a keyword, or with a synonym of one.
@@ -189,44 +181,92 @@ func (r reader) refuseOperands(typed, verb, rest string) Reading {
 		}
 	}
 
+	if steps := r.listSeveralSteps(verb, rest); steps != nil {
+		return Reading{Problem: "a line can have only one step; write " + strings.Join(steps, " and then "), Suggestions: steps, isAdvice: true}
+	}
+
 	line := strings.TrimSpace(verb + " " + rest)
-	if _, err := script.ParseEntry(line); err != nil && stepForms[verb] != "" && script.Advise("", line, r.sys) == "" {
-		problem := "the form is " + stepForms[verb]
-		if strings.Contains(stepForms[verb], ">") && len(r.world.Flight()) == 0 {
+	if _, err := script.ParseEntry(line); err != nil && forms[verb] != "" {
+		problem := "the form is " + forms[verb]
+		switch {
+		case !strings.Contains(forms[verb], ">"):
+		case len(r.world.Flight()) == 0:
 			problem = "no message is in flight"
+		default:
+			problem += ", for a message in flight; network lists them"
 		}
 		return Reading{Problem: "cannot read " + quote(typed) + ": " + problem}
 	}
 
 	// A synonym with several meanings is not executed, and nor does it become a failed expectation.
-	if firstWord(typed) != verb {
-		problem := "cannot read " + quote(typed)
-		if advised := script.Advise(problem, typed, r.sys); advised != problem || verb == "expect" || r.isPossible(line) {
-			return Reading{Problem: advised}
-		}
+	switch problem := "cannot read " + quote(typed); {
+	case firstWord(typed) == verb:
+	case verb == "expect":
+		return Reading{Problem: script.Advise(problem, typed, r.sys)}
+	case r.isPossible(line):
+		return Reading{Problem: problem + ": the form is " + cmp.Or(forms[verb], line)}
 	}
 	return Reading{Line: line}
+}
+
+var (
+	allHosts      = regexp.MustCompile(`(?i)^(?:everything|everyone|all|(?:all (?:the )?|both |every )(\w+?)s?|(?:the )?(\w+)s)$`)
+	listSeparator = regexp.MustCompile(`,? and |, ?| `)
+)
+
+// listSeveralSteps returns the steps for a line such as "crash A1 and A2" or "restart all acceptors", or nil unless each
+// of them is possible.
+func (r reader) listSeveralSteps(verb, rest string) (steps []string) {
+	const maxListed = 6
+	operands := listSeparator.Split(rest, -1)
+	if m := allHosts.FindStringSubmatch(rest); m != nil && (verb == "crash" || verb == "restart") {
+		operands = slices.DeleteFunc(r.listHosts(m[1]+m[2]), func(host string) bool { return !r.isPossible(verb + " " + host) })
+	} else if len(operands) < 2 || !slices.Contains([]string{"crash", "restart", "deliver", "drop", "dup"}, verb) {
+		return nil
+	}
+
+	for _, operand := range operands {
+		if len(operands) > maxListed || operand == "all" || !r.isPossible(verb+" "+operand) {
+			return nil
+		}
+		steps = appendNew(steps, verb+" "+operand)
+	}
+	return steps
 }
 
 // suggestPartition returns the refusal of a line such as "split A,B C", if that leaves hosts out. They would form a
 // third group, which the user may not expect: no client could reach a replica.
 func (r reader) suggestPartition(typed, first, second string) (refusal Reading, ok bool) {
-	first, second = strings.ReplaceAll(first, ",", " "), strings.ReplaceAll(second, ",", " ")
-	lines := []string{"partition " + first + " | " + second, "partition " + second}
-	listsAll := len(strings.Fields(first+" "+second)) == len(r.sys.Hosts())
-	if listsAll || !r.isPossible(lines[0]) || !r.isPossible(lines[1]) {
+	left, right := strings.Fields(strings.ReplaceAll(first, ",", " ")), strings.Fields(strings.ReplaceAll(second, ",", " "))
+	first, second = strings.Join(left, " "), strings.Join(right, " ")
+	literal := "partition " + first + " | " + second
+	if len(left)+len(right) == len(r.sys.Hosts()) || !r.isPossible(literal) {
 		return Reading{}, false
 	}
 
-	const format = "cannot read %s; write %s, which also cuts off all other hosts, or %s, which leaves them with %s"
-	return Reading{Problem: fmt.Sprintf(format, quote(typed), lines[0], lines[1], first), Suggestions: lines}, true
+	other, effect := "partition "+second, "leaves them with "+first
+	switch {
+	case len(left)+len(right) == 2:
+		other, effect = "cut "+first+" "+second, "cuts only that link"
+	case len(left) < len(right): // the smaller side is the one that is cut off
+		other, effect = "partition "+first, "leaves them with "+second
+	}
+
+	refusal = Reading{Suggestions: []string{literal}, isAdvice: true}
+	refusal.Problem = fmt.Sprintf("cannot read %s; write %s, which also cuts off all other hosts", quote(typed), literal)
+	if r.isPossible(other) {
+		refusal.Suggestions = append(refusal.Suggestions, other)
+		refusal.Problem += ", or " + other + ", which " + effect
+	}
+	return refusal, true
 }
 
-// stepForms has the usage of the keywords of steps.
-var stepForms = map[string]string{
+// forms has the usage of the keywords of steps, and of the commands that near words lead to.
+var forms = map[string]string{
 	"deliver": "deliver SENDER>RECEIVER", "drop": "drop SENDER>RECEIVER", "dup": "dup SENDER>RECEIVER", "delay": "delay SENDER>RECEIVER",
 	"crash": "crash NODE", "restart": "restart NODE", "fire": "fire NODE TIMER",
 	"cut": "cut NODE NODE", "heal": "heal, or heal NODE NODE", "partition": "partition NODES, or partition NODES | NODES",
+	"back": "back, back STEPS or back MARK", "goto": "goto STEP", "state": "state, or state NODE", "status": "status, or status NODE",
 }
 
 // listNearCommands returns the commands, keywords and operations that a word may be a misspelling of.
@@ -257,7 +297,7 @@ func (r reader) refuseMisspelt(typed string, near []string) Reading {
 	if spec := r.findOperation(near[0]); spec != nil {
 		return Reading{Problem: problem + "; the form is " + formatRequest(spec)}
 	}
-	if form := stepForms[near[0]]; form != "" {
+	if form := forms[near[0]]; form != "" {
 		return Reading{Problem: problem + "; the form is " + form}
 	}
 	return Reading{Problem: problem + "; help lists the commands"}

@@ -1,9 +1,13 @@
 package command
 
 import (
+	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -19,10 +23,29 @@ import (
 func PreviewRequest(typed string, s *run.Session) string {
 	r := newReader(s, Requests)
 	line := r.interpret(typed, script.Rephrased)
-	if _, isSetting := r.findSetting(strings.TrimPrefix(typed, "set "), true); isSetting || !isCall(line) || !r.isPossible(line) {
+	_, isSetting := r.findSetting(strings.TrimPrefix(typed, "set "), true)
+	_, isOtherSetting := r.findOtherSetting(typed)
+	if isSetting || isOtherSetting || !isCall(line) || !r.isPossible(line) {
 		return ""
 	}
 	return strings.TrimPrefix(line, "call ")
+}
+
+// CompleteRequest returns the request for a text that is typed at the list of requests. If the clients have one operation,
+// a single word is the value of the selected request, such as "P2 propose". A command or a node's name is no value.
+func CompleteRequest(typed, selected string, s *run.Session) string {
+	r := newReader(s, Requests)
+	word, rest := cutWord(typed)
+	specs := r.listOperations()
+	if len(specs) != 1 || !strings.HasSuffix(selected, " "+specs[0].Name) || rest != "" || strings.Contains(word, "(") {
+		return typed
+	}
+
+	isLikeNode := findNodes(strings.TrimRight(word, "0123456789")+"1", r.sys) != nil && strings.ContainsAny(word, "0123456789")
+	if isLikeNode || isKeyword(word) || findCommand(word) != nil {
+		return typed
+	}
+	return selected + " " + typed
 }
 
 // assignClient returns the call for a request that names no client, or "" if no client has that operation. It prefers
@@ -166,21 +189,23 @@ func EndsInFreeText(spec *engine.CallSpec) bool {
 	return len(required) > 0 && slices.Contains(freeTextArgs, required[len(required)-1].Name)
 }
 
-// joinLastArgument returns the arguments with a key or value of several words made into one, and the index of that
-// one. It ends at the first option, such as "via". The result is nil if there is nothing to join.
-func joinLastArgument(args []string, spec *engine.CallSpec) (joined []string, index int) {
-	if !EndsInFreeText(spec) || !maySplitValue(args, spec) {
-		return nil, 0
-	}
-
+// refuseExtraWords says what is wrong with arguments whose last key or value is followed by more words.
+func (r reader) refuseExtraWords(args []string, spec *engine.CallSpec) string {
 	required, _ := SplitArgs(spec)
 	last := len(required) - 1
 	end := last + 1
 	for end < len(args) && !isOption(args[end], spec) {
 		end++
 	}
-	word := strings.Trim(strings.Join(args[last:end], "-"), `"'`)
-	return slices.Concat(args[:last], []string{word}, args[end:]), last
+
+	problem := "The " + required[last].Name + " must be one word"
+	switch text := strings.Trim(strings.Join(args[last:end], " "), `"'`); {
+	case r.isOneValue(text):
+		return problem + ", such as " + hyphenate(text) + "."
+	case spec.Via != nil:
+		return problem + ". The form is " + formatRequest(spec) + " via NODE."
+	}
+	return problem + " of letters or digits."
 }
 
 // ReadArguments returns the call that the user means by the arguments typed for a suggested one, or what is wrong
@@ -194,15 +219,19 @@ func ReadArguments(typed string, suggested engine.Choice, sys *engine.System) (c
 	}
 
 	required, _ := SplitArgs(spec)
-	if joined, i := joinLastArgument(args, spec); joined != nil {
-		return call, show.Clean(fmt.Sprintf("The %s must be one word, such as %s.", required[i].Name, joined[i]))
+	if EndsInFreeText(spec) && maySplitValue(args, spec) {
+		return call, show.Clean(reader{sys: sys}.refuseExtraWords(args, spec))
 	}
 
-	line := strings.Join(append([]string{"call", string(suggested.From), spec.Name}, args...), " ")
+	line := "call " + string(suggested.From) + " " + spec.Name + " " + cutToLastWords(typed, len(args))
+	hiddenColumns := utf8.RuneCountInString(line) - utf8.RuneCountInString(typed)
 	if rephrased := script.Rephrased(line, sys); isCall(rephrased) { // such as "x=1", or a value in quotes
 		line = rephrased
 	}
 	call, err := engine.ParseChoice(line)
+	if syntax, ok := errors.AsType[*engine.SyntaxError](err); ok {
+		syntax.Col = max(1, syntax.Col-hiddenColumns)
+	}
 	if err != nil {
 		return call, show.Clean(err.Error())
 	}
@@ -218,6 +247,17 @@ func ReadArguments(typed string, suggested engine.Choice, sys *engine.System) (c
 	}
 	return call, ""
 }
+
+// cutToLastWords returns the end of a text that has its last n words, with a plain space for each blank.
+func cutToLastWords(text string, n int) string {
+	words := strings.Fields(text)
+	for _, word := range words[:len(words)-n] {
+		_, text, _ = strings.Cut(text, word)
+	}
+	return blank.ReplaceAllString(strings.TrimLeftFunc(text, unicode.IsSpace), " ")
+}
+
+var blank = regexp.MustCompile(`[\s\pZ]`)
 
 // dropRepeatedWords returns the typed arguments of a call without its client and operation, which the prompt shows
 // already. It refuses words that start with another operation, since they may be meant as another request.

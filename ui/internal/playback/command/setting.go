@@ -9,7 +9,9 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/settingname"
 	"synod/ui/internal/playback/playbook"
+	"synod/ui/show"
 )
 
 // This file recognizes a line that tries to change a parameter, a rule or the network of the running cluster.
@@ -59,6 +61,72 @@ func (r reader) adviseOnSetting(text string) string {
 		return "to change the setting, start synod with --with " + name + "=VALUE"
 	}
 	return ""
+}
+
+// readOtherSetting reads a line that names a setting as another system does, such as "set allow_mult=false". The line may
+// also be a request, as "write quorum 3" is. Only a pipe executes that.
+func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) Reading {
+	reading := Reading{Problem: equivalent.Text, isAdvice: true}
+	switch {
+	case equivalent.Overrides == "", r.entrance == Requests, CheckSetting(equivalent.Overrides, r.sys) != nil:
+	case r.entrance.isPlain():
+		reading.Problem = "to change the setting, start synod with --with '" + equivalent.Overrides + "'"
+	default:
+		reading.Suggestions = []string{"set " + equivalent.Overrides}
+		reading.Problem = "to change the setting, write " + reading.Suggestions[0]
+	}
+
+	other := r.readForSession(typed)
+	if other.Line != "" && r.entrance == Pipe {
+		other.Warning = show.Clean(quote(typed) + " is read as " + other.Line + "; " + reading.Problem)
+		return other
+	}
+
+	if call, spec := r.parseCall(other.Line); spec != nil && r.isPossible(other.Line) {
+		args, _ := engine.SplitVia(call.Args())
+		request := spec.Name + " " + strings.Join(args, " ")
+		reading.Problem += "; for the key " + quote(firstWord(call.Key)) + ", write " + request
+		reading.Suggestions = append(reading.Suggestions, request)
+	}
+	return reading
+}
+
+var (
+	// countWords are what real systems accept in place of the size of a quorum.
+	countWords = []string{"one", "two", "three", "quorum", "majority", "all"}
+
+	// missingSettings are what users expect to set, with what there is instead.
+	missingSettings = map[string]string{
+		"seed":    "the flag --seed sets the seed",
+		"delay":   "latency SECONDS sets the delay of messages",
+		"timeout": "there is no setting 'timeout'",
+	}
+)
+
+// findOtherSetting returns the equivalent of a line that consists of another name for a setting, and at most one value.
+func (r reader) findOtherSetting(typed string) (equivalent settingname.Advice, ok bool) {
+	word, rest := cutWord(typed)
+	if word != "set" {
+		rest = strings.TrimSpace(typed)
+	}
+	if _, isOwn := r.findSetting(strings.ToLower(rest), true); isOwn {
+		return equivalent, false
+	}
+
+	protocol := r.sys.Protocol().Name
+	if equivalent, ok := settingname.Find(protocol, rest, ""); ok {
+		return equivalent, true
+	}
+
+	words := settingSeparator.Split(rest, -1)
+	name, value := strings.ToLower(strings.Join(words[:len(words)-1], " ")), words[len(words)-1]
+	switch p := r.findParam(name); {
+	case p != nil && p.Kind == engine.Int && slices.Contains(countWords, strings.ToLower(value)):
+		return settingname.Advice{Text: "the setting " + name + " takes a number"}, true
+	case p == nil && word == "set" && missingSettings[name] != "":
+		return settingname.Advice{Text: missingSettings[name]}, true
+	}
+	return settingname.Find(protocol, name, value)
 }
 
 // suggestCommand returns the refusal that offers a command in place of a setting, or says what is wrong with it.

@@ -6,7 +6,9 @@
 package guarantee
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/checkplan"
@@ -61,4 +63,13 @@ func IsHarm(sys *engine.System, p *engine.Property) bool {
 		}
 	}
 	return p.ID == Main(sys)
+}
+
+// NameViolation returns a few words for the violation of a property, such as "a stale read" or "agreement violated".
+func NameViolation(p *engine.Property) string {
+	name := p.Name
+	if strings.Contains(name, " ") { // a phrase would run into the next word
+		name = "‘" + name + "’"
+	}
+	return cmp.Or(p.Breach, name+" violated")
 }
