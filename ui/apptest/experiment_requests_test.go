@@ -22,7 +22,7 @@ func experiment(t *testing.T, config string, simulation ui.Simulation, test func
 func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
 	for _, seed := range []uint64{1, 4, 5} {
 		experiment(t, "paxos", ui.Simulation{Seed: seed, Clients: true}, func(p *program) {
-			p.press("n").expect("propose:").press("1").submit("mine").expect("Automatic clients are now off")
+			p.press("n").expect("Which proposer?").press("1").submit("mine").expect("Automatic clients are now off")
 			p.waitFor("mine chosen")
 		})
 	}
@@ -47,7 +47,7 @@ func TestQueuedRequestIsCheckedShownAndUndone(t *testing.T) {
 
 func TestRequestPromptKeepsItsServer(t *testing.T) {
 	experiment(t, "quorum", ui.Simulation{Seed: 2}, func(p *program) {
-		p.press("n").expect("put or get:").press("1").submit("cart milk").press("n", "3").submit("cart eggs")
+		p.press("n").expect("Which client?").press("1").submit("cart milk").press("n", "3").submit("cart eggs")
 		p.wait(8 * time.Second).expectTaken("call c1 put cart milk via").expectTaken("call c2 put cart eggs via")
 		p.press("F").expect("milk", "eggs").expectNot("*")
 		p.press("n", "2").submit("cart via B").expectTaken("call c1 get cart via dev2")
@@ -175,4 +175,33 @@ func elapse(b *testing.B, s *run.Session, d time.Duration) {
 	if result, on := s.Elapse(d); !on {
 		b.Fatal(result.Text)
 	}
+}
+
+func TestValueTypedAtTheListIsProposedWhole(t *testing.T) {
+	for _, value := range []string{"kiwi", "jam", "quince", "42", "0", "茶"} {
+		experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+			p.press("space", "n", "right").typeText(value).expect("enter P2 propose " + value)
+			p.press("enter").expectTaken("call P2 propose " + value)
+		})
+	}
+
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.press("space", "n").submit("quit").expect("is no request").submit("P3").expect("'P3' is no request")
+		p.send(tea.KeyPressMsg{Code: 'ч', BaseCode: 'x', Text: "ч"})
+		p.paste("ай").press("enter").expectTaken("call P1 propose чай")
+	})
+}
+
+func TestErrorInArgumentsIsAboutTheTypedText(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.press("space", "n", "1").submit("hello!").expect("column 1:")
+		p.press("ctrl+u").submit("propose  hé!").expect("column 10:")
+		p.press("ctrl+u").submit("tea #2").expect("one word").expectNot("tea-#2")
+	})
+}
+
+func TestStatusNamesTheViolationOfTheTopLine(t *testing.T) {
+	p := openPreset(t, 80, 24, "promise-lost")
+	p.runCommands("status").expectNot("violated")
+	p.pressUntil("right", "✗ agreement violated").runCommands("status").expectWrapped(": agreement violated.")
 }

@@ -56,7 +56,7 @@ func TestStartScreenLeadsToRunningPaxos(t *testing.T) {
 func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 	forEachSize(t, func(t *testing.T, x *terminal) {
 		x.runCommand("synod play --no-clients --seed 1 --speed 8").waitForText("○ idle", "clients off").press("Space").waitForText("‖ paused")
-		x.press("n", "1").typeText("pear").press("Enter", "n").waitForText("propose:").press("2").typeText("apple").press("Enter")
+		x.press("n", "1").typeText("pear").press("Enter", "n").waitForText("Which proposer?").press("2").typeText("apple").press("Enter")
 		x.waitForText("1.P1", "1.P2", "pear", "apple").press("x", "2").waitForText("✗ down")
 		x.press("Up").waitForText(" reaches ", "if taken").press("d", "d").waitForText("You dropped P2's Prepare")
 		x.press("c", "4").waitForText("enter isolate P1").press("Enter").waitForText("P1 cut off", "step 5")

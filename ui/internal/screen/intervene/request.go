@@ -50,21 +50,27 @@ func (s Situation) pickClient(only run.Request) *Picker {
 		return nil
 	}
 
-	p := newChoicePicker(only.Choice.Kind+":", choices)
+	p := newChoicePicker(s.askWhoSends([]run.Request{only}), choices)
 	p.Options, p.Cursor = options, slices.Index(choices, only.Choice)
 	p.Offers = func() []Offer { return offers[p.Cursor : p.Cursor+1] }
 	return p
 }
 
+// askWhoSends returns the question of a list of requests, such as "Which proposer?".
+func (s Situation) askWhoSends(requests []run.Request) string {
+	sys := s.Run.View.World.System()
+	role := sys.Role(requests[0].Choice.From)
+	if slices.ContainsFunc(requests, func(r run.Request) bool { return sys.Role(r.Choice.From).ID != role.ID }) {
+		return "Which node?"
+	}
+	return "Which " + show.Clean(role.Label()) + "?"
+}
+
 // NameRequests returns what a run's everyday requests do, such as "propose" or "put or get".
 func NameRequests(r *runview.Run) string {
 	common, _ := splitCommon(r.View.World.System(), r.Requests())
-	return nameOperations(common)
-}
-
-func nameOperations(requests []run.Request) string {
 	var names []string
-	for _, r := range requests {
+	for _, r := range common {
 		if !slices.Contains(names, r.Choice.Kind) {
 			names = append(names, r.Choice.Kind)
 		}
@@ -114,7 +120,7 @@ func (s Situation) pickRequest(requests, rare []run.Request) Action {
 		choices, options = append(choices, engine.Choice{}), append(options, overlay.Option{Label: "more…"})
 		offers = append(offers, Offer{Text: "other requests", Action: s.pickRequest(rare, nil)})
 	}
-	p := newChoicePicker(nameOperations(requests)+":", choices)
+	p := newChoicePicker(s.askWhoSends(requests), choices)
 	p.Options, p.Cursor = options, max(0, slices.IndexFunc(requests, func(r run.Request) bool { return !r.Busy }))
 	p.Offers = func() []Offer { return offers[p.Cursor : p.Cursor+1] }
 	return p

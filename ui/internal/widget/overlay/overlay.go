@@ -27,6 +27,15 @@ type Paster interface {
 	Paste(text string) (overflow string)
 }
 
+// AsPaster returns an overlay as a Paster, and reports whether the user can type text into it.
+func AsPaster(o Overlay) (p Paster, ok bool) {
+	if chooser, ok := o.(interface{ TakesText() bool }); ok && !chooser.TakesText() {
+		return nil, false
+	}
+	p, ok = o.(Paster)
+	return p, ok
+}
+
 // Readable is an Overlay that describes itself to a screen reader. Any other is read from its drawing.
 type Readable interface {
 	ScreenReaderText() (text []string, selected string)
