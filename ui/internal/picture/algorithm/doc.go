@@ -23,6 +23,7 @@
 // "== HEADING" starts a role, and "line" a line, whose text keeps its indentation after a "|". These rows follow it:
 //
 //	off RULE: OLD => NEW   the line owns this switch, and reads so while it is off
+//	hint: TEXT             a few words on that change, if NEW is too long or unclear by itself
 //	if WORDS: OLD => NEW   any other change of wording; changes apply in order
 //	runs EVENTS: VALUE     the line has run, with this value beside it
 //	waits EVENTS: VALUE    it waits for a quorum

@@ -251,7 +251,7 @@ func (l *rowLayout) formatGutter(i int) (gutter network.Line, style styled.Style
 	case i == l.selected:
 		style = styled.Select | styled.Bold
 		flag, number.Style = styled.Span{Text: ">", Style: style}, style|styled.Filled
-	case len(r.off) > 0:
+	case len(r.off) > 0 || r.isAltered:
 		flag = styled.Span{Text: "!", Style: styled.Danger | styled.Bold}
 	case l.FlagsSwitches && r.number > 0 && len(r.switches) > 0:
 		flag = styled.Span{Text: switchFlag, Style: styled.Select}

@@ -35,6 +35,7 @@ type change struct {
 	when     condition
 	rule     string // the switch that makes this change, if the line owns it
 	old, new string
+	hint     string // describes the change in place of new; may be empty
 }
 
 // trigger marks a line when one of its events happens.
@@ -146,6 +147,13 @@ func (l *line) addRow(words []string, text string) error {
 		l.claims = append(l.claims, claim{strings.Join(words[1:], " "), trimText(text), keyword == "tests"})
 		return nil
 	}
+	if keyword == "hint" {
+		if len(l.changes) == 0 {
+			return errors.New("expected a switch before its hint")
+		}
+		l.changes[len(l.changes)-1].hint = trimText(text)
+		return nil
+	}
 
 	args, when, err := cutCondition(words)
 	if err != nil {
@@ -159,9 +167,9 @@ func (l *line) addRow(words []string, text string) error {
 		l.triggers = append(l.triggers, trigger{when, mark, parseEvents(args[1:]), trimText(text)})
 	case keyword == "off" && len(args) == 2:
 		l.switches = append(l.switches, args[1])
-		l.changes = append(l.changes, change{condition{"-" + args[1]}, args[1], trimText(old), trimText(replacement)})
+		l.changes = append(l.changes, change{when: condition{"-" + args[1]}, rule: args[1], old: trimText(old), new: trimText(replacement)})
 	case keyword == "if":
-		l.changes = append(l.changes, change{when, "", trimText(old), trimText(replacement)})
+		l.changes = append(l.changes, change{when: when, old: trimText(old), new: trimText(replacement)})
 	case keyword == "why":
 		l.reasons = append(l.reasons, reason{when, trimText(text)})
 	default:

@@ -1,11 +1,11 @@
 package algorithm
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"synod/engine"
-	"synod/engine/script"
 	"synod/ui/show"
 )
 
@@ -160,25 +160,16 @@ func (p *Page) findSource(i int) string {
 	return ""
 }
 
-// previewSwitch returns the phrase of a row that its switch would change, and a few words on the change. Both are
-// empty if the row would not read differently.
+// previewSwitch returns the phrase of a row that a switch changes and, while that is on, a few words on the change.
 func (p *Page) previewSwitch(r *row, id string) (phrase, preview string) {
-	if r.line == nil {
+	if r.line == nil || !slices.Contains(r.switches, id) {
 		return "", ""
 	}
-	cfg := p.listing.system.Config()
-	i := slices.IndexFunc(r.line.changes, func(c change) bool { return c.rule == id && c.old != "" })
-	if i < 0 || r.line.textIn(cfg) == r.line.textIn(script.Flipped(cfg, id)) {
-		return "", ""
-	}
+	c := r.line.changes[slices.IndexFunc(r.line.changes, func(c change) bool { return c.rule == id })]
 
 	trim := func(text string) string { return strings.TrimLeft(p.listing.reword(text), ",; ") }
-	whileOn, whileOff := trim(r.line.changes[i].old), trim(r.line.changes[i].new)
-	switch {
-	case !cfg.On(id):
-		return whileOff, "if on: " + whileOn
-	case whileOff == "":
-		return whileOn, "if off: left out"
+	if slices.Contains(r.off, id) {
+		return trim(c.new), ""
 	}
-	return whileOn, "if off: " + whileOff
+	return trim(c.old), "if off: " + trim(cmp.Or(c.hint, c.new))
 }
