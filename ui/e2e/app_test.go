@@ -257,6 +257,16 @@ func TestAppOpensRunLinks(t *testing.T) {
 	s.checkClean()
 }
 
+func TestAppShowsWhyARuleIsNeeded(t *testing.T) {
+	s := newAppPage(t).navigate("all.html").waitForText("enter play").pressKeys("Enter").waitForText("quorum: 2 of 3").pressKeys(" ", "y")
+	s.pressUntil("Without persist-vote:", "ArrowDown").pressKeys("Enter", "w").waitForText("Safety fails.").pressKeys("Enter")
+	s.pressUntil("The end.", "ArrowRight").waitForText("agreement violated")
+	s.pressKeys("r").waitForText("save as").pressKeys("Enter").waitForText("is in your downloads")
+	s.pressKeys("x", "1", "Backspace").waitForText("Undone: the crash")
+	s.pressKeys("B", "Enter").waitForText("same steps, +persist-vote")
+	s.pressUntil("paused", "Escape").checkClean()
+}
+
 // A counterexample can be stepped through, branched, reloaded, downloaded and dropped back onto the
 // page.
 func TestAppCounterexampleCanBeBranchedAndSaved(t *testing.T) {
