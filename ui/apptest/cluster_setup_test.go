@@ -50,7 +50,7 @@ func TestSetupReplaysAStaleReadWithLargerQuorums(t *testing.T) {
 	withCluster(t, "quorum", Options{}, func(p *program) {
 		p.press("!", "4").followBanner()
 		p.press("e", "down", "down", "down", "right", "down", "right").click("replay these steps")
-		p.expect("r is now 2, not 1; w is now 2, not 1. This is a new run of the same steps.").press("space").wait(10 * time.Second)
+		p.expect("r is now 2, not 1; w is now 2, not 1. The same requests now lead to step 18.").press("space").wait(10 * time.Second)
 		if last := p.world().History().Last(); last.Name != "get" || last.Value != "soup" {
 			t.Errorf("the last operation is %v, want a read of soup", last)
 		}

@@ -141,6 +141,18 @@ func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 	}
 }
 
+func TestRunWithoutTombstonesEndsWithTheDelete(t *testing.T) {
+	for _, step := range testenv.Pick([]int{41}, []int{20, 35, 40, 41}) {
+		c := play(t, "quorum -tombstones", 1)
+		c.runToStep(step)
+		answer, _ := c.answerSafetyCheck()
+		failing := followToEnd(t, c.TakeElsewhere().Script)
+		if got := failing.Broke(failing.Time.Cursor()); !strings.Contains(got, "deleted stays deleted") {
+			t.Errorf("step %d: got %q after %q, want a deleted value that comes back", step, got, answer.Short)
+		}
+	}
+}
+
 func TestFileWithCheckKeepsItsQuestion(t *testing.T) {
 	c := openText(t, "synod: 1\nprotocol: paxos\noff: [retry]\ncheck:\n  calls: [P1 propose pear]\nabout: VALID\n---\n")
 	answer, notes := c.answerSafetyCheck()

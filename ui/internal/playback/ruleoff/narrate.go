@@ -107,6 +107,9 @@ func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
 	if f.isCause(p) && f.cause.withRule != nil {
 		notes = f.contrast(p)
 	}
+	if p == f.end && f.Violated == nil && !f.isCause(p) { // no violation announces what has gone wrong
+		notes = append(notes, f.witness.Remark)
+	}
 	notes = append(notes, f.notes[p.Step]...)
 
 	if p.Step == f.Shared && f.Rules != nil {
@@ -134,7 +137,10 @@ func (f *Failure) contrast(p *timeline.Point) []string {
 		rest := slices.DeleteFunc(slices.Clone(own[1:]), isShared)
 		return strings.TrimSpace(own[0] + strings.Join(rest, ""))
 	}
-	return []string{"Without the rule: " + describe(without, with), "With the rule: " + describe(with, without)}
+
+	// The account of a step takes a rule that is on for granted, so the rule's name has to say what it adds.
+	name := f.end.World.Protocol().Rule(f.mainRule()).Name
+	return []string{"Without the rule: " + describe(without, with), "With the rule (" + name + "): " + describe(with, without)}
 }
 
 // listSentences returns the sentences about a step, each with a space after it.

@@ -9,6 +9,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/playback/witness"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/layout"
@@ -63,7 +64,7 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 			remarks = append(remarks, effect)
 
 			if rule.Breaks != "" { // what goes wrong matters more than how
-				without = rule.Breaks + "."
+				without = witness.DescribeHarm(rule)
 				extras = append(extras, widget.Paragraph{Text: "If off: " + rule.Off})
 			}
 		}
@@ -87,7 +88,12 @@ func describeSwitching(r *runview.Run, note *algorithm.Note) (effect string, mor
 			effect = fmt.Sprint("changes step ", flipped.At)
 		}
 		if flipped.Step != nil {
-			more = append(more, widget.Paragraph{Text: "Switched: " + prose.FirstSentences(show.Step(flipped.Step).Did, maxTextWidth)})
+			position := "off"
+			if note.IsOff {
+				position = "on"
+			}
+			did := prose.FirstSentences(show.Step(flipped.Step).Did, maxTextWidth)
+			more = append(more, widget.Paragraph{Text: fmt.Sprintf("Step %d, if %s: %s", flipped.At, position, did)})
 		}
 	}
 	return effect, more
