@@ -9,7 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/ui"
-	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/control/pace"
 	"synod/ui/run"
 )
 

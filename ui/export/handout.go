@@ -11,9 +11,9 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
-	"synod/ui/internal/playback/pace"
 	"synod/ui/plain"
 	"synod/ui/show"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"synod/ui/internal/playback/command"
+	"synod/ui/internal/control/command"
 )
 
 func TestEveryCommandHasAHandler(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/testenv"
-	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/control/pace"
 	"synod/ui/run"
 )
 

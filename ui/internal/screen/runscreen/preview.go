@@ -10,7 +10,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/show"

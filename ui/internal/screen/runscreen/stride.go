@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/playback/action"
-	"synod/ui/internal/playback/pace"
 	"synod/ui/pane"
 )
 

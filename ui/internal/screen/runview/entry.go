@@ -5,7 +5,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/pace"
+	"synod/ui/internal/control/pace"
 )
 
 // This file has what a clicker needs to know of a run that is an entry of a lecture.

@@ -8,7 +8,7 @@ import (
 
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/playback/command"
+	"synod/ui/internal/control/command"
 	"synod/ui/run"
 )
 

@@ -11,8 +11,8 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/playback/moments"
-	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/playback/command"
+	"synod/ui/internal/control/command"
 )
 
 // sentences generates awkward lines for some states. Each [a|b] stands for one of its alternatives.

@@ -8,8 +8,8 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/playback/moments"
-	"synod/ui/internal/playback/pace"
 	"synod/ui/run"
 )
 
