@@ -100,7 +100,13 @@ func TestLabFindsMistakesInUserCode(t *testing.T) {
 		{"adds votes up", paperRulesWith(func(o *paxos.Own) {
 			o.Learn = func(heard []paxos.Count, _ int) string { return heard[0].Vote.Value }
 		}), heard, "LEARN", 7},
-		{"does nothing", paxos.Own{Promise: func(has paxos.Acceptor, _ paxos.Prepare) (paxos.Acceptor, *paxos.Promise) { return has, nil }}, two, paxos.AsThePaper, 2},
+		{
+			"does nothing",
+			paxos.Own{Promise: func(has paxos.Acceptor, _ paxos.Prepare) (paxos.Acceptor, *paxos.Promise) { return has, nil }},
+			two,
+			paxos.AsThePaper,
+			2,
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			w := test.setup.World(t, paxos.Lab(test.own))

@@ -23,7 +23,12 @@ func (c *cluster) drawRounds(w *engine.World, _ engine.NodeID) engine.Doc {
 	all := knownBallots(facts)
 	for _, b := range all {
 		promised, voted := c.acceptorsWithFact(facts, factPromise, b), c.acceptorsWithFact(facts, factVote, b)
-		table.Rows = append(table.Rows, []engine.Span{{Text: b.String(), Node: b.By}, {Text: c.formatPhase1Count(promised)}, {Text: c.formatPhase2Count(voted)}, {Text: c.describeProgress(facts, b)}})
+		table.Rows = append(table.Rows, []engine.Span{
+			{Text: b.String(), Node: b.By},
+			{Text: c.formatPhase1Count(promised)},
+			{Text: c.formatPhase2Count(voted)},
+			{Text: c.describeProgress(facts, b)},
+		})
 	}
 	return engine.Doc{engine.Text{{Text: strconv.Itoa(c.countUndecided(w)) + " of " + strconv.Itoa(len(all)) + " ballots without a decision"}}, table}
 }

@@ -52,7 +52,8 @@ func (s *settings) validateLevel(level string, write bool) string {
 	case hasOverrides(level):
 		return s.validateOverrides(level, write)
 	case !slices.Contains(levels, level):
-		return "there is no consistency level '" + level + "'; expected one of " + strings.Join(levels, ", ") + ", or counts such as " + overrideNames(write)[0] + ":1"
+		return "there is no consistency level '" + level + "'; expected one of " + strings.Join(levels, ", ") +
+			", or counts such as " + overrideNames(write)[0] + ":1"
 	case !write && level == "ANY":
 		return level + " is only valid for writes; expected a read level, such as QUORUM"
 	case needed > s.totalReplicas():

@@ -36,7 +36,8 @@ func (s *settings) requirements(op *operation) []requirement {
 	if op.write {
 		list = []requirement{
 			{"W", intOverride(op.level, "w", s.w), ofAny, allCentres}, {"PW", intOverride(op.level, "pw", s.pw), ofPrimary, allCentres},
-			{"DW", intOverride(op.level, "dw", s.dw), ofDurable, allCentres}, {"node confirms", intOverride(op.level, "confirms", s.confirms), ofNodes, allCentres},
+			{"DW", intOverride(op.level, "dw", s.dw), ofDurable, allCentres},
+			{"node confirms", intOverride(op.level, "confirms", s.confirms), ofNodes, allCentres},
 		}
 	}
 	return slices.DeleteFunc(list, func(x requirement) bool { return x.count == 0 })

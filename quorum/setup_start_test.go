@@ -37,7 +37,8 @@ func TestWritesAreNewerThanTheStart(t *testing.T) {
 		{"clients", "mint {c1:3}"},
 	} {
 		w := worldWithStart(t, "w=3 r=1 repair=none versions="+row.versions, "dev2 holds tea "+row.held, "dev3 holds tea "+row.held)
-		w, _ = playScript(t, w, putScript("c1.1", "c1 put tea sage via dev1", "dev1", "dev3", true)+"call c1 get tea via dev2\ndeliver c1>dev2\ndeliver dev2>c1")
+		w, _ = playScript(t, w, putScript("c1.1", "c1 put tea sage via dev1", "dev1", "dev3", true)+
+			"call c1 get tea via dev2\ndeliver c1>dev2\ndeliver dev2>c1")
 		if got := w.History().Last().Value; !strings.Contains(got, "sage") {
 			t.Errorf("%s, starting with %s: get = %s, want sage", row.versions, row.held, got)
 		}
@@ -106,12 +107,16 @@ func TestAcknowledgedStartValueMustSurvive(t *testing.T) {
 			t.Fatal(err)
 		}
 		if (!r.Exhausted && r.Broken == nil) || r.Length != row.length {
-			t.Errorf("%s, acknowledged %v: counterexample of %d steps, want %d; %s\n%s", row.property, row.acked, r.Length, row.length, r.Why, enginetest.Lines(r.Trace))
+			t.Errorf("%s, acknowledged %v: counterexample of %d steps, want %d; %s\n%s",
+				row.property, row.acked, r.Length, row.length, r.Why, enginetest.Lines(r.Trace))
 		}
 	}
 	w := worldWithStart(t, "nodes=3 clients=1 n=3", held...)
 	cfg := w.System().Config()
-	for line, want := range map[string]string{"k w was acknowledged": "no node has that value in the initial state; expected 'k v'?", "was acknowledged": "expected a line such as"} {
+	for line, want := range map[string]string{
+		"k w was acknowledged": "no node has that value in the initial state; expected 'k v'?",
+		"was acknowledged":     "expected a line such as",
+	} {
 		cfg.Start = append(held[:2:2], line)
 		if _, err := engine.New(w.System().Protocol(), cfg); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error = %v, want %s", line, err, want)
@@ -121,5 +126,6 @@ func TestAcknowledgedStartValueMustSurvive(t *testing.T) {
 
 func FuzzStart(f *testing.F) {
 	enginetest.FuzzStart(f, quorum.Protocol(), enginetest.Setup{},
-		"dev1 holds k v {dev1:1}", "dev1 holds k v {dev1:1}\nk v was acknowledged", "k v was acknowledged", "dev2 suspects dev1", "dev1 holds k a [1 0 0] and b [2* 0 0]\nc1 saw k ([A,1])", "c1 saw k {dev1:1}\nwas acknowledged")
+		"dev1 holds k v {dev1:1}", "dev1 holds k v {dev1:1}\nk v was acknowledged", "k v was acknowledged", "dev2 suspects dev1",
+		"dev1 holds k a [1 0 0] and b [2* 0 0]\nc1 saw k ([A,1])", "c1 saw k {dev1:1}\nwas acknowledged")
 }

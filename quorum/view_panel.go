@@ -39,7 +39,11 @@ func (s *settings) drawTrees(w *engine.World, selected engine.NodeID) engine.Doc
 	if !ok {
 		r = w.Node(s.shape.Nodes[0]).(replica)
 	}
-	doc := engine.Doc{engine.Text{{Text: "Hashes of the keys that "}, {Text: string(r.id), Node: r.id}, {Text: " shares with other nodes: root, buckets, segments, keys. Expanded where they differ."}}}
+	doc := engine.Doc{engine.Text{
+		{Text: "Hashes of the keys that "},
+		{Text: string(r.id), Node: r.id},
+		{Text: " shares with other nodes: root, buckets, segments, keys. Expanded where they differ."},
+	}}
 	for _, id := range s.shape.Nodes {
 		if id == r.id {
 			continue

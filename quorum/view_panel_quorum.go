@@ -23,7 +23,8 @@ func (s *settings) drawArithmetic(w *engine.World, _ engine.NodeID) engine.Doc {
 		doc = slices.Insert(doc, 2, engine.Block(engine.Text{{Text: "#1 is the first node on a key's preference list, #2 the next."}}))
 	}
 	if s.standIn == FallbackStandsIn {
-		doc = slices.Insert(doc, 2, engine.Block(engine.Text{{Text: "Fallback nodes replace suspected replicas (sloppy quorum), so even quorums that intersect by this count can miss each other."}}))
+		doc = slices.Insert(doc, 2, engine.Block(engine.Text{{Text: "Fallback nodes replace suspected replicas (sloppy quorum), " +
+			"so even quorums that intersect by this count can miss each other."}}))
 	}
 	if keys := s.storedKeys(w); len(keys) > 0 {
 		doc = slices.Insert(doc, 2, engine.Block(s.availabilityTable(w, keys, reads, writes)))
@@ -74,7 +75,8 @@ func (row decisionRow) level() string {
 // drawDecisions draws the result of a read of three replicas, and the reply that decides it, for
 // each combination of options and each reply order. The configured row is marked.
 func (s *settings) drawDecisions(*engine.World, engine.NodeID) engine.Doc {
-	doc := engine.Doc{engine.Text{{Text: "n is a not-found reply and v a reply with the value, in order of arrival; @2: decided at the second reply. Marked: the current parameters."}}}
+	doc := engine.Doc{engine.Text{{Text: "n is a not-found reply and v a reply with the value, in order of arrival; @2: decided at the second reply. " +
+		"Marked: the current parameters."}}}
 	grid := engine.Grid{Columns: replyOrders}
 	for _, row := range s.decisionRows() {
 		configured := row.r == s.r && row.notfound == s.notfoundOK && (row.notfound || row.basic == s.basicQuorum)

@@ -43,10 +43,10 @@ func (c *Column) hasDecision() bool { return len(c.Foot) > 0 && !c.Foot[0].Gone 
 // isDurable reports whether a wall, such as a promise, is enforced and survives a crash. A soft wall does not survive.
 func (w Wall) isDurable() bool { return !w.Soft && !w.isUnenforced() }
 
-// isVolatile reports whether a wall, such as a promise, is enforced but is soft state, which a crash erases.
+// isVolatile reports whether a wall is enforced but is soft state, which a crash erases.
 func (w Wall) isVolatile() bool { return w.Soft && !w.isUnenforced() }
 
-// isUnenforced reports whether a wall, such as a promise, is open: the rule that enforces it is switched off.
+// isUnenforced reports whether a wall is open: the rule that enforces it is switched off.
 func (w Wall) isUnenforced() bool { return w.Open }
 
 func (s *Scene) hasWall(matches func(Wall) bool) bool {
