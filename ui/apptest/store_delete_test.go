@@ -61,3 +61,12 @@ func TestDeletedValueThatIsBackRemovesTheCheckMark(t *testing.T) {
 		})
 	}
 }
+
+// C is in the quorums of the put and of the get, but the delete came between them.
+func TestCardsTreatADeleteAsTheLastWrite(t *testing.T) {
+	experiment(t, "cassandra nodes=3 reap=time stand-in=none", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put k old via C" + thenSettle + "crash C; call c1 delete k via A; deliver c1>A").expect("delete acks")
+		p.runCommands("until flight() == 0", "step 9", "restart C", "call c2 get k via A at ALL", `until outcome("c2.1") == "ok"`)
+		p.expectWrapped("c2's read quorum ───╯ ╰─── in both quorums") // below C and B
+	})
+}
