@@ -3,12 +3,16 @@ package cli
 import (
 	"fmt"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/spf13/pflag"
+
+	"synod/presets"
+	"synod/ui/internal/control/command"
 )
 
 // This file generates the references in the manual's pages, which TestTheManualShowsThisProgram compares or writes.
@@ -30,14 +34,18 @@ func withCurrentOutput(t *testing.T, page string) string {
 
 // formatReference returns the output of a command as Markdown.
 func formatReference(t *testing.T, args string) string {
-	output := mustRun(t, strings.Fields(args)...)
+	output := func() string { return mustRun(t, strings.Fields(args)...) }
 	switch args {
+	case "protocol, for the switches":
+		return formatSwitchTables()
+	case "paxos --plain, for help":
+		return formatTypedCommands(t)
 	case "help all":
 		return formatCommandTables()
 	case "help keys":
-		return formatKeyTables(t, output)
+		return formatKeyTables(t, output())
 	}
-	return "```text\n" + strings.TrimRight(output, "\n") + "\n```\n"
+	return "```text\n" + strings.TrimRight(output(), "\n") + "\n```\n"
 }
 
 var markdownEscaper = strings.NewReplacer("<", "&lt;", "*", `\*`, "[", `\[`, "_", `\_`, "\n", " ")
@@ -92,6 +100,41 @@ func formatCommandTables() string {
 	out.WriteString("\n" + formatHeading("flag", "commands", "meaning"))
 	for _, flag := range slices.SortedFunc(maps.Keys(users), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
 		out.WriteString(formatRow(formatCode("--"+flag[0]), strings.Join(users[flag], ", "), markdownEscaper.Replace(flag[1])))
+	}
+	return out.String()
+}
+
+// formatSwitchTables returns a table of switches for each protocol that has no page of its own.
+func formatSwitchTables() string {
+	var out strings.Builder
+	for _, p := range presets.Protocols() {
+		if len(p.Switches()) == 0 || slices.Contains([]string{"paxos", "quorum", "raft"}, p.Name) {
+			continue
+		}
+
+		fmt.Fprintf(&out, "\n### %s\n\n%s", p.Name, formatHeading("switch", "if it is off", "what goes wrong"))
+		for _, id := range p.Switches() {
+			out.WriteString(formatRow(formatCode(id), markdownEscaper.Replace(p.Rule(id).Off), markdownEscaper.Replace(p.Rule(id).Breaks)))
+		}
+	}
+	return strings.TrimPrefix(out.String(), "\n")
+}
+
+// formatTypedCommands returns plain mode's help as a list. It fails the test if that omits a command of either prompt.
+func formatTypedCommands(t *testing.T) string {
+	help, err := os.ReadFile("../talk/help.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, word := range slices.Concat(command.Words(command.Plain), command.Words(command.Screen)) {
+		if !regexp.MustCompile(`(?m)(^|[.,] |and )` + regexp.QuoteMeta(word) + `[ :,]`).Match(help) {
+			t.Errorf("plain mode's help does not describe the command %q", word)
+		}
+	}
+
+	var out strings.Builder
+	for line := range strings.Lines(string(help)) {
+		out.WriteString("- " + markdownEscaper.Replace(strings.TrimSpace(line)) + "\n")
 	}
 	return out.String()
 }
