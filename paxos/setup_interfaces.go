@@ -33,4 +33,7 @@ var (
 	_ engine.Pruner                                       = proposer{}
 	_ engine.Renamer                                      = proposer{}
 	_ progress.LossSource[*engine.World, *engine.Message] = proposer{}
+
+	_ = []engine.ChipBody{Accept{}, Accepted{}, Learn{}, Nack{}, Prepare{}, Promise{}}
+	_ = []engine.Spoken{Accept{}, Accepted{}, Prepare{}, Promise{}}
 )

@@ -36,4 +36,14 @@ var (
 	_ subject.Speaker                                               = replica{}
 
 	_ subject.KeySource[*engine.World, *engine.Message, *engine.HashRing] = &settings{}
+
+	_ = []engine.ChipBody{
+		clientGet{}, clientPut{}, digestReply{}, get{}, getDigest{}, getOK{}, getReply{}, handoff{}, handoffAck{},
+		noQuorum{}, pull{}, pulled{}, put{}, putAck{}, putOK{}, reap{}, refused{}, remove{}, repairAck{}, repairPut{},
+		ringUpdate{}, swap{}, tree{},
+	}
+	_ = []engine.Spoken{
+		clientGet{}, clientPut{}, get{}, getOK{}, getReply{}, handoff{}, handoffAck{}, put{}, putAck{}, putOK{},
+		repairPut{}, swap{},
+	}
 )

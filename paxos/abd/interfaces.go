@@ -12,4 +12,6 @@ var (
 	_ engine.Renamer                  = client{}
 
 	_ engine.CardNode = server{}
+
+	_ = []engine.ChipBody{Ack{}, Query{}, QueryReply{}, Update{}}
 )

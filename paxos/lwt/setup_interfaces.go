@@ -14,4 +14,9 @@ var (
 
 	_ engine.CardNode = replica{}
 	_ subject.Speaker = replica{}
+
+	_ = []engine.ChipBody{
+		Accepted{}, Commit{}, Committed{}, Prepare{}, Promise{}, Propose{}, Read{}, Refused{}, Row{}, Write{},
+		Written{},
+	}
 )
