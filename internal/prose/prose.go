@@ -1,4 +1,4 @@
-// Package prose formats lists and numbers with their nouns, and fills lines with words.
+// Package prose formats lists and numbers with their nouns, splits text into sentences, and fills lines with words.
 package prose
 
 import (
@@ -65,12 +65,4 @@ func Words(text string) (words []string) {
 		words = append(words, text[start:])
 	}
 	return words
-}
-
-// FirstSentences returns as many whole sentences of text as fit in length bytes, and at least one.
-func FirstSentences(text string, length int) string {
-	for len(text) > length && strings.Contains(text, ". ") {
-		text = text[:strings.LastIndex(text, ". ")+1]
-	}
-	return text
 }

@@ -8,6 +8,8 @@ package ranked
 import (
 	"slices"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // Rank is the importance of a sentence. The zero value is Reason.
@@ -36,10 +38,8 @@ type Text []Sentence
 // New returns the sentences of the texts, which may be empty, all with one rank.
 func New(rank Rank, texts ...string) (t Text) {
 	for _, text := range texts {
-		for sentence := range strings.SplitAfterSeq(text, ". ") {
-			if trimmed := strings.TrimSpace(sentence); trimmed != "" {
-				t = append(t, Sentence{trimmed, rank})
-			}
+		for sentence := range prose.Sentences(text) {
+			t = append(t, Sentence{sentence, rank})
 		}
 	}
 	return t
@@ -126,13 +126,17 @@ type Ranks string
 
 // Flatten returns the whole text, and the ranks that restore t from it.
 func (t Text) Flatten() (string, Ranks) {
+	whole := t.String()
 	var ranks []byte
-	for i, s := range t {
-		if strings.HasSuffix(s.Text, ".") || i == len(t)-1 { // any other runs into the next sentence
+	rest := whole
+	for _, s := range t {
+		sentence, _ := prose.CutSentence(rest)
+		if len(sentence) <= len(s.Text) { // any other runs into the next sentence
 			ranks = append(ranks, byte(s.Rank))
 		}
+		rest = strings.TrimPrefix(rest[len(s.Text):], " ")
 	}
-	return t.String(), Ranks(strings.TrimRight(string(ranks), "\x00"))
+	return whole, Ranks(strings.TrimRight(string(ranks), "\x00"))
 }
 
 // Apply returns the sentences of text with these ranks.

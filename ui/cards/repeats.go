@@ -3,6 +3,8 @@ package cards
 import (
 	"slices"
 	"strings"
+
+	"synod/internal/prose"
 )
 
 // A card's title, caption, outcomes and reason are worded separately, so they may share a sentence. The card prints it
@@ -13,15 +15,15 @@ type sentenceSet map[string]bool
 
 // add adds the sentences of text, and returns the text without those that the set had already.
 func (printed sentenceSet) add(text string) string {
-	var rest strings.Builder
-	for sentence := range strings.SplitAfterSeq(text, ". ") {
-		key := strings.TrimRight(sentence, ". ")
+	var rest []string
+	for sentence := range prose.Sentences(text) {
+		key := strings.TrimRight(sentence, ".")
 		if !printed[key] {
-			rest.WriteString(sentence)
+			rest = append(rest, sentence)
 		}
 		printed[key] = true
 	}
-	return strings.TrimSpace(rest.String())
+	return strings.Join(rest, " ")
 }
 
 // sentencesOfTitle returns the sentences of a title, which may join several chapters.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine/script"
+	"synod/internal/prose"
 	"synod/internal/ranked"
 	"synod/ui/canvas"
 )
@@ -116,16 +117,24 @@ type paginator struct {
 	page []line
 }
 
-// sentenceEnd matches the gap between two sentences, and clauseEnd that between two parts of one.
-var (
-	sentenceEnd = regexp.MustCompile(`[.?!]["’”)]? +|[。？！]`)
-	clauseEnd   = regexp.MustCompile(`[,;:] +|[，；]`)
-)
+// clauseEnd matches the gap between two parts of a sentence.
+var clauseEnd = regexp.MustCompile(`[,;:] +|[，；]`)
+
+// cutClause returns the first part of a sentence, and the others.
+func cutClause(text string) (first, rest string) {
+	gap := clauseEnd.FindStringIndex(text)
+	if gap == nil {
+		return text, ""
+	}
+	return text[:gap[1]], text[gap[1]:]
+}
 
 // fillPage adds as many of a paragraph's sentences as fit on the page, and returns the others.
-func (p *paginator) fillPage(paragraph line) (rest string) { return p.fillUpTo(sentenceEnd, paragraph) }
+func (p *paginator) fillPage(paragraph line) (rest string) {
+	return p.fillUpTo(prose.CutSentence, paragraph)
+}
 
-func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest string) {
+func (p *paginator) fillUpTo(cut func(string) (first, rest string), paragraph line) (rest string) {
 	text := paragraph.text
 	if len(text) <= p.w*p.h { // most texts fit whole, and need no search for gaps
 		if lines := wrapLine(paragraph, p.w, true); len(p.page)+len(lines) <= p.h {
@@ -134,16 +143,15 @@ func (p *paginator) fillUpTo(boundary *regexp.Regexp, paragraph line) (rest stri
 		}
 	}
 
-	gaps := append(boundary.FindAllStringIndex(text, p.w*p.h), []int{len(text), len(text)})
 	var fitting []line
-	rest = text
-	for _, gap := range gaps {
-		paragraph.text = text[:gap[1]]
+	for rest = text; rest != ""; {
+		_, after := cut(rest)
+		paragraph.text = text[:len(text)-len(after)]
 		lines := wrapLine(paragraph, p.w, true)
 		if len(p.page)+len(lines) > p.h {
 			break
 		}
-		fitting, rest = lines, text[gap[1]:]
+		fitting, rest = lines, after
 	}
 	p.page = append(p.page, fitting...)
 	return rest
@@ -191,7 +199,7 @@ func (p *paginator) addParagraph(paragraph line) {
 	for {
 		paragraph.text = p.fillPage(paragraph)
 		if p.page == nil {
-			paragraph.text = p.fillUpTo(clauseEnd, paragraph)
+			paragraph.text = p.fillUpTo(cutClause, paragraph)
 		}
 		if p.page == nil {
 			paragraph.text = p.fillLines(paragraph)

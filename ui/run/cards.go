@@ -235,7 +235,7 @@ func didWithRefusal(at *timeline.Point) string {
 	if step == nil || show.Refusal(step) == "" {
 		return Did(at)
 	}
-	reason, _, _ := strings.Cut(show.Step(step).Why, ". ")
+	reason, _ := prose.CutSentence(show.Step(step).Why)
 	if reason == "" {
 		reason = show.Capital(show.Refusal(step))
 	}

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/internal/ranked"
 )
 
@@ -120,7 +121,7 @@ func (nr *narrator) recallRefusal(at *timeline.Point, s *engine.Step) {
 	}
 	for _, r := range newNarrator(earlier).applied {
 		if r.Refusal != "" && r.why.Node == s.Taken.From {
-			reason, _, _ := strings.Cut(r.Why, ". ") // the later sentences justify the rule
+			reason, _ := prose.CutSentence(r.Why) // the later sentences justify the rule
 			args := []string{strconv.Itoa(sent.Step), r.fill(earlier, strings.TrimSuffix(reason, "."))}
 			nr.applied = slices.Insert(nr.applied, 0, appliedRule{phrases.Find("recalled"), engine.Why{Node: r.why.Node, Args: args}})
 			return

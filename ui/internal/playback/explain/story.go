@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine/timeline"
+	"synod/internal/prose"
 	"synod/internal/ranked"
 	"synod/ui/show"
 )
@@ -71,8 +72,7 @@ func SplitNarration(s show.Sentence) (headline string, reason ranked.Text) {
 func omitSaid(said string, texts ...string) string {
 	var fresh []string
 	for _, text := range texts {
-		for sentence := range strings.SplitAfterSeq(text, ". ") {
-			sentence = strings.TrimSpace(sentence)
+		for sentence := range prose.Sentences(text) {
 			if !strings.Contains(said, strings.TrimSuffix(sentence, ".")) {
 				fresh = append(fresh, sentence)
 			}

@@ -53,8 +53,8 @@ func (f *Failure) Describe(asked []string) (question, answer string) {
 func (f *Failure) describeViolation() string {
 	_, why := ask.Violated(f.end, f.Violated)
 	why = show.OnScreenIn(f.end.World, explain.SimplifyViolation(why, f.end.World.History()))
-	why, _, _ = strings.Cut(why, ". ")
-	return show.Clean(why)
+	why, _ = prose.CutSentence(why)
+	return show.Clean(strings.TrimSuffix(why, "."))
 }
 
 // causeMark names the step in which a missing rule first shows. That rule is the last that the header switches off.
@@ -129,13 +129,17 @@ func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
 func (f *Failure) contrast(p *timeline.Point) []string {
 	without, with := listSentences(p.Explain()), listSentences(f.cause.withRule)
 	if slices.Equal(without, with) {
-		return []string{strings.Join(without, "") + f.describeSwitch()}
+		return []string{strings.Join(append(without, f.describeSwitch()), " ")}
 	}
 
 	describe := func(own, other []string) string {
-		isShared := func(sentence string) bool { return slices.Contains(other, sentence) }
-		rest := slices.DeleteFunc(slices.Clone(own[1:]), isShared)
-		return strings.TrimSpace(own[0] + strings.Join(rest, ""))
+		var kept []string
+		for i, sentence := range own {
+			if i == 0 || !slices.Contains(other, sentence) {
+				kept = append(kept, sentence)
+			}
+		}
+		return strings.Join(kept, " ")
 	}
 
 	// The account of a step takes a rule that is on for granted, so the rule's name has to say what it adds.
@@ -143,9 +147,9 @@ func (f *Failure) contrast(p *timeline.Point) []string {
 	return []string{"Without the rule: " + describe(without, with), "With the rule (" + name + "): " + describe(with, without)}
 }
 
-// listSentences returns the sentences about a step, each with a space after it.
+// listSentences returns the sentences about a step.
 func listSentences(step *engine.Step) []string {
-	return strings.SplitAfter(show.Step(step).Did+" ", ". ")
+	return slices.Collect(prose.Sentences(show.Step(step).Did))
 }
 
 // describeSwitch says what the protocol does while the rule is off.
