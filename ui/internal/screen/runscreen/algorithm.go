@@ -6,7 +6,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/screen/runview"
@@ -108,7 +107,6 @@ func (p *plan) replaceNotesByCaption(in *situation) {
 		return
 	}
 
-	isNote := func(e *script.Entry) bool { return e.Kind == script.Narrate }
 	v.Script = slices.DeleteFunc(slices.Clone(v.Script), isNote)
 }
 
