@@ -26,7 +26,8 @@ const (
 // that their messages can be seen to travel.
 type Stride struct {
 	session *run.Session
-	request *moments.Moment // see Caption
+	origin  *moments.Moment // of the stop that it leaves, or nil
+	request *moments.Moment // see TellsRequest
 	// takeStep moves the session on by one step. If goesOn is false, the stride ends there.
 	takeStep func() (result action.Result, goesOn bool)
 
@@ -61,6 +62,12 @@ func newStride(session *run.Session, path []*Step, takeStep func() (action.Resul
 		s.legs[i].length = rescale(s.legs[i].length, total, min(total, maxStride))
 	}
 	s.request = s.findRequest(path)
+
+	// Only a picture in simulated time keeps to its caption. Any other shows each step that the stride takes.
+	at := session.Time.Cursor()
+	if m := session.Moments.AtRest(at); m != nil && m.Step == at.Step && at.Timing.Timed() {
+		s.origin = m
+	}
 	return s
 }
 
@@ -116,13 +123,19 @@ func (s *Stride) finishLeg() {
 	}
 }
 
-// Caption returns the request that the stride has passed, or nil if the text of the previous stop is to stay. A stride is
+// TellsRequest reports whether the stride has passed a request that replaces the text of the previous stop. A stride is
 // too short for any other text, and that of the next stop may answer a question.
+func (s *Stride) TellsRequest() bool {
+	return s.request != nil && s.session.Time.Cursor().Step >= s.request.Step
+}
+
+// Caption returns the moment that the text tells: the request that the stride has passed, or else the moment of the
+// previous stop. It returns nil if that stop has none.
 func (s *Stride) Caption() *moments.Moment {
-	if s.request == nil || s.session.Time.Cursor().Step < s.request.Step {
-		return nil
+	if s.TellsRequest() {
+		return s.request
 	}
-	return s.request
+	return s.origin
 }
 
 // Glide is like Schedule.Glide, for the step that the stride has taken last.
