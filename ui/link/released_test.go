@@ -19,6 +19,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-26b", "play-paxos", "trimmed-with-notes")
 	checkReleasedLinks(t, "2026-12-29", "whatif-crash", "paxos-delay-release", "store-queued-request")
 	checkReleasedLinks(t, "2026-12-29b", "algorithm-whatif-saved", "paxos-two-endings-trim", "store-clock-skew")
+	checkReleasedLinks(t, "2026-12-30", "paxos-undo-after-rewind-since", "store-counterexample-saved", "whatif-goto-note-saved",
+		"kafka-unclean-election", "whatif-goto-note-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
