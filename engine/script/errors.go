@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"synod/engine"
 	"synod/engine/text"
 )
 
@@ -53,13 +54,20 @@ func comparePositions(a, b *Error) int {
 	return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Col, b.Col))
 }
 
-// sortedChain returns the errors in file order, linked by Next, or nil if there are none.
-func (el *errorList) sortedChain(file string) *Error {
+// sortedChain returns the errors of s in file order, linked by Next, or nil if there are none. A file from a newer
+// release gets only its first error, because the remedy for all of them is to upgrade.
+func (el *errorList) sortedChain(s *Script) *Error {
 	all := slices.Clone(el.errors)
 	slices.SortStableFunc(all, comparePositions)
+	if len(all) > 0 && s.Head.Encoding > engine.EncodingVersion {
+		const format = "a newer synod wrote this file (encoding %d; this one has %d), so upgrade synod to read it: %s"
+		problem := fmt.Sprintf(format, s.Head.Encoding, engine.EncodingVersion, all[0].Problem)
+		return &Error{File: all[0].File, Line: all[0].Line, Col: all[0].Col, Problem: problem}
+	}
+
 	var next *Error
 	if more := len(all) - maxReportedErrors; more > 0 {
-		next = &Error{File: file, Problem: fmt.Sprintf("%d more errors", more)}
+		next = &Error{File: s.File, Problem: fmt.Sprintf("%d more errors", more)}
 		if el.isFull() {
 			next.Problem = fmt.Sprintf("more than %d more errors", maxCountedErrors-maxReportedErrors)
 		}

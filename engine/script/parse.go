@@ -39,7 +39,7 @@ const separator = "---"
 func Parse(file string, src []byte) (*Script, error) {
 	p := newParser(file)
 	p.parseFile(src)
-	if err := p.errorList.sortedChain(file); err != nil {
+	if err := p.errorList.sortedChain(p.s); err != nil {
 		return nil, err
 	}
 	return p.s, nil
@@ -90,7 +90,7 @@ func ParseEntry(line string) (Entry, error) {
 		p.parseEntries(0)
 		attachDelays(p.s.Entries)
 	}
-	err := p.errorList.sortedChain("")
+	err := p.errorList.sortedChain(p.s)
 	switch {
 	case err != nil:
 		return Entry{}, &Error{Col: err.Col, Problem: err.Problem}

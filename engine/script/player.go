@@ -102,7 +102,7 @@ func (p *Player) More(lines []byte) error {
 		p.next = len(p.script.Entries)
 	}
 	p.countRemaining()
-	if err := more.errorList.sortedChain(p.script.File); err != nil {
+	if err := more.errorList.sortedChain(p.script); err != nil {
 		return err
 	}
 	return nil
@@ -255,7 +255,7 @@ func (p *Player) stepError(e *Entry, problem string) error {
 	if p.script.Head.Encoding == 0 {
 		errs.suggestFixes(p.at.World.System(), 0, p.script.entryTextAt)
 	}
-	return errs.sortedChain(p.script.File)
+	return errs.sortedChain(p.script)
 }
 
 // overrideError returns the error for a step that is impossible under the overrides that the script

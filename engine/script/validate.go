@@ -18,7 +18,7 @@ func Check(file string, src []byte, protocols engine.Registry) error {
 	p := newParser(file)
 	headerEnd := p.parseFile(src)
 	if p.s.Head.Protocol == "" {
-		return asError(p.errorList.sortedChain(file))
+		return asError(p.errorList.sortedChain(p.s))
 	}
 	parsedCleanly, badHeader := len(p.errors) == 0, slices.ContainsFunc(p.errors, func(e *Error) bool { return e.Line <= headerEnd })
 	w := p.s.buildWorld(protocols, &p.errorList)
@@ -36,7 +36,7 @@ func Check(file string, src []byte, protocols engine.Registry) error {
 		sys = w.System()
 	}
 	if p.s.Head.Encoding > 0 {
-		return asError(p.errorList.sortedChain(file)) // never suggest corrections to a recording
+		return asError(p.errorList.sortedChain(p.s)) // never suggest corrections to a recording
 	}
 	p.suggestFixes(sys, headerEnd, func(no int) string {
 		if no < 1 || no > len(p.lines) {
@@ -44,7 +44,7 @@ func Check(file string, src []byte, protocols engine.Registry) error {
 		}
 		return p.lines[no-1]
 	})
-	return asError(p.errorList.sortedChain(file))
+	return asError(p.errorList.sortedChain(p.s))
 }
 
 // World builds the initial state that the header describes, and validates everything that can be
@@ -75,7 +75,7 @@ func (s *Script) World(protocols engine.Registry) (*engine.World, error) {
 		s.checkSteps(w.System(), 0, &errs)
 		errs.suggestFixes(w.System(), 0, s.entryTextAt)
 	}
-	return nil, errs.sortedChain(s.File)
+	return nil, errs.sortedChain(s)
 }
 
 // entryTextAt returns the canonical text of the entry that starts at a line, or "" if there is none
