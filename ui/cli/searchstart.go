@@ -12,7 +12,6 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/ask"
-	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/workload"
 	"synod/ui/plain"
 )
@@ -27,6 +26,7 @@ type searchStart struct {
 	menu          engine.Menu
 	scriptCalls   []engine.Choice // the calls of menu, if they were taken from the script's steps
 	replacedCalls []engine.Choice // the default calls that menu lacks because of --call
+	isRecording   bool            // the file is one, even if --with has discarded its fingerprints
 	hasBounds     bool            // --with sets bounds of the search
 	isAtMark      bool            // the search starts at checkMark because --at was not given
 	skippedSteps  int             // the steps in a user's file that the search ignores because --at was not given
@@ -48,7 +48,8 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 	}
 
 	listedProperties := s.Head.Config.Promised
-	if s.Head.Encoding != 0 {
+	isRecording := s.Head.Encoding != 0
+	if isRecording {
 		prepareRecording(s)
 	}
 
@@ -57,7 +58,7 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 		return nil, err
 	}
 
-	ss := &searchStart{hasBounds: len(bounds) > 0, listedProperties: listedProperties}
+	ss := &searchStart{isRecording: isRecording, hasBounds: len(bounds) > 0, listedProperties: listedProperties}
 	setsCalls := func(bound string) bool { return strings.HasPrefix(bound, "calls=") }
 	ss.leavesCallsOpen = sf.namesProtocol && sf.checksProperty && len(sf.calls) == 0 && !slices.ContainsFunc(bounds, setsCalls)
 
@@ -74,20 +75,6 @@ func (a *app) loadSearchStart(arg string, sf *searchFlags) (*searchStart, error)
 
 	ss.menu, err = ss.buildFaultModel(s.Head, bounds, sf)
 	return ss, err
-}
-
-// prepareRecording makes a recording end at the end of its branch, and removes its reachability properties. It lists
-// those of its cluster, such as "a read repairs a replica", but makes no claim that they happen in this run.
-func prepareRecording(s *script.Script) {
-	recfile.EndAt(s, "")
-	w, err := s.World(presets.Protocols())
-	if err != nil {
-		return // the caller reports it
-	}
-
-	cfg := &s.Head.Config
-	isReachability := func(id string) bool { return id != cfg.About && ask.Property(w.System(), id).Sometimes }
-	cfg.Promised = slices.DeleteFunc(slices.Clone(cfg.Promised), isReachability)
 }
 
 // overrideSettings returns s with the settings of the --with flag, and with the given protocol rules switched off.
