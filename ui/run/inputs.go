@@ -105,7 +105,11 @@ func (s *Session) returnToScriptAt(p *timeline.Point) {
 
 // recordStep notes who has caused the step to p, which has just been taken, and writes it to the recording.
 func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
-	s.Record.ensureFile()
+	if author == whatif.User {
+		s.Record.ensureFile()
+	} else {
+		s.Record.ensureFileForProgress()
+	}
 	oldQueue := s.Inputs.QueuedBefore(p)
 
 	// In the sandbox the user picks every step, so a step there ends a what-if.

@@ -20,6 +20,7 @@ type Recording struct {
 	log       bytes.Buffer
 	Create    func() (*os.File, error) // creates the file; nil: record in memory only
 	Disk      *store.Journal           // nil until the file is created
+	OnDemand  bool                     // only a step, an input or an edit of the user's own creates the file
 	headerLen int                      // length of the header, without which the log is unreadable
 	out       *script.Recorder
 	Wrong     error // the error of the last write; nil if the file is complete
@@ -146,6 +147,13 @@ func (r *Recording) ensureFile() {
 	}
 	r.Disk = store.NewJournal(r.Create)
 	r.syncFile()
+}
+
+// ensureFileForProgress is ensureFile for whatever moves a run on without being the user's own work.
+func (r *Recording) ensureFileForProgress() {
+	if !r.OnDemand {
+		r.ensureFile()
+	}
 }
 
 // Move records that the run went to point p. If the recording has that point, it jumps there, because repeating the

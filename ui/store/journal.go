@@ -66,6 +66,33 @@ func (j *Journal) Keep(text []byte) error {
 	return unwrapPathError(err)
 }
 
+// RankBehind renames the journal's recording, so that List and Last take it to be older than the recording at path.
+func (j *Journal) RankBehind(path string) error {
+	own, isRecording := parseRecordingName(filepath.Base(j.path))
+	other, hasOther := parseRecordingName(filepath.Base(path))
+	if !isRecording || !hasOther || own.Begun.Before(other.Begun) {
+		return nil
+	}
+
+	older := own.Path
+	for begun := other.Begun; fileExists(older); {
+		begun = begun.Add(-time.Millisecond)
+		older = recordingPath(begun, own.Name)
+	}
+
+	j.closeFile() // Windows cannot rename an open file
+	if err := os.Rename(j.path, older); err != nil {
+		return err
+	}
+	j.path = older
+	return nil
+}
+
+func fileExists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
+
 // isIntact reports whether the file is still at its path with the expected size. It may have been
 // removed, or modified by another program.
 func (j *Journal) isIntact() bool {

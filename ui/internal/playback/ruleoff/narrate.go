@@ -116,7 +116,7 @@ func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
 		if notes == nil {
 			notes = []string{f.describeSwitch()}
 		}
-		notes[len(notes)-1] += " The missing rule first shows in step " + prose.Number(f.cause.step) + ". {forward} goes on."
+		notes[len(notes)-1] += " The missing rule first shows in step " + prose.Number(f.cause.step) + "."
 	}
 	if p == f.end && notes == nil && f.Rules != nil && f.Violated != nil {
 		notes = []string{"With " + prose.List(f.Rules) + ", these steps do not lead to that."}
