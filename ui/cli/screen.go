@@ -288,6 +288,7 @@ func (a *app) continueLast(layoutGiven bool) error {
 		if err := a.applyLabels(s); err != nil {
 			return err
 		}
+		a.nameLastRecording(r)
 		a.screen.at = ui.AtEnd
 		a.screen.source = run.SourceOf(s, a.restoreSource(&r), r.Name, presets.Protocols())
 		_, warnings, _ := recfile.Resolve(s, a.screen.source) // the source has the script of an old what-if
@@ -340,7 +341,7 @@ func (a *app) replayCommand() *cobra.Command {
 		if len(args) == 0 && !last {
 			return a.listRecordings()
 		}
-		args, err := withLastRecording(args, last)
+		args, err := a.withLastRecording(args, last)
 		if err := cmp.Or(checkSpeed(a.screen.speed), err); err != nil {
 			return err
 		}

@@ -20,7 +20,7 @@ func (a *app) trimCommand() *cobra.Command {
 		if steps == "" {
 			return usageErrorf("missing range; add for example --steps 5..14")
 		}
-		args, err := withLastRecording(args, last)
+		args, err := a.withLastRecording(args, last)
 		if err != nil {
 			return err
 		}
