@@ -227,15 +227,14 @@ func (s *Session) cmdExpect(expression string, offset int) (msg, problem string)
 	return "✓ " + expression + " holds here.", ""
 }
 
-// cmdMark gives a name to the point at the cursor, and records that. In the returned message, the front end replaces
-// "{say it}" with the key that opens the prompt.
+// cmdMark gives a name to the point at the cursor, and records that.
 func (s *Session) cmdMark(name string) (msg, problem string) {
 	if err := s.Time.Mark(name); err != nil {
 		return "", show.Clean(err.Error())
 	}
 	s.Record.Move(s.Time.Cursor())
 	s.recordEdit(script.Entry{Kind: script.Mark, Text: name})
-	return "This point is called " + name + "; {say it} back " + name + " goes there.", ""
+	return "This point is called " + name + "; the command back " + name + " goes there.", ""
 }
 
 // backTarget returns the point that a "back" entry leads to from the cursor, or nil.
