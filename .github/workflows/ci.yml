@@ -14,7 +14,7 @@ jobs:
     name: All checks
     runs-on: ubuntu-latest
     container: golang:1.26-bookworm # Debian, because Ubuntu's Chromium is a snap
-    timeout-minutes: 120
+    timeout-minutes: 240 # a tag runs both scripts
     env:
       SYNOD_NO_SKIP: "1" # a step that cannot run fails the job
     steps:
