@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/screen/runview"
 )
 
@@ -21,15 +21,6 @@ import (
 const lectureMinutes = 90
 
 var lectureProtocols = []string{"quorum", "multi-paxos", "raft"}
-
-func cpuTime(b *testing.B) time.Duration {
-	var usage syscall.Rusage
-	err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
-	if err != nil {
-		b.Fatal(err)
-	}
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
-}
 
 // openLecture returns a cluster at 120×40 that has run for the length of a lecture.
 func openLecture(b *testing.B, protocol string) *Model {
@@ -60,10 +51,10 @@ func pressAndDraw(b *testing.B, m *Model, keys string) (slowest time.Duration) {
 				}
 				continue
 			}
-			began := cpuTime(b)
+			began := testenv.CPUTime(b)
 			_, cmd := m.Update(queue[0])
 			m.View()
-			slowest = max(slowest, cpuTime(b)-began)
+			slowest = max(slowest, testenv.CPUTime(b)-began)
 			if cmd != nil && !m.app.CurrentRun().Running {
 				queue = append(queue, cmd())
 			}
@@ -84,7 +75,7 @@ func BenchmarkLectureRunning(b *testing.B) {
 			for _, view := range views {
 				b.Run(view.name, func(b *testing.B) {
 					pressAndDraw(b, m, view.open)
-					began := cpuTime(b)
+					began := testenv.CPUTime(b)
 					for b.Loop() {
 						for range time.Second / runview.FrameInterval {
 							m.app.CurrentRun().Advance(runview.FrameInterval)
@@ -92,7 +83,7 @@ func BenchmarkLectureRunning(b *testing.B) {
 							m.View()
 						}
 					}
-					b.ReportMetric(100*(cpuTime(b)-began).Seconds()/float64(b.N), "%-of-a-core")
+					b.ReportMetric(100*(testenv.CPUTime(b)-began).Seconds()/float64(b.N), "%-of-a-core")
 					pressAndDraw(b, m, view.close)
 				})
 			}
@@ -157,11 +148,11 @@ func timeFrames(b *testing.B, protocol string, size tea.WindowSizeMsg, keys stri
 	pressAndDraw(b, m, keys)
 	runtime.GC()
 
-	began := cpuTime(b)
+	began := testenv.CPUTime(b)
 	for range timedFrames {
 		m.app.CurrentRun().Advance(runview.FrameInterval)
 		m.app.Invalidate()
 		m.View()
 	}
-	return cpuTime(b) - began
+	return testenv.CPUTime(b) - began
 }

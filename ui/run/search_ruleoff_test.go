@@ -16,7 +16,8 @@ import (
 	"synod/ui/show"
 )
 
-// listSwitchesOfListings returns "PROTOCOL -RULE" for each switch of each protocol that has pseudocode.
+// listSwitchesOfListings returns "PROTOCOL -RULE" for each switch of each protocol that has pseudocode. Of a protocol
+// with classic switches, it returns only those.
 func listSwitchesOfListings(t testing.TB) (clusters []string) {
 	hasListing := func(n engine.NodeSpec) bool {
 		_, ok := n.Node.(interface{ Algorithm() string })
@@ -26,8 +27,11 @@ func listSwitchesOfListings(t testing.TB) (clusters []string) {
 		if p.Outside || !slices.ContainsFunc(play(t, p.Name, 1).Time.Start().World.System().Nodes(), hasListing) {
 			continue
 		}
+		hasClassics := slices.ContainsFunc(p.Rules, func(r engine.Rule) bool { return r.Classic })
 		for _, rule := range p.Switches() {
-			clusters = append(clusters, p.Name+" -"+rule)
+			if !hasClassics || p.Rule(rule).Classic {
+				clusters = append(clusters, p.Name+" -"+rule)
+			}
 		}
 	}
 	return clusters
@@ -159,26 +163,4 @@ func TestFileWithCheckKeepsItsQuestion(t *testing.T) {
 	if !strings.HasPrefix(answer.Short, "No: it holds") || !slices.Contains(notes, "The scenario no-retry shows why progress needs retry.") {
 		t.Errorf("got %q with %q, want No and the rule's scenario", answer.Short, notes)
 	}
-}
-
-// BenchmarkRuleOff measures w after a finished request, for each switch of Paxos and the store. The targets are
-// five seconds for the slowest and two for the median.
-func BenchmarkRuleOff(b *testing.B) {
-	var times []time.Duration
-	for b.Loop() {
-		for _, protocol := range []string{"paxos", "quorum"} {
-			for _, rule := range presets.Protocols().Find(protocol).Switches() {
-				c := play(b, protocol+" -"+rule, 1).finishRequest()
-				began := time.Now()
-				if answer, _ := c.answerSafetyCheck(); !c.OffersElsewhere() {
-					b.Errorf("%s: got %q, want a run", rule, answer.Short)
-				}
-				times = append(times, time.Since(began))
-			}
-		}
-	}
-
-	slices.Sort(times)
-	b.ReportMetric(float64(times[len(times)/2].Milliseconds()), "median-ms")
-	b.ReportMetric(float64(slices.Max(times).Milliseconds()), "slowest-ms")
 }

@@ -56,6 +56,13 @@ func (f *Failure) play(start *engine.World, steps []engine.Choice) error {
 	return nil
 }
 
+// endAtViolation removes the steps after the one that violates f.Violated.
+func (f *Failure) endAtViolation() {
+	isViolated := func(p engine.Property) bool { return p.ID == f.Violated.ID }
+	step := f.end.Score[slices.IndexFunc(f.end.World.System().Properties(), isViolated)].At
+	f.end, f.Steps = f.end.Line()[step], f.Steps[:step]
+}
+
 // blame finds the rules that would each have prevented the failure, or else would all together.
 func (f *Failure) blame(suspects []string) error {
 	for rule := range slices.Chunk(suspects, 1) {

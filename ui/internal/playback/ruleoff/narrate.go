@@ -107,8 +107,8 @@ func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
 	if f.isCause(p) && f.cause.withRule != nil {
 		notes = f.contrast(p)
 	}
-	if p == f.end && f.Violated == nil && !f.isCause(p) { // no violation announces what has gone wrong
-		notes = append(notes, f.witness.Remark)
+	if p == f.end {
+		return append(notes, f.listClosingNotes()...)
 	}
 	notes = append(notes, f.notes[p.Step]...)
 
@@ -118,10 +118,19 @@ func (f *Failure) listNotes(p *timeline.Point) (notes []string) {
 		}
 		notes[len(notes)-1] += " The missing rule first shows in step " + prose.Number(f.cause.step) + "."
 	}
-	if p == f.end && notes == nil && f.Rules != nil && f.Violated != nil {
-		notes = []string{"With " + prose.List(f.Rules) + ", these steps do not lead to that."}
-	}
 	return notes
+}
+
+// listClosingNotes returns the text of the run's last page, which follows the violation, if there is one. It replaces
+// a scenario's own ending, which often turns to other things.
+func (f *Failure) listClosingNotes() []string {
+	switch {
+	case f.witness.IsForProgress || f.witness.IsForOutcome: // no violation announces what has gone wrong
+		return []string{f.witness.Remark + " " + f.describeSwitch()}
+	case f.Rules == nil:
+		return nil
+	}
+	return []string{f.describeSwitch()}
 }
 
 // contrast returns the notes on what the step to p does without the rule, and what it would do with it. Of the sentences
