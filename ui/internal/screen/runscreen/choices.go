@@ -28,6 +28,7 @@ type viewChoices struct {
 	diagram           pane.Space
 	zoomed            bool
 	offsets           layout.Offsets
+	isOnResultPage    bool // the forward key has opened the picture at the end of a failing run
 	hidesNotes        bool // the presenter layout leaves the script's narration to the speaker
 }
 
@@ -49,6 +50,7 @@ func (c *viewChoices) showView(view *paneKind) {
 	c.local = false
 	c.typedLines = ""
 	c.isSideViewFocused = false
+	c.isOnResultPage = false
 }
 
 // showFirstView shows the view with which a run opens: the details in the study layout, and otherwise the picture.
