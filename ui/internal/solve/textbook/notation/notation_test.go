@@ -274,6 +274,9 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 		"Paxos¶S1: (1, 7)¶S2: (2, 7)":         {notation.Paxos, ""},
 		"A: {A:2, B:1}¶B: {A:1, B:2}":         {notation.Vectors, ""},
 		"a = {}¶b = {}":                       {notation.Vectors, notation.Raft},
+		"a = {1:1, 2:3}¶b = {1:2, 2:2}":       {notation.Raft, notation.Vectors},
+		"a = {1:0, 3:3}¶b = {2:2}":            {notation.Vectors, ""},
+		"S1: 1:1 2:3¶S2: 1:1 2:2":             {notation.Raft, ""},
 		"N = 5¶S1: 1 1¶S2: 1":                 {notation.Raft, ""},
 		"S1: (x, 1) (y, 2)¶S2: (x, 1) (z, 3)": {notation.Raft, notation.Vectors},
 	} {
@@ -283,6 +286,23 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 		} else if got := [2]notation.Kind{p.Kind, p.Other}; got != want {
 			t.Errorf("%s: got the kind and the other %q, want %q", input, got, want)
 		}
+	}
+}
+
+func TestVectorsMayNumberTheirNodes(t *testing.T) {
+	for _, input := range []string{
+		"a = {1:1, 2:3}¶b = {2:2}", "a: [1=1; 2=3]¶b: [1=0; 2=2]", "a: 1:1 2:3¶b: 2:2", `a = {"1": 1, "2": 3}¶b = {"2": 2}`, "Is a = {1->1, 2->3} after b = {2->2}?",
+	} {
+		const want = "Version vectors\na: [1:1 2:3]\nb: [1:0 2:2]\n"
+		if p, err := notation.Read(expand(input), notation.Vectors); err != nil {
+			t.Errorf("%s: %v", input, err)
+		} else if got := p.Format(); got != want {
+			t.Errorf("%s: got %q, want %q", input, got, want)
+		}
+	}
+
+	if _, err := notation.Read(expand("a = {1:1, 2:3}¶b = {1:2, 1:2}"), notation.Vectors); err == nil || !strings.Contains(err.Error(), "counts 1 twice") {
+		t.Errorf("got the error %v, want one about the repeated node", err)
 	}
 }
 

@@ -31,6 +31,9 @@ func (s Set) Component(i int) string {
 	if s.Components == nil {
 		return "component " + strconv.Itoa(i+1)
 	}
+	if _, err := strconv.Atoi(s.Components[i]); err == nil {
+		return "node " + s.Components[i]
+	}
 	return s.Components[i]
 }
 
