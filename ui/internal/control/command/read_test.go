@@ -51,6 +51,8 @@ func enter(s *run.Session, line string, e command.Entrance) (result string, read
 		return "setting " + reading.Setting + strings.TrimSuffix(flag, "'"), reading
 	case reading.Problem != "":
 		return "refused " + reading.Problem, reading
+	case reading.Definitions != nil:
+		return "defines " + strings.Join(reading.Definitions, " "), reading
 	case reading.Word != "":
 		return strings.TrimSpace("does " + reading.Word + " " + reading.Argument), reading
 	}

@@ -33,10 +33,13 @@ func (d draft) format(args string) string {
 	return line
 }
 
+// levels is a regular expression for the names of consistency levels.
+const levels = `one|two|three|all|any|\w*quorum`
+
 var (
 	nodePhrase = regexp.MustCompile(`(?i)(?:^| )(?:via|on|to|at|in|from|through|using|by|as|with) ` +
 		`(?:(?:node|replica|server|coordinator|client|proposer) )?(\w+)$`)
-	levelPhrase = regexp.MustCompile(`(?i) (?:(?:with|at|using) )?(?:([a-z]+) ?[=:] ?(\d+)|(?:consistency )?(?:level )?(one|two|three|all|any|\w*quorum))$`)
+	levelPhrase = regexp.MustCompile(`(?i) (?:(?:with|at|using) )?(?:([a-z]+) ?[=:] ?(\d+)|(?:consistency )?(?:level )?(` + levels + `))$`)
 	argsPhrase  = regexp.MustCompile(`(?i)^(?:the )?(?:(?:value of |value |key )+(\S+)|key[ =](\S+) (?:with )?value[ =](\S+))$`)
 	roundPhrase = regexp.MustCompile(`(?i)^(\S+) (?:(?:with|in|at) )?(?:round|ballot)(?: number)?[ =](\d+)$`)
 	quotedText  = regexp.MustCompile(`"[^"]+"|'[^']+'`)

@@ -7,9 +7,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/presets"
+	"synod/ui/internal/control/terms"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/text/textsearch"
-	"synod/ui/internal/widget/glossary"
 	"synod/ui/internal/widget/prompt"
 )
 
@@ -39,7 +39,7 @@ func (s *Screen) setFilter(filter string) {
 	}
 
 	if s.hasCatalog() && len(s.filter) > 1 { // the first letter of "what" does not ask about W
-		s.definitions = glossary.Define(s.filter)
+		s.definitions = terms.Define(s.filter, nil)
 	}
 
 	var closeMatches, looseMatches []item

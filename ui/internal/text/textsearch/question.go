@@ -7,7 +7,7 @@ import (
 
 // askingWords ask for the meaning of a term, or are grammar around it.
 var askingWords = strings.Fields(`what whats s is are does do a an the mean means meant by meaning of define definition explain
-	please exactly how work works difference between differ same`)
+	glossary please exactly how work works difference between differ same`)
 
 // joiningWords separate the terms of a question. An article does so in "is a vector clock a version vector".
 var joiningWords = strings.Fields("and or vs versus from as a an")

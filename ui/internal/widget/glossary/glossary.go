@@ -1,5 +1,5 @@
 // Package glossary collects and searches the terms of the screen and the protocols, and is the
-// overlay that looks them up. The core is the general terms, with those of Paxos and the quorum store.
+// overlay that looks them up. Package terms says what the core is.
 package glossary
 
 import (
@@ -13,6 +13,7 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui/canvas"
+	"synod/ui/internal/control/terms"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
@@ -81,21 +82,24 @@ func sortDistinct(all []show.Meaning) []show.Meaning {
 }
 
 // Match returns the entries whose term matches the query, exact matches first, and separately
-// those that match only in their definition. Among equal matches of the term, the core comes first.
+// those that match only in their definition. Among equal matches of the term, the core comes first,
+// and a general meaning before a message or a field with that name.
 func Match(all []show.Meaning, query string) (byTerm, byDefinition []show.Meaning) {
-	var partial []show.Meaning
+	var names, partial []show.Meaning
 	words := textsearch.Fields(query)
 	for _, m := range all {
 		switch {
-		case strings.EqualFold(m.Word, query):
+		case strings.EqualFold(m.Word, query) && m.Kind == "":
 			byTerm = append(byTerm, m)
+		case strings.EqualFold(m.Word, query):
+			names = append(names, m)
 		case textsearch.ContainsAll(m.Word, words) || textsearch.Matches(m.Word, query):
 			partial = append(partial, m)
 		case textsearch.Matches(m.Kind+" "+m.Says, query):
 			byDefinition = append(byDefinition, m)
 		}
 	}
-	return append(putCoreFirst(byTerm), putCoreFirst(partial)...), byDefinition
+	return append(terms.PutCoreFirst(append(byTerm, names...)), terms.PutCoreFirst(partial)...), byDefinition
 }
 
 // Search returns both results of Match as one list.
@@ -110,8 +114,8 @@ type browser struct{ overlay.Picker[show.Meaning] }
 var closeButton = keymap.Hint{Label: "esc", Text: "close", Key: "esc"}
 
 // NewOverlay returns the overlay for looking up the given terms.
-func NewOverlay(terms []show.Meaning) overlay.Paster {
-	return &browser{overlay.NewPicker(terms, Search)}
+func NewOverlay(all []show.Meaning) overlay.Paster {
+	return &browser{overlay.NewPicker(all, Search)}
 }
 
 func (b *browser) HandleKey(h overlay.Host, msg tea.KeyPressMsg) tea.Cmd {

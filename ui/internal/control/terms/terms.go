@@ -1,4 +1,6 @@
-package glossary
+// Package terms answers a question about a term, such as "what is a ballot", in the same way wherever it is asked. The
+// core is the general terms, with those of Paxos and the quorum store.
+package terms
 
 import (
 	"cmp"
@@ -7,6 +9,7 @@ import (
 	"sync"
 	"unicode"
 
+	"synod/engine"
 	"synod/presets"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/show"
@@ -14,20 +17,28 @@ import (
 
 // Definition is the answer to a question about a term.
 type Definition struct {
-	Term string // with its protocol, if that is outside the core
-	Text string
+	show.Meaning
+	Term string // the word, with its protocol if that is outside the core and the current run
 }
 
+// String returns the term and its definition.
+func (d Definition) String() string { return d.Term + ": " + d.Says }
+
 // Define returns a definition for each term that a query asks about, as in "what is a ballot". It returns nil if the
-// query has other words too, as "ballot used twice" does.
-func Define(query string) (definitions []Definition) {
-	if d, ok := defineTerm(textsearch.TermKey(query), ""); ok { // it may contain "in" or "and"
+// query has other words too, as "ballot used twice" does. current is the protocol of the run in which the user asks, or
+// nil. Its terms come before those of other protocols, so that "leader" is Raft's in a run of Raft.
+func Define(query string, current *engine.Protocol) (definitions []Definition) {
+	var own section
+	if current != nil {
+		own = newSection(show.Words(current, current), "")
+	}
+	if d, ok := defineTerm(textsearch.TermKey(query), "", own); ok { // it may contain "in" or "and"
 		return []Definition{d}
 	}
 
 	question := textsearch.ParseQuestion(query)
 	for _, term := range question.Terms {
-		d, ok := defineTerm(term, question.Scope)
+		d, ok := defineTerm(term, question.Scope, own)
 		if !ok {
 			return nil
 		}
@@ -51,11 +62,12 @@ var otherNames = map[string]string{
 	"network partition":  "partition",
 	"linearizability":    "linearizable",
 	"last write wins":    "last writer wins",
+	"decide":             "decided",
 }
 
 // defineTerm returns the first meaning of a term in the protocol or system that scope names, or anywhere if it is
-// empty. Both are in the form of textsearch.TermKey.
-func defineTerm(key, scope string) (Definition, bool) {
+// empty. Both are in the form of textsearch.TermKey. own has the terms of the current run.
+func defineTerm(key, scope string, own section) (Definition, bool) {
 	if key == "" {
 		return Definition{}, false
 	}
@@ -65,12 +77,39 @@ func defineTerm(key, scope string) (Definition, bool) {
 		}
 	}
 
-	for _, s := range sectionsOf(scope) {
-		if m, ok := s.byKey[key]; ok && (scope != "" || s.isKnownOutside(m)) {
-			return Definition{m.Word + s.qualifier, m.Says}, true
+	if scope != "" {
+		return defineInScope(key, scope)
+	}
+
+	general := sections()[0]
+	for _, s := range []section{general, own} {
+		if d, ok := s.find(key); ok {
+			return d, true
+		}
+	}
+	for _, s := range sections() {
+		if d, ok := s.find(key); ok && s.isKnownOutside(d.Meaning) {
+			return d, true
 		}
 	}
 	return Definition{}, false
+}
+
+// defineInScope returns the meaning of a term in the protocol or system that scope names, or else its general one. The
+// general meaning also wins over a message or a field that is named after it, such as Learn.
+func defineInScope(key, scope string) (Definition, bool) {
+	general, isGeneral := sections()[0].find(key)
+	isKnownScope := false
+	for _, s := range sections() {
+		if !slices.Contains(s.scopes, scope) {
+			continue
+		}
+		isKnownScope = true
+		if d, ok := s.find(key); ok && (!isGeneral || d.Kind == "" || d.Kind == "role") {
+			return d, true
+		}
+	}
+	return general, isGeneral && isKnownScope
 }
 
 // section is the general terms, or those of one protocol or real system.
@@ -80,6 +119,11 @@ type section struct {
 	byKey     map[string]show.Meaning
 }
 
+func (s *section) find(key string) (Definition, bool) {
+	m, ok := s.byKey[key]
+	return Definition{m, m.Word + s.qualifier}, ok
+}
+
 // isKnownOutside reports whether an entry answers a question that names no protocol. Fields, and roles and messages
 // outside the core, often have everyday names such as "key" or "Read". They count only with a coined name, such as
 // ISR or AppendEntries.
@@ -87,20 +131,6 @@ func (s *section) isKnownOutside(m show.Meaning) bool {
 	isCore := s.qualifier == ""
 	isCoined := strings.LastIndexFunc(m.Word, unicode.IsUpper) > 0
 	return m.Kind == "" || isCoined || (isCore && m.Kind != "field")
-}
-
-// sectionsOf returns the sections to search: all, or those that scope names followed by the general one.
-func sectionsOf(scope string) []section {
-	all := sections()
-	if scope == "" {
-		return all
-	}
-
-	named := slices.DeleteFunc(slices.Clone(all), func(s section) bool { return !slices.Contains(s.scopes, scope) })
-	if len(named) == 0 {
-		return nil
-	}
-	return append(named, all[0])
 }
 
 // sections returns the general terms, the rest of the core, the other protocols and the real systems, in that order.
@@ -155,7 +185,8 @@ var coreTexts = sync.OnceValue(func() map[string]bool {
 	return texts
 })
 
-func putCoreFirst(meanings []show.Meaning) []show.Meaning {
+// PutCoreFirst returns the meanings with those of the core at the front.
+func PutCoreFirst(meanings []show.Meaning) []show.Meaning {
 	var core, others []show.Meaning
 	for _, m := range meanings {
 		if coreTexts()[m.Says] {

@@ -1,8 +1,10 @@
-package glossary
+package terms
 
 import (
 	"strings"
 	"testing"
+
+	"synod/presets"
 )
 
 func TestQuestionGetsItsDefinitions(t *testing.T) {
@@ -21,41 +23,50 @@ func TestQuestionGetsItsDefinitions(t *testing.T) {
 		"is a vector clock a version vector": {"counts only the writes", "counts all events"},
 		"what is a leader":                   {"leader (Multi-Paxos)"},
 		"isr":                                {"in-sync replicas"},
+		"what does learn mean":               {"To find out which value is chosen"},
+		"what does learn mean in Paxos":      {"To find out which value is chosen"},
+		"commit":                             {"To make a change final"},
+		"what is a vote":                     {"an acceptor votes for a value"},
+		"rounds":                             {"One attempt"},
+		"what does decided mean":             {"the final outcome"},
 		"what is a key":                      nil,
 		"proposer crashes":                   nil,
 		"what is a ballot in an election":    nil,
 		"what is a":                          nil,
 	} {
-		got := Define(query)
+		got := Define(query, nil)
 		if len(got) != len(want) {
 			t.Errorf("%s: got %q, want %q", query, got, want)
 			continue
 		}
 		for i, d := range got {
-			if !strings.Contains(d.Term+": "+d.Text, want[i]) {
+			if !strings.Contains(d.String(), want[i]) {
 				t.Errorf("%s: got %q, want %q", query, d, want[i])
 			}
 		}
 	}
 }
 
-func TestBasicTermsAndOtherNamesHaveTheGlossarysDefinition(t *testing.T) {
-	for _, m := range All()[:len(basicTerms)] {
-		if got := Define("what is a " + m.Word); len(got) != 1 || got[0].Text != m.Says {
-			t.Errorf("%s: got %q, want %q", m.Word, got, m.Says)
-		}
-	}
-	for name, want := range otherNames {
-		if got := Define(name); len(got) != 1 || got[0].Term != want {
-			t.Errorf("%s: got %q, want %s", name, got, want)
+func TestRunPrefersItsOwnProtocol(t *testing.T) {
+	for _, c := range []struct{ protocol, query, want string }{
+		{"raft", "what is a term", "term: "},
+		{"raft", "leader", "voted for it in its term"},
+		{"raft", "commit", "To make a change final"},
+		{"raft", "ballot", "A numbered attempt"},
+		{"raft", "leader in Multi-Paxos", "leader (Multi-Paxos)"},
+		{"paxos", "learn", "To find out which value is chosen"},
+		{"paxos", "what is promised", "The highest ballot that the acceptor has promised"},
+	} {
+		if got := Define(c.query, presets.Protocols().Find(c.protocol)); len(got) != 1 || !strings.Contains(got[0].String(), c.want) {
+			t.Errorf("%s in %s: got %q, want %q", c.query, c.protocol, got, c.want)
 		}
 	}
 }
 
-func TestCoreMeaningComesFirst(t *testing.T) {
-	for term, want := range map[string]string{"coordinator": "Dynamo", "promised": "Paxos Made Simple"} {
-		if got := Search(All(), term)[0].Source; !strings.HasPrefix(got, want) {
-			t.Errorf("%s: got the meaning in %s first, want %s", term, got, want)
+func TestOtherNamesLeadToTheirTerms(t *testing.T) {
+	for name, want := range otherNames {
+		if got := Define(name, nil); len(got) != 1 || got[0].Term != want {
+			t.Errorf("%s: got %q, want %s", name, got, want)
 		}
 	}
 }
@@ -64,8 +75,8 @@ func FuzzDefine(f *testing.F) {
 	f.Add("what are N, R and W in the store?")
 	f.Add("in , a 水")
 	f.Fuzz(func(t *testing.T, query string) {
-		for _, d := range Define(query) {
-			if d.Term == "" || d.Text == "" {
+		for _, d := range Define(query, nil) {
+			if d.Term == "" || d.Says == "" {
 				t.Errorf("got %q, want a term and its text", d)
 			}
 		}
