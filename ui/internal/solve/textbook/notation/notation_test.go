@@ -291,7 +291,8 @@ func TestAmbiguousInputNamesTheOtherKind(t *testing.T) {
 
 func TestVectorsMayNumberTheirNodes(t *testing.T) {
 	for _, input := range []string{
-		"a = {1:1, 2:3}¶b = {2:2}", "a: [1=1; 2=3]¶b: [1=0; 2=2]", "a: 1:1 2:3¶b: 2:2", `a = {"1": 1, "2": 3}¶b = {"2": 2}`, "Is a = {1->1, 2->3} after b = {2->2}?",
+		"a = {1:1, 2:3}¶b = {2:2}", "a: [1=1; 2=3]¶b: [1=0; 2=2]", "a: 1:1 2:3¶b: 2:2",
+		`a = {"1": 1, "2": 3}¶b = {"2": 2}`, "Is a = {1->1, 2->3} after b = {2->2}?",
 	} {
 		const want = "Version vectors\na: [1:1 2:3]\nb: [1:0 2:2]\n"
 		if p, err := notation.Read(expand(input), notation.Vectors); err != nil {
