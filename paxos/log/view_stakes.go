@@ -11,9 +11,10 @@ import (
 )
 
 // DescribeStake implements [progress.StakeSource]. When a slot is chosen, it names another command that has a vote there.
+// It also explains why a server follows a leader that its card seems to rule out.
 func (s server) DescribeStake(before, after *engine.World) string {
 	if after.Facts().Count(factChosen) == before.Facts().Count(factChosen) {
-		return ""
+		return s.c.describeOutdatedHeartbeat(before, after)
 	}
 	if after.System().Lacks(oneValue) || card.HasLeftModel(after) {
 		return ""
@@ -23,6 +24,36 @@ func (s server) DescribeStake(before, after *engine.World) string {
 		return s.c.describeBeatenVote(after, chosen)
 	}
 	return ""
+}
+
+// describeOutdatedHeartbeat returns a sentence if a server has just followed a heartbeat whose ballot is below the promise
+// of its own acceptor, and else "". The screen shows the two as one node.
+func (c *cluster) describeOutdatedHeartbeat(before, after *engine.World) string {
+	for i, id := range c.servers {
+		now, promised := after.Node(id).(server), after.Node(c.acceptors[i]).(acceptor).promised
+		if !c.shareHosts || !now.seen.Less(promised) || now.seen.Less(now.tried) {
+			continue
+		}
+
+		isFollowed := func(e engine.Envelope) bool {
+			heartbeat, ok := e.Body.(Heartbeat)
+			return ok && e.To == id && heartbeat.N == now.seen
+		}
+		if countMessages(after, isFollowed) < countMessages(before, isFollowed) {
+			return fmt.Sprintf("%s has promised %s, but in this model a server does not see its own acceptor's promise.", id, promised)
+		}
+	}
+	return ""
+}
+
+// countMessages returns how many of the messages in flight match.
+func countMessages(w *engine.World, matches func(engine.Envelope) bool) (n int) {
+	for _, e := range w.Flight() {
+		if matches(e) {
+			n++
+		}
+	}
+	return n
 }
 
 // describeBeatenVote returns a sentence about a command that was accepted in the slot of the chosen one, or "".
