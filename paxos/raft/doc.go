@@ -32,7 +32,8 @@
 //	Leaders                  replication.go; propose in requests.go
 //	InstallSnapshot (13)     snapshot.go
 //
-// Those files hold correct Raft only. To read them, skip three kinds of call:
+// algorithm.txt has the same rules as pseudocode. The files above hold correct Raft only. To read
+// them, skip three kinds of call:
 //
 //   - A statement that calls a method named faulty… has no effect while every rule is on. The
 //     mistakes of X.go are in X_faulty.go.

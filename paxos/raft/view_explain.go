@@ -24,13 +24,16 @@ func (s *server) explainCandidacy(transfer bool, fx *engine.Effects) {
 
 // explainVote is called before the vote is recorded.
 func (s *server) explainVote(from engine.NodeID, m requestVote, fx *engine.Effects) {
-	switch {
-	case !fx.Explaining(), s.faultyExplainsOldVote(from, m, fx):
-	case s.votedFor == from:
-		fx.Why("grant-again", string(from), itoa(m.term))
-	default:
-		fx.Why("grant", string(from), itoa(m.term), compareLogEnds(from, m.lastLog, s.id, s.lastLogID()))
+	if !fx.Explaining() || s.faultyExplainsOldVote(from, m, fx) {
+		return
 	}
+
+	rule := "grant"
+	if s.votedFor == from {
+		rule = "grant-again"
+	}
+	own := s.lastLogID()
+	fx.Why(rule, string(from), itoa(m.term), compareLogEnds(from, m.lastLog, s.id, own), m.lastLog.formatComparison(own))
 }
 
 func (s *server) explainVoteTaken(from engine.NodeID, fx *engine.Effects) {
@@ -44,12 +47,20 @@ func (s *server) explainVoteTaken(from engine.NodeID, fx *engine.Effects) {
 func (s *server) explainCandidateBehind(from engine.NodeID, last entryID, fx *engine.Effects) {
 	if fx.Explaining() {
 		own := s.lastLogID()
-		short := "index " + itoa(last.index) + " < " + itoa(own.index)
-		if last.term != own.term {
-			short = "term " + itoa(last.term) + " < " + itoa(own.term)
-		}
-		fx.Why("up-to-date", string(from), last.describeLogEnd(), own.describeLogEnd(), compareLogEnds(from, last, s.id, own), short)
+		fx.Why("up-to-date", string(from), last.describeLogEnd(), own.describeLogEnd(), compareLogEnds(from, last, s.id, own), last.formatComparison(own))
 	}
+}
+
+// formatComparison returns what decides between two ends of logs, such as "term 1 < 2" or "index 3 ≥ 3".
+func (e entryID) formatComparison(o entryID) string {
+	operator := " < "
+	if e.isUpToDate(o) {
+		operator = " ≥ "
+	}
+	if e.term != o.term {
+		return "term " + itoa(e.term) + operator + itoa(o.term)
+	}
+	return "index " + itoa(e.index) + operator + itoa(o.index)
 }
 
 func (s *server) explainPreVote(from engine.NodeID, m requestVote, granted bool, fx *engine.Effects) {
@@ -127,14 +138,15 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 	if !fx.Explaining() {
 		return
 	}
+	prevIndex, leaderCommit := itoa(m.prevLog.index), itoa(m.leaderCommit)
 	isHeartbeat := len(m.entries) == 0
 	if isHeartbeat {
-		fx.Why("hear-leader", string(from), itoa(m.term))
+		fx.Why("hear-leader", string(from), itoa(m.term), prevIndex, leaderCommit)
 		return
 	}
 
 	lastIndex := m.prevLog.index + len(m.entries)
-	fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(lastIndex))
+	fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(lastIndex), prevIndex, leaderCommit)
 }
 
 // describeLogMatch explains the result of the consistency check on the previous entry.

@@ -17,15 +17,16 @@ const (
 // shows all of them. The pane must allow columns. Neither result depends on the step, so that panes keep their places.
 func (l *Listing) Heights(w int) (least, ideal int) {
 	const otherRows = 2 // for long values, and the headings of the rules that have no line
+	remarkRows := len(l.remarkOnOmissions(nil))
 	ideal = minHeight
 	if l.HasCode() {
-		ideal = len(l.rows) + otherRows
+		ideal = len(l.rows) + remarkRows + otherRows
 	}
 
 	least = min(minHeight, ideal)
 	switch {
 	case w >= minColumnsWidth:
-		return min(least, minColumnsHeight), ideal
+		return min(least, minColumnsHeight+remarkRows), ideal
 	case w >= IdealWidth || !l.HasCode():
 		return least, ideal
 	}

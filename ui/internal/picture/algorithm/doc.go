@@ -38,9 +38,12 @@
 // A line, a mark and a reason may end their arguments with "if WORDS". Each word must hold: +RULE, -RULE, NAME=VALUE,
 // NAME!=VALUE, or several of them joined by "|" for "or". An event is a rule, whose arguments are {1}, {2} and so on,
 // or >KIND or <KIND for a message that a node sends or receives, which is {message}. RULE>KIND and RULE<KIND require
-// both of the same node. If several marks apply, the first in the table above wins, and among equals the last.
+// both of the same node. A kind that ends with * is a prefix. If several marks apply, the first in the table above wins, and
+// among equals the last.
 //
-// Three rows belong to no line. "label WORD: kind ID" replaces a word if the run's label set renames that kind of message,
+// Four rows belong to no line. "label WORD: kind ID" replaces a word if the run's label set renames that kind of message,
 // or likewise a field or a role. "outside: RULES" lists the rules that deliberately have no line.
+// "omits NAME if WORDS: RULES" lists those of an extension; a page says that the listing leaves NAME out if the words
+// hold, or if its step applies one of the rules.
 // "exempt PARAMETERS: REASON" lists parameters that leave the text as it is.
 package algorithm

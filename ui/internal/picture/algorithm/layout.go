@@ -74,9 +74,9 @@ const emptyPageText = "This protocol has no pseudocode, and no rule that can be 
 // how many.
 func (p *Page) Layout(o Options) (placed []Placed) {
 	if len(p.rows) == 0 {
-		lines := canvas.Wrap(emptyPageText, max(1, o.W-1))
-		for y, text := range lines[:min(len(lines), o.H)] {
-			placed = append(placed, Placed{Line: network.Line{{Text: " " + text}}, rect: canvas.Rect{Y: y, W: o.W, H: 1}})
+		lines := layOutSentence(emptyPageText, o.W, styled.Plain)
+		for y, line := range lines[:min(len(lines), o.H)] {
+			placed = append(placed, Placed{Line: line, rect: canvas.Rect{Y: y, W: o.W, H: 1}})
 		}
 		return placed
 	}
@@ -183,6 +183,10 @@ func (l *rowLayout) findValueColumn() int {
 // layOutRow returns the lines of row i. hidden is the number of rows that are left out under a heading.
 func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 	r := &l.rows[i]
+	if r.isRemark {
+		return layOutSentence(r.text, l.W, styled.Muted)
+	}
+
 	text, value, valueStyle := l.spell(r.text), r.value, looks[r.mark].style
 	if value == "" && len(r.off) > 0 {
 		remark := prose.List(r.off) + prose.Plural(len(r.off), " is off", " are off")
@@ -211,6 +215,14 @@ func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 		gutter = network.Line{{Text: strings.Repeat(" ", gutterWidth)}}
 	}
 	return l.addValue(lines, l.spell(value), valueStyle)
+}
+
+// layOutSentence returns the lines of a text that is not code, in a pane of width w.
+func layOutSentence(text string, w int, style styled.Style) (lines []network.Line) {
+	for _, part := range canvas.Wrap(text, max(1, w-1)) {
+		lines = append(lines, network.Line{{Text: " " + part, Style: style}})
+	}
+	return lines
 }
 
 func (l *rowLayout) formatHeading(i, hidden int) network.Line {
@@ -329,7 +341,11 @@ func (p *Page) Quote() (sentences []string) {
 
 // QuoteAll is like Quote for all lines of the code, with their headings.
 func (p *Page) QuoteAll() []string {
-	return prose.FormatEach(p.rows[:len(p.listing.rows)], func(r row) string { return r.quote() })
+	sentences := prose.FormatEach(p.rows[:len(p.listing.rows)], func(r row) string { return r.quote() })
+	if i := slices.IndexFunc(p.rows, func(r row) bool { return r.isRemark }); i >= 0 {
+		sentences = append(sentences, p.rows[i].text)
+	}
+	return sentences
 }
 
 // QuoteStop is like Quote for the row of a stop.

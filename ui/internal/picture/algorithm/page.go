@@ -40,10 +40,13 @@ func (l *Listing) At(step *engine.Step) *Page {
 		return p
 	}
 
+	var unplaced []engine.Why
 	if step != nil {
-		p.addStepRules(p.markLines())
-		p.nameActors()
+		unplaced = p.markLines()
 	}
+	p.rows = append(p.rows, l.remarkOnOmissions(unplaced)...)
+	p.addStepRules(unplaced)
+	p.nameActors()
 	if !l.omitsSwitches {
 		p.addSwitches()
 	}
@@ -154,7 +157,7 @@ func (t traffic) find(e event, by engine.NodeID) (*engine.Message, engine.NodeID
 		if e.isSent {
 			node = m.From
 		}
-		if m.Kind == e.kind && (by == "" || by == node) {
+		if e.matchesKind(m.Kind) && (by == "" || by == node) {
 			return m, node
 		}
 	}

@@ -11,10 +11,18 @@ import (
 
 // file is a parsed algorithm.txt.
 type file struct {
-	lines   []*line
-	labels  []label
-	outside []string // the rules that have no line
-	exempt  []string // the parameters that do not change the text
+	lines     []*line
+	labels    []label
+	omissions []omission
+	outside   []string // the other rules that have no line
+	exempt    []string // the parameters that do not change the text
+}
+
+// omission is an extension of the protocol that has no lines.
+type omission struct {
+	name  string
+	when  condition // under which it is in use; nil if only its rules show that
+	rules []string
 }
 
 // line is a heading or a line of pseudocode, with its wordings for all settings.
@@ -50,6 +58,14 @@ type trigger struct {
 type event struct {
 	rule, kind string
 	isSent     bool
+}
+
+// matchesKind reports whether the event is about a kind of message.
+func (e event) matchesKind(kind string) bool {
+	if prefix, ok := strings.CutSuffix(e.kind, "*"); ok {
+		return strings.HasPrefix(kind, prefix)
+	}
+	return kind == e.kind
 }
 
 // reason says why a line is there. The last one that applies is shown.
@@ -115,6 +131,10 @@ func (f *file) addRow(position int, row string) error {
 	switch keyword := words[0]; {
 	case keyword == "outside":
 		f.outside = append(f.outside, strings.Fields(text)...)
+	case keyword == "omits":
+		name, when, err := cutCondition(words[1:])
+		f.omissions = append(f.omissions, omission{strings.Join(name, " "), when, strings.Fields(text)})
+		return err
 	case keyword == "exempt":
 		if trimText(text) == "" {
 			return errors.New("expected the reason why the parameters do not change the text")
