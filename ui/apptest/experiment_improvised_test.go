@@ -37,6 +37,7 @@ func TestHistoryDoesNotArgueAboutFoldedRequests(t *testing.T) {
 	withCluster(t, "quorum", manualClients(), func(p *program) {
 		p.runCommands("call c1 put k tea via A").wait(time.Minute).runCommands("call c2 get k via A").wait(time.Minute)
 		p.expect("in both tea's").runCommands("call c1 put k marmalade via A").wait(time.Minute)
+		p.runCommands("call c1 put k jam via A").wait(time.Minute)
 		p.press("space").runCommands("call c2 get k via A", "drop c2>A").expect("earlier").expectNot("in both tea's")
 	})
 }

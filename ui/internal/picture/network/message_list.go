@@ -82,6 +82,9 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 
 	if len(list) <= maxListed {
 		add(ends, func(d *messageDraft) labelForm { return d.look.forms[0] })
+		if slices.ContainsFunc(list[1:], func(d *messageDraft) bool { return d.look.hasEvidence && d.look.hasLongParts }) {
+			add(ends, func(d *messageDraft) labelForm { return d.look.forms[d.look.usualForm()] })
+		}
 	}
 	isOtherKind := func(d *messageDraft) bool { return d.Kind != lead.Kind || d.look.slot == 0 }
 	if !slices.ContainsFunc(list, isOtherKind) {
@@ -90,7 +93,8 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 
 	alone := ml.bestForm(lead.look, lead.route)
 	for _, form := range lead.look.forms {
-		if form.dataKey == alone.dataKey && !form.nameless && !form.tight {
+		keepsData := form.dataKey == alone.dataKey && (form.wordWidth == alone.wordWidth || lead.look.hasEvidence)
+		if keepsData && !form.nameless && !form.tight {
 			add(ends, func(d *messageDraft) labelForm {
 				if d.look.fullWording() == lead.look.fullWording() {
 					return form
@@ -137,6 +141,7 @@ func (ml *messageLayer) formatList(list []*messageDraft, ends linkEnds, formOf f
 	var body Line
 	for i, item := range items {
 		form := item.describe()
+		form.tight = form.tight && form.hasTwoParts() // the padding separates the items
 		if i == 0 {
 			form = form.naming(linkEnds{sender: ends.sender})
 		}
