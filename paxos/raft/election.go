@@ -37,7 +37,7 @@ func (s server) startElection(transfer bool, fx *engine.Effects) server {
 	s.voteTally = voteTally{votes: s.servers.Bit(s.id)}
 	s.resetElectionTimer(fx) // Reset the election timer.
 	s.faultyKeepTally(&previous, fx)
-	s.explainCandidacy(transfer, fx)
+	s.explainCandidacy(transfer, previous.role == preCandidate, fx)
 	s.faultyCandidacy(fx)
 	s.finishSite("becomeCandidate", siteSubject{})
 	s.broadcast(requestVote{term: s.term, candidate: s.id, lastLog: s.lastLogID(), transfer: transfer}, fx) // Send RequestVote.

@@ -12,13 +12,19 @@ func (s *server) explainLaterTerm(term int, fx *engine.Effects) {
 	}
 }
 
-func (s *server) explainCandidacy(transfer bool, fx *engine.Effects) {
-	rule := "stand"
-	if transfer {
-		rule = "told-to-stand"
+func (s *server) explainCandidacy(transfer, hasWonPreVote bool, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
 	}
-	if fx.Explaining() {
-		fx.Why(rule, itoa(s.term), s.lastLogID().describeLogEnd(), itoa(s.config.Size()/2+1), itoa(s.config.Size()))
+
+	args := []string{itoa(s.term), s.lastLogID().describeLogEnd(), itoa(s.config.Size()/2 + 1), itoa(s.config.Size())}
+	switch {
+	case transfer:
+		fx.Why("told-to-stand", args...)
+	case hasWonPreVote:
+		fx.Why("stand", append(args, "win", "the pre-vote")...)
+	default:
+		fx.Why("stand", append(args, "time", "out")...)
 	}
 }
 
