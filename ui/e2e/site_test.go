@@ -2,11 +2,14 @@ package e2e
 
 import (
 	"fmt"
+	"math"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -83,6 +86,15 @@ func (lp *lessonPage) checkFits() {
 	}
 }
 
+// checkCaptionIsWhole checks that the caption of a running cluster needs no scrolling, and is on the screen.
+func (lp *lessonPage) checkCaptionIsWhole() {
+	lp.t.Helper()
+	const cutText = `(card => card.scrollHeight > card.clientHeight + 1 || card.getBoundingClientRect().bottom > visualViewport.height ? card.innerText : "")`
+	if got := lp.eval(cutText + `(document.querySelector("#card"))`); got != "" {
+		lp.t.Errorf("the caption is cut: %s", got)
+	}
+}
+
 // leader returns the name of the only leader in the status line, waiting for one that is not old.
 func (lp *lessonPage) leader(old string) string {
 	lp.t.Helper()
@@ -103,6 +115,10 @@ func TestPlayWorksByTouch(t *testing.T) {
 	r.waitForCardText("Your tap takes effect")
 	release()
 	r.waitForValue(`/A2 \([^)]*down\)/.test(`+description+`)`, "true")
+	r.checkCaptionIsWhole()
+	r.tapElement(`document.querySelector('[data-host="A1"]')`)
+	r.waitForValue(`/A1 \([^)]*down\)/.test(`+description+`)`, "true")
+	r.checkCaptionIsWhole()
 
 	r.tapText("Play")
 	r.waitForValue(`location.pathname + document.querySelector("#again")?.disabled`, "/play.htmlfalse")
@@ -129,6 +145,7 @@ func TestPlayWorksByTouch(t *testing.T) {
 	first := r.leader("")
 	r.tapText("Crash leader")
 	r.waitForValue(fmt.Sprintf(`/%s \([^)]*down\)/.test(%s)`, first, description), "true")
+	r.checkCaptionIsWhole()
 	r.leader(first)
 	r.tapText("↻ " + first)
 	r.waitForValue(description+`.includes("down)")`, "false")
@@ -242,6 +259,45 @@ func TestOldAddressesLeadToPages(t *testing.T) {
 	} {
 		r.call("Page.navigate", map[string]any{"url": r.server + address})
 		r.waitForValue("location.pathname + location.hash", want)
+	}
+}
+
+func TestPlayPageSaysWhatItDoesNotOffer(t *testing.T) {
+	const notice = `document.querySelector("#notice").innerText`
+	r := newPhone(t)
+	r.open("play.html#cassandra")
+	r.waitForValue(`document.querySelector("#again").disabled`, "false")
+	r.waitForValue(notice+`.includes("does not offer “cassandra”")`, "true")
+
+	r.eval(`location.hash = "quorum"`)
+	r.waitForValue(`document.querySelector("#protocol").value + `+notice, "quorum")
+}
+
+func TestManualGivesTheSizesOfThePrograms(t *testing.T) {
+	dir, err := buildSite()
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile("../../docs/contributing/figures.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	rows := regexp.MustCompile("`([^`]+\\.bin)` \\| ([0-9.]+) MB").FindAllStringSubmatch(string(page), -1)
+	if len(rows) != 2 {
+		t.Fatalf("got %d sizes of programs in the manual, want 2", len(rows))
+	}
+	for _, row := range rows {
+		file, err := os.Stat(filepath.Join(dir, row[1]))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		const tolerance = 0.05
+		size := float64(file.Size()) / 1e6
+		if stated, _ := strconv.ParseFloat(row[2], 64); math.Abs(stated-size) > tolerance*size {
+			t.Errorf("%s: the manual says %s MB, want %.1f", row[1], row[2], size)
+		}
 	}
 }
 
