@@ -49,7 +49,7 @@ func Visible(events []script.Event) Selection {
 }
 
 // Steps selects the steps begin to end of a path. The earlier steps stay, since the later ones depend on them, but
-// they lose their narration.
+// they lose their narration, except the heading of the chapter in which the range begins.
 func Steps(path []*timeline.Point, begin, end int) Selection {
 	return Selection{
 		has:      func(p *timeline.Point) bool { return p.Step <= end && p.On(path) },
@@ -93,6 +93,9 @@ func Copy(played *script.Script, events []script.Event, selection Selection) *sc
 	}
 
 	c := newCopier(events, selection)
+	if c.begin > 0 {
+		c.opening = HeadingsBefore(played, events, c.end.Line(), c.begin)
+	}
 	events = c.carryStaging(events)
 	if selection.isLinear {
 		slices.SortStableFunc(events, func(a, b script.Event) int { return a.Point.Step - b.Point.Step })
@@ -115,6 +118,7 @@ type copier struct {
 	Selection
 	experiment
 	branches *Branches
+	opening  []*script.Entry // the headings of the chapter in which the selection begins
 
 	entries []script.Entry
 	at      *timeline.Point // where the entries end
@@ -283,8 +287,9 @@ func (c *copier) addHiding(ev script.Event) {
 
 // addSetup copies an event before the selected steps, if those depend on it.
 func (c *copier) addSetup(ev script.Event, isRevisit bool) {
+	isNeeded := roles[ev.Entry.Kind] == setup || slices.Contains(c.opening, ev.Entry)
 	switch {
-	case isStep(ev) && !isRevisit, roles[ev.Entry.Kind] == setup && ev.Point == c.at:
+	case isStep(ev) && !isRevisit, isNeeded && ev.Point == c.at:
 		c.write(ev)
 	case isRevisit:
 		c.omitDetour()

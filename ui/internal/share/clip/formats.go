@@ -41,7 +41,7 @@ type RunOptions struct{ ASCII, Messages bool }
 
 // Formats lists the formats in the order of the help text.
 var Formats = []Format{
-	{Name: "md", Holds: Notes | Chapters | Questions | Branches, AnyEnding: true, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
+	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true, WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
 		return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
 	}},
 	{Name: "svg", WriteRun: func(out io.Writer, r *plain.Run, s export.Stretch, o RunOptions) error {
