@@ -43,6 +43,11 @@ func (k keyCapacity) hasBothQuorums() bool { return k.writeLack == nil && k.read
 
 func (k keyCapacity) hasNoQuorum() bool { return k.writeLack != nil && k.readLack != nil }
 
+// isReadLackGraver reports whether the shortfall of reads says more than that of writes, for a key that has neither quorum.
+func (k keyCapacity) isReadLackGraver() bool {
+	return k.readLack.need < k.writeLack.need || k.writeLack.isDueToForwarding()
+}
+
 // withKey returns a request like op for another key.
 func (op *operation) withKey(key string) operation {
 	return operation{key: key, write: op.write, level: op.level}
@@ -177,7 +182,7 @@ func (s *settings) contrastWorkingKey(w *engine.World, v view) string {
 
 // explainNoQuorum says why a key can be neither read nor written.
 func (s *settings) explainNoQuorum(w *engine.World, v view, k keyCapacity) ranked.Text {
-	if k.readLack.need < k.writeLack.need || k.writeLack.isDueToForwarding() { // the write's shortfall does not explain both
+	if k.isReadLackGraver() {
 		return k.readLack.describeForCluster(w)
 	}
 	return k.writeLack.describeForCluster(w).Add(ranked.Background, s.describeIdleQuorum(w, v, k.write))
@@ -232,8 +237,8 @@ func (s *settings) describeCoordinators(w *engine.World, v view, k keyCapacity, 
 	default:
 		text += ", but not via " + listNames(servingNothing) + "."
 	}
-	onlyReads := describePartialService(w, without(readers, usable), "reads")
-	onlyWrites := describePartialService(w, without(writers, usable), "writes")
+	onlyReads := s.describePartialService(w, without(readers, usable), "reads")
+	onlyWrites := s.describePartialService(w, without(writers, usable), "writes")
 	r.Capacity = ranked.New(rank, text).Add(ranked.Forecast, onlyReads, onlyWrites)
 
 	r.Stranded = s.describeStrandedClients(w, v, k)
@@ -241,8 +246,13 @@ func (s *settings) describeCoordinators(w *engine.World, v view, k keyCapacity, 
 }
 
 // describePartialService returns a sentence about the nodes that can coordinate only one kind of
-// request. It returns "" if there are none.
-func describePartialService(w *engine.World, nodes []engine.NodeID, requests string) string {
+// request. It returns "" if there are none. It leaves out a node whose request in progress will fail, because the
+// caption says that too, and the two sentences would seem to contradict each other.
+func (s *settings) describePartialService(w *engine.World, nodes []engine.NodeID, requests string) string {
+	nodes = slices.DeleteFunc(nodes, func(id engine.NodeID) bool {
+		r := w.Node(id).(replica)
+		return slices.ContainsFunc(r.ops, func(op operation) bool { return op.phase != answered && !r.quorumWait(w, op).CanFinish })
+	})
 	if len(nodes) == 0 {
 		return ""
 	}

@@ -15,6 +15,7 @@ import (
 type shortfall struct {
 	have, need         int
 	hasFallback        bool // have includes a node that is no replica of the key
+	isInOneCentre      bool // have and need count only the replicas in one of several data centres
 	progress.Shortfall      // with IDs, until named is called
 
 	coordinator engine.NodeID
@@ -199,7 +200,7 @@ func (s *settings) shortfallAmong(v view, op operation, isAvailable func(engine.
 		if countsHints || s.requirementProgress(&op, x) != failed {
 			continue
 		}
-		lack := &shortfall{have: s.countOutstanding(&op, x), need: x.count}
+		lack := &shortfall{have: s.countOutstanding(&op, x), need: x.count, isInOneCentre: x.centre != allCentres && s.numCentres() > 1}
 		lack.Missing, lack.Rule = lack.need-lack.have, fmt.Sprintf("%s = %d", x.name, x.count)
 		isIgnored := func(seat ring.Seat) bool { return !s.seatCounts(x, seat) }
 		lack.Available = prose.Strings(nodesOf(slices.DeleteFunc(slices.Clone(op.seats), isIgnored)))

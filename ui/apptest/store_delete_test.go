@@ -30,8 +30,8 @@ func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 	for _, c := range []struct{ config, commands, caption, comparison string }{
 		{"quorum", cMissesIt + "restart C", "C missed the delete of lunch, and still holds soup. Reads", "the delete reached 2 of 3"},
 		{"quorum reap=time", cMissesIt + "step 9; restart C", "still holds soup. No tombstone is left.", "2 of 3, then purged"},
-		{"quorum reap=time", cMissesIt + "step 9; " + soupIsRead, "A and B have purged the tombstone.", "had purged the tombstone."},
-		{"quorum -tombstones", cMissesIt + soupIsRead, "The delete left no tombstone.", "the delete left no tombstone"},
+		{"quorum reap=time", cMissesIt + "step 9; " + soupIsRead, "A and B have purged the tombstone.", "A and B have purged the tombstone."},
+		{"quorum -tombstones", cMissesIt + soupIsRead, "The delete left no tombstone: the rule", "The delete left no tombstone: the rule"},
 		{"quorum w=1", cIsSplitOff + deleteOnC + "crash C lose=disk", "delete of lunch has no copy left", "the delete is lost."},
 		{"quorum w=1 versions=lww", cIsSplitOff + deleteOnC + "crash C lose=disk", "delete of lunch has no copy left", "the delete is lost."},
 		{"quorum w=1 versions=vectors", cIsSplitOff + deleteOnC + `call c1 put lunch rice via A; until outcome("c1.2") == "ok"`,

@@ -141,7 +141,7 @@ func narrateSample(r *plain.Run, seed uint64) []string {
 		m := momentAt[p.Step]
 		if m != nil {
 			lines = append(lines, fmt.Sprintf("%4d  %s", p.Step, m.Headline))
-			if m.IsStop() && m.Reason != "" {
+			if (m.IsStop() && m.Reason != "") || m.ExplainsResponse() {
 				for _, part := range canvas.Wrap(m.Reason, width) {
 					lines = append(lines, indent+part)
 				}

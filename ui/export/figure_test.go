@@ -241,7 +241,7 @@ func TestDefaultFigureShowsKeyStep(t *testing.T) {
 }
 
 func TestDefaultFigureIsASlideWithItsArgument(t *testing.T) {
-	for name, want := range map[string]string{"promise-lost": "A2 crashed and forgot its promise", "sloppy-quorum": "a sloppy quorum also counts fallback nodes"} {
+	for name, want := range map[string]string{"promise-lost": "A2 crashed and forgot its promise", "sloppy-quorum": "it counted the fallback nodes E and F"} {
 		_, svg := renderFigure(t, name, "", func(*export.Figure) {})
 		var width, height int
 		_, err := fmt.Sscanf(svg[strings.Index(svg, "viewBox"):], `viewBox="0 0 %d %d`, &width, &height)

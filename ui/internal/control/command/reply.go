@@ -2,11 +2,13 @@ package command
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/ui/internal/playback/guarantee"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/run"
 	"synod/ui/show"
 )
@@ -75,6 +77,9 @@ func DescribeViolations(s *run.Session) (sentences []string) {
 
 	for _, i := range show.Violations(at) {
 		sentences = append(sentences, fmt.Sprintf("At step %d: %s.", at.Score[i].At, guarantee.NameViolation(&properties[i])))
+		if text := outlook.FindRecovery(at, i).Text; text != "" && !slices.Contains(sentences, text+".") {
+			sentences = append(sentences, text+".")
+		}
 	}
 	return sentences
 }

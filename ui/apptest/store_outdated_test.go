@@ -1,0 +1,70 @@
+package apptest
+
+import (
+	"testing"
+
+	"synod/ui"
+)
+
+func TestOutdatedReadHasOneCauseEverywhere(t *testing.T) {
+	const read = `call c2 get lunch via C; deliver c2>C; deliver C>B; deliver B>C; deliver C>c2`
+	for _, c := range []struct{ config, commands, copies, cause string }{
+		{
+			"quorum", soupIsStored + "call c1 put lunch rice via A; deliver c1>A; drop A>C" + thenSettle + "crash B lose=disk; restart B; " + read,
+			"The read heard from B and C, but rice is on A.", "B had rice, but lost its disk at step",
+		}, {
+			"cassandra", "partition E c2; call c1 put user7 bob via B at ONE" + thenSettle + `call c2 get user7 via E at ONE; until outcome("c2.1") == "ok"`,
+			"The read heard from E, but bob is on B and D.", "W = 1 (ONE) and R = 1 (ONE) need not overlap",
+		}, {
+			"cassandra", "clock D +200; call c1 put user7 ann via D" + thenSettle + "call c1 delete user7 via B" + thenSettle +
+				`call c2 get user7 via C; until outcome("c2.1") == "ok"`,
+			"A deleted value is back: c2 reads ann", "D's clock was ahead of B's",
+		},
+	} {
+		t.Run(c.cause, func(t *testing.T) {
+			experiment(t, c.config, ui.Simulation{Seed: 1}, func(p *program) {
+				p.playFromStart(c.commands).expectWrapped(c.copies).expectWrapped(c.cause).expectNot("no stale read ✓")
+				p.press("B").expectWrapped(c.cause)
+			})
+		})
+	}
+}
+
+func TestLaterStaleReadIsNamedWithItsLevel(t *testing.T) {
+	const read = "call c2 get lunch via C at ONE; deliver c2>C; deliver C>c2"
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; drop A>C" + thenSettle + read + "; " + read)
+		p.expect("Stale read: c2 reads nothing", "get at ONE → nothing", "put(lunch, pear) → ok").expectStatus("R=1 (ONE)")
+		p.expectWrapped("W = 2 and R = 1 (ONE) need not overlap")
+		p.press("B").expect("c2's get(lunch) at ONE").expectStatus("at ONE").expectNot("R+W > N")
+	})
+}
+
+func TestWriteThatSurvivesIsNotReportedAsLost(t *testing.T) {
+	experiment(t, "quorum w=1", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; deliver A>c1; crash A lose=disk").expectStatus("✗")
+		p.runCommands("deliver A>B").expect("write of pear was on no disk for a time, and survived.").expectStatus("survived")
+		p.press("B").expectWrapped("was on no disk for a time, and survived.").expectNot("violated", "lost write").press("esc")
+
+		// The run keeps only the first violation of a property, but a later loss is final.
+		p.runCommands("drop A>C", "crash B lose=disk").expectStatus("✗").expectNot("survived.")
+	})
+}
+
+func TestWriteSaysWhatItReplaces(t *testing.T) {
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch pear via A" + thenSettle + "call c2 put lunch fig via A" + thenSettle + "call c1 put lunch tea via A; deliver c1>A")
+		p.expect("tea replaces pear, which its context covers, but fig stays.")
+		p.runCommands("deliver A>B").expect("The merge drops pear")
+	})
+	experiment(t, "cassandra", ui.Simulation{Seed: 7}, func(p *program) {
+		p.playFromStart("clock D +200; call c1 put user7 ann via D" + thenSettle + "call c1 delete user7 via B; deliver c1>B")
+		p.expect("B keeps ann and ignores the tombstone.")
+	})
+}
+
+func TestForecastDoesNotContradictADoomedRead(t *testing.T) {
+	experiment(t, "riak pw=2", ui.Simulation{Seed: 78}, func(p *program) {
+		p.playFromStart("call c1 get basket via B; step; partition B c1").expectWrapped("can no longer").expectNot("can serve only")
+	})
+}

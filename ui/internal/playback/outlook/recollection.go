@@ -1,0 +1,89 @@
+package outlook
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/chart"
+	"synod/internal/progress"
+	"synod/internal/ranked"
+)
+
+// This file asks a protocol's observer, which follows the steps of a run, for what no single state shows.
+
+type (
+	// ChartSource is the node of a protocol that makes its Observer.
+	ChartSource = chart.Source[*engine.Step, *engine.World]
+	// Observer remembers a run for its history and its captions.
+	Observer = chart.Observer[*engine.Step, *engine.World]
+)
+
+var observers = &timeline.Fold[Observer]{
+	Start: func(w *engine.World) Observer { return FindChartSource(w.System()).Observe(w) },
+	Add:   Observer.After,
+}
+
+// FindChartSource returns the node that makes a system's observer, or nil.
+func FindChartSource(sys *engine.System) ChartSource {
+	for _, n := range sys.Nodes() {
+		if s, ok := n.Node.(ChartSource); ok {
+			return s
+		}
+	}
+	return nil
+}
+
+// ObserverAt returns the observer of the run up to p, whose system must have a ChartSource.
+func ObserverAt(p *timeline.Point) Observer { return observers.At(p) }
+
+// recollectionAt returns the observer of the run up to p, or nil if that is no progress.Recollection. Following a run
+// takes time, so only a protocol that has surprises is asked.
+func recollectionAt(p *timeline.Point) progress.Recollection[*engine.World] {
+	if _, hasSurprises := FindChartSource(p.State().System()).(progress.SurpriseSource[*engine.World]); !hasSurprises {
+		return nil
+	}
+	recollection, _ := ObserverAt(p).(progress.Recollection[*engine.World])
+	return recollection
+}
+
+// FindSurpriseAt is FindSurprise for the step to p. It also returns the reason, with any cause that only the earlier
+// steps show.
+func FindSurpriseAt(p *timeline.Point) (surprise progress.Surprise, reason ranked.Text) {
+	surprise = FindSurprise(p.Parent.State(), p.State())
+	if surprise.Headline != "" && surprise.Reason == "" {
+		return surprise, ExplainAt(p, surprise.Property)
+	}
+	return surprise, ranked.New(ranked.Reason, surprise.Reason)
+}
+
+// ExplainAt returns the cause for which the step to p has violated a property that judges only the clients' history. It
+// returns nil if the protocol knows none.
+func ExplainAt(p *timeline.Point, property string) ranked.Text {
+	recollection, w := recollectionAt(p), p.State()
+	if recollection == nil {
+		return nil
+	}
+	return recollection.ExplainSurprise(w, property).Map(func(text string) string { return relabel(w, text) })
+}
+
+// isReportedAsViolation reports whether the step to p is the first to violate the property of a surprise.
+func isReportedAsViolation(p *timeline.Point, surprise progress.Surprise) bool {
+	i := slices.IndexFunc(p.State().System().Properties(), func(property engine.Property) bool { return property.ID == surprise.Property })
+	return i >= 0 && p.Score[i].Broken != "" && p.Score[i].At == p.Step
+}
+
+// FindRecovery returns how the run up to p has got over the violation of the property with an index. It is zero if the
+// harm remains, as it nearly always does.
+func FindRecovery(p *timeline.Point, property int) progress.Recovery {
+	evidence, w := p.Score[property].Evidence, p.State()
+	holdsNow := w.System().Properties()[property].OnWorld
+	if evidence == nil || holdsNow == nil {
+		return progress.Recovery{}
+	}
+	recollection := recollectionAt(p)
+	if recollection == nil || holdsNow(w).State == engine.Broken {
+		return progress.Recovery{}
+	}
+	return recollection.DescribeRecovery(evidence)
+}
