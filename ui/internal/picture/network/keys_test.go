@@ -42,6 +42,25 @@ func TestMessagesOfAnotherKeyNameIt(t *testing.T) {
 	}
 }
 
+func TestAnotherKeyLendsNeitherItsCoordinatorNorAWrongLabel(t *testing.T) {
+	r := play(t, fiveNodeStore+"labels: cassandra\n", "call c1 put dinner soup via dev4", "deliver c1>dev4", "deliver dev4>dev3", "call c2 get lunch via dev2")
+	var labels []string
+	for width := 70; width <= 120; width += 2 {
+		picture := r.net.Layout(r.view(), width, 17)
+		if screen := paint(picture, false).String(); strings.Contains(screen, "coordinator") {
+			t.Fatalf("got a coordinator in the table of lunch, which has none yet:\n%s", screen)
+		}
+		for _, chip := range picture.Chips {
+			if len(chip.Messages) == 1 && chip.Messages[0].Kind == "putack" && chip.Labelled {
+				labels = append(labels, chip.Line.String())
+			}
+		}
+	}
+	if labels == nil || slices.ContainsFunc(labels, func(label string) bool { return strings.Contains(label, "MUTATION dinner") }) {
+		t.Errorf("got the labels %q for an ack, want some, and none that reads as a write", labels)
+	}
+}
+
 func TestNodesKeepTheirPlacesOnTheRing(t *testing.T) {
 	for _, params := range []string{"  nodes: 6\n", "  nodes: 5\n  ring: hash\n  vnodes: 16\n"} {
 		fixed := play(t, "protocol: quorum\nparams:\n"+params, "crash c1").last.World.HashRing().Tokens // there is no key yet
