@@ -41,10 +41,27 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		if steps := stepLinesUpToTrim(t, want); !slices.Equal(stepLines(got), steps) {
-			t.Errorf("%s: steps = %q, want %q", name, stepLines(got), steps)
+
+		gotSteps, wantSteps := stepLines(got), stepLinesUpToTrim(t, want)
+		if slices.ContainsFunc(want.Entries, func(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 }) {
+			gotSteps, wantSteps = stepLinesToEnd(t, got), stepLinesToEnd(t, want) // a link lacks the undone steps
+		}
+		if !slices.Equal(gotSteps, wantSteps) {
+			t.Errorf("%s: steps = %q, want %q", name, gotSteps, wantSteps)
 		}
 	}
+}
+
+// stepLinesToEnd returns the steps that lead to the final state of a script.
+func stepLinesToEnd(t *testing.T, s *script.Script) (lines []string) {
+	played, err := plain.Play(s, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range played.Line()[1:] {
+		lines = append(lines, p.Choice.Line())
+	}
+	return lines
 }
 
 // stepLinesUpToTrim returns the steps of a recording, without those after the end of its trim, which a link lacks.
