@@ -131,9 +131,9 @@ func TestVerdictSaysWhatWasTried(t *testing.T) {
 }
 
 func TestScenarioCheckFindsWhatARuleProtects(t *testing.T) {
-	c := openText(t, "synod: 1\nprotocol: paxos\noff: [quorum-of-votes]\nabout: AGREE\nmenu:\n  calls: [P1 propose pear]\n---\n")
-	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Short, "learned is chosen") || !c.OffersWalk() {
-		t.Errorf("got %q %q, want a counterexample to 'learned is chosen'", answer.Question, answer.Short)
+	c := openText(t, "synod: 1\nprotocol: paxos\noff: [quorum-of-votes]\nparams: {proposers: 2}\nabout: AGREE\nmenu:\n  calls: [P1 propose pear, P2 propose fig]\n---\n")
+	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Short, "learners agree") || !c.OffersWalk() {
+		t.Errorf("got %q %q, want a counterexample to 'learners agree'", answer.Question, answer.Short)
 	}
 }
 
