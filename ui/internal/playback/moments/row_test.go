@@ -135,3 +135,17 @@ func TestLongRunIsRoughlyToScale(t *testing.T) {
 		}
 	}
 }
+
+func TestViolationKeepsItsWordOnACrowdedRow(t *testing.T) {
+	for _, step := range []int{14, 30, 200} {
+		o := Outline{End: 462, Growing: true, Moments: []*Moment{
+			momentAt(step-3, explain.Fault, "cut"), momentAt(step-2, explain.Fault, "cut"), momentAt(step, explain.Violation, "✗ violation"),
+		}}
+		for later := step + 20; later < o.End; later += 40 {
+			o.Moments = append(o.Moments, momentAt(later, explain.Declared, "siblings"))
+		}
+		if labels := o.LayOut(63).Labels; !slices.ContainsFunc(labels, func(l Label) bool { return l.Text == "✗ violation" }) {
+			t.Errorf("at step %d: got the labels %v, want the violation in words", step, labels)
+		}
+	}
+}
