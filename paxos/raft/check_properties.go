@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/persistent"
+	"synod/internal/subject"
 	"synod/paxos/guarded"
 	"synod/paxos/votes"
 )
@@ -265,7 +266,7 @@ func (c *cluster) checkKeptByLaterLeaders(before engine.Facts, fresh engine.Fact
 		log := strings.Fields(fresh.Value)
 		for f := range before.Of(kind) {
 			if why := describeLostEntry(fresh, log, f, lastTermWon(before, f.Node)); why != "" {
-				return engine.Breaks(why)
+				return c.reportLostEntry(f, why)
 			}
 			verdict = engine.Holds()
 		}
@@ -280,8 +281,20 @@ func (c *cluster) checkKeptByLaterLeaders(before engine.Facts, fresh engine.Fact
 			continue
 		}
 		if why := describeLostEntry(f, strings.Fields(f.Value), fresh, term); why != "" {
-			return engine.Breaks(why)
+			return c.reportLostEntry(fresh, why)
 		}
+	}
+	return verdict
+}
+
+// reportLostEntry returns the violation for the entry of a fact. The picture finds a committed entry that is lost by
+// itself. One that was acknowledged before its commit needs evidence.
+func (c *cluster) reportLostEntry(lost engine.Fact, why string) engine.Verdict {
+	verdict := engine.Breaks(why)
+	if lost.Kind == factAcked && !c.waitForCommit {
+		index, _ := strconv.Atoi(lost.Key)
+		text := commandLabel(parseEntry(lost.Value).value)
+		verdict.Evidence = subject.WrongEntries{First: index, Last: index, Text: text, Fault: "acknowledged, but lost"}
 	}
 	return verdict
 }
