@@ -12,6 +12,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/chart"
+	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 
@@ -314,9 +315,25 @@ func (o *storeOracle) checkOverlap(f *frame, c *chart.Chart) {
 	}
 }
 
-// checkVerdicts checks that each history shows a violation if, and only if, the run has one.
+var storeSurvival = regexp.MustCompile(`write of (v\d+) was on no disk for a time, and survived`)
+
+// checkVerdicts checks that each history shows a violation if, and only if, the run has one that it has not got over.
 func (o *storeOracle) checkVerdicts(f *frame) {
-	isViolated := show.Violations(f.at) != nil
+	isViolated := false
+	for _, i := range show.Violations(f.at) {
+		m := storeSurvival.FindStringSubmatch(outlook.FindRecovery(f.at, i).Text)
+		if m == nil {
+			isViolated = true
+			continue
+		}
+
+		since := f.at.Line()[f.at.Score[i].At:]
+		isMissing := func(p *timeline.Point) bool { return len(storeHolders(p.State(), m[1])) == 0 }
+		gap := slices.IndexFunc(since, isMissing)
+		isBack := gap >= 0 && slices.ContainsFunc(since[gap:], func(p *timeline.Point) bool { return !isMissing(p) })
+		f.check("survived", isBack, "got %q", m[0])
+	}
+
 	for _, name := range []string{"versions", "operations"} {
 		if c := f.chart(name); isViolated || c.IsViolation() {
 			f.check("violation shown", c.IsViolation() == isViolated, "%s: got the verdict %v", name, c.Verdict)
