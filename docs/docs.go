@@ -20,5 +20,5 @@ var Pages = []string{
 	"reference/quorums", "reference/raft", "reference/raft-bugs", "reference/differences", "reference/json",
 	"reference/limits", "reference/upgrading",
 	"extending/own-protocol", "extending/own-programs", "extending/lab",
-	"code", "contributing/recipes", "contributing/figures",
+	"code", "contributing/recipes", "contributing/testing", "contributing/releasing", "contributing/writing", "contributing/figures",
 }
