@@ -12,38 +12,31 @@ import (
 
 // This file asks a protocol's observer, which follows the steps of a run, for what no single state shows.
 
-type (
-	// ChartSource is the node of a protocol that makes its Observer.
-	ChartSource = chart.Source[*engine.Step, *engine.World]
-	// Observer remembers a run for its history and its captions.
-	Observer = chart.Observer[*engine.Step, *engine.World]
-)
-
-var observers = &timeline.Fold[Observer]{
-	Start: func(w *engine.World) Observer { return FindChartSource(w.System()).Observe(w) },
-	Add:   Observer.After,
+var observers = &timeline.Fold[chart.Observer]{
+	Start: func(w *engine.World) chart.Observer { return FindChartSource(w.System()).Observe(w) },
+	Add:   chart.Observer.After,
 }
 
 // FindChartSource returns the node that makes a system's observer, or nil.
-func FindChartSource(sys *engine.System) ChartSource {
+func FindChartSource(sys *engine.System) chart.Source {
 	for _, n := range sys.Nodes() {
-		if s, ok := n.Node.(ChartSource); ok {
+		if s, ok := n.Node.(chart.Source); ok {
 			return s
 		}
 	}
 	return nil
 }
 
-// ObserverAt returns the observer of the run up to p, whose system must have a ChartSource.
-func ObserverAt(p *timeline.Point) Observer { return observers.At(p) }
+// ObserverAt returns the observer of the run up to p, whose system must have a chart.Source.
+func ObserverAt(p *timeline.Point) chart.Observer { return observers.At(p) }
 
 // recollectionAt returns the observer of the run up to p, or nil if that is no progress.Recollection. Following a run
 // takes time, so only a protocol that has surprises is asked.
-func recollectionAt(p *timeline.Point) progress.Recollection[*engine.World] {
-	if _, hasSurprises := FindChartSource(p.State().System()).(progress.SurpriseSource[*engine.World]); !hasSurprises {
+func recollectionAt(p *timeline.Point) progress.Recollection {
+	if _, hasSurprises := FindChartSource(p.State().System()).(progress.SurpriseSource); !hasSurprises {
 		return nil
 	}
-	recollection, _ := ObserverAt(p).(progress.Recollection[*engine.World])
+	recollection, _ := ObserverAt(p).(progress.Recollection)
 	return recollection
 }
 
