@@ -1,5 +1,6 @@
 // Package searchtally adds up the work of the many searches that may lie behind one verdict of the model checker.
-// A report describes only one of them. Like a trace, the tally travels in the context.
+// A report describes only one of them. Like a trace, the tally travels in the context. So does the user's wish
+// to cut those searches short.
 package searchtally
 
 import "context"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/ui/internal/playback/workload"
+	"synod/internal/checkplan"
 )
 
 // With five servers, even two rivals for the leadership have too many states, because each hears from more servers
@@ -55,7 +55,7 @@ func (m model) addMajorityModels(w *engine.World, models []model) []model {
 // withBareMajorities returns a small version of m. It reports false if no two rivals compete, or if a majority needs
 // all servers but the other rival anyway.
 func (m model) withBareMajorities(w *engine.World, kind majorityKind) (small model, ok bool) {
-	if !workload.HasLeaders(w.System().Protocol()) {
+	if !checkplan.HasLeaders(w.System().Protocol()) {
 		return m, false
 	}
 
@@ -66,7 +66,7 @@ func (m model) withBareMajorities(w *engine.World, kind majorityKind) (small mod
 		return voters != nil && slices.Contains(voters, timer.From) != (kind == sharedMajority)
 	})
 	m.faultModel.Bounds = lowestUsefulBounds(elected, m.faultModel.Bounds)
-	m.faultModel.Calls = workload.Missing(w, m.property, nil)
+	m.faultModel.Calls = checkplan.MissingCalls(w, m.property, nil)
 	m = m.withTwoRivals(elected, elections).withoutFaults()
 	if m.rivals == nil {
 		return m, false

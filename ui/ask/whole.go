@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
-	"synod/ui/internal/playback/workload"
+	"synod/internal/checkplan"
 )
 
 // This file has Grow without a budget, for a user who sets bounds or asks for a longer search. That must not lose a
@@ -53,7 +53,7 @@ func (c *Case) searchWhole(ctx context.Context, addCalls bool) (isFinished bool,
 func (c *Case) searchTestCases(ctx context.Context, addCalls bool) (findings, error) {
 	quick := *c
 	quick.Menu.Bounds = capAtDefaults(c.At.World, c.Menu)
-	quick.Options.Budget = workload.StateBudget
+	quick.Options.Budget = checkplan.StateBudget
 
 	models := quick.modelsBySize(addCalls)
 	for len(models) > 0 && !models[len(models)-1].isExtra {
@@ -118,7 +118,7 @@ func (g *grower) findExactViolation(ctx context.Context, p *engine.Property, w *
 	}
 
 	o.Budget = 0
-	o.MaxStates = cmp.Or(o.MaxStates, workload.StateBudget)
+	o.MaxStates = cmp.Or(o.MaxStates, checkplan.StateBudget)
 	exact, err := findViolation(ctx, g.At, p, w, o)
 	isWithinDepth := o.Depth == 0 || first.Length <= o.Depth
 	if err == nil && exact.Broken == nil && isWithinDepth {

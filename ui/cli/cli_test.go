@@ -14,7 +14,7 @@ import (
 
 	"synod/engine/maelstrom/maelstromtest"
 	"synod/internal/testenv"
-	"synod/ui/internal/playback/followup"
+	"synod/ui/internal/searchplan"
 	"synod/ui/site"
 )
 
@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	shorterRunTimeout = time.Hour
 	followUpStates = 5_000                       // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results
-		followUpStates = followup.StateBudget
+		followUpStates = searchplan.FollowUpBudget
 	}
 	if checkout := os.Getenv(sourceVariable); checkout != "" {
 		site.Carried = os.DirFS(checkout) // as package main does

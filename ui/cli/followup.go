@@ -15,25 +15,25 @@ import (
 	"synod/presets"
 	"synod/ui/ask"
 	"synod/ui/internal/file/shellword"
-	"synod/ui/internal/playback/followup"
+	"synod/ui/internal/searchplan"
 )
 
 // followUpStates is the budget of the follow-up searches. Tests change it.
-var followUpStates = followup.StateBudget
+var followUpStates = searchplan.FollowUpBudget
 
 // followUpTime is about how long followUpStates take. A longer --timeout buys more states in proportion.
 const followUpTime = 5 * time.Second
 
 // followUp runs the searches that vary one assumption at a time. It does nothing with --first, or after a search of
 // growing models, which began with the small ones and has used up its budget.
-func (p *searchPlan) followUp(ctx context.Context, r *explore.Report, sf *searchFlags) followup.Result {
+func (p *searchPlan) followUp(ctx context.Context, r *explore.Report, sf *searchFlags) searchplan.FollowUp {
 	if sf.first || p.isGrown {
-		return followup.Result{}
+		return searchplan.FollowUp{}
 	}
 
 	const maxFactor = 100 // more than the searches can use
 	factor := min(max(1, int(sf.timeout/followUpTime)), maxFactor)
-	return followup.Run(ctx, p.baseCase(), r, factor*followUpStates)
+	return searchplan.RunFollowUp(ctx, p.baseCase(), r, factor*followUpStates)
 }
 
 // findSensitivity returns the assumptions on which the answer of a completed search depends.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/playback/followup"
+	"synod/ui/internal/searchplan"
 )
 
 // nearestReadsScript is a quorum store whose reads ask only the nearest replicas, so they never see
@@ -43,7 +43,7 @@ mark failed
 func TestCheckReportsTheAssumptionItDependsOn(t *testing.T) {
 	testenv.NeedLong(t, "it waits for all follow-up searches")
 	defer func(before int) { followUpStates = before }(followUpStates)
-	followUpStates = followup.StateBudget
+	followUpStates = searchplan.FollowUpBudget
 	synod := func(args ...string) (string, int) {
 		var out, errs strings.Builder
 		status := Main(args, strings.NewReader(nearestReadsScript), &out, &errs)

@@ -9,10 +9,10 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/checkplan"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/workload"
 	"synod/ui/plain"
 )
 
@@ -103,7 +103,7 @@ func (ss *searchStart) buildFaultModel(header script.Head, bounds []string, sf *
 		faultModel = ask.Fairly(faultModel) // lets timers fire, since progress depends on them
 	}
 	if ss.leavesCallsOpen {
-		faultModel.Crashes = max(faultModel.Crashes, workload.CrashesNeeded(reachedState))
+		faultModel.Crashes = max(faultModel.Crashes, checkplan.CrashesNeeded(reachedState))
 	}
 
 	headerCalls := header.Config.Menu.Calls // the client calls that the bound "calls=menu" selects

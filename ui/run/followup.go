@@ -9,7 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/followup"
+	"synod/ui/internal/searchplan"
 	"synod/ui/show"
 )
 
@@ -18,7 +18,7 @@ import (
 type Further struct {
 	Of        *Search
 	report    *explore.Report
-	result    followup.Result
+	result    searchplan.FollowUp
 	cancelled bool // the user moved on
 }
 
@@ -34,7 +34,7 @@ func (s *Session) GoFurther(a Answered) func() Further {
 	model.Options.Rest = s.Rest // the callback with which a search yields the CPU
 
 	return func() Further {
-		result := followup.Run(query.ctx, &model, a.Report, followup.StateBudget)
+		result := searchplan.RunFollowUp(query.ctx, &model, a.Report, searchplan.FollowUpBudget)
 		return Further{Of: query, report: a.Report, result: result, cancelled: query.ctx.Err() != nil}
 	}
 }
@@ -47,7 +47,7 @@ func (a Answered) needsFollowUp() bool {
 
 	// An unfinished search is followed by smaller ones, but a search on growing models has tried those already.
 	hasTriedSmaller := !a.Report.Exhausted && a.grownModel != nil
-	return !hasTriedSmaller && followup.IsUseful(a.Of.model, a.Report)
+	return !hasTriedSmaller && searchplan.NeedsFollowUp(a.Of.model, a.Report)
 }
 
 // LearnMore stores the result of a follow-up search and describes it. It returns "" if there is

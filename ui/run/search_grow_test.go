@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"synod/engine/explore"
+	"synod/internal/checkplan"
 	"synod/internal/testenv"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/workload"
 )
 
 // askSmallest returns the question of w at the cursor, stopped as soon as it has any result.
@@ -31,7 +31,7 @@ func (c cluster) askSmallest(budget int) *ask.Case {
 
 func TestSmallestQuestionNeedsTheCentralRule(t *testing.T) {
 	for _, settings := range []string{"paxos -adopt-highest-vote", "quorum r=1 w=1", "multi-paxos -adopt-highest-vote", "raft servers=3 -up-to-date"} {
-		asked := play(t, settings, 1).askSmallest(workload.StateBudget)
+		asked := play(t, settings, 1).askSmallest(checkplan.StateBudget)
 		if asked.Report.Broken == nil || asked.Menu.Crashes != 0 {
 			t.Errorf("%s: got %q with %d crashes, want a counterexample to the first question", settings, ask.Say(asked.Report, asked.World, asked.About).Short, asked.Menu.Crashes)
 		}
@@ -39,7 +39,7 @@ func TestSmallestQuestionNeedsTheCentralRule(t *testing.T) {
 }
 
 func TestSmallestQuestionFinishesAtRandomMoments(t *testing.T) {
-	const twoSeconds = workload.StateBudget / 5
+	const twoSeconds = checkplan.StateBudget / 5
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, protocol := range []string{"paxos", "quorum"} {
 		for seed := range uint64(testenv.Pick(1, 5)) {

@@ -7,8 +7,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/explore"
+	"synod/internal/checkplan"
 	"synod/internal/testenv"
-	"synod/ui/internal/playback/workload"
 )
 
 // runToStep lets the cluster run until it has taken so many steps.
@@ -49,8 +49,8 @@ func TestSmallestRaftModelHasASecondLeaderAfterACommit(t *testing.T) {
 	for _, step := range []int{0, 2, 20, 40} {
 		c := play(t, "raft", 1)
 		c.runToStep(step)
-		model := c.askSmallest(workload.StateBudget)
-		options := explore.Options{Goal: hasSuccessor, Reads: &engine.Reads{Facts: true}, Budget: workload.StateBudget, Reduce: model.Options.Reduce}
+		model := c.askSmallest(checkplan.StateBudget)
+		options := explore.Options{Goal: hasSuccessor, Reads: &engine.Reads{Facts: true}, Budget: checkplan.StateBudget, Reduce: model.Options.Reduce}
 		if r, err := explore.Search(t.Context(), model.World, options); err != nil || !r.Found || !model.Report.Exhausted {
 			t.Errorf("step %d: got no second leader (error %v), want one in a model that is decided", step, err)
 		}

@@ -9,10 +9,10 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
+	"synod/internal/checkplan"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/guarantee"
 	"synod/ui/show"
 )
 
@@ -109,7 +109,7 @@ func (c cluster) expectRuleIsNeeded(rule string) {
 		t.Fatalf("%q: got the violations %v after %d steps, want %d, and only without the rule", answer.Short, violations, without.Time.Cursor().Step, named)
 	}
 	declaresHarm := sys.Protocol().Name != "multi-paxos"
-	if declaresHarm && !guarantee.IsHarm(sys, &sys.Properties()[named]) {
+	if declaresHarm && !checkplan.IsHarm(sys, &sys.Properties()[named]) {
 		t.Errorf("got %q, want harm", answer.Short)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/debugger"
-	"synod/ui/internal/playback/ruleoff"
+	"synod/ui/internal/searchplan"
 	"synod/ui/show"
 )
 
@@ -284,7 +284,7 @@ func (s *Session) replayStep(w *engine.World, p *timeline.Point) (step *engine.S
 		if s.outlines == nil || len(s.outlines) > maxReplaySteps {
 			s.outlines = map[*timeline.Point]string{}
 		}
-		s.outlines[p] = ruleoff.Outline(p.Explain())
+		s.outlines[p] = searchplan.Outline(p.Explain())
 	}
-	return step, c == p.Choice && ruleoff.Outline(step) == s.outlines[p]
+	return step, c == p.Choice && searchplan.Outline(step) == s.outlines[p]
 }

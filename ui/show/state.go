@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 	"synod/internal/persistent"
-	"synod/ui/internal/playback/guarantee"
 )
 
 // Field formats a field's value, after ■ if it is durable or □ if it is volatile.
@@ -135,7 +135,7 @@ func violationEvents(w *engine.World, score engine.Score) (out []Event) {
 	for i, p := range w.System().Properties() {
 		if t := score[i]; t.Broken != "" && t.At == w.Steps() {
 			e := Event{Kind: Violated, Mark: Mark(engine.Broken), Name: p.Name, Breach: p.Breach, Text: nameHosts(w, t.Broken)}
-			e.IsAside = !guarantee.Includes(w.System(), &p)
+			e.IsAside = !checkplan.IsGuaranteed(w.System(), &p)
 			out = append(out, e)
 		}
 	}

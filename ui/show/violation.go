@@ -3,7 +3,7 @@ package show
 import (
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/guarantee"
+	"synod/internal/checkplan"
 )
 
 // Violations returns the indexes of the promised properties that the run up to a point has violated. The one that
@@ -20,8 +20,8 @@ func Violations(at *timeline.Point) []int {
 		switch p := &sys.Properties()[i]; {
 		case p.ID == sys.Config().About:
 			about = append(about, i)
-		case !guarantee.Includes(sys, p):
-		case guarantee.IsHarm(sys, p):
+		case !checkplan.IsGuaranteed(sys, p):
+		case checkplan.IsHarm(sys, p):
 			harm = append(harm, i)
 		default:
 			lesser = append(lesser, i)
@@ -60,7 +60,7 @@ func foreseeViolation(w *engine.World, c engine.Choice) string {
 	after := step.World()
 	for _, p := range w.System().Properties() {
 		verdict := step.Verdict(&p, after)
-		if verdict.State != engine.Broken || !guarantee.Includes(w.System(), &p) {
+		if verdict.State != engine.Broken || !checkplan.IsGuaranteed(w.System(), &p) {
 			continue
 		}
 		if !isViolatedIn(&p, w) {

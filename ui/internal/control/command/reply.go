@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/guarantee"
 	"synod/ui/internal/playback/outlook"
 	"synod/ui/run"
 	"synod/ui/show"
@@ -76,7 +76,7 @@ func DescribeViolations(s *run.Session) (sentences []string) {
 	}
 
 	for _, i := range show.Violations(at) {
-		sentences = append(sentences, fmt.Sprintf("At step %d: %s.", at.Score[i].At, guarantee.NameViolation(&properties[i])))
+		sentences = append(sentences, fmt.Sprintf("At step %d: %s.", at.Score[i].At, checkplan.NameViolation(&properties[i])))
 		if text := outlook.FindRecovery(at, i).Text; text != "" && !slices.Contains(sentences, text+".") {
 			sentences = append(sentences, text+".")
 		}

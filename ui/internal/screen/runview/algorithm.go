@@ -4,7 +4,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/algorithm"
-	"synod/ui/internal/playback/ruleoff"
+	"synod/ui/internal/searchplan"
 	"synod/ui/pane"
 	"synod/ui/run"
 )
@@ -62,7 +62,7 @@ func (r *Run) AlgorithmPage(v *pane.View, argument string) *algorithm.Page {
 		rules, _ := algorithm.CutShow(argument)
 		a.page = listing.Excerpt(rules).At(step)
 		if step != nil {
-			a.page.MarkBroken(ruleoff.MissingRule(v.Point))
+			a.page.MarkBroken(searchplan.MissingRule(v.Point))
 		}
 		a.step, a.excerpt, a.layout = step, argument, nil
 	}

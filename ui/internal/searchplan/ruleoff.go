@@ -1,4 +1,19 @@
-// Package ruleoff answers the question "What goes wrong without this rule?" with a run.
+package searchplan
+
+import (
+	"context"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/internal/checkplan"
+	"synod/ui/ask"
+	"synod/ui/internal/playback/witness"
+	"synod/ui/show"
+)
+
+// This file answers the question "What goes wrong without this rule?" with a run.
 //
 // A search from the user's step is often too late: once a value is chosen, most of Paxos has done its work. And some
 // rules matter only in another cluster. So the run comes from the first of these that shows harm:
@@ -11,21 +26,6 @@
 //
 // A violation is blamed on a rule only if the same steps, with the rule on, do not lead to it. A store with R = W = 1
 // has stale reads whatever is switched off.
-package ruleoff
-
-import (
-	"context"
-	"slices"
-
-	"synod/engine"
-	"synod/engine/script"
-	"synod/engine/timeline"
-	"synod/ui/ask"
-	"synod/ui/internal/playback/guarantee"
-	"synod/ui/internal/playback/witness"
-	"synod/ui/internal/playback/workload"
-	"synod/ui/show"
-)
 
 // Origin is where a failing run starts.
 type Origin uint8
@@ -40,10 +40,10 @@ const (
 
 // The budgets of states.
 const (
-	hereBudget         = 20_000                   // for a search from the user's step
-	briefBudget        = 25_000                   // about two seconds
-	singleDecreeBudget = 50_000                   // the same for a protocol that chooses one value, whose states are small
-	replaceableBudget  = workload.StateBudget / 4 // for the default cluster, if the rule has a witness
+	hereBudget         = 20_000                    // for a search from the user's step
+	briefBudget        = 25_000                    // about two seconds
+	singleDecreeBudget = 50_000                    // the same for a protocol that chooses one value, whose states are small
+	replaceableBudget  = checkplan.StateBudget / 4 // for the default cluster, if the rule has a witness
 )
 
 // maxSharedSteps is the latest step from which a run is sought. The steps before it have to be replayed.
@@ -95,7 +95,7 @@ func (q Question) Answer(ctx context.Context) (*Failure, *ask.Case, error) {
 		fromBeginning = s.search(ctx, q.Beginning, Beginning, q.budgetFromBeginning(s.scenario != nil))
 	}
 	if s.scenario == nil && q.DefaultCluster != nil {
-		s.search(ctx, *q.DefaultCluster, DefaultCluster, workload.StateBudget)
+		s.search(ctx, *q.DefaultCluster, DefaultCluster, checkplan.StateBudget)
 	}
 	s.consider(s.scenario)
 	return s.best, fromBeginning, s.err
@@ -107,12 +107,12 @@ func (q Question) budgetFromBeginning(hasWitness bool) int {
 	hasFallback := hasWitness || q.DefaultCluster != nil
 	switch {
 	case q.HasOwnCalls || !hasFallback:
-		return workload.StateBudget
-	case workload.HasLeaders(q.Protocol): // even its default cluster is too large
+		return checkplan.StateBudget
+	case checkplan.HasLeaders(q.Protocol): // even its default cluster is too large
 		return briefBudget
 	case q.DefaultCluster == nil:
 		return replaceableBudget
-	case workload.HasBallots(q.Protocol):
+	case checkplan.HasBallots(q.Protocol):
 		return singleDecreeBudget
 	}
 	return briefBudget
@@ -162,7 +162,7 @@ func (s *selection) rank(f *Failure) rank {
 func (s *selection) isHarm(f *Failure) bool {
 	sys := f.end.World.System()
 	isLikeWitness := s.scenario != nil && s.scenario.Violated != nil && s.scenario.Violated.ID == f.Violated.ID
-	return guarantee.IsHarm(sys, f.Violated) || f.Violated.ID == sys.Config().About || isLikeWitness
+	return checkplan.IsHarm(sys, f.Violated) || f.Violated.ID == sys.Config().About || isLikeWitness
 }
 
 // endsLikeWitness reports whether the screen announces the witness's violation, if there is one, in f's last step.
@@ -189,7 +189,7 @@ func (s *selection) search(ctx context.Context, start Start, origin Origin, budg
 
 	// If even the witness shows no harm, a search for harm would only use up its budget.
 	var invariant *engine.Property
-	if w := s.scenario; w != nil && w.Violated != nil && !guarantee.IsHarm(w.end.World.System(), w.Violated) {
+	if w := s.scenario; w != nil && w.Violated != nil && !checkplan.IsHarm(w.end.World.System(), w.Violated) {
 		invariant = ask.Property(start.At.World.System(), w.Violated.ID)
 	}
 
@@ -265,7 +265,7 @@ func worstViolation(at *timeline.Point) (worst *engine.Property) {
 	sys := at.World.System()
 	for _, i := range show.Violations(at) {
 		p := &sys.Properties()[i]
-		if worst == nil || (guarantee.IsHarm(sys, p) && !guarantee.IsHarm(sys, worst)) {
+		if worst == nil || (checkplan.IsHarm(sys, p) && !checkplan.IsHarm(sys, worst)) {
 			worst = p
 		}
 	}

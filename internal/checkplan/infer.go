@@ -1,35 +1,34 @@
-package workload
+package checkplan
 
 import (
 	"slices"
 
 	"synod/engine"
-	"synod/internal/checkplan"
 )
 
-// inferCases guesses the test cases for a protocol of another author, which cannot declare any. The main case is a
+// InferCases guesses the test cases for a protocol of another author, which cannot declare any. The main case is a
 // write and a read. Two competing writes take its place if there is no read, and follow it if there are ballots.
-func inferCases(w *engine.World) []checkplan.Case {
+func InferCases(w *engine.World) []Case {
 	writing, hasWrite := inferRequest(w, write)
 	reading, hasRead := inferRequest(w, read)
-	competingWrites := checkplan.Calls(writing.Call, writing.Call)
+	competingWrites := Calls(writing.Call, writing.Call)
 
 	switch {
 	case !hasWrite && !hasRead:
-		return checkplan.Calls()
+		return Calls()
 	case !hasWrite:
-		return checkplan.Calls(reading.Call)
+		return Calls(reading.Call)
 	case !hasRead:
 		return competingWrites
 	case HasBallots(w.System().Protocol()):
-		return append(checkplan.Calls(writing.Call, reading.Call), competingWrites...)
+		return append(Calls(writing.Call, reading.Call), competingWrites...)
 	}
-	return checkplan.Calls(writing.Call, reading.Call)
+	return Calls(writing.Call, reading.Call)
 }
 
 // inferRequest returns the first read or write that some node accepts in w. If a role's workload names its
 // operations, only those are considered.
-func inferRequest(w *engine.World, kind access) (r checkplan.Request, ok bool) {
+func inferRequest(w *engine.World, kind access) (r Request, ok bool) {
 	wantsWrite := kind == write
 	for _, role := range w.System().Protocol().Roles {
 		for _, spec := range role.Calls {
@@ -40,20 +39,20 @@ func inferRequest(w *engine.World, kind access) (r checkplan.Request, ok bool) {
 			}
 		}
 	}
-	return checkplan.Request{}, false
+	return Request{}, false
 }
 
 // requestFor returns a request for an operation, with a placeholder for each required argument.
-func requestFor(spec engine.CallSpec) checkplan.Request {
+func requestFor(spec engine.CallSpec) Request {
 	call := spec.Name
 	for _, arg := range spec.Args {
 		switch {
 		case arg.Optional:
 		case arg.Name == keyArg:
-			call += " " + checkplan.Key
+			call += " " + Key
 		default:
-			call += " " + checkplan.Value
+			call += " " + Value
 		}
 	}
-	return checkplan.Request{Call: call}
+	return Request{Call: call}
 }

@@ -1,4 +1,4 @@
-package workload
+package searchtally
 
 import "context"
 

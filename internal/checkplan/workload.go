@@ -1,6 +1,4 @@
-// Package workload chooses the client calls that make a question to the model checker useful: two competing
-// values, or a write and a read. A protocol declares them as test cases; see package checkplan.
-package workload
+package checkplan
 
 import (
 	"slices"
@@ -8,8 +6,9 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/checkplan"
 )
+
+// This file turns the test cases into the client calls of a search from a given state.
 
 // StateBudget is the number of states after which a growing question ends. It takes about ten seconds.
 const StateBudget = 1_200_000
@@ -54,8 +53,8 @@ func CrashesNeeded(w *engine.World) (crashes int) {
 }
 
 // testCases returns the test cases for the invariant asked, which may be nil. The main case comes first.
-func testCases(w *engine.World, asked *engine.Property) []checkplan.Case {
-	var reserved, general []checkplan.Case
+func testCases(w *engine.World, asked *engine.Property) []Case {
+	var reserved, general []Case
 	for _, c := range declaredCases(w) {
 		switch {
 		case c.Invariants == nil:
@@ -72,18 +71,18 @@ func testCases(w *engine.World, asked *engine.Property) []checkplan.Case {
 	if !reserved[0].InOrder {
 		reserved = slices.Insert(reserved, 1, reserved[0])
 	}
-	isCovered := func(c checkplan.Case) bool { return slices.Equal(c.Requests, reserved[0].Requests) }
+	isCovered := func(c Case) bool { return slices.Equal(c.Requests, reserved[0].Requests) }
 	return append(reserved, slices.DeleteFunc(general[1:], isCovered)...)
 }
 
 // declaredCases returns the test cases that w's protocol declares, or else those inferred from its operations.
-func declaredCases(w *engine.World) []checkplan.Case {
+func declaredCases(w *engine.World) []Case {
 	for _, n := range w.System().Nodes() {
-		if source, ok := n.Node.(checkplan.Source); ok {
+		if source, ok := n.Node.(Source); ok {
 			return source.TestCases(w)
 		}
 	}
-	return inferCases(w)
+	return InferCases(w)
 }
 
 // access tells reads from writes.
@@ -94,15 +93,15 @@ const (
 	write
 )
 
-// Missing returns the calls of the main test case for which the given calls have no equivalent. Together they give
+// MissingCalls returns the calls of the main test case for which the given calls have no equivalent. Together they give
 // the model checker a chance to find a violation. asked is the invariant that the user has named, or nil.
-func Missing(w *engine.World, asked *engine.Property, calls []engine.Choice) []engine.Choice {
+func MissingCalls(w *engine.World, asked *engine.Property, calls []engine.Choice) []engine.Choice {
 	needs := testCases(w, asked)[0].Requests
 
 	// Each given call, and each write that is already under way, meets one need.
 	planned := append(slices.Clone(calls), pendingCompetingWrites(w)...)
 	for _, c := range planned {
-		isMet := func(r checkplan.Request) bool { return accessOfRequest(w, r) == accessOfCall(w, c) }
+		isMet := func(r Request) bool { return accessOfRequest(w, r) == accessOfCall(w, c) }
 		if i := slices.IndexFunc(needs, isMet); i >= 0 {
 			needs = slices.Delete(needs, i, i+1)
 		}
@@ -110,10 +109,10 @@ func Missing(w *engine.World, asked *engine.Property, calls []engine.Choice) []e
 	return newCalls(w, needs, planned)
 }
 
-// AfterFinishedWrite returns the calls that remain of the main test case if the run's latest successful write counts
+// CallsAfterFinishedWrite returns the calls that remain of the main test case if the run's latest successful write counts
 // as its write. It returns nil if there is no such write. The write may have reached every node, where nothing can
 // miss it or compete with it, so these calls can only be a first attempt.
-func AfterFinishedWrite(w *engine.World) []engine.Choice {
+func CallsAfterFinishedWrite(w *engine.World) []engine.Choice {
 	if HasLeaders(w.System().Protocol()) {
 		return nil // a leader soon replicates a write to every log
 	}
@@ -123,7 +122,7 @@ func AfterFinishedWrite(w *engine.World) []engine.Choice {
 		c := callOf(op)
 		isOtherKey := hasKey(w, c) && op.Args[0] != key
 		if op.Outcome == engine.OK && accessOfCall(w, c) == write && !isOtherKey {
-			return Missing(w, nil, []engine.Choice{c})
+			return MissingCalls(w, nil, []engine.Choice{c})
 		}
 	}
 	return nil
@@ -150,9 +149,9 @@ func pendingCompetingWrites(w *engine.World) (writes []engine.Choice) {
 	return writes
 }
 
-// Suffices reports whether the calls and the pending operations make a model check meaningful. That takes two
+// HasEnoughCalls reports whether the calls and the pending operations make a model check meaningful. That takes two
 // operations, which can conflict. The exception is a protocol with just one possible call, such as "commit".
-func Suffices(w *engine.World, calls []engine.Choice) bool {
+func HasEnoughCalls(w *engine.World, calls []engine.Choice) bool {
 	var callSpecs []engine.CallSpec
 	for _, role := range w.System().Protocol().Roles {
 		callSpecs = append(callSpecs, role.Calls...)
@@ -184,7 +183,7 @@ func accessOfCall(w *engine.World, c engine.Choice) access {
 }
 
 // accessOfRequest classifies a request of a test case as a write or a read.
-func accessOfRequest(w *engine.World, r checkplan.Request) access {
+func accessOfRequest(w *engine.World, r Request) access {
 	name, _, _ := strings.Cut(r.Call, " ")
 	isWriteOfName := func(spec engine.CallSpec) bool { return spec.Name == name && isWrite(spec) }
 	for _, role := range w.System().Protocol().Roles {
@@ -196,7 +195,7 @@ func accessOfRequest(w *engine.World, r checkplan.Request) access {
 }
 
 // newCalls returns the calls for requests, in addition to the planned ones. It omits a request that no node accepts.
-func newCalls(w *engine.World, requests []checkplan.Request, planned []engine.Choice) []engine.Choice {
+func newCalls(w *engine.World, requests []Request, planned []engine.Choice) []engine.Choice {
 	// A new call joins the plan at once, so that the next call gets another value and a less busy client.
 	firstAdded := len(planned)
 	byLoad := func(a, b engine.Choice) int { return load(w, a.From, planned) - load(w, b.From, planned) }
@@ -210,7 +209,7 @@ func newCalls(w *engine.World, requests []checkplan.Request, planned []engine.Ch
 
 // listPossibleCalls returns a request as a call by each node that would accept it in w. A node that the request names
 // need not accept it yet, since earlier requests may prepare it.
-func listPossibleCalls(w *engine.World, r checkplan.Request, planned []engine.Choice) (calls []engine.Choice) {
+func listPossibleCalls(w *engine.World, r Request, planned []engine.Choice) (calls []engine.Choice) {
 	c := fillPlaceholders(w, r, planned)
 	if c.From != "" {
 		return []engine.Choice{c}
@@ -243,13 +242,13 @@ func load(w *engine.World, client engine.NodeID, planned []engine.Choice) (n int
 
 // fillPlaceholders returns a request as a call. It uses the same key as other calls but new values, so that they
 // conflict.
-func fillPlaceholders(w *engine.World, r checkplan.Request, planned []engine.Choice) engine.Choice {
+func fillPlaceholders(w *engine.World, r Request, planned []engine.Choice) engine.Choice {
 	words := strings.Fields(r.Call)
 	for i, word := range words {
 		switch word {
-		case checkplan.Key:
+		case Key:
 			words[i] = currentKey(w, planned)
-		case checkplan.Value:
+		case Value:
 			words[i] = unusedValue(w, planned)
 		}
 	}

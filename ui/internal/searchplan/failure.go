@@ -1,4 +1,4 @@
-package ruleoff
+package searchplan
 
 import (
 	"slices"

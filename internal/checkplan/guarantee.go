@@ -1,9 +1,4 @@
-// Package guarantee decides which properties a cluster guarantees to its users. The screen reports a violation of
-// these alone, so they are also the ones that the model checker has to cover.
-//
-// A violation is harm if a client or a learner would notice it, as with two chosen values. Harm is reported before
-// any lesser violation, such as a lost promise.
-package guarantee
+package checkplan
 
 import (
 	"cmp"
@@ -11,12 +6,14 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/checkplan"
 )
 
-// Includes reports whether a system guarantees a property: the run is about it, or it is no lemma and the header
+// This file decides which properties a cluster guarantees to its users. The screen reports a violation of these alone, so
+// they are also the ones that the model checker has to cover. Harm is reported before any lesser violation.
+
+// IsGuaranteed reports whether a system guarantees a property: the run is about it, or it is no lemma and the header
 // or else the protocol lists it.
-func Includes(sys *engine.System, p *engine.Property) bool {
+func IsGuaranteed(sys *engine.System, p *engine.Property) bool {
 	cfg := sys.Config()
 	promised := cfg.Promised
 	if promised == nil {
@@ -26,18 +23,18 @@ func Includes(sys *engine.System, p *engine.Property) bool {
 	return cfg.About == p.ID || isOnlyListed || (!p.Lemma && (promised == nil || slices.Contains(promised, p.ID)))
 }
 
-// Invariants returns the IDs of the invariants that a system guarantees.
-func Invariants(sys *engine.System) (ids []string) {
+// GuaranteedInvariants returns the IDs of the invariants that a system guarantees.
+func GuaranteedInvariants(sys *engine.System) (ids []string) {
 	for _, p := range sys.Properties() {
-		if !p.Sometimes && Includes(sys, &p) {
+		if !p.Sometimes && IsGuaranteed(sys, &p) {
 			ids = append(ids, p.ID)
 		}
 	}
 	return ids
 }
 
-// Main returns the ID of the invariant that a system is about, or else of the first that it promises, or "".
-func Main(sys *engine.System) string {
+// MainInvariant returns the ID of the invariant that a system is about, or else of the first that it promises, or "".
+func MainInvariant(sys *engine.System) string {
 	for _, p := range sys.AllProperties() {
 		if p.ID == sys.Config().About && !p.Sometimes {
 			return p.ID
@@ -58,11 +55,11 @@ func IsHarm(sys *engine.System, p *engine.Property) bool {
 		return true
 	}
 	for _, n := range sys.Nodes() {
-		if source, ok := n.Node.(checkplan.HarmSource); ok {
+		if source, ok := n.Node.(HarmSource); ok {
 			return slices.Contains(source.HarmInvariants(), p.ID)
 		}
 	}
-	return p.ID == Main(sys)
+	return p.ID == MainInvariant(sys)
 }
 
 // NameViolation returns a few words for the violation of a property, such as "a stale read" or "agreement violated".

@@ -1,4 +1,4 @@
-package followup_test
+package searchplan_test
 
 import (
 	"testing"
@@ -8,7 +8,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/followup"
+	"synod/ui/internal/searchplan"
 )
 
 func TestResultDependsOnlyOnTheBudget(t *testing.T) {
@@ -31,7 +31,7 @@ func TestResultDependsOnlyOnTheBudget(t *testing.T) {
 
 	describe := func(budget, workers int) string {
 		query.Options.Workers = workers
-		result := followup.Run(t.Context(), query, report, budget)
+		result := searchplan.RunFollowUp(t.Context(), query, report, budget)
 		return result.Looser.Say(query.About)
 	}
 	const budget = 60_000

@@ -1,9 +1,11 @@
-package workload
+package checkplan_test
 
 import (
+	"strings"
 	"testing"
 
 	"synod/engine"
+	"synod/internal/checkplan"
 	"synod/presets"
 )
 
@@ -14,8 +16,8 @@ func TestInferredCaseReadsDespiteALimit(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	main := inferCases(w)[0].Requests
-	if len(main) != 2 || accessOfRequest(w, main[0]) != write || accessOfRequest(w, main[1]) != read {
+	main := checkplan.InferCases(w)[0].Requests
+	if len(main) != 2 || !strings.Contains(main[0].Call, checkplan.Value) || strings.Contains(main[1].Call, checkplan.Value) {
 		t.Errorf("got the main case %v, want a write and a read", main)
 	}
 }
