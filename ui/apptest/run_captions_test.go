@@ -68,7 +68,7 @@ func TestFindSearchesCaptionsAhead(t *testing.T) {
 
 	p.press("/").submit("are healed").expect("All links are healed.")
 	p.press("/").submit("overwrites").expect("S1 steps down: it has seen term 2.", "S1 overwrites")
-	p.press("y").expect("S1 steps down: it has seen term 2.", "a higher term ends a leadership")
+	p.press("y").expect("S1 steps down: it has seen term 2.", "no longer leads")
 }
 
 func TestFindStopsAtLessonQuestion(t *testing.T) {
