@@ -253,7 +253,8 @@ func TestFrameCostDoesNotGrow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var allocations []float64
 			c := runCluster(t, name, 0)
-			for _, steps := range []int{3000, testenv.Pick(4500, 9000)} { // by step 3,000 the logs fill their cards
+			// By step 4,500 the logs fill their cards, and values such as naan12 are long enough to be shortened.
+			for _, steps := range []int{4500, testenv.Pick(6000, 13500)} {
 				for c.line.Cursor().Step < steps {
 					c.advance(time.Second)
 				}
