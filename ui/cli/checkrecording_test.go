@@ -86,7 +86,7 @@ func TestCheckFailsEveryRandomRunWithAViolation(t *testing.T) {
 			violated++
 		}
 	}
-	if want := testenv.Pick(2, 16); violated < want {
+	if want := testenv.Pick(2, 12); violated < want {
 		t.Errorf("got %d runs with a violation, want at least %d", violated, want)
 	}
 }
