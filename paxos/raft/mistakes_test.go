@@ -1,6 +1,7 @@
 package raft_test
 
 import (
+	"strings"
 	"testing"
 
 	"synod/engine"
@@ -141,4 +142,13 @@ func TestMistakesInExtensionsAreFound(t *testing.T) {
 		{Off: "fresh-read-id", Settings: "noop=false", Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 snapshot 1, S1 leads", Calls: "c1 transfer S2, c1 read, c1 append a via S2, c1 read", Menu: &engine.Menu{NoFire: true}, Property: "LIN", Depth: 23, Length: 23, Right: 220_192},
 		{Off: "term-rises", Start: "S1 log a@1, S2 log a@1, S3 log a@1, S1 leads", Settings: "noop=false", Menu: budget(0, 2), Property: "ONE-LEADER-PER-EPOCH", Depth: 9, Length: 9, Right: 3_741},
 	})
+}
+
+// Only a leader commits by counting replicas, with or without these rules.
+func TestMistakesInCommittingAreTheLeaders(t *testing.T) {
+	for _, id := range []string{"commit-own-term", "commit-majority"} {
+		if got := raft.Protocol().Rule(id).Off; !strings.HasPrefix(got, "A leader commits") {
+			t.Errorf("without %s: got %q, want a sentence about what a leader commits", id, got)
+		}
+	}
 }
