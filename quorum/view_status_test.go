@@ -22,6 +22,7 @@ func TestStatusSaysWhyTheStoreIsBlockedOrStale(t *testing.T) {
 		{"", "call c1 put k v at ALL, crash dev2, crash dev3", "blocks: no quorum: 1 of 3 replicas up, 2 needed"},
 		{"nodes=6 centres=2", "call c1 put k v at EACH_QUORUM, partition dev1 dev2 dev3 c1 c2", "risk: no write quorum at EACH_QUORUM"},
 		{"nodes=5 stand-in=fallback", "crash dev3, crash dev4", "risk: sloppy quorum: may be stale"},
+		{"nodes=5 stand-in=fallback", "call c1 put k v at ALL", "risk: sloppy quorum: may be stale"},
 		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3", "N=3 W=2 R=2 · R+W > N"},
 		{"nodes=5 stand-in=fallback pr=2 pw=2", "crash dev3, crash dev4", "risk: no quorum for lunch: 1 of 3 replicas up, 2 needed"},
 		{"nodes=5", "crash dev1, crash dev2, crash dev3, crash dev4", "blocks: no quorum for lunch: 0 of 3 replicas up, 2 needed"},
