@@ -42,6 +42,11 @@ func TestMessagesOfAnotherKeyNameIt(t *testing.T) {
 	}
 }
 
+func TestCoordinatorOfTheShownKeyIsMarked(t *testing.T) {
+	r := play(t, fiveNodeStore, "call c1 put dinner soup via dev4", "call c2 get lunch via dev2", "deliver c2>dev2")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "── lunch", "coordinator")
+}
+
 func TestAnotherKeyLendsNeitherItsCoordinatorNorAWrongLabel(t *testing.T) {
 	r := play(t, fiveNodeStore+"labels: cassandra\n", "call c1 put dinner soup via dev4", "deliver c1>dev4", "deliver dev4>dev3", "call c2 get lunch via dev2")
 	var labels []string
