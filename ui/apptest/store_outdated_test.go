@@ -34,9 +34,20 @@ func TestLaterStaleReadIsNamedWithItsLevel(t *testing.T) {
 	const read = "call c2 get lunch via C at ONE; deliver c2>C; deliver C>c2"
 	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
 		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; drop A>C" + thenSettle + read + "; " + read)
-		p.expect("Stale read: c2 reads nothing", "get at ONE → nothing", "put(lunch, pear) → ok").expectStatus("R=1 (ONE)")
+		p.expect("Stale read: c2 reads nothing", "get(lunch) → nothing", "put(lunch, pear) → ok").expectStatus("R=1 (ONE)")
 		p.expectWrapped("W = 2 and R = 1 (ONE) need not overlap")
 		p.press("B").expect("c2's get(lunch) at ONE").expectStatus("at ONE").expectNot("R+W > N")
+	})
+}
+
+func TestLevelDoesNotDisplaceTheRequestOnACard(t *testing.T) {
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch miso via A at QUORUM").expect("put(lunch, miso)")
+		p.runCommands(`until outcome("c1.1") == "ok"`, "call c2 get lunch via A at LOCAL_ONE", `until outcome("c2.1") == "ok"`)
+		p.expect("put(lunch, miso) → ok", "get(lunch) → miso").expectStatus("LOCAL_ONE")
+	})
+	experiment(t, "cassandra", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch miso via A at ONE; until flight() == 0").expect("put(lunch, miso) at ONE → ok")
 	})
 }
 
