@@ -161,6 +161,21 @@ func TestMarkdownShowsEveryKindOfStep(t *testing.T) {
 	checkGolden(t, "everything.md", renderMarkdown(t, playScript(t, everyStepScript), 1, 100))
 }
 
+func TestMarkdownKeepsAnEndingsStateOutOfTheNextChapter(t *testing.T) {
+	const src = "synod: 1\ntitle: T\nprotocol: lock\n---\n== First\ncall c1 lock\n== Second\nback 1\ncall c2 lock\n== Moral\n> Either may ask.\n"
+	var got []string
+	for line := range strings.Lines(renderMarkdown(t, playScript(t, src), 1, 100)) {
+		if heading, ok := strings.CutPrefix(line, "## "); ok {
+			got = append(got, strings.TrimSpace(heading))
+		}
+	}
+
+	want := []string{"First", "State after step 1 (ending 1)", "Second", "Moral", "State after step 1 (ending 2)"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("headings (-want +got):\n%s", diff)
+	}
+}
+
 func TestPictureIsDeterministic(t *testing.T) {
 	first, again := renderDiagram(t, playScript(t, everyStepScript), 1, 100), renderDiagram(t, playScript(t, everyStepScript), 1, 100)
 	if first != again {

@@ -93,6 +93,12 @@ func (m *markdownWriter) followJump(remaining []script.Event, hasInputs bool) {
 		m.steps = append(m.steps, ev.Point)
 	}
 
+	// A title that is no heading belongs to the next step, although the jump to that step may follow it.
+	isLastEnding := m.finished >= len(m.endings)-1
+	if ev.Entry.Kind == script.Chapter && !isLastEnding && !recfile.HasHeadingsAt(m.Run.Script, origin) {
+		m.finishEnding()
+	}
+
 	if m.at != nil && m.at != origin {
 		m.finishEnding()
 		if ev.Entry.Kind == script.Chapter { // the announcement belongs under it
