@@ -28,39 +28,32 @@ func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 		case !before.Up(id) && after.Up(id):
 			return progress.Fate{State: now.describeLag(after)}
 		case was.asContender(before).HasLostLead(now.asContender(after)):
-			return was.describeSurvival(after)
+			return progress.Fate{State: was.describeSurvival(after)}
 		}
 	}
 	return progress.Fate{}
 }
 
-// describeSurvival says what becomes of the chosen slots of a lost leader, and of its open ones. After its crash, the
-// open slots are the main news. A leader that is only cut off keeps trying, so the quorums matter more.
-func (s server) describeSurvival(w *engine.World) (fate progress.Fate) {
+// describeSurvival says what the successor of a lost leader does with the chosen slots, and with the open ones.
+func (s server) describeSurvival(w *engine.World) string {
 	chosen := listChosenSlots(w)
-	if chosen != nil {
-		fate.State = card.ListPositions("Slot", "Slots", chosen) + prose.Plural(len(chosen), " stays", " stay") + " chosen."
-	}
-
 	var open []int
 	for _, p := range s.proposals {
 		if !slices.Contains(chosen, p.slot) {
 			open = append(open, p.slot)
 		}
 	}
-	if open == nil {
-		return fate
-	}
 
-	risk := card.ListPositions("Slot", "Slots", open) + prose.Plural(len(open),
-		" is not chosen yet. Its command survives only if Phase 1 finds a vote.",
-		" are not chosen yet. Each command survives only if Phase 1 finds a vote.")
-	if w.Up(s.id) {
-		fate.State = strings.TrimSpace(fate.State + " " + risk)
-	} else {
-		fate.Risk = risk
+	var sentences []string
+	if chosen != nil {
+		sentences = append(sentences, card.ListPositions("Slot", "Slots", chosen)+prose.Plural(len(chosen), " stays", " stay")+" chosen.")
 	}
-	return fate
+	if open != nil {
+		sentences = append(sentences, card.ListPositions("Slot", "Slots", open)+prose.Plural(len(open),
+			" is not chosen yet. Its command survives only if Phase 1 finds a vote.",
+			" are not chosen yet. Each command survives only if Phase 1 finds a vote."))
+	}
+	return strings.Join(sentences, " ")
 }
 
 // describeLag says which chosen slots the server has not learned, or returns "".
