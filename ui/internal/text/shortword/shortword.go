@@ -176,7 +176,8 @@ func (s *Set) findShortForm(word string, width int) string {
 		}
 		for _, at := range starts[1:] {
 			middle := prefixWithin(word[at:], width-2)
-			if s.isUnique(word, func(other string) bool { return strings.Contains(other, middle) }) {
+			isLegible := strings.TrimLeftFunc(middle, unicode.IsPunct) == middle // unlike "…-m…"
+			if isLegible && s.isUnique(word, func(other string) bool { return strings.Contains(other, middle) }) {
 				return "…" + middle + "…"
 			}
 		}

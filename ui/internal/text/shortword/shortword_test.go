@@ -24,6 +24,7 @@ func TestShortFormsTellValuesApart(t *testing.T) {
 		{[]string{"banana", "bandit"}, "banana bandit", "ba…a ba…t"},
 		{[]string{"transfer-100", "transfer-200"}, "x=transfer-100 transfer-200:", "x=…100 …200:"},
 		{[]string{"order-17-paid", "order-18-paid"}, "order-17-paid order-18-paid", "…17… …18…"},
+		{[]string{"meeting-monday", "meeting-tuesday"}, "meeting-monday meeting-tuesday", "…mo… …tu…"},
 		{[]string{"红苹果", "青苹果"}, "红苹果, 青苹果", "红…, 青…"},
 		{[]string{"f(a,b)=c"}, "1.P1 f(a,b)=c", "1.P1 f(a…"},
 		{[]string{"banana"}, "bananas", "bananas"},
