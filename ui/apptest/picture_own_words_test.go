@@ -416,3 +416,10 @@ func TestPromiseKeepsItsKindAndBallotBesideWholeValuesOnCards(t *testing.T) {
 		r.open(t, v, v.apply(lines)).stepTo(20).expect(want...).expect("accepted 1.P1 "+value+"★", "chosen "+value)
 	}
 }
+
+func TestCardKeepsItsKeyWholeBesideACrowdedCard(t *testing.T) {
+	const steps = "call c1 put shopping-list strawberries via A\nuntil flight() == 0\n" +
+		"call c2 put shopping-list blackcurrants via B\nuntil flight() == 0\ncall c1 get shopping-list via A\n"
+	store := wordRun{name: "store", header: "protocol: quorum\n", names: storeNames}
+	store.open(t, defaultWords, steps).press("G").expect("┃ get shopping-list", "context [1 1 0]")
+}
