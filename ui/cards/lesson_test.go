@@ -1,6 +1,7 @@
 package cards
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,5 +46,27 @@ func TestCounterexampleEndsWithVerdict(t *testing.T) {
 		if len(want) > 0 {
 			t.Errorf("%s: got no counterexample for %q", id, want)
 		}
+	}
+}
+
+// The lesson on adopting the highest vote quotes that vote from the label of a Promise.
+func TestPromiseKeepsItsVoteOnAPhone(t *testing.T) {
+	l, _ := presets.FindLesson("L4")
+	told, err := Tell(l)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	i := slices.IndexFunc(told.Cards, func(c Card) bool { return strings.Contains(c.Text, `reports a vote: "1.P2 apple"`) })
+	if i < 0 {
+		t.Fatal("no card quotes the vote")
+	}
+
+	got := 0
+	for _, shape := range told.Cards[i].Picture {
+		got += strings.Count(told.Shapes[shape], "voted 1.P2 apple")
+	}
+	if got != 2 {
+		t.Errorf("the picture has the reported vote %d times, want it beside both promises", got)
 	}
 }

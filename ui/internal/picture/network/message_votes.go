@@ -1,6 +1,9 @@
 package network
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // voteLabel is the label of a message that reports a vote.
 type voteLabel struct {
@@ -36,7 +39,7 @@ func (ml *messageLayer) addVoteBallots() {
 // addBesideVoteLabel writes a text above or below the end of a label, and reports whether there was room.
 func (ml *messageLayer) addBesideVoteLabel(label voteLabel, text string) bool {
 	line := Line{{Text: text, Style: label.look.payloadHue}}
-	for _, spare := range label.route.lanes[1:] { // no link runs in these rows
+	for _, spare := range ml.listSpareLanes(label.route) {
 		x := max(spare.left, min(label.X+label.Line.Width(), spare.right)-line.Width())
 		fits := x+line.Width() <= spare.right && ml.reserved.isFree(x, spare.y, line.Width())
 		if fits && abs(spare.y-label.Y) == 1 && ml.addMark(Mark{Text: Text{x, spare.y, line}}) {
@@ -44,4 +47,16 @@ func (ml *messageLayer) addBesideVoteLabel(label voteLabel, text string) bool {
 		}
 	}
 	return false
+}
+
+// listSpareLanes returns the rows beside a route's lane in which no link runs. Above the cards, those include the lane
+// of a node that the picture leaves out.
+func (ml *messageLayer) listSpareLanes(r *Route) []lane {
+	above := r.lanes[0]
+	above.y--
+	runsAbove := func(l Link) bool { return l.hasLane() && l.lanes[0].y == above.y }
+	if !ml.plan.overhead || slices.ContainsFunc(ml.pic.Links, runsAbove) {
+		return r.lanes[1:]
+	}
+	return append([]lane{above}, r.lanes[1:]...)
 }
