@@ -132,7 +132,7 @@ func (s *Set) ShortenBeyond(text string, limit, width int) string {
 
 // Fit returns a text with its words only as short as it takes to fit into room cells, or else as short as they get.
 func (s *Set) Fit(text string, room int) string {
-	for _, width := range []int{Whole, Card, Roomy, Usual} {
+	for _, width := range []int{Whole, max(room, Card), Card, Roomy, Usual} {
 		if short := s.Shorten(text, width); textwidth.Cells(short) <= room {
 			return short
 		}

@@ -43,3 +43,9 @@ func TestFitShortensNoMoreThanItMust(t *testing.T) {
 		}
 	}
 }
+
+func TestFitGivesASingleWordAllOfTheRoom(t *testing.T) {
+	if got, want := newSet("pomegranate").Fit("pomegranate", 10), "pomegrana…"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
