@@ -145,6 +145,15 @@ func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 	}
 }
 
+func TestStoreWithTheSettingThatARuleNeedsGetsItsOwnRun(t *testing.T) {
+	for _, settings := range testenv.Sample(t, []string{"spares=1", "nodes=5", "nodes=5 spares=1"}, 1) {
+		answer, _ := play(t, "quorum -transfer-first "+settings, 1).answerSafetyCheck()
+		if want := "from the beginning violates 'no stale read'"; !strings.Contains(answer.Short, want) {
+			t.Errorf("%s: got %q, want %q", settings, answer.Short, want)
+		}
+	}
+}
+
 func TestRunWithoutTombstonesEndsWithTheDelete(t *testing.T) {
 	for _, step := range testenv.Pick([]int{41}, []int{20, 35, 40, 41}) {
 		c := play(t, "quorum -tombstones", 1)

@@ -43,7 +43,7 @@ const (
 	hereBudget         = 20_000                    // for a search from the user's step
 	briefBudget        = 25_000                    // about two seconds
 	singleDecreeBudget = 50_000                    // the same for a protocol that chooses one value, whose states are small
-	replaceableBudget  = checkplan.StateBudget / 4 // for the default cluster, if the rule has a witness
+	replaceableBudget  = checkplan.StateBudget / 4 // for a cluster like that of the rule's witness
 )
 
 // maxSharedSteps is the latest step from which a run is sought. The steps before it have to be replayed.
@@ -92,7 +92,7 @@ func (q Question) Answer(ctx context.Context) (*Failure, *ask.Case, error) {
 
 	var fromBeginning *ask.Case
 	if s.scenario == nil || q.HasOwnCalls || known.MayMatterIn(sys.Config()) {
-		fromBeginning = s.search(ctx, q.Beginning, Beginning, q.budgetFromBeginning(s.scenario != nil))
+		fromBeginning = s.search(ctx, q.Beginning, Beginning, q.budgetFromBeginning(known, s.scenario != nil))
 	}
 	if s.scenario == nil && q.DefaultCluster != nil {
 		s.search(ctx, *q.DefaultCluster, DefaultCluster, checkplan.StateBudget)
@@ -103,7 +103,7 @@ func (q Question) Answer(ctx context.Context) (*Failure, *ask.Case, error) {
 
 // budgetFromBeginning returns the number of states for the search of the user's cluster. A run with the calls of the
 // user's file is worth a wait, and so is one that nothing can replace.
-func (q Question) budgetFromBeginning(hasWitness bool) int {
+func (q Question) budgetFromBeginning(known witness.Witness, hasWitness bool) int {
 	hasFallback := hasWitness || q.DefaultCluster != nil
 	switch {
 	case q.HasOwnCalls || !hasFallback:
@@ -114,6 +114,8 @@ func (q Question) budgetFromBeginning(hasWitness bool) int {
 		return replaceableBudget
 	case checkplan.HasBallots(q.Protocol):
 		return singleDecreeBudget
+	case len(known.Settings) > 0: // the user has one of them, so the witness would only ask for it again
+		return replaceableBudget
 	}
 	return briefBudget
 }
