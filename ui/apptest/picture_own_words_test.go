@@ -321,6 +321,10 @@ func (r wordRun) play(t *testing.T, v vocabulary, lines []string, isTyped bool) 
 var knownWordLosses = map[string][]string{
 	"text: caption without a later sentence": nil, // sentences keep whole words
 
+	// The history keeps whole words too, so long values bring on its shorter forms sooner.
+	"history: no ballot or vector": {"9", "12", "20", "prefix", "middle", "all"},
+	"history: no value":            {"20"},
+
 	// A card's offer of the next request has whole words, and a long label may be in the row beside its link.
 	"terminal: card without value": {"all"},
 	"terminal: label off its link": {"9", "12", "20", "prefix", "middle", "all", "nodes"},
@@ -422,4 +426,11 @@ func TestCardKeepsItsKeyWholeBesideACrowdedCard(t *testing.T) {
 		"call c2 put shopping-list blackcurrants via B\nuntil flight() == 0\ncall c1 get shopping-list via A\n"
 	store := wordRun{name: "store", header: "protocol: quorum\n", names: storeNames}
 	store.open(t, defaultWords, steps).press("G").expect("┃ get shopping-list", "context [1 1 0]")
+}
+
+func TestHistoryKeepsLongValuesWhole(t *testing.T) {
+	v := vocabulary{fig: "croissant", pear: "strawberry"}
+	for _, r := range wordRuns[:2] {
+		r.open(t, v, v.apply(r.listSteps(t))).press("G", "tab").expect("proposes strawberry", "adopts strawberry", "wanted croissant")
+	}
 }

@@ -106,7 +106,7 @@ func withoutOptional(text chart.Text) (kept chart.Text) {
 func (s *sheet) placeTable() {
 	l := &tableLayout{sheet: s, Table: s.chart.Table}
 	l.occupied = make([][][2]int, len(l.Rows)) // the extents of each row's texts, which the arrows must avoid
-	l.fitWords()
+	l.fitColumns()
 	l.fitRows()
 
 	l.placeRowNames()
