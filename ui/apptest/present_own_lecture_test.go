@@ -266,3 +266,15 @@ func TestChaptersLeaveRoomForTheKeys(t *testing.T) {
 	p.press("right").expect("next: C restarts", "Two ways   _ edit  r save  1-9 answer")
 	p.repeat(2, "right").press("y").expect("r save  esc back")
 }
+
+func TestNewChapterDisplacesTheKeysBeforeTheNextStep(t *testing.T) {
+	const title = "Getting promises from a majority"
+	useTempDataFolder(t)
+	t.Chdir(t.TempDir())
+	o := clusterOptions(t, "paxos", Options{Play: &ui.Simulation{Seed: 3}})
+	o.NoRecord = false
+	p := start(t, 80, 24, o).press("space").runCommands("call P1 propose pear")
+	p.press("ctrl+e", "c").submit(title).press("esc", "right", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+
+	openFile(t, 80, 24, "lecture.synod", Options{}).press("right").expect("next: P1's Prepare 1.P1 reaches A", title)
+}
