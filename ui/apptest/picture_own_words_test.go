@@ -342,7 +342,7 @@ var knownWordLosses = map[string][]string{
 	// On a phone, five acceptors leave no lanes, and a log's entry also has its short key.
 	"phone: label missing":       nil,
 	"phone: label off its link":  nil,
-	"phone: label without value": {"1", "chinese"},
+	"phone: label without value": {"1", "5", "chinese"},
 }
 
 // quickWords is the vocabulary of the quick tests.

@@ -75,3 +75,23 @@ func TestScenarioShowsTheAlgorithm(t *testing.T) {
 		t.Errorf("got the picture %s, want the algorithm with line 3 marked", card.Description)
 	}
 }
+
+func TestPromiseKeepsAValueOfFiveLettersOnAPhone(t *testing.T) {
+	const steps = "call P1 propose mango\ndeliver all prepare\ndeliver all promise\ndeliver all accept\ndeliver all accepted\n" +
+		"call P2 propose lime\ndeliver all prepare\ndeliver all promise\ndeliver all accept\n"
+	s, err := script.Parse("test", []byte("synod: 1\nprotocol: paxos\n---\n"+steps))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sc, err := OpenScenario("test", s)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	shapes := strings.Join(sc.Illustrated().Shapes, "\n")
+	for label, want := range map[string]bool{"(mango)<": true, "Prom. 1.P2 (…)": false} {
+		if got := strings.Contains(shapes, label); got != want {
+			t.Errorf("a picture has the label %q = %v, want %v", label, got, want)
+		}
+	}
+}
