@@ -51,6 +51,15 @@ func TestLevelDoesNotDisplaceTheRequestOnACard(t *testing.T) {
 	})
 }
 
+func TestLevelDoesNotDisplaceTimestampsInTheHistory(t *testing.T) {
+	experiment(t, "cassandra", ui.Simulation{Seed: 9411}, func(p *program) {
+		const settle = "; until flight() == 0; "
+		p.playFromStart("call c1 put lunch mango via A at ONE" + settle + "call c2 get lunch via B at ALL").press("tab").expect("c2 get lunch at ALL")
+		p.runCommands("until flight() == 0", "call c2 put lunch papaya via C at LOCAL_QUORUM", "until flight() == 0")
+		p.runCommands("call c1 get lunch via B at LOCAL_QUORUM", "until flight() == 0").expect("papaya t=", "in both", "read quorum")
+	})
+}
+
 func TestWriteThatSurvivesIsNotReportedAsLost(t *testing.T) {
 	experiment(t, "quorum w=1", ui.Simulation{Seed: 1}, func(p *program) {
 		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; deliver A>c1; crash A lose=disk").expectStatus("✗")
