@@ -130,6 +130,30 @@ func openCrowdedRun(b testing.TB) *Model {
 // BenchmarkFrame draws a short, crowded run.
 func BenchmarkFrame(b *testing.B) { benchmarkRedraw(b, openCrowdedRun(b)) }
 
+// BenchmarkStripFrame redraws a frame, and takes a step, in a window with a strip and in one with boxed panes. The
+// strip must not cost more.
+func BenchmarkStripFrame(b *testing.B) {
+	for _, name := range []string{"duelling-proposers", "stale-read"} {
+		for layout, size := range map[string]tea.WindowSizeMsg{"strip": {Width: 120, Height: 35}, "boxes": {Width: 132, Height: 43}} {
+			preset, _ := presets.Find(name)
+			m, err := New(Options{Open: preset.Script, NoRecord: true, At: "8"})
+			if err != nil {
+				b.Fatal(err)
+			}
+			m.Update(size)
+
+			b.Run(name+"/"+layout+"/redraw", func(b *testing.B) { benchmarkRedraw(b, m) })
+			b.Run(name+"/"+layout+"/step", func(b *testing.B) {
+				b.ReportAllocs()
+				for i := 0; b.Loop(); i++ {
+					m.Update(keyMsg([]string{"left", "right"}[i%2]))
+					m.View()
+				}
+			})
+		}
+	}
+}
+
 func benchmarkRedraw(b *testing.B, m *Model) {
 	b.ReportAllocs()
 	for b.Loop() {

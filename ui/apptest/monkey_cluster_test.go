@@ -45,6 +45,52 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	}
 }
 
+// The same holds in a window with a strip, on which the user also clicks.
+func TestRandomInputWithStrip(t *testing.T) {
+	t.Chdir(t.TempDir()) // some keys write files
+	sizes := [][2]int{{100, 33}, {120, 35}, {80, 40}, {137, 38}}
+	for i, protocol := range []string{"paxos", "quorum"} {
+		synctest.Test(t, func(t *testing.T) {
+			m := newMonkey(t, protocol, uint64(i))
+			framesWithStrip := 0
+			for n := range testenv.Pick(120, 1000) {
+				if size := sizes[n/15%len(sizes)]; n%15 == 0 {
+					m.resize(size[0], size[1])
+					m.actBy(func() { m.press("esc") })
+				}
+
+				m.act()
+				if row := m.findStripRule(); row > 0 {
+					framesWithStrip++
+					m.actBy(func() { m.actOnStrip(row) })
+				}
+				m.expectValidFrame()
+			}
+
+			if framesWithStrip == 0 {
+				t.Errorf("%s: got no frame with a strip", protocol)
+			}
+			m.pressEscape()
+			expectRecordingReplays(t, m.session())
+		})
+	}
+}
+
+// actOnStrip may use the mouse or a key on the strip whose rule is in the given row.
+func (m *monkey) actOnStrip(rule int) {
+	x := m.random.IntN(m.width())
+	switch m.random.IntN(8) {
+	case 0:
+		m.drag(x, rule, x, m.random.IntN(m.height()))
+	case 1:
+		m.drag(x, m.random.IntN(rule), m.random.IntN(m.width()), m.random.IntN(rule))
+	case 2:
+		m.rightClick(x, m.random.IntN(rule+1))
+	case 3:
+		m.press(m.pick([]string{"y", "z", "f", "tab"}))
+	}
+}
+
 // monkey is a user who acts at random.
 type monkey struct {
 	*program

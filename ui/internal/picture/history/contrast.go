@@ -86,8 +86,8 @@ func chooseCommonHistory(a, b *chart.Chart) string {
 	return b.Name
 }
 
-// addMissingRows adds to t an empty row for each node that only the other table has, in the order of the hosts. The
-// tables belong to two compared runs, and either may be the table that p draws.
+// addMissingRows adds to t an empty row for each node that only the other table has, in the order of the hosts. If the
+// tables belong to two compared runs, either may be the table that p draws.
 func (p *Picture) addMissingRows(t, other *chart.Table) {
 	hostIndex := func(r chart.Row) int { return p.sys.HostIndex(engine.NodeID(r.Node)) }
 	for _, row := range other.Rows {
