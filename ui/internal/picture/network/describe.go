@@ -72,6 +72,9 @@ func (n *Network) describeRoleAndState(c *content) string {
 	case c.state != "" && c.state != about: // avoid "leader, leader"
 		about += ", " + c.state
 	}
+	if c.lag.Text != "" {
+		about += ", " + c.lag.Text
+	}
 	if c.badge != "" && !c.down {
 		about += ", " + c.badge
 	}
