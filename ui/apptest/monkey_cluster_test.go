@@ -29,6 +29,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
 		protocols = append(protocols, system.Name)
 	}
+	protocols = append(protocols, "quorum opening=conflict")
 	for i, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

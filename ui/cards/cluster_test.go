@@ -201,6 +201,24 @@ func TestQuorumSizesStartANewCluster(t *testing.T) {
 	}
 }
 
+func TestPlayPageOpensTheStoreWithAConflict(t *testing.T) {
+	c := startWithCaptions(t, "quorum")
+	c.Act("opening", "")
+	c.Act("hold", "on")
+	c.Act("set", "r=2") // as the button that starts again does
+
+	untold := []string{"overlaps every write", "replaces it", "neither write has seen", "neither replaces", "cannot choose", "merges the siblings"}
+	for now := time.Duration(0); now < 80*time.Second && len(untold) > 0; now += time.Second / 2 {
+		c.Advance(time.Second / 2)
+		if strings.Contains(fmt.Sprint(c.caption()), untold[0]) {
+			untold = untold[1:]
+		}
+	}
+	if len(untold) > 0 {
+		t.Errorf("no caption has %q within 80 s", untold[0])
+	}
+}
+
 func TestSharedRunHasAllSteps(t *testing.T) {
 	c := startWithCaptions(t, "raft")
 	for i, wantLink := range []bool{true, true, false} { // the second link needs short steps

@@ -152,6 +152,17 @@ func TestPlayWorksByTouch(t *testing.T) {
 	r.checkClean()
 }
 
+func TestPlayPageExplainsSiblings(t *testing.T) {
+	r := newPhone(t)
+	r.open("play.html#quorum")
+	r.waitForValue(`document.querySelector("#again")?.disabled + document.querySelector("#protocol").value`, "falsequorum")
+	r.tapText("Pause")
+	const tellsMerge = `document.body.textContent.includes("merges the siblings")`
+	r.waitForValue(`(`+tellsMerge+` || document.querySelector('[data-action="next"]').click(), `+tellsMerge+`)`, "true")
+	r.checkCaptionIsWhole()
+	r.checkClean()
+}
+
 // A scenario is found through its family and through the search, and stepped through to its end.
 func TestScenarioIsFoundAndSteppedByTouch(t *testing.T) {
 	r := newPhone(t)

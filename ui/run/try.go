@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 )
 
@@ -113,6 +114,7 @@ func (s *Session) Try(e *script.Entry, protocols engine.Registry) (search func()
 func (s *Session) newFoundVariant(cfg engine.Config) *Variant {
 	head := s.Script.Head
 	head.Config, head.Guided = cfg, true
+	head.Config.Settings = playbook.WithoutOpening(head.Protocol, cfg.Settings) // its requests are not the automatic clients'
 	head.Encoding, head.Comments = 0, nil
 	head.Lesson = script.Lesson{}
 	head.Begin, head.End = 0, 0
