@@ -1,8 +1,10 @@
 package quorum
 
 import (
+	"slices"
 	"testing"
 
+	"synod/engine"
 	"synod/engine/enginetest"
 )
 
@@ -39,6 +41,28 @@ func TestStatusSaysWhyTheStoreIsBlockedOrStale(t *testing.T) {
 		}
 		if got != row.want {
 			t.Errorf("%s, %s: got %q, want %q", row.params, row.steps, got, row.want)
+		}
+	}
+}
+
+func TestCassandraSaysWhatQuorumIs(t *testing.T) {
+	for params, want := range map[string]string{
+		"n=3":         "N=3 W=2 R=2 (QUORUM)",
+		"n=4":         "N=4 W=2 R=2 (QUORUM is 3)",
+		"n=5":         "N=5 W=2 R=2 (QUORUM is 3)",
+		"n=4 r=3 w=3": "N=4 W=3 R=3 (QUORUM)",
+		"n=4 r=1 w=1": "N=4 W=1 R=1",
+	} {
+		cfg := enginetest.Setup{Settings: "nodes=5 " + params}.World(t, Protocol()).System().Config()
+		cfg.Labels = "cassandra"
+		w, err := engine.New(Protocol(), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		hasSizes := func(item engine.Status) bool { return item.Text == want || item.Short == want }
+		if !slices.ContainsFunc(w.Status(), hasSizes) {
+			t.Errorf("%s: status = %v, want an item %q", params, w.Status(), want)
 		}
 	}
 }
