@@ -37,6 +37,11 @@ func (s *settings) PlaceKey(w *engine.World, key string) *engine.HashRing {
 		}
 	}
 
+	// A replica that also keeps a hint is no fallback node. It is listed only under a word such as "has hint".
+	if vocabularies[w.System().Labels()].Fallback == "" {
+		placed.Fallbacks = without(placed.Fallbacks, placed.Replicas)
+	}
+
 	switch {
 	case s.shape.Size() <= maxPlacedParts:
 		placed.Tokens, placed.At = s.placeTokens(v), s.shape.KeyPosition(key)

@@ -60,6 +60,16 @@ func ExplainAt(p *timeline.Point, property string) ranked.Text {
 	return recollection.ExplainSurprise(w, property).Map(func(text string) string { return relabel(w, text) })
 }
 
+// RemarkAt returns what the protocol adds to the caption of the step s, which led to p; see [progress.RemarkSource].
+func RemarkAt(p *timeline.Point, s *engine.Step, rule string) ranked.Text {
+	source, hasRemarks := FindChartSource(s.From.System()).(progress.RemarkSource)
+	if !hasRemarks {
+		return nil
+	}
+	remark := source.RemarkOn(s, rule, func() progress.Recollection { return recollectionAt(p) })
+	return remark.Map(func(text string) string { return relabel(p.State(), text) })
+}
+
 // isReportedAsViolation reports whether the step to p is the first to violate the property of a surprise.
 func isReportedAsViolation(p *timeline.Point, surprise progress.Surprise) bool {
 	i := slices.IndexFunc(p.State().System().Properties(), func(property engine.Property) bool { return property.ID == surprise.Property })
