@@ -62,7 +62,7 @@ func (s server) rejectAppend(from engine.NodeID, m appendEntries, fx *engine.Eff
 	if next, handled := s.faultyAcceptMismatch(from, m, fx); handled {
 		return next
 	}
-	s.explainMismatch(from, m.prevLog, fx)
+	s.explainMismatch(from, m, fx)
 	s.send(from, appendEntriesReply{m.term, m.prevLog.index, true, s.suggestRetry(m.prevLog.index)}, fx)
 	s.explainCappedCommit(m.leaderCommit, 0, fx)
 	s.faultyCommitAfterRejection(m, fx)

@@ -56,7 +56,8 @@ func (s *server) faultyAtSnapshot(from engine.NodeID, m appendEntries, fx *engin
 func (s *server) faultyAcceptMismatch(from engine.NodeID, m appendEntries, fx *engine.Effects) (next server, handled bool) {
 	switch {
 	case !s.checkHeartbeat && len(m.entries) == 0:
-		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText(), s.describeEntryAt(m.prevLog.index))
+		fx.Why("check-heartbeat", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.logText(),
+			s.describeEntryAt(m.prevLog.index), itoa(m.term))
 		return s.acknowledgeAppend(from, m, fx), true
 	case !s.checkPrevious && m.prevLog.index <= len(s.log):
 		fx.Why("append-anyway", string(from), itoa(m.prevLog.index), itoa(m.prevLog.term), s.describeEntryAt(m.prevLog.index))

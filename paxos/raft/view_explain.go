@@ -108,15 +108,16 @@ func (m requestVoteReply) pickWording(forVote, forPreVote string) string {
 	return forVote
 }
 
-func (s *server) explainMismatch(from engine.NodeID, previous entryID, fx *engine.Effects) {
+func (s *server) explainMismatch(from engine.NodeID, m appendEntries, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
+	previous := m.prevLog
 	short := "no entry " + itoa(previous.index)
 	if previous.index <= len(s.log) {
 		short = "log term " + itoa(s.log.termAt(previous.index)) + " ≠ " + itoa(previous.term)
 	}
-	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText(), s.describeEntryAt(previous.index), short)
+	fx.Why("check-previous", string(from), itoa(previous.index), itoa(previous.term), s.logText(), s.describeEntryAt(previous.index), short, itoa(m.term))
 }
 
 // describeEntryAt completes a sentence that begins with the server's name, on its log at index.
@@ -144,15 +145,17 @@ func (s *server) explainAppend(from engine.NodeID, m appendEntries, match string
 	if !fx.Explaining() {
 		return
 	}
-	prevIndex, leaderCommit := itoa(m.prevLog.index), itoa(m.leaderCommit)
+	term, leaderCommit := itoa(m.term), itoa(m.leaderCommit)
+	prevIndex, prevTerm := itoa(m.prevLog.index), itoa(m.prevLog.term)
 	isHeartbeat := len(m.entries) == 0
 	if isHeartbeat {
-		fx.Why("hear-leader", string(from), itoa(m.term), prevIndex, leaderCommit)
+		fx.Why("hear-leader", string(from), term, prevIndex, leaderCommit, prevTerm)
 		return
 	}
 
 	lastIndex := m.prevLog.index + len(m.entries)
-	fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(), itoa(lastIndex), prevIndex, leaderCommit)
+	fx.Why("append", string(from), m.entries.String(), match, s.logText(), m.entries.describe(),
+		itoa(lastIndex), prevIndex, leaderCommit, term, prevTerm)
 }
 
 // describeLogMatch explains the result of the consistency check on the previous entry.

@@ -16,13 +16,13 @@ type folder struct {
 
 // fold reports for each row whether it is shown in h lines, given the lines that it takes. selected is a row, or -1.
 //
-// The selected and the marked rows come first, then the rest of their blocks, then the headings. Any other block is
-// shown whole or not at all: those with a switch that is off, those of the active role, and then those of the roles
-// nearest to it.
+// The selected and the marked rows come first, and those with a switch that is off. The rest of the blocks of the first
+// two kinds follow, then the headings. Any other block is shown whole or not at all: those with a switch that is off,
+// those of the active role, and then those of the roles nearest to it.
 func (p *Page) fold(heights []int, selected, h int) []bool {
 	f := &folder{rows: p.rows, heights: heights, blocks: splitBlocks(p.rows), isShown: make([]bool, len(p.rows)), free: h}
 
-	var essential []int
+	var essential, switchedOff []int
 	if selected >= 0 {
 		essential = append(essential, selected)
 	}
@@ -30,9 +30,12 @@ func (p *Page) fold(heights []int, selected, h int) []bool {
 		if p.rows[i].mark != unmarked {
 			essential = append(essential, i)
 		}
+		if len(p.rows[i].off) > 0 {
+			switchedOff = append(switchedOff, i)
+		}
 	}
 
-	for _, i := range essential {
+	for _, i := range slices.Concat(essential, switchedOff) {
 		b := f.blockOf(i)
 		if !f.show(b.heading, b.first, i) && !f.show(b.heading, i) {
 			f.show(i)
@@ -44,10 +47,8 @@ func (p *Page) fold(heights []int, selected, h int) []bool {
 	for _, b := range f.blocks {
 		f.show(b.heading)
 	}
-	for i := range p.rows {
-		if len(p.rows[i].off) > 0 {
-			f.showBlock(f.blockOf(i))
-		}
+	for _, i := range switchedOff {
+		f.showBlock(f.blockOf(i))
 	}
 	f.fill(append(essential, 0)[0])
 	return f.isShown

@@ -2,6 +2,7 @@ package algorithm
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -201,6 +202,55 @@ func TestStepOfAnExtensionMarksNoLine(t *testing.T) {
 		text := layoutText(page, Options{W: 80, H: 17})
 		if page.Quote() != nil || !strings.Contains(text, "The listing leaves out "+c.omitted+".") || !strings.Contains(text, "OTHER RULES OF THIS STEP") {
 			t.Errorf("after %q: got\n%s\nwant no marked line, and a remark on %s", c.steps, text, c.omitted)
+		}
+	}
+}
+
+func TestAppendEntriesShowsBothOfItsTerms(t *testing.T) {
+	const start = "[S1 log a@1, S2 log a@1, S3 term 1, S1 term 3, S1 leads]"
+	for _, c := range []struct{ steps, prev string }{
+		{"fire S1 beat\ndeliver S1>S2", "yes: index 1, term 1"},
+		{"call c1 append b via S1\ndeliver c1>S1\ndeliver S1>S2", "yes: index 1, term 1"},
+		{"fire S1 beat\ndeliver S1>S3", "no: no entry 1"},
+	} {
+		s, err := script.Parse("test", []byte("synod: 1\nprotocol: raft\nstart: "+start+"\n---\n"+c.steps+"\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		points := playScenario(t, s)
+		end := points[len(points)-1]
+		text := layoutText(Of(end.State().System()).At(end.Explain()), Options{W: 80, H: 17})
+		if !regexp.MustCompile(`on AppendEntries.* yes: t = 3\n(?s:.*)same term: +` + c.prev).MatchString(text) {
+			t.Errorf("after %q: got\n%s\nwant t = 3, and %q beside prev", c.steps, text, c.prev)
+		}
+	}
+}
+
+func TestLineThatIsOffStaysInView(t *testing.T) {
+	for _, rule := range presets.Protocols().Find("raft").Rules {
+		if !rule.Classic {
+			continue
+		}
+
+		w := newWorld(t, "raft", "-"+rule.ID)
+		listing := Of(w.System())
+		for _, line := range []string{"fire S1 election", "deliver S1>S2", "deliver S1>S3", "deliver S2>S1", "deliver S3>S1", "deliver S1>S2 append"} {
+			choice, _ := engine.ParseChoice(line)
+			choice, err := w.Resolve(choice)
+			if err != nil {
+				t.Fatalf("without %s: %v", rule.ID, err)
+			}
+			step, _ := w.Explain(choice)
+
+			w = step.World()
+			page := listing.At(step)
+			heights := slices.Repeat([]int{1}, len(page.rows))
+			for i, isShown := range page.fold(heights, -1, 14) {
+				if !isShown && len(page.rows[i].off) > 0 {
+					t.Errorf("without %s, after %q: %q is folded away", rule.ID, line, page.rows[i].text)
+				}
+			}
 		}
 	}
 }
