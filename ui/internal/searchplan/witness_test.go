@@ -1,6 +1,7 @@
 package searchplan
 
 import (
+	"strings"
 	"testing"
 
 	"synod/presets"
@@ -24,6 +25,27 @@ func TestEveryWitnessFailsOnlyWithoutItsRule(t *testing.T) {
 			}
 			if len(known.Settings) > 0 && !known.MayMatterIn(f.end.World.System().Config()) {
 				t.Errorf("%s lacks the settings %q", known.Scenario, known.Settings)
+			}
+		}
+	}
+}
+
+// A scenario's ending may be rewritten without a look at the table of witnesses.
+func TestWitnessThatKeepsItsEndingHasOne(t *testing.T) {
+	for _, p := range presets.Protocols() {
+		for _, known := range witness.List(p.Name) {
+			if !known.KeepsEnding {
+				continue
+			}
+
+			preset, _ := presets.Find(known.Scenario)
+			f, err := playWitness(p, known, preset.Script)
+			if err != nil {
+				t.Fatalf("%s: %v", known.Scenario, err)
+			}
+			ending := f.listClosingSentences()
+			if f.notes[f.end.Step] == nil || len(ending) == 0 || !strings.Contains(f.describeEnd(), ending[0]) {
+				t.Errorf("%s: got the last page %q, want it to go on with the scenario's ending", known.Scenario, f.describeEnd())
 			}
 		}
 	}
