@@ -240,7 +240,7 @@ func TestMarkdownTellsEachEndingWithItsState(t *testing.T) {
 	lecture, _ := improviseLecture(t, "paxos")
 	text := readExport(t, clipOf(t, lecture, md), md)
 	expectInOrder(t, "the Markdown", text,
-		"## Setting up", ownQuestion, ownNotes[2], "(ending 1)", "*Back to step 4. What if A3 restarts instead?*",
+		"## Setting up", ownQuestion, ownNotes[2], "(ending 1)", "## Ending 2\n", "*Back to step 4. What if A3 restarts instead?*",
 		ownSecondNote, "(ending 2)", "```synod", "\nback 3\n")
 }
 

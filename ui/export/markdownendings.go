@@ -14,6 +14,7 @@ type markdownEndings struct {
 	inOtherEnding map[*timeline.Point]bool // the selected points that are off the line
 	endings       []*timeline.Point        // the last point of each ending, in order
 	finished      int                      // the endings whose state has been written
+	hasWhatIf     bool                     // one of them is an aside, which gets no heading
 
 	at    *timeline.Point   // what the text so far is about
 	steps []*timeline.Point // those written so far
@@ -27,7 +28,8 @@ func (m *markdownWriter) selectEndings() []script.Event {
 	}
 
 	var events []script.Event
-	player := script.NewPlayer(recfile.Copy(r.Script, r.Events, recfile.Presented(r.Script, r.Events)), r.Start)
+	presented := recfile.Copy(r.Script, r.Events, recfile.Presented(r.Script, r.Events))
+	player := script.NewPlayer(presented, r.Start)
 	for ev, ok := player.Next(); ok; ev, ok = player.Next() {
 		events = append(events, ev)
 	}
@@ -43,7 +45,7 @@ func (m *markdownWriter) selectEndings() []script.Event {
 		m.markdownEndings = markdownEndings{}
 		return r.Events
 	}
-	m.line = line
+	m.line, m.hasWhatIf = line, recfile.HasWhatIf(presented)
 	return events
 }
 
@@ -100,21 +102,26 @@ func (m *markdownWriter) followJump(remaining []script.Event, hasInputs bool) {
 	}
 
 	if m.at != nil && m.at != origin {
-		m.finishEnding()
+		hasLeftEnding := m.finishEnding()
 		if ev.Entry.Kind == script.Chapter { // the announcement belongs under it
 			return
+		}
+		if hasLeftEnding && !isLastEnding && !m.hasWhatIf {
+			m.printf("## Ending %d\n\n", m.finished+1)
 		}
 		m.printf("*%s*\n\n", m.escapeText(pace.DescribeRewind(m.at, origin, stepAfter(remaining))))
 	}
 	m.at = ev.Point
 }
 
-// finishEnding writes the final state if the text is at the end of the next ending.
-func (m *markdownWriter) finishEnding() {
-	if m.finished < len(m.endings) && m.endings[m.finished] == m.at {
-		m.writeOutcome(m.at)
-		m.finished++
+// finishEnding writes the final state if the text is at the end of the next ending, and reports whether it is.
+func (m *markdownWriter) finishEnding() bool {
+	if m.finished >= len(m.endings) || m.endings[m.finished] != m.at {
+		return false
 	}
+	m.writeOutcome(m.at)
+	m.finished++
+	return true
 }
 
 // writeLastEnding writes the final state that no jump has followed.

@@ -13,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/made"
 	"synod/ui/show"
@@ -114,7 +115,7 @@ const maxUnfolded = 20
 // writeScenario writes the page of b.scenarios[i], which embeds all its cards.
 func (b *builder) writeScenario(out io.Writer, i int) error {
 	s := &b.scenarios[i]
-	played, err := cards.OpenScenario(s.name, s.script())
+	played, err := cards.OpenScenario(s.name, clip.WithoutSavedPosition(s.script()))
 	if err == nil && s.beside != nil {
 		err = played.Compare(s.beside.Name, s.beside.parse())
 	}

@@ -124,6 +124,8 @@ func (p *Player) Elapse(d time.Duration) (result action.Result, on bool) {
 		p.settleQuestions(len(p.Step().Holds))
 		result, goesOn := p.takeStep()
 		switch isLast := p.IsAtLastStep(); {
+		case isLast && !p.IsInteractive && result.Kind == action.ScriptGoesBack: // the schedule passes over that jump
+			p.ending = action.Result{Kind: action.ScriptOver, Text: run.MsgScriptOver}
 		case isLast && !p.IsInteractive:
 			p.ending = result
 		case isLast || !goesOn:

@@ -116,6 +116,9 @@ func (l *Lecture) buildComparedCard(first cards.Card, r *runview.Run, projected 
 		side := &result.Sides[i].Card
 		panel := &projected.Panels[i]
 		side.Title = cmp.Or(side.Title, panel.Title)
+		if projected.IsConclusion {
+			side.Text = panel.Text
+		}
 		setPicture(side, panel, size)
 	}
 	return result

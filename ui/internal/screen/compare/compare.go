@@ -49,8 +49,9 @@ type Comparison struct {
 	pause   pause
 
 	dismissed map[*script.Entry]bool // the questions that the user has moved on from
-	pinned    *runview.Pairing       // what a presenter shows; nil unless the screen follows a lecture
+	pinned    *runview.Pairing       // what a presenter shows; nil if the user can step the two runs
 	pinnedAt  *timeline.Point
+	endings   *endingPair // nil unless the runs are the two endings of a lecture
 }
 
 var _ runview.KeyedMode = (*Comparison)(nil)

@@ -165,9 +165,9 @@ func (c *Comparison) drawRuns(f *runview.Frame) {
 	}
 
 	switch kind := c.choosePictures(f, area); {
-	case f.IsSummarySlide() && kind == histories:
-		// The slide's own text explains the difference, so the history charts need only titles.
-		c.drawTitledHistories(f, area)
+	case f.IsSummarySlide() && (kind == histories || c.endings != nil):
+		// The author's text explains the difference, so the steps need no description.
+		c.drawTitledPictures(f, area, kind)
 	case c.shouldDrawOutcome(f, kind):
 		// The steps have run out while a request is still pending, so show how both runs would end.
 		c.currentOutcome().DrawPanes(f)
@@ -313,20 +313,23 @@ func (c *Comparison) shouldDrawOutcome(f *runview.Frame, kind pictureKind) bool 
 	return !hasUserChosenPicture
 }
 
-// drawTitledHistories draws the history charts of both runs side by side in r, each under its run's name.
-func (c *Comparison) drawTitledHistories(f *runview.Frame, r canvas.Rect) {
+// drawTitledPictures draws the pictures of both runs side by side in r, each under its run's name.
+func (c *Comparison) drawTitledPictures(f *runview.Frame, r canvas.Rect, kind pictureKind) {
 	const gap, titleRows = 2, 1
 	width := r.W/2 - gap/2
 	leftEdges := [2]int{r.X, r.X + r.W - width}
 
-	for i, x := range leftEdges {
-		title := canvas.Rect{X: x, Y: r.Y, W: width, H: titleRows}
-		chart := canvas.Rect{X: x, Y: r.Y + titleRows, W: width, H: r.H - titleRows}
-		c.drawRun(f, i, histories, title, chart)
-		if i == 1 {
-			c.secondPicture = chart // for mouse clicks
-		}
+	var titles, pictures [2]canvas.Rect
+	for side, i := range c.leftToRight() {
+		titles[i] = canvas.Rect{X: leftEdges[side], Y: r.Y, W: width, H: titleRows}
+		pictures[i] = canvas.Rect{X: leftEdges[side], Y: r.Y + titleRows, W: width, H: r.H - titleRows}
 	}
+	if c.endings != nil {
+		pictures = c.drawEndingNotes(f, pictures)
+	}
+
+	c.drawPictures(f, kind, titles, pictures)
+	c.secondPicture = pictures[1] // for mouse clicks
 }
 
 // pictureKind is how a comparison draws its runs.

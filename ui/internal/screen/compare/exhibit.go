@@ -30,12 +30,14 @@ func (c *Comparison) Exhibit(f *runview.Frame) *exhibit.Exhibit {
 	contrast := c.Pairing().Contrast // a question that the runs answer differently, if any
 	e := &exhibit.Exhibit{Headline: cmp.Or(c.searchResult(), contrast.Question)}
 
-	const runCount = 2
-	for i := range runCount {
+	for _, i := range c.leftToRight() {
 		panel := c.describeRun(f, i, pictureType)
-		if f.IsSummarySlide() {
+		switch {
+		case c.endings != nil:
+			panel.Title, panel.Text = c.endings.runs[i].Title, c.endings.runs[i].Note
+		case f.IsSummarySlide():
 			panel.Title = f.RunNames[i]
-		} else {
+		default:
 			panel.Title = c.view.SideTitle(i)
 			panel.Text = c.panelCaption(i, panel.At, contrast)
 		}

@@ -1,14 +1,19 @@
 package runscreen
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/control/pace"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/screen/compare"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/show"
 )
 
 // An audience sees no undone steps, so the letters of a run's branches would have gaps for it. It is told about
@@ -82,6 +87,50 @@ func (s *Screen) switchBranch(by int) tea.Cmd {
 	r.Visit(end.Branch)
 	r.Seek(end.Step) // the rest of that branch may be undone
 	return s.Notify("")
+}
+
+// findBothEndings returns the endings of a presented recording that has exactly two, with the points of the run's own
+// timeline, and the index of the one at the cursor. The index is -1 if there are none, or the cursor is at neither.
+func (c *clicker) findBothEndings() (both [2]pace.Ending, own int) {
+	r, player := c.run, c.findLecturePlayer()
+	if player == nil || r.FollowsScenario() || r.Script.Head.Lesson.ID != "" || r.Script.Head.Lesson.Goal != "" {
+		return both, -1
+	}
+	both, ok := player.Schedule.TwoEndings()
+	if !ok {
+		return both, -1
+	}
+
+	for i := range both {
+		both[i].Last = recfile.PointLike(r.Time.Start(), both[i].Last)
+		if both[i].Last == nil {
+			return both, -1
+		}
+	}
+	return both, slices.IndexFunc(both[:], func(e pace.Ending) bool { return e.Last == r.Time.Cursor() })
+}
+
+// showBothEndings closes a lecture with its two endings side by side. The cursor must be at one of them.
+func (s *Screen) showBothEndings() tea.Cmd {
+	both, own := s.clicker.findBothEndings()
+	other, err := s.run.Beside(both[1-own].Last.ID(), s.config.Env.Protocols)
+	if err != nil {
+		return s.Notify(show.Clean(err.Error()))
+	}
+
+	var sides [2]compare.Ending
+	for i, ending := range both {
+		sides[i].Title = fmt.Sprintf("ending %d", i+1)
+		if ending.Chapter != "" {
+			sides[i].Title += ": " + ending.Chapter
+		}
+		sides[i].Note = show.Clean(strings.ReplaceAll(ending.Note, "\n", " "))
+	}
+
+	return s.afterWalk("Comparing", func(p *timeline.Point) { other.Pairs.At(p) }, func() {
+		s.showComparison(compare.NewEndings(s, other, sides, own), other.Words)
+		s.Notify("")
+	})
 }
 
 // suggestOtherEnding returns the branch of an ending that is not on the screen, or "" outside a lecture.

@@ -59,7 +59,7 @@ func (e *editor) measure(to screen.Updater) tea.Cmd {
 	}
 	start := e.run.Time.Start().State()
 	return screen.Background(to, func() measuredMsg {
-		schedule, err := pace.ScheduleOf(snapshot, start)
+		schedule, err := pace.ReplayOf(snapshot, start)
 		if err != nil {
 			return measuredMsg{of: p, err: err}
 		}

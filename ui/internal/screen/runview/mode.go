@@ -45,7 +45,7 @@ type Frame struct {
 	Expand   func(text string) string // replaces each {action} with its key
 }
 
-// IsSummarySlide reports whether two runs are drawn on the slide that sums up a demonstration. Only that slide
+// IsSummarySlide reports whether two runs are drawn on the slide that sums up a lecture. Only that slide
 // supplies names for the runs.
 func (f *Frame) IsSummarySlide() bool { return f.RunNames != nil }
 

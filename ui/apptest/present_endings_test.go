@@ -1,0 +1,152 @@
+package apptest
+
+import (
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"synod/internal/testenv"
+	"synod/ui"
+	"synod/ui/internal/share/clip"
+)
+
+const (
+	firstEndingNote  = "All goes well."
+	secondEndingNote = "One node is missing."
+	finalJump        = "of an earlier ending"
+)
+
+// saveOnFirstEnding makes a lecture with two endings as the guide does, and saves it while the first is on the screen.
+// The second begins with a crash. If isUndone, the user takes that crash back instead of keeping it.
+func saveOnFirstEnding(t *testing.T, protocol string, isUndone bool) string {
+	commands := map[string][2]string{
+		"paxos":  {"call P1 propose pear", "crash A3"},
+		"quorum": {"call c1 put lunch pear via dev1", "crash dev3"},
+		"raft":   {"fire S1 election", "crash S3"},
+	}[protocol]
+
+	useTempDataFolder(t)
+	t.Chdir(t.TempDir())
+	o := clusterOptions(t, protocol, Options{Play: &ui.Simulation{Seed: 3}})
+	o.NoRecord = false
+	p := start(t, 80, 24, o).press("space").runCommands(commands[0])
+	edit := func(key, text string) { p.press("ctrl+e", key).submit(text).press("esc") }
+
+	fork := p.step()
+	p.repeat(6, "right")
+	edit("n", firstEndingNote)
+
+	p.repeat(p.step()-fork, "left").runCommands(commands[1]).repeat(5, "right")
+	if isUndone {
+		p.press("backspace")
+	} else {
+		edit("c", "A crash")
+		edit("n", secondEndingNote)
+		p.press("[")
+		edit("c", "No fault")
+	}
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	return "lecture.synod"
+}
+
+// editLecture replaces the matches of a pattern in a file.
+func editLecture(t *testing.T, path, pattern, replacement string) {
+	text := regexp.MustCompile(pattern).ReplaceAllString(readFile(t, path), replacement)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+var bothEndings = regexp.MustCompile(`━ ending 1.*━ ending 2`)
+
+func (p *program) showsBothEndings() bool { return bothEndings.MatchString(p.screenText()) }
+
+func TestLectureClosesOnBothEndings(t *testing.T) {
+	for _, protocol := range []string{"paxos", "quorum", "raft"} {
+		p := presentFile(t, saveOnFirstEnding(t, protocol, false))
+		before := ""
+		for n := 0; n < 30 && !p.showsBothEndings(); n++ {
+			before = p.screenText()
+			p.press("pgdown")
+		}
+
+		last := p.screenText()
+		expectInOrder(t, protocol, last, "ending 1: No fault", "ending 2: A crash", firstEndingNote, secondEndingNote)
+		if !strings.Contains(before, secondEndingNote) {
+			t.Errorf("%s: got this frame before the last, want the end of ending 2:\n%s", protocol, before)
+		}
+
+		if p.press("pgup").screenText() != before || p.press("pgdown").screenText() != last {
+			t.Errorf("%s: page up and page down do not return to the same frames:\n%s", protocol, p.screenText())
+		}
+		p.press("pgdown").expect("ending 1: No fault", "ends here")
+	}
+}
+
+func TestLongNoteLeavesRoomForBothEndings(t *testing.T) {
+	lecture := saveOnFirstEnding(t, "paxos", false)
+	editLecture(t, lecture, firstEndingNote, strings.Repeat("The acceptors all answer in time. ", 20))
+	editLecture(t, lecture, secondEndingNote, strings.Repeat("word ", 100))
+	presentFile(t, lecture).pressUntil("pgdown", "ending 2: A crash ━").expect("time. …", "word w…", "A3").expectValidFrame()
+}
+
+func TestOnlyTwoEndingsAreContrasted(t *testing.T) {
+	whatIf := func(t *testing.T) string {
+		lecture := saveOnFirstEnding(t, "paxos", false)
+		editLecture(t, lecture, `(?m)^you crash`, "what-if\n$0")
+		return lecture
+	}
+	undo := func(t *testing.T) string { return saveOnFirstEnding(t, "paxos", true) }
+	threeEndings := func(t *testing.T) string {
+		lecture := saveOnFirstEnding(t, "paxos", false)
+		editLecture(t, lecture, `(?m)^back a\d+$`, "back a1\nyou crash A1")
+		return lecture
+	}
+
+	for _, makeLecture := range []func(*testing.T) string{whatIf, undo, threeEndings} {
+		if frames := strings.Join(presentFile(t, makeLecture(t)).listFrames(), "\n"); bothEndings.MatchString(frames) {
+			t.Errorf("got two endings side by side, want none:\n%s", frames)
+		}
+	}
+}
+
+func TestBothEndingsSurviveRandomKeys(t *testing.T) {
+	keys := strings.Fields("pgdown pgdown pgup right left [ ] x 1 2 esc tab backspace B z f y F O space")
+	for seed := range uint64(testenv.Pick(3, 12)) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		p := presentFile(t, saveOnFirstEnding(t, []string{"paxos", "quorum", "raft"}[seed%3], false))
+		p.pressUntil("pgdown", "ending 2: A crash ━")
+		for range 30 {
+			p.press(keys[random.IntN(len(keys))]).expectValidFrame()
+		}
+	}
+}
+
+func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
+	lecture := saveOnFirstEnding(t, "paxos", false)
+	expectJump := func(name string, want bool) {
+		t.Helper()
+		format, _ := clip.FindFormat(name, "")
+		text := readExport(t, clipOf(t, lecture, format), format)
+		if got := strings.Contains(text, finalJump); got != want || !strings.Contains(text, secondEndingNote) {
+			t.Errorf("%s: has the final jump = %v, want %v, and the second ending", name, got, want)
+		}
+	}
+	expectJump("cast", false)
+	expectJump("html", false)
+	expectJump("txt", true)
+
+	synctest.Test(t, func(t *testing.T) {
+		p := openFile(t, 80, 24, lecture, Options{Replay: true}).wait(2 * time.Minute)
+		p.expect(secondEndingNote, "The recording ends here.").expectNot(finalJump)
+		p.press("left", "space").wait(time.Minute).expect(secondEndingNote).expectNot(finalJump)
+	})
+	openFile(t, 80, 24, lecture, Options{}).pressUntil("right", finalJump)
+
+	editLecture(t, lecture, `(?m)^back a\d+$`, "$0\n> This one is better.")
+	expectJump("html", true)
+}
