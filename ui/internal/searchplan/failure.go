@@ -39,7 +39,7 @@ type divergence struct {
 func (f *Failure) Report() *explore.Report {
 	r := &explore.Report{Broken: f.Violated, Trace: f.Steps, Length: len(f.Steps), Longer: true}
 	if f.Violated != nil {
-		r.Why = f.describeViolation()
+		r.Why = f.describeViolation(f.Violated)
 	}
 	return r
 }

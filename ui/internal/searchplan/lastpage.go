@@ -38,8 +38,14 @@ func (f *Failure) listOpenings() []string {
 		return []string{f.witness.Remark + "\n", f.witness.Remark + " "}
 	}
 
-	harm := f.describeViolation() + "."
-	named := explain.NameViolation(f.Violated) + ": " + harm
+	// Of several violations in one step, the page must tell the one that the status line and the picture show.
+	violated := f.Violated
+	if i := show.NewViolation(f.end); i >= 0 {
+		violated = &f.end.World.System().Properties()[i]
+	}
+
+	harm := f.describeViolation(violated) + "."
+	named := explain.NameViolation(violated) + ": " + harm
 	return []string{named + "\n", named + " ", capitalize(harm) + " "}
 }
 
