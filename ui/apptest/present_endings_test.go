@@ -139,6 +139,9 @@ func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
 	expectJump("cast", false)
 	expectJump("html", false)
 	expectJump("txt", true)
+	if page := clip.WithoutSavedPosition(entryOf(t, lecture, readFile(t, lecture)).Script); strings.Contains(page.Print(), "\nback a") || page.CutOff() {
+		t.Errorf("got this script for the site's page, want a complete one without the final jump:\n%s", page.Print())
+	}
 
 	synctest.Test(t, func(t *testing.T) {
 		p := openFile(t, 80, 24, lecture, Options{Replay: true}).wait(2 * time.Minute)
