@@ -54,6 +54,9 @@ func TestRunPrefersItsOwnProtocol(t *testing.T) {
 		{"raft", "commit", "To make a change final"},
 		{"raft", "ballot", "A numbered attempt"},
 		{"raft", "leader in Multi-Paxos", "leader (Multi-Paxos)"},
+		{"quorum", "what is an ack", "a replica's confirmation"},
+		{"zab", "what is an ack", "ACK: The follower"},
+		{"quorum", "ack in Zab", "ACK (FIFO majority broadcast (Zab)): The follower"},
 		{"paxos", "learn", "To find out which value is chosen"},
 		{"paxos", "what is promised", "The highest ballot that the acceptor has promised"},
 	} {
