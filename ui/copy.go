@@ -23,7 +23,9 @@ import (
 const (
 	hintCopy        = "screen, picture, diagram, or link (a URL of this run); add ansi for colours, and to FILE for a new file · tab completes"
 	msgLinkCopied   = "The link to this step is copied."
-	msgLinkFragment = "The link is copied. Append it to the URL of a site made by synod site, or set site in the settings. An HTML export needs no site."
+	msgLinkSent     = "The link was sent to the clipboard. Not all terminals support that; 'link to FILE' writes a file."
+	msgLinkAlsoSent = "The link was also sent to the clipboard, if the terminal supports that."
+	msgLinkFragment = "Append the link to the URL of a site made by synod site, or set site in the settings. An HTML export needs no site."
 	msgLinkTooLong  = "this run is too long for a link; {record} saves it as a file, which the page can also open"
 )
 
@@ -116,21 +118,29 @@ func (a *app) copyLink(file string) prompt.Result {
 	case err != nil:
 		return prompt.Result{Problem: err.Error()}
 	}
-	result := prompt.Result{Status: msgLinkCopied}
+
+	var result prompt.Result
+	switch {
+	case file != "":
+		result.Status = show.Clean("The link is in " + file + ".")
+	case a.options.inBrowser():
+		result.Status, result.Cmd = msgLinkCopied, a.setClipboard(url)
+	default:
+		result.Status, result.Cmd = msgLinkSent, a.setClipboard(url)
+	}
+
 	if a.options.Site == "" {
-		result.Status = msgLinkFragment
+		result.Status += " " + msgLinkFragment
 	}
 	if omitted != "" {
 		result.Status += " " + show.Capital(omitted) + "."
-	}
-	if file == "" {
-		result.Cmd = a.setClipboard(url)
 	}
 	return result
 }
 
 // renderForCopy returns the text to copy. The screen is drawn without the copy prompt.
 func (a *app) renderForCopy(req copyRequest) string {
+	defer a.ignoreTerminal()()
 	restorePrompt := a.prompts.Hide()
 	a.status = ""
 	a.drawWindow()

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"errors"
+	"image/color"
 	"io"
 
 	tea "charm.land/bubbletea/v2"
@@ -10,6 +11,7 @@ import (
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/playback/sim"
+	"synod/ui/internal/text/termenv"
 	"synod/ui/notes"
 	"synod/ui/talk"
 )
@@ -51,7 +53,10 @@ func ShowNotes(scenes []Scene, o Options) error {
 	if err != nil {
 		return err
 	}
-	return runInTerminal(m, tea.WithFPS(10))
+	if termenv.HasLightBackground() { // until the terminal reports its own
+		m.Update(tea.BackgroundColorMsg{Color: color.White})
+	}
+	return runInTerminal(newAdapter(m, &o), tea.WithFPS(10))
 }
 
 func toNoteScenes(scenes []Scene) (converted []notes.Scene) {

@@ -2,10 +2,14 @@
 
 package ui
 
-import tea "charm.land/bubbletea/v2"
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"synod/ui/internal/terminal"
+)
 
 // runSuspendable only runs the program: this system cannot suspend one.
-func runSuspendable(p *tea.Program, _ <-chan struct{}) error {
+func runSuspendable(p *tea.Program, _ *terminal.Tabs, _ <-chan struct{}) error {
 	_, err := p.Run()
 	return err
 }

@@ -10,13 +10,15 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 	"golang.org/x/sys/unix"
+
+	"synod/ui/internal/terminal"
 )
 
 // runSuspendable runs a program that restores the terminal before SIGTSTP stops it. It also returns if
 // ending is closed while the program is suspended.
-func runSuspendable(p *tea.Program, ending <-chan struct{}) error {
+func runSuspendable(p *tea.Program, tabs *terminal.Tabs, ending <-chan struct{}) error {
 	done := make(chan error, 1)
-	interceptSuspension(p, ending, done)
+	interceptSuspension(p, tabs, ending, done)
 
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGTSTP)
@@ -39,7 +41,7 @@ func runSuspendable(p *tea.Program, ending <-chan struct{}) error {
 // interceptSuspension replaces Bubble Tea's handling of SuspendMsg, which takes the terminal back on any SIGCONT.
 // After "kill %1" the job is still in the background, so that would stop it again before it could quit.
 // If ending is closed while the program is suspended, nil is sent to done.
-func interceptSuspension(p *tea.Program, ending <-chan struct{}, done chan<- error) {
+func interceptSuspension(p *tea.Program, tabs *terminal.Tabs, ending <-chan struct{}, done chan<- error) {
 	canResume := hasJobControl()
 	filter := func(_ tea.Model, msg tea.Msg) tea.Msg {
 		if _, ok := msg.(tea.SuspendMsg); !ok {
@@ -51,6 +53,7 @@ func interceptSuspension(p *tea.Program, ending <-chan struct{}, done chan<- err
 		if err := p.ReleaseTerminal(); err != nil {
 			return nil
 		}
+		tabs.Restore()
 
 		isResumed := stopUntilForeground(ending)
 		if !isResumed {
@@ -58,6 +61,7 @@ func interceptSuspension(p *tea.Program, ending <-chan struct{}, done chan<- err
 			done <- nil
 			select {}
 		}
+		tabs.Expand()
 		_ = p.RestoreTerminal() // if the terminal is gone, reading from it fails and ends the program
 		return tea.ResumeMsg{}
 	}

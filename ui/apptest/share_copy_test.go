@@ -49,6 +49,21 @@ func TestCopyScreenPictureAndDiagram(t *testing.T) {
 	p.press("Y").press("ctrl+u").submit("screen to ").expect("to which file?").press("esc")
 }
 
+func TestCopiedLinkClaimsOnlyWhatIsKnown(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, site := range []string{"", "https://example.org/"} {
+		p := openPresetWith(t, 80, 24, "basic-paxos", Options{NoRecord: true, Site: site})
+		p.copyToClipboard("link")
+		p.expectWrapped("The link was sent to the clipboard. Not all terminals support that; 'link to FILE' writes a file.")
+		if site == "" {
+			p.expectWrapped("An HTML export needs no site.")
+		}
+
+		file := fmt.Sprint(len(site), ".txt")
+		p.press("Y", "ctrl+u").submit("link to " + file).expect("The link is in " + file).expectNot("clipboard")
+	}
+}
+
 func TestCopiedDiagramHasEveryStep(t *testing.T) {
 	p := openSample(t, 80, 24).press("right", "right", "right", "right", "2", "right", "right", "right")
 	got := p.copyToClipboard("diagram")

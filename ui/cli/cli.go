@@ -15,6 +15,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/share/clip"
+	"synod/ui/internal/terminal"
 	"synod/ui/plain"
 	"synod/ui/show"
 	"synod/ui/table"
@@ -155,8 +156,11 @@ func (a *app) formatTable(head []string, rows [][]string) []string {
 // sanitize removes control characters from s and applies --ascii.
 func (a *app) sanitize(s string) string {
 	s = show.Clean(s)
-	if a.ascii {
-		s = canvas.ASCII(s)
+	switch {
+	case a.keepsWideCharacters():
+		return terminal.ASCIIAndWide.Restrict(s)
+	case a.ascii:
+		return canvas.ASCII(s)
 	}
 	return s
 }

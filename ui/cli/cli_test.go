@@ -15,6 +15,7 @@ import (
 	"synod/engine/maelstrom/maelstromtest"
 	"synod/internal/testenv"
 	"synod/ui/internal/searchplan"
+	"synod/ui/internal/terminal"
 	"synod/ui/site"
 )
 
@@ -23,7 +24,19 @@ var update = flag.Bool("update", false, "regenerate expected output")
 // sourceVariable holds the path of the checkout, which a test binary built with -trimpath does not know.
 const sourceVariable = "SYNOD_TEST_SOURCE"
 
+// These variables set how long a child process waits for its terminal's replies.
+const (
+	widthTimeoutVariable      = "SYNOD_TEST_WIDTH_TIMEOUT"
+	backgroundTimeoutVariable = "SYNOD_TEST_BACKGROUND_TIMEOUT"
+)
+
 func TestMain(m *testing.M) {
+	if d, err := time.ParseDuration(os.Getenv(widthTimeoutVariable)); err == nil {
+		terminal.WidthTimeout = d
+	}
+	if d, err := time.ParseDuration(os.Getenv(backgroundTimeoutVariable)); err == nil {
+		terminal.BackgroundTimeout = d
+	}
 	shorterRunTimeout = time.Hour
 	followUpStates = 5_000                       // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results

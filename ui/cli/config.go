@@ -105,7 +105,7 @@ func (a *app) applySetting(v config.Value, userThemes map[string]*canvas.Theme) 
 	case "speed":
 		f.speed, _ = strconv.ParseFloat(v.Value, 64)
 	case "ascii":
-		a.ascii = on
+		a.ascii, f.asciiIsDefault = on, v.From == "default"
 	case "mouse":
 		f.noMouse = !on
 	case "motion":

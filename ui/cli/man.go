@@ -165,9 +165,9 @@ func environmentEntries() (entries [][2]string) {
 		entries = append(entries, [2]string{s.Variable(), text + "."})
 	}
 	return append(entries, [][2]string{
-		{"COLORFGBG", "The terminal's colours, for the theme auto if the terminal does not report them."},
+		{"COLORFGBG", "The terminal's colours, for the theme auto if the terminal does not report them. Without either, synod paints a dark background."},
 		{"LC_ALL, LC_CTYPE, LANG", "A character set other than UTF-8 makes --ascii the default on the screen."},
-		{"RUNEWIDTH_EASTASIAN", "1 says that characters of ambiguous width are wide, and makes --ascii the default on the screen."},
+		{"RUNEWIDTH_EASTASIAN", "1 says that characters of ambiguous width are wide, and makes the screen draw its symbols in ASCII."},
 		{"NO_COLOR", "Turns colours off."},
 		{"TERM", "The type of the terminal."},
 		{"XDG_CONFIG_HOME", "The folder for settings; on Linux, ~/.config by default."},

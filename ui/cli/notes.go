@@ -8,7 +8,8 @@ import (
 )
 
 func (a *app) notesCommand() *cobra.Command {
-	cmd := newCommand("notes NAME|FILE|PLAYLIST", cobra.ExactArgs(1), func(args []string) error {
+	var cmd *cobra.Command
+	cmd = newCommand("notes NAME|FILE|PLAYLIST", cobra.ExactArgs(1), func(args []string) error {
 		s, name, list, err := a.loadScriptOrPlaylist(args[0])
 		if err != nil {
 			return err
@@ -19,7 +20,9 @@ func (a *app) notesCommand() *cobra.Command {
 		if !a.hasScreen() {
 			return ui.PrintNotes(a.out, list, presets.Protocols())
 		}
-		return ui.ShowNotes(list, ui.Options{ASCII: a.ascii, NoColor: colourDisabled()})
+
+		_, _ = a.applyConfig(cmd.Flags()) // for ascii alone; a mistake in the settings must not keep the notes from a speaker
+		return ui.ShowNotes(list, a.withSymbols(ui.Options{NoColor: colourDisabled()}))
 	})
 	return cmd
 }

@@ -40,6 +40,7 @@ type screenFlags struct {
 	live              liveFlags
 	practice          *ui.Practice
 	links             string         // how the network draws its links: one of linkStyles
+	asciiIsDefault    bool           // neither a flag, nor the settings file, nor the environment sets ascii
 	source            *script.Script // the script that a resumed recording goes on with
 	play              *ui.Simulation // set if the cluster runs by itself
 }
@@ -103,13 +104,13 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		return err
 	}
 	defer end()
-	return ui.Run(ui.Options{
+	return ui.Run(a.withSymbols(ui.Options{
 		Open: s, Name: name, At: f.at, Say: a.lastWarning, Program: "synod " + versionString(), Replay: f.replay, Speed: f.speed,
-		Beside: f.beside, NoRecord: f.noRecord, ASCII: a.ascii, NoColor: colourDisabled(),
+		Beside: f.beside, NoRecord: f.noRecord, NoColor: colourDisabled(),
 		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Item: f.startItem, Lecture: lecture, Site: f.site,
 		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
 		Warn: func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
-	})
+	}))
 }
 
 // reportRecording says where the last run was recorded, once the screen has closed.
@@ -134,6 +135,7 @@ func (a *app) presentScript(s *script.Script, name string) error {
 
 	switch {
 	case a.usesLineMode():
+		out, ascii := a.lineOutput()
 		options := ui.Options{
 			Open:     s,
 			Source:   a.screen.source,
@@ -143,10 +145,10 @@ func (a *app) presentScript(s *script.Script, name string) error {
 			At:       a.screen.at,
 			Program:  "synod " + versionString(),
 			NoRecord: a.screen.noRecord,
-			ASCII:    a.ascii,
+			ASCII:    ascii,
 			Play:     a.screen.play,
 		}
-		return ui.Talk(options, a.in, warningWriter{a.out, a}, isTerminal(a.in))
+		return ui.Talk(options, a.in, warningWriter{out, a}, isTerminal(a.in))
 	case a.hasScreen():
 		return a.runScreen(s, name)
 	}

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"runtime"
 	"time"
@@ -10,7 +11,9 @@ import (
 	"golang.org/x/term"
 
 	"synod/engine/explore"
+	"synod/ui"
 	"synod/ui/ask"
+	"synod/ui/internal/terminal"
 	"synod/ui/internal/text/termenv"
 )
 
@@ -34,13 +37,33 @@ func isDumbTerminal() bool {
 // https://bixense.com/clicolors.
 func colourDisabled() bool { return os.Getenv("NO_COLOR") != "" || os.Getenv("CLICOLOR") == "0" }
 
-// isLinuxConsole reports whether the terminal is the Linux console, whose fonts draw ★, ✓, ◉ and □
-// alike.
-func isLinuxConsole() bool { return os.Getenv("TERM") == "linux" }
-
-// defaultsToASCII reports whether standard output is a terminal that cannot show synod's symbols.
+// defaultsToASCII reports whether standard output is a terminal that, by the environment, cannot show synod's symbols.
 func (a *app) defaultsToASCII() bool {
-	return isTerminal(a.out) && (isLinuxConsole() || termenv.NeedsASCII())
+	return isTerminal(a.out) && terminal.SymbolsFromEnvironment() != terminal.Unicode
+}
+
+// keepsWideCharacters reports whether ASCII is in use only because the terminal's symbols are too wide.
+func (a *app) keepsWideCharacters() bool {
+	return a.ascii && a.screen.asciiIsDefault && terminal.SymbolsFromEnvironment() == terminal.ASCIIAndWide
+}
+
+// withSymbols returns the options of a full screen with the user's setting for ASCII. Without one, the screen chooses its
+// own symbols, which affects no export.
+func (a *app) withSymbols(o ui.Options) ui.Options {
+	if a.screen.asciiIsDefault && !termenv.IsLinuxConsole() {
+		terminal.ChooseSymbols(&o)
+	} else {
+		o.ASCII = a.ascii
+	}
+	return o
+}
+
+// lineOutput returns the writer for plain mode, and reports whether plain mode must write strict ASCII to it.
+func (a *app) lineOutput() (out io.Writer, ascii bool) {
+	if a.keepsWideCharacters() {
+		return terminal.ASCIIAndWide.Writer(a.out), false
+	}
+	return a.out, a.ascii
 }
 
 func isTerminal(stream any) bool {

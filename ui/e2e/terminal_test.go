@@ -122,14 +122,14 @@ func (term *terminal) waitUntilGone(text string) *terminal {
 }
 
 // requireRestored checks that the terminal is back in the shell's state: main screen, visible
-// cursor, no mouse reporting, and echo on.
+// cursor, no mouse reporting, echo on, and tabs not expanded.
 func (term *terminal) requireRestored() *terminal {
 	term.t.Helper()
 	const want = "0 1 0 0"
 	term.waitUntil("the terminal is not restored", func(string) bool {
 		return strings.TrimSpace(term.runTmux("display-message", "-p", "-t", "e2e", "#{alternate_on} #{cursor_flag} #{mouse_any_flag} #{mouse_sgr_flag}")) == want
 	})
-	return term.runCommand("stty -a | grep -cw -- -echo; echo echoed").waitForText("\n0\n", "echoed")
+	return term.runCommand("stty -a | grep -cw -e -echo -e tab3; echo echoed").waitForText("\n0\n", "echoed")
 }
 
 func TestRunCanBeDrivenAndSavedByKeyboard(t *testing.T) {

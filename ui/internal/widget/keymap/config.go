@@ -30,11 +30,10 @@ func (c *Config) Apply(table Table) Table {
 	})
 	for i := range table {
 		b := &table[i]
-		help := b.Help()
 		if b.Action == "leave" && c.Browser {
-			help.Desc = "Back to the list"
+			b.SetHelp(b.Help().Key, "Back to the list")
 		}
-		b.SetHelp(c.Legible(help.Key), help.Desc)
+		b.config = c
 		if b.run == nil {
 			do := c.Globals[b.Action]
 			if do == nil {
@@ -55,6 +54,14 @@ func (c *Config) Legible(label string) string {
 		return arrowWords.Replace(label)
 	}
 	return label
+}
+
+// label returns the label of a binding's key for the screen, which may have turned to ASCII since the key was bound.
+func (b *Binding) label() string {
+	if b.config == nil {
+		return b.Help().Key
+	}
+	return b.config.Legible(b.Help().Key)
 }
 
 // Overrides maps action names to the keys that the user's settings give them.
