@@ -240,9 +240,10 @@ func TestKnownBackgroundIsNotPainted(t *testing.T) {
 
 func TestNotesAdaptToTheTerminal(t *testing.T) {
 	p := startInTerminal(t, waitsForWidth, "notes basic-paxos")
-	p.answer(askPosition, positionAfter(5)).readThrough(askPosition)
-	if got := p.readThrough(paintedCell); !text.IsPlain(got) {
-		t.Errorf("got %q, want ASCII", got)
+	p.answer(askPosition, positionAfter(5)).readThrough(paintedCell)
+	p.readThrough("recorded")
+	if _, got, _ := strings.Cut(p.allOutput(), askPosition); !text.IsPlain(got) || !strings.Contains(got, "synod . notes") {
+		t.Errorf("got %q, want ASCII, also in the window's title", got)
 	}
 }
 
