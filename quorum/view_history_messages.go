@@ -98,6 +98,9 @@ func (c *keyChart) describeUndelivered(r *requestRecord, id engine.NodeID, brevi
 		if !r.isWorthNoting(t, transit, isBrief) {
 			continue
 		}
+		if c.Brief && transit == chart.InFlight && r.parts[c.index(id)].stage == served { // the cell has its value
+			continue
+		}
 
 		if phrase := c.describeTransit(t, transit, isBrief); !slices.Contains(phrases, phrase) {
 			phrases = append(phrases, phrase)
@@ -136,7 +139,7 @@ func (c *keyChart) describeTransit(t transmission, transit chart.Transit, isBrie
 		messageName = ""
 	}
 
-	phrase := transit.Describe(messageName, c.name(t.To))
+	phrase := c.DescribeUnreceived(transit, messageName, c.name(t.To))
 	if transit == chart.Lost { // prefer the cause of the loss, if it is known
 		phrase.Text = cmp.Or(c.describeOutage(t, leg, messageName), phrase.Text)
 	}
