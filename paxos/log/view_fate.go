@@ -48,7 +48,13 @@ func (s server) describeSurvival(w *engine.World) string {
 	if chosen != nil {
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", chosen)+prose.Plural(len(chosen), " stays", " stay")+" chosen.")
 	}
-	if open != nil {
+
+	switch {
+	case open == nil:
+	case !w.Up(s.id): // the caption of a crash has room for one more sentence, and this one matters most
+		verb := prose.Plural(len(open), "survives", "survive")
+		sentences = slices.Insert(sentences, 0, "Unchosen "+listSlots(open)+" "+verb+" only if Phase 1 finds a vote.")
+	default: // that of a partition has room for only a short one
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", open)+prose.Plural(len(open),
 			" is not chosen yet. Its command survives only if Phase 1 finds a vote.",
 			" are not chosen yet. Each command survives only if Phase 1 finds a vote."))
