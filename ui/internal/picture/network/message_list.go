@@ -80,10 +80,22 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 	}
 	onlyNames := func(*messageDraft) labelForm { return labelForm{} }
 
+	// The lead gives up letters or data only for a message that must be seen too.
+	hasOtherEssential := slices.ContainsFunc(list[1:], ml.isEssential)
+
 	if len(list) <= maxListed {
 		add(ends, func(d *messageDraft) labelForm { return d.look.forms[0] })
 		if slices.ContainsFunc(list[1:], func(d *messageDraft) bool { return d.look.hasEvidence && d.look.hasLongParts }) {
-			add(ends, func(d *messageDraft) labelForm { return d.look.forms[d.look.usualForm()] })
+			add(ends, func(d *messageDraft) labelForm {
+				whole := d.look.wholeForms()
+				switch {
+				case d == lead && !hasOtherEssential:
+					return d.look.forms[0]
+				case whole != nil && d.look.versions == 0: // only a vector is worth letters
+					return whole[len(whole)-1]
+				}
+				return d.look.forms[d.look.usualForm()]
+			})
 		}
 	}
 	isOtherKind := func(d *messageDraft) bool { return d.Kind != lead.Kind || d.look.slot == 0 }
@@ -93,8 +105,10 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 
 	alone := ml.bestForm(lead.look, lead.route)
 	for _, form := range lead.look.forms {
-		keepsData := form.dataKey == alone.dataKey && (form.wordWidth == alone.wordWidth || lead.look.hasEvidence)
-		if keepsData && !form.nameless && !form.tight {
+		keepsData := form.dataKey == alone.dataKey && (form.wordWidth == alone.wordWidth || (lead.look.hasEvidence && hasOtherEssential))
+		keepsWords := slices.Contains(lead.look.wholeForms(), form)
+		lacksPadding := form.tight && form.hasTwoParts() // formatList restores it to the others
+		if (keepsData || keepsWords) && !form.nameless && !lacksPadding {
 			add(ends, func(d *messageDraft) labelForm {
 				if d.look.fullWording() == lead.look.fullWording() {
 					return form
@@ -104,8 +118,7 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 		}
 	}
 
-	// The lead gives up its data only for a message that must be seen too.
-	if slices.ContainsFunc(list[1:], ml.isEssential) {
+	if hasOtherEssential {
 		add(ends, onlyNames)
 		add(linkEnds{}, onlyNames)
 	}

@@ -105,6 +105,9 @@ func (s *Set) HasWide(text string) bool {
 	return false
 }
 
+// HasLongIn reports whether a text has a word that can be shortened.
+func (s *Set) HasLongIn(text string) bool { return s.Shorten(text, Least) != text }
+
 // separators are the characters around a word in a label or on a card, as in "put(x, 1)", "x=1" and "lunch:".
 const separators = " ,()=:"
 
@@ -113,13 +116,18 @@ func (s *Set) Shorten(text string, width int) string { return s.ShortenBeyond(te
 
 // ShortenBeyond is Shorten for only those words that are wider than limit.
 func (s *Set) ShortenBeyond(text string, limit, width int) string {
+	return s.ShortenFunc(text, width, func(word string) bool { return textwidth.Cells(word) > limit })
+}
+
+// ShortenFunc is Shorten for only those long words that isChosen accepts. It asks about each occurrence, in order.
+func (s *Set) ShortenFunc(text string, width int, isChosen func(word string) bool) string {
 	if !s.hasLong || width == Whole {
 		return text
 	}
 
 	var b strings.Builder
 	for text != "" {
-		if word := s.findLongPrefix(text); textwidth.Cells(word) > limit {
+		if word := s.findLongPrefix(text); word != "" && isChosen(word) {
 			b.WriteString(s.shortForm(word, width))
 			text = text[len(word):]
 		}
