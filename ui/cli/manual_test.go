@@ -300,7 +300,7 @@ func TestManualMentionsEveryPublicName(t *testing.T) {
 }
 
 func TestManualRecommendsExistingScenarios(t *testing.T) {
-	_, advice, _ := strings.Cut(wholeManual(t), "Good places to begin")
+	_, advice, _ := strings.Cut(wholeManual(t), "## What to watch\n\n")
 	advice, _, _ = strings.Cut(advice, "\n\n")
 	parts := strings.Split(advice, "`")
 	if len(parts) < 5 {
