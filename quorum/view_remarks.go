@@ -34,7 +34,7 @@ func findReadQuorum(s *engine.Step) *formedQuorum {
 	return nil
 }
 
-// remarkOnOverlap says whether the quorum of a read meets every write quorum. It returns "" where R and W alone do not
+// remarkOnOverlap returns the sentence on whether the quorum of a read meets every write quorum. It returns "" where R and W alone do not
 // decide that, and for a read with siblings, whose caption needs the room.
 func (s *settings) remarkOnOverlap(w *engine.World, read *formedQuorum) string {
 	isLarge := s.r+s.w > s.totalReplicas()

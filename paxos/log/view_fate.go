@@ -28,14 +28,14 @@ func (s server) DescribeFate(before, after *engine.World) progress.Fate {
 		case !before.Up(id) && after.Up(id):
 			return progress.Fate{State: now.describeLag(after)}
 		case was.asContender(before).HasLostLead(now.asContender(after)):
-			return progress.Fate{State: was.describeSurvival(after)}
+			return was.describeSurvival(after)
 		}
 	}
 	return progress.Fate{}
 }
 
 // describeSurvival says what the successor of a lost leader does with the chosen slots, and with the open ones.
-func (s server) describeSurvival(w *engine.World) string {
+func (s server) describeSurvival(w *engine.World) progress.Fate {
 	chosen := listChosenSlots(w)
 	var open []int
 	for _, p := range s.proposals {
@@ -49,17 +49,18 @@ func (s server) describeSurvival(w *engine.World) string {
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", chosen)+prose.Plural(len(chosen), " stays", " stay")+" chosen.")
 	}
 
+	crashedWithOpenSlot := open != nil && !w.Up(s.id)
 	switch {
-	case open == nil:
-	case !w.Up(s.id): // the caption of a crash has room for one more sentence, and this one matters most
-		verb := prose.Plural(len(open), "survives", "survive")
-		sentences = slices.Insert(sentences, 0, "Unchosen "+listSlots(open)+" "+verb+" only if Phase 1 finds a vote.")
-	default: // that of a partition has room for only a short one
+	case crashedWithOpenSlot:
+		sentences = append(sentences, fmt.Sprintf(prose.Plural(len(open),
+			"The command in %s survives only if Phase 1 finds a vote.",
+			"The commands in %s survive only if Phase 1 finds votes."), listSlots(open)))
+	case open != nil: // the caption of a partition has room for only a short sentence
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", open)+prose.Plural(len(open),
 			" is not chosen yet. Its command survives only if Phase 1 finds a vote.",
 			" are not chosen yet. Each command survives only if Phase 1 finds a vote."))
 	}
-	return strings.Join(sentences, " ")
+	return progress.Fate{State: strings.Join(sentences, " "), NeedsRoom: crashedWithOpenSlot}
 }
 
 // describeLag says which chosen slots the server has not learned, or returns "".

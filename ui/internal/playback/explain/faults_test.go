@@ -56,7 +56,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"raft", stored + "crash S3; restart S3", "S3 lacks entry 1, and can catch up from S1."},
 		{"raft", stored + "crash S2; restart S2", "S2 has missed no entry."},
 		{"raft", committed + "crash S3; restart S3", "S3 lacks committed entry 1"},
-		{"multi-paxos", slotGap + "; restart S1; crash S2", "Unchosen slot 1 survives only if Phase 1 finds a vote. Slot 2 stays chosen."},
+		{"multi-paxos", slotGap + "; restart S1; crash S2", "Slot 2 stays chosen. The command in slot 1 survives only if Phase 1 finds a vote."},
 		{"multi-paxos", slotGap + "; restart S1", "S1 has not learned what is chosen in slot 2"},
 		{"paxos", chosen + "crash A1 lose=disk", "survives only on A2, so a quorum can miss it"},
 		{"paxos", proposed + "deliver P1>A1; deliver P1>A2; deliver P1>A3; crash A1 lose=disk", "survives on A2 and A3, so every quorum"},
