@@ -102,8 +102,10 @@ func (r replica) narrateOwnHints(op *operation, hints []ring.Seat, hasRoom bool,
 	// The history sees a fallback's copy arrive in a put message, but a hint has no message.
 	var stored storedHints
 	for _, s := range hints {
+		stored.Rewording = append(stored.Rewording, "kept-for")
 		if isHint(s) {
-			stored = append(stored, storedHint{request: op.id, owner: s.For, object: r.reconcile(r.store.lookup(op.key, s.Name), op.object)})
+			kept := r.reconcile(r.store.lookup(op.key, s.Name), op.object)
+			stored.hints = append(stored.hints, storedHint{request: op.id, owner: s.For, object: kept})
 		}
 	}
 	fx.Because(stored)

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/subject"
 )
 
 // This file narrates the steps whose sentences say who is waiting for whom. A remark is an optional
@@ -170,4 +171,20 @@ func (m member) explainLag(follower engine.NodeID, remaining set, fx *engine.Eff
 		symptom = "has not acknowledged " + m.log[end].value + " in time"
 	}
 	fx.Why("ask-authority", string(follower), m.formatSet(remaining), symptom)
+}
+
+// explainOldEpoch adds the caption for a message that is refused because its epoch is over.
+func (m member) explainOldEpoch(from engine.NodeID, kind string, epoch int, fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	args := []string{kind, string(from), strconv.Itoa(epoch), strconv.Itoa(m.conf.epoch)}
+	isOnlyLate := m.push && m.conf.inSync&m.setOf(from) != 0 // the sender has the new epoch too, or soon will
+	if !isOnlyLate {
+		fx.Why("refuse-old-epoch", args...)
+		return
+	}
+	fx.Why("late-epoch", args...)
+	fx.Because(subject.Rewording{"refuse-old-epoch"})
 }

@@ -125,6 +125,8 @@ func TestWhyExplainsBlockedChoice(t *testing.T) {
 	p.stepTo(11).press(":").submit("why deliver P2>A3").expect("Blocked, deliver P2>A3: A3 is down")
 	p.press(":").submit("why deliver P2>A1").expect("Nothing prevents it")
 	p.press(":").submit("why deliver A1>P2 promise").expect("no promise from A1 to P2 is in flight")
+	p.press(":").submit("why deliver P2-A1").expect("expected sender>receiver").press("esc")
+	p.press(":").submit("why drop 2").expect("expected sender>receiver").press("esc")
 	p.press(":").submit("why delivr P2>A1").expect("column 5: unknown keyword 'delivr'")
 	p.press("esc", ":").submit("crash A1")
 	p.press(":").submit("why").expect("What blocks progress: ")

@@ -356,7 +356,11 @@ func (info *EventInfo) fillStep(ev *script.Event) {
 	info.Did, info.Why, info.Phase, info.Source = account.Did, account.Why, account.Phase, account.Source
 	info.Assumed = step.Choice.Verb == engine.Assume
 	for _, y := range step.Whys {
-		info.Rules = append(info.Rules, y.Rule)
+		if rewording, ok := y.Evidence.(interface{ RewordedRules() []string }); ok { // see subject.Rewording
+			info.Rules = append(info.Rules, rewording.RewordedRules()...)
+		} else {
+			info.Rules = append(info.Rules, y.Rule)
+		}
 	}
 	for _, m := range step.Sent {
 		info.Sent = append(info.Sent, m.Line())
