@@ -43,7 +43,7 @@ func (s *settings) remarkOnOverlap(w *engine.World, read *formedQuorum) string {
 		return ""
 	case read.level != "" || s.latestView(w).epoch > 0 || s.overlapOf(&operation{write: true}, &read.operation).mustOverlap != isLarge:
 		return ""
-	case s.mayHaveWriteWithLevel(w, read.key):
+	case isLarge && s.mayHaveWriteWithLevel(w, read.key):
 		return ""
 	}
 

@@ -70,3 +70,10 @@ func TestCardsTreatADeleteAsTheLastWrite(t *testing.T) {
 		p.expectWrapped("c2's read quorum ───╯ ╰─── in both quorums") // below C and B
 	})
 }
+
+func TestDeleteWithAHintStillSaysWhyThereIsATombstone(t *testing.T) {
+	experiment(t, "cassandra", ui.Simulation{Seed: 91}, func(p *program) {
+		p.press("space").runCommands("crash B", "call C suspect B", "call c2 delete lunch via C", "deliver c2>C")
+		p.expectWrapped("could bring the value back. C keeps a tombstone as a hint for B.")
+	})
+}

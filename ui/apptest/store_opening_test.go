@@ -56,3 +56,15 @@ func TestSearchAnswersAlikeWithAndWithoutTheOpening(t *testing.T) {
 		}
 	}
 }
+
+func TestOpeningDoesNotCallThreeSiblingsBoth(t *testing.T) {
+	experiment(t, openingStore+" clients=3", ui.Simulation{Seed: 1}, func(p *program) {
+		p.press("space")
+		for _, request := range []string{
+			"c1 put hat fig via A", "c1 get hat via A", "c1 put hat dal via A", "c1 get hat via A", "c2 put hat yam via B", "c3 put hat rye via C",
+		} {
+			p.runCommands("call "+request, untilQuiet)
+		}
+		p.runCommands("call c1 get hat via A").pressUntil("right", "returns dal, rye and yam").expectNot("both siblings")
+	})
+}

@@ -88,3 +88,10 @@ func TestForecastDoesNotContradictADoomedRead(t *testing.T) {
 		p.playFromStart("call c1 get basket via B; step; partition B c1").expectWrapped("can no longer").expectNot("can serve only")
 	})
 }
+
+func TestWriteAtALevelKeepsTheWarningOfSmallQuorums(t *testing.T) {
+	experiment(t, "quorum nodes=4 n=4", ui.Simulation{Seed: 96}, func(p *program) {
+		p.press("space").runCommands("call c1 put hat kiwi at ONE", untilQuiet, "call c2 get hat")
+		p.pressUntil("right", "the read quorum is").expectWrapped("may have missed a finished write")
+	})
+}
