@@ -15,8 +15,9 @@ import (
 // The size of a page of narration in a window of 80×24. The note must fit, or the run would end on its remainder.
 const pageWidth, pageRows = 76, 3
 
-// describeEnd returns the harm, followed by as many sentences of the closing note as fit on the page.
-func (f *Failure) describeEnd() string {
+// describeEnd returns the harm, followed by as many sentences of the closing note as fit on the page. If none fits, it
+// also returns the whole closing note, which then belongs on the page before.
+func (f *Failure) describeEnd() (lastPage, displaced string) {
 	closing := f.listClosingSentences()
 	openings := f.listOpenings()
 
@@ -24,11 +25,11 @@ func (f *Failure) describeEnd() string {
 		for _, opening := range openings {
 			page := opening + strings.Join(closing[:n], " ")
 			if len(textwidth.Wrap(page, pageWidth)) <= pageRows {
-				return page
+				return page, ""
 			}
 		}
 	}
-	return strings.TrimSpace(openings[0])
+	return strings.TrimSpace(openings[0]), strings.Join(closing, " ")
 }
 
 // listOpenings returns the ways to state the harm before the closing note, from the clearest to the shortest. The

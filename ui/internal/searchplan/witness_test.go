@@ -44,8 +44,9 @@ func TestWitnessThatKeepsItsEndingHasOne(t *testing.T) {
 				t.Fatalf("%s: %v", known.Scenario, err)
 			}
 			ending := f.listClosingSentences()
-			if f.notes[f.end.Step] == nil || len(ending) == 0 || !strings.Contains(f.describeEnd(), ending[0]) {
-				t.Errorf("%s: got the last page %q, want it to go on with the scenario's ending", known.Scenario, f.describeEnd())
+			lastPage, _ := f.describeEnd()
+			if f.notes[f.end.Step] == nil || len(ending) == 0 || !strings.Contains(lastPage, ending[0]) {
+				t.Errorf("%s: got the last page %q, want it to go on with the scenario's ending", known.Scenario, lastPage)
 			}
 		}
 	}
