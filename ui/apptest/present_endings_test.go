@@ -87,6 +87,31 @@ func TestLectureClosesOnBothEndings(t *testing.T) {
 	}
 }
 
+// presentLostPut presents a lecture up to its contrast. Two puts succeed in its first ending. In the second, one of them
+// reaches no replica, and the cluster is idle.
+func presentLostPut(t *testing.T) *program {
+	useTempDataFolder(t)
+	t.Chdir(t.TempDir())
+	o := clusterOptions(t, "quorum", Options{Play: &ui.Simulation{Seed: 3}})
+	o.NoRecord = false
+	p := start(t, 80, 24, o).press("space").runCommands("call c1 put lunch pear via dev1", "call c2 put lunch fig via dev2")
+
+	fork := p.step()
+	p.repeat(12, "right")
+	p.repeat(p.step()-fork, "left").runCommands("crash dev2").repeat(12, "right")
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	return presentFile(t, "lecture.synod").pressUntil("pgdown", "━ ending 2 ━")
+}
+
+func TestBothEndingsShowTheRequestWhoseAnswerDiffers(t *testing.T) {
+	presentLostPut(t).expect("━ ending 1 ━", "c2 put fig", "B was down", "outcome unknown").expectNot("✓")
+}
+
+func TestSpaceLeavesBothEndingsOfIdleCluster(t *testing.T) {
+	p := presentLostPut(t).press("pgdown").expect("space runs on")
+	p.press("space").expect("A replica").expectNot("━ ending 1 ━")
+}
+
 func TestLongNoteLeavesRoomForBothEndings(t *testing.T) {
 	lecture := saveOnFirstEnding(t, "paxos", false)
 	editLecture(t, lecture, firstEndingNote, strings.Repeat("The acceptors all answer in time. ", 20))

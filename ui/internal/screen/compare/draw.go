@@ -379,7 +379,12 @@ func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind
 
 // historyView returns what the history of run i shows. Once the runs differ, only that is coloured.
 func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
-	view := f.Run.HistoryView(&c.view.View[i], f.History)
+	name := f.History
+	if name == "" && c.endings != nil {
+		name = c.endings.history
+	}
+
+	view := f.Run.HistoryView(&c.view.View[i], name)
 	view.Asks = c.view.Question != nil
 	if c.view.Beat.First != nil || c.view.Moments > 0 {
 		view.Beside = f.Run.HistoryView(&c.view.View[1-i], f.History).At

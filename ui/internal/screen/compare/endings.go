@@ -1,8 +1,10 @@
 package compare
 
 import (
+	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/history"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/run"
 )
@@ -16,6 +18,7 @@ type Ending struct{ Title, Note string }
 type endingPair struct {
 	runs       [2]Ending // of the host's run and of the second
 	isMirrored bool      // the host's cursor is in ending 2, which belongs on the right
+	history    string    // the name of the history that shows how they differ
 }
 
 // NewEndings returns the contrast of a lecture's two endings, given in order. The host's cursor is at the end of
@@ -23,6 +26,7 @@ type endingPair struct {
 func NewEndings(host Host, other *run.Second, endings [2]Ending, own int) *Comparison {
 	c := NewPinned(host, &runview.Pairing{Second: other, Right: other.Run[len(other.Run)-1]})
 	c.endings = &endingPair{runs: [2]Ending{endings[own], endings[1-own]}, isMirrored: own == 1}
+	c.endings.history = history.NameForContrast([2]*timeline.Point{c.pinnedAt, c.pinned.Right})
 	c.view.Title = [2]string{endings[own].Title, endings[1-own].Title}
 	return c
 }

@@ -133,6 +133,12 @@ func (s *Screen) showBothEndings() tea.Cmd {
 	})
 }
 
+// showsBothEndings reports whether the screen has the page that showBothEndings opens.
+func (s *Screen) showsBothEndings() bool {
+	comparison, ok := s.mode.(*compare.Comparison)
+	return ok && comparison.EndingTitles() != nil
+}
+
 // suggestOtherEnding returns the branch of an ending that is not on the screen, or "" outside a lecture.
 func (s *Screen) suggestOtherEnding() string {
 	for _, end := range listEndings(s.run) {
