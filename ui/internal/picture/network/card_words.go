@@ -20,18 +20,17 @@ func (l cardLosses) isWorseThan(other cardLosses) bool {
 	return l.data > other.data || (l.data == other.data && l.other > other.other)
 }
 
-// prefersWholeWords reports whether a card gives up a field's name or its state rather than letters of a value.
+// prefersWholeWords reports whether the picture is wide enough for tables and logs to put whole words before remarks.
 func (cl *cardLayer) prefersWholeWords() bool { return cl.plan.w >= minWholeWordsWidth }
 
 // wordFitter lays out cards whose long words may have to be shortened.
 type wordFitter struct {
 	*Network
-	fit        func([]*content) []fitted
-	needsNames bool // the names of fields matter more than letters beyond shortword.Card
+	fit func([]*content) []fitted
 }
 
-// fitWords lays out cards. It shortens their words to shortword.Card if that saves a row, and further only if
-// that saves data.
+// fitWords lays out cards. It shortens their words to shortword.Card if that saves a row or a field's name, and
+// further only if that saves data.
 func (wf wordFitter) fitWords(cards []*content) []fitted {
 	best := wf.fit(cards)
 	if !wf.userWords.HasLong() {
@@ -74,7 +73,6 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 	}
 
 	best := wf.fit(short)
-	keptCounts := make([]int, len(cards))
 	for i, c := range cards {
 		var kept []cardWord
 		for _, word := range cutWords[i] {
@@ -83,16 +81,10 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 
 			fits := wf.fit(trial)
 			losesMore := wf.countLosses(fits, shortword.Card).isWorseThan(wf.countLosses(best, shortword.Card))
-			losesName := wf.needsNames && fits[i].countNames() < best[i].countNames()
-			if !fits[i].cut && !losesMore && !losesName {
+			if !fits[i].cut && !losesMore {
 				short, best, kept = trial, fits, append(kept, word)
 			}
 		}
-		keptCounts[i] = len(kept)
-	}
-
-	for i := range best {
-		best[i].cutWords = len(cutWords[i]) - keptCounts[i]
 	}
 	return best
 }
@@ -127,8 +119,9 @@ func (wf wordFitter) countLosses(fits []fitted, width int) (lost cardLosses) {
 		if fit.cut {
 			lost.data++
 		}
-		if fit.form == bareForm && wf.needsNames {
-			lost.other++
+		if fit.form == bareForm {
+			lostNames := len(fit.rows) - fit.countNames()
+			lost.other += 1 + lostNames
 		}
 	}
 

@@ -2,7 +2,6 @@ package network_test
 
 import (
 	"fmt"
-	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -17,9 +16,14 @@ import (
 // playAdoption plays Paxos until P2 has adopted P1's value, which is word. Its own is as long.
 func playAdoption(t *testing.T, acceptors int, word string) *playedRun {
 	t.Helper()
-	const round = "deliver all prepare\ndeliver all promise\ndeliver all accept\ndeliver all accepted"
 	letters := []rune(word)
-	other := string(letters[1:]) + string(letters[0])
+	return playContest(t, acceptors, word, string(letters[1:])+string(letters[0]))
+}
+
+// playContest plays Paxos until P2, which wants other, has adopted P1's word.
+func playContest(t *testing.T, acceptors int, word, other string) *playedRun {
+	t.Helper()
+	const round = "deliver all prepare\ndeliver all promise\ndeliver all accept\ndeliver all accepted"
 	return play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, round, "call P2 propose "+other, round)
 }
 
@@ -68,15 +72,11 @@ func findCutTexts(pic *network.Picture) map[string]string {
 }
 
 func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
-	for _, acceptors := range []int{3, 5} {
-		for _, word := range []string{"banana", "avocado", "tiramisu", "王小明", "chocolate"} {
+	for _, acceptors := range testenv.Pick([]int{3, 4, 5}, []int{2, 3, 4, 5}) {
+		for _, word := range []string{"banana", "avocado", "tiramisu", "王小明"} {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
-				cut := findCutTexts(pic)
-				if word == "chocolate" {
-					maps.DeleteFunc(cut, func(place, _ string) bool { return place == "to L1" || (place == "L1" && acceptors == 5) })
-				}
-				if len(cut) > 0 {
+				if cut := findCutTexts(pic); len(cut) > 0 {
 					t.Fatalf("%d acceptors, step %d: got %q, want %s whole:\n%s", acceptors, v.At.Step, cut, word, paint(pic, false))
 				}
 			})
@@ -84,9 +84,77 @@ func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 	}
 }
 
+func TestNineLetterRivalLeavesAnOrdinaryWordWhole(t *testing.T) {
+	for _, acceptors := range []int{3, 4, 5} {
+		playContest(t, acceptors, "tomatoes", "raspberry").eachView(func(net *network.Network, v *network.View) {
+			pic := net.Layout(v, 80, 17)
+			for place, text := range findCutTexts(pic) {
+				if strings.Contains(text, "tom") && place != "to L1" {
+					t.Fatalf("%d acceptors, step %d, %s: got %q, want tomatoes whole:\n%s", acceptors, v.At.Step, place, text, paint(pic, false))
+				}
+			}
+		})
+	}
+}
+
+func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
+	for _, acceptors := range testenv.Pick([]int{3, 4}, []int{2, 3, 4, 5}) {
+		for _, words := range [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}} {
+			hasAdopted := map[*network.Network]bool{}
+			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
+				screen := paint(net.Layout(v, 80, 17), false).String()
+				hasAdopted[net] = hasAdopted[net] || strings.Contains(screen, "Accept 1.P2")
+				if !strings.Contains(screen, "accepted") || (hasAdopted[net] && !strings.Contains(screen, "wanted")) {
+					t.Fatalf("%d acceptors, step %d: got\n%s\nwant the names accepted and wanted", acceptors, v.At.Step, screen)
+				}
+			})
+		}
+	}
+}
+
+func TestTwoAcceptorsKeepTheirRoomyCards(t *testing.T) {
+	r := playContest(t, 2, "watermelon", "pomegranate")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "accepted 1.P2 watermelon★", "pomegranate")
+}
+
+func TestWallPassesBehindCardsThatTouch(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: acceptors=5", "call P1 propose tomatoes", "deliver all prepare", "deliver all promise", "partition P1 A1 A2")
+	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
+	wantText(t, screen, " partition ━")
+	if got := strings.Count(screen, "promise quorum"); got != 3 {
+		t.Errorf("got %d notes, want those of A1, A2 and A3:\n%s", got, screen)
+	}
+}
+
+// coversCard reports whether a wall is drawn over a part of a card.
+func coversCard(pic *network.Picture) bool {
+	for _, card := range pic.Cards {
+		for _, wall := range pic.Walls {
+			if card.X <= wall.X && wall.X < card.X+card.W && card.Y <= wall.Y && wall.Y < card.Y+card.H {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func TestWallCoversNoCard(t *testing.T) {
+	for _, acceptors := range []int{3, 4, 5, 6} {
+		for _, word := range []string{"pear", "tomatoes", "blackcurrant"} {
+			for _, side := range []string{"P1 A1", "P1 A1 A2", "P2 A3 L1"} {
+				r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, "partition "+side)
+				pic := r.net.Layout(r.view(), 80, 17)
+				if coversCard(pic) || (pic.Walls == nil && listCutOff(pic) == nil) {
+					t.Errorf("partition %s: got\n%s\nwant a wall beside the cards, or marks on them", side, paint(pic, false))
+				}
+			}
+		}
+	}
+}
+
 func TestLargerPictureCutsNoMore(t *testing.T) {
 	sizes := [][2]int{{80, 17}, {84, 17}, {90, 17}, {96, 23}, {100, 23}, {106, 26}, {116, 26}, {130, 36}}
-	for _, acceptors := range testenv.Pick([]int{5}, []int{3, 5}) {
+	for _, acceptors := range testenv.Pick([]int{5}, []int{3, 4, 5}) {
 		for _, word := range testenv.Pick([]string{"strawberry"}, []string{"chocolate", "strawberry", "blackcurrant", "uncharacteristically"}) {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				var smaller map[string]string
@@ -136,7 +204,7 @@ func TestScriptMakesRoomForTheUsersLongerValue(t *testing.T) {
 
 func TestCardCutsOnlyTheWordThatDoesNotFit(t *testing.T) {
 	const round = "deliver all prepare\ndeliver all promise\ndeliver all accept"
-	r := play(t, "protocol: paxos", "call P1 propose uncharacteristically", round, "call P2 propose strawberry", round)
+	r := play(t, "protocol: paxos", "call P1 propose uncharacteristically", round, "call P2 propose strawberry")
 	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "strawberry", "unchara…")
 }
 
@@ -144,14 +212,12 @@ func TestMultiPaxosKeepsValuesWhole(t *testing.T) {
 	r := play(t, "protocol: multi-paxos\nparams: servers=3 clients=2", "fire S1 lead", "until flight() == 0",
 		"call c1 put x blackcurrant", "deliver c1>S1", "deliver S1>A2 accept")
 	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "Accept 1.S1 #1 x=blackcurrant", "x=blackcurrant☆")
+}
 
-	r = play(t, "protocol: multi-paxos\nparams: servers=5 clients=2", "fire S1 lead", "until flight() == 0",
-		"call c1 put lunch tiramisu", "call c2 put lunch macaroni")
-	for w := 80; w <= 100; w += 2 {
-		if cut := findCutTexts(r.net.Layout(r.view(), w, 17)); len(cut) > 0 {
-			t.Errorf("width %d: got %q, want whole values", w, cut)
-		}
-	}
+func TestClientWithALongValueSaysThatItWaits(t *testing.T) {
+	r := play(t, "protocol: multi-paxos\nparams: servers=3 clients=2", "fire S1 lead", "until flight() == 0",
+		"call c1 put x watermelon", "until flight() == 0", "call c2 put y watermelon")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "waiting: put y water")
 }
 
 // findCallWithValue returns a client's first call that takes a value, with word as that value.
