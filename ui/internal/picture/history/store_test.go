@@ -150,3 +150,29 @@ func TestGetDuringAPutSaysSo(t *testing.T) {
 	expect(t, draw(View{At: last(playScript(t, header+get))}), "c2 get door", "during put Ann")
 	expect(t, draw(View{At: last(playScript(t, header+"until flight() == 0\n"+get))}), "via B", "!during")
 }
+
+func TestFoldingKeepsTheFailedPutThatAGetReturns(t *testing.T) {
+	const run = `synod: 1
+protocol: quorum
+params: clients=2
+off: [unknown-is-not-failed]
+properties: [HONEST]
+names: {dev1: A, dev2: B, dev3: C}
+---
+call c1 put lunch tea via A
+until flight() == 0
+call c2 put lunch milk via B
+deliver c2>dev2
+fire dev2 timeout
+until flight() == 0
+call c1 put lunch soup via A
+until flight() == 0
+call c2 get lunch via C
+until flight() == 0
+expect broken("HONEST")
+`
+	at := last(playScript(t, run))
+	for _, w := range []int{50, 80, 120} {
+		expect(t, drawIn(View{At: at, Name: NameOfTable(at)}, w, 16), "c2 put milk", "c2 get", "!overlap", "!in both")
+	}
+}
