@@ -190,7 +190,8 @@ func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 	text, value, valueStyle := l.spell(r.text), r.value, looks[r.mark].style
 	if value == "" && len(r.off) > 0 {
 		remark := prose.List(r.off) + prose.Plural(len(r.off), " is off", " are off")
-		if gutterWidth+canvas.Width(text+remark)+valueGap <= l.W { // otherwise the flag is enough
+		room := max(l.W, IdealWidth)                                // a narrower column has the remark below its line
+		if gutterWidth+canvas.Width(text+remark)+valueGap <= room { // otherwise the flag is enough
 			value, valueStyle = remark, styled.Danger
 		}
 	}
