@@ -49,18 +49,19 @@ func (s server) describeSurvival(w *engine.World) progress.Fate {
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", chosen)+prose.Plural(len(chosen), " stays", " stay")+" chosen.")
 	}
 
-	crashedWithOpenSlot := open != nil && !w.Up(s.id)
+	up := slices.DeleteFunc(slices.Clone(s.c.servers), func(id engine.NodeID) bool { return !w.Up(id) })
+	isTakeoverNext := open != nil && !w.Up(s.id) && 2*len(up) > len(s.c.servers)
 	switch {
-	case crashedWithOpenSlot:
+	case isTakeoverNext:
 		sentences = append(sentences, fmt.Sprintf(prose.Plural(len(open),
 			"The command in %s survives only if Phase 1 finds a vote.",
 			"The commands in %s survive only if Phase 1 finds votes."), listSlots(open)))
-	case open != nil: // the caption of a partition has room for only a short sentence
+	case open != nil: // the caption of a partition or a blocked cluster has room for only a short sentence
 		sentences = append(sentences, card.ListPositions("Slot", "Slots", open)+prose.Plural(len(open),
 			" is not chosen yet. Its command survives only if Phase 1 finds a vote.",
 			" are not chosen yet. Each command survives only if Phase 1 finds a vote."))
 	}
-	return progress.Fate{State: strings.Join(sentences, " "), NeedsRoom: crashedWithOpenSlot}
+	return progress.Fate{State: strings.Join(sentences, " "), NeedsRoom: isTakeoverNext}
 }
 
 // describeLag says which chosen slots the server has not learned, or returns "".
