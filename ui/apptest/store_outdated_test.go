@@ -95,3 +95,7 @@ func TestWriteAtALevelKeepsTheWarningOfSmallQuorums(t *testing.T) {
 		p.pressUntil("right", "the read quorum is").expectWrapped("may have missed a finished write")
 	})
 }
+
+func TestTimelineMarksAHintWhosePutSucceedsAtOnce(t *testing.T) {
+	openPreset(t, 80, 24, "hint-is-no-replica").pressUntil("right", "step 3 of").expect("━hint━")
+}
