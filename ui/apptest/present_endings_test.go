@@ -107,6 +107,71 @@ func TestBothEndingsShowTheRequestWhoseAnswerDiffers(t *testing.T) {
 	presentLostPut(t).expect("━ ending 1 ━", "c2 put fig", "B was down", "outcome unknown").expectNot("✓")
 }
 
+// recordTwoEndings saves a lecture whose endings part after the first command. In each, every command is followed
+// by the given number of steps.
+func recordTwoEndings(t *testing.T, protocol, first string, steps int, endings [2][]string) string {
+	useTempDataFolder(t)
+	t.Chdir(t.TempDir())
+	o := clusterOptions(t, protocol, Options{Play: &ui.Simulation{Seed: 3}})
+	o.NoRecord = false
+	p := start(t, 80, 24, o).press("space").runCommands(first)
+
+	fork := p.step()
+	for _, commands := range endings {
+		p.repeat(p.step()-fork, "left")
+		for _, command := range commands {
+			p.runCommands(strings.Split(command, "; ")...).repeat(steps, "right")
+		}
+	}
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	return "lecture.synod"
+}
+
+// sidesOfEndings presents a lecture up to its contrast, and returns the text of each half.
+func sidesOfEndings(t *testing.T, lecture string) (left, right string) {
+	p := presentFile(t, lecture).pressUntil("pgdown", "━ ending 2 ━")
+	for line := range strings.Lines(p.screenText()) {
+		cells := []rune(strings.TrimSuffix(line, "\n"))
+		half := min(len(cells), 40)
+		left += string(cells[:half]) + "\n"
+		right += string(cells[half:]) + "\n"
+	}
+	return left, right
+}
+
+func TestBothEndingsShowSiblingsIfAllRequestsSucceed(t *testing.T) {
+	lecture := recordTwoEndings(t, "quorum", "call c1 put tea green via dev1", 14, [2][]string{
+		{"call c2 get tea via dev2", "call c2 get tea via dev3", "call c2 put tea black via dev2"},
+		{"call c2 put tea black via dev2"},
+	})
+	left, right := sidesOfEndings(t, lecture)
+	if !strings.Contains(left, "versions of tea") || !strings.Contains(right, "green, black") {
+		t.Errorf("got these endings, want two graphs with siblings in the second:\n%s\n%s", left, right)
+	}
+}
+
+func TestEachEndingShowsItsOwnRequests(t *testing.T) {
+	lecture := recordTwoEndings(t, "quorum", "call c1 put tea green via dev1", 14, [2][]string{
+		{"crash dev1", "call c2 put tea black via dev2", "call c2 get tea via dev2", "call c2 put tea oolong via dev2"},
+		{"crash dev3"},
+	})
+	left, right := sidesOfEndings(t, lecture)
+	if !strings.Contains(right, "c1 put green") || strings.Contains(right, "more") || strings.Contains(right, "earlier") {
+		t.Errorf("got these endings, want the second with its one request and none folded:\n%s\n%s", left, right)
+	}
+}
+
+func TestEndingDoesNotCountTheBallotsOfTheOther(t *testing.T) {
+	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 20, [2][]string{
+		{"crash A1"},
+		{"crash A2; crash A3"},
+	})
+	left, right := sidesOfEndings(t, lecture)
+	if !strings.Contains(left, "★") || strings.Contains(left, "more") || !strings.Contains(right, "5.P1") {
+		t.Errorf("got these endings, want one ballot in the first, and later ones only in the second:\n%s\n%s", left, right)
+	}
+}
+
 func TestSpaceLeavesBothEndingsOfIdleCluster(t *testing.T) {
 	p := presentLostPut(t).press("pgdown").expect("space runs on")
 	p.press("space").expect("A replica").expectNot("━ ending 1 ━")

@@ -8,7 +8,7 @@ import (
 )
 
 // contrast prepares the picture to be shown beside that of another run, p.Beside. Both get the same kind of chart
-// with the same rows and columns, and what they have in common is faded.
+// with the same rows and, unless they are independent, the same columns. What they have in common is faded.
 func (p *Picture) contrast() {
 	own, other := p.chartsOfSameKind()
 	p.chart = own
@@ -16,11 +16,17 @@ func (p *Picture) contrast() {
 		return
 	}
 
-	areAligned := p.alignTables(own.Table, other.Table)
-	if areAligned {
-		p.otherTable = other.Table
-		emphasizeDifferences(own.Table, other.Table)
+	if !p.alignRows(own.Table, other.Table) {
+		return
 	}
+	if p.Independent {
+		emphasizeIndependent(own.Table, other.Table)
+		return
+	}
+
+	alignColumns(own.Table, other.Table)
+	p.otherTable = other.Table
+	emphasizeAligned(own.Table, other.Table)
 }
 
 // chartsOfSameKind returns comparable charts of p's run and of the run beside it. If the user has not requested a kind
@@ -36,41 +42,51 @@ func (p *Picture) chartsOfSameKind() (own, other *chart.Chart) {
 	return p.chartAt(p.At, commonKind), p.chartAt(p.Beside, commonKind)
 }
 
-// alignTables pads the tables of two runs with empty rows and columns, so that they can be compared cell by cell. It
-// reports whether that succeeded. It may fail if the runs have different hosts.
-func (p *Picture) alignTables(left, right *chart.Table) bool {
+// alignRows pads the tables of two runs with empty rows, so that they can be compared cell by cell. It reports
+// whether that succeeded. It may fail if the runs have different hosts.
+func (p *Picture) alignRows(left, right *chart.Table) bool {
 	hasSameHosts := slices.Equal(p.sys.Hosts(), p.Beside.State().System().Hosts())
 	if hasSameHosts {
 		p.addMissingRows(left, right)
 		p.addMissingRows(right, left)
 	}
-	if len(left.Rows) != len(right.Rows) {
-		return false
-	}
-
-	alignColumns(left, right)
-	return true
+	return len(left.Rows) == len(right.Rows)
 }
 
-// emphasizeDifferences fades the cells of own that other has too. The tables must have the same columns. A column
-// that differs gets a higher rank (priority), so that it stays visible longer when the width runs out.
+// emphasizeAligned emphasizes the differences between tables with the same columns. To stay lined up, both must hide
+// the same columns, and show the same count of omitted ones.
 //
 // Only own is changed. The other run's picture makes the same call with the tables swapped.
-func emphasizeDifferences(own, other *chart.Table) {
+func emphasizeAligned(own, other *chart.Table) {
 	for i := range own.Columns {
-		column := &own.Columns[i]
-		counterpart := &other.Columns[i]
-
-		// To stay lined up, both tables must hide the same columns, and show the same count of omitted ones.
+		column, counterpart := &own.Columns[i], &other.Columns[i]
 		column.Rank = max(column.Rank, counterpart.Rank)
 		column.Omitted = max(column.Omitted, counterpart.Omitted)
+		emphasizeColumn(own, other, column, counterpart)
+	}
+}
 
-		if describeColumn(own, column) != describeColumn(other, counterpart) {
+// emphasizeIndependent emphasizes the differences of own from a table that may have other columns.
+func emphasizeIndependent(own, other *chart.Table) {
+	for i := range own.Columns {
+		column := &own.Columns[i]
+		k := slices.IndexFunc(other.Columns, func(c chart.Column) bool { return c.Key == column.Key })
+		if k < 0 {
 			column.Rank = max(column.Rank, middleRank)
+			continue
 		}
-		for detail := range column.Forms { // one rendering for each level of detail, from full to abbreviated
-			fadeCommon(&column.Forms[detail], &counterpart.Forms[detail])
-		}
+		emphasizeColumn(own, other, column, &other.Columns[k])
+	}
+}
+
+// emphasizeColumn fades the cells of a column of own that its counterpart in other has too. A column that differs
+// gets a higher rank (priority), so that it stays visible longer when the width runs out.
+func emphasizeColumn(own, other *chart.Table, column, counterpart *chart.Column) {
+	if describeColumn(own, column) != describeColumn(other, counterpart) {
+		column.Rank = max(column.Rank, middleRank)
+	}
+	for detail := range column.Forms { // one rendering for each level of detail, from full to abbreviated
+		fadeCommon(&column.Forms[detail], &counterpart.Forms[detail])
 	}
 }
 

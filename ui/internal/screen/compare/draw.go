@@ -386,6 +386,7 @@ func (c *Comparison) historyView(f *runview.Frame, i int) history.View {
 
 	view := f.Run.HistoryView(&c.view.View[i], name)
 	view.Asks = c.view.Question != nil
+	view.Independent = c.endings != nil
 	if c.view.Beat.First != nil || c.view.Moments > 0 {
 		view.Beside = f.Run.HistoryView(&c.view.View[1-i], f.History).At
 	}

@@ -18,7 +18,7 @@ type Ending struct{ Title, Note string }
 type endingPair struct {
 	runs       [2]Ending // of the host's run and of the second
 	isMirrored bool      // the host's cursor is in ending 2, which belongs on the right
-	history    string    // the name of the history that shows how they differ
+	history    string    // the name of the history that shows how they differ, or "" for the protocol's choice
 }
 
 // NewEndings returns the contrast of a lecture's two endings, given in order. The host's cursor is at the end of
@@ -26,7 +26,7 @@ type endingPair struct {
 func NewEndings(host Host, other *run.Second, endings [2]Ending, own int) *Comparison {
 	c := NewPinned(host, &runview.Pairing{Second: other, Right: other.Run[len(other.Run)-1]})
 	c.endings = &endingPair{runs: [2]Ending{endings[own], endings[1-own]}, isMirrored: own == 1}
-	c.endings.history = history.NameForContrast([2]*timeline.Point{c.pinnedAt, c.pinned.Right})
+	c.endings.history = history.NameForEndings([2]*timeline.Point{c.pinnedAt, c.pinned.Right})
 	c.view.Title = [2]string{endings[own].Title, endings[1-own].Title}
 	return c
 }
