@@ -10,7 +10,8 @@ const (
 const (
 	minHeight        = 17
 	minColumnsHeight = 13
-	narrowValueRows  = 6 // added below IdealWidth, where values need rows of their own
+	narrowValueRows  = 6  // added below IdealWidth, where values need rows of their own
+	longListingRows  = 40 // such a listing has more values in one step, so its columns need another row
 )
 
 // Heights returns the rows in which a pane of width w shows as many lines as a window of 80×24, and the rows in which it
@@ -26,7 +27,7 @@ func (l *Listing) Heights(w int) (least, ideal int) {
 	least = min(minHeight, ideal)
 	switch {
 	case w >= minColumnsWidth:
-		return min(least, minColumnsHeight+remarkRows), ideal
+		return min(least, minColumnsHeight+remarkRows+len(l.rows)/longListingRows), ideal
 	case w >= IdealWidth || !l.HasCode():
 		return least, ideal
 	}
