@@ -147,7 +147,8 @@ func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 	original := readFile(t, prepareLecture(t))
 	want := presentFile(t, "lecture.synod").listStops()
 
-	for presses := range len(want) - 1 {
+	const closingPages = 2 // the summary, and both endings
+	for presses := range len(want) - closingPages {
 		if !testenv.Pick(presses == 5, true) {
 			continue
 		}

@@ -39,6 +39,8 @@ func newPairwise(p *engine.Protocol, values map[string][]string) *pairwise {
 		others, isGiven := values[param.Name]
 		if !isGiven {
 			others = valuesOf(param)
+		} else if others == nil { // it does not affect the sweep
+			continue
 		}
 		others = slices.DeleteFunc(slices.Clone(others), func(v string) bool { return v == param.Default })
 		g.factors = append(g.factors, factor{name: param.Name, values: append([]string{param.Default}, others...)})

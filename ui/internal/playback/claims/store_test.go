@@ -19,7 +19,10 @@ import (
 func TestStoreSentencesAreTrue(t *testing.T) {
 	sweep{
 		protocol: "quorum", steps: 70, request: storeCall, start: storeStart,
-		values: map[string][]string{"nodes": {"4", "5", "6"}, "spares": {"1"}, "partitions": {"8"}, "vnodes": {"1"}, "grace": {"0"}, "warn-at": {"1"}, "refuse-at": {"2"}},
+		values: map[string][]string{
+			"nodes": {"4", "5", "6"}, "spares": {"1"}, "partitions": {"8"}, "vnodes": {"1"}, "grace": {"0"}, "warn-at": {"1"}, "refuse-at": {"2"},
+			"opening": nil, // the sweep has no automatic clients
+		},
 		newChecker: func(start *engine.World) func(*frame) {
 			o := newStoreOracle(start)
 			return func(f *frame) {
