@@ -152,6 +152,35 @@ func TestWallCoversNoCard(t *testing.T) {
 	}
 }
 
+func TestPartitionHasAWallBesideLongValuesAndFramelessCards(t *testing.T) {
+	sides := map[int]string{3: "P1 A1 A2", 4: "P1 A1", 6: "P1 A1 A2 A3"} // by the number of acceptors
+	for acceptors, side := range sides {
+		for _, word := range []string{"pear", "banana", "apricot", "hazelnut", "watermelon"} {
+			r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, "partition "+side)
+			if pic := network.New(r.points[0].World).Layout(r.view(), 80, 17); pic.Walls == nil {
+				t.Errorf("partition %s: got\n%s\nwant a wall", side, paint(pic, false))
+			}
+		}
+	}
+}
+
+func TestArrangementThatCutsNoWordIsKept(t *testing.T) {
+	for _, c := range []struct {
+		acceptors, w, h int
+		word, want      string
+	}{
+		{3, 80, 36, "hazelnut", "0 of 2"},
+		{3, 80, 36, "watermelon", "0 of 2"},
+		{2, 80, 17, "mushroom", "0 of 2"},
+		{3, 100, 13, "espresso", "Accepted ▶"},
+	} {
+		r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", c.acceptors),
+			"call P1 propose "+c.word, "deliver all prepare", "deliver all promise", "deliver P1>A2 accept")
+		pic := network.New(r.points[0].World).Layout(r.view(), c.w, c.h)
+		wantText(t, paint(pic, false).String(), c.want, "Accept 1.P1 "+c.word, "accepted 1.P1 "+c.word)
+	}
+}
+
 func TestLargerPictureCutsNoMore(t *testing.T) {
 	sizes := [][2]int{{80, 17}, {84, 17}, {90, 17}, {96, 23}, {100, 23}, {106, 26}, {116, 26}, {130, 36}}
 	for _, acceptors := range testenv.Pick([]int{5}, []int{3, 4, 5}) {
