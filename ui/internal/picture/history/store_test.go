@@ -176,3 +176,28 @@ expect broken("HONEST")
 		expect(t, drawIn(View{At: at, Name: NameOfTable(at)}, w, 16), "c2 put milk", "c2 get", "!overlap", "!in both")
 	}
 }
+
+func TestStaleReadOutranksAFailedPutThatWasRead(t *testing.T) {
+	const run = `synod: 1
+protocol: quorum
+params: r=1 w=2
+off: [unknown-is-not-failed]
+properties: [HONEST, NO-STALE-AFTER-ACK]
+---
+partition dev1 c1 c2
+call c1 put lunch udon via dev1
+deliver c1>dev1
+fire dev1 timeout
+deliver dev1>c1
+call c2 get lunch via dev1
+until outcome("c2.1") == "ok"
+heal
+partition dev3 c2
+call c1 put lunch porridge via dev1
+until outcome("c1.2") == "ok"
+call c2 get lunch via dev3
+until outcome("c2.2") == "ok"
+`
+	at := last(playScript(t, run))
+	expect(t, drawIn(View{At: at, Name: NameOfTable(at)}, 80, 16), "nothing: stale")
+}
