@@ -243,3 +243,20 @@ func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
 	editLecture(t, lecture, `(?m)^back a\d+$`, "$0\n> This one is better.")
 	expectJump("html", true)
 }
+
+func TestEndingKeepsTheRequestThatDidNotSucceed(t *testing.T) {
+	lecture := recordTwoEndings(t, "quorum", "call c1 put tea mint via dev1", 14, [2][]string{
+		{"call c2 put tea chai via dev2", "call c1 get tea via dev3"},
+		{"crash dev2; call c2 put tea chai via dev2", "restart dev2; call c1 get tea via dev3"},
+	})
+	if _, right := sidesOfEndings(t, lecture); !strings.Contains(right, "c2 put chai") {
+		t.Errorf("got this ending, want the put whose outcome is unknown:\n%s", right)
+	}
+}
+
+func TestEndingsOfRaftShowTheServers(t *testing.T) {
+	lecture := recordTwoEndings(t, "raft", "fire S1 election", 12, [2][]string{{"crash S2"}, {"crash S3"}})
+	if left, _ := sidesOfEndings(t, lecture); !strings.Contains(left, "♛") || strings.Contains(left, "role:") {
+		t.Errorf("got this ending, want the picture of the servers:\n%s", left)
+	}
+}

@@ -21,6 +21,7 @@ func (p *Picture) contrast() {
 	}
 	if p.Independent {
 		emphasizeIndependent(own.Table, other.Table)
+		p.keepUnsuccessful(own.Table)
 		return
 	}
 
@@ -76,6 +77,16 @@ func emphasizeIndependent(own, other *chart.Table) {
 			continue
 		}
 		emphasizeColumn(own, other, column, &other.Columns[k])
+	}
+}
+
+// keepUnsuccessful makes the columns of the requests that have not succeeded the last to be folded.
+func (p *Picture) keepUnsuccessful(t *chart.Table) {
+	for op := range p.At.State().History().Recent() {
+		i := slices.IndexFunc(t.Columns, func(c chart.Column) bool { return c.Key == op.ID })
+		if i >= 0 && op.Outcome != engine.OK {
+			t.Columns[i].Rank = chart.Cited
+		}
 	}
 }
 

@@ -371,6 +371,8 @@ func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind
 		return histories
 	case kind == picture.StateGrid:
 		return stateGrids
+	case c.endings != nil: // a list of fields makes a poor last slide
+		return networks
 	case hasSameNodes && c.validAt == nil && !c.HasHistories() && r.W/2 < minRunWidth && c.view.Question == nil && c.view.View[0].Covered == 0:
 		return differences
 	}
