@@ -103,7 +103,8 @@ var (
 	monkeyAnswers  = []string{"put x 1", "propose tea", "P1", "a2", "S3", "C c2", "c1 get", "A9", "room 101", "水", "quince", "42", "via B", "kiwi via C"}
 	monkeyCommands = []string{"set r=1", "state", "compare", "back", "show versions", "show algorithm", "hide A9", "latency 2", "hello",
 		"status", "write quorum 3", "heal", "wait 5", "back 3", "goto 2", "goto 40",
-		"deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak", "what is a quorum", "save", "put via B"}
+		"deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak", "what is a quorum", "save", "put via B",
+		"call c1 put lunch blackcurrant", "call P1 propose uncharacteristically"}
 )
 
 func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {

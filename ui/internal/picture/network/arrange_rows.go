@@ -422,9 +422,23 @@ func (s *rowStack) canUseGutter() bool {
 		return false
 	}
 
+	if s.wordRoom.call > 0 && s.w >= minWholeWordsWidth && widthInGutter <= wholeRequestWidth(clients, s.wordRoom.call) {
+		return false
+	}
+
 	// A single client always qualifies. Several need a wide gutter, or they are better off side by side.
 	isGutterWideEnough := widthInGutter >= minClientWidth
 	return len(clients) == 1 || isGutterWideEnough
+}
+
+// wholeRequestWidth returns the width of a client's line whose request has arguments of a width. Several clients lose
+// no line by leaving the gutter, so they also ask for the room of their state.
+func wholeRequestWidth(clients []*host, argsWidth int) int {
+	width := clients[0].group.textIndent() + len("put ") + argsWidth
+	if len(clients) > 1 {
+		width += len("waiting: ")
+	}
+	return width
 }
 
 // keepClientRoom sets the initial height of the clients' cards, so that enlarging the window never hides a client's
@@ -534,11 +548,13 @@ func (s *rowStack) placeClientGrid(c *arrangement, y int) int {
 	return y + gridLines
 }
 
-// widenFramelessClients extends the clients' frameless cards over the hash ring's columns, because such a card has
-// its text on one long line. It reports whether any card was widened.
-func (s *rowStack) widenFramelessClients(c *arrangement) (isAnyWidened bool) {
+// widenClients extends the clients' cards over the hash ring's columns, if they have no frame and so have their text on
+// one long line, or if long values need the room. It reports whether any card was widened.
+func (s *rowStack) widenClients(c *arrangement) (isAnyWidened bool) {
 	for _, h := range s.hosts {
-		if card := &c.slots[h.index]; s.isClientGroup(h.group) && !card.framed {
+		card := &c.slots[h.index]
+		cutsValue := s.seeksWholeWords() && s.wordRoom.value > maxValueWidth && card.W < h.group.wholeRowWidth()
+		if s.isClientGroup(h.group) && (!card.framed || cutsValue) {
 			card.W += s.ringWidth
 			isAnyWidened = true
 		}
@@ -556,7 +572,7 @@ func (s *rowStack) placeHashRing(c *arrangement, clientsEnd int) {
 	case s.clientLayout != stackedClients: // side by side, the clients already span the whole picture
 		top = clientsEnd
 	case fitsBelowClients:
-		if s.widenFramelessClients(c) {
+		if s.widenClients(c) {
 			top = clientsEnd
 		}
 	}

@@ -27,11 +27,17 @@ func (a *arranger) hasTriangle() bool {
 // triangleCandidates returns triangles with smaller and smaller cards.
 func (a *arranger) triangleCandidates() (candidates []arrangement) {
 	for width := min(a.peers.fullWidth, a.w/2-1); width >= minCardWidth; width-- {
-		_, most, reserved := a.linesAt(a.peers, width)
-		for lines := max(most, reserved); lines >= 1; lines-- {
-			if c, fits := a.arrangeTriangle(width, lines+2); fits {
-				candidates = append(candidates, c)
-			}
+		candidates = append(candidates, a.trianglesAt(width)...)
+	}
+	return candidates
+}
+
+// trianglesAt returns triangles whose peers have a width, and fewer and fewer lines.
+func (a *arranger) trianglesAt(width int) (candidates []arrangement) {
+	_, most, reserved := a.linesAt(a.peers, width)
+	for lines := max(most, reserved); lines >= 1; lines-- {
+		if c, fits := a.arrangeTriangle(width, lines+2); fits {
+			candidates = append(candidates, c)
 		}
 	}
 	return candidates
@@ -43,11 +49,14 @@ func (a *arranger) arrangeTriangle(width, height int) (c arrangement, fits bool)
 	peers, outsiders := a.peers.hosts, a.outsiders()
 	span, topHeight := 2*width+maxBaseGap, height
 	for _, h := range outsiders {
-		box := Rect{W: max(minCardWidth, min(h.group.fullWidth, (a.w-width)/2-1))}
+		box := Rect{W: max(minCardWidth, a.cornerWidth(h.group, width))}
 		_, most, reserved := a.linesAt(h.group, box.W)
 		box.H = min(max(most, reserved)+2, max(height, min(most+2, a.h-height-goodChannel)))
 		c.slots[h.index] = slot{Rect: box, framed: true}
 		span, topHeight = max(span, width+2*box.W+8), max(topHeight, box.H)
+		if a.measuresWholeWords {
+			span = max(span, a.wholeClientSpan(box.W))
+		}
 	}
 	span = min(span, a.w)
 	left := (a.w - span) / 2

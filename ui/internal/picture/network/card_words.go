@@ -20,17 +20,32 @@ func (l cardLosses) isWorseThan(other cardLosses) bool {
 	return l.data > other.data || (l.data == other.data && l.other > other.other)
 }
 
-// prefersWholeWords reports whether the picture is wide enough for tables and logs to put whole words before remarks.
-func (cl *cardLayer) prefersWholeWords() bool { return cl.plan.w >= minWholeWordsWidth }
+// newOverhangingFitter is group.newFitter for a narrow card whose padding gives way to a long word.
+func (n *Network) newOverhangingFitter(g *group, s slot) *fitter {
+	ft := g.newFitter(s)
+	if s.framed && n.userWords.HasLong() {
+		ft.overhang = framePadding
+	}
+	return ft
+}
 
 // wordFitter lays out cards whose long words may have to be shortened.
 type wordFitter struct {
 	*Network
-	fit func([]*content) []fitted
+	fit          func([]*content) []fitted
+	keepsNames   bool // minor rows, further keys and the names of fields matter more than the letters beyond shortword.Card
+	keepsContext bool // a vector in a row of its own, such as a client's context, matters more than any letters
 }
 
-// fitWords lays out cards. It shortens their words to shortword.Card if that saves a row or a field's name, and
-// further only if that saves data.
+// newWordFitter returns a wordFitter for the picture's cards. In columns, a value without its field's name would
+// mislead, as a proposer's losing value does without "wanted". A store's values and a log's need no name.
+func (cl *cardLayer) newWordFitter(fit func([]*content) []fitted) wordFitter {
+	isInColumns := cl.peers == nil && !cl.hasLogs()
+	return wordFitter{Network: cl.Network, fit: fit, keepsNames: isInColumns || !cl.prefersWholeWords, keepsContext: true}
+}
+
+// fitWords lays out cards. It shortens their words to shortword.Card if that saves something that countLosses counts,
+// and further only if that saves data.
 func (wf wordFitter) fitWords(cards []*content) []fitted {
 	best := wf.fit(cards)
 	if !wf.userWords.HasLong() {
@@ -72,8 +87,11 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 		})
 	}
 
-	best := wf.fit(short)
+	best, cutCounts := wf.fit(short), make([]int, len(cards))
 	for i, c := range cards {
+		// The shortest first, so that a word which fits does not lose its room to a longer one in a larger card.
+		slices.SortStableFunc(cutWords[i], func(a, b cardWord) int { return Width(a.word) - Width(b.word) })
+
 		var kept []cardWord
 		for _, word := range cutWords[i] {
 			trial := slices.Clone(short)
@@ -85,6 +103,11 @@ func (wf wordFitter) restoreWords(cards []*content, width int) []fitted {
 				short, best, kept = trial, fits, append(kept, word)
 			}
 		}
+		cutCounts[i] = len(cutWords[i]) - len(kept)
+	}
+
+	for i := range best {
+		best[i].cutWords = cutCounts[i]
 	}
 	return best
 }
@@ -100,13 +123,23 @@ func (fit *fitted) countNames() (count int) {
 	return count
 }
 
+// showsOnlyOtherKeys reports whether a layout has left out a stored key as a whole, in favour of another. key may be "".
+func (fit *fitted) showsOnlyOtherKeys(key string) bool {
+	isOfKey := func(r *row) bool { return r.key == key }
+	isStored := func(r *row) bool { return r.key != "" && r.isVersion() }
+	return key != "" && !slices.ContainsFunc(fit.rows, isOfKey) && slices.ContainsFunc(fit.rows, isStored)
+}
+
 // countLosses counts those losses of cards that justify words of a width. Below shortword.Card, only data does.
 func (wf wordFitter) countLosses(fits []fitted, width int) (lost cardLosses) {
 	for _, fit := range fits {
 		for _, r := range fit.omitted {
-			if r.isVersion() || (r.isEssential() && r.kind != countRow) {
+			switch {
+			case r.kind == vectorRow && !wf.keepsContext:
+			case !wf.keepsNames && fit.showsOnlyOtherKeys(r.key): // the step does not concern that key
+			case r.isVersion() || (r.isEssential() && r.kind != countRow):
 				lost.data += 2 // a version without its vector is the smaller loss
-			} else {
+			default:
 				lost.other++
 			}
 		}
@@ -125,7 +158,7 @@ func (wf wordFitter) countLosses(fits []fitted, width int) (lost cardLosses) {
 		}
 	}
 
-	if width < shortword.Card {
+	if width < shortword.Card || !wf.keepsNames {
 		lost.other = 0
 	}
 	return lost

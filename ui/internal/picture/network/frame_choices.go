@@ -108,7 +108,11 @@ func (n *Network) choiceLabels(c engine.Choice) []string {
 		}
 		return []string{"timeout"}
 	case engine.CallOp:
-		return []string{n.formatCall(c.From, c.Kind, c.Args()), sanitize(c.Kind)}
+		call := n.formatCall(c.From, c.Kind, c.Args())
+		if operands := strings.Join(n.operandsOf(c.From, c.Kind, c.Args()), " "); n.userWords.HasLongIn(operands) {
+			return []string{call, sanitize(c.Kind + " " + operands), sanitize(c.Kind)}
+		}
+		return []string{call, sanitize(c.Kind)}
 	case engine.CrashHost:
 		if c.Kind != "" {
 			return []string{"crash, lose " + sanitize(c.Kind), verb}

@@ -85,7 +85,10 @@ func (ml *messageLayer) formatLists(list []*messageDraft) (labels []Line) {
 
 	if len(list) <= maxListed {
 		add(ends, func(d *messageDraft) labelForm { return d.look.forms[0] })
-		if slices.ContainsFunc(list[1:], func(d *messageDraft) bool { return d.look.hasEvidence && d.look.hasLongParts }) {
+		hasLongEvidence := func(d *messageDraft) bool { // siblings leave out their vectors
+			return d.look.hasEvidence && d.look.hasLongParts && d.look.versions <= 1
+		}
+		if slices.ContainsFunc(list[1:], hasLongEvidence) {
 			add(ends, func(d *messageDraft) labelForm {
 				whole := d.look.wholeForms()
 				switch {

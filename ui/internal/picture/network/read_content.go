@@ -89,6 +89,7 @@ type reader struct {
 	*Network
 	*View
 	notation          notation
+	sparesLetters     bool     // the picture has long words, and prefers them whole
 	showsMatch        bool     // a leader's card has a row for the match indexes
 	highlightedValues []string // on the card that is being read
 }
@@ -109,6 +110,7 @@ func (n *Network) readContents(v *View, f *facts) []*content {
 	// product, such as etcd, so a small picture of one omits them.
 	if f != nil {
 		r.notation = f.notation()
+		r.sparesLetters = f.prefersWholeWords && n.userWords.HasLong()
 		isSmallPictureOfProduct := n.isRealSystem() && !f.isRoomy
 		r.showsMatch = !isSmallPictureOfProduct
 	}

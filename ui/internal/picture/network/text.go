@@ -115,9 +115,9 @@ func (l Line) appendAt(x int, text Line) Line {
 	return append(l, text...)
 }
 
-// wrap breaks the line at spaces, or within a word that is too long. Later lines are indented if there
-// is room.
-func (l Line) wrap(width int) []Line {
+// wrap breaks the line at spaces, or within a word that is wider than width and overhang together. Later lines are
+// indented if there is room.
+func (l Line) wrap(width, overhang int) []Line {
 	const minWidth = 4
 	if l.Width() <= width || width < minWidth {
 		return []Line{l}
@@ -128,7 +128,11 @@ func (l Line) wrap(width int) []Line {
 	for word := range l.words {
 		w.separateWord(word.Width())
 		for _, span := range word {
-			w.writeBreaking(span)
+			if word.Width() <= width+overhang {
+				w.write(span)
+			} else {
+				w.writeBreaking(span)
+			}
 		}
 	}
 	return w.lines

@@ -84,17 +84,24 @@ func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 	}
 }
 
-func TestNineLetterRivalLeavesAnOrdinaryWordWhole(t *testing.T) {
+func TestNineLettersStayWholeAt80Columns(t *testing.T) {
 	for _, acceptors := range []int{3, 4, 5} {
-		playContest(t, acceptors, "tomatoes", "raspberry").eachView(func(net *network.Network, v *network.View) {
-			pic := net.Layout(v, 80, 17)
-			for place, text := range findCutTexts(pic) {
-				if strings.Contains(text, "tom") && place != "to L1" {
-					t.Fatalf("%d acceptors, step %d, %s: got %q, want tomatoes whole:\n%s", acceptors, v.At.Step, place, text, paint(pic, false))
+		for _, words := range [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}} {
+			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
+				pic := net.Layout(v, 80, 17)
+				cut := findCutTexts(pic)
+				delete(cut, "to L1")
+				if len(cut) > 0 {
+					t.Fatalf("%d acceptors, step %d: got %q, want %q whole:\n%s", acceptors, v.At.Step, cut, words, paint(pic, false))
 				}
-			}
-		})
+			})
+		}
 	}
+}
+
+func TestWordCoversThePaddingOfItsCard(t *testing.T) {
+	r := playAdoption(t, 5, "chocolate")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "┃chocolate┃")
 }
 
 func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
@@ -246,7 +253,7 @@ func TestMultiPaxosKeepsValuesWhole(t *testing.T) {
 func TestClientWithALongValueSaysThatItWaits(t *testing.T) {
 	r := play(t, "protocol: multi-paxos\nparams: servers=3 clients=2", "fire S1 lead", "until flight() == 0",
 		"call c1 put x watermelon", "until flight() == 0", "call c2 put y watermelon")
-	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "waiting: put y water")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "waiting: put(y, watermelon)")
 }
 
 // findCallWithValue returns a client's first call that takes a value, with word as that value.

@@ -35,6 +35,7 @@ type Set struct {
 	isLong  map[string]bool // has every word
 	hasLong bool
 	widest  int                // of the values
+	call    int                // see WidestLongCall
 	forms   map[formKey]string // a cache of findShortForm
 }
 
@@ -72,19 +73,31 @@ func (s *Set) addArguments(role *engine.Role, call string, args []string) {
 		return
 	}
 	at := slices.IndexFunc(role.Calls, func(spec engine.CallSpec) bool { return spec.Name == call })
+	width, hasLongValue := -1, false
 	for i := 0; at >= 0 && i < min(len(args), len(role.Calls[at].Args)); i++ {
 		word := args[i]
-		if _, isKnown := s.isLong[word]; isKnown {
-			continue
-		}
-
 		switch role.Calls[at].Args[i].Name {
 		case "key":
-			s.isLong[word] = textwidth.Cells(word) > maxKeyWidth
+			s.addWord(word, maxKeyWidth)
 		case "value", "old", "new":
-			s.isLong[word] = textwidth.Cells(word) > maxValueWidth
+			s.addWord(word, maxValueWidth)
 			s.widest = max(s.widest, textwidth.Cells(word))
+			hasLongValue = hasLongValue || s.isLong[word]
+		default:
+			continue
 		}
+		width += 1 + textwidth.Cells(word)
+	}
+
+	if hasLongValue {
+		s.call = max(s.call, width)
+	}
+}
+
+// addWord adds a word that is long beyond a width, unless it is known.
+func (s *Set) addWord(word string, maxWidth int) {
+	if _, isKnown := s.isLong[word]; !isKnown {
+		s.isLong[word] = textwidth.Cells(word) > maxWidth
 		s.hasLong = s.hasLong || s.isLong[word]
 	}
 }
@@ -94,6 +107,9 @@ func (s *Set) HasLong() bool { return s.hasLong }
 
 // WidestValue returns the width of the widest value.
 func (s *Set) WidestValue() int { return s.widest }
+
+// WidestLongCall returns the width of the keys and values of the widest call with a long value, such as "x=tiramisu".
+func (s *Set) WidestLongCall() int { return s.call }
 
 // HasWide reports whether a text has a key or a value that is wider than Usual, although it may not be long.
 func (s *Set) HasWide(text string) bool {

@@ -35,6 +35,15 @@ func TestShortFormsTellValuesApart(t *testing.T) {
 	}
 }
 
+func TestWidestLongCallIgnoresShortValues(t *testing.T) {
+	if got := newSet("apple").WidestLongCall(); got != 0 {
+		t.Errorf("with apple: got %d, want 0", got)
+	}
+	if got, want := newSet("strawberries", "banana").WidestLongCall(), len("dinner=strawberries"); got != want {
+		t.Errorf("got %d, want %d", got, want)
+	}
+}
+
 func TestFitShortensNoMoreThanItMust(t *testing.T) {
 	s := newSet("strawberries")
 	for room, want := range map[int]string{14: "x=strawberries", 10: "x=strawbe…", 7: "x=str…", 1: "x=st…"} {

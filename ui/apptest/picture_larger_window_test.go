@@ -1,0 +1,120 @@
+package apptest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/ui/internal/picture/network"
+)
+
+// readPlaces returns the text of each card and each label on the screen, except for the labels of a learner's links.
+func (p *program) readPlaces() map[string]string {
+	places := map[string]string{}
+	c := p.m.Canvas()
+	for y, row := range strings.Split(c.String(), "\n") {
+		previous := ""
+		for x, r := range []rune(row) {
+			target, _ := c.At(x, y).(network.Target)
+			place := fmt.Sprint(target.Host, ">", target.Peer, " ", target.Choice.Line())
+			if target == (network.Target{}) || target.Peer == "L1" || target.Choice.To == "L1" {
+				previous = ""
+				continue
+			}
+
+			if place != previous {
+				places[place] += " "
+			}
+			places[place] += string(r)
+			previous = place
+		}
+	}
+	return places
+}
+
+// countValues returns how often a text has the values of a vocabulary whole, and how often cut.
+func (v vocabulary) countValues(text string) (whole, cut int) {
+	for _, word := range wordPattern.FindAllString(text, -1) {
+		switch {
+		case word == v.fig || word == v.pear:
+			whole++
+		case strings.Contains(word, "…") && valuePattern.MatchString(v.translate(word, true)):
+			cut++
+		}
+	}
+	return whole, cut
+}
+
+// windowFrames is the places of a run in one window, by step.
+type windowFrames struct {
+	w, h   int
+	places []map[string]string
+}
+
+func (r wordRun) playInWindow(t *testing.T, v vocabulary, lines []string, isTyped bool, w, h int) windowFrames {
+	steps := v.apply(lines)
+	p := r.open(t, v, map[bool]string{false: steps}[isTyped]).resize(w, h)
+	frames := windowFrames{w: w, h: h}
+	for line := range strings.SplitSeq(steps, "\n") {
+		if isTyped {
+			p.runCommands(line)
+		} else {
+			p.press("right")
+		}
+		frames.places = append(frames.places, p.readPlaces())
+	}
+	return frames
+}
+
+// findNewCut describes the first place that cuts a value in f, and has it whole in smaller.
+func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
+	for i, places := range f.places {
+		for place, text := range places {
+			whole, cut := v.countValues(text)
+			if cut == 0 {
+				continue
+			}
+			if wantWhole, wantCut := v.countValues(smaller.places[i][place]); whole < wantWhole && cut > wantCut {
+				return fmt.Sprintf("step %d: got %q at %d×%d, want it whole as in %q at %d×%d",
+					i+1, text, f.w, f.h, smaller.places[i][place], smaller.w, smaller.h)
+			}
+		}
+	}
+	return ""
+}
+
+// The windows have each way of sharing the screen: the picture alone, a strip, and boxes above it or beside it.
+func TestLargerWindowCutsNoMore(t *testing.T) {
+	windows := testenv.Pick(
+		[][2]int{{80, 24}, {100, 24}, {110, 30}, {100, 45}, {160, 45}},
+		[][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}})
+	vocabularies := testenv.Pick(
+		[]vocabulary{{fig: "watermelon", pear: "strawberries"}},
+		[]vocabulary{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
+			{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}})
+	ring := wordRun{"ring", "protocol: quorum\nparams: nodes=5 n=3\n", siblingSteps, storeNames + "  dev4: D\n  dev5: E\n"}
+
+	for _, r := range testenv.Pick([]wordRun{ring}, append(slices.Clone(wordRuns), ring)) {
+		lines := r.listSteps(t)
+		for _, v := range vocabularies {
+			v.lunch = defaultWords.lunch
+			for _, isTyped := range testenv.Pick([]bool{true}, []bool{false, true}) {
+				var played []windowFrames
+				for _, size := range windows {
+					frames := r.playInWindow(t, v, lines, isTyped, size[0], size[1])
+					for _, smaller := range played {
+						if smaller.w > frames.w || smaller.h > frames.h {
+							continue
+						}
+						if cut := frames.findNewCut(smaller, v); cut != "" {
+							t.Errorf("%s, typed: %v, %s", r.name, isTyped, cut)
+						}
+					}
+					played = append(played, frames)
+				}
+			}
+		}
+	}
+}

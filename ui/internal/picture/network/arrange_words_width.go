@@ -1,0 +1,84 @@
+package network
+
+// This file tells a screen how wide the picture has to be for the run's long values, so that the other panes of a large
+// window take only columns that cost no letters.
+
+// WholeWordsWidth returns about the width from which a picture keeps the run's long values whole, or 0 if it has none.
+func (n *Network) WholeWordsWidth() int {
+	switch {
+	case n.hasLogs():
+		return n.wholeLogsWidth()
+	case n.wordRoom.value == 0:
+		return 0
+	case n.wordRoom.width == 0:
+		n.wordRoom.width = n.measureWholeWordsWidth()
+	}
+	return n.wordRoom.width
+}
+
+func (n *Network) measureWholeWordsWidth() int {
+	a := &arranger{Network: n}
+	switch {
+	case n.peers == nil:
+		return n.wholeColumnsWidth()
+	case a.needsRows():
+		return a.wholeTableWidth()
+	}
+	return n.wholeTriangleWidth()
+}
+
+func (n *Network) wholeColumnsWidth() (width int) {
+	for i, g := range n.groups {
+		switch {
+		case g.role.Sink:
+			width += minSinkGap + n.wholeSinkWidth()
+		case i == 0:
+			width += n.wholeDecisionWidth(g)
+		default:
+			width += n.wholeLabelGap() + max(n.wholeDecisionWidth(g), n.wordRoom.label)
+		}
+	}
+	return width
+}
+
+// wholeLogsWidth returns the width of the widest rows if an entry may have to be shortened, because a log can grow to
+// fill any width. Other entries, and their labels, are whole in the narrowest picture.
+func (n *Network) wholeLogsWidth() int {
+	if n.wordRoom.call <= maxEntryWidth {
+		return 0
+	}
+	return maxGutter + maxRowWidth + n.extras.railWidth
+}
+
+// wholeTableWidth returns the least width at which rows of peers keep every long value whole, or else gain no more.
+func (a *arranger) wholeTableWidth() int {
+	const maxWidth = maxGutter + maxRowWidth + maxCircleWidth
+
+	cardWidth := max(a.peers.wholeRowWidth()-frameWidth, a.wholeQuorumNoteWidth()) + a.peers.textIndent() + 1
+	clientWidth := 0
+	for _, h := range a.outsiders() {
+		for _, c := range h.group.wordSamples {
+			clientWidth = max(clientWidth, h.group.textIndent()+c.measureTightLine())
+		}
+	}
+
+	a.h = maxHeight
+	for a.w = minWholeWordsWidth; a.w < maxWidth; a.w++ {
+		s := a.newRowStack(stackedClients)
+		hasWholeLabels := gutterLabelLimit(s.gutterWidth) >= a.wordRoom.label
+		if hasWholeLabels && s.cardWidth >= cardWidth && s.cardWidth+s.ringWidth >= min(clientWidth, maxRowWidth) {
+			break
+		}
+	}
+	return a.w
+}
+
+// measureTightLine returns the width of a card's rows on one line, in their tight wording.
+func (c *content) measureTightLine() int {
+	const gap = 2
+	width := -gap
+	for i := range c.rows {
+		width += gap + c.rows[i].format(tightForm, noPadding).Width()
+	}
+	return width
+}

@@ -1,0 +1,108 @@
+package network_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/quorum"
+	"synod/ui/internal/picture/network"
+)
+
+// playSiblings plays a store until a get has returned two values as siblings.
+func playSiblings(t *testing.T, params, first, second string) *playedRun {
+	t.Helper()
+	const settle = "until flight() == 0"
+	return play(t, "protocol: quorum\nparams: "+params,
+		"call c1 put lunch "+first+" via dev1", "call c2 put lunch "+second+" via dev3", "deliver c1>dev1", "deliver c2>dev3", settle,
+		"call c1 get lunch via dev2", settle)
+}
+
+func TestStoreKeepsSiblingsWhole(t *testing.T) {
+	for _, c := range []struct {
+		first, second string
+		w, h          int
+	}{
+		{"tiramisu", "macaroni", 80, 17},
+		{"chocolate", "pineapple", 80, 17},
+		{"watermelon", "strawberry", 80, 17},
+		{"blackcurrant", "strawberries", 100, 23},
+	} {
+		playSiblings(t, "nodes=3", c.first, c.second).eachView(func(net *network.Network, v *network.View) {
+			pic := net.Layout(v, c.w, c.h)
+			if cut := findCutTexts(pic); len(cut) > 0 {
+				t.Fatalf("step %d: got %q, want %s and %s whole:\n%s", v.At.Step, cut, c.first, c.second, paint(pic, false))
+			}
+		})
+	}
+}
+
+func TestWideStoreKeepsSiblingsWholeOnTheWayFromTheApex(t *testing.T) {
+	const settle = "until flight() == 0"
+	play(t, "protocol: quorum", "call c1 put lunch watermelon via dev1", "call c2 put lunch strawberry via dev1", settle,
+		"call c1 get lunch via dev1", settle).eachView(func(net *network.Network, v *network.View) {
+		net.MakeRoomFor(v.At.World)
+		pic := net.Layout(v, max(80, net.WholeWordsWidth()), 23)
+		if cut := findCutTexts(pic); cut["to c1"]+cut["to c2"] != "" {
+			t.Fatalf("step %d: got %q, want no value cut:\n%s", v.At.Step, cut, paint(pic, false))
+		}
+	})
+}
+
+func TestReplicaLeavesOutAnotherKeyRatherThanLetters(t *testing.T) {
+	const settle = "until flight() == 0"
+	r := play(t, "protocol: quorum\nnames:\n  dev1: A\n  dev2: B\n  dev3: C",
+		"call c1 put lunch chocolate via A", "call c2 put lunch pineapple via A", settle, "call c2 put dinner chocolate via C", settle)
+	r.eachView(func(net *network.Network, v *network.View) {
+		for w := 80; w <= 100; w++ { // some have room for the names in a vector, but not for its asterisk
+			pic := net.Layout(v, w, 17)
+			if cut := findCutTexts(pic); cut["dev1"]+cut["dev2"]+cut["dev3"] != "" {
+				t.Fatalf("step %d: got %q, want no value cut on a replica:\n%s", v.At.Step, cut, paint(pic, false))
+			}
+		}
+	})
+}
+
+func TestSiblingsCostTheLeadOfAListNoLetters(t *testing.T) {
+	r := play(t, "protocol: quorum", "call c1 put lunch cherry via dev1", "call c2 put lunch banana via dev1", "deliver c1>dev1", "deliver c2>dev1")
+	view := r.view()
+	view.Next = r.last.Parent.World.Flight()[1].Choice(engine.DeliverMsg) // cherry's put to dev2, after c2's request
+	wantText(t, paint(r.net.Layout(view, 80, 17), false).String(), "put cherry [1 0 0], put ▶")
+}
+
+func TestQuorumNoteNamesItsClientRatherThanCutItsValue(t *testing.T) {
+	r := play(t, "protocol: quorum", "call c1 put lunch uncharacteristically", "until flight() == 0")
+	if screen := paint(r.net.Layout(r.view(), 80, 17), false).String(); !strings.Contains(screen, "c1's write quorum") {
+		t.Errorf("got\n%s\nwant c1's write quorum", screen)
+	}
+	wantText(t, paint(r.net.Layout(r.view(), 130, 26), false).String(), "write quorum: uncharacteristically")
+}
+
+func TestStoreCardsStayInPlaceWhileLongValuesMove(t *testing.T) {
+	c := startCluster(t, quorum.Protocol(), engine.Config{})
+	c.sim.Clients = false
+	c.inject("call c1 put lunch strawberry via dev2")
+	first := c.net.Layout(c.view(), 80, 17)
+
+	later := map[int]string{1: "call c2 put lunch watermelon via dev3", 60: "call c1 get lunch via dev2"}
+	for frame := range 120 {
+		if call := later[frame]; call != "" {
+			c.inject(call)
+		}
+		c.advance(200 * time.Millisecond)
+
+		pic := c.net.Layout(c.view(), 80, 17)
+		if moved, cut := findMovedCard(first, pic), findCutTexts(pic); moved != "" || len(cut) > 0 {
+			t.Fatalf("frame %d: got %q and %q, want no card moved and no value cut:\n%s", frame, moved, cut, paint(pic, false))
+		}
+	}
+}
+
+// To make room for a typed value, the picture plays its put in advance.
+func TestTypedValueExplainsNoVectorBeforeTheFirst(t *testing.T) {
+	r := play(t, "protocol: quorum\nparams: nodes=5 n=3", "call c1 put lunch cherry")
+	if screen := paint(network.New(r.points[0].World).Layout(r.view(), 120, 28), false).String(); strings.Contains(screen, "[dev1") {
+		t.Errorf("got\n%s\nwant no order of components", screen)
+	}
+}
