@@ -56,7 +56,7 @@ func (a *arranger) gapsKeepWords(c arrangement) bool {
 	for _, h := range a.outsiders() {
 		width, least := c.slots[h.index].W, a.leastCornerWidth(h.group)
 		isWhole := span >= a.wholeClientSpan(width) && width >= least
-		if !isWhole && (span < a.w || width != least) {
+		if a.hasLongValue() && !isWhole && (span < a.w || width != least) {
 			return false
 		}
 	}

@@ -8,7 +8,7 @@ func (n *Network) WholeWordsWidth() int {
 	switch {
 	case n.hasLogs():
 		return n.wholeLogsWidth()
-	case n.wordRoom.value == 0:
+	case n.wordRoom.value == 0 || (n.peers != nil && !n.hasLongValue()):
 		return 0
 	case n.wordRoom.width == 0:
 		n.wordRoom.width = n.measureWholeWordsWidth()

@@ -71,6 +71,13 @@ func TestSiblingsCostTheLeadOfAListNoLetters(t *testing.T) {
 	wantText(t, paint(r.net.Layout(view, 80, 17), false).String(), "put cherry [1 0 0], put ▶")
 }
 
+func TestLongKeyAloneAsksForNoWidth(t *testing.T) {
+	r := play(t, "protocol: quorum", "call c1 put shopping-cart tea via dev1", "until flight() == 0")
+	if got := r.net.WholeWordsWidth(); got != 0 {
+		t.Errorf("got %d columns, want 0, so that the panes stay as they are", got)
+	}
+}
+
 func TestQuorumNoteNamesItsClientRatherThanCutItsValue(t *testing.T) {
 	r := play(t, "protocol: quorum", "call c1 put lunch uncharacteristically", "until flight() == 0")
 	if screen := paint(r.net.Layout(r.view(), 80, 17), false).String(); !strings.Contains(screen, "c1's write quorum") {
