@@ -31,7 +31,7 @@ var screenModes = []screenMode{
 	{name: "algorithm", enter: "y", isOn: func(p *program) bool { return p.m.app.RunScreen.ShowsAlgorithm() }},
 	{name: "client history", enter: "I", isOn: func(p *program) bool {
 		screen := p.screenText()
-		isUntitledList := strings.Contains(screen, "'s propose(") && !strings.Contains(screen, "ACCEPTORS") // in the presenter layout
+		isUntitledList := p.m.app.RunScreen.IsPresenting() && strings.Contains(screen, "'s propose(") && !strings.Contains(screen, "ACCEPTORS")
 		return strings.Contains(screen, "Client operations") || isUntitledList
 	}},
 }
