@@ -3,6 +3,8 @@ package network
 import (
 	"math"
 	"slices"
+
+	"synod/engine"
 )
 
 // This file divides the width of a triangle among the places of a long value: the peers' cards, the labels between the
@@ -107,6 +109,16 @@ func (n *Network) leastCornerWidth(g *group) int {
 		return g.fullWidth
 	}
 	return min(g.fullWidth, len("context [A:0 B:0 C:0]")+frameWidth)
+}
+
+// mayLinkClientToApex reports whether a message travels between a client and the first peer. Without a script, any message
+// of a client might.
+func (n *Network) mayLinkClientToApex(m *engine.Message) bool {
+	from, to := n.byID[m.From], n.byID[m.To]
+	if n.peers == nil || (from.group == n.peers && to.group == n.peers) {
+		return false
+	}
+	return n.peers.knowsOnlyInitialState || from == n.peers.hosts[0] || to == n.peers.hosts[0]
 }
 
 // wholeClientSpan returns the width of a triangle in which the links between the clients and the apex keep their labels whole.

@@ -78,6 +78,12 @@ func TestLongKeyAloneAsksForNoWidth(t *testing.T) {
 	}
 }
 
+func TestClientKeepsItsWidthIfSiblingsAvoidTheApex(t *testing.T) {
+	r := playSiblings(t, "nodes=3\nnames:\n  dev1: A\n  dev2: B\n  dev3: C", "cherry", "banana")
+	const afterPuts = 14
+	wantText(t, paint(r.net.Layout(&network.View{At: r.points[afterPuts]}, 80, 17), false).String(), "put(lunch, banana) → ok")
+}
+
 func TestQuorumNoteNamesItsClientRatherThanCutItsValue(t *testing.T) {
 	r := play(t, "protocol: quorum", "call c1 put lunch uncharacteristically", "until flight() == 0")
 	if screen := paint(r.net.Layout(r.view(), 80, 17), false).String(); !strings.Contains(screen, "c1's write quorum") {
