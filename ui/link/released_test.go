@@ -22,6 +22,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-30", "paxos-undo-after-rewind-since", "store-counterexample-saved", "whatif-goto-note-saved",
 		"kafka-unclean-election", "whatif-goto-note-saved")
 	checkReleasedLinks(t, "2026-12-30b", "store-lecture-chapters-saved", "raft-line-off-counterexample-saved", "paxos-delay-duplicate-undo")
+	checkReleasedLinks(t, "2026-12-31", "store-opening-during-conflict-saved", "store-lecture-two-endings-saved",
+		"paxos-five-long-values-undo-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
