@@ -25,7 +25,10 @@ func watchOpening(t *testing.T, seed uint64, visit func(*program, tourStop)) {
 func TestStoreFromTheStartScreenExplainsVersionVectors(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true}).press("right", "enter")
-		untold := []string{"so this quorum", "and replaces it", "neither write has seen", "neither replaces", "cannot choose", "is ahead of both"}
+		untold := []string{
+			"so this quorum", "The context says", "and replaces it", "neither write has seen", "neither replaces", "cannot choose",
+			"is ahead of both",
+		}
 		for now := time.Duration(0); now < 80*time.Second && len(untold) > 0; now += time.Second {
 			p.wait(time.Second).expectNot("try this", "opening", " behind ╮", " behind ┓")
 			if strings.Contains(joinWords(p.screenText()), untold[0]) {
