@@ -148,13 +148,16 @@ func TestSteadyClusterTakesTheChallengesThatItOffers(t *testing.T) {
 			return
 		}
 		for seed := range testenv.Pick[uint64](2, 20) {
-			c := play(t, protocol, seed+1)
+			c := play(t, protocol+" "+challenge.With, seed+1)
 			if task, ok := c.Offer(challenge); ok {
 				t.Fatalf("a new cluster offers %q, want nothing yet", task)
 			}
 			c.run(float64(40 + seed))
 			if _, ok := c.Offer(challenge); !ok {
 				t.Fatalf("seed %d: a steady cluster does not offer the challenge", seed+1)
+			}
+			if challenge.Guided { // it starts a cluster of its own
+				continue
 			}
 			c.begin(challenge)
 			status, _ := c.followHints(time.Second)

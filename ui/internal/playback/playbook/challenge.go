@@ -17,13 +17,16 @@ type Challenge struct {
 	// Guided makes it a demonstration, which shows each hint and its move without being asked.
 	Guided bool
 	// Offer, if set, is the condition under which a healthy cluster with the default settings suggests
-	// the challenge, and can take it as it is.
+	// the challenge. The cluster can take it as it is, unless the challenge is guided.
 	Offer string
+	// Suits, if set, replaces the default settings in Offer. It is an expression over the parameters,
+	// as in a Consequence.
+	Suits string
 	// With and Setup describe the cluster that any other run is replaced with: its overrides of the
 	// protocol's defaults, and the steps that come before the user's.
 	With, Setup string
 
-	Task  string // the goal in words; a guided challenge needs none
+	Task  string // the goal in words; a guided challenge needs it only for an Offer
 	Goal  string
 	Recap string        // shown when the goal is met
 	Lost  []script.Loss // when and why the goal cannot be met; the first that holds applies
@@ -37,6 +40,11 @@ type Challenge struct {
 	Predict   Prediction
 	Contrast  *Contrast // nil if there is none
 	Essential bool      // it is part of the short lecture on Paxos and quorums
+}
+
+// IsMeantFor reports whether the challenge is about the settings of a system.
+func (c *Challenge) IsMeantFor(sys *engine.System) bool {
+	return c.Suits != "" && evaluate(c.Suits, sys) == true
 }
 
 // Prediction is what a lecture asks its audience before the deciding step of a demonstration.
