@@ -31,7 +31,7 @@ func TestMessageKeepsItsNumberThroughoutAnExercise(t *testing.T) {
 
 func TestEnterLeadsThroughDecideToTheNextCoreLesson(t *testing.T) {
 	p := openCard(t, "L14", "Next: Decide").press("enter").expect("decision 1 of")
-	p.press("q").expect("Next: lesson 27").press("enter").expect("Lesson L27")
+	p.press("q").expect("Next: Core 8 of 8 · L27").press("enter").expect("Core 8 of 8 · L27 ·")
 }
 
 func TestLessonMakesItsOwnArgumentUnderTheHistory(t *testing.T) {
@@ -74,8 +74,8 @@ func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
 		for !strings.Contains(p.click("Replace your version").wait(time.Minute).screenText(), "Right answer:") {
 			p.press("enter")
 		}
-		p.press("q").expect("what to remember", "some counter", "Next: lesson 27").expectNot("Lesson L14")
-		p.press("enter").expect("Lesson L27")
+		p.press("q").expect("what to remember", "some counter", "Next: Core 8 of 8 · L27").expectNot("Core 7 of 8")
+		p.press("enter").expect("Core 8 of 8 · L27 ·")
 	})
 }
 

@@ -136,7 +136,7 @@ func TestRecordingAtStepOrWithLabelsOpensInPanes(t *testing.T) {
 			s.Head.Config.Labels = "parliament"
 		}
 		o.Open, o.Name, o.NoRecord = s, "mine", true
-		start(t, 80, 24, o).expect("step ").expectNot("Lesson L4 ·")
+		start(t, 80, 24, o).expect("step ").expectNot("Core 4 of 8 · L4 ·")
 	}
 }
 
@@ -149,7 +149,7 @@ func TestProgressWithoutPlacesIsStillRead(t *testing.T) {
 	if err := os.WriteFile(store.ProgressFile(), []byte(old), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	start(t, 120, 40, Options{}).click("Learn").press("enter").expect("Lesson L1 · One voter", "1 of ").press("enter", "q")
+	start(t, 120, 40, Options{}).click("Learn").press("enter").expect("Core 1 of 8 · L1 · One voter", "1 of ").press("enter", "q")
 	if k := savedProgress(t); k.Lessons["L1"].Steps != 4 || len(k.Missed) != 1 || k.Last != "L1" || k.Seed == "" {
 		t.Errorf("saved progress = %+v, want the old result and missed question, plus a last lesson and a seed", k)
 	}
@@ -327,8 +327,9 @@ func TestMissedQuestionsAreAskedAfterLesson(t *testing.T) {
 		p.completeCard()
 	}
 	at := savedProgress(t).Places["L1"]
-	p.expect("You missed 1 question in this lesson", "enter try again").expectNot("next lesson").press("enter").expect("Lesson L1", "review")
-	p.press("enter", "enter").expect("review").answerCard(true).press("enter").expect("Lesson L2")
+	p.expect("You missed 1 question in this lesson", "enter try again").expectNot("next lesson").press("enter").expect("Core 1 of 8 · L1", "review")
+	p.press("enter", "enter").expect("review").answerCard(true)
+	p.press("enter").expect("Core 1 of 8", "Next: Core 2 of 8 · L2").press("enter").expect("Core 2 of 8 · L2").expectNot("Core 1 of 8")
 	if now := savedProgress(t); len(now.Missed) != 0 || now.Places["L1"].Card != at.Card {
 		t.Errorf("saved progress = %+v, want no missed question and L1 at card %d", now, at.Card)
 	}
@@ -466,7 +467,7 @@ func TestOthersRecordingLeavesOwnPlaceUnchanged(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	theirs := start(t, 80, 24, Options{Open: recording, Name: "theirs", At: run.AtEnd}).expect("Lesson L4")
+	theirs := start(t, 80, 24, Options{Open: recording, Name: "theirs", At: run.AtEnd}).expect("Core 4 of 8 · L4")
 	if theirs.cardText() == card {
 		t.Fatal("the other recording opens at the user's own card, so the test shows nothing")
 	}

@@ -111,7 +111,7 @@ func useReleasedDataFolder(t *testing.T, release string) {
 
 func TestReleasedProgressResumesALessonOfTheCoreCourse(t *testing.T) {
 	useReleasedDataFolder(t, "2026-12-27")
-	p := openLesson(t, 80, 24, "L27", Options{}).expect("Lesson L27")
+	p := openLesson(t, 80, 24, "L27", Options{}).expect("Core 8 of 8 · L27 ·")
 	if got, want := p.session().Time.Cursor().ID(), "a7"; got != want {
 		t.Errorf("resumed at point %s, want %s", got, want)
 	}
@@ -124,7 +124,7 @@ func TestReleasedProgressResumesALessonOfTheCoreCourse(t *testing.T) {
 func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
 	useReleasedDataFolder(t, "2026-12-25")
 	p := start(t, 80, 24, Options{}).expect("> Continue  lesson 4 · 7 of 24", "Adopt from the highest ballot")
-	p.press("enter").expect("Lesson L4 · Adopt from the highest ballot")
+	p.press("enter").expect("Core 4 of 8 · L4 · Adopt from the highest ballot")
 	p.expect("What does P3 know now?", "✗ ", "Apple is chosen.", "You know that, but P3", "Apple may or may not be chosen.")
 	if got, want := p.session().Time.Cursor().ID(), "a18"; got != want {
 		t.Errorf("resumed at point %s, want %s", got, want)

@@ -68,7 +68,7 @@ func TestLessonInPanesFromAimToNextLesson(t *testing.T) {
 		t.Errorf("saved result = %+v, want 4 steps", d)
 	}
 	p.press("enter").expect("Why more than half?").answerWith("like the fruit").expect("Not quite", "A node has no preference")
-	p.answerQuestion(true).expect("solved", "that node votes only once", "Paxos Made Simple", "enter: lesson L2")
+	p.answerQuestion(true).expect("solved", "that node votes only once", "Paxos Made Simple", "enter: Core 2 of 8 · L2")
 	p.press("enter").expect("Three nodes, three fruits", "lesson L2", "Missed questions: 2. U asks")
 	p.press("U").expect("Does C1 know that pear is chosen?", "review, 1 more to come").answerCard(true).press("enter").expect("Why more than half?")
 	if missed := savedProgress(t).Missed; len(missed) != 1 {
@@ -186,7 +186,7 @@ func TestReopenedSolutionIsNotCountedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := start(t, 80, 24, Options{Open: s, Name: "mine", At: run.AtEnd})
-	p.expect("Reached in 4 steps", "N1 restarts").expectNot("enter: lesson L2")
+	p.expect("Reached in 4 steps", "N1 restarts").expectNot("enter: Core 2 of 8 · L2")
 	if len(savedProgress(t).Lessons) != 0 {
 		t.Errorf("saved progress = %+v, want no solved lesson", savedProgress(t))
 	}
@@ -221,7 +221,7 @@ func TestTrialAfterExercisePrecedesRecap(t *testing.T) {
 		t.Errorf("the search starts at step %d, want %d, where the exercise starts", found.At, began)
 	}
 	p.expect("w runs the model checker", "turn began?").press("right").expect("The lesson waits for you: w runs the model checker.")
-	p.pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "enter: lesson L4")
+	p.pressAndWait("w").expect("with every promise kept", "the summary, and the next lesson").press("right").expect("solved", "enter: Core 4 of 8 · L4")
 }
 
 func TestLessonSaysWhatItWaitsFor(t *testing.T) {

@@ -27,7 +27,7 @@ func TestListOpensSelectedScenario(t *testing.T) {
 }
 
 func TestListReturnsToTheTopicThatWasOpen(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true}).press("tab").expect("> Paxos").press("shift+tab", "shift+tab").expect("> Learn", "> L1")
+	p := start(t, 80, 24, Options{NoRecord: true}).press("tab").expect("> Paxos").press("shift+tab", "shift+tab").expect("> Learn", "> Core 1 of 8 · L1")
 	p.click("Source article").expect("Section 2: consistent hashing", "synod ring-tour")
 	p.press("enter").expect("step 0 of").press("q").expect("> Source article", "synod ring-tour")
 }
@@ -61,8 +61,8 @@ func TestListHomeSelectsFirstBeforeLectureStarts(t *testing.T) {
 func TestListShowsCourseProgress(t *testing.T) {
 	openLessonInPanes(t, 80, 24, "L1", Options{}).press(")").solveExercise("L1")
 	p := start(t, 120, 40, Options{}).expect("> Continue", "1 of 8 core lessons done").press("down", "down", "enter")
-	p.expect("> L1", "One voter is not enough ✓", "best run has 4 steps").press("enter").expect("Lesson L1 · One voter", "1 of ")
-	p.press("q").expect("> L1").press("ctrl+p").submit("open L2").expect("Lesson L2 · Three nodes, three fruits")
+	p.expect("> Core 1 of 8 · L1", "One voter is not enough ✓", "best run has 4 steps").press("enter").expect("Core 1 of 8 · L1 · One voter", "1 of ")
+	p.press("q").expect("> Core 1 of 8 · L1").press("ctrl+p").submit("open L2").expect("Core 2 of 8 · L2 · Three nodes, three fruits")
 }
 
 func TestListShowsOfferedScenesAndRecordings(t *testing.T) {

@@ -111,15 +111,15 @@ func (a *app) printCourse() error {
 		if role := tracks.CoreRoleAfter(l.ID); role != "" {
 			how += "; then Decide: " + role
 		}
-		rows[i] = []string{l.ID, l.Title(), how}
+		rows[i] = []string{tracks.Place(l.ID), l.ID, l.Title(), how}
 	}
 	var lines []string
 	for _, track := range tracks.All() {
-		inTrack := slices.DeleteFunc(slices.Clone(rows), func(row []string) bool { return !slices.Contains(track.Lessons, row[0]) })
+		inTrack := slices.DeleteFunc(slices.Clone(rows), func(row []string) bool { return !slices.Contains(track.Lessons, row[1]) })
 		lines = append(lines, fmt.Sprintf("%s: synod course %s", track.Title, track.Name))
 		lines = append(append(lines, a.formatTable(nil, inTrack)...), "")
 	}
-	lines = append(lines, fmt.Sprintf("%d of %d lessons done. Continue with synod course %s.", len(p.Lessons), len(all), nextLesson(p)))
+	lines = append(lines, fmt.Sprintf("%s. Continue with synod course %s.", tracks.DescribeProgress(p.Lessons), nextLesson(p)))
 	if missed, _ := ui.ReviewScenes(); len(missed) > 0 {
 		lines = append(lines, fmt.Sprintf("Missed questions: %d. synod course review asks them again.", len(missed)))
 	}

@@ -217,7 +217,7 @@ func TestAppURLTracksStep(t *testing.T) {
 // The app leads through a lesson card by card. The exercise is solved by number keys, and a reload
 // keeps its progress.
 func TestAppLessonSurvivesReload(t *testing.T) {
-	s := newAppPage(t).navigate("all.html#L1").waitForText("Lesson L1", "enter next")
+	s := newAppPage(t).navigate("all.html#L1").waitForText("Core 1 of 8 · L1", "enter next")
 	for range 40 {
 		s.pressKeys("Enter")
 		if strings.Contains(s.screenText(), "your turn") {
@@ -328,8 +328,8 @@ func TestAppWorksByTouch(t *testing.T) {
 // On a touch screen, the buttons below a lesson lead through it and on to the next.
 func TestAppLessonWorksByTouch(t *testing.T) {
 	r := newPhone(t)
-	r.navigate("all.html#L1").waitForText("Lesson L1")
-	for answer := 0; !strings.Contains(r.screenText(), "Lesson L2"); answer++ {
+	r.navigate("all.html#L1").waitForText("Core 1 of 8 · L1")
+	for answer := 0; strings.Contains(r.screenText(), "Core 1 of 8 · L1"); answer++ {
 		if answer > 60 {
 			t.Fatalf("the lesson does not end\n%s", r.screenText())
 		}

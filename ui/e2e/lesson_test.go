@@ -146,7 +146,7 @@ func TestLessonPageWorksByTouch(t *testing.T) {
 	for _, id := range []string{"L1", "L2", "L4", "L22"} {
 		r.waitForValue(`document.querySelectorAll("#lessons a[data-lesson]").length`, strconv.Itoa(len(presets.CourseCards())))
 		l, _ := presets.FindLesson(id)
-		r.tapText("Lesson " + id[1:] + ": " + l.Title())
+		r.tapText(id + " · " + l.Title())
 		r.waitForValue("location.pathname + location.hash", "/lesson/"+id+".html#1")
 		questions, turns := l.Questions(), 0
 		last := r.eval(`document.querySelector("#progress").max`)
@@ -207,7 +207,7 @@ func TestLessonPositionIsShared(t *testing.T) {
 	r := newPhone(t)
 	r.open("lesson/L4.html#2")
 	r.tapText("Terminal view")
-	r.waitForText("Lesson L4", "2 of ")
+	r.waitForText("Core 4 of 8 · L4", "2 of ")
 	r.tapText("Next")
 	r.waitForText("3 of ")
 	r.eval("history.back()")

@@ -43,9 +43,9 @@ func (b *builder) lessonFiles() []File {
 	return files
 }
 
-// lessonHeading returns "Lesson N: title".
+// lessonHeading returns a heading such as "Core 6 of 8 · L12 · N, R and W".
 func lessonHeading(l *presets.Lesson) string {
-	return "Lesson " + strings.TrimPrefix(l.ID, "L") + ": " + show.Clean(l.Title())
+	return tracks.Heading(l.ID, show.Clean(l.Title()))
 }
 
 func (b *builder) writeLessonIndex(out io.Writer) error {

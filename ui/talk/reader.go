@@ -43,7 +43,7 @@ func (r *repl) tryOpenLesson(s *script.Script, name, at string) bool {
 		reader.Seed, _ = store.Seed()
 	}
 
-	r.printf("Lesson %s: %s", lesson.ID, endSentence(lesson.Title()))
+	r.printf("Lesson %s: %s %s.", lesson.ID, endSentence(lesson.Title()), tracks.Place(lesson.ID))
 	if len(r.printed) == 0 {
 		r.printf("%s", msgHowLesson)
 		r.printed[nil] = true // a dummy entry, so that the instructions are printed only once

@@ -50,6 +50,28 @@ func first(match func(Track) bool) (Track, bool) {
 	return Track{}, false
 }
 
+// Place returns a lesson's position in its track, such as "Core 6 of 8", or "" if it is in none.
+func Place(lesson string) string {
+	t, ok := Of(lesson)
+	if !ok {
+		return ""
+	}
+	name := strings.ToUpper(t.Name[:1]) + t.Name[1:]
+	return fmt.Sprintf("%s %d of %d", name, slices.Index(t.Lessons, lesson)+1, len(t.Lessons))
+}
+
+// Label returns a lesson's place and ID, such as "Core 6 of 8 · L12". The place comes first, because the IDs of a
+// track have gaps. A lesson that is in no track has none.
+func Label(lesson string) string {
+	if place := Place(lesson); place != "" {
+		return place + " · " + lesson
+	}
+	return "Lesson " + lesson
+}
+
+// Heading returns a lesson's label and title, such as "Core 6 of 8 · L12 · N, R and W".
+func Heading(lesson, title string) string { return Label(lesson) + " · " + title }
+
 // After returns the lesson that follows the given one in its track, or "".
 func After(lesson string) string {
 	t, _ := Of(lesson)

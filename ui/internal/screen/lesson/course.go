@@ -173,7 +173,7 @@ func (c *Course) showReader(reader *run.Reader, status string, review *review) {
 // all of them on request.
 type review struct {
 	remaining  []catalog.Scene // after the current one
-	allLessons bool            // the list follows, instead of the next lesson
+	allLessons bool            // the list follows, instead of the lesson's last card
 }
 
 // ReviewAll asks every missed question again.

@@ -41,7 +41,7 @@ const (
 	noteMissed           = "You missed %s in this lesson. Press {on} to try again."
 	noteOptionalRolePlay = "%s starts a Decide exercise, in which you are the %s."
 	noteNextRound        = "Next: Decide, an exercise in which you are the %s."
-	noteNextLesson       = "Next: lesson %s, %s"
+	noteNextLesson       = "Next: %s"
 )
 
 // Screen is an open lesson. A Course creates it.
@@ -247,8 +247,7 @@ func (s *Screen) ContinueAfterEnd() tea.Cmd {
 }
 
 // continueReview asks the next missed question again. After the last one, a review of the whole course returns to
-// the list. The review of one lesson opens the next lesson, or returns to the last card if a role play comes first
-// or no lesson follows.
+// the list. The review of one lesson returns to its last card, which announces what follows.
 func (s *Screen) continueReview() tea.Cmd {
 	if len(s.review.remaining) > 0 {
 		return s.course.askAgain(s.review.remaining, s.review.allLessons)
@@ -259,13 +258,7 @@ func (s *Screen) continueReview() tea.Cmd {
 		s.host.ShowList(id)
 		return s.host.Notify(msgLastMissed)
 	}
-
-	next := lessonAfter(id)
-	if s.isRolePlayNext() || next == nil {
-		// The lesson's last card is shown again, because it announces the role play or the end of the track.
-		return s.course.returnFromReview(id)
-	}
-	return s.course.notifyError(s.course.Open(next.ID))
+	return s.course.returnFromReview(id)
 }
 
 func (s *Screen) goBack() tea.Cmd {

@@ -180,7 +180,7 @@ func (s *Screen) DescribeWhatFollows() string {
 		return fmt.Sprintf(noteNextRound, role)
 	}
 	if next := lessonAfter(id); next != nil {
-		return fmt.Sprintf(noteNextLesson, strings.TrimPrefix(next.ID, "L"), show.Clean(next.Title()))
+		return fmt.Sprintf(noteNextLesson, tracks.Heading(next.ID, show.Clean(next.Title())))
 	}
 	if slices.Contains(tracks.Core().Lessons, id) {
 		return s.expandKeys(msgCoreDone)

@@ -76,7 +76,7 @@ func (c *course) lessonTitle() string {
 	if head.Lesson.ID == "" {
 		return show.Clean(head.Title)
 	}
-	return show.Clean("Lesson " + head.Lesson.ID + " · " + head.Title)
+	return show.Clean(tracks.Heading(head.Lesson.ID, head.Title))
 }
 
 // showAim shows the lesson's aim and exercise, and the user's progress.
@@ -179,7 +179,7 @@ func (c *course) showRecap(text []string) tea.Cmd {
 	}
 	next := noteLastLesson
 	if scene := c.screen.playlist.At(c.nextLessonIndex()); scene != nil {
-		next = fmt.Sprintf(noteNextLesson, scene.LessonID(), widget.AsSentence(scene.Script.Head.Title))
+		next = fmt.Sprintf(noteNextLesson, tracks.Heading(scene.LessonID(), widget.AsSentence(scene.Script.Head.Title)))
 	}
 	return c.openPage(c.lessonTitle()+" · solved", append(text, next), map[string]keymap.Handler{"enter": c.openNextLesson, "next": c.openNextLesson, "reset": c.screen.restart})
 }

@@ -96,7 +96,7 @@ func lessonItem(l presets.Lesson, group string, progress store.Progress, protoco
 		topic:     lessonTopic,
 		group:     group,
 		name:      l.ID,
-		label:     l.ID,
+		label:     tracks.Label(l.ID) + " ·",
 		title:     title,
 		command:   "synod course " + l.ID,
 		isIndexed: true,
