@@ -1,0 +1,187 @@
+package network_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/presets"
+	"synod/ui/internal/picture/network"
+)
+
+// storePictures are the sizes of the picture in windows of 80×24, 100×30 and 120×35. The last has two: below the
+// history, and without it.
+var storePictures = [][2]int{{80, 17}, {100, 23}, {120, 17}, {120, 28}}
+
+// replicasHeader returns the header of a store whose nodes all have every key, with majority quorums.
+func replicasHeader(nodes int) string {
+	return fmt.Sprintf("protocol: quorum\nparams: {nodes: %d, n: %[1]d, r: %d, w: %[2]d}\n"+
+		"names: {dev1: A, dev2: B, dev3: C, dev4: D}\nmenu: {crashes: any, cuts: any, drops: any}", nodes, nodes/2+1)
+}
+
+// complete returns a client's request, followed by steps that deliver all the messages that it causes.
+func complete(call string) []string {
+	return append([]string{"call " + call}, slices.Repeat([]string{"deliver all"}, 4)...)
+}
+
+// playAll is play for several lists of lines.
+func playAll(t *testing.T, header string, lines ...[]string) *playedRun {
+	t.Helper()
+	return play(t, header, slices.Concat(lines...)...)
+}
+
+func hasReplicaCards(pic *network.Picture) bool { return cardOf(pic, "dev1").Frame != network.NoFrame }
+
+// playSplit returns a run in which a partition cuts off some hosts, and each client then starts a put. The coordinator
+// is the farthest replica that the client can reach, so that its link is long.
+func playSplit(t *testing.T, nodes int, side []string) *playedRun {
+	lines := []string{"partition " + strings.Join(side, " ")}
+	for i, client := range []string{"c1", "c2"} {
+		var reached []string
+		for node := 1; node <= nodes; node++ {
+			if name := fmt.Sprint("dev", node); slices.Contains(side, name) == slices.Contains(side, client) {
+				reached = append(reached, name)
+			}
+		}
+		if i == 0 {
+			slices.Reverse(reached)
+		}
+		if reached != nil {
+			lines = append(lines, "call "+client+" put lunch tea via "+reached[0], "deliver "+client+">"+reached[0])
+		}
+	}
+	return play(t, replicasHeader(nodes), lines...)
+}
+
+func TestNoWorkingLinkCrossesAnySplitOfAStore(t *testing.T) {
+	for nodes := 4; nodes <= 6; nodes++ {
+		hosts := append([]string{"dev1", "dev2", "dev3", "dev4", "dev5", "dev6"}[:nodes], "c1") // c2 is on the other side
+		for members := 1; members < 1<<len(hosts); members++ {
+			var side []string
+			for i, h := range hosts {
+				if members>>i&1 == 1 {
+					side = append(side, h)
+				}
+			}
+
+			r := playSplit(t, nodes, side)
+			for _, size := range storePictures {
+				for _, at := range r.points[1:] {
+					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])
+					problem := findCrossedWall(pic, at.World) + findOverlap(pic)
+					if pic.Walls == nil && listCutOff(pic) == nil {
+						problem += "the partition has neither a wall nor marks"
+					}
+					if problem != "" {
+						t.Fatalf("%d nodes, partition %v, step %d: %s:\n%s", nodes, side, at.Step, problem, paint(pic, false))
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestSplitWithAClientOnEachSideHasAStraightWall(t *testing.T) {
+	for nodes := 4; nodes <= 5; nodes++ {
+		for upper := 1; upper < nodes; upper++ {
+			r := playSplit(t, nodes, append([]string{"dev1", "dev2", "dev3", "dev4"}[:upper], "c1"))
+			unscripted := network.New(r.points[0].World)
+			for _, net := range []*network.Network{r.net, unscripted} {
+				for _, size := range append(storePictures, [2]int{80, 18}, [2]int{120, 19}, [2]int{120, 21}) {
+					pic := net.Layout(r.view(), size[0], size[1])
+					if len(pic.Walls) < 80 {
+						t.Fatalf("%d of %d nodes with c1: got no wall across the picture:\n%s", upper, nodes, paint(pic, false))
+					}
+
+					y := pic.Walls[0].Y
+					isBent := slices.ContainsFunc(pic.Walls, func(w network.Wall) bool { return w.Y != y })
+					if isBent || cardOf(pic, "c1").Y >= y || cardOf(pic, "c2").Y <= y {
+						t.Errorf("%d of %d nodes with c1: got no straight wall between the clients:\n%s", upper, nodes, paint(pic, false))
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestClientsStayOnTopWithoutAClientOnEachSide(t *testing.T) {
+	for _, fault := range []string{"crash dev4", "partition dev4 dev5"} {
+		r := play(t, replicasHeader(5), fault)
+		pic := r.net.Layout(r.view(), 80, 17)
+		if cardOf(pic, "c2").Y > cardOf(pic, "dev1").Y || listCutOff(pic) != nil {
+			t.Errorf("after %s: got c2 below the replicas, or marks in place of a wall:\n%s", fault, paint(pic, false))
+		}
+	}
+}
+
+func TestReplicaCardShowsWhatTheTriangleDoes(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"partition dev5"}, complete("c1 put lunch soup via dev1"),
+		[]string{"drop dev1>dev5", "heal", "crash dev4"})
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "dev2"), "lunch: soup [A:1 B:0 C:0 D:0", "write quorum")
+	wantText(t, linesOf(pic, "dev4"), "╳", "✗ down")
+	wantText(t, linesOf(pic, "dev5"), "empty", "behind")
+}
+
+func TestClientsHaveCardsAtTheLeftFromAHundredColumns(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"), complete("c1 put x 1 via dev1"))
+	for _, size := range [][2]int{{100, 23}, {120, 17}} {
+		pic := r.net.Layout(r.view(), size[0], size[1])
+		if c1 := cardOf(pic, "c1"); c1.Frame == network.NoFrame || c1.X+c1.W > cardOf(pic, "dev1").X {
+			t.Errorf("got no card for c1 at the left:\n%s", paint(pic, false))
+		}
+		wantText(t, paint(pic, false).String(), " put(x, 1) → ok", " x [1 0 0 0 0]", " lunch [1 0 0 0 0]")
+	}
+}
+
+func TestWallLeavesTheNoteOnItsCard(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"partition dev1 dev2 dev3 c1"}, complete("c1 put lunch soup via dev1"))
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "dev3"), "write quorum", "partition "+strings.Repeat("━", 50))
+}
+
+func TestOmittedKeysAreNamedOnce(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put cart eggs via dev1"), complete("c1 put dinner fig via dev1"),
+		complete("c1 put lunch soup via dev1"))
+	screen := r.rowsScreen()
+	if got := strings.Count(screen, "more key"); got != 1 || !strings.Contains(screen, "2 more keys: cart, dinner") {
+		t.Errorf("got\n%s\nwant \"2 more keys: cart, dinner\" once", screen)
+	}
+}
+
+func TestTableStaysWhereCardsWouldLoseAVersion(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch blueberry via dev1"}, complete("c2 put lunch strawberry via dev5"))
+	for _, size := range storePictures {
+		pic := r.net.Layout(r.view(), size[0], size[1])
+		if got, want := hasReplicaCards(pic), size[0] > 80; got != want {
+			t.Errorf("at %v: has cards = %v, want %v:\n%s", size, got, want, paint(pic, false))
+		}
+		wantText(t, linesOf(pic, "dev3"), "blueberry  [", "strawberry [", "0]", "1]")
+	}
+}
+
+func TestRunningStoreChangesToTheTableAtMostOnce(t *testing.T) {
+	p := presets.Protocols().Find("quorum")
+	cfg := play(t, replicasHeader(5)).last.World.System().Config()
+	for _, size := range storePictures {
+		c := startCluster(t, p, cfg)
+		hadCards := true
+		for second := range 120 {
+			switch second {
+			case 10:
+				c.inject("partition dev1 dev2 dev3 c1")
+			case 70:
+				c.inject("heal")
+			}
+			c.advance(time.Second)
+
+			pic := c.net.Layout(c.view(), size[0], size[1])
+			if hasReplicaCards(pic) && (!hadCards || findCutCard(pic) != "") {
+				t.Fatalf("at %v after %d s: the cards have returned, or cut a value:\n%s", size, second, paint(pic, false))
+			}
+			hadCards = hasReplicaCards(pic)
+		}
+	}
+}
