@@ -19,7 +19,7 @@ import (
 )
 
 // synodProcess returns a command that runs this test binary as synod, in a temporary directory.
-func synodProcess(t *testing.T, args ...string) *exec.Cmd {
+func synodProcess(t testing.TB, args ...string) *exec.Cmd {
 	t.Helper()
 	me, err := os.Executable()
 	if err != nil {
