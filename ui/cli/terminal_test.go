@@ -54,7 +54,7 @@ type pseudoTerminal struct {
 // startInTerminal runs a command line, which may start with environment variables, in a folder that has chinese.synod.
 func startInTerminal(t *testing.T, line ...string) *pseudoTerminal {
 	t.Helper()
-	env := strings.Fields("TERM=xterm-256color COLORTERM=truecolor LC_ALL=C.UTF-8 COLORFGBG= NO_COLOR= CLICOLOR= TMUX= RUNEWIDTH_EASTASIAN= SYNOD_ASCII= SYNOD_THEME=")
+	env := strings.Fields("TERM=xterm-256color COLORTERM=truecolor LC_ALL=C.UTF-8 COLORFGBG= NO_COLOR= CLICOLOR= TMUX= STY= RUNEWIDTH_EASTASIAN= SYNOD_ASCII= SYNOD_THEME=")
 	words := strings.Fields(strings.Join(line, " "))
 	for strings.Contains(words[0], "=") {
 		env, words = append(env, words[0]), words[1:]
@@ -229,12 +229,18 @@ func TestSilentTerminalIsPaintedUntilItAnswers(t *testing.T) {
 }
 
 func TestKnownBackgroundIsNotPainted(t *testing.T) {
-	for _, line := range []string{"COLORFGBG=0;15 open", "TERM=linux open", "NO_COLOR=1 open", "open --theme mono"} {
+	for _, line := range []string{"COLORFGBG=0;15 open", "TERM=linux open", "STY=1.pts-0 open", "NO_COLOR=1 open", "open --theme mono"} {
 		p := startInTerminal(t, backgroundTimeoutVariable+"=1ns", line, "chinese.synod@1")
 		p.redraw()
 		if frame := p.redraw(); strings.Contains(frame, paintedCell) || strings.Contains(frame, ";40m") {
 			t.Errorf("%s: got a painted frame: %q", line, frame)
 		}
+	}
+}
+
+func TestBackgroundIsPaintedForAThemeOrAnUnnumberedColour(t *testing.T) {
+	for _, line := range []string{"COLORFGBG=default;default open", "COLORFGBG=0;default open", "STY=1.pts-0 open --theme dark"} {
+		startInTerminal(t, line, "chinese.synod@1").waitUntilPainted(true)
 	}
 }
 

@@ -28,15 +28,28 @@ func HasLegacyCharset() bool {
 // IsLinuxConsole reports whether the terminal is the Linux console, whose fonts draw ★, ✓, ◉ and □ alike.
 func IsLinuxConsole() bool { return os.Getenv("TERM") == "linux" }
 
-// ImpliesBackground reports whether the background is known without asking the terminal.
-func ImpliesBackground() bool { return os.Getenv("COLORFGBG") != "" || IsLinuxConsole() }
+// KeepsOwnBackground reports whether to leave the background unpainted even if the terminal does not report it. Either
+// the environment tells its colour, or the terminal is GNU screen, which shows a painted background only in patches,
+// because it erases cells without their colour.
+func KeepsOwnBackground() bool {
+	_, isKnown := declaredBackground()
+	isGNUScreen := os.Getenv("STY") != ""
 
-// HasLightBackground reports whether COLORFGBG names a light background. Its last field is the background's number
-// among the 16 ANSI colours, as in "0;15".
+	return isKnown || IsLinuxConsole() || isGNUScreen
+}
+
+// HasLightBackground reports whether COLORFGBG names a light background.
 func HasLightBackground() bool {
 	const white, darkGrey, brightWhite = 7, 8, 15
 
+	background, isKnown := declaredBackground()
+	return isKnown && background >= white && background <= brightWhite && background != darkGrey
+}
+
+// declaredBackground returns the last field of COLORFGBG, which is the background's number among the ANSI colours, as
+// in "0;15". A terminal whose background is none of them writes "default".
+func declaredBackground() (colour int, isKnown bool) {
 	colours := os.Getenv("COLORFGBG")
-	background, err := strconv.Atoi(colours[strings.LastIndex(colours, ";")+1:])
-	return err == nil && background >= white && background <= brightWhite && background != darkGrey
+	colour, err := strconv.Atoi(colours[strings.LastIndex(colours, ";")+1:])
+	return colour, err == nil
 }
