@@ -69,9 +69,7 @@ func (a *app) startLecture(f *liveFlags) (l *ui.Lecture, end func(), err error) 
 	if err != nil {
 		return nil, end, usageError{err}
 	}
-	if !site.Ready() {
-		a.printIfTerminal("Building the web app for the audience. The first build takes a minute or more …")
-	}
+	a.announceWebBuild()
 	files, err := lectureSiteFiles()
 	if err != nil {
 		at.Close()
