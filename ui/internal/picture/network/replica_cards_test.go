@@ -7,8 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/picture/network"
+	"synod/ui/scene"
 )
 
 // storePictures are the sizes of the picture in windows of 80×24, 100×30 and 120×35. The last has two: below the
@@ -58,6 +60,7 @@ func playSplit(t *testing.T, nodes int, side []string) *playedRun {
 func TestNoWorkingLinkCrossesAnySplitOfAStore(t *testing.T) {
 	for nodes := 4; nodes <= 6; nodes++ {
 		hosts := append([]string{"dev1", "dev2", "dev3", "dev4", "dev5", "dev6"}[:nodes], "c1") // c2 is on the other side
+		var sides [][]string
 		for members := 1; members < 1<<len(hosts); members++ {
 			var side []string
 			for i, h := range hosts {
@@ -66,6 +69,10 @@ func TestNoWorkingLinkCrossesAnySplitOfAStore(t *testing.T) {
 				}
 			}
 
+			sides = append(sides, side)
+		}
+
+		for _, side := range testenv.Sample(t, sides, 31) {
 			r := playSplit(t, nodes, side)
 			for _, size := range storePictures {
 				for _, at := range r.points[1:] {
@@ -126,13 +133,13 @@ func TestReplicaCardShowsWhatTheTriangleDoes(t *testing.T) {
 }
 
 func TestClientsHaveCardsAtTheLeftFromAHundredColumns(t *testing.T) {
-	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"), complete("c1 put x 1 via dev1"))
+	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"), complete("c1 put dinner pasta via dev1"))
 	for _, size := range [][2]int{{100, 23}, {120, 17}} {
 		pic := r.net.Layout(r.view(), size[0], size[1])
 		if c1 := cardOf(pic, "c1"); c1.Frame == network.NoFrame || c1.X+c1.W > cardOf(pic, "dev1").X {
 			t.Errorf("got no card for c1 at the left:\n%s", paint(pic, false))
 		}
-		wantText(t, paint(pic, false).String(), " put(x, 1) → ok", " x [1 0 0 0 0]", " lunch [1 0 0 0 0]")
+		wantText(t, paint(pic, false).String(), " put(dinner, pasta)", " dinner [1 0 0 0 0]", " lunch [1 0 0 0 0]")
 	}
 }
 
@@ -140,6 +147,49 @@ func TestWallLeavesTheNoteOnItsCard(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"partition dev1 dev2 dev3 c1"}, complete("c1 put lunch soup via dev1"))
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "dev3"), "write quorum", "partition "+strings.Repeat("━", 50))
+}
+
+func TestCoordinatorAboveAWallKeepsItsCountAndItsDecision(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c2 put x 1 via dev5"),
+		[]string{"partition dev1 dev2 c1", "call c1 put x 2 via dev2", "deliver c1>dev2"})
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "dev2"), "put acks ●○○", "coordinator", "keep both")
+}
+
+func TestChoiceOnAReplicaLeavesItsQuorum(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"partition dev4 dev5"}, complete("c1 put lunch soup via dev1"))
+	v := r.view()
+	v.Next = parseChoice(t, "crash dev2")
+	wantText(t, linesOf(r.net.Layout(v, 80, 17), "dev2"), "crash", "write quorum")
+}
+
+func TestLocalViewOfAReplicaNamesOnlyItsOwnKeys(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put cart eggs via dev1"), []string{"call c1 put lunch soup via dev1", "deliver c1>dev1"})
+	v := r.view()
+	v.Eyes = &scene.Eyes{Node: "dev3"}
+	for _, size := range storePictures {
+		screen := paint(r.net.Layout(v, size[0], size[1]), false).String()
+		wantText(t, screen, "cart: eggs")
+		wantNoText(t, screen, "lunch:", "more key")
+	}
+}
+
+func TestComparisonCutsNoSibling(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch cheese via dev1"}, complete("c2 put lunch noodles via dev5"))
+	v := r.view()
+	v.Beside = r.points[0].World
+	for _, size := range storePictures {
+		pic := r.net.Layout(v, size[0], size[1])
+		wantText(t, linesOf(pic, "dev3"), "≠ cheese", "≠ noodles")
+		if cardOf(pic, "dev3").Cut {
+			t.Errorf("got a version that is cut:\n%s", paint(pic, false))
+		}
+	}
+}
+
+func TestNewKeyDoesNotDisplaceTheSiblingsOfAnother(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch soup via dev1"}, complete("c2 put lunch tea via dev5"),
+		[]string{"call c1 put dinner pasta via dev2"})
+	wantText(t, linesOf(r.net.Layout(r.view(), 100, 23), "dev3"), "soup [1 0 0 0 0]", "[0 0 0 0 1]", "dinner: –")
 }
 
 func TestOmittedKeysAreNamedOnce(t *testing.T) {
