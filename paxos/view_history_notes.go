@@ -65,7 +65,7 @@ func (t *ballotTable) notes() []chart.Forms {
 	case len(t.decided) > 1:
 		argument = append(t.noteMiss(t.decided[0], t.decided[1]), argument...)
 	}
-	return slices.Concat(t.noteDeviation(), t.noteLapses(), argument, t.noteOtherLosses())
+	return slices.Concat(t.noteDeviation(), t.noteLapses(), t.noteScatteredVotes(), argument, t.noteOtherLosses())
 }
 
 // noteLapses names the highest vote, or else promise, that each acceptor has lost.
@@ -84,6 +84,35 @@ func (t *ballotTable) noteLapses() (notes []chart.Forms) {
 			event = " crashed and forgot " + lost + "."
 		}
 		notes = append(notes, chart.Forms{chart.Say(chart.Plain, t.name(id)+event)})
+	}
+	return notes
+}
+
+// noteScatteredVotes explains each value that a node has learned by adding up the votes of several ballots.
+func (t *ballotTable) noteScatteredVotes() (notes []chart.Forms) {
+	if t.c.countPerBallot || t.Violations == nil {
+		return nil
+	}
+
+	var values []string
+	for f := range t.w.Facts().Of(factLearnt) {
+		isChosen := slices.ContainsFunc(t.decided, func(a *attempt) bool { return a.value == f.Value })
+		if !isChosen && !slices.Contains(values, f.Value) {
+			values = append(values, f.Value)
+		}
+	}
+
+	for _, value := range slices.Backward(values) { // in the order of time
+		var ballots []string
+		for _, a := range t.attempts {
+			if voters := a.voters(); a.value == value && voters != 0 {
+				ballots = append(ballots, t.ballotName(a.ballot)+" "+t.formatSet(voters))
+			}
+		}
+		if len(ballots) > 1 {
+			cause := "The votes for " + value + " are from different ballots"
+			notes = append(notes, plainNote(cause+": "+prose.List(ballots)+".", cause+".")...)
+		}
 	}
 	return notes
 }
@@ -118,6 +147,11 @@ func (t *ballotTable) noteReports() []chart.Forms {
 	}
 	if a.value != reports[0].Value {
 		return []chart.Forms{{chart.Say(chart.Plain, "Reported: "+order+".").And(chart.Bad, t.name(a.proposer)+" takes "+a.value+" instead.")}}
+	}
+
+	// A correct adoption can show how a second value came to be chosen. Beside any other violation, it would seem to be the cause.
+	if t.Violations != nil && len(t.decided) < 2 {
+		return nil
 	}
 	return []chart.Forms{{chart.Say(chart.Plain, "The highest reported ballot wins:").And(chart.Lit, order+".")}}
 }

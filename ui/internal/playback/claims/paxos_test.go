@@ -83,6 +83,9 @@ func (m *paxosModel) check(f *frame) {
 
 var paxosTransit = strings.NewReplacer("was down", "lost", "sent to", "down")
 
+// paxosProposal matches the heading of a ballot in Phase 2, whose last lane has the votes.
+var paxosProposal = regexp.MustCompile(`^(proposes|adopts) `)
+
 // checkColumn compares the cells of a ballot with its messages.
 func (m *paxosModel) checkColumn(f *frame, column chart.Column) {
 	form, b := column.Forms[0], column.Key
@@ -90,12 +93,13 @@ func (m *paxosModel) checkColumn(f *frame, column chart.Column) {
 	if isMarked := strings.Contains(fmt.Sprint(form.Head), "crashed"); isMarked || isUnique {
 		f.check("the proposer crashed", isMarked == m.crashedIn[b], "%s is marked = %v", b, isMarked)
 	}
-	for _, lane := range form.Lanes {
+	for i, lane := range form.Lanes {
 		kinds := [2]string{"prepare", "promise"}
-		if foot := lane.Foot.String(); strings.Contains(foot, "chosen") {
+		hasProposal := len(form.Head) > 1 && paxosProposal.MatchString(form.Head[1].String())
+		if foot := lane.Foot.String(); hasProposal && i == len(form.Lanes)-1 {
 			kinds = [2]string{"accept", "accepted"}
 			value := strings.Fields(form.Head[1].String())[1]
-			f.check("chosen", (foot != "not chosen") == (m.chosenBy[paxosVote(b, value)] != 0), "%s: %s", b, foot)
+			f.check("chosen", strings.Contains(foot, "chosen") == (m.chosenBy[paxosVote(b, value)] != 0), "%s: %s", b, foot)
 		}
 		for k, cell := range lane.Cells {
 			id, text := string(m.acceptors[k]), paxosTransit.Replace(cell.Text.String())
