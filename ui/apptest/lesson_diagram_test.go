@@ -16,7 +16,7 @@ func TestLessonDiagramShowsTheBrokenTimestamps(t *testing.T) {
 
 func TestLessonHistoryMarksTheStaleReadAndShowsTheCopies(t *testing.T) {
 	p := openCard(t, "L22", "What if a process simply").runToVerdict()
-	p.expect("|-R(x)0-| ✗", "primary S", "[   x=1   ][  all 0  ][  all 0  ][   x=1   ]", "P2's read x → 0")
+	p.expect("|-R(x)0-| ✗", "primary S", "[   x=1   ][  all 0  ][  all 0  ][   x=1   ]", "P2's read x returned 0")
 	p.expectNot("|-W(x)1-| ✗", "P2.1", "tried:")
 	openCard(t, "L22", "Both registers start at 0").expectNot("copy")
 }
