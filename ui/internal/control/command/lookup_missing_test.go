@@ -1,0 +1,34 @@
+package command_test
+
+import (
+	"strings"
+	"testing"
+
+	"synod/ui/internal/control/command"
+)
+
+func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
+	const lacks = "refused this protocol's glossary has no entry for "
+	for _, c := range [][3]string{
+		{"raft", "what is a heartbeat", lacks + "'heartbeat'; "},
+		{"S1", "What is a conflict?", lacks + "'conflict'; "},
+		{"P1", "what are merkle forests ?", lacks + "'merkle forests'; "},
+		{"P1", "define zebra", lacks + "'zebra'; "},
+
+		// The glossary of a run also has its rules and invariants.
+		{"P1", "what is check-promise", "defines "},
+		{"P1", "what is validity", "defines validity"},
+
+		// These ask about the run, or about several terms.
+		{"P1", "what is this", "refused questions are not understood"},
+		{"P1", "what is going on", "refused questions are not understood"},
+		{"P1", "what is A1 doing", "refused questions are not understood"},
+		{"P1", "what are ballots and zebras", "refused questions are not understood"},
+	} {
+		for _, e := range []command.Entrance{command.Screen, command.Plain} {
+			if got, _ := enter(openState(t, c[0]), c[1], e); !strings.HasPrefix(got, c[2]) {
+				t.Errorf("%s in entrance %d: got %q, want %q", c[1], e, got, c[2])
+			}
+		}
+	}
+}
