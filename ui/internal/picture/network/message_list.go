@@ -29,9 +29,9 @@ func (ml *messageLayer) hasListLabel(d *messageDraft) bool {
 	})
 }
 
-// isEssential reports whether the text below the picture is about a message.
+// isEssential reports whether a message must be seen: the text below the picture is about it, or it outlives its sender.
 func (ml *messageLayer) isEssential(d *messageDraft) bool {
-	return d.tier == nextTier || d.tier == freshTier || ml.isNarratedNext(d.Envelope)
+	return d.tier == nextTier || d.tier == freshTier || ml.isNarratedNext(d.Envelope) || ml.outlivesSender(&d.message)
 }
 
 // placeList gives lead and the other messages on its link one label, and reports whether it did. It leaves out the least
