@@ -96,7 +96,9 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 			{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}})
 	ring := wordRun{"ring", "protocol: quorum\nparams: nodes=5 n=3\n", siblingSteps, storeNames + "  dev4: D\n  dev5: E\n"}
 
-	for _, r := range testenv.Pick([]wordRun{ring}, append(slices.Clone(wordRuns), ring)) {
+	// A log keeps its side pane, even if that cuts a word.
+	runs := slices.DeleteFunc(append(slices.Clone(wordRuns), ring), func(r wordRun) bool { return r.name == "log" })
+	for _, r := range testenv.Pick([]wordRun{ring}, runs) {
 		lines := r.listSteps(t)
 		for _, v := range vocabularies {
 			v.lunch = defaultWords.lunch

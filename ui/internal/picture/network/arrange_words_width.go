@@ -4,10 +4,9 @@ package network
 // window take only columns that cost no letters.
 
 // WholeWordsWidth returns about the width from which a picture keeps the run's long values whole, or 0 if it has none.
+// It is 0 for logs too, because a log can grow to fill any width.
 func (n *Network) WholeWordsWidth() int {
 	switch {
-	case n.hasLogs():
-		return n.wholeLogsWidth()
 	case n.wordRoom.value == 0 || (n.peers != nil && !n.hasLongValue()):
 		return 0
 	case n.wordRoom.width == 0:
@@ -39,15 +38,6 @@ func (n *Network) wholeColumnsWidth() (width int) {
 		}
 	}
 	return width
-}
-
-// wholeLogsWidth returns the width of the widest rows if an entry may have to be shortened, because a log can grow to
-// fill any width. Other entries, and their labels, are whole in the narrowest picture.
-func (n *Network) wholeLogsWidth() int {
-	if n.wordRoom.call <= maxEntryWidth {
-		return 0
-	}
-	return maxGutter + maxRowWidth + n.extras.railWidth
 }
 
 // wholeTableWidth returns the least width at which rows of peers keep every long value whole, or else gain no more.
