@@ -38,7 +38,7 @@ func findPassedCut(pic *network.Picture, v *network.View) string {
 		case !isCut && strings.Contains(text, "✂"):
 			return fmt.Sprintf("%q is on a working link", text)
 		case !isCut, v.Running && !c.Labelled: // a dot moves up to the cut
-		case !strings.Contains(text, "✂") || slices.ContainsFunc(c.Line, isBright):
+		case !strings.ContainsAny(text, "✂‖") || slices.ContainsFunc(c.Line, isBright):
 			return fmt.Sprintf("%q is on a cut link, but is bright or has no scissors", text)
 		case c.Labelled && !strings.Contains(text, "cut off") && !isBeforeCut(pic, c):
 			return fmt.Sprintf("%q is beyond the cut, and does not say so", text)
@@ -140,7 +140,7 @@ func TestMessageOnACutLinkNeverSeemsToGetThrough(t *testing.T) {
 			t.Run(protocol+"/"+size, func(t *testing.T) {
 				start := startSizedCluster(t, protocol, size)
 				faults := listCuts(start.line.Cursor().World.System().HostNames())
-				for i, fault := range testenv.Sample(t, faults, 7) {
+				for i, fault := range testenv.Sample(t, faults, 13) {
 					c := startSizedCluster(t, protocol, size)
 					c.net = start.net // its arrangements are cached
 					c.advance(time.Duration(2+i%9) * 1100 * time.Millisecond)

@@ -148,7 +148,7 @@ func runThroughFaults(t *testing.T, p *engine.Protocol, cfg engine.Config) {
 			defect := cmp.Or(findDefect(pic, v.At.World), findMovedCard(first[i], pic), findCutCard(pic))
 			defect = cmp.Or(defect, findBrokenRule(pic, v), findMisplacedLabel(pic), findLostPayload(pic, v.At.World), seen[i].findChangedNotation(pic))
 			if v.Running {
-				defect = cmp.Or(defect, seen[i].findChangedLabel(pic))
+				defect = cmp.Or(defect, seen[i].findChangedLabel(pic, v.At.World))
 			}
 			if !slices.EqualFunc(pic.Cards, first[i].Cards, func(a, b network.Card) bool { return a.H == b.H }) {
 				defect = "a card changed its height"
