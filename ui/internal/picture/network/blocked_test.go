@@ -202,3 +202,15 @@ func TestBlockedRequestStaysBesideItsClient(t *testing.T) {
 	wantText(t, linesOf(pic, "c1"), "✂", "append fig to S5")
 	wantNoText(t, linesOf(pic, "S5"), "fig")
 }
+
+func TestBlockedLabelIsNotOnAWorkingLink(t *testing.T) {
+	const header = "protocol: quorum\nparams: nodes=5 n=5 r=3 w=3"
+	r := play(t, header, "partition dev1 dev2 c1", "call c1 put x 1 via dev1", "deliver c1>dev1")
+	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
+	wantText(t, screen, "arrived", "✂")
+	for line := range strings.Lines(screen) {
+		if strings.Contains(line, "arrived") {
+			wantNoText(t, line, "✂")
+		}
+	}
+}
