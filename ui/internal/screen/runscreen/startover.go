@@ -46,14 +46,14 @@ func (s *Screen) restart() tea.Cmd {
 // restartCluster replaces a free-running cluster with a new one. If the user's last proposal came too late to be
 // chosen, the new cluster gets that proposal first.
 func (s *Screen) restartCluster() tea.Cmd {
-	lateProposal := s.run.LateProposal
+	old := s.run
 	if problem := s.setup.replaceCluster(s.run.Source); problem != "" {
 		return s.keepPlaying(problem)
 	}
 
 	status := ""
-	if lateProposal != nil {
-		status = proposeFirst(s.run, *lateProposal)
+	if old.LateProposal != nil {
+		status = proposeFirst(s.run, old)
 	}
 	return s.keepPlaying(cmp.Or(status, msgRestarted))
 }
