@@ -10,6 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/engine"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
@@ -29,7 +30,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
 		protocols = append(protocols, system.Name)
 	}
-	protocols = append(protocols, "quorum opening=conflict")
+	protocols = append(protocols, "quorum opening=conflict", "quorum nodes=5 n=5 r=3 w=3", "paxos"+unseeded)
 	for i, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -107,9 +108,16 @@ var (
 		"call c1 put lunch blackcurrant", "call P1 propose uncharacteristically"}
 )
 
+// unseeded follows a protocol whose cluster starts as it does without --seed, which may give it an opening.
+const unseeded = " without a seed"
+
 func newMonkey(t *testing.T, protocol string, seed uint64) *monkey {
+	protocol, isUnseeded := strings.CutSuffix(protocol, unseeded)
 	random := rand.New(rand.NewPCG(seed, 3))
 	o := clusterOptions(t, protocol, Options{Motion: random.IntN(4) == 0, ASCII: random.IntN(6) == 0, Play: &ui.Simulation{Seed: seed + 1, Clients: true}})
+	if isUnseeded {
+		o.Open = playbook.WithOpening(o.Open, presets.Protocols())
+	}
 	t.Setenv("TMUX", "") // or copying would fill its buffer
 	m := &monkey{startWithHolds(t, 76+random.IntN(60), 20+random.IntN(25), o), random}
 	return m
@@ -151,7 +159,7 @@ func (m *monkey) actBy(do func()) {
 
 func (m *monkey) doAnything() {
 	x, y := m.random.IntN(m.width()), m.random.IntN(m.height())
-	switch n := m.random.IntN(40); {
+	switch n := m.random.IntN(43); {
 	case n < 1:
 		m.resize(48+m.random.IntN(100), 14+m.random.IntN(32))
 	case n < 4:
@@ -186,7 +194,44 @@ func (m *monkey) doAnything() {
 		}
 	case n < 25:
 		m.press("down", m.pick([]string{"1", "2", "3", "9"}))
+	case n < 26:
+		m.typeInRun(m.makePartition)
+	case n < 28:
+		m.typeInRun(m.makeRequest)
+		if m.random.IntN(2) == 0 && m.session() != nil {
+			m.press("backspace")
+		}
 	default:
 		m.press(m.pick(monkeyKeys))
 	}
+}
+
+// typeInRun closes what is open, and enters a line unless that has left the run.
+func (m *monkey) typeInRun(makeLine func() string) {
+	if m.press("esc", "esc").m.app.Front() == m.m.app.RunScreen {
+		m.runCommands(makeLine())
+	}
+}
+
+// makePartition returns a partition that splits the servers in two, and names no other host.
+func (m *monkey) makePartition() string {
+	sys := m.world().System()
+	var servers []string
+	for _, n := range sys.Nodes() {
+		if sys.Role(n.ID).Hub {
+			servers = append(servers, sys.Protocol().NodeName(engine.NodeID(n.Host)))
+		}
+	}
+	m.random.Shuffle(len(servers), func(i, j int) { servers[i], servers[j] = servers[j], servers[i] })
+	return "partition " + strings.Join(slices.Insert(servers, (len(servers)+1)/2, "|"), " ")
+}
+
+// makeRequest returns a possible request that names no server, with or without "call".
+func (m *monkey) makeRequest() string {
+	requests := m.session().Requests()
+	if len(requests) == 0 {
+		return "undo"
+	}
+	call, _ := requests[m.random.IntN(len(requests))].Choice.SplitVia()
+	return strings.TrimPrefix(call.Line(), m.pick([]string{"", "call "}))
 }
