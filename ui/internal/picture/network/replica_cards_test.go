@@ -123,6 +123,21 @@ func TestClientsStayOnTopWithoutAClientOnEachSide(t *testing.T) {
 	}
 }
 
+func TestTableHasAWallBetweenTheClients(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch blueberry via dev1"}, complete("c2 put lunch strawberry via dev5"),
+		[]string{"partition dev1 dev2 dev3 c1"})
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "dev3"), "blueberry  [", "strawberry [", " partition ━━")
+	wantText(t, linesOf(pic, "dev5"), "blueberry  [", "strawberry [")
+}
+
+func TestClientStaysOnTopIfNoWallFits(t *testing.T) {
+	r := play(t, replicasHeader(6), "partition dev1 dev2 dev3 c1")
+	if pic := r.net.Layout(r.view(), 80, 17); pic.Walls == nil && cardOf(pic, "c2").Y > cardOf(pic, "dev1").Y {
+		t.Errorf("got c2 below the replicas without a wall:\n%s", paint(pic, false))
+	}
+}
+
 func TestReplicaCardShowsWhatTheTriangleDoes(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"partition dev5"}, complete("c1 put lunch soup via dev1"),
 		[]string{"drop dev1>dev5", "heal", "crash dev4"})
