@@ -42,6 +42,7 @@ func TestCaptionCatalogue(t *testing.T) {
 		tr.play(t, c.addFrame)
 	}
 	watchOpening(t, *catalogueSeed, c.addFrame)
+	watchPaxosOpening(t, c.addFrame)
 
 	var shapes strings.Builder
 	for _, shape := range slices.Sorted(maps.Keys(c.shapes)) {
