@@ -293,7 +293,11 @@ func (wc *whatContent) fillStep(v *View, w int) {
 	// The sentence normally names only the main action, and the reason names the others. An author's narration may
 	// leave no room for the reason, so the sentence must then name every action.
 	allActions := isFullPane && len(wc.blocks[narrationBlock].lines) > 0
-	t := v.captionText(allActions)
+	wc.fillCaption(v, v.captionText(allActions), w)
+}
+
+// fillCaption is fillStep for a given caption.
+func (wc *whatContent) fillCaption(v *View, t caption, w int) {
 	wc.blocks[stepBlock].lines = v.formatHeadline(t).wrap(w)
 	wc.blocks[outcomeBlock].lines = v.outcomeLines(&t.stepText, w)
 	if !v.showsReasons() {
@@ -306,7 +310,7 @@ func (wc *whatContent) fillStep(v *View, w int) {
 	}
 	wc.reason = t.rankedReason()
 	wc.blocks[reasonBlock].lines = v.reasonLines(t.Why, w)
-	if isFullPane {
+	if !v.isShortCaption() {
 		wc.cite = t.Cite()
 	}
 }
