@@ -107,7 +107,7 @@ func (a *app) currentAddress() string {
 	if a.lesson != nil && a.lesson.Reader().Found() {
 		return r.Name // the steps of a found run are not in the script
 	}
-	p, name := r.Left(), cmp.Or(r.Link, r.Name)
+	p, name := r.Left(), cmp.Or(r.Link, a.nameToReopen(r))
 	switch {
 	case p.Parent == nil:
 		return name
@@ -115,6 +115,14 @@ func (a *app) currentAddress() string {
 		return name + "@" + strconv.Itoa(p.Step)
 	}
 	return name + "@" + p.ID()
+}
+
+// nameToReopen returns the name by which openAddress finds r again, together with its lecture if it is part of one.
+func (a *app) nameToReopen(r *runview.Run) string {
+	if scene := a.runScreen.CurrentScene(); scene != nil && scene.Name == r.Name {
+		return cmp.Or(scene.Address, r.Name)
+	}
+	return r.Name
 }
 
 // shareableURL returns a URL that shows others the current step. A short URL is enough if the user is following a
@@ -202,7 +210,7 @@ func (a *app) resumeToken() string {
 	if _, isRound := a.front.(*rolescreen.Screen); r == nil || r.Record.Path() == "" || isRound { // its address starts a new round
 		return ""
 	}
-	return r.Time.Cursor().ID() + " " + r.Name + " " + r.Record.Path()
+	return r.Time.Cursor().ID() + " " + a.nameToReopen(r) + " " + r.Record.Path()
 }
 
 // resumeSession implements Model.Resume.

@@ -53,7 +53,7 @@ func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 		"a cluster": func(t *testing.T) *program {
 			return start(t, 80, 24, clusterOptions(t, "paxos", Options{Layout: "presenter", Motion: true})).press("space")
 		},
-		"a what-if": func(t *testing.T) *program { return startBuiltInLecture(t, true).repeat(3, "pgdown").press("x", "1") },
+		"a what-if": func(t *testing.T) *program { return startBuiltInLecture(t, true).repeat(9, "pgdown").press("x", "1") },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, most := begin(t), 0
@@ -87,7 +87,7 @@ func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
 
 func TestMotionTellsTheRequestAndNoOldCaption(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := startBuiltInLecture(t, true).repeat(4, "pgdown").wait(3 * time.Second).expect("Predict:")
+		p := startBuiltInLecture(t, true).repeat(10, "pgdown").wait(3 * time.Second).expect("Predict:")
 		p.press("pgdown").wait(stillFrame).expectNot("starts ballot", "must propose")
 
 		p.pressUntil("pgdown", "Next: c1 asks A").press("pgdown").wait(stillFrame).expect("c1 asks A to set lunch").expectNot("Next:")
@@ -95,7 +95,7 @@ func TestMotionTellsTheRequestAndNoOldCaption(t *testing.T) {
 }
 
 func TestWhatIfStopsAtTheReasonForItsOutcome(t *testing.T) {
-	p := startBuiltInLecture(t, false).repeat(3, "pgdown").press("x", "1")
+	p := startBuiltInLecture(t, false).repeat(9, "pgdown").press("x", "1")
 	p.pressUntil("pgdown", "P2 must propose pear").expect("what-if").pressUntil("pgdown", "pear is chosen")
 }
 

@@ -69,8 +69,8 @@ func findScript(name, dir string) runname.Target {
 		return t
 	}
 
-	if lecture, ok := catalog.FindDemonstration(name, presets.Protocols()); ok {
-		s := lecture.Current().Script
+	if scene, ok := catalog.FindScene(name, presets.Protocols()); ok {
+		s := scene.Script
 		t = runname.Target{Kind: runname.Scenario, Name: name, Preset: presets.Preset{Name: name, Source: []byte(s.Print()), Script: s}}
 	}
 	return t

@@ -231,7 +231,8 @@ func TestAppLessonSurvivesReload(t *testing.T) {
 }
 
 func TestAppPresentsALectureAcrossAReload(t *testing.T) {
-	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("PageDown").waitForText("A late proposal")
+	s := newAppPage(t).navigate("all.html").waitForText("> Play").pressKeys("PageDown").waitForText("One round of Paxos")
+	s.pressKeys("PageDown", "PageDown", "PageDown", "PageDown", "PageDown", "PageDown").waitForText("A late proposal")
 	s.pressKeys("PageDown", "PageDown", "PageDown").waitForText("Predict").reload().waitForText("Predict")
 	s.pressKeys("PageDown", "PageDown", "PageDown").waitForText("without adoption", "Agreement violated")
 	s.checkClean()
