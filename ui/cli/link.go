@@ -69,6 +69,7 @@ func (a *app) exportLink(arg string, e *exportFlags) error {
 	if err != nil {
 		return err
 	}
+	a.announceLongRun(name, s)
 	r, err := playToShow(s)
 	if err != nil {
 		return err
