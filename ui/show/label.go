@@ -103,6 +103,7 @@ func OnScreen(sys *engine.System, text string) string {
 // why identifies the rule, the node that applied it in step s, and the arguments.
 func Fill(s *engine.Step, why engine.Why, template string) string {
 	sys := s.From.System()
+	why = outlook.Revise(s, why)
 	why.Node = engine.NodeID(OnScreen(sys, string(why.Node)))
 
 	// If the rule declares the types of its arguments, Narrate can format each by its type. A value that is spelled
