@@ -28,7 +28,7 @@ func TestStartScreenLeadsEverywhere(t *testing.T) {
 		p.click("Replay").expect("No run is recorded yet").press("esc").expect("> Play")
 	}
 	p := startScreen(t, 80, 24, Options{}).press("down", "enter").expect("Core 1 of 8 · L1 · One voter is not enough")
-	p.press("enter", "enter", "q").expect("> Continue  lesson 1 · 3 of ", "0 of 8 core lessons done").press("enter").expect("3 of ")
+	p.press("enter", "enter", "q").expect("> Continue  Core 1 of 8 · L1 · card 3 of ", "0 of 8 core lessons done").press("enter").expect("3 of ")
 }
 
 func TestAcceptorIsKilledInFourKeys(t *testing.T) {
