@@ -227,6 +227,12 @@ func TestTableStaysWhereCardsWouldLoseAVersion(t *testing.T) {
 	}
 }
 
+func TestReplicaCardsLeaveAClientItsSecondLine(t *testing.T) {
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch internationalisation via dev1"},
+		complete("c2 put lunch uncharacteristically via dev5"), complete("c1 get lunch via dev2"))
+	wantText(t, linesOf(r.net.Layout(r.view(), 110, 23), "c1"), "internationalisation", "uncharacteristically")
+}
+
 func TestRunningStoreChangesToTheTableAtMostOnce(t *testing.T) {
 	p := presets.Protocols().Find("quorum")
 	cfg := play(t, replicasHeader(5)).last.World.System().Config()
