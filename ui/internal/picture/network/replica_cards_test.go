@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"synod/engine"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/picture/network"
@@ -155,6 +156,17 @@ func TestClientsHaveCardsAtTheLeftFromAHundredColumns(t *testing.T) {
 			t.Errorf("got no card for c1 at the left:\n%s", paint(pic, false))
 		}
 		wantText(t, paint(pic, false).String(), " put(dinner, pasta)", " dinner [1 0 0 0 0]", " lunch [1 0 0 0 0]")
+	}
+}
+
+func TestClientAtTheLeftShowsItsConsistencyLevel(t *testing.T) {
+	r := playScenario(t, "two-centres")
+	for _, at := range r.points {
+		pic := r.net.Layout(&network.View{At: at}, 120, 28)
+		for op := range at.World.History().Recent() { // the latest request
+			wantText(t, linesOf(pic, engine.HostID(op.Client)), "QUORUM")
+			break
+		}
 	}
 }
 
