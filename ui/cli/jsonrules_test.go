@@ -20,12 +20,23 @@ deliver R1>auth
 deliver auth>R1
 deliver R2>R1 ack
 `
+	const tie = `synod: 1
+protocol: quorum
+params: {versions: lww}
+---
+call c1 put cup tea via dev1
+call c2 put cup gin via dev2
+deliver c1>dev1
+deliver c2>dev2
+deliver dev2>dev1
+`
 	for _, c := range []struct {
 		name, input, rule, rewording string
 		want                         int
 	}{
 		{"hints", "", "kept-for", "keeps-hints", 4},
 		{"-", lateAck, "refuse-old-epoch", "late-epoch", 1},
+		{"-", tie, "replica-later", "replica-wins-tie", 1},
 	} {
 		_, out := runOnText(c.input, "run", c.name, "--json")
 		if got := strings.Count(out, `"`+c.rule+`"`); got != c.want || strings.Contains(out, c.rewording) {

@@ -356,7 +356,8 @@ func (info *EventInfo) fillStep(ev *script.Event) {
 	info.Did, info.Why, info.Phase, info.Source = account.Did, account.Why, account.Phase, account.Source
 	info.Assumed = step.Choice.Verb == engine.Assume
 	for _, y := range step.Whys {
-		if rewording, ok := y.Evidence.(interface{ RewordedRules() []string }); ok { // see subject.Rewording
+		rewording, ok := y.Evidence.(interface{ RewordedRules() []string }) // see subject.Rewording
+		if ok && rewording.RewordedRules() != nil {
 			info.Rules = append(info.Rules, rewording.RewordedRules()...)
 		} else {
 			info.Rules = append(info.Rules, y.Rule)
