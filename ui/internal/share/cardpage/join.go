@@ -19,7 +19,7 @@ func WriteRuns(out io.Writer, title string, runs []*cards.Lesson, theme string, 
 	return writeDeck(out, join(title, runs), theme, ascii)
 }
 
-// join returns the cards of several runs as one deck. The addresses of the second run become 2-a0, 2-a1 and so on.
+// join returns the cards of several runs as one deck. An address starts with the number of its run, as in 2-a7.
 func join(title string, runs []*cards.Lesson) deck {
 	joined := deck{Lesson: &cards.Lesson{Title: title}, Runs: map[int]string{}}
 	for i, run := range runs {
