@@ -1,0 +1,97 @@
+package apptest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/witness"
+	"synod/ui/show"
+)
+
+// presenterText returns the text above the picture of a presenter's frame, on one line.
+func presenterText(frame string) string {
+	text, _, _ := strings.Cut(frame, "\n━━")
+	return strings.Join(strings.Fields(largeLetters.ReplaceAllString(text, "")), " ")
+}
+
+// forEachPresentedStep calls check at each step of some scenarios, and of a sample of the others, unless a question
+// takes the place of the step's text.
+func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T, p *program)) {
+	for _, preset := range samplePresets(t, 8) {
+		if !slices.Contains(names, preset.Name) {
+			names = append(names, preset.Name)
+		}
+	}
+
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"})
+			run := p.m.app.RunScreen.Run()
+			for presses := 0; run.HasMoreScript() && presses < 1000; presses++ {
+				if p.session().Question() != nil {
+					p.press(p.answerKey())
+				}
+				p.press("l")
+				if !run.HasOpenQuestion() {
+					check(t, p)
+				}
+			}
+		})
+	}
+}
+
+func TestPresenterStatesEachViolation(t *testing.T) {
+	names := []string{"votes-added-up", "tail-violation", "naive-quorum", "naive-paxos", "overlap-is-no-order"}
+	forEachPresentedStep(t, names, func(t *testing.T, p *program) {
+		var violations []string
+		for _, e := range show.Tell(p.session().Time.Cursor()).Events {
+			if e.Kind == show.Violated && !e.IsAside {
+				property := engine.Property{Name: e.Name, Breach: e.Breach}
+				violations = append(violations, "✗ "+property.Broke()+":")
+			}
+		}
+		if p.m.app.RunScreen.Run().IsAnnouncing() { // a rewind recalls only the main one
+			violations = violations[:min(1, len(violations))]
+		}
+
+		for _, want := range violations {
+			if !strings.Contains(presenterText(p.screenText()), want) {
+				t.Errorf("got\n%s\nwant %q", p.screenText(), want)
+			}
+		}
+	})
+}
+
+func TestPresenterTellsWhatANodeDoesWithARuleOff(t *testing.T) {
+	forEachPresentedStep(t, []string{"raft-stale-config", "raft-log-lost"}, func(t *testing.T, p *program) {
+		step := p.session().Time.Cursor().Explain()
+		if step == nil || p.m.app.RunScreen.Run().IsAnnouncing() {
+			return
+		}
+		off := witness.RulesOff(step.From.System())
+		if !slices.ContainsFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(off, why.Rule) }) {
+			return
+		}
+
+		for want := range prose.Sentences(show.Step(step).Did) {
+			if !strings.Contains(presenterText(p.screenText()), want) {
+				t.Errorf("got\n%s\nwant %q", p.screenText(), want)
+			}
+		}
+		if sentence := findRepeatedSentence(p.screenText()); sentence != "" {
+			t.Errorf("got %q twice in\n%s", sentence, p.screenText())
+		}
+	})
+}
+
+func TestPresenterNamesTheRuleThatIsOff(t *testing.T) {
+	for name, rule := range map[string]string{"raft-stale-config": "revert-config", "raft-log-lost": "persist-log"} {
+		p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"}).pressUntil("pgdown", "step 6 of")
+		if want := "The rule " + rule + " is switched off"; !strings.Contains(presenterText(p.screenText()), want) {
+			t.Errorf("got\n%s\nwant %q", p.screenText(), want)
+		}
+	}
+}
