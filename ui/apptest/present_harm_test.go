@@ -43,24 +43,19 @@ func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T,
 	}
 }
 
-func TestPresenterStatesEachViolation(t *testing.T) {
+// A step's further violations may not fit beside large letters.
+func TestPresenterStatesTheViolationOfEachStep(t *testing.T) {
 	names := []string{"votes-added-up", "tail-violation", "naive-quorum", "naive-paxos", "overlap-is-no-order"}
 	forEachPresentedStep(t, names, func(t *testing.T, p *program) {
-		var violations []string
-		for _, e := range show.Tell(p.session().Time.Cursor()).Events {
-			if e.Kind == show.Violated && !e.IsAside {
-				property := engine.Property{Name: e.Name, Breach: e.Breach}
-				violations = append(violations, "✗ "+property.Broke()+":")
-			}
-		}
-		if p.m.app.RunScreen.Run().IsAnnouncing() { // a rewind recalls only the main one
-			violations = violations[:min(1, len(violations))]
+		events := show.Tell(p.session().Time.Cursor()).Events
+		first := slices.IndexFunc(events, func(e show.Event) bool { return e.Kind == show.Violated && !e.IsAside })
+		if first < 0 {
+			return
 		}
 
-		for _, want := range violations {
-			if !strings.Contains(presenterText(p.screenText()), want) {
-				t.Errorf("got\n%s\nwant %q", p.screenText(), want)
-			}
+		property := engine.Property{Name: events[first].Name, Breach: events[first].Breach}
+		if want := "✗ " + property.Broke() + ":"; !strings.Contains(presenterText(p.screenText()), want) {
+			t.Errorf("got\n%s\nwant %q", p.screenText(), want)
 		}
 	})
 }
