@@ -40,8 +40,6 @@ func findPassedCut(pic *network.Picture, v *network.View) string {
 		case !isCut, v.Running && !c.Labelled: // a dot moves up to the cut
 		case !strings.ContainsAny(text, "✂‖") || slices.ContainsFunc(c.Line, isBright):
 			return fmt.Sprintf("%q is on a cut link, but is bright or has no scissors", text)
-		case c.Labelled && !strings.Contains(text, "cut off") && !isBeforeCut(pic, c):
-			return fmt.Sprintf("%q is beyond the cut, and does not say so", text)
 		}
 	}
 	return ""
@@ -62,28 +60,6 @@ func passesWall(pic *network.Picture, path network.Path) bool {
 	return slices.ContainsFunc(path, func(at network.Point) bool {
 		x, y := at.Cell()
 		return (x != endX || y != endY) && isWallAt(pic, x, y)
-	})
-}
-
-// isBeforeCut reports whether a label is level with its sender's card, or beside the part of its link that is drawn, with
-// no wall in between.
-func isBeforeCut(pic *network.Picture, c network.Chip) bool {
-	sender := cardOf(pic, c.Route.From)
-	if sender.Y <= c.Y && c.Y < sender.Y+sender.H && (c.Route.Port != nil || c.X == sender.X+sender.W) {
-		return true
-	}
-
-	isBeside := func(at network.Point) bool {
-		x, y := at.Cell()
-		for between := min(y, c.Y); between <= max(y, c.Y); between++ {
-			if isWallAt(pic, x, between) {
-				return false
-			}
-		}
-		return c.X <= x && x < c.X+c.Line.Width()
-	}
-	return pic.Walls != nil && slices.ContainsFunc(pic.Links, func(l network.Link) bool {
-		return l.From == c.Route.From && l.To == c.Route.To && slices.ContainsFunc(l.Path, isBeside)
 	})
 }
 
@@ -178,7 +154,7 @@ func TestBlockedMessageSaysSoAndKeepsItsNumber(t *testing.T) {
 
 	v := r.view()
 	v.Press = []engine.Choice{parseChoice(t, "drop P1>A1"), parseChoice(t, "drop P1>A2"), parseChoice(t, "drop P1>A3")}
-	wantText(t, linesOf(r.net.Layout(v, 80, 17), "A3"), "3 Prepare", "cut off")
+	wantText(t, linesOf(r.net.Layout(v, 80, 17), "A3"), "3 P1's Prepare 1.P1 ✂")
 }
 
 func TestHealingRevivesABlockedMessage(t *testing.T) {
@@ -190,10 +166,13 @@ func TestHealingRevivesABlockedMessage(t *testing.T) {
 	}
 }
 
-func TestMessagesOnASingleCutLinkSayThatTheyAreCutOff(t *testing.T) {
+func TestMessagesOnASingleCutLinkSayThatTheyAreCutOffIfThereIsRoom(t *testing.T) {
 	r := play(t, paxosHeader, "call P1 propose pear", "deliver P1>A1", "deliver P1>A2", "deliver A1>P1", "cut P1 A3", "deliver A2>P1")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "A3"), "Accept", "pear cut off")
-	wantText(t, linesOf(r.net.Layout(r.view(), 160, 28), "A3"), "Prepare", "Accept", "cut off")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "A3"), "Accept 1.P1", "pear", "✂")
+	wantText(t, linesOf(r.net.Layout(r.view(), 160, 28), "A3"), "Prepare 1.P1, Accept 1.P1 pear ✂")
+
+	r = play(t, paxosHeader, "cut P1 A3", "call P1 propose pear")
+	wantText(t, linesOf(r.net.Layout(r.view(), 120, 28), "A3"), "Prepare 1.P1 cut off")
 }
 
 func TestBlockedRequestStaysBesideItsClient(t *testing.T) {
@@ -213,4 +192,33 @@ func TestBlockedLabelIsNotOnAWorkingLink(t *testing.T) {
 			wantNoText(t, line, "✂")
 		}
 	}
+}
+
+func TestBlockedLabelKeepsItsDetails(t *testing.T) {
+	for _, test := range []struct{ fault, label string }{
+		{"partition A c1", "put risotto [1 0 0]"},
+		{"cut A B", "[1 0 0]"},
+	} {
+		r := play(t, namedQuorumHeader, test.fault, "call c1 put lunch risotto via A", "deliver c1>A")
+		pic := r.net.Layout(r.view(), 80, 17)
+		screen := paint(pic, false).String()
+		if got := strings.Count(screen, test.label); got != 2 {
+			t.Errorf("%s: got %d labels with %q, want 2:\n%s", test.fault, got, test.label, screen)
+		}
+	}
+}
+
+func TestLabelBeyondTheWallNamesItsProposer(t *testing.T) {
+	r := play(t, paxosHeader, "partition P1 A1", "call P1 propose pear")
+	wantText(t, linesOf(r.net.Layout(r.view(), 100, 17), "A3"), "P1's Prepare 1.P1")
+}
+
+func TestBlockedLabelBesideClientCardsKeepsItsValues(t *testing.T) {
+	const header = "protocol: quorum\nparams: n=4 r=2 w=3"
+	r := play(t, header, "call c1 put tram blue via dev1", "deliver c1>dev1", "deliver dev1>dev2", "deliver dev1>dev3", "deliver dev1>dev4",
+		"deliver dev2>dev1", "deliver dev3>dev1", "deliver dev4>dev1", "deliver dev1>c1", "partition dev1 dev3 c1",
+		"call c2 delete tram via dev2", "call c1 put bus pink via dev1", "deliver c2>dev2", "drop dev2>dev3", "deliver c1>dev1")
+	v := r.view()
+	v.Next = parseChoice(t, "drop dev2>dev1")
+	wantText(t, linesOf(r.net.Layout(v, 120, 28), "dev2"), "put tram blue, deleted")
 }

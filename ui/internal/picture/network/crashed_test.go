@@ -86,3 +86,28 @@ func showsProposal(pic *network.Picture, v *network.View, m engine.Envelope) boo
 		return (c.Labelled || v.Running) && slices.ContainsFunc(c.Messages, isAlike)
 	})
 }
+
+// playElectionAfterCrash returns the view of an election that starts while the crashed leader's entries are in flight.
+func playElectionAfterCrash(t *testing.T, header string) (*playedRun, *network.View) {
+	const start = "\nstart: [S1 log -@1, S2 log -@1, S3 log -@1, S1 leads]"
+	r := play(t, header+start, "call c1 append fig", "deliver c1>S1", "crash S1", "fire S2 election")
+	v := r.view()
+	v.Before = r.last.Parent.World
+	return r, v
+}
+
+func TestCrashedLeaderLeavesThePictureToAQuestionAboutTheElection(t *testing.T) {
+	r, v := playElectionAfterCrash(t, fiveServersHeader)
+	v.Asks = true
+	pic := r.net.Layout(v, 80, 14)
+	for _, c := range pic.Chips {
+		if c.Route.From != "S2" || c.Y != cardOf(pic, c.Route.To).Y {
+			t.Fatalf("got %q in row %d, want only S2's requests, each at its receiver's name:\n%s", c.Line, c.Y, paint(pic, false))
+		}
+	}
+}
+
+func TestEntryOfACrashedLeaderNamesItsSenderDuringAnElection(t *testing.T) {
+	r, v := playElectionAfterCrash(t, raftHeader)
+	wantText(t, linesOf(r.net.Layout(v, 80, 14), "S2"), "S1's Append fig")
+}
