@@ -31,6 +31,15 @@ func TestOwnRequestIsToldJustBeforeALesson(t *testing.T) {
 	})
 }
 
+func TestOwnPutInTheOpeningGetsItsQuorum(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startWithHolds(t, 80, 24, clusterOptions(t, openingStore, Options{}))
+		p.expectCaption("so this quorum", 20*time.Second).wait(3 * time.Second)
+		p.press("n", "enter").submit("fig")
+		p.expectCaption("The put of fig succeeds", 20*time.Second)
+	})
+}
+
 func TestLastWriteWinsFromTheSetupFormTellsTheLoss(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, openingStore, Options{}))
