@@ -94,7 +94,7 @@ func Stated(sys *engine.System) []Meaning {
 	}
 	for _, r := range sys.Protocol().Rules {
 		if r.Switch && r.Off != "" {
-			out = append(out, Meaning{Clean(r.Name), "rule " + r.ID, Clean("Switched off: " + r.Off), Clean(r.Source)})
+			out = append(out, Meaning{Clean(r.Name), "rule " + r.ID, Clean("If it is switched off: " + r.Off), Clean(r.Source)})
 		}
 	}
 	return out

@@ -8,15 +8,16 @@ import (
 )
 
 func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
-	const lacks = "refused this protocol's glossary has no entry for "
+	const lacks = "refused the glossary lacks "
 	for _, c := range [][3]string{
 		{"raft", "what is a heartbeat", lacks + "'heartbeat'; "},
 		{"S1", "What is a conflict?", lacks + "'conflict'; "},
 		{"P1", "what are merkle forests ?", lacks + "'merkle forests'; "},
+		{"P1", "what is the status", lacks + "'status'; status describes the cluster"},
 		{"P1", "define zebra", lacks + "'zebra'; "},
 
 		// The glossary of a run also has its rules and invariants.
-		{"P1", "what is check-promise", "defines "},
+		{"P1", "what is persist-promise", "defines the promise is on disk before it is sent (rule persist-promise): If it is switched off"},
 		{"P1", "what is validity", "defines validity"},
 
 		// These ask about the run, or about several terms.
