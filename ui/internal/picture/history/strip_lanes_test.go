@@ -88,7 +88,7 @@ func TestStripLinesCellsUpWithTheirHeadings(t *testing.T) {
 	v := stripAt(playPaxos(t, "", ballotsInTurn("pear", "fig", "tea")))
 	starts := findLaneStarts(v, 120)
 	for _, e := range Of(v).Place(cells.Ruler, 120, stripHeight).Placed {
-		continuesLine := e.Text == e.Key || strings.HasPrefix(e.Text, "(not")
+		continuesLine := e.Text == e.Key || strings.HasPrefix(e.Text, "(")
 		if e.What != scene.Stroke && e.Key != "" && !continuesLine && !slices.Contains(starts[e.Key], e.X) {
 			t.Errorf("got %q at %d, want it at one of %v:\n%s", e.Text, e.X, starts[e.Key], drawIn(v, 120, stripHeight))
 		}
@@ -144,4 +144,39 @@ func TestStripOfRandomRunsFitsAndNeverChoosesAFailedBallot(t *testing.T) {
 func TestVotesFromSeveralBallotsAreTheCauseOfAWrongAnswer(t *testing.T) {
 	expect(t, draw(View{At: last(playPreset(t, "two-values-learned")), Terse: true}),
 		"The votes for pear are from different ballots: 1.P1 (A2) and 2.P1 (A3).", "!highest reported")
+}
+
+// unheardVote is a run in which P2 proposes lime without a promise from A1, the only acceptor that has voted.
+const unheardVote = "call P1 propose mango; deliver all prepare; deliver all promise; deliver P1>A1; drop all accept; " +
+	"call P2 propose lime; deliver all prepare; deliver A2>P2; deliver A3>P2; "
+
+func TestStripSaysWhyAReportedVoteIsNotCounted(t *testing.T) {
+	for steps, want := range map[string]string{
+		"":              "reports mango (too late)",
+		"deliver A1>P2": "reports mango (too late)",
+		"crash P2":      "reports mango (sent to P2▼)",
+		"drop A1>P2":    "report of mango lost",
+	} {
+		for _, w := range []int{80, 120} {
+			expect(t, drawIn(stripAt(playPaxos(t, "", unheardVote+steps)), w, stripHeight), "promises votes", "proposes lime", want)
+		}
+	}
+}
+
+func TestCrowdedStripStillExplainsAVoteThatSeemsIgnored(t *testing.T) {
+	line := playPaxos(t, "", unheardVote+"deliver A1>P2; fire P2 retry")
+	for w := 80; w <= 140; w += 10 {
+		expect(t, drawIn(stripAt(line), w, stripHeight), "mango (too late)")
+	}
+}
+
+func TestStripNamesTheBallotsOfCompetingReports(t *testing.T) {
+	line := playPaxos(t, "", unheardVote+"deliver P2>A3; fire P2 retry; deliver P2>A1 prepare; deliver P2>A3 prepare")
+	for _, w := range []int{110, 115, 120} {
+		expect(t, drawIn(stripAt(line), w, stripHeight), "reports 1.P1 mango", "reports 1.P2 lime")
+	}
+}
+
+func TestStripSetsAWarningApartFromTheProposal(t *testing.T) {
+	expect(t, drawIn(stripAt(playPreset(t, "votes-ignored")), 120, stripHeight), "proposes apple (ignores pear)")
 }
