@@ -223,8 +223,62 @@ func TestOmittedKeysAreNamedOnce(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put cart eggs via dev1"), complete("c1 put dinner fig via dev1"),
 		complete("c1 put lunch soup via dev1"))
 	screen := r.rowsScreen()
-	if got := strings.Count(screen, "more key"); got != 1 || !strings.Contains(screen, "2 more keys: cart, dinner") {
-		t.Errorf("got\n%s\nwant \"2 more keys: cart, dinner\" once", screen)
+	if got := strings.Count(screen, "all cards omit cart, dinner"); got != 1 || strings.Contains(screen, "more key") {
+		t.Errorf("got\n%s\nwant \"all cards omit cart, dinner\" once", screen)
+	}
+}
+
+func TestOmittedKeysAreNamedBesideTheCardsIfThereIsRoom(t *testing.T) {
+	header := "protocol: quorum\nparams: {nodes: 5, ring: riak, stand-in: fallback}\nmenu: {crashes: any}"
+	r := playAll(t, header, []string{"call c1 put lunch pear via dev2"}, complete("c2 put lunch tea via dev3"),
+		[]string{"crash dev1"}, complete("c2 put dinner milk via dev3"))
+	for height := 17; height <= 28; height++ {
+		pic := network.New(r.points[0].World).Layout(r.view(), 120, height)
+		screen := paint(pic, false).String()
+		if !strings.Contains(screen, "lunch: ") && !strings.Contains(screen, "lunch on dev2 dev3 dev4") {
+			t.Errorf("got\n%s\nwant the versions of lunch, or its replicas", screen)
+		}
+
+		hasFreeLine := cardOf(pic, "c2").Y < cardOf(pic, "dev1").Y-1
+		for _, card := range pic.Cards {
+			if hasFreeLine && hasReplicaCards(pic) && strings.HasPrefix(string(card.Host), "dev") {
+				wantNoText(t, linesOf(pic, card.Host), "lunch on", "more key", "omit")
+			}
+		}
+	}
+}
+
+// playSiblingsAndKey returns a run with two siblings of the key city, and a value of another key.
+func playSiblingsAndKey(t *testing.T, nodes int, first, second, put string) *playedRun {
+	return playAll(t, replicasHeader(nodes), []string{"call c1 put city " + first + " via dev1"},
+		complete("c2 put city "+second+" via dev4"), complete("c1 put "+put+" via dev2"))
+}
+
+func TestComfortableHeightKeepsTheKeysOfTheTable(t *testing.T) {
+	for key, r := range map[string]*playedRun{
+		"pet":     playSiblingsAndKey(t, 4, "Oslo", "Marrakesh", "pet hamster"),
+		"dessert": playSiblingsAndKey(t, 5, "Amsterdam", "Copenhagen", "dessert tiramisu"),
+	} {
+		net := network.New(r.points[0].World)
+		net.MakeRoomFor(r.last.World)
+		pic := net.Layout(r.view(), 120, net.ComfortableHeight(120, 28))
+		wantText(t, linesOf(pic, "dev3"), "city: ", "2 siblings", key+": ")
+	}
+}
+
+func TestCountOfSiblingsDoesNotComeBetweenThem(t *testing.T) {
+	r := playAll(t, replicasHeader(4), []string{"call c1 put city Oslo via dev1"}, complete("c2 put city Marrakesh via dev4"),
+		complete("c1 put pet hamster via dev2"), complete("c2 get city via dev3"))
+	wantText(t, linesOf(r.net.Layout(r.view(), 100, 17), "dev2"), "Marrakesh [0 0 0 1]  Oslo [1 0 0 0]")
+}
+
+func TestClientAtTheLeftShowsTheTimeToItsTimeout(t *testing.T) {
+	c := startCluster(t, presets.Protocols().Find("quorum"), play(t, replicasHeader(5)).last.World.System().Config())
+	c.sim.Clients = false
+	c.inject("call c1 put lunch soup via dev1")
+	c.advance(2 * time.Second)
+	for _, size := range storePictures[1:] {
+		wantText(t, linesOf(c.net.Layout(c.view(), size[0], size[1]), "c1"), "timeout in ")
 	}
 }
 
