@@ -161,7 +161,7 @@ func TestStoryLectureWithClicker(t *testing.T) {
 	if strings.TrimSpace(p.screenText()) != "" {
 		t.Errorf("the screen is not empty:\n%s", p.screenText())
 	}
-	p.press(".").expect("pear is chosen in ballot").press("C").pressUntil("pgdown", "2 of 2 in the list").expect("2 of 2 in the list: A stale read").press("pgdown", "R").expect("Started over", " 0  A stale read")
+	p.press(".").expect("A2 accepts").press("C").pressUntil("pgdown", "2 of 2 in the list").expect("2 of 2 in the list: A stale read").press("pgdown", "R").expect("Started over", " 0  A stale read")
 }
 
 func TestStoryWhatOneNodeCannotKnow(t *testing.T) {

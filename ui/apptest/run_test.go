@@ -159,7 +159,7 @@ func TestPlaylistMovesBetweenScenes(t *testing.T) {
 	p := start(t, 120, 40, Options{Open: list[0].Script, Name: list[0].Name, NoRecord: true, Playlist: list})
 	p.expect("1 of 3 in the list").press("(").expect("the first in the list")
 	p.press(")").expect("2 of 3 in the list: Chosen, and nobody knows", "step 0").repeat(16, "right")
-	p.press("P", "left", "pgdown").press("left", "left").expect("14 P2 must propose pear")
+	p.press("P", "left", "pgdown").press("left", "left").expect("14 P2 has promises")
 	p.press("pgdown").press("P").press("P").expect("step 16").press("P", "pgdown", "pgdown").expect("3 of 3 in the list: A stale read", " 0  A stale read")
 	p.press("P", "P", ")").expect("the last in the list").press("(").expect("2 of 3", "step 0")
 	openSample(t, 80, 24).press(")").expect("No lecture is open")

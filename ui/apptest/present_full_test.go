@@ -1,0 +1,47 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+
+	"synod/presets"
+)
+
+// Only the first class trades words and large letters for rows.
+func TestOtherLecturesKeepTheStepsOwnWordsAndLargeLetters(t *testing.T) {
+	const large = "▀"
+	for name, wants := range map[string][][]string{
+		"classic-figures": {
+			{"A1 does not promise 2 to Old.", "2 is not higher"},
+			{"A duel", "A1 does not accept Va in 2.", large},
+			{"s3 does not accept X in 4.1.", "livelock", large},
+		},
+		"paxos-lecture": {
+			{"S2 denies S3 its vote in term 1."},
+			{"none reports a vote. So it is free to propose pear.", "It does not."},
+			{"Now P1 has heard about both votes", large},
+		},
+	} {
+		list, _ := presets.FindPlaylist(name)
+		frames := present(t, 80, 24, entriesOf(t, list)...).framesToEnd(t)
+		for _, want := range wants {
+			if !hasFrameWithAll(frames, want) {
+				t.Errorf("%s: got no frame with %q", name, want)
+			}
+		}
+	}
+}
+
+// hasFrameWithAll reports whether one of a presenter's frames has all the texts.
+func hasFrameWithAll(frames, texts []string) bool {
+	for _, frame := range frames {
+		hasAll := true
+		for _, text := range texts {
+			hasAll = hasAll && (strings.Contains(presenterText(frame), text) || strings.Contains(frame, text))
+		}
+		if hasAll {
+			return true
+		}
+	}
+	return false
+}
