@@ -45,3 +45,26 @@ func hasFrameWithAll(frames, texts []string) bool {
 	}
 	return false
 }
+
+func TestPresenterTellsEveryActionOfAStep(t *testing.T) {
+	for _, c := range []struct {
+		scenario string
+		step     int
+		want     string
+	}{
+		{"basic-paxos", 20, "So P2 has to propose pear"},
+		{"raft-basic", 8, "S1 commits"},
+		{"raft-removed-leader", 11, "S1 steps down"},
+	} {
+		p := openPresetWith(t, 80, 24, c.scenario, Options{Layout: "presenter"})
+		for presses := 0; p.session().Time.Cursor().Step < c.step && presses < 100; presses++ {
+			if p.session().Question() != nil {
+				p.press(p.answerKey())
+			}
+			p.press("l")
+		}
+		if !strings.Contains(presenterText(p.screenText()), c.want) {
+			t.Errorf("got\n%s\nwant %q", p.screenText(), c.want)
+		}
+	}
+}
