@@ -68,3 +68,9 @@ func TestPresenterTellsEveryActionOfAStep(t *testing.T) {
 		}
 	}
 }
+
+// The reasons of several actions need each other, or "It" would refer to nothing.
+func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "five-servers-blocked", Options{Layout: "presenter"}).pressUntil("pgdown", "step 1 of")
+	p.expectWrapped("s1 promises 3.1 to s1").expectNot("Prepare carries no value")
+}
