@@ -322,3 +322,10 @@ func TestRunningStoreChangesToTheTableAtMostOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestCardWithSeveralKeysSaysOfWhichItIsNoReplica(t *testing.T) {
+	r := playAll(t, "protocol: quorum\nparams: {nodes: 5}", complete("c1 put basket figs via dev2"),
+		complete("c2 put shelf oats via dev3"), []string{"call c1 get basket via dev2"})
+	pic := r.net.Layout(r.view(), 132, 26)
+	wantText(t, linesOf(pic, "dev5"), "shelf: oats", "not a replica of basket")
+}
