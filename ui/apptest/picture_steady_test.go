@@ -248,7 +248,11 @@ func TestLargerWindowGivesThePictureTheRoom(t *testing.T) {
 			bottom := 0
 			for host, card := range cards {
 				bottom = max(bottom, card.Y+card.H)
-				if was := small[host].H; card.H < min(was, 3) {
+
+				// Beside a hash ring, a store's client may give its frame for the history above the network.
+				w := p.session().Time.Cursor().World
+				mayLoseFrame := w.HashRing() != nil && w.System().Role(engine.NodeID(host)).Client && strings.Contains(p.screenText(), "z hides it")
+				if was := small[host].H; card.H < min(was, 3) && !mayLoseFrame {
 					t.Errorf("%s at %v: %s has %d lines, and %d at 100x30", scenario.Name, size, host, card.H, was)
 				}
 			}
