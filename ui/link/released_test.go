@@ -24,6 +24,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-30b", "store-lecture-chapters-saved", "raft-line-off-counterexample-saved", "paxos-delay-duplicate-undo")
 	checkReleasedLinks(t, "2026-12-31", "store-opening-during-conflict-saved", "store-lecture-two-endings-saved",
 		"paxos-five-long-values-undo-saved")
+	checkReleasedLinks(t, "2026-12-31b", "paxos-opening-adoption-saved", "store-five-typed-partition-open-saved",
+		"first-class-what-if-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
