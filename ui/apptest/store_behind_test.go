@@ -58,6 +58,26 @@ func TestBehindNamesItsKeyAmongSeveral(t *testing.T) {
 	})
 }
 
+func TestReplicaWithAConcurrentVersionIsNotCalledBehind(t *testing.T) {
+	for _, row := range []struct{ config, missedWrite, want string }{
+		{"quorum", "put hat blue", "lacks blue"},
+		{"quorum n=5 r=3 w=3", "put hat lavender", "lacks lavender"},
+		{"quorum versions=vectors", "put hat blue", "lacks blue"},
+		{"quorum", "put hat ultramarine-blue", "lacks a write"},
+		{"quorum", "put hat red", "lacks a write"}, // C shows a red of its own
+		{"quorum", "delete hat", "lacks a write"},
+	} {
+		experiment(t, row.config, ui.Simulation{Seed: 1}, func(p *program) {
+			p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C")
+			p.runCommands("call c2 "+row.missedWrite+" via B", untilQuiet, "restart C").expect(row.want).expectBehind(0)
+
+			// A write that has seen both versions replaces C's.
+			p.runCommands("crash C", "call c2 get hat via B", untilQuiet, "call c2 put hat green via B", untilQuiet, "restart C")
+			p.expectBehind(1)
+		})
+	}
+}
+
 func TestOpenQuestionHidesWhoIsBehind(t *testing.T) {
 	const lines = `protocol: quorum
 menu: {drops: any}
