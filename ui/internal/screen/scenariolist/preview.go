@@ -70,17 +70,14 @@ func (p *preview) play(keyStep int) picture {
 	}
 
 	player := script.NewPlayer(s, w)
-	stopAtQuestion := keyStep == unknownStep
-	pic.precedesQuestion = playForPreview(player, stopAtQuestion)
-
-	line := player.Timeline().Line()
 	switch {
 	case keyStep != unknownStep:
+		line := playKept(s, w).line
 		pic.at = line[min(keyStep, len(line)-1)]
-	case pic.precedesQuestion:
-		pic.at = player.At()
+	case playToQuestion(player):
+		pic.at, pic.precedesQuestion = player.At(), true
 	default:
-		pic.at = findKeyPoint(line)
+		pic.at = findKeyPoint(player.Timeline().Line())
 	}
 
 	if history.Exists(w.System()) {
@@ -89,10 +86,10 @@ func (p *preview) play(keyStep int) picture {
 	return pic
 }
 
-// playForPreview plays a script for at most maxSummarizedSteps. It reports whether it has stopped at a question.
-func playForPreview(player *script.Player, stopAtQuestion bool) bool {
+// playToQuestion plays a script for at most maxSummarizedSteps. It reports whether it has stopped at a question.
+func playToQuestion(player *script.Player) bool {
 	for player.Upcoming() != nil && player.At().Step < maxSummarizedSteps {
-		if stopAtQuestion && player.Upcoming().Kind == script.Ask {
+		if player.Upcoming().Kind == script.Ask {
 			return true
 		}
 		if _, more := player.Next(); !more {
