@@ -11,9 +11,6 @@ import (
 	"synod/ui/scene"
 )
 
-// The widths of a history on an upright and on a wide screen.
-const portraitHistoryWidth, landscapeHistoryWidth = 470, 780
-
 // showsHistory reports whether a card's picture is its protocol's history.
 func showsHistory(c run.Card) bool {
 	return c.Diagram == "" && picture.Choose(c.Grid, c.Point) == picture.History
@@ -32,7 +29,7 @@ func historyView(at *timeline.Point, name string, v *scene.View) history.View {
 // drawHistory draws a history into a card, for both orientations.
 func drawHistory(out *Card, v history.View) {
 	picture := history.Of(v)
-	portrait, landscape := paintHistory(picture, portraitHistoryWidth), paintHistory(picture, landscapeHistoryWidth)
+	portrait, landscape := paintHistory(picture, exhibit.PortraitHistoryWidth), paintHistory(picture, exhibit.LandscapeHistoryWidth)
 	out.Shapes, out.Wide, out.High, out.Landscape = portrait.Shapes, portrait.Wide, portrait.High, &landscape
 	out.Description = strings.Join(picture.Sentences(), " ")
 }

@@ -30,6 +30,7 @@ var palette = exhibit.PagePalette
 type networkPainter struct {
 	net                 *network.Network
 	portrait, landscape gridSize
+	hasWires            bool // the pictures are for a page that plays; see svg.Wires
 }
 
 // newNetworkPainter measures the states of a run. Only the first must not be nil.
@@ -74,7 +75,7 @@ func (p *networkPainter) isCramped(w *engine.World, size gridSize) bool {
 
 // illustrate sets the pictures of a card and their description.
 func (p *networkPainter) illustrate(c *Card, v *network.View) {
-	portrait, landscape := paint(p.layOut(v, false)), paint(p.layOut(v, true))
+	portrait, landscape := p.draw(v, false), p.draw(v, true)
 	c.Shapes, c.Wide, c.High, c.Landscape = portrait.Shapes, portrait.Wide, portrait.High, &landscape
 	c.Description = p.describe(v)
 	if v.At != nil {
@@ -83,6 +84,15 @@ func (p *networkPainter) illustrate(c *Card, v *network.View) {
 			c.Arrival = v.At.Choice.Line()
 		}
 	}
+}
+
+func (p *networkPainter) draw(v *network.View, landscape bool) Drawing {
+	pic := p.layOut(v, landscape)
+	d := paint(pic)
+	if p.hasWires { // they come first, so that they lie below the cards and the labels
+		d.Shapes = append(svg.Wires(pic, palette), d.Shapes...)
+	}
+	return d
 }
 
 func (p *networkPainter) layOut(v *network.View, landscape bool) *network.Picture {

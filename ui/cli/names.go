@@ -137,7 +137,7 @@ func (m meaning) playedProtocol() *engine.Protocol {
 		return nil
 	}
 
-	src, _ := new(app).readTarget(m.Target)
+	src, _ := (&app{errs: io.Discard}).readTarget(m.Target) // the command gives any warning
 	s, _, err := recfile.Parse(src.name, src.text)
 	if err != nil {
 		return nil

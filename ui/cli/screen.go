@@ -13,6 +13,7 @@ import (
 	"synod/ui"
 	"synod/ui/canvas"
 	"synod/ui/config"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/file/runname"
 	"synod/ui/internal/file/shellword"
@@ -28,7 +29,8 @@ type screenFlags struct {
 	site              string // the URL of the web app, for links
 	noMotion, noHold  bool
 	playlist          []ui.Scene // the playlist, if any
-	scene             int        // the index in playlist
+	playlistSource    playlist.Source
+	scene             int // the index in playlist
 	replay            bool
 	startItem         string // the item of the start screen to open
 	at                string // the point to open at
@@ -104,13 +106,16 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		return err
 	}
 	defer end()
-	return ui.Run(a.withSymbols(ui.Options{
+
+	options := a.withSymbols(ui.Options{
 		Open: s, Name: name, At: f.at, Say: a.lastWarning, Program: "synod " + versionString(), Replay: f.replay, Speed: f.speed,
 		Beside: f.beside, NoRecord: f.noRecord, NoColor: colourDisabled(),
 		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Item: f.startItem, Lecture: lecture, Site: f.site,
 		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
 		Warn: func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
-	}))
+	})
+	playlist.SetSource(&options, f.playlistSource)
+	return ui.Run(options)
 }
 
 // reportRecording says where the last run was recorded, once the screen has closed.
@@ -125,6 +130,8 @@ func (a *app) presentScript(s *script.Script, name string) error {
 	if err := a.screen.validate(); err != nil {
 		return err
 	}
+
+	name = cmp.Or(nameOfRecording(s.File), name) // an edit makes a new recording, whose name must not have two dates
 
 	// On a terminal, nodes get the names that the user knows from "synod play", such as A, B and C. Output to a pipe
 	// or a file keeps the script's node IDs.
@@ -212,14 +219,14 @@ func (a *app) validateOpenFlags(args []string, last bool, beside string) error {
 func (a *app) openNamed(arg, beside string) error {
 	a.allowDamaged = true            // a damaged recording is loaded up to the damage
 	source := a.splitStartPoint(arg) // FILE, of FILE@STEP
-	s, name, playlist, err := a.loadScriptOrPlaylist(source)
+	s, name, list, err := a.loadScriptOrPlaylist(source)
 	if err != nil {
 		return err
 	}
 
-	a.screen.playlist = playlist
-	if playlist != nil && !a.hasScreen() {
-		return a.runAll(playlist) // prints one line for each scenario
+	a.screen.playlist = list
+	if list != nil && !a.hasScreen() {
+		return a.runAll(list) // prints one line for each scenario
 	}
 
 	if err := a.loadBeside(beside); err != nil {

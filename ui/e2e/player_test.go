@@ -124,3 +124,86 @@ func TestExportedPageTellsRequestsAndReopensEachCard(t *testing.T) {
 		}
 	}
 }
+
+// writeRecording returns the path of a recording in which the user crashes two acceptors, and adds a note.
+func writeRecording(t *testing.T) string {
+	t.Helper()
+	const text = `synod: 1
+protocol: paxos
+menu: {crashes: any, drops: any}
+encoding: 9
+---
+call P1 propose pear
+you crash A1
+you crash A2
+> Why <b>wait</b>?
+drop P1>A1 prepare
+drop P1>A2 prepare
+deliver P1>A3 prepare
+deliver A3>P1 promise
+`
+	file := filepath.Join(t.TempDir(), "run.synod")
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func TestOverviewLeadsToEachStepAndMarksTheSlider(t *testing.T) {
+	b := startBrowser(t)
+	file := b.openExport(writeRecording(t))
+	b.waitForCard("Crash A2")
+	if got := b.eval(`document.querySelectorAll("#marks i").length - document.querySelectorAll("a.line").length`); got != "0" {
+		t.Errorf("the slider has %s marks more than the list has lines, want as many", got)
+	}
+	if got := b.eval(`[...document.querySelector("#chapters").options].map(o => o.text).join("|")`); !strings.Contains(got, "Why <b>wait</b>?") {
+		t.Errorf("the menu has %q, want the note in it", got)
+	}
+
+	b.eval(`document.querySelector("a.line.note").click()`)
+	b.waitForCard("step 3 of 7")
+
+	b.call("Page.navigate", map[string]any{"url": "file://" + file + "#0"})
+	b.waitForCard("The start of the run.")
+}
+
+// On a fake clock, messages move for most of the time. That includes those which will be lost.
+func TestPlayingPageMovesUnlessMotionIsReduced(t *testing.T) {
+	const measure = `(() => {
+		let now = 0, moving = 0, timer, lostMoves = false
+		performance.now = () => now
+		window.setTimeout = (run, delay) => { if (run.name === "playOn") timer = { run, delay } }
+		const play = document.getElementById("autoplay")
+		play.click()
+		while (play.textContent === "Pause") {
+			const flying = document.getAnimations().filter(a => a.effect.target.dataset.path).map(a => a.effect.target.dataset.to)
+			lostMoves ||= flying.includes("A1")
+			if (flying.length) moving += timer.delay
+			now += timer.delay
+			timer.run()
+		}
+		return (moving > now / 2 ? "most" : moving ? "some" : "none") + " " + lostMoves
+	})()`
+
+	for preference, want := range map[string]string{"no-preference": "most true", "reduce": "none false"} {
+		b := startBrowser(t)
+		b.call("Emulation.setEmulatedMedia", map[string]any{"features": []map[string]any{{"name": "prefers-reduced-motion", "value": preference}}})
+		b.openExport(writeRecording(t))
+		if got := b.eval(measure); got != want {
+			t.Errorf("%s: the time in motion, and whether a lost message flies = %s, want %s", preference, got, want)
+		}
+	}
+}
+
+func TestPageFitsASmallFrame(t *testing.T) {
+	b := startBrowser(t)
+	b.call("Emulation.setDeviceMetricsOverride", map[string]any{"width": 700, "height": 400, "deviceScaleFactor": 1, "mobile": false})
+	b.openExport("chosen-but-unknown")
+	got := b.eval(`(() => {
+		const [title, menu, picture, footer] = ["h1", "#chapters", "#picture", "footer"].map(s => document.querySelector(s).getBoundingClientRect())
+		return [title.right <= menu.left, picture.width > 480, footer.bottom <= 400].join()
+	})()`)
+	if got != "true,true,true" {
+		t.Errorf("the title clears the menu, the picture is wide, the buttons are in view = %s, want all", got)
+	}
+}

@@ -3,11 +3,13 @@ package export
 import (
 	"cmp"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
 	"synod/ui/cards"
 	"synod/ui/glyph"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/share/cardpage"
 	"synod/ui/show"
 )
@@ -16,6 +18,11 @@ import (
 // with a text description of each. It is the site's page of cards, with the screens as pictures.
 func (f *Film) HTML(out io.Writer) error {
 	deck, indexes := &cards.Lesson{Title: show.Clean(f.Title)}, map[string]int{}
+	var ownNotes map[string]bool
+	if f.Run != nil {
+		ownNotes = pace.OwnNotes(f.Run.Script)
+	}
+
 	for frame := range f.Frames {
 		picture := cards.Card{At: "@" + frame.Branch + strconv.Itoa(frame.Step), Step: frame.Step, Wide: f.W * glyph.W, High: (f.H - f.Foot) * glyph.H}
 		for shape := range strings.Lines(f.drawScreen(frame, f.H-f.Foot)) {
@@ -27,7 +34,12 @@ func (f *Film) HTML(out io.Writer) error {
 			picture.Picture = append(picture.Picture, n)
 		}
 		picture.Description = frame.caption()
-		deck.Cards = append(deck.Cards, f.cardsOf(frame, picture)...)
+		for _, c := range f.cardsOf(frame, picture) {
+			if slices.ContainsFunc(frame.Said, func(line string) bool { return ownNotes[line] && strings.Contains(c.Text, line) }) {
+				c.Kind = cmp.Or(c.Kind, pace.NoteKind)
+			}
+			deck.Cards = append(deck.Cards, c)
+		}
 	}
 	theme := "dark"
 	switch {
@@ -36,7 +48,7 @@ func (f *Film) HTML(out io.Writer) error {
 	case f.Theme.IsLight():
 		theme = "light"
 	}
-	return cardpage.Write(out, deck, theme, f.ASCII)
+	return cardpage.Write(out, &cardpage.Run{Lesson: deck}, theme, f.ASCII)
 }
 
 // cardsOf returns the cards of a frame, which share a picture: one for each question, and one for the

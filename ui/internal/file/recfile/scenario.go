@@ -8,8 +8,8 @@ import (
 	"synod/presets"
 )
 
-// findScenario returns the built-in scenario that a recording's header names, or nil.
-func findScenario(recording *script.Script) *script.Script {
+// FindScenario returns the built-in scenario that a recording's header names, or nil.
+func FindScenario(recording *script.Script) *script.Script {
 	name, _, _ := strings.Cut(recording.Head.From, " ") // "NAME DIGEST"
 	if scenario, found := presets.Find(name); found {
 		return scenario.Script
@@ -30,7 +30,7 @@ func HasOtherSteps(recording *script.Script) bool {
 	if !IsOfOtherEdition(recording) {
 		return false
 	}
-	scenario := *findScenario(recording)
+	scenario := *FindScenario(recording)
 	start, err := scenario.World(presets.Protocols())
 	if err != nil {
 		return true

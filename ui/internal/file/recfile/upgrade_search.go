@@ -24,7 +24,7 @@ func findNamed(w *engine.World, name string) (engine.Choice, bool) {
 
 // isInScenario reports whether the scenario that the recording's header names has the step with index i.
 func (u *upgrader) isInScenario(i int) bool {
-	scenario := findScenario(u.old)
+	scenario := FindScenario(u.old)
 	if scenario == nil {
 		return false
 	}
@@ -69,7 +69,7 @@ func (u *upgrader) findWhatIf(p *timeline.Point, stepsLeft, line int) (whatIf sc
 // playCandidates plays the scripts that the recording may have been made from. A saved copy has its script as a branch,
 // so the last candidate is the recording itself, without its what-ifs.
 func (u *upgrader) playCandidates() {
-	for _, original := range append(slices.Clip(u.originals), findScenario(u.old)) {
+	for _, original := range append(slices.Clip(u.originals), FindScenario(u.old)) {
 		if original == nil {
 			continue
 		}

@@ -52,6 +52,9 @@ func (p *Panel) Describe() string {
 // historyPadding is the room above and below a history for the outlines of its chips.
 const historyPadding = 6
 
+// The widths of a history on a page, for an upright and for a wide screen.
+const PortraitHistoryWidth, LandscapeHistoryWidth = 470, 780
+
 // PaintHistory draws a history as one element, which is at least width units wide.
 func PaintHistory(picture *history.Picture, ink *vector.Ink, width int) Drawing {
 	plan := picture.Place(vector.Ruler, width, history.Unlimited)

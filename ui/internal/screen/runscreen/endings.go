@@ -65,7 +65,7 @@ func (s *Screen) nameCurrentEnding() string {
 		player = s.clicker.findLecturePlayer()
 	}
 	if player != nil && player.IsAtCursor() {
-		return pace.NameEnding(player.Schedule.Endings(), player.Step().Point)
+		return player.Schedule.NameEnding(player.Schedule.Endings(), player.Step().Point)
 	}
 	return pace.NameEnding(listEndings(r), r.Time.Cursor())
 }

@@ -8,22 +8,46 @@ import (
 	"synod/ui/cards"
 )
 
+// Run is the cards of one run.
+type Run struct {
+	*cards.Lesson
+	Lines []Line `json:"lines,omitempty"` // the list of its overview, if it has one
+}
+
+// Line is an entry of an overview's list. It leads to a card, and has a mark on the slider.
+type Line struct {
+	cards.Remark
+	Step     int  `json:"step"`
+	Card     int  `json:"card"`
+	IsBefore bool `json:"before,omitempty"` // it happened before the first card, and leads nowhere
+}
+
+// The values of cards.Card.Kind that only an exported page has.
+const (
+	Overview = "overview" // it opens a recording, with the Lines
+	Closing  = "closing"  // it sums up an ending
+)
+
 // deck is the data of an exported page.
 type deck struct {
-	*cards.Lesson
+	Run
 	Runs map[int]string `json:"runs,omitempty"` // if it has several runs, their headings by their first cards
 }
 
 // WriteRuns is Write for several runs, each of which becomes a chapter. It modifies their cards.
-func WriteRuns(out io.Writer, title string, runs []*cards.Lesson, theme string, ascii bool) error {
+func WriteRuns(out io.Writer, title string, runs []*Run, theme string, ascii bool) error {
 	return writeDeck(out, join(title, runs), theme, ascii)
 }
 
 // join returns the cards of several runs as one deck. An address starts with the number of its run, as in 2-a7.
-func join(title string, runs []*cards.Lesson) deck {
-	joined := deck{Lesson: &cards.Lesson{Title: title}, Runs: map[int]string{}}
+func join(title string, runs []*Run) deck {
+	joined := deck{Run: Run{Lesson: &cards.Lesson{Title: title}}, Runs: map[int]string{}}
 	for i, run := range runs {
 		joined.Runs[len(joined.Cards)] = fmt.Sprintf("%d. %s", i+1, run.Title)
+		for _, line := range run.Lines {
+			line.Card += len(joined.Cards)
+			joined.Lines = append(joined.Lines, line)
+		}
 		for _, c := range run.Cards {
 			c.At = fmt.Sprintf("@%d-%s", i+1, strings.TrimPrefix(c.At, "@"))
 			shiftShapes(&c, len(joined.Shapes))

@@ -29,7 +29,7 @@ func listPictures(d *cards.Lesson) (pictures [][]string) {
 }
 
 func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
-	var runs []*cards.Lesson
+	var runs []*Run
 	var want [][]string
 	for _, name := range []string{"one-round", "stale-read"} {
 		preset, _ := presets.Find(name)
@@ -38,7 +38,7 @@ func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
 			t.Fatal(err)
 		}
 		run := scenario.Illustrated()
-		runs, want = append(runs, run), append(want, listPictures(run)...)
+		runs, want = append(runs, &Run{Lesson: run}), append(want, listPictures(run)...)
 	}
 
 	joined := join("both", runs)

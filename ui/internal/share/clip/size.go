@@ -2,7 +2,9 @@ package clip
 
 import (
 	"fmt"
+	"time"
 
+	"synod/internal/prose"
 	"synod/ui/export"
 )
 
@@ -57,4 +59,28 @@ func WithProgress(f *export.Film, goOn func(done float64) bool) *export.Film {
 		}
 	}
 	return &watched
+}
+
+// WithLength returns f, and adds the time of each frame that it yields to length.
+func WithLength(f *export.Film, length *time.Duration) *export.Film {
+	timed := *f
+	timed.Frames = func(yield func(*export.Frame) bool) {
+		for frame := range f.Frames {
+			*length += frame.Hold
+			if !yield(frame) {
+				return
+			}
+		}
+	}
+	return &timed
+}
+
+// FormatLength returns a length such as "45 seconds" or "2 min 5 s".
+func FormatLength(length time.Duration) string {
+	const longest = 120 // in seconds; any more get minutes
+	seconds := max(1, int(length.Round(time.Second)/time.Second))
+	if seconds < longest {
+		return prose.Count(seconds, "second", "seconds")
+	}
+	return fmt.Sprintf("%d min %d s", seconds/60, seconds%60)
 }

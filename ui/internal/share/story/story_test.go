@@ -1,0 +1,225 @@
+package story
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/cards"
+	"synod/ui/internal/share/cardpage"
+	"synod/ui/run"
+)
+
+// record returns the recording of a cluster in which the user types some lines. A line such as "+5s" lets time pass.
+func record(t *testing.T, protocol, settings string, lines ...string) *script.Script {
+	t.Helper()
+	s, err := run.Play(protocol, settings, 3, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.StartRecording("test", protocol, nil)
+
+	for _, line := range lines {
+		if d, err := time.ParseDuration(line); err == nil {
+			s.Advance(d)
+		} else if _, problem := s.Say(line); problem != "" {
+			t.Fatalf("%s: %s", line, problem)
+		}
+	}
+
+	recording, err := script.Parse("test", []byte(s.Record.Whole()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recording
+}
+
+// written returns a recording of untimed steps of Paxos.
+func written(t *testing.T, header, body string) *script.Script {
+	t.Helper()
+	s, err := script.Parse("test", []byte("synod: 1\nprotocol: paxos\nmenu: {crashes: any, drops: any}\nencoding: 9\n"+header+"---\n"+body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// tell returns the page of a script from a step on, and the cards without its story.
+func tell(t *testing.T, s *script.Script, from string, o Options) (page *cardpage.Run, plain []cards.Card) {
+	t.Helper()
+	scenario, err := cards.OpenScenario("", s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	scenario.Excerpt(from, math.MaxInt)
+
+	outline := scenario.Illustrated()
+	plain = slices.Clone(outline.Cards)
+	if page, err = Tell(s, outline, o); err != nil {
+		t.Fatal(err)
+	}
+	return page, plain
+}
+
+func formatLines(page *cardpage.Run) string {
+	var lines []string
+	for _, l := range page.Lines {
+		lines = append(lines, fmt.Sprintf("%d %s: %s", l.Step, l.Tone, l.Text))
+	}
+	return strings.Join(lines, "\n")
+}
+
+const twoValues = `call P1 propose pear
+you drop P1>A3 prepare
+until flight() == 0
+call P2 propose fig
+> Why <b>fig</b>?
+until flight() == 0
+you crash A3
+`
+
+func TestOverviewListsFaultsNotesAndOutcomes(t *testing.T) {
+	page, _ := tell(t, written(t, "off: [adopt-highest-vote]\nabout: AGREE\n", twoValues), "0", Options{})
+	if first := page.Cards[0]; first.Kind != cardpage.Overview || first.Text != "How it ends: ✗ agreement violated." {
+		t.Errorf("the first card is %q of kind %q, want the overview", first.Text, first.Kind)
+	}
+	if got := page.Cards[0].Description; !strings.Contains(got, "1.P1") || !strings.Contains(got, "1.P2") {
+		t.Errorf("the first picture shows %q, want the history of both ballots", got)
+	}
+
+	got, rest := formatLines(page), formatLines(page)
+	for _, want := range []string{
+		"0 action: Rule off: adopt-highest-vote", "2 action: Drop P1's Prepare to A3", "good: ★ pear is chosen",
+		"note: Why <b>fig</b>?", "bad: Agreement violated", "action: Crash A3",
+	} {
+		_, after, found := strings.Cut(rest, want)
+		if !found {
+			t.Fatalf("got the list\n%s\nwant %q next", got, want)
+		}
+		rest = after
+	}
+
+	for _, l := range page.Lines {
+		if c := page.Cards[l.Card]; c.Step != l.Step || (l.Tone == toneNote && c.Text != l.Text) {
+			t.Errorf("%q leads to %q at step %d, want step %d", l.Text, c.Text, c.Step, l.Step)
+		}
+	}
+}
+
+func TestStoryKeepsTheOtherCardsAndTheirAddresses(t *testing.T) {
+	page, plain := tell(t, written(t, "", twoValues), "0", Options{})
+	isSame := func(a, b cards.Card) bool { return a.At == b.At && a.Text == b.Text }
+	if got := page.Cards[1 : len(page.Cards)-1]; !slices.EqualFunc(got, plain, isSame) {
+		t.Errorf("got %d cards between the first and the last, want the %d of the run", len(got), len(plain))
+	}
+	for _, added := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
+		if slices.ContainsFunc(plain, func(c cards.Card) bool { return c.At == added.At }) {
+			t.Errorf("the %s card has taken the address %s of a step", added.Kind, added.At)
+		}
+	}
+}
+
+func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
+	for name, c := range map[string]struct {
+		lines         []string
+		want, verdict string
+	}{
+		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
+		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "fails.", "“With your 2 faults"},
+		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put still open", "if the run goes on"},
+	} {
+		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
+		last := page.Cards[len(page.Cards)-1]
+		if last.Kind != cardpage.Closing || !strings.Contains(last.Text, c.want) {
+			t.Errorf("%s: the last card says %q, want %q", name, last.Text, c.want)
+		}
+		if got := fmt.Sprint(last.Outcomes); (c.verdict == "") != (last.Outcomes == nil) || !strings.Contains(got, c.verdict) {
+			t.Errorf("%s: the verdict is %s, want %q", name, got, c.verdict)
+		}
+	}
+}
+
+func TestClipSaysWhatCameBefore(t *testing.T) {
+	page, _ := tell(t, written(t, "", twoValues), "14", Options{})
+	var before []string
+	for _, l := range page.Lines {
+		if l.IsBefore != (l.Step < 14) {
+			t.Errorf("%q at step %d: IsBefore = %v", l.Text, l.Step, l.IsBefore)
+		}
+		if l.IsBefore {
+			before = append(before, l.Text)
+		}
+	}
+	if got := strings.Join(before, " "); !strings.Contains(got, "Drop P1's Prepare") || !strings.Contains(got, "pear is chosen") {
+		t.Errorf("before the clip: %q, want the drop and the choice", got)
+	}
+}
+
+func TestListOfALongRunIsShortAndKeepsTheNote(t *testing.T) {
+	page, _ := tell(t, written(t, "", strings.Repeat("you crash A1\nyou restart A1\n", 40)+"> Why?\n"), "0", Options{})
+	got := formatLines(page)
+	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.HasSuffix(got, "69 more events.") {
+		t.Errorf("got the list\n%s\nwant at most %d lines with the note, and a count of the rest", got, longList)
+	}
+}
+
+func TestQuizAndScenarioGetNoOverview(t *testing.T) {
+	scenario, _ := presets.Find("one-round")
+	for name, s := range map[string]*script.Script{
+		"quiz":     written(t, "", "call P1 propose pear\n? What is chosen?\n+ pear\n- fig\nuntil flight() == 0\n"),
+		"scenario": scenario.Script,
+	} {
+		page, plain := tell(t, s, "0", Options{})
+		if page.Cards[0].Text != plain[0].Text || page.Lines != nil {
+			t.Errorf("%s: the page opens with %q and the list %q, want neither", name, page.Cards[0].Text, formatLines(page))
+		}
+	}
+}
+
+const withWhatIf = `call P1 propose pear
+what-if
+| deliver P1>A1 prepare
+you crash A1
+you crash A2
+back 2
+deliver P1>A1 prepare
+`
+
+func TestPageCallsTheEndingsTheScriptAndTheWhatIf(t *testing.T) {
+	page, _ := tell(t, written(t, "", withWhatIf), "0", Options{})
+	hasVerdict := false
+	for _, c := range page.Cards[1:] {
+		want := "the script"
+		if strings.HasPrefix(c.At, "@a") && c.Step > 1 {
+			want = "the what-if"
+			hasVerdict = hasVerdict || strings.Contains(fmt.Sprint(c.Outcomes), "With your 2 faults")
+		}
+		if !slices.Contains(c.Status, cards.Remark{Text: want}) {
+			t.Errorf("the status at %s is %v, want %q in it", c.At, c.Status, want)
+		}
+	}
+	if !hasVerdict {
+		t.Error("the what-if closes without its verdict")
+	}
+}
+
+func TestNoteOnAPageRemovesNoMarker(t *testing.T) {
+	const steps = "call P1 propose pear\nuntil chosen() != \"\"\n%syou crash A1\n"
+	titles := func(note string) (all []string) {
+		page, _ := tell(t, written(t, "", fmt.Sprintf(steps, note)), "0", Options{})
+		for _, c := range page.Cards {
+			if c.Title != "" {
+				all = append(all, c.Title)
+			}
+		}
+		return all
+	}
+	if got, want := titles("> Look.\n"), titles(""); len(want) < 3 || !slices.Equal(got, want) {
+		t.Errorf("with a note, the titles are %q, want %q", got, want)
+	}
+}
