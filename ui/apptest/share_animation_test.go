@@ -39,6 +39,7 @@ func filmPreset(t testing.TB, name string, o Options, w, h int) *export.Film {
 func TestFilmMatchesInteractiveFrames(t *testing.T) {
 	for _, o := range []Options{{Layout: "network"}, {Layout: "study"}, {Layout: "presenter"}, {Layout: "log"}} {
 		p := openPresetWith(t, 120, 40, "chosen-but-unknown", o)
+		p.session().Replay = true // as a film is
 		shown := 0
 		for f := range filmPreset(t, "chosen-but-unknown", o, 120, 40).Frames {
 			if shown > 0 {

@@ -14,6 +14,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/show"
 	"synod/ui/store"
 )
@@ -29,6 +30,7 @@ type Scene struct {
 type deck struct {
 	name, title string
 	stops       []stop
+	isSlide     bool // it has one stop, and leaves no recording to follow
 }
 
 // stop is a position in a script, with its notes.
@@ -56,7 +58,7 @@ func newDeck(s Scene, protocols engine.Registry) (deck, error) {
 	if err != nil {
 		return deck{}, err
 	}
-	d := deck{name: s.Name, title: show.Clean(s.Script.Head.Title)}
+	d := deck{name: s.Name, title: show.Clean(s.Script.Head.Title), isSlide: playlist.IsSlide(s.Script)}
 	player := script.NewPlayer(s.Script, w)
 	d.stops = []stop{{fingerprint: w.Fingerprint(), did: d.title, remarks: splitRemarks("!", s.Note, 0, canvas.Plain.Bold()), hasNote: s.Note != ""}}
 	for {
@@ -145,7 +147,7 @@ func (d *deck) formatText() string {
 			chapter = s.chapter
 			fmt.Fprintf(b, "\n== %s\n", chapter)
 		}
-		if i > 0 || len(s.remarks) > 0 {
+		if !d.isSlide && (i > 0 || len(s.remarks) > 0) {
 			fmt.Fprintf(b, "%4d  %s\n", s.step, s.describeMove())
 		}
 		for _, r := range s.remarks {

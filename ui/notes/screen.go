@@ -16,6 +16,8 @@ const (
 	noteNoNotes   = "There is no note for this step."
 	noteNextNotes = "The next notes are for step %d:"
 	noteNext      = "Next: %s"
+	noteNextSlide = "Next, a slide: %s"
+	noteSlide     = "a slide"
 	noteLast      = "The script ends here."
 	noteBack      = "back to step %d: %s"
 	noteRest      = "more lines above: %d, below: %d; up and down show them"
@@ -178,7 +180,7 @@ func (s *Screen) pageLines(d *deck) (out []styledLine) {
 	}
 	gap()
 	if s.at+1 == len(d.stops) {
-		add(remark{text: noteLast})
+		add(s.listComingSlides()...)
 		return out
 	}
 	add(remark{text: fmt.Sprintf(noteNext, d.stops[s.at+1].describeMove())})
@@ -194,9 +196,28 @@ func (s *Screen) pageLines(d *deck) (out []styledLine) {
 	return out
 }
 
+// listComingSlides returns what follows the last stop of the current deck. A slide cannot be followed, because it is not
+// recorded, so its notes appear here.
+func (s *Screen) listComingSlides() (remarks []remark) {
+	if !s.decks[s.current].isSlide {
+		remarks = append(remarks, remark{text: noteLast})
+	}
+
+	for _, d := range s.decks[s.current+1:] {
+		if !d.isSlide {
+			break
+		}
+		remarks = append(remarks, remark{text: fmt.Sprintf(noteNextSlide, d.title), ink: canvas.Select.Bold()})
+		remarks = append(remarks, d.stops[0].remarks...)
+	}
+	return remarks
+}
+
 // statusLine describes the position of the run, or why it cannot be followed.
 func (s *Screen) statusLine(d *deck, here *stop) string {
 	switch at := fmt.Sprintf("step %d of %d", here.step, d.lastStepOfBranch(s.at)); {
+	case d.isSlide:
+		return noteSlide
 	case s.path == "":
 		return at + " · " + noteWaits
 	case s.off:

@@ -76,8 +76,10 @@
 		const { card } = current
 		if (current.ask) latestPoll = current.ask
 		myAnswer = votes[latestPoll] ?? 0
-		if (!card.sides) drawPicture(card, card.shapes)
-		byId("picture").style.display = card.sides ? "none" : ""
+		const hasPicture = !card.sides && card.kind !== "slide"
+		if (hasPicture) drawPicture(card, card.shapes)
+		byId("picture").style.display = hasPicture ? "" : "none"
+		box.style.gridColumn = card.kind === "slide" ? "1 / -1" : ""
 		box.replaceChildren()
 		for (const { text, tone } of card.status ?? []) addElement("p", text, "outcome " + tone)
 		if (card.title) addElement("h2", card.title)

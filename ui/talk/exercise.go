@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"synod/ui/internal/file/playlist"
 	"synod/ui/run"
 )
 
@@ -74,9 +75,29 @@ func (r *repl) openNextScene() {
 	}
 
 	r.opts.Scene++
+	if !r.printSlides() {
+		return
+	}
 	to := r.opts.Playlist[r.opts.Scene]
 	if err := r.openScript(to.Script, to.Name, ""); err != nil {
 		r.printf("%s", err.Error())
+	}
+}
+
+// printSlides prints the slides from the current entry on, and moves to the run that follows them. It reports whether
+// there is one.
+func (r *repl) printSlides() bool {
+	for ; ; r.opts.Scene++ {
+		slide, isSlide := playlist.SlideOf(r.opts.Playlist[r.opts.Scene].Script)
+		if !isSlide {
+			return true
+		}
+
+		r.printf("Slide: %s", endSentence(slide.Title))
+		r.printLines(slide.Paragraphs...)
+		if r.opts.Scene == len(r.opts.Playlist)-1 {
+			return false
+		}
 	}
 }
 

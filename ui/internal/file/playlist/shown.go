@@ -1,4 +1,3 @@
-// Package playlist reads and writes the text files that list the scenes of a lecture.
 package playlist
 
 import (

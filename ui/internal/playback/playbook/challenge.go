@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/timeline"
 )
 
 // Challenge is a thing to try: an exercise on a cluster that runs in simulated time, in which every
@@ -13,7 +14,9 @@ import (
 // is replaced by its value: in a condition once, at the start, and in a text or a move whenever that
 // is shown.
 type Challenge struct {
-	Title string // that of a demonstration should not give its prediction away
+	Title string
+	// LectureTitle, if set, replaces Title in a lecture, where a title must not give the prediction away, nor ask for a move.
+	LectureTitle string `yaml:"lecture-title"`
 	// Guided makes it a demonstration, which shows each hint and its move without being asked.
 	Guided bool
 	// Offer, if set, is the condition under which a healthy cluster with the default settings suggests
@@ -77,6 +80,16 @@ type Contrast struct {
 	Before, After string // what the demonstration's run and the changed one are called
 	// Recap replaces the summary's, if When holds at the end of the changed run.
 	When, Recap string
+}
+
+// HoldsAt reports whether the contrast's text is true of the changed run, which ends at p.
+func (c *Contrast) HoldsAt(p *timeline.Point) bool {
+	when, err := script.Compile(c.When, p.State().System())
+	if err != nil {
+		return false
+	}
+	holds, _ := when.HoldsAt(p)
+	return holds
 }
 
 // Demonstration is a guided challenge that has been played out as a script, for a lecture.

@@ -6,11 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"synod/internal/prose"
 	"synod/ui/cards"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network/svg"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/internal/share/cardpage"
 	"synod/ui/live"
+	"synod/ui/show"
 )
 
 // publishCard sends the projector's view as a self-contained card, for pages that do not run the program, and
@@ -47,6 +51,10 @@ func encodeCard(card any) json.RawMessage {
 // cards.Compared for two. It starts from the script's card, which has the poll, and puts in the text and pictures
 // that are on the projector. projected is nil if the presenter's screen supplies none.
 func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) any {
+	if slide, isSlide := playlist.SlideOf(r.Script); isSlide {
+		return cards.Card{Kind: cardpage.Slide, Title: show.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, show.Clean)}
+	}
+
 	scriptCard := l.cardMaker.Card(r.Session, l.counts)
 	if projected == nil {
 		return scriptCard

@@ -30,6 +30,7 @@ type viewChoices struct {
 	offsets           layout.Offsets
 	isOnResultPage    bool // the forward key has opened the picture at the end of a failing run
 	hidesNotes        bool // the presenter layout leaves the script's narration to the speaker
+	slidePage         int  // of a slide of text, from 0
 }
 
 // pictureChoice is the picture that the user has asked for.

@@ -95,6 +95,9 @@ func isInFlight(w *engine.World, c engine.Choice) bool {
 
 // Click handles a click of the mouse, which may start a drag.
 func (s *Screen) Click(at tea.Mouse, target canvas.Target) tea.Cmd {
+	if s.showsTextSlide() {
+		return nil
+	}
 	if c, ok := s.mode.(*compare.Comparison); ok && c.IsInSecondPicture(at.X, at.Y) {
 		return nil // only the first run takes steps
 	}

@@ -1,8 +1,6 @@
 package runview
 
 import (
-	"slices"
-
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/control/pace"
@@ -13,9 +11,7 @@ import (
 // EndsOnHistory reports whether the history sums the run up: it has one, its author has not chosen a view,
 // and it does not end with an exercise.
 func (r *Run) EndsOnHistory() bool {
-	choosesView := func(e script.Entry) bool { return e.Kind == script.Show && e.Text == "network" }
-	hasOwnView := r.ShowsGrid() || r.ScriptedAlgorithm() != "" || slices.ContainsFunc(r.Script.Entries, choosesView)
-	return r.Histories() != nil && !hasOwnView && r.Script.Head.Lesson.Goal == "" && r.Time.Cursor().Step > 0
+	return r.Histories() != nil && r.ScriptedAlgorithm() == "" && pace.ClosesOnHistory(r.Session)
 }
 
 // ShowsSummary reports whether a summary slide replaces the step at the cursor. That happens by itself at the end

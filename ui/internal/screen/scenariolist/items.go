@@ -16,6 +16,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
 	"synod/ui/internal/course/tracks"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/widget"
 	"synod/ui/show"
 	"synod/ui/store"
@@ -173,6 +174,9 @@ func presetItem(p catalog.Listed, protocols engine.Registry) item {
 // offeredItems returns an item for each scene. A scene named after a lesson becomes that lesson's item.
 func offeredItems(scenes []catalog.Scene, lessons []item, protocols engine.Registry) (items []item) {
 	for i, scene := range scenes {
+		if playlist.IsSlide(scene.Script) { // the lecture leads through it, but it is no scenario
+			continue
+		}
 		if at := slices.IndexFunc(lessons, func(it item) bool { return it.name == scene.Name }); at >= 0 {
 			lesson := lessons[at]
 			lesson.topic = offerTopic

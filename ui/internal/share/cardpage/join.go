@@ -26,6 +26,7 @@ type Line struct {
 const (
 	Overview = "overview" // it opens a recording, with the Lines
 	Closing  = "closing"  // it sums up an ending
+	Slide    = "slide"    // it has the paragraphs of a playlist's slide in Says, and no picture
 )
 
 // deck is the data of an exported page.
@@ -40,16 +41,25 @@ func WriteRuns(out io.Writer, title string, runs []*Run, theme string, ascii boo
 }
 
 // join returns the cards of several runs as one deck. An address starts with the number of its run, as in 2-a7.
+// Slides are counted apart, as in slide-1, so that adding one changes no link to a step.
 func join(title string, runs []*Run) deck {
 	joined := deck{Run: Run{Lesson: &cards.Lesson{Title: title}}, Runs: map[int]string{}}
+	slides := 0
 	for i, run := range runs {
-		joined.Runs[len(joined.Cards)] = fmt.Sprintf("%d. %s", i+1, run.Title)
+		number := i + 1 - slides
+		heading, prefix := fmt.Sprintf("%d. %s", number, run.Title), fmt.Sprintf("@%d-", number)
+		if len(run.Cards) > 0 && run.Cards[0].Kind == Slide {
+			slides++
+			heading, prefix = run.Title, fmt.Sprintf("@slide-%d", slides)
+		}
+
+		joined.Runs[len(joined.Cards)] = heading
 		for _, line := range run.Lines {
 			line.Card += len(joined.Cards)
 			joined.Lines = append(joined.Lines, line)
 		}
 		for _, c := range run.Cards {
-			c.At = fmt.Sprintf("@%d-%s", i+1, strings.TrimPrefix(c.At, "@"))
+			c.At = prefix + strings.TrimPrefix(c.At, "@")
 			shiftShapes(&c, len(joined.Shapes))
 			joined.Cards = append(joined.Cards, c)
 		}
