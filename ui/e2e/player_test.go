@@ -106,11 +106,12 @@ func TestExportedPageTellsRequestsAndReopensEachCard(t *testing.T) {
 		file, _ := filepath.Abs("../apptest/testdata/" + name + ".synod")
 		b.openExport(file)
 
+		b.waitForValue(`location.href.includes("#")`, "true") // the page has named its first card
 		seen := ""
 		for b.eval(`document.querySelector("#next").disabled`) != "true" {
 			before := b.eval("location.href")
 			b.eval(`document.querySelector("#next").click()`)
-			b.waitForValue(fmt.Sprintf(`location.href !== %q && location.hash !== "#0"`, before), "true")
+			b.waitForValue(fmt.Sprintf(`location.href !== %q`, before), "true")
 			want := b.eval(position)
 			seen += b.eval(text) + "\n"
 
@@ -150,7 +151,7 @@ deliver A3>P1 promise
 }
 
 func TestOverviewLeadsToEachStepAndMarksTheSlider(t *testing.T) {
-	b := startBrowser(t)
+	b := &lessonPage{appPage: &appPage{browser: startBrowser(t)}} // it needs no site
 	file := b.openExport(writeRecording(t))
 	b.waitForCard("Crash A2")
 	if got := b.eval(`document.querySelectorAll("#marks i").length - document.querySelectorAll("a.line").length`); got != "0" {
@@ -162,6 +163,7 @@ func TestOverviewLeadsToEachStepAndMarksTheSlider(t *testing.T) {
 
 	b.eval(`document.querySelector("a.line.note").click()`)
 	b.waitForCard("step 3 of 7")
+	b.waitForValue("location.hash", "#3")
 
 	b.call("Page.navigate", map[string]any{"url": "file://" + file + "#0"})
 	b.waitForCard("The start of the run.")
