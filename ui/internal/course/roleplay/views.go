@@ -25,7 +25,7 @@ func (d *Decision) NetworkView() *network.View {
 		v.Eyes = &scene.Eyes{Node: d.You, Sight: timeline.NewEye(d.You).At(d.Door)}
 		v.Next, v.AtDoor = d.Delivery, true
 	} else if d.given.refuses { // the marks would show a lost message
-		v.At, v.World = nil, v.At.World
+		v.UnmarkSteps()
 	}
 	return v
 }

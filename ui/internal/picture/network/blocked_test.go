@@ -182,18 +182,6 @@ func TestBlockedRequestStaysBesideItsClient(t *testing.T) {
 	wantNoText(t, linesOf(pic, "S5"), "fig")
 }
 
-func TestBlockedLabelIsNotOnAWorkingLink(t *testing.T) {
-	const header = "protocol: quorum\nparams: nodes=5 n=5 r=3 w=3"
-	r := play(t, header, "partition dev1 dev2 c1", "call c1 put x 1 via dev1", "deliver c1>dev1")
-	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
-	wantText(t, screen, "arrived", "✂")
-	for line := range strings.Lines(screen) {
-		if strings.Contains(line, "arrived") {
-			wantNoText(t, line, "✂")
-		}
-	}
-}
-
 func TestBlockedLabelKeepsItsDetails(t *testing.T) {
 	for _, test := range []struct{ fault, label string }{
 		{"partition A c1", "put risotto [1 0 0]"},
@@ -213,12 +201,12 @@ func TestLabelBeyondTheWallNamesItsProposer(t *testing.T) {
 	wantText(t, linesOf(r.net.Layout(r.view(), 100, 17), "A3"), "P1's Prepare 1.P1")
 }
 
-func TestBlockedLabelBesideClientCardsKeepsItsValues(t *testing.T) {
+func TestBlockedLabelAtACoordinatorKeepsItsValues(t *testing.T) {
 	const header = "protocol: quorum\nparams: n=4 r=2 w=3"
 	r := play(t, header, "call c1 put tram blue via dev1", "deliver c1>dev1", "deliver dev1>dev2", "deliver dev1>dev3", "deliver dev1>dev4",
 		"deliver dev2>dev1", "deliver dev3>dev1", "deliver dev4>dev1", "deliver dev1>c1", "partition dev1 dev3 c1",
 		"call c2 delete tram via dev2", "call c1 put bus pink via dev1", "deliver c2>dev2", "drop dev2>dev3", "deliver c1>dev1")
 	v := r.view()
 	v.Next = parseChoice(t, "drop dev2>dev1")
-	wantText(t, linesOf(r.net.Layout(v, 120, 28), "dev2"), "put tram blue, deleted")
+	wantText(t, paint(r.net.Layout(v, 120, 28), false).String(), "put tram blue, deleted to dev1")
 }

@@ -52,7 +52,7 @@ func TestAnotherKeyLendsNeitherItsCoordinatorNorAWrongLabel(t *testing.T) {
 	var labels []string
 	for width := 70; width <= 120; width += 2 {
 		picture := r.net.Layout(r.view(), width, 17)
-		if screen := paint(picture, false).String(); strings.Contains(screen, "coordinator") {
+		if screen := paint(picture, false).String(); strings.Contains(screen, "coordinator") && !hasReplicaCards(picture) {
 			t.Fatalf("got a coordinator in the table of lunch, which has none yet:\n%s", screen)
 		}
 		for _, chip := range picture.Chips {

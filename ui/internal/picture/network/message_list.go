@@ -19,7 +19,7 @@ const maxListed = 4
 // canBeListed reports whether a message may share its label. One that moves, has a number key or is delayed has a
 // position or a mark of its own.
 func (ml *messageLayer) canBeListed(d *messageDraft) bool {
-	return !ml.Running && d.number == 0 && !d.isDelayed
+	return !ml.Running && d.number == 0 && !d.isDelayed && !d.route.isStub()
 }
 
 // hasListLabel reports whether a message could only share the label that its link has already.

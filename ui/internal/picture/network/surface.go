@@ -13,6 +13,9 @@ type surface struct {
 	boxes    []Rect  // by host
 	border   *border // nil without a partition
 
+	roleLinks []*Route // from the roles to the replicas, as far as they are drawn at rest
+	stubs     []blockedStub
+
 	// The rest is only for rows.
 	trunks   map[*host]int
 	rowSides *rowSides  // nil without a partition

@@ -101,9 +101,7 @@ func newChoicePicker(question string, choices []engine.Choice) *Picker {
 // MarkNumbers shows the number keys of some messages in the network.
 func MarkNumbers(v *network.View, messages []engine.Choice) {
 	v.Press, v.IsPicking = messages, true
-	if v.At != nil { // the marks of the last step would compete with the numbers
-		v.World, v.At = v.At.State(), nil
-	}
+	v.UnmarkSteps() // the marks of the last step would compete with the numbers
 }
 
 // NumberedMessages returns the deliveries of the messages to which a picker gives number keys, in that order.

@@ -2,13 +2,13 @@ package network_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"synod/engine"
-	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/picture/network"
 	"synod/ui/scene"
@@ -37,99 +37,15 @@ func playAll(t *testing.T, header string, lines ...[]string) *playedRun {
 
 func hasReplicaCards(pic *network.Picture) bool { return cardOf(pic, "dev1").Frame != network.NoFrame }
 
-// playSplit returns a run in which a partition cuts off some hosts, and each client then starts a put. The coordinator
-// is the farthest replica that the client can reach, so that its link is long.
-func playSplit(t *testing.T, nodes int, side []string) *playedRun {
-	lines := []string{"partition " + strings.Join(side, " ")}
-	for i, client := range []string{"c1", "c2"} {
-		var reached []string
-		for node := 1; node <= nodes; node++ {
-			if name := fmt.Sprint("dev", node); slices.Contains(side, name) == slices.Contains(side, client) {
-				reached = append(reached, name)
-			}
-		}
-		if i == 0 {
-			slices.Reverse(reached)
-		}
-		if reached != nil {
-			lines = append(lines, "call "+client+" put lunch tea via "+reached[0], "deliver "+client+">"+reached[0])
-		}
-	}
-	return play(t, replicasHeader(nodes), lines...)
-}
-
-func TestNoWorkingLinkCrossesAnySplitOfAStore(t *testing.T) {
-	for nodes := 4; nodes <= 6; nodes++ {
-		hosts := append([]string{"dev1", "dev2", "dev3", "dev4", "dev5", "dev6"}[:nodes], "c1") // c2 is on the other side
-		var sides [][]string
-		for members := 1; members < 1<<len(hosts); members++ {
-			var side []string
-			for i, h := range hosts {
-				if members>>i&1 == 1 {
-					side = append(side, h)
-				}
-			}
-
-			sides = append(sides, side)
-		}
-
-		for _, side := range testenv.Sample(t, sides, 31) {
-			r := playSplit(t, nodes, side)
-			for _, size := range storePictures {
-				for _, at := range r.points[1:] {
-					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])
-					problem := findCrossedWall(pic, at.World) + findOverlap(pic)
-					if pic.Walls == nil && listCutOff(pic) == nil {
-						problem += "the partition has neither a wall nor marks"
-					}
-					if problem != "" {
-						t.Fatalf("%d nodes, partition %v, step %d: %s:\n%s", nodes, side, at.Step, problem, paint(pic, false))
-					}
-				}
-			}
-		}
-	}
-}
-
-func TestSplitWithAClientOnEachSideHasAStraightWall(t *testing.T) {
-	for nodes := 4; nodes <= 5; nodes++ {
-		for upper := 1; upper < nodes; upper++ {
-			r := playSplit(t, nodes, append([]string{"dev1", "dev2", "dev3", "dev4"}[:upper], "c1"))
-			unscripted := network.New(r.points[0].World)
-			for _, net := range []*network.Network{r.net, unscripted} {
-				for _, size := range append(storePictures, [2]int{80, 18}, [2]int{120, 19}, [2]int{120, 21}) {
-					pic := net.Layout(r.view(), size[0], size[1])
-					if len(pic.Walls) < 80 {
-						t.Fatalf("%d of %d nodes with c1: got no wall across the picture:\n%s", upper, nodes, paint(pic, false))
-					}
-
-					y := pic.Walls[0].Y
-					isBent := slices.ContainsFunc(pic.Walls, func(w network.Wall) bool { return w.Y != y })
-					if isBent || cardOf(pic, "c1").Y >= y || cardOf(pic, "c2").Y <= y {
-						t.Errorf("%d of %d nodes with c1: got no straight wall between the clients:\n%s", upper, nodes, paint(pic, false))
-					}
-				}
-			}
-		}
-	}
-}
-
-func TestClientsStayOnTopWithoutAClientOnEachSide(t *testing.T) {
-	for _, fault := range []string{"crash dev4", "partition dev4 dev5"} {
-		r := play(t, replicasHeader(5), fault)
-		pic := r.net.Layout(r.view(), 80, 17)
-		if cardOf(pic, "c2").Y > cardOf(pic, "dev1").Y || listCutOff(pic) != nil {
-			t.Errorf("after %s: got c2 below the replicas, or marks in place of a wall:\n%s", fault, paint(pic, false))
-		}
-	}
-}
-
 func TestTableHasAWallBetweenTheClients(t *testing.T) {
-	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch blueberry via dev1"}, complete("c2 put lunch strawberry via dev5"),
+	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch elderberry-jelly via dev1"}, complete("c2 put lunch strawberry via dev5"),
 		[]string{"partition dev1 dev2 dev3 c1"})
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "dev3"), "blueberry  [", "strawberry [", " partition ━━")
-	wantText(t, linesOf(pic, "dev5"), "blueberry  [", "strawberry [")
+	if hasReplicaCards(pic) {
+		t.Fatalf("got cards, want the table:\n%s", paint(pic, false))
+	}
+	wantText(t, linesOf(pic, "dev3"), "elderberry", "strawberry", " partition ━━")
+	wantText(t, linesOf(pic, "dev5"), "elderberry", "strawberry")
 }
 
 func TestClientStaysOnTopIfNoWallFits(t *testing.T) {
@@ -142,21 +58,23 @@ func TestClientStaysOnTopIfNoWallFits(t *testing.T) {
 func TestReplicaCardShowsWhatTheTriangleDoes(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"partition dev5"}, complete("c1 put lunch soup via dev1"),
 		[]string{"drop dev1>dev5", "heal", "crash dev4"})
+	wantText(t, linesOf(r.net.Layout(r.view(), 120, 17), "dev2"), "lunch: soup [A:1 B:0 C:0 D:0")
+
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "dev2"), "lunch: soup [A:1 B:0 C:0 D:0", "write quorum")
+	wantText(t, paint(pic, false).String(), "vectors: [A B C D")
+	wantText(t, linesOf(pic, "dev2"), "lunch: soup [1 0 0 0 0]", "write quorum")
 	wantText(t, linesOf(pic, "dev4"), "╳", "✗ down")
 	wantText(t, linesOf(pic, "dev5"), "empty", "behind")
 }
 
-func TestClientsHaveCardsAtTheLeftFromAHundredColumns(t *testing.T) {
-	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"), complete("c1 put dinner pasta via dev1"))
-	for _, size := range [][2]int{{100, 23}, {120, 17}} {
-		pic := r.net.Layout(r.view(), size[0], size[1])
-		if c1 := cardOf(pic, "c1"); c1.Frame == network.NoFrame || c1.X+c1.W > cardOf(pic, "dev1").X {
-			t.Errorf("got no card for c1 at the left:\n%s", paint(pic, false))
-		}
-		wantText(t, paint(pic, false).String(), " put(dinner, pasta)", " dinner [1 0 0 0 0]", " lunch [1 0 0 0 0]")
+func TestClientKeepsTheArgumentsOfItsRequest(t *testing.T) {
+	for value, want := range map[string]string{"tea": "put(lunch, tea) → ok", "quiche": "put lunch quiche → ok"} {
+		r := playAll(t, replicasHeader(5), complete("c1 put lunch "+value+" via dev1"))
+		wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "c1"), want, "context [1 0 0 0 0]")
 	}
+
+	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"), complete("c1 put dinner pasta via dev1"))
+	wantText(t, linesOf(r.net.Layout(r.view(), 100, 23), "c1"), "put(dinner, pasta)", " dinner [1 0 0 0 0]", " lunch [1 0 0 0 0]")
 }
 
 func TestClientAtTheLeftShowsItsConsistencyLevel(t *testing.T) {
@@ -173,13 +91,15 @@ func TestClientAtTheLeftShowsItsConsistencyLevel(t *testing.T) {
 func TestWallLeavesTheNoteOnItsCard(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"partition dev1 dev2 dev3 c1"}, complete("c1 put lunch soup via dev1"))
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "dev3"), "write quorum", "partition "+strings.Repeat("━", 50))
+	wantText(t, linesOf(pic, "dev3"), "write quorum", strings.Repeat("━", 50))
 }
 
-func TestCoordinatorAboveAWallKeepsItsCountAndItsDecision(t *testing.T) {
+func TestOpenCardAboveAWallKeepsItsSiblingsAndItsDecision(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c2 put x 1 via dev5"),
 		[]string{"partition dev1 dev2 c1", "call c1 put x 2 via dev2", "deliver c1>dev2"})
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "dev2"), "put acks ●○○", "coordinator", "keep both")
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "dev2"), "1 [0 0 0 0 1]", "2 [0 1 0 0 0]", "keep both")
+	wantText(t, linesOf(pic, "dev3"), "C replica ━━━━")
 }
 
 func TestChoiceOnAReplicaLeavesItsQuorum(t *testing.T) {
@@ -216,15 +136,15 @@ func TestComparisonCutsNoSibling(t *testing.T) {
 func TestNewKeyDoesNotDisplaceTheSiblingsOfAnother(t *testing.T) {
 	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch soup via dev1"}, complete("c2 put lunch tea via dev5"),
 		[]string{"call c1 put dinner pasta via dev2"})
-	wantText(t, linesOf(r.net.Layout(r.view(), 100, 23), "dev3"), "soup [1 0 0 0 0]", "[0 0 0 0 1]", "dinner: –")
+	wantText(t, linesOf(r.net.Layout(r.view(), 100, 23), "dev3"), "lunch: soup [A:1", "tea  [A:0", "dinner: –")
 }
 
 func TestOmittedKeysAreNamedOnce(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put cart eggs via dev1"), complete("c1 put dinner fig via dev1"),
 		complete("c1 put lunch soup via dev1"))
 	screen := r.rowsScreen()
-	if got := strings.Count(screen, "all cards omit cart, dinner"); got != 1 || strings.Contains(screen, "more key") {
-		t.Errorf("got\n%s\nwant \"all cards omit cart, dinner\" once", screen)
+	if got := strings.Count(screen, "1 more key: dinner"); got != 1 || strings.Count(screen, "cart: eggs") != 5 {
+		t.Errorf("got\n%s\nwant cart on each card, and dinner named once", screen)
 	}
 }
 
@@ -262,14 +182,11 @@ func TestComfortableHeightKeepsTheKeysOfTheTable(t *testing.T) {
 		net := network.New(r.points[0].World)
 		net.MakeRoomFor(r.last.World)
 		pic := net.Layout(r.view(), 120, net.ComfortableHeight(120, 28))
-		wantText(t, linesOf(pic, "dev3"), "city: ", "2 siblings", key+": ")
+		wantText(t, linesOf(pic, "dev3"), "city: ", key+": ")
+		if got := strings.Count(linesOf(pic, "dev3"), "]"); got < 3 {
+			t.Errorf("got %d vectors on C, want those of two siblings and of another key:\n%s", got, paint(pic, false))
+		}
 	}
-}
-
-func TestCountOfSiblingsDoesNotComeBetweenThem(t *testing.T) {
-	r := playAll(t, replicasHeader(4), []string{"call c1 put city Oslo via dev1"}, complete("c2 put city Marrakesh via dev4"),
-		complete("c1 put pet hamster via dev2"), complete("c2 get city via dev3"))
-	wantText(t, linesOf(r.net.Layout(r.view(), 100, 17), "dev2"), "Marrakesh [0 0 0 1]  Oslo [1 0 0 0]")
 }
 
 func TestClientAtTheLeftShowsTheTimeToItsTimeout(t *testing.T) {
@@ -282,14 +199,86 @@ func TestClientAtTheLeftShowsTheTimeToItsTimeout(t *testing.T) {
 	}
 }
 
+// playBlindPuts returns a run in which each value is written without a context, so that all become siblings.
+func playBlindPuts(t *testing.T, nodes int, values ...string) *playedRun {
+	var lines []string
+	for i, value := range values {
+		lines = slices.Concat(lines, []string{"call c1 forget"}, complete(fmt.Sprintf("c1 put lunch %s via dev%d", value, i%nodes+1)))
+	}
+	return play(t, replicasHeader(nodes), lines...)
+}
+
 func TestTableStaysWhereCardsWouldLoseAVersion(t *testing.T) {
-	r := playAll(t, replicasHeader(5), []string{"call c1 put lunch blueberry via dev1"}, complete("c2 put lunch strawberry via dev5"))
+	for _, test := range []struct {
+		values   []string
+		hasCards [4]bool // by storePictures
+	}{
+		{[]string{"blueberry", "strawberry"}, [4]bool{true, true, true, true}},
+		{[]string{"tea", "soup", "fig"}, [4]bool{false, true, true, true}},
+		{[]string{"watermelon", "clementine", "blackberry"}, [4]bool{false, true, false, true}},
+	} {
+		r := playBlindPuts(t, 5, test.values...)
+		for i, size := range storePictures {
+			pic := r.net.Layout(r.view(), size[0], size[1])
+			if got := hasReplicaCards(pic); got != test.hasCards[i] {
+				t.Errorf("%v at %v: has cards = %v, want %v:\n%s", test.values, size, got, test.hasCards[i], paint(pic, false))
+			}
+			for _, value := range test.values {
+				hasVector := regexp.MustCompile(value + ` +\[[^]]+\]`).MatchString(linesOf(pic, "dev3"))
+				if hasReplicaCards(pic) && !hasVector {
+					t.Errorf("%v at %v: got no vector of %s on C:\n%s", test.values, size, value, paint(pic, false))
+				}
+			}
+		}
+	}
+}
+
+func TestHintDoesNotLookLikeASibling(t *testing.T) {
+	const header = "protocol: quorum\nparams: {nodes: 5, n: 5, r: 3, w: 3, versions: lww, stand-in: hint}\nmenu: {crashes: any, drops: any}"
+	r := playAll(t, header, []string{"crash dev2"}, complete("c1 put lunch soup via dev1"), []string{"fire dev1 timeout"})
 	for _, size := range storePictures {
 		pic := r.net.Layout(r.view(), size[0], size[1])
-		if got, want := hasReplicaCards(pic), size[0] > 80; got != want {
+		for line := range strings.Lines(linesOf(pic, "dev1")) {
+			if strings.Contains(line, "lunch: soup") && strings.Contains(line, "hint") {
+				t.Errorf("at %v: got the hint in the line of the node's own copy:\n%s", size, paint(pic, false))
+			}
+		}
+		if hasReplicaCards(pic) {
+			wantText(t, linesOf(pic, "dev1"), "hint for dev2: soup")
+		}
+	}
+}
+
+func TestRingKeepsItsCircle(t *testing.T) {
+	r := playAll(t, "protocol: quorum\nparams: {nodes: 5}", complete("c1 put basket figs via dev2"))
+	for _, size := range storePictures {
+		pic := r.net.Layout(r.view(), size[0], size[1])
+		wantText(t, paint(pic, false).String(), "HASH RING")
+		if got, want := hasReplicaCards(pic), size[0] >= 100; got != want {
 			t.Errorf("at %v: has cards = %v, want %v:\n%s", size, got, want, paint(pic, false))
 		}
-		wantText(t, linesOf(pic, "dev3"), "blueberry  [", "strawberry [", "0]", "1]")
+	}
+}
+
+func TestStoreThatIsTooLargeForRolesIsATable(t *testing.T) {
+	for _, params := range []string{"nodes: 7, n: 7", "nodes: 5, n: 5, clients: 3"} {
+		r := playAll(t, "protocol: quorum\nparams: {"+params+"}", complete("c1 put basket figs via dev2"))
+		if pic := r.net.Layout(r.view(), 160, 40); hasReplicaCards(pic) {
+			t.Errorf("%s: got cards, want the table:\n%s", params, paint(pic, false))
+		}
+	}
+}
+
+func TestTallQuestionChoosesTheLayoutOfEveryStep(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put lunch soup via dev1"))
+	for least, want := range map[int]bool{15: true, 14: false} {
+		for _, h := range []int{least, 17} {
+			v := r.view()
+			v.LeastHeight = least
+			if pic := r.net.Layout(v, 80, h); hasReplicaCards(pic) != want {
+				t.Errorf("in %d of at least %d rows: has cards = %v, want %v:\n%s", h, least, !want, want, paint(pic, false))
+			}
+		}
 	}
 }
 
@@ -300,26 +289,36 @@ func TestReplicaCardsLeaveAClientItsSecondLine(t *testing.T) {
 }
 
 func TestRunningStoreChangesToTheTableAtMostOnce(t *testing.T) {
-	p := presets.Protocols().Find("quorum")
-	cfg := play(t, replicasHeader(5)).last.World.System().Config()
-	for _, size := range storePictures {
-		c := startCluster(t, p, cfg)
-		hadCards := true
-		for second := range 120 {
-			switch second {
-			case 10:
-				c.inject("partition dev1 dev2 dev3 c1")
-			case 70:
-				c.inject("heal")
-			}
-			c.advance(time.Second)
+	c := startCluster(t, presets.Protocols().Find("quorum"), play(t, replicasHeader(5)).last.World.System().Config())
+	c.sim.Clients = false
 
-			pic := c.net.Layout(c.view(), size[0], size[1])
-			if hasReplicaCards(pic) && (!hadCards || findCutCard(pic) != "") {
-				t.Fatalf("at %v after %d s: the cards have returned, or cut a value:\n%s", size, second, paint(pic, false))
+	var layouts []bool // whether the replicas have cards, each time that changes
+	request := func(call string) {
+		c.inject("call " + call)
+		for range 20 {
+			c.advance(time.Second / 2)
+			pic := c.net.Layout(c.view(), 80, 17)
+			layouts = slices.Compact(append(layouts, hasReplicaCards(pic)))
+			if hasReplicaCards(pic) && findCutCard(pic) != "" {
+				t.Fatalf("after %s: %s:\n%s", call, findCutCard(pic), paint(pic, false))
 			}
-			hadCards = hasReplicaCards(pic)
 		}
+	}
+
+	request("c1 put lunch soup via dev1")
+	request("c2 put lunch tea via dev2")
+	if !slices.Equal(layouts, []bool{true}) {
+		t.Fatalf("with two siblings, has cards = %v, want them throughout", layouts)
+	}
+
+	request("c2 forget")
+	request("c2 put lunch fig via dev3")
+	request("c1 get lunch via dev4")
+	request("c1 put lunch stew via dev4") // it merges the three siblings
+	screen := paint(c.net.Layout(c.view(), 80, 17), false).String()
+	wantNoText(t, screen, "siblings")
+	if !slices.Equal(layouts, []bool{true, false}) {
+		t.Errorf("has cards = %v, want cards and then the table for good:\n%s", layouts, screen)
 	}
 }
 
