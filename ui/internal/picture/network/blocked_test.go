@@ -157,6 +157,25 @@ func TestBlockedMessageSaysSoAndKeepsItsNumber(t *testing.T) {
 	wantText(t, linesOf(r.net.Layout(v, 80, 17), "A3"), "3 P1's Prepare 1.P1 ✂")
 }
 
+func TestTwoCutWiresDoNotJoinUnderTheWall(t *testing.T) {
+	r := play(t, fiveAcceptorsHeader, "call P1 propose plum", "deliver P1>A4", "deliver P1>A5", "partition P1 A1 A2")
+	for _, size := range [][2]int{{80, 17}, {120, 28}, {160, 36}} {
+		pic := r.net.Layout(r.view(), size[0], size[1])
+		if pic.Walls == nil {
+			t.Fatalf("got no wall:\n%s", paint(pic, false))
+		}
+
+		for _, l := range pic.Links {
+			x, y := l.Path[len(l.Path)-1].Cell()
+			touchesWall := isWallAt(pic, x, y) || isWallAt(pic, x, y-1) || isWallAt(pic, x, y+1)
+			isStub := r.last.World.Cut(l.From, l.To) && len(l.Path) > 1
+			if isStub && (l.Style != network.Faint || (touchesWall && l.Path[len(l.Path)-2].X == l.Path[len(l.Path)-1].X)) {
+				t.Errorf("the cut link from %s to %s is bright, or runs into the wall:\n%s", l.From, l.To, paint(pic, false))
+			}
+		}
+	}
+}
+
 func TestHealingRevivesABlockedMessage(t *testing.T) {
 	r := play(t, paxosHeader, "partition P1 A1", "call P1 propose pear", "heal")
 	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
