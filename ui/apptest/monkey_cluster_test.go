@@ -30,7 +30,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
 		protocols = append(protocols, system.Name)
 	}
-	protocols = append(protocols, "quorum opening=conflict", "quorum nodes=5 n=5 r=3 w=3", "paxos"+unseeded)
+	protocols = append(protocols, "quorum opening=conflict", "quorum nodes=5 n=5 r=3 w=3", "paxos"+unseeded, "quorum n=4 r=2 w=3 stand-in=hint")
 	for i, protocol := range protocols {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -49,7 +49,7 @@ func (ml *messageLayer) formatArrivalAmongRoles(m *engine.Message, route *Route)
 
 	weight := ml.arrivalWeight()
 	for _, form := range append(slices.Clip(look.forms), labelForm{text: look.shortName}) {
-		if form.nameless || form.tight {
+		if form.nameless || form.tight || form.wordWidth > 0 { // a part of a word is worth less than "arrived"
 			continue
 		}
 
