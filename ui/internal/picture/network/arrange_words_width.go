@@ -21,7 +21,7 @@ func (n *Network) measureWholeWordsWidth() int {
 	case n.peers == nil:
 		return n.wholeColumnsWidth()
 	case a.needsRows():
-		return a.wholeTableWidth()
+		return max(a.wholeTableWidth(), n.wholeRolesWidth())
 	}
 	return n.wholeTriangleWidth()
 }

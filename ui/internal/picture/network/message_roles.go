@@ -44,7 +44,9 @@ func (ml *messageLayer) formatArrivalAmongRoles(m *engine.Message, route *Route)
 	}
 	if i := slices.IndexFunc(ml.drafts, sharesLane); i >= 0 {
 		const doubledArrowAndGap = 2
-		room -= ml.bestForm(ml.lookOf(ml.drafts[i].Message), ml.drafts[i].route).width() + doubledArrowAndGap
+		other := ml.bestForm(ml.lookOf(ml.drafts[i].Message), ml.drafts[i].route)
+		other.tight = true
+		room -= other.width() + doubledArrowAndGap
 	}
 
 	weight := ml.arrivalWeight()
