@@ -281,7 +281,7 @@ func formatEvent(e show.Event, p *timeline.Point) event {
 		ev.style = canvas.Plain.Bold()
 	case e.Kind == show.Violated && e.IsAside: // a lemma, or a property that was not promised
 		ev.glyph = "·"
-		ev.text = "‘" + e.Name + "’ no longer holds: " + e.Text
+		ev.text = cmp.Or(e.Breach, "‘"+e.Name+"’ no longer holds") + ": " + e.Text // a name such as P2b needs its words
 		ev.style = canvas.Plain
 	case e.Kind == show.Violated:
 		ev.text = nameViolation(e) + ": " + e.Text

@@ -199,6 +199,10 @@ func TestPageSaysWhatTheFaultDid(t *testing.T) {
 	for _, row := range []struct{ config, commands, want string }{
 		{"paxos", "call P1 propose pear; crash L1", "Either way, pear is chosen. With your crash, L1 never learns it."},
 		{"paxos", "call P1 propose pear; 9s; crash A1 lose=disk", "Your crash changed no answer so far. The vote for pear survives on A2 and A3"},
+		{
+			"paxos", "call P1 propose oak; 9s; crash A3 lose=disk; crash A1 lose=disk; call P2 propose elm; 9s",
+			"With your 2 faults: ‘promises only rise’ is violated. oak survives only on A2",
+		},
 		{"quorum r=1 w=1", split, "the sides hold different values: pear is on A, and fig on B and C."},
 		{"quorum r=1 w=1", split, "after a heal they will become siblings"},
 		{"quorum r=1 w=1 versions=lww", split, "After a heal, fig will replace pear."},

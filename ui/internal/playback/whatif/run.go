@@ -35,7 +35,7 @@ type Run struct {
 	stepsWaited int           // for open requests, since the last input
 
 	requests         []trackedRequest
-	crashedByUser    []engine.NodeID   // the hosts that are down because of the user
+	crashesByUser    []engine.Choice   // of the hosts that are down because of the user
 	skipped          []*timeline.Point // the script's inputs that were left out
 	withheldMessage  string            // the name of a message that the script kept back while a request timed out, or ""
 	endsUnlikeScript bool              // set when the script ends
@@ -221,7 +221,7 @@ func (r *Run) tickLogicalTime() {
 }
 
 // recordInput must be called after each step of the user. It gives the open requests more time to finish, and
-// tracks the hosts that the user has crashed, which the script must not restart.
+// tracks the user's crashes, which the script must not undo.
 func (r *Run) recordInput(c engine.Choice) {
 	r.syncLogicalTime()
 	r.lastBusyAt = r.Now()
@@ -230,10 +230,14 @@ func (r *Run) recordInput(c engine.Choice) {
 	// Copies of the run share the slice, so it is never changed in place.
 	switch c.Verb {
 	case engine.CrashHost:
-		r.crashedByUser = append(slices.Clip(r.crashedByUser), c.From)
+		r.crashesByUser = append(slices.Clip(r.crashesByUser), c)
 	case engine.RestartHost:
-		r.crashedByUser = slices.DeleteFunc(slices.Clone(r.crashedByUser), func(host engine.NodeID) bool { return host == c.From })
+		r.forgetCrash(c.From)
 	}
+}
+
+func (r *Run) forgetCrash(host engine.NodeID) {
+	r.crashesByUser = slices.DeleteFunc(slices.Clone(r.crashesByUser), func(crash engine.Choice) bool { return crash.From == host })
 }
 
 // hasWaitStepsLeft reports whether the run has steps left in which to wait for a request. A blocked cluster gets
