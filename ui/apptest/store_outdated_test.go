@@ -99,3 +99,28 @@ func TestWriteAtALevelKeepsTheWarningOfSmallQuorums(t *testing.T) {
 func TestTimelineMarksAHintWhosePutSucceedsAtOnce(t *testing.T) {
 	openPreset(t, 80, 24, "hint-is-no-replica").pressUntil("right", "step 3 of").expect("━hint━")
 }
+
+func TestStaleReadSaysWhoHasCaughtUp(t *testing.T) {
+	const staleAnswer = "call c1 put hat teal via A; deliver c1>A; drop A>C; drop A>D" + thenSettle +
+		"call c2 get hat via D; deliver c2>D; deliver D>C; deliver C>D; "
+	const lateReplies = "deliver D>A; deliver A>D; deliver D>B; deliver B>D; "
+	for rest, want := range map[string]string{
+		"deliver D>c2":                            "but teal is on A and B. Quorums",
+		lateReplies + "deliver D>c2":              "but teal is on A and B; D caught up afterwards.",
+		lateReplies + "deliver D>C; deliver D>c2": "heard from C and D; C and D caught up afterwards.",
+	} {
+		experiment(t, "quorum nodes=4 n=4 r=2 w=2", ui.Simulation{Seed: 1}, func(p *program) {
+			p.playFromStart(staleAnswer + rest).expectWrapped(want)
+		})
+	}
+}
+
+func TestReadOfSiblingsNamesThemAllAndOnlyOffersAMerge(t *testing.T) {
+	const unacknowledged = "partition A B | C; call c2 put hat teal via C; until outcome(\"c2.1\") == \"unknown\"; " +
+		"call c1 put hat gold via A; until outcome(\"c1.1\") == \"ok\"; heal; "
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart(unacknowledged + "call c1 get hat via A; deliver c1>A; deliver A>C; deliver C>A")
+		p.resize(160, 45).expectWrapped("c1 can put a merged value.")
+		p.runCommands("deliver A>c1").expectWrapped("c1 reads gold and teal, although c2's put of teal was never acknowledged.")
+	})
+}
