@@ -95,6 +95,7 @@ func (s *settings) shortfallWithoutCoordinator(w *engine.World, op operation) *s
 	lack.Rule = "no client reaches a coordinator"
 
 	if !slices.ContainsFunc(s.shape.Nodes, w.Up) {
+		lack.HasCuts = len(w.Cuts()) > 0
 		return lack
 	}
 

@@ -75,7 +75,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"raft", "fire S1 election; deliver S1>S2 vote; crash S2", "S1 can still win this election."},
 		{"paxos", promised + "crash L1", "No quorum depends on L1"},
 		{"raft", raftLeader + "; fire S2 election; deliver S2>S3 vote; deliver S3>S2 voted; crash S1", "can arrive (S3). S1 is no longer the leader. S1's term"},
-		{"raft", "crash S1; partition S2", "Restarting S1 would be enough."},
+		{"raft", "crash S1; partition S2", "Heal the network, or restart S1."},
 		{"raft", "fire S1 election; crash S1", "S1's attempt to win this election is over."},
 		{"quorum", "partition dev2 dev3", "dev2 and dev3 have a quorum, but no client."},
 		{"quorum", acked + "drop dev1>c1", "dev1 has already carried out the put."},

@@ -1,0 +1,94 @@
+package apptest
+
+import (
+	"regexp"
+	"testing"
+	"time"
+
+	"synod/ui"
+)
+
+// overtaken leaves P1 in Phase 2 with five acceptors, of which A4 and A5 have promised P2's higher ballot.
+const overtaken = "call P1 propose oak; deliver P1>A1; deliver P1>A2; deliver P1>A3; deliver A1>P1; deliver A2>P1; deliver A3>P1; " +
+	"call P2 propose elm; deliver P2>A4; deliver P2>A5; "
+
+func TestAcceptorsRefuseBallotsAndNotValues(t *testing.T) {
+	withIdleCluster(t, "paxos acceptors=5", overtaken+"deliver P1>A4 accept", func(p *program) {
+		p.resize(160, 45).expect("A4 refuses oak in ballot 1.P1.", "✗ 1.P1").expectNot("✗ oak")
+	})
+}
+
+func TestRefusalThatPutsTheQuorumOutOfReachSaysSo(t *testing.T) {
+	for _, config := range []string{"paxos acceptors=5", "paxos acceptors=5 nacks=true"} {
+		withIdleCluster(t, config, overtaken+"deliver P1>A4 accept", func(p *program) {
+			p.expectNot("cannot get").runCommands("deliver P2>A3", "deliver P1>A3 accept").expectWrapped("P1 cannot get its quorum now")
+		})
+	}
+}
+
+func TestBallotThatReadsLikeThePromiseIsNotCalledLower(t *testing.T) {
+	const lines = `protocol: paxos
+params: {notation: "1.P1:7 1.P2:7"}
+---
+call P1 propose oak
+call P2 propose elm
+deliver P2>A1
+deliver P1>A1
+`
+	openOwnScript(t, lines).stepTo(4).expectWrapped("promised ballot 7, and 7 is not higher.").expect("7 ≤ 7")
+}
+
+func TestOpeningCallsOnlyAPromiseWithAVoteAReport(t *testing.T) {
+	promise := regexp.MustCompile(`(A\d) promises (?:ballot )?1\.P2`)
+	experiment(t, "paxos acceptors=5 opening=round", ui.Simulation{Seed: 3, Clients: true}, func(p *program) {
+		p.wait(time.Minute).press("space", "g")
+		reports := map[bool]int{}
+		for range 40 {
+			m := promise.FindStringSubmatch(p.press("right").captionText())
+			if m == nil {
+				continue
+			}
+
+			hasVoted := p.hasVoted(m[1])
+			reports[hasVoted]++
+			if !hasVoted {
+				p.expectNot("This time")
+			}
+		}
+		if reports[true] == 0 || reports[false] == 0 {
+			t.Errorf("got %d promises with a vote and %d without, want some of each", reports[true], reports[false])
+		}
+	})
+}
+
+func (p *program) hasVoted(acceptor string) bool {
+	for vote := range p.world().Facts().Of("vote") {
+		if string(vote.Node) == acceptor {
+			return true
+		}
+	}
+	return false
+}
+
+func TestDroppingSeveralRepliesDoesNotSayAlreadyUnable(t *testing.T) {
+	const voted = overtaken + "drop P1>A4 accept; drop P1>A5 accept; deliver P1>A1 accept; deliver P1>A2 accept; deliver P1>A3 accept; "
+	withIdleCluster(t, "paxos acceptors=5", voted+"drop all *>P1", func(p *program) {
+		p.expectWrapped("P1 cannot get its quorum.").expectNot("already unable")
+	})
+}
+
+func TestBlockedClusterGetsItsCuresAsAlternatives(t *testing.T) {
+	for _, c := range []struct{ config, commands, want string }{
+		{"paxos acceptors=5", "partition A1 A2 | A3 A4 A5; crash A4", "Heal the network, or restart A4."},
+		{"quorum", "partition A | B C; crash C", "Heal the network, or restart C."},
+		{"raft servers=3", "crash S3; partition S1", "Heal the network, or restart S3."},
+	} {
+		withIdleCluster(t, c.config, c.commands, func(p *program) {
+			p.resize(160, 45).expectWrapped(c.want).expectNot("would be enough")
+		})
+	}
+
+	withIdleCluster(t, "quorum", "cut A B; crash A; crash B; crash C", func(p *program) {
+		p.resize(160, 45).expectNot("Restart A, B and C.")
+	})
+}
