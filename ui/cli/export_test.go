@@ -98,7 +98,7 @@ func TestEveryFormatReportsTheOutcome(t *testing.T) {
 		case fm.Binary:
 			continue // images of what txt has as text
 		case fm.WriteFilm != nil && fm.WriteRun == nil:
-			args = append(args, "--size", "200x60", "--steps", "10") // a single frame is written whole
+			args = append(args, "--size", "220x60", "--steps", "10") // a single frame is written whole
 		}
 		commands = append(commands, args)
 	}
