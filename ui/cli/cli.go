@@ -182,10 +182,13 @@ func (s silentExit) Error() string { return fmt.Sprintf("exit status %d", int(s)
 // usage line.
 func withUsageHint(rule cobra.PositionalArgs) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
-		if rule(cmd, args) != nil {
-			return usageErrorf("usage: %s (see %s --help)", cmd.UseLine(), cmd.CommandPath())
+		if rule(cmd, args) == nil {
+			return nil
 		}
-		return nil
+		if advice := adviseOnExtraWords(cmd, args); advice != "" {
+			return usageErrorf("a name is one word, not '%s'; %s", strings.Join(args, " "), advice)
+		}
+		return usageErrorf("usage: %s (see %s --help)", cmd.UseLine(), cmd.CommandPath())
 	}
 }
 

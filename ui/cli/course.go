@@ -36,7 +36,7 @@ func (a *app) runCourse(args []string) error {
 	case word == "reset":
 		return a.resetCourse(args[1:])
 	case len(args) > 1:
-		return usageErrorf("course takes one argument, or reset and a lesson; see synod course --help")
+		return usageErrorf("course takes one argument, or reset and a lesson; %s", cmp.Or(suggestLesson(args), "see synod course --help"))
 	case word == "":
 		return a.printCourse()
 	case word == "review":

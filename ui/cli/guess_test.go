@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/presets"
+)
+
+func expectAdvice(t *testing.T, line, want string) {
+	t.Helper()
+	if status, got := runMain(strings.Fields(line)...); status != 2 || !strings.HasSuffix(strings.TrimSpace(got), want) {
+		t.Errorf("synod %s: got status %d and %q, want 2 and %q at the end", line, status, got, want)
+	}
+}
+
+func TestSpokenNamesLeadToWhatTheyName(t *testing.T) {
+	useEmptyHome(t)
+	for line, want := range map[string]string{
+		"Promise Lost":         "synod open promise-lost",
+		"open sloppy quorum":   "synod open sloppy-quorum",
+		"run promise lost":     "synod run promise-lost",
+		"raft old entry":       "synod open raft-old-entry",
+		"Multi Paxos":          "synod play multi-paxos",
+		"paxos made simple":    "synod open literal-paxos",
+		"last write wins":      "synod course L14",
+		"lesson 12":            "synod course L12",
+		"Lesson four":          "synod course L4",
+		"learn lesson L5":      "synod course L5",
+		"lesson 99":            "synod course lists the lessons",
+		"what are ballots?":    "synod glossary ballot",
+		"start raft":           "synod play raft",
+		"replay last":          "write --last",
+		"opne promise-lost":    "expected 'open'?",
+		"dirty read":           "synod --help has more",
+		"paxos 5":              "(see synod play --help)",
+		"open a.synod b.synod": "(see synod open --help)",
+	} {
+		expectAdvice(t, line, want)
+	}
+}
+
+func TestEveryScenarioIsFoundByItsNameWithSpaces(t *testing.T) {
+	useEmptyHome(t)
+	for _, name := range testenv.Sample(t, presets.Names(), 20) {
+		if strings.Contains(name, "-") {
+			expectAdvice(t, "open "+strings.ReplaceAll(name, "-", " "), "synod open "+name)
+		}
+	}
+}
