@@ -67,3 +67,16 @@ func hasScriptText(entries []script.Entry) bool {
 	})
 	return i >= 0 && entries[i].Kind != script.Back
 }
+
+// IsUsersRun reports whether s is a recording with something of the user's own: a step in simulated time, a fault, a
+// request or a picked step. The recording of a lesson is not, nor is one that only follows a written scenario.
+func IsUsersRun(s *script.Script) bool {
+	if s.Head.Encoding == 0 || s.Head.Lesson.ID != "" {
+		return false
+	}
+
+	return slices.ContainsFunc(s.Entries, func(e script.Entry) bool {
+		isUnmarkedFault := e.Author == 0 && IsEvidentFault(e.Choice, false) // earlier releases did not write "you"
+		return e.Author == script.You || (e.Kind == script.Choose && (IsTimed(e) || isUnmarkedFault))
+	})
+}

@@ -170,12 +170,27 @@ func TestListOfALongRunIsShortAndKeepsTheNote(t *testing.T) {
 
 func TestQuizAndScenarioGetNoOverview(t *testing.T) {
 	scenario, _ := presets.Find("one-round")
+	asExported := func(s *script.Script) *script.Script { // by the screen
+		session, err := run.Open(s, presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		snapshot, err := session.Snapshot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return snapshot
+	}
+	own := written(t, "", "> Look.\ncall P1 propose pear\ncrash A1\n> So.\n")
+	own.Head.Encoding = 0
+
 	for name, s := range map[string]*script.Script{
-		"quiz":     written(t, "", "call P1 propose pear\n? What is chosen?\n+ pear\n- fig\nuntil flight() == 0\n"),
-		"scenario": scenario.Script,
+		"quiz":                            written(t, "", "you call P1 propose pear\n? What is chosen?\n+ pear\n- fig\nuntil flight() == 0\n"),
+		"scenario":                        scenario.Script,
+		"a user's scenario on the screen": asExported(own),
 	} {
 		page, plain := tell(t, s, "0", Options{})
-		if page.Cards[0].Text != plain[0].Text || page.Lines != nil {
+		if page.Cards[0].Text != plain[0].Text || page.Cards[0].Kind != "" || page.Lines != nil {
 			t.Errorf("%s: the page opens with %q and the list %q, want neither", name, page.Cards[0].Text, formatLines(page))
 		}
 	}
