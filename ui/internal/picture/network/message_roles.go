@@ -12,12 +12,20 @@ import (
 //
 //	├─◀ ack ── put fig arrived ▸┃ B
 
-// endsAmongRoles returns the ends that a label names, because its link does not reach them.
+// endsAmongRoles returns the ends that a label names. It must name one that its link does not reach. In a paused picture
+// with two requests, a reply may name its coordinator too, since only a colour would tell.
 func (sf *surface) endsAmongRoles(r *Route) linkEnds {
-	if r.to.isRole() && r.from.group == sf.peers && sf.areOnTwoSides(r.from, r.to) {
+	isReply := r.to.isRole() && r.from.group == sf.peers
+	isAmbiguous := !sf.Running && len(sf.roles) > 1 && sf.roles[0].isBusy && sf.roles[1].isBusy && sf.roles[0].Node != sf.roles[1].Node
+	if isReply && (isAmbiguous || sf.areOnTwoSides(r.from, r.to)) {
 		return linkEnds{receiver: r.to.name}
 	}
 	return r.namedEnds
+}
+
+// needsEndsAmongRoles reports whether a label would mislead without the ends that it names.
+func (sf *surface) needsEndsAmongRoles(r *Route) bool {
+	return sf.hasRoles && (r.namedEnds != linkEnds{} || sf.areOnTwoSides(r.from, r.to))
 }
 
 // addTightForms returns the wordings of a label, each followed by one without padding, so that a vector stays. A moving
@@ -44,7 +52,8 @@ func (ml *messageLayer) formatArrivalAmongRoles(m *engine.Message, route *Route)
 	}
 	if i := slices.IndexFunc(ml.drafts, sharesLane); i >= 0 {
 		const doubledArrowAndGap = 2
-		other := ml.bestForm(ml.lookOf(ml.drafts[i].Message), ml.drafts[i].route)
+		d := ml.drafts[i]
+		other := ml.fittingFormsNaming(ml.lookOf(d.Message), d.route, d.route.namedEnds)[0]
 		other.tight = true
 		room -= other.width() + doubledArrowAndGap
 	}

@@ -72,6 +72,23 @@ func TestCoordinatorSaysHowItsRequestHasEnded(t *testing.T) {
 	}
 }
 
+func TestHintIsNotNamedAmongTheAcks(t *testing.T) {
+	const header = "protocol: quorum\nparams: {nodes: 5, n: 5, r: 3, w: 3, versions: lww, stand-in: hint}\nmenu: {crashes: any}"
+	r := playAll(t, header, []string{"crash dev2"}, complete("c1 put hat red via dev1"),
+		[]string{"fire dev1 timeout", "call c1 put hat blue via dev1", "deliver c1>dev1"})
+	wantRole(t, r.net.Layout(r.view(), 120, 28), "acks ●○○ dev1\n")
+}
+
+func TestReplyNamesItsCoordinatorIfThereAreTwo(t *testing.T) {
+	r := playAll(t, replicasHeader(5), putViaB[:3], []string{"call c2 put hat blue via dev1", "deliver c2>dev1"})
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "dev4"), "◀ ack to B")
+}
+
+func TestSiblingsShareALineBeforeTheirCardOpens(t *testing.T) {
+	r := playBlindPuts(t, 5, "tea", "soup")
+	wantText(t, linesOf(r.net.Layout(r.view(), 120, 17), "dev3"), "lunch: soup [0 1 0 0 0]  tea [1 0 0 0 0]", "╰─")
+}
+
 func TestOneCrashDoesNotLookLikeTwo(t *testing.T) {
 	for steps, crossedCards := range map[int]int{4: 2, 6: 1} { // before and after the quorum
 		screen := playAll(t, replicasHeader(5), putViaB[:steps], []string{"crash dev2"}).rowsScreen()
