@@ -73,10 +73,10 @@ func TestCoordinatorSaysHowItsRequestHasEnded(t *testing.T) {
 }
 
 func TestHintIsNotNamedAmongTheAcks(t *testing.T) {
-	const header = "protocol: quorum\nparams: {nodes: 5, n: 5, r: 3, w: 3, versions: lww, stand-in: hint}\nmenu: {crashes: any}"
-	r := playAll(t, header, []string{"crash dev2"}, complete("c1 put hat red via dev1"),
-		[]string{"fire dev1 timeout", "call c1 put hat blue via dev1", "deliver c1>dev1"})
-	wantRole(t, r.net.Layout(r.view(), 120, 28), "acks ●○○ dev1\n")
+	const header = "protocol: quorum\nparams: {nodes: 5, versions: lww, stand-in: hint}\nmenu: {crashes: any}"
+	r := playAll(t, header, []string{"crash dev2"}, complete("c1 put lunch red via dev1"), // lunch is on dev2, dev3 and dev4
+		[]string{"fire dev1 timeout", "call c1 put lunch blue via dev1", "deliver c1>dev1"})
+	wantRole(t, r.net.Layout(r.view(), 120, 28), "acks ○○\n", "not counted: dev1")
 }
 
 func TestReplyNamesItsCoordinatorIfThereAreTwo(t *testing.T) {
