@@ -213,17 +213,22 @@ func (m *monkey) typeInRun(makeLine func() string) {
 	}
 }
 
-// makePartition returns a partition that splits the servers in two, and names no other host.
+// makePartition returns a partition that splits the servers in two, and names at most one other host.
 func (m *monkey) makePartition() string {
 	sys := m.world().System()
 	var servers []string
+	others := []string{""}
 	for _, n := range sys.Nodes() {
+		name := sys.Protocol().NodeName(engine.NodeID(n.Host))
 		if sys.Role(n.ID).Hub {
-			servers = append(servers, sys.Protocol().NodeName(engine.NodeID(n.Host)))
+			servers = append(servers, name)
+		} else {
+			others = append(others, name)
 		}
 	}
+
 	m.random.Shuffle(len(servers), func(i, j int) { servers[i], servers[j] = servers[j], servers[i] })
-	return "partition " + strings.Join(slices.Insert(servers, (len(servers)+1)/2, "|"), " ")
+	return "partition " + strings.Join(slices.Insert(servers, (len(servers)+1)/2, "|"), " ") + " " + m.pick(others)
 }
 
 // makeRequest returns a possible request that names no server, with or without "call".
