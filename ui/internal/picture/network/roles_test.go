@@ -141,6 +141,13 @@ func TestReadListsItsRepliesAndTheirResult(t *testing.T) {
 	wantNoText(t, listRoles(small)[0], "A D:", "C:") // a part of the replies would mislead
 }
 
+func TestBlockingRepairDoesNotCallACurrentReplicaRepaired(t *testing.T) {
+	header := strings.Replace(replicasHeader(5), "w: 3", "w: 3, repair: before", 1)
+	r := playAll(t, header, putViaB, []string{"deliver dev2>c1", "call c1 get hat via dev1", "deliver c1>dev1",
+		"deliver dev1>dev3", "deliver dev3>dev1", "deliver dev1>dev4", "deliver dev4>dev1"})
+	wantRole(t, r.net.Layout(r.view(), 80, 17), "in sync ●●○ A D")
+}
+
 func TestCoordinatorsDecisionAndTimerAreOnItsOwnCard(t *testing.T) {
 	r := playAll(t, replicasHeader(5), putViaB[:4], []string{"fire dev2 timeout"})
 	wantRole(t, r.net.Layout(r.view(), 80, 17), "timeout: 2 of 3 acks")
