@@ -14,7 +14,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/course/roleplay"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/file/runname"
+	"synod/ui/internal/runname"
 	"synod/ui/internal/screen/rolescreen"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/share/clip"

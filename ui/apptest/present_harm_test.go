@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/witness"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/show"
 )
 

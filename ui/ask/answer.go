@@ -15,7 +15,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/witness"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/show"
 )
 

@@ -14,7 +14,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/config"
-	"synod/ui/internal/file/runname"
+	"synod/ui/internal/runname"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/show"

@@ -11,8 +11,8 @@ import (
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/file/runname"
 	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/runname"
 )
 
 // A name on the command line may stand for a cluster, for a script, or for both: saving a run of synod kafka makes

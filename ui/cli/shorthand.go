@@ -12,7 +12,7 @@ import (
 	"synod/internal/prose"
 	"synod/internal/settingname"
 	"synod/presets"
-	"synod/ui/internal/file/runname"
+	"synod/ui/internal/runname"
 )
 
 // startWords maps the items of the start screen to the commands that replace them if an

@@ -7,10 +7,10 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/internal/observe/delay"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/fault"
-	"synod/ui/internal/playback/outlook"
 	"synod/ui/scene"
 	"synod/ui/scene/vector"
 	"synod/ui/show"

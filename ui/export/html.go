@@ -9,8 +9,8 @@ import (
 
 	"synod/ui/cards"
 	"synod/ui/glyph"
+	"synod/ui/internal/cardpage"
 	"synod/ui/internal/control/pace"
-	"synod/ui/internal/share/cardpage"
 	"synod/ui/show"
 )
 

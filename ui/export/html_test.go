@@ -12,7 +12,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/cards"
 	"synod/ui/export"
-	"synod/ui/internal/share/cardpage"
+	"synod/ui/internal/cardpage"
 )
 
 func renderHTML(t *testing.T, film *export.Film) string {

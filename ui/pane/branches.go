@@ -8,7 +8,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/canvas"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/show"
 )

@@ -12,8 +12,8 @@ import (
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/file/runname"
 	"synod/ui/internal/playback/whatif"
+	"synod/ui/internal/runname"
 	"synod/ui/link"
 	"synod/ui/show"
 )

@@ -8,7 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/sim"
 	"synod/ui/show"

@@ -14,7 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/playback/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"synod/engine"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/playbook"
 )
 

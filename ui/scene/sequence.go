@@ -10,9 +10,9 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/styled"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
-	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 // Fact formats a fact with the template of its kind.

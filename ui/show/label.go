@@ -7,7 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 // Label formats a message as its short kind, key and text: "promise 2.P2 (1.P1 pear)".

@@ -11,7 +11,7 @@ import (
 
 	"synod/presets"
 	"synod/ui/cards"
-	"synod/ui/internal/share/cardpage"
+	"synod/ui/internal/cardpage"
 	"synod/ui/made"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	"synod/ui"
 	"synod/ui/cards"
-	"synod/ui/internal/share/cardpage"
+	"synod/ui/internal/cardpage"
 	"synod/ui/licenses"
 	"synod/ui/made"
 	"synod/ui/manual"

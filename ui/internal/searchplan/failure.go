@@ -9,7 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/witness"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/show"
 )
 

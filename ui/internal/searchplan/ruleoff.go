@@ -9,7 +9,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/checkplan"
 	"synod/ui/ask"
-	"synod/ui/internal/playback/witness"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/show"
 )
 

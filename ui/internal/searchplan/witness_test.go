@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"synod/presets"
-	"synod/ui/internal/playback/witness"
+	"synod/ui/internal/observe/witness"
 )
 
 func TestEveryWitnessFailsOnlyWithoutItsRule(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"synod/engine"
 	"synod/internal/checkplan"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/run"
 	"synod/ui/show"
 )

@@ -10,9 +10,9 @@ import (
 	"synod/engine"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
-	"synod/ui/internal/playback/outlook"
 	"synod/ui/show"
 )
 

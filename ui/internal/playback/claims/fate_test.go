@@ -9,7 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 var survivesUpTo = regexp.MustCompile(`\(up to (\d+)\) survive|(\d+) survives?: a majority`)

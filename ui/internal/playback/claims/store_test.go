@@ -12,7 +12,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/chart"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/show"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/show"
 )
 

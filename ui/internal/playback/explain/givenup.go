@@ -7,7 +7,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/callqueue"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/show"
 )
 

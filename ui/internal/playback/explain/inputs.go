@@ -6,7 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 // TitleWithSystem puts the name of the real system that the run models before a title, as in "Kafka · Lost write".

@@ -2,7 +2,7 @@ package moments
 
 import (
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/explain"
 )
 

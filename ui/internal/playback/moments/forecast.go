@@ -3,7 +3,7 @@ package moments
 import (
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 )
 
 // Forecast finds the key moments in the part of a script that has not been played yet. It plays that

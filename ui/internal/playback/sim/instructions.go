@@ -5,7 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 )
 
 // Instructions are the user's standing instructions to the scheduler; see timeline.Timing.

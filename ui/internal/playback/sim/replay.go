@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 )
 
 // Replay is a fork that repeats another run, the original, from a different state. A message or a timer

@@ -7,7 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/prose"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/show"

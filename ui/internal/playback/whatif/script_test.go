@@ -10,7 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
-	"synod/ui/internal/playback/delay"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/link"
 	"synod/ui/run"

@@ -8,11 +8,11 @@ import (
 
 	"synod/internal/prose"
 	"synod/ui/cards"
+	"synod/ui/internal/cardpage"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network/svg"
 	"synod/ui/internal/screen/runview"
-	"synod/ui/internal/share/cardpage"
 	"synod/ui/live"
 	"synod/ui/show"
 )

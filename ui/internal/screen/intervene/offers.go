@@ -8,8 +8,8 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/picture/network"
-	"synod/ui/internal/playback/delay"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/show"
 )

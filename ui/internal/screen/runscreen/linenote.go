@@ -7,9 +7,9 @@ import (
 
 	"synod/internal/prose"
 	"synod/ui/canvas"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
-	"synod/ui/internal/playback/witness"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/layout"

@@ -3,7 +3,7 @@ package runview
 import (
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 // cachedTally is the last result of Run.TallyAt.

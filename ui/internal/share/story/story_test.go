@@ -11,7 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/cards"
-	"synod/ui/internal/share/cardpage"
+	"synod/ui/internal/cardpage"
 	"synod/ui/run"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/playback/outlook"
+	"synod/ui/internal/observe/outlook"
 )
 
 //go:embed witnesses.txt
