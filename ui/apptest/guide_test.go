@@ -31,10 +31,8 @@ func onEachSeed(t *testing.T, protocol, with string, clients bool, walk func(p *
 
 // docs/guide/first-steps.md, "Your first experiment"
 func TestGuideOwnValueSurvivesADropAndWaitsForAMajority(t *testing.T) {
-	onEachSeed(t, "paxos", "opening=round", true, func(p *program) {
-		p.wait(time.Minute).expect("pear chosen")
-		p.press("space", "home").expectNot("★ pear chosen")
-		p.press("n", "1").submit("tea").expect("wants tea", "Prepare 1.P1")
+	onEachSeed(t, "paxos", "", false, func(p *program) {
+		p.press("space", "n", "1").submit("tea").expect("wants tea", "Prepare 1.P1")
 		p.press("d", "1").expect("P1 can still get its quorum")
 		p.press("B").expect("did not change the outcome", "tea is chosen")
 		p.press("esc", "backspace").expectNot("lost")

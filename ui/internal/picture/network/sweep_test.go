@@ -150,7 +150,8 @@ func runThroughFaults(t *testing.T, p *engine.Protocol, cfg engine.Config) {
 			if v.Running {
 				defect = cmp.Or(defect, seen[i].findChangedLabel(pic, v.At.World))
 			}
-			if !slices.EqualFunc(pic.Cards, first[i].Cards, func(a, b network.Card) bool { return a.H == b.H }) {
+			machines := func(p *network.Picture) []network.Card { return p.Cards[:len(hosts)] } // roles come and go
+			if !slices.EqualFunc(machines(pic), machines(first[i]), func(a, b network.Card) bool { return a.H == b.H }) {
 				defect = "a card changed its height"
 			}
 			if defect != "" {
