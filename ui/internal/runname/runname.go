@@ -3,6 +3,7 @@
 package runname
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -34,7 +35,7 @@ type Target struct {
 	Preset presets.Preset // for a Scenario, and without a script for a Playlist
 	IsLink bool
 	Point  string // where a link opens, or ""
-	Hides  string // the path of a file that the name would mean if nothing built in had it, or ""
+	Hides  string // the path of a different file that the name would mean if nothing built in had it, or ""
 }
 
 // IsFile reports whether the target is on disk.
@@ -64,10 +65,19 @@ func Find(name, dir string) Target {
 	if builtIn.Kind == Unknown || (yieldsToFile && file.Kind == File) {
 		return file
 	}
-	if file.IsFile() && !builtIn.IsLink {
+	if file.IsFile() && !builtIn.IsLink && !hasContent(file.Name, builtIn.Preset.Source) {
 		builtIn.Hides = file.Name
 	}
 	return builtIn
+}
+
+// hasContent reports whether a file holds exactly these bytes, as the source of a program's embedded scenario does.
+func hasContent(path string, content []byte) bool {
+	if info, err := os.Stat(path); err != nil || info.Size() != int64(len(content)) {
+		return false
+	}
+	text, err := os.ReadFile(path)
+	return err == nil && bytes.Equal(text, content)
 }
 
 // FindWithoutFiles is Find for links and scenarios, which need no disk.
