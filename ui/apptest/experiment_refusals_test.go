@@ -2,6 +2,7 @@ package apptest
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,22 +43,25 @@ func TestOpeningCallsOnlyAPromiseWithAVoteAReport(t *testing.T) {
 	promise := regexp.MustCompile(`(A\d) promises (?:ballot )?1\.P2`)
 	experiment(t, "paxos acceptors=5 opening=round", ui.Simulation{Seed: 3, Clients: true}, func(p *program) {
 		p.wait(time.Minute).press("space", "g")
-		reports := map[bool]int{}
+		emptyPromises, isReported := 0, false
 		for range 40 {
 			m := promise.FindStringSubmatch(p.press("right").captionText())
-			if m == nil {
-				continue
-			}
-
-			hasVoted := p.hasVoted(m[1])
-			reports[hasVoted]++
-			if !hasVoted {
+			if m != nil && !p.hasVoted(m[1]) {
+				emptyPromises++
 				p.expectNot("This time")
 			}
+			isReported = isReported || strings.Contains(p.captionText(), "This time")
 		}
-		if reports[true] == 0 || reports[false] == 0 {
-			t.Errorf("got %d promises with a vote and %d without, want some of each", reports[true], reports[false])
+		if emptyPromises == 0 || !isReported {
+			t.Errorf("got %d promises without a vote, and a report = %v; want both", emptyPromises, isReported)
 		}
+	})
+}
+
+func TestOpeningNamesEveryAcceptorThatPromises(t *testing.T) {
+	experiment(t, "paxos opening=round", ui.Simulation{Seed: 222, Clients: true}, func(p *program) {
+		p.advanceUntil("P2's promises are told", func() bool { return strings.Contains(p.captionText(), "A1, A2 and A3 promise ballot 1.P2.") })
+		p.expectWrapped("votes to report: A1 and A2 have accepted pear")
 	})
 }
 
