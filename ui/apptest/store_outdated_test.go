@@ -107,7 +107,7 @@ func TestStaleReadSaysWhoHasCaughtUp(t *testing.T) {
 	for rest, want := range map[string]string{
 		"deliver D>c2":                            "but teal is on A and B. Quorums",
 		lateReplies + "deliver D>c2":              "but teal is on A and B; D caught up afterwards.",
-		lateReplies + "deliver D>C; deliver D>c2": "heard from C and D; C and D caught up afterwards.",
+		lateReplies + "deliver D>C; deliver D>c2": "heard from C and D; C and D caught up afterwards. A and B have teal.",
 	} {
 		experiment(t, "quorum nodes=4 n=4 r=2 w=2", ui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(staleAnswer + rest).expectWrapped(want)
