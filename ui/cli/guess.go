@@ -34,7 +34,7 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 
 	// Several words may describe an entry, as in "synod hinted handoff". One word alone is more likely a typo.
 	entry := suggestEntry(strings.Join(args, " "))
-	if entry != "" && len(args) > 1 && !isVerbAndName(args) {
+	if entry != "" && len(args) > 1 && !isVerbAndName(args) && !startsWithTypo(root, args) {
 		return entry
 	}
 
@@ -58,6 +58,12 @@ func isVerbAndName(args []string) bool {
 	return slices.Contains(openingVerbs, strings.ToLower(args[0])) && suggestName("open", args[1:]) != ""
 }
 
+// startsWithTypo reports whether the first word is close to a protocol, or to a command that a name follows.
+func startsWithTypo(root *cobra.Command, args []string) bool {
+	isCommand := engine.Closest(args[0], commandNames(root)) != nil && suggestName("open", args[1:2]) != ""
+	return isCommand || engine.Closest(args[0], playableProtocols()) != nil
+}
+
 // adviseOnExtraWords guesses what the user meant by several words where a command takes one name, or returns "".
 func adviseOnExtraWords(cmd *cobra.Command, args []string) string {
 	if len(args) < 2 || !strings.Contains(cmd.Use, "FILE") {
@@ -68,16 +74,8 @@ func adviseOnExtraWords(cmd *cobra.Command, args []string) string {
 	}
 
 	// A line such as "synod raft figure 8" has become a play command, although it names a scenario.
-	advice := cmp.Or(suggestLesson(args), suggestName("open", args))
-	line, last := strings.Join(args, " "), args[len(args)-1:]
-	if advice == "" && plainWords.MatchString(line) && suggestName("open", last) == "" {
-		return suggestEntry(line)
-	}
-	return advice
+	return cmp.Or(suggestLesson(args), suggestName("open", args))
 }
-
-// plainWords matches a description. A number is more likely a size, as in "synod paxos 5", and a dot belongs to a file.
-var plainWords = regexp.MustCompile(`^[\pL' ]+$`)
 
 // suggestName returns advice if the words, joined by hyphens, name a cluster or a script, and otherwise "". command is
 // the one that should take a script.
