@@ -17,7 +17,7 @@ func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
 	folder := t.TempDir()
 	for name, text := range map[string]string{
 		"mine.synod": "synod: 1\ntitle: Mine\nprotocol: paxos\n---\n> Alpha.\ncall P1 propose pear\n> Bravo.\n",
-		"monday.txt": "# Monday\nmine --with acceptors=5 # a secret\none-round\nstale-read\n",
+		"monday.txt": "# Monday\nmine --with acceptors=5 # a secret\none-round --beside -check-promise\nstale-read\n",
 	} {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -33,7 +33,7 @@ func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
 		t.Fatalf("got %q, want a command that exports the lecture", p.allOutput())
 	}
 	text, err := os.ReadFile(command[1])
-	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod\s*$`)
+	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod --beside -check-promise\s*$`)
 	if err != nil || !want.Match(text) {
 		t.Fatalf("got the playlist %q (%v), want the first scene and the recording of the second", text, err)
 	}

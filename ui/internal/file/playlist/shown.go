@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -60,7 +61,7 @@ func (s *Shown) Write() (path string, err error) {
 			entries = append(entries, scene.entry)
 		}
 		for _, recording := range scene.whatIfs {
-			entries = append(entries, filepath.Base(recording))
+			entries = append(entries, filepath.Base(recording)+besideOption.FindString(scene.entry))
 			path = max(path, pathBeside(recording)) // a recording's name begins with its time
 		}
 	}
@@ -71,6 +72,9 @@ func (s *Shown) Write() (path string, err error) {
 	removeOutdated()
 	return path, store.Replace(path, store.Text("# "+s.titles[0]+"\n\n"+strings.Join(entries, "\n\n")+"\n"))
 }
+
+// besideOption matches the end of an entry that names a second run, which its recording does not hold.
+var besideOption = regexp.MustCompile(` --beside .*`)
 
 // shownSuffix ends the name of a playlist that Shown has written.
 const shownSuffix = "-shown.txt"

@@ -111,6 +111,15 @@ func TestOverviewListsFaultsNotesAndOutcomes(t *testing.T) {
 	}
 }
 
+func TestOverviewHasAClocksAmountAndBothSidesOfAPartition(t *testing.T) {
+	page, _ := tell(t, record(t, "quorum", "versions=lww", "2s", "clock B +45", "5s", "partition C", "5s"), "0", Options{})
+	for _, want := range []string{"B +45", "Partition C from the rest"} {
+		if got := formatLines(page); !strings.Contains(got, want) {
+			t.Errorf("got the list\n%s\nwant %q in it", got, want)
+		}
+	}
+}
+
 func TestStoryKeepsTheOtherCardsAndTheirAddresses(t *testing.T) {
 	page, plain := tell(t, written(t, "", twoValues), "0", Options{})
 	isSame := func(a, b cards.Card) bool { return a.At == b.At && a.Text == b.Text }
