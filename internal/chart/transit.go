@@ -31,10 +31,10 @@ func (t Transit) Describe(message, receiver string) Span {
 	return Span{Text: message + "in flight", Style: Faint}
 }
 
-// DescribeUnreceived returns the text of a cell whose node has not received its request. A brief table leaves a message
-// in flight to the wires, unless there is a violation, which the delay may explain.
+// DescribeUnreceived returns the text of a cell whose node has not received its request. A strip leaves a message in
+// flight to the wires, unless there is a violation, which the delay may explain.
 func (q Query) DescribeUnreceived(t Transit, message, receiver string) Span {
-	if q.Brief && t == InFlight && len(q.Violations) == 0 {
+	if q.Brief && !q.IsSecondary && t == InFlight && len(q.Violations) == 0 {
 		return Span{Text: "…", Style: Faint}
 	}
 	return t.Describe(message, receiver)
