@@ -24,6 +24,12 @@ func TestEveryFaultLeavesItsMarkInTheBallots(t *testing.T) {
 	}
 }
 
+func TestCellSeparatesAReportFromTheFateOfTheAccept(t *testing.T) {
+	const steps = chosenByTwo + "call P2 propose fig; deliver P2>A1; deliver P2>A2; deliver A1>P2; deliver A2>P2; crash A1; drop P2>A1"
+	line := playScript(t, "synod: 1\nprotocol: paxos\n---\n"+strings.ReplaceAll(steps, "; ", "\n"))
+	expect(t, drawIn(View{At: last(line)}, 39, 13), "has pear, was down")
+}
+
 func TestArrowGoesAroundTheCellsInItsWay(t *testing.T) {
 	v := View{At: playPreset(t, "five-servers-livelock")[40]}
 	expect(t, draw(v), "s1 X ━┓ ⊘ lost ┏▶┏━ reports X", "!lost ━", "!lost ─")
