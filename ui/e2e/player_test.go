@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -53,6 +54,20 @@ func TestExportedPageStepsAndPlays(t *testing.T) {
 	if len(b.requests) != 1 || !strings.HasPrefix(b.requests[0], "file://"+file) || len(b.console) > 0 {
 		t.Errorf("got requests %v and console output %v, want one for the file and no output", b.requests, b.console)
 	}
+}
+
+func TestManualsLinkToAChaptersStepOpensIt(t *testing.T) {
+	manual, err := os.ReadFile("../../docs/reference/upgrading.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	file := filepath.Join(t.TempDir(), "class.html")
+	runExport(t, "first-class", "-o", file)
+
+	b := startBrowser(t)
+	b.call("Page.navigate", map[string]any{"url": "file://" + file + regexp.MustCompile(`#5-\w+`).FindString(string(manual))})
+	b.waitForCard("step 12 of 12")
 }
 
 func TestExportedPageGradesAnswers(t *testing.T) {

@@ -1,6 +1,8 @@
 package runscreen
 
 import (
+	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -55,4 +57,16 @@ func FuzzNoteLine(f *testing.F) {
 			formatNoteLine(note, question)
 		}
 	})
+}
+
+func TestManualsQuizForAPageIsAQuestion(t *testing.T) {
+	manual, err := os.ReadFile("../../../../docs/guide/sharing.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	line := strings.Trim(regexp.MustCompile("`[^`\n]* \\| [^`\n]*`").FindString(string(manual)), "`")
+	if note, question, err := parseNoteLine(line); note != "" || question == "" || err != nil {
+		t.Errorf("%q gives the note %q, the question %q and the error %v, want only a question", line, note, question, err)
+	}
 }
