@@ -42,7 +42,14 @@ func record(t *testing.T, protocol, settings string, lines ...string) *script.Sc
 // written returns a recording of untimed steps of Paxos.
 func written(t *testing.T, header, body string) *script.Script {
 	t.Helper()
-	s, err := script.Parse("test", []byte("synod: 1\nprotocol: paxos\nmenu: {crashes: any, drops: any}\nencoding: 9\n"+header+"---\n"+body))
+	return writtenFor(t, "paxos", header, body)
+}
+
+// writtenFor is written for any protocol.
+func writtenFor(t *testing.T, protocol, header, body string) *script.Script {
+	t.Helper()
+	header = "synod: 1\nprotocol: " + protocol + "\nmenu: {crashes: any, drops: any}\nencoding: 9\n" + header
+	s, err := script.Parse("test", []byte(header+"---\n"+body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,6 +160,63 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 	}
 }
 
+func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
+	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
+	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
+		if got := fmt.Sprint(c.Outcomes); !strings.Contains(got, "1 of 3 replicas.”") || strings.Contains(got, "Faults 1") {
+			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate", c.Kind, got)
+		}
+	}
+}
+
+func TestHistoryIsOfTheKeyThatTheEndingTellsOf(t *testing.T) {
+	const put, other, wait = "you call c1 put tea green via dev1\n", "you call c1 put cup red via dev1\n", "until flight() == 0\n"
+	const staleRead = put + "deliver c1>dev1\nyou drop dev1>dev3\n" + wait + "you call c2 get tea via dev3\n" + wait
+	for name, c := range map[string]struct{ header, body, text, named string }{
+		"one key":         {"", put + wait, "put(tea, green)", ""},
+		"a later request": {"", put + wait + other, "put(tea, green)", "key: tea"},
+		"the last key":    {"", other + wait + put + wait, "put(tea, green)", "key: tea"},
+		"a violation":     {"params: r=1 w=1\n", staleRead + other + wait, "tale read", "key: tea"},
+	} {
+		page, _ := tell(t, writtenFor(t, "quorum", c.header, c.body), "0", Options{})
+		for _, card := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
+			if !strings.Contains(card.Text, c.text) || !strings.Contains(card.Description, "put green") {
+				t.Errorf("%s: the %s card says %q below %q, want both about tea", name, card.Kind, card.Text, card.Description)
+			}
+
+			named := ""
+			if i := slices.IndexFunc(card.Status, func(r cards.Remark) bool { return strings.HasPrefix(r.Text, "key") }); i >= 0 {
+				named = card.Status[i].Text
+			}
+			if named != c.named {
+				t.Errorf("%s: the status of the %s card has %q, want %q", name, card.Kind, named, c.named)
+			}
+		}
+	}
+}
+
+func TestListHasNoRequestWithoutItsAnswer(t *testing.T) {
+	page, _ := tell(t, writtenFor(t, "quorum", "", `you call c1 put tea green via dev1
+deliver c1>dev1
+you crash dev1
+deliver dev1>dev2
+deliver dev1>dev3
+drop dev2>dev1
+drop dev3>dev1
+fire c1 timeout
+you restart dev1
+you call c2 get tea via dev2
+until flight() == 0
+you call c2 delete tea via dev2
+until flight() == 0
+`), "0", Options{})
+	for _, want := range []string{"c2 reads green", "delete(tea) via dev2 returns ok"} {
+		if got := formatLines(page); !strings.Contains(got, want) {
+			t.Errorf("got the list\n%s\nwant %q in it", got, want)
+		}
+	}
+}
+
 func TestClipSaysWhatCameBefore(t *testing.T) {
 	page, _ := tell(t, written(t, "", twoValues), "14", Options{})
 	var before []string
@@ -217,7 +281,16 @@ deliver P1>A1 prepare
 func TestPageCallsTheEndingsTheScriptAndTheWhatIf(t *testing.T) {
 	page, _ := tell(t, written(t, "", withWhatIf), "0", Options{})
 	hasVerdict := false
-	for _, c := range page.Cards[1:] {
+
+	// A page counts the steps up to the next ending. Before the what-if, that count is not the script's.
+	fork := slices.IndexFunc(page.Cards, func(c cards.Card) bool { return c.At == "@a2" })
+	for _, c := range page.Cards[1:fork] {
+		if slices.Contains(c.Status, cards.Remark{Text: "the script"}) {
+			t.Errorf("the status at %s is %v, want no name of an ending before the what-if", c.At, c.Status)
+		}
+	}
+
+	for _, c := range page.Cards[fork:] {
 		want := "the script"
 		if strings.HasPrefix(c.At, "@a") && c.Step > 1 {
 			want = "the what-if"
