@@ -72,8 +72,8 @@ func (n *Network) describeRoleAndState(c *content) string {
 	case c.state != "" && c.state != about: // avoid "leader, leader"
 		about += ", " + c.state
 	}
-	if c.lag.Text != "" {
-		about += ", " + c.lag.Text
+	if c.lag != nil {
+		about += ", " + c.lag[0].Text
 	}
 	if c.badge != "" && !c.down {
 		about += ", " + c.badge

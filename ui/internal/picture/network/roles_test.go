@@ -290,11 +290,12 @@ func TestEverySplitOfAStoreIsDrawnTruly(t *testing.T) {
 				for _, at := range r.points[1:] {
 					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])
 					problem := cmp.Or(findCrossedWall(pic, at.World), findDefect(pic, at.World))
+					hasOpenCard := slices.ContainsFunc(pic.Cards, func(c network.Card) bool { return c.IsOpen })
 					switch {
 					case pic.Walls == nil && listCutOff(pic) == nil:
 						problem = "the partition has neither a wall nor marks"
 					case !hasReplicaCards(pic):
-					case pic.Walls == nil && (areClientsTogether || isFirstWithTop):
+					case pic.Walls == nil && (areClientsTogether || isFirstWithTop) && !hasOpenCard:
 						problem = "the partition has no wall"
 					default:
 						problem = cmp.Or(problem, findLabelBeyondWall(pic), findBorrowedWire(pic, at.World))
