@@ -14,10 +14,16 @@ import (
 var printedExport = regexp.MustCompile(`synod export (\S+) -o lecture-[\d-]+\.html`)
 
 func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
+	expectHandOut(t, "", "verdict on the author")
+	expectHandOut(t, " --beside -check-promise", "Other run")
+}
+
+// expectHandOut gives a lecture with a what-if in a scene that has options, and looks for a text on its page.
+func expectHandOut(t *testing.T, options, onPage string) {
 	folder := t.TempDir()
 	for name, text := range map[string]string{
 		"mine.synod": "synod: 1\ntitle: Mine\nprotocol: paxos\n---\n> Alpha.\ncall P1 propose pear\n> Bravo.\n",
-		"monday.txt": "# Monday\nmine --with acceptors=5 # a secret\none-round --beside -check-promise\nstale-read\n",
+		"monday.txt": "# Monday\nmine --with acceptors=5 # a secret\none-round" + options + "\nstale-read\n",
 	} {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -33,13 +39,13 @@ func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
 		t.Fatalf("got %q, want a command that exports the lecture", p.allOutput())
 	}
 	text, err := os.ReadFile(command[1])
-	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod --beside -check-promise\s*$`)
+	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod` + options + `\s*$`)
 	if err != nil || !want.Match(text) {
 		t.Fatalf("got the playlist %q (%v), want the first scene and the recording of the second", text, err)
 	}
 
 	page, err := synodProcess(t, "export", command[1], "-f", "html").Output()
-	for _, want := range []string{"<title>Monday</title>", "Bravo.", "verdict on the author"} {
+	for _, want := range []string{"<title>Monday</title>", "Bravo.", onPage} {
 		if err != nil || !strings.Contains(string(page), want) {
 			t.Errorf("the page lacks %q (%v)", want, err)
 		}

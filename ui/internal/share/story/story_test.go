@@ -120,7 +120,7 @@ func TestOverviewListsFaultsNotesAndOutcomes(t *testing.T) {
 
 func TestOverviewHasAClocksAmountAndBothSidesOfAPartition(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "versions=lww", "2s", "clock B +45", "5s", "partition C", "5s"), "0", Options{})
-	for _, want := range []string{"B +45", "Partition C from the rest"} {
+	for _, want := range []string{"Advance the clock of B +45", "Partition C from the rest"} {
 		if got := formatLines(page); !strings.Contains(got, want) {
 			t.Errorf("got the list\n%s\nwant %q in it", got, want)
 		}
@@ -147,7 +147,7 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
 		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "fails.", "“With your 2 faults"},
-		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put still open", "if the run goes on"},
+		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put(lunch, tea) still open", "if the run goes on"},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
 		last := page.Cards[len(page.Cards)-1]
@@ -157,6 +157,22 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 		if got := fmt.Sprint(last.Outcomes); (c.verdict == "") != (last.Outcomes == nil) || !strings.Contains(got, c.verdict) {
 			t.Errorf("%s: the verdict is %s, want %q", name, got, c.verdict)
 		}
+	}
+}
+
+// Its "both runs" would be taken for the two that the page shows.
+func TestPageWithASecondRunHasNoVerdictOnFaults(t *testing.T) {
+	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "call c1 put lunch tea via dev1", "+20s"), "0", Options{IsCompared: true})
+	if last := page.Cards[len(page.Cards)-1]; last.Outcomes != nil {
+		t.Errorf("got the verdict %v, want none", last.Outcomes)
+	}
+}
+
+func TestStatusAboveAHistoryNamesNoOtherKey(t *testing.T) {
+	const body = "you call c1 put tea green via dev1\nuntil flight() == 0\nyou call c1 put cup red via dev1\n"
+	page, _ := tell(t, writtenFor(t, "quorum", "params: nodes=4\n", body), "0", Options{})
+	if got := fmt.Sprint(page.Cards[0].Status); strings.Contains(got, "cup") {
+		t.Errorf("got the status %s above the history of tea", got)
 	}
 }
 
