@@ -27,6 +27,20 @@ func TestRefusalThatPutsTheQuorumOutOfReachSaysSo(t *testing.T) {
 	}
 }
 
+func TestRefusalWithANackStillSaysHowBallotsCompare(t *testing.T) {
+	const outbid = "call P2 propose elm; deliver P2>A1; deliver P2>A2; call P1 propose oak; deliver P1>A1; deliver P1>A2"
+	withIdleCluster(t, "paxos nacks=true", outbid, func(p *program) {
+		p.expectWrapped("Ballots compare by round, then by proposer.").expectWrapped("P1 cannot get its quorum now.")
+	})
+}
+
+func TestShortenedRefusalKeepsItsConsequence(t *testing.T) {
+	experiment(t, "paxos opening=round", ui.Simulation{Seed: 872, Clients: true}, func(p *program) {
+		p.resize(120, 35).playFromStart("call P2 propose elm; deliver P2>A1; deliver P2>A2; call P1 propose oak; deliver P1>A1; deliver P1>A2")
+		p.expectWrapped("is not higher. P1 cannot get its quorum now.")
+	})
+}
+
 func TestBallotThatReadsLikeThePromiseIsNotCalledLower(t *testing.T) {
 	const lines = `protocol: paxos
 params: {notation: "1.P1:7 1.P2:7"}
@@ -48,7 +62,7 @@ func TestOpeningCallsOnlyAPromiseWithAVoteAReport(t *testing.T) {
 			m := promise.FindStringSubmatch(p.press("right").captionText())
 			if m != nil && !p.hasVoted(m[1]) {
 				emptyPromises++
-				p.expectNot("This time")
+				p.expect("It has no vote to report.").expectNot("This time")
 			}
 			isReported = isReported || strings.Contains(p.captionText(), "This time")
 		}
