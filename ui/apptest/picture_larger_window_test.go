@@ -98,7 +98,7 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 
 	// A log keeps its side pane, even if that cuts a word.
 	runs := slices.DeleteFunc(append(slices.Clone(wordRuns), ring), func(r wordRun) bool { return r.name == "log" })
-	for _, r := range testenv.Pick([]wordRun{ring}, runs) {
+	for _, r := range testenv.Pick(runs[:1], runs) {
 		lines := r.listSteps(t)
 		for _, v := range vocabularies {
 			v.lunch = defaultWords.lunch
@@ -107,8 +107,8 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 				for _, size := range windows {
 					frames := r.playInWindow(t, v, lines, isTyped, size[0], size[1])
 					for _, smaller := range played {
-						// Beside a ring, these windows would rather cut a word than lose the cards and the history.
-						isCrowded := r.name == "ring" && 100 <= frames.w && frames.w <= 120
+						// From 100 columns, a large store would rather cut a word than lose its cards or move a pane.
+						isCrowded := frames.w >= 100 && (r.name == "ring" || r.name == "siblings5")
 						if smaller.w > frames.w || smaller.h > frames.h || isCrowded {
 							continue
 						}

@@ -21,7 +21,7 @@ func (n *Network) measureWholeWordsWidth() int {
 	case n.peers == nil:
 		return n.wholeColumnsWidth()
 	case a.needsRows():
-		return max(a.wholeTableWidth(), n.wholeRolesWidth())
+		return a.wholeTableWidth()
 	}
 	return n.wholeTriangleWidth()
 }
