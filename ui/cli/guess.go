@@ -34,7 +34,7 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 
 	// Several words may describe an entry, as in "synod hinted handoff". One word alone is more likely a typo.
 	entry := suggestEntry(strings.Join(args, " "))
-	if entry != "" && len(args) > 1 && !isVerbAndName(args) && !startsWithTypo(root, args) {
+	if entry != "" && len(args) > 1 && !isWordsAndName(args, entry) && !startsWithTypo(root, args) {
 		return entry
 	}
 
@@ -48,14 +48,15 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 	}
 
 	const generalAdvice = "synod play runs a cluster, synod learn opens the course, and synod --help has more"
-	return cmp.Or(suggestName("open", args[1:]), entry, suggestName("open", args[len(args)-1:]), generalAdvice)
+	return cmp.Or(suggestName("open", args[1:]), suggestName("open", args[len(args)-1:]), entry, generalAdvice)
 }
 
-// openingVerbs are the words that may precede a name, as in "synod launch raft".
-var openingVerbs = strings.Fields("launch start show view watch simulate demo try load scenario example")
-
-func isVerbAndName(args []string) bool {
-	return slices.Contains(openingVerbs, strings.ToLower(args[0])) && suggestName("open", args[1:]) != ""
+// isWordsAndName reports whether a line ends in a name, as "synod launch raft" does, and the advice on an entry lacks
+// some of its other words.
+func isWordsAndName(args []string, entry string) bool {
+	isMissing := func(word string) bool { return !strings.Contains(strings.ToLower(entry), strings.ToLower(word)) }
+	last := len(args) - 1
+	return suggestName("open", args[last:]) != "" && slices.ContainsFunc(args[:last], isMissing)
 }
 
 // startsWithTypo reports whether the first word is close to a protocol, or to a command that a name follows.
