@@ -15,7 +15,7 @@ var printedExport = regexp.MustCompile(`synod export (\S+) -o lecture-[\d-]+\.ht
 
 func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
 	expectHandOut(t, "", "verdict on the author")
-	expectHandOut(t, " --beside -check-promise", "Other run")
+	expectHandOut(t, " --beside -prepare-first", "Other run")
 }
 
 // expectHandOut gives a lecture with a what-if in a scene that has options, and looks for a text on its page.
