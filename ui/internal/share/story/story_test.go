@@ -160,19 +160,22 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 	}
 }
 
-// Its "both runs" would be taken for the two that the page shows.
-func TestPageWithASecondRunHasNoVerdictOnFaults(t *testing.T) {
-	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "call c1 put lunch tea via dev1", "+20s"), "0", Options{IsCompared: true})
-	if last := page.Cards[len(page.Cards)-1]; last.Outcomes != nil {
-		t.Errorf("got the verdict %v, want none", last.Outcomes)
+// An ending or a verdict of the first run would be taken for that of the second, whose picture is above it.
+func TestPageWithASecondRunTellsNoStory(t *testing.T) {
+	page, plain := tell(t, record(t, "quorum", "", "crash dev2", "call c1 put lunch tea via dev1", "+20s"), "0", Options{IsCompared: true})
+	if len(page.Cards) != len(plain) {
+		t.Errorf("got %d cards, want the %d of the comparison", len(page.Cards), len(plain))
 	}
 }
 
-func TestStatusAboveAHistoryNamesNoOtherKey(t *testing.T) {
-	const body = "you call c1 put tea green via dev1\nuntil flight() == 0\nyou call c1 put cup red via dev1\n"
+func TestStatusAboveAHistoryHasTheSizesAndNoOtherKey(t *testing.T) {
+	const body = "you call c1 put tea green via dev1\nuntil flight() == 0\nyou call c1 put cup at via dev1\n"
 	page, _ := tell(t, writtenFor(t, "quorum", "params: nodes=4\n", body), "0", Options{})
-	if got := fmt.Sprint(page.Cards[0].Status); strings.Contains(got, "cup") {
+	if got := fmt.Sprint(page.Cards[0].Status); strings.Contains(got, "cup") || !strings.Contains(got, "N=3") {
 		t.Errorf("got the status %s above the history of tea", got)
+	}
+	if got := page.Cards[0].Text; !strings.Contains(got, "put(cup, at)") {
+		t.Errorf("got %q, want the open request in it", got)
 	}
 }
 
