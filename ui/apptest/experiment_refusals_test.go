@@ -41,6 +41,13 @@ func TestShortenedRefusalKeepsItsConsequence(t *testing.T) {
 	})
 }
 
+func TestQuorumIsNotOutOfReachIfAReplyMayCountTwice(t *testing.T) {
+	const outbid = "call P2 propose elm; deliver P2>A1; deliver P2>A2; call P1 propose oak; deliver P1>A3; deliver P1>A1"
+	withIdleCluster(t, "paxos -count-once", outbid, func(p *program) {
+		p.expectWrapped("so P1 waits for its timer").expectNot("cannot get")
+	})
+}
+
 func TestBallotThatReadsLikeThePromiseIsNotCalledLower(t *testing.T) {
 	const lines = `protocol: paxos
 params: {notation: "1.P1:7 1.P2:7"}
