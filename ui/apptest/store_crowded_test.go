@@ -36,7 +36,34 @@ func TestNodeThatAnswersForTwoReplicasIsNamedTwice(t *testing.T) {
 }
 
 func TestTallyOfOneCentreNamesOnlyItsNodes(t *testing.T) {
-	openPreset(t, 120, 35, "two-centres").stepTo(21).expect("centre 2 ●○ D ")
+	openPreset(t, 120, 35, "two-centres").stepTo(21).expect("centre 2 ●○ D ").stepTo(23).expect("acks ●●●● A C D F")
+}
+
+func TestCoordinatorNamesTheClientThatItHasNotHeardFrom(t *testing.T) {
+	withIdleCluster(t, "quorum n=4 r=2 w=2", "crash B; call c1 put lunch udon via B", func(p *program) {
+		p.expect("B as coordinator", "nothing from c1").press("right").expect("lost", "B as coordinator")
+	})
+}
+
+func TestLocalViewKeepsTheDirectionOfAClientsExchange(t *testing.T) {
+	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was told 2 siblings")
+}
+
+func TestServerAboveAWallKeepsItsTimer(t *testing.T) {
+	experiment(t, "raft servers=5", ui.Simulation{Seed: 4}, func(p *program) {
+		p.wait(20*time.Second).press("space").runCommands("partition S1 S2 S3 c1 | S4 S5", "fire S3 election")
+		if got := strings.Count(p.expect("S3  candidate").screenText(), "election in"); got != 4 {
+			t.Errorf("got %d timers, want one on each server but the leader:\n%s", got, p.screenText())
+		}
+		p.expectNot("━ election in")
+	})
+}
+
+func TestRoleOfANodeThatIsNoReplicaOutranksItsSuspicions(t *testing.T) {
+	experiment(t, "quorum nodes=5 stand-in=hint", ui.Simulation{Seed: 1}, func(p *program) {
+		p.resize(120, 35).playFromStart("call c1 put lunch pear; " + untilQuiet + "; call c1 put dinner fig; " + untilQuiet + "; crash C")
+		p.press("space").wait(30*time.Second).press("space").expect("suspects C", "B not a replica of dinner")
+	})
 }
 
 func TestQueuedRequestIsNotShortenedToItsLevel(t *testing.T) {

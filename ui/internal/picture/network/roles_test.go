@@ -48,12 +48,12 @@ func TestCoordinatorKeepsTheNamesOfItsQuorumUntilTheNextRequest(t *testing.T) {
 	late := []string{"deliver dev2>c1", "deliver dev2>dev3", "deliver dev3>dev2"}
 	r := playAll(t, replicasHeader(5), putViaB, late, []string{"call c1 get hat via dev3"})
 	for step, want := range map[int][]string{
-		1:  {"B as coordinator", "no request yet"},
+		1:  {"B as coordinator", "nothing from c1"},
 		2:  {"acks ●○○ B\n"},
 		4:  {"acks ●●○ B D\n"},
 		6:  {"acks ●●● A B D\n", "answered ok"},
 		9:  {"B as coordinator", "acks ●●● A B D\n"},
-		10: {"C as coordinator", "no request yet"},
+		10: {"C as coordinator", "nothing from c1"},
 	} {
 		v := &network.View{At: r.points[step]}
 		wantRole(t, r.net.Layout(v, 80, 17), want...)

@@ -330,3 +330,14 @@ func TestCardWithSeveralKeysSaysOfWhichItIsNoReplica(t *testing.T) {
 	pic := r.net.Layout(r.view(), 132, 26)
 	wantText(t, linesOf(pic, "dev5"), "shelf: oats", "not a replica of basket")
 }
+
+func TestCardIsClosedIfTheRowBelowItIsFree(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put supper pancakes via dev1"), complete("c2 put supper tacos via dev2"),
+		complete("c1 put lunch soup via dev1"))
+	for h := 17; h <= 40; h++ {
+		pic := r.net.Layout(r.view(), 80, h)
+		if upper, lower := cardOf(pic, "dev1"), cardOf(pic, "dev2"); upper.IsOpen && upper.Y+upper.H < lower.Y {
+			t.Fatalf("got an open card above a free row:\n%s", paint(pic, false))
+		}
+	}
+}
