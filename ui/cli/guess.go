@@ -34,7 +34,8 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 
 	// Several words may describe an entry, as in "synod hinted handoff". One word alone is more likely a typo.
 	entry := suggestEntry(strings.Join(args, " "))
-	if entry != "" && len(args) > 1 && !isWordsAndName(args, entry) && !startsWithTypo(root, args) {
+	named := cmp.Or(suggestName("open", args[1:]), suggestName("open", args[len(args)-1:])) // as in "synod launch raft"
+	if entry != "" && len(args) > 1 && named == "" && engine.Closest(first, playableProtocols()) == nil {
 		return entry
 	}
 
@@ -48,21 +49,7 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 	}
 
 	const generalAdvice = "synod play runs a cluster, synod learn opens the course, and synod --help has more"
-	return cmp.Or(suggestName("open", args[1:]), suggestName("open", args[len(args)-1:]), entry, generalAdvice)
-}
-
-// isWordsAndName reports whether a line ends in a name, as "synod launch raft" does, and the advice on an entry lacks
-// some of its other words.
-func isWordsAndName(args []string, entry string) bool {
-	isMissing := func(word string) bool { return !strings.Contains(strings.ToLower(entry), strings.ToLower(word)) }
-	last := len(args) - 1
-	return suggestName("open", args[last:]) != "" && slices.ContainsFunc(args[:last], isMissing)
-}
-
-// startsWithTypo reports whether the first word is close to a protocol, or to a command that a name follows.
-func startsWithTypo(root *cobra.Command, args []string) bool {
-	isCommand := engine.Closest(args[0], commandNames(root)) != nil && suggestName("open", args[1:2]) != ""
-	return isCommand || engine.Closest(args[0], playableProtocols()) != nil
+	return cmp.Or(named, entry, generalAdvice)
 }
 
 // adviseOnExtraWords guesses what the user meant by several words where a command takes one name, or returns "".
