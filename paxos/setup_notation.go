@@ -50,3 +50,19 @@ func parseNotation(words []string) (func(string) string, error) {
 	}
 	return func(text string) string { return ballotText.ReplaceAllStringFunc(text, format) }, nil
 }
+
+// sharesNumber reports whether a notation gives two ballots the same number.
+func sharesNumber(words []string) bool {
+	ballots := map[string]string{} // by number
+	for _, word := range words {
+		m := ballotAlias.FindStringSubmatch(word)
+		if m == nil {
+			continue
+		}
+		if other := ballots[m[2]]; other != "" && other != m[1] {
+			return true
+		}
+		ballots[m[2]] = m[1]
+	}
+	return false
+}

@@ -37,7 +37,7 @@ func TestRefusalWithANackStillSaysHowBallotsCompare(t *testing.T) {
 func TestShortenedRefusalKeepsItsConsequence(t *testing.T) {
 	experiment(t, "paxos opening=round", ui.Simulation{Seed: 872, Clients: true}, func(p *program) {
 		p.resize(120, 35).playFromStart("call P2 propose elm; deliver P2>A1; deliver P2>A2; call P1 propose oak; deliver P1>A1; deliver P1>A2")
-		p.expectWrapped("is not higher. P1 cannot get its quorum now.")
+		p.expectWrapped("is lower. P1 cannot get its quorum now.")
 	})
 }
 
@@ -46,6 +46,19 @@ func TestQuorumIsNotOutOfReachIfAReplyMayCountTwice(t *testing.T) {
 	withIdleCluster(t, "paxos -count-once", outbid, func(p *program) {
 		p.expectWrapped("so P1 waits for its timer").expectNot("cannot get")
 	})
+}
+
+func TestLowerBallotIsCalledLower(t *testing.T) {
+	for config, want := range map[string][2]string{
+		"paxos":                          {"1.P1 < 1.P2", "1.P1 is lower."},
+		"paxos answer=always":            {"1.P1 < 1.P2", "1.P1 is lower."},
+		"paxos notation=dotted":          {"1.1 < 1.2", "1.1 is lower."},
+		"paxos notation=1.P1:10,1.P2:11": {"10 < 11", "10 is lower."},
+	} {
+		withIdleCluster(t, config, "call P1 propose oak; call P2 propose elm; deliver P2>A1; deliver P1>A1", func(p *program) {
+			p.expect(want[0]).expectWrapped(want[1])
+		})
+	}
 }
 
 func TestBallotThatReadsLikeThePromiseIsNotCalledLower(t *testing.T) {

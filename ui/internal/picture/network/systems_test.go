@@ -145,7 +145,7 @@ func TestCrashOutshinesEarlierRefusals(t *testing.T) {
 	v := c.view()
 	v.Running = false
 	pic := c.net.Layout(v, 80, 17)
-	wantText(t, linesOf(pic, "A1"), "✗ 1.P1 ≤ 1.P2")
+	wantText(t, linesOf(pic, "A1"), "✗ 1.P1 < 1.P2")
 	for _, card := range pic.Cards {
 		if got, want := card.Style == network.Danger, card.Host == "A3"; got != want {
 			t.Errorf("%s is red = %t, want %t", card.Host, got, want)
