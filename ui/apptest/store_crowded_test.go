@@ -67,9 +67,14 @@ func TestRoleOfANodeThatIsNoReplicaOutranksItsSuspicions(t *testing.T) {
 }
 
 func TestQueuedRequestIsNotShortenedToItsLevel(t *testing.T) {
-	withIdleCluster(t, "quorum n=5 versions=lww", "call c1 put lunch dumplings at ALL via B; call c1 delete lunch at ONE", func(p *program) {
-		p.expect("then: delete")
-	})
+	for request, want := range map[string]string{
+		"delete lunch at ONE":     "then: delete lunch",
+		"put dinner ramen at ONE": "then: ramen",
+		"put dinner ramen blind":  "then: ramen",
+		"put at minestrone":       "then: minestrone",
+	} {
+		withIdleCluster(t, "quorum n=5", "call c1 put lunch dumplings at ALL via B; call c1 "+request, func(p *program) { p.expect(want) })
+	}
 }
 
 func TestHandoffPointsIntoARowOfTheTable(t *testing.T) {
