@@ -74,3 +74,7 @@ func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "five-servers-blocked", Options{Layout: "presenter"}).pressUntil("pgdown", "step 1 of")
 	p.expectWrapped("s1 promises 3.1 to s1").expectNot("Prepare carries no value")
 }
+
+func TestNoteOnBallotsLeavesALowWindowItsHeadings(t *testing.T) {
+	present(t, 100, 18, builtInEntry(t, "one-round")).press("pgdown").expect("A ballot is one numbered attempt", "PROPOSERS")
+}
