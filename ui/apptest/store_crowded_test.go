@@ -20,6 +20,26 @@ func TestOrdinaryWordCostsAStoreNoPane(t *testing.T) {
 	}
 }
 
+func TestThirdClientCostsAStoreNoPane(t *testing.T) {
+	for _, c := range []struct {
+		config string
+		w, h   int
+	}{
+		{"quorum nodes=4 clients=3", 100, 33},
+		{"quorum nodes=5 clients=3", 110, 34},
+		{"quorum n=5 r=3 w=3 clients=3", 132, 43},
+		{"quorum nodes=5 clients=4", 120, 35},
+	} {
+		experiment(t, c.config, ui.Simulation{Seed: 6}, func(p *program) {
+			p.resize(c.w, c.h).playFromStart("call c3 put lunch tea; " + untilQuiet).expect("History of operations", "→ ok")
+		})
+	}
+
+	experiment(t, "quorum nodes=5 clients=3", ui.Simulation{Seed: 6}, func(p *program) {
+		p.resize(80, 34).playFromStart("call c3 put lunch tea; " + untilQuiet).expect("put(lunch, tea) → ok  context")
+	})
+}
+
 func TestLocalViewOfFiveNodesShowsBothHalvesOfAnExchange(t *testing.T) {
 	openPreset(t, 80, 24, "five-split-store").stepTo(9).press("f").expect("said ack").expectNot("more field")
 
