@@ -40,6 +40,17 @@ func TestThirdClientCostsAStoreNoPane(t *testing.T) {
 	})
 }
 
+func TestTallQuestionCostsAStoreNoPane(t *testing.T) {
+	p := openPreset(t, 120, 35, "writes-that-miss").stepTo(3).expect("History of operations", "as coordinator")
+	p.stepTo(15).press("right").expect("What will C hold?", "History of operations", "as coordinator")
+}
+
+func TestAlgorithmLeavesFourReplicasOnTheScreen(t *testing.T) {
+	withIdleCluster(t, "quorum nodes=4", "call c1 put lunch tea", func(p *program) {
+		p.resize(120, 35).press("y").expect("↑ Algorithm", "HASH RING")
+	})
+}
+
 func TestLocalViewOfFiveNodesShowsBothHalvesOfAnExchange(t *testing.T) {
 	openPreset(t, 80, 24, "five-split-store").stepTo(9).press("f").expect("said ack").expectNot("more field")
 
