@@ -31,7 +31,7 @@ func TestThirdClientCostsAStoreNoPane(t *testing.T) {
 		{"quorum nodes=5 clients=4", 120, 35},
 	} {
 		experiment(t, c.config, ui.Simulation{Seed: 6}, func(p *program) {
-			p.resize(c.w, c.h).playFromStart("call c3 put lunch tea; " + untilQuiet).expect("History of operations", "→ ok")
+			p.resize(c.w, c.h).playFromStart("call c3 put lunch tea; "+untilQuiet).expect("History of operations", "→ ok")
 		})
 	}
 
