@@ -26,6 +26,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"paxos-five-long-values-undo-saved")
 	checkReleasedLinks(t, "2026-12-31b", "paxos-opening-adoption-saved", "store-five-typed-partition-open-saved",
 		"first-class-what-if-saved")
+	checkReleasedLinks(t, "2026-12-31c", "store-five-partition-note-title-saved", "paxos-lost-disk-note-saved",
+		"20261231-230939.979-one-put-one-get")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
