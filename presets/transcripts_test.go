@@ -21,7 +21,7 @@ import (
 
 // A protocol's transcripts can be rewritten with a flag, so they do not protect stored recordings from a changed rule.
 // testdata/transcripts/RELEASE/PROTOCOL.txtar has them as that release recorded them, with fingerprints.
-// SYNOD_RELEASE=NAME writes the files of a new release.
+// SYNOD_RELEASE=NAME writes those files of a new release that no earlier one has.
 
 // transcriptFolders has the folder of each protocol's package.
 var transcriptFolders = map[string]string{
@@ -94,10 +94,19 @@ func pinTranscripts(t *testing.T, protocol, from, to string) {
 			pins.archive.Comment = fmt.Appendf(pins.archive.Comment, "No run applies %s.\n", rule.ID)
 		}
 	}
+
+	text := txtar.Format(&pins.archive)
+	earlier, _ := filepath.Glob(filepath.Join(filepath.Dir(to), "*", protocol+".txtar"))
+	for _, path := range earlier {
+		if pinned, err := os.ReadFile(path); err == nil && bytes.Equal(pinned, text) {
+			return
+		}
+	}
+
 	if err := os.MkdirAll(to, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(to, protocol+".txtar"), txtar.Format(&pins.archive), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(to, protocol+".txtar"), text, 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
