@@ -3,17 +3,27 @@ package shellword
 
 import (
 	"regexp"
+	"runtime"
 	"strings"
 )
 
 // safeWord matches a word that needs no quoting.
 var safeWord = regexp.MustCompile(`^[\w./=:@%+,-]+$`)
 
-// Quote quotes word for a shell if necessary. It prefers double quotes, which also work in the Windows command
-// prompt, unless word has characters that are special inside them.
-func Quote(word string) string {
+// beforeQuote matches the backslashes that Windows reads as escapes: those before a quote, including the closing one.
+var beforeQuote = regexp.MustCompile(`(\\+)("|$)`)
+
+// Quote quotes word for this system's shell if necessary. It prefers double quotes, unless word has characters that are
+// special inside them. The Windows command prompt has no other quotes.
+func Quote(word string) string { return quoteFor(runtime.GOOS, word) }
+
+func quoteFor(system, word string) string {
 	if safeWord.MatchString(word) {
 		return word
+	}
+	if system == "windows" {
+		word = beforeQuote.ReplaceAllString(word, "$1$1$2")
+		return `"` + strings.ReplaceAll(word, `"`, `\"`) + `"`
 	}
 
 	const specialInDoubleQuotes = "\"$`\\!%"
