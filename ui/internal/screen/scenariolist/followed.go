@@ -7,32 +7,57 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/recfile"
-	"synod/ui/run"
 	"synod/ui/store"
 )
 
 // maxFollowedSize is the size in bytes above which a recording is taken to be more than a built-in scenario.
 const maxFollowedSize = 128 << 10
 
-// onlyFollowsScenario reports whether a recording has nothing but steps and text of a built-in scenario.
-func onlyFollowsScenario(r store.Recording) bool {
-	preset, ok := presets.Find(r.Name)
-	if info, err := os.Stat(r.Path); !ok || err != nil || info.Size() > maxFollowedSize {
-		return false
+// builtInScripts remembers the script, or nil, for each name, because a guided scenario has to be played to get its own.
+type builtInScripts map[string]*script.Script
+
+// find returns the script of a built-in or guided scenario, or nil.
+func (known builtInScripts) find(name string) *script.Script {
+	if preset, ok := presets.Find(name); ok {
+		return preset.Script
 	}
-	recorded, err := run.ReadRecording(r.Path)
-	if err != nil || recorded.Head.From == "" || hasAdditions(recorded, preset.Script) {
+	if _, ok := known[name]; !ok {
+		guided, _ := catalog.FindScene(name, presets.Protocols())
+		known[name] = guided.Script
+	}
+	return known[name]
+}
+
+// onlyFollowsScenario reports whether a recording has nothing but steps and text of a built-in or guided scenario.
+func onlyFollowsScenario(r store.Recording, known builtInScripts) bool {
+	scenario := known.find(r.Name)
+	if info, err := os.Stat(r.Path); scenario == nil || err != nil || info.Size() > maxFollowedSize {
 		return false
 	}
 
-	recordedStart, scenarioStart := playToEnd(recorded), playToEnd(preset.Script)
+	text, _ := os.ReadFile(r.Path) // Parse refuses an empty text
+	recorded, _, err := recfile.Parse(r.Path, text)
+	if err != nil {
+		return false
+	}
+	opening := recorded.Head.Begin // where the scenario or its playlist opens the run; the user's trim is an edit
+	recorded, _, err = recfile.Resolve(recorded)
+	if err != nil || recorded.Head.Begin != opening || hasAdditions(recorded, scenario) {
+		return false
+	}
+	if _, isPreset := presets.Find(r.Name); isPreset && recorded.Head.From == "" { // its settings have been changed
+		return false
+	}
+
+	recordedStart, scenarioStart := playToEnd(recorded), playToEnd(scenario)
 	return recordedStart != nil && scenarioStart != nil && isSubtree(recordedStart, scenarioStart)
 }
 
-// hasAdditions reports whether a recording has a title, a trim, a text, a mark or an input that its scenario lacks.
+// hasAdditions reports whether a recording has a title, an end, a text, a mark or an input that its scenario lacks.
 func hasAdditions(recorded, scenario *script.Script) bool {
-	if h := &recorded.Head; h.Title != scenario.Head.Title || h.Begin > 0 || h.End > 0 {
+	if h := &recorded.Head; h.Title != scenario.Head.Title || h.End > 0 {
 		return true
 	}
 
