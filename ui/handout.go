@@ -1,55 +1,140 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
-	"time"
 
 	"synod/engine/timeline"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/file/shellword"
 	"synod/ui/internal/screen/runview"
+	"synod/ui/store"
 )
 
-// This file lets a lecturer hand out the scenes that the class has seen, with the what-ifs.
-
-func init() {
-	playlist.SetSource = func(o any, source playlist.Source) { o.(*Options).playlistSource = source }
+// handOuts keeps the account of each lecture up to date, so that the lecturer can hand out the scenes that the class has
+// seen. It saves every change at once, because the program may be killed. The zero value is ready.
+type handOuts struct {
+	lectures []*playlist.Shown // the last one is under way
+	source   playlist.Source   // of the last one
+	open     map[*runview.Run]notedRun
 }
 
-// noteShown adds a run that has just been finished to the scenes that were shown, if it is one of a playlist. recording
-// is the path of its recording, which a run gets with its first step, or "".
-func (a *app) noteShown(r *runview.Run, recording string) {
-	list := a.runScreen.Playlist()
-	scene := list.Current()
-	if scene == nil || scene.Name != r.Name || list.Index >= len(list.Source.Entries) {
+// notedRun is what the account has about a run.
+type notedRun struct {
+	recording string // its path, or "" before the first step
+	hasWhatIf bool
+	isOwnFile bool // the run's script is itself a recording of this lecture
+}
+
+// beginHandOut starts to keep a lecture's account, unless this program writes no files.
+func (a *app) beginHandOut(lecture *playlist.Shown) {
+	if lecture == nil || a.options.NoRecord || a.options.inBrowser() {
 		return
 	}
 
-	switch {
-	case recording != "" && hasWhatIf(r):
-		a.shown.Add(list.Source, list.Index, recording)
-	case recording != "" || scene.Script.Choices() == 0:
-		a.shown.Add(list.Source, list.Index, "")
+	h := &a.handOuts
+	h.lectures = append(h.lectures, lecture)
+	h.source = lecture.Source()
+	h.open = map[*runview.Run]notedRun{}
+
+	// A resumed run gets a recording of its own only with its next step.
+	if resumed := lecture.Position().Recording; resumed != "" {
+		h.open[a.runScreen.Run()] = notedRun{recording: resumed, isOwnFile: a.options.Source == nil}
+	}
+	h.noteCurrent(a.runScreen.Run(), a.runScreen.Playlist())
+}
+
+// findLecture returns the lecture that is under way if r plays its current scene, and otherwise nil.
+func (h *handOuts) findLecture(r *runview.Run, list catalog.Playlist) *playlist.Shown {
+	scene := list.Current()
+	if r == nil || scene == nil || list.Index >= len(h.source.Entries) || !slices.Equal(list.Source.Entries, h.source.Entries) {
+		return nil
+	}
+
+	resumed := store.Recording{Name: r.Name} // such a run is named after its recording
+	if r.Name != scene.Name && !resumed.Of(scene.Name) {
+		return nil
+	}
+	return h.lectures[len(h.lectures)-1]
+}
+
+// noteCurrent notes the run on the screen, which may be nil.
+func (h *handOuts) noteCurrent(r *runview.Run, list catalog.Playlist) {
+	lecture := h.findLecture(r, list)
+	if lecture == nil {
+		return
+	}
+
+	noted := h.open[r]
+	if r.Running { // its steps must not get slower as it grows
+		noted.hasWhatIf = noted.hasWhatIf || noted.isWhatIf(r, r.Time.Cursor())
+	} else {
+		noted.hasWhatIf = noted.findWhatIf(r)
+	}
+	noted.addTo(lecture, list, r.Record.Path())
+	h.open[r] = noted
+
+	position := playlist.Position{Index: list.Index, Name: list.Current().Name, Recording: noted.recording}
+	if noted.recording == "" {
+		position.Step = r.Time.Cursor().Step
+	}
+	isFoundRun := r.Record.OnDemand // the model checker's steps are not the scene's
+	if !isFoundRun {
+		lecture.MoveTo(position)
+	}
+	lecture.Save()
+}
+
+// noteFinished notes a run that has been closed. A recording that could not be saved is not handed out.
+func (h *handOuts) noteFinished(r *runview.Run, list catalog.Playlist, recording string, isSaved bool) {
+	noted := h.open[r]
+	delete(h.open, r)
+
+	if lecture := h.findLecture(r, list); lecture != nil {
+		noted.hasWhatIf = isSaved && noted.findWhatIf(r)
+		noted.addTo(lecture, list, recording)
+		lecture.Save()
 	}
 }
 
-// hasWhatIf reports whether the user has added a step to a run's script, and not undone it.
-func hasWhatIf(r *runview.Run) bool {
-	isUsers := func(p *timeline.Point) bool {
-		return r.Inputs.InvolvesUser(p) && !r.IsScripted(p) && !r.Moments.IsHidden(p)
+// addTo adds the run to a lecture, unless its scene has only been skipped. recording is the file that the run writes,
+// or "". It has the whole run, and thus replaces any earlier file.
+func (n *notedRun) addTo(lecture *playlist.Shown, list catalog.Playlist, recording string) {
+	previous := n.recording
+	n.recording = cmp.Or(recording, previous)
+	if previous != "" && previous != n.recording {
+		lecture.Add(list.Index, previous, false)
 	}
-	return slices.ContainsFunc(r.Time.Branches(), func(b *timeline.Branch) bool { return slices.ContainsFunc(b.Points, isUsers) })
+
+	if n.recording != "" || list.Current().Script.Choices() == 0 {
+		lecture.Add(list.Index, n.recording, n.hasWhatIf)
+	}
 }
 
-// offerHandOut writes the playlist of the scenes that were shown, if any had a what-if. It returns the lines that
-// tell the user so.
-func (a *app) offerHandOut() []string {
-	switch path, err := a.shown.Write(); {
-	case err != nil:
-		return []string{"The list of the scenes that you showed could not be saved: " + err.Error()}
-	case path != "":
-		page := "lecture-" + time.Now().Format(time.DateOnly) + ".html"
-		return []string{"To hand out the scenes that you showed, with your what-ifs:", "synod export " + shellword.Quote(path) + " -o " + page}
+// findWhatIf reports whether any step of r is a what-if.
+func (n *notedRun) findWhatIf(r *runview.Run) bool {
+	return slices.ContainsFunc(r.Time.Branches(), func(b *timeline.Branch) bool {
+		return slices.ContainsFunc(b.Points, func(p *timeline.Point) bool { return n.isWhatIf(r, p) })
+	})
+}
+
+// isWhatIf reports whether the user has added the step to p to the scene, and not undone it.
+func (n *notedRun) isWhatIf(r *runview.Run, p *timeline.Point) bool {
+	return r.Inputs.InvolvesUser(p) && (n.isOwnFile || !r.IsScripted(p)) && !r.Moments.IsHidden(p)
+}
+
+// listOffers returns the lines that tell the user how to hand out each lecture that had a what-if.
+func (h *handOuts) listOffers() (lines []string) {
+	for _, lecture := range h.lectures {
+		switch err := lecture.Flush(); {
+		case !lecture.HasWhatIf():
+		case err != nil:
+			lines = append(lines, "The list of the scenes that you showed could not be saved: "+err.Error())
+		default:
+			command := "synod export " + shellword.Quote(lecture.Path()) + " -o " + shellword.Quote(lecture.PageName())
+			lines = append(lines, "To hand out the scenes that you showed, with your what-ifs:", command)
+		}
 	}
-	return nil
+	return lines
 }

@@ -169,7 +169,7 @@ func TestPanesReturnToSameCard(t *testing.T) {
 func TestUnboundKeysOnlyRepeatTheOptions(t *testing.T) {
 	p := openLesson(t, 80, 24, "L1", Options{NoRecord: true}).press("enter")
 	before := p.cardText()
-	for _, key := range []string{"n", ":", "U", "w", "z", "e", "P", "tab", "s", "R", ")", "home", "x", "5", "H", "esc", "down"} {
+	for _, key := range []string{"n", "U", "w", "z", "e", "P", "tab", "s", "R", ")", "home", "x", "5", "H", "esc", "down"} {
 		p.press(key).expect("Here: enter next   ← back")
 		if p.cardText() != before {
 			t.Fatalf("%s has changed\n%s\ninto\n%s", key, before, p.cardText())

@@ -57,11 +57,13 @@ func TestNoKeyOrClickShowsASlidesCluster(t *testing.T) {
 	slides := []ui.Scene{slideEntry(t, longSlide()), slideEntry(t, playlist.Slide{Title: "Short"})}
 	m := &monkey{present(t, 80, 24, slides...), rand.New(rand.NewPCG(1, 2))}
 	for range 300 {
-		switch m.random.IntN(4) {
+		switch m.random.IntN(5) {
 		case 0:
 			m.pressLiveKey()
 		case 1:
 			m.rightClick(m.random.IntN(80), m.random.IntN(24))
+		case 2:
+			m.press(":").submit(m.pick([]string{"step", "run", "state", "propose pear", "show grid", "edit", "set acceptors=5"})).press("esc")
 		default:
 			m.press(m.pick(monkeyKeys), m.pick(strings.Fields("y F v w W e ! tab r _ f L T ctrl+x Y pgdown pgup esc")))
 		}

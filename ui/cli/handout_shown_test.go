@@ -11,7 +11,7 @@ import (
 )
 
 // printedExport matches the command that hands out a lecture.
-var printedExport = regexp.MustCompile(`synod export (\S+) -o lecture-[\d-]+\.html`)
+var printedExport = regexp.MustCompile(`synod export (\S+) -o (lecture-[\d-]+\.html)`)
 
 func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
 	expectHandOut(t, "", "verdict on the author")
@@ -39,7 +39,7 @@ func expectHandOut(t *testing.T, options, onPage string) {
 		t.Fatalf("got %q, want a command that exports the lecture", p.allOutput())
 	}
 	text, err := os.ReadFile(command[1])
-	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod` + options + `\s*$`)
+	want := regexp.MustCompile(`^# Monday\s+\S+[/\\]mine\.synod --with acceptors=5\s+[\d.-]+one-round\.synod` + options + `\s*# state: .*\n$`)
 	if err != nil || !want.Match(text) {
 		t.Fatalf("got the playlist %q (%v), want the first scene and the recording of the second", text, err)
 	}

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/playbook"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/runname"
 )
 
@@ -102,7 +103,7 @@ func holdsRun(path string) bool {
 	start, _ := io.ReadAll(io.LimitReader(f, maxPlaylistSize))
 	lines, _ := playlistLines(source{text: start})
 	return slices.ContainsFunc(lines[:min(len(lines), maxPlaylistEntries)], func(line string) bool {
-		entry := entryOption.Split(line, 2)[0]
+		entry := entryOption.Split(playlist.StripComment(line), 2)[0]
 		target, _, _ := resolveEntry(path, entry)
 		return headerLine.MatchString(line) || (target.Kind != runname.Unknown && target.Name != path)
 	})

@@ -28,9 +28,9 @@ type screenFlags struct {
 	noMouse, noRecord bool
 	site              string // the URL of the web app, for links
 	noMotion, noHold  bool
-	playlist          []ui.Scene // the playlist, if any
-	playlistSource    playlist.Source
-	scene             int // the index in playlist
+	playlist          []ui.Scene      // the playlist, if any
+	shown             *playlist.Shown // the account of the playlist that was loaded last
+	scene             int             // the index in playlist
 	replay            bool
 	startItem         string // the item of the start screen to open
 	at                string // the point to open at
@@ -112,9 +112,9 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		Beside: f.beside, NoRecord: f.noRecord, NoColor: colourDisabled(),
 		NoMouse: f.noMouse, Motion: !f.noMotion, Layout: f.layout, Playlist: f.playlist, Scene: f.scene, Theme: f.theme, Colours: f.userTheme, Keys: f.keys, First: true, Item: f.startItem, Lecture: lecture, Site: f.site,
 		Source: f.source, Practice: f.practice, Play: f.play, NoHold: f.noHold, BoxLinks: f.links == "box", Recorded: a.reportRecording,
-		Warn: func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
+		Shown: f.shown,
+		Warn:  func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
 	})
-	playlist.SetSource(&options, f.playlistSource)
 	return ui.Run(options)
 }
 
@@ -227,6 +227,15 @@ func (a *app) openNamed(arg, beside string) error {
 	a.screen.playlist = list
 	if list != nil && !a.hasScreen() {
 		return a.runAll(list) // prints one line for each scenario
+	}
+
+	if list != nil && (a.screen.at != "" || beside != "") { // these apply to the first run
+		first := slices.IndexFunc(list, func(scene ui.Scene) bool { return !playlist.IsSlide(scene.Script) })
+		if first < 0 {
+			return usageErrorf("@STEP and --beside apply to a run, but %s has only slides", source)
+		}
+		a.screen.scene = first
+		s, name = list[first].Script, list[first].Name
 	}
 
 	if err := a.loadBeside(beside); err != nil {

@@ -54,14 +54,21 @@ type pseudoTerminal struct {
 // startInTerminal runs a command line, which may start with environment variables, in a folder that has chinese.synod.
 func startInTerminal(t *testing.T, line ...string) *pseudoTerminal {
 	t.Helper()
-	env := strings.Fields("TERM=xterm-256color COLORTERM=truecolor LC_ALL=C.UTF-8 COLORFGBG= NO_COLOR= CLICOLOR= TMUX= STY= RUNEWIDTH_EASTASIAN= SYNOD_ASCII= SYNOD_THEME=")
+	var env []string
 	words := strings.Fields(strings.Join(line, " "))
 	for strings.Contains(words[0], "=") {
 		env, words = append(env, words[0]), words[1:]
 	}
+	return startArgsInTerminal(t, env, words)
+}
 
-	p := &pseudoTerminal{t: t, cmd: synodProcess(t, words...)}
-	p.cmd.Env = append(p.cmd.Env, env...)
+// startArgsInTerminal is startInTerminal for arguments that may have spaces.
+func startArgsInTerminal(t *testing.T, env, args []string) *pseudoTerminal {
+	t.Helper()
+	defaults := strings.Fields("TERM=xterm-256color COLORTERM=truecolor LC_ALL=C.UTF-8 COLORFGBG= NO_COLOR= CLICOLOR= TMUX= STY= RUNEWIDTH_EASTASIAN= SYNOD_ASCII= SYNOD_THEME=")
+
+	p := &pseudoTerminal{t: t, cmd: synodProcess(t, args...)}
+	p.cmd.Env = append(append(p.cmd.Env, defaults...), env...)
 	p.must(os.WriteFile(filepath.Join(p.cmd.Dir, "chinese.synod"), []byte(chineseRun), 0o600))
 
 	var err error

@@ -5,18 +5,15 @@ package notes
 import (
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/show"
-	"synod/ui/store"
 )
 
 // Scene is a script to show notes for.
@@ -30,7 +27,9 @@ type Scene struct {
 type deck struct {
 	name, title string
 	stops       []stop
-	isSlide     bool // it has one stop, and leaves no recording to follow
+	isSlide     bool     // it has one stop
+	firstStep   int      // at which the scene opens
+	sceneNote   []remark // from the playlist; the first stop has it too
 }
 
 // stop is a position in a script, with its notes.
@@ -60,7 +59,9 @@ func newDeck(s Scene, protocols engine.Registry) (deck, error) {
 	}
 	d := deck{name: s.Name, title: show.Clean(s.Script.Head.Title), isSlide: playlist.IsSlide(s.Script)}
 	player := script.NewPlayer(s.Script, w)
-	d.stops = []stop{{fingerprint: w.Fingerprint(), did: d.title, remarks: splitRemarks("!", s.Note, 0, canvas.Plain.Bold()), hasNote: s.Note != ""}}
+	d.firstStep = s.Script.Head.Begin
+	d.sceneNote = splitRemarks("!", s.Note, 0, canvas.Plain.Bold())
+	d.stops = []stop{{fingerprint: w.Fingerprint(), did: d.title, remarks: slices.Clone(d.sceneNote), hasNote: s.Note != ""}}
 	for {
 		ev, more := player.Next()
 		if !more {
@@ -108,6 +109,11 @@ func (d *deck) findStop(r *script.Script, protocols engine.Registry) (at int, fo
 	}
 	at = slices.IndexFunc(d.stops, func(s stop) bool { return s.fingerprint == fingerprint })
 	return max(0, at), at >= 0
+}
+
+// findStep returns the first stop at a step, or 0.
+func (d *deck) findStep(step int) int {
+	return max(0, slices.IndexFunc(d.stops, func(s stop) bool { return s.step == step }))
 }
 
 // nextWithNote returns the first stop at or after from that has a speaker note, or -1.
@@ -165,26 +171,6 @@ func (s *stop) describeMove() string {
 		return fmt.Sprintf(noteBack, s.step, s.did)
 	}
 	return s.did
-}
-
-// maxRecordingAge is how recently a recording must have changed to be followed.
-const maxRecordingAge = 3 * time.Hour
-
-// latestRecording returns the most recently changed recording of any deck, and that deck's index.
-// found is false if none is recent enough.
-func latestRecording(decks []deck) (path string, which int, written time.Time, found bool) {
-	for i := range decks {
-		for _, r := range store.Of(decks[i].name) {
-			info, err := os.Stat(r.Path)
-			if err != nil || time.Since(info.ModTime()) > maxRecordingAge {
-				continue
-			}
-			if !found || info.ModTime().After(written) {
-				path, which, written, found = r.Path, i, info.ModTime(), true
-			}
-		}
-	}
-	return path, which, written, found
 }
 
 // remark is a paragraph for the speaker, with a mark before it.

@@ -2,6 +2,7 @@ package notes
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -36,10 +37,10 @@ type Screen struct {
 	w, h      int
 
 	current, at int
-	top         int       // the first visible line
-	off         bool      // the run has left the script
-	path        string    // the recording, or "" if there is none yet
-	written     time.Time // its modification time when it was last read
+	top         int        // the first visible line
+	off         bool       // the run has left the script
+	isFollowing bool       // a scene is on the projector
+	seen        projection // when the files were last read
 }
 
 // pollMsg triggers a check of the recording.
@@ -55,6 +56,9 @@ func New(scenes []Scene, theme func(dark bool) *canvas.Theme, ascii bool, title 
 		d, err := newDeck(scene, protocols)
 		if err != nil {
 			return nil, err
+		}
+		if s.decks == nil {
+			s.at = d.findStep(d.firstStep)
 		}
 		s.decks = append(s.decks, d)
 	}
@@ -97,25 +101,33 @@ func (s *Screen) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return s, nil
 }
 
-// Look reloads the latest recording if it has changed.
+// Look moves to where the projector is, if that has changed.
 func (s *Screen) Look() {
-	path, which, written, found := latestRecording(s.decks)
-	if !found || (path == s.path && written.Equal(s.written)) {
+	now := findProjection(s.decks)
+	if now == s.seen || now == (projection{}) {
 		return
 	}
-	if which != s.current {
-		s.at, s.top = 0, 0
+
+	d := &s.decks[now.deck]
+	at, isOnScript, isFollowing := d.findStep(now.step), true, true
+	if now.recording != "" {
+		recording, err := run.ReadRecording(now.recording)
+		if err != nil {
+			return // probably being written
+		}
+
+		isUnderWay := recording.CutOff() // a rehearsal's has its end mark
+		if now.isLecture || isUnderWay {
+			at, isOnScript = d.findStop(recording, s.protocols)
+		} else {
+			at, isFollowing = d.findStep(d.firstStep), false
+		}
 	}
-	s.path, s.current, s.written = path, which, written
-	recording, err := run.ReadRecording(path)
-	if err != nil {
-		return // probably being written
+
+	if now.deck != s.current || (isOnScript && at != s.at) {
+		s.current, s.at, s.top = now.deck, at, 0
 	}
-	at, on := s.decks[which].findStop(recording, s.protocols)
-	s.off = !on
-	if on && at != s.at {
-		s.at, s.top = at, 0
-	}
+	s.seen, s.off, s.isFollowing = now, !isOnScript, isFollowing
 }
 
 // View draws the notes.
@@ -174,8 +186,12 @@ func (s *Screen) pageLines(d *deck) (out []styledLine) {
 		add(remark{text: here.did, ink: canvas.Plain.Bold()})
 		gap()
 	}
-	add(here.remarks...)
-	if len(here.remarks) == 0 {
+	remarks := here.remarks
+	if s.at > 0 && s.at == d.findStep(d.firstStep) {
+		remarks = slices.Concat(d.sceneNote, remarks)
+	}
+	add(remarks...)
+	if len(remarks) == 0 {
 		add(remark{text: noteNoNotes})
 	}
 	gap()
@@ -196,8 +212,7 @@ func (s *Screen) pageLines(d *deck) (out []styledLine) {
 	return out
 }
 
-// listComingSlides returns what follows the last stop of the current deck. A slide cannot be followed, because it is not
-// recorded, so its notes appear here.
+// listComingSlides returns what follows the last stop of the current deck: the slides up to the next run.
 func (s *Screen) listComingSlides() (remarks []remark) {
 	if !s.decks[s.current].isSlide {
 		remarks = append(remarks, remark{text: noteLast})
@@ -218,7 +233,7 @@ func (s *Screen) statusLine(d *deck, here *stop) string {
 	switch at := fmt.Sprintf("step %d of %d", here.step, d.lastStepOfBranch(s.at)); {
 	case d.isSlide:
 		return noteSlide
-	case s.path == "":
+	case !s.isFollowing:
 		return at + " · " + noteWaits
 	case s.off:
 		return noteOff + " " + at

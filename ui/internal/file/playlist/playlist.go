@@ -12,6 +12,7 @@ package playlist
 import (
 	"regexp"
 	"strings"
+	"unicode"
 
 	"synod/engine/text"
 )
@@ -66,11 +67,15 @@ func cutNote(line string) string {
 // commentSign matches the # that starts a comment: at the start of a line, or after a space.
 var commentSign = regexp.MustCompile(`(?:^|[\s\p{Z}\p{Cf}])#`)
 
-// StripComment removes the comment of a line, and trims the rest. A link without a site starts with # too.
+// StripComment removes the comment of a line, and trims the rest. A link without a site starts with # too, and so does a
+// number on a slide, as in "Lecture #3". A duration is a note for the speaker.
 func StripComment(line string) string {
 	line = strings.TrimFunc(line, text.Unseen)
+	_, isSlide := cutSlideMark(line)
 	for _, sign := range commentSign.FindAllStringIndex(line, -1) {
-		if !bareLink.MatchString(line[sign[1]:]) {
+		rest := line[sign[1]:]
+		isNumber := isSlide && strings.IndexFunc(rest, unicode.IsDigit) == 0 && !duration.MatchString(rest)
+		if !isNumber && !bareLink.MatchString(rest) {
 			return strings.TrimFunc(line[:sign[0]], text.Unseen)
 		}
 	}
@@ -79,3 +84,6 @@ func StripComment(line string) string {
 
 // bareLink matches the start of the run in a link.
 var bareLink = regexp.MustCompile(`^run\d+=`)
+
+// duration matches a text that starts like "10 minutes", "2-3 min", "1.5h" or "1h30".
+var duration = regexp.MustCompile(`^\d+([-–.,:]\d+)?(h\d|[\s\p{Z}]*([hms]|(?i:mins?|minut\pL*|secs?|seconds|hrs?|hours?))($|[^\pL\pN]))`)

@@ -87,3 +87,19 @@ func FuzzSplit(f *testing.F) {
 		}
 	})
 }
+
+func TestNumberSignOnASlideIsTextUnlessADurationFollows(t *testing.T) {
+	for _, line := range []string{"== Lecture #3: Paxos", "== Ballot #2 beats #1.", "== #1 first, #2 second", "== Regel #2 hält", "== #2 minority"} {
+		if got := StripComment(line + " # a note"); got != line {
+			t.Errorf("got %q, want %q", got, line)
+		}
+	}
+	for _, note := range []string{"10 minutes", "5min: ask", "2-3 Minuten", "1.5 h", "1h30", "30s", " 3 votes", "ask"} {
+		if got := StripComment("== Part #1 #" + note); got != "== Part #1" {
+			t.Errorf("got %q, want it without the note %q", got, note)
+		}
+	}
+	if got := StripComment("one-round #3 in the book"); got != "one-round" {
+		t.Errorf("got the scene %q, want one-round", got)
+	}
+}

@@ -1,14 +1,10 @@
 package playlist
 
 import (
-	"cmp"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-
-	"synod/ui/store"
 )
 
 // Source is what a playlist says about its scenes.
@@ -18,85 +14,154 @@ type Source struct {
 	Entries []string
 }
 
-// SetSource stores a Source in a *ui.Options, which has no public field for it. Package ui sets the function.
-var SetSource func(options any, source Source)
+// Format returns the text of a playlist with the title and the entries.
+func (s Source) Format() string {
+	return "# " + s.Title + "\n\n" + strings.Join(s.Entries, "\n\n") + "\n"
+}
 
-// Shown collects the scenes that a lecturer has shown, in order to hand them out. The zero value is ready.
+// Shown is the account of one lecture: which scenes of its playlist the class has seen, and with which what-ifs.
 type Shown struct {
-	titles []string // of the playlists, in the order in which they were opened
-	scenes []*shownScene
+	state     shownState
+	path      string // of its file, or "" before the first Save
+	isChanged bool   // since the last Save
+	saveErr   error  // of the last Save
+}
+
+// shownState is the part of Shown that outlasts the process.
+type shownState struct {
+	Title    string        `json:"title"`
+	Scenes   []*shownScene `json:"scenes"`
+	Position Position      `json:"position"`
 }
 
 type shownScene struct {
-	playlist, index int
-	entry           string
-	whatIfs         []string // the paths of the recordings that have one
+	Entry     string `json:"entry"`
+	IsShown   bool   `json:"shown,omitempty"`
+	IsRemoved bool   `json:"removed,omitempty"` // from the playlist, after it was shown
+
+	// File names in the folder of recordings. A scene may be shown several times.
+	Recordings []string `json:"recordings,omitempty"`
+	WhatIfs    []string `json:"whatIfs,omitempty"` // those of Recordings that have one
 }
 
-// Add notes that the scene at an index of a playlist was shown. whatIf is the path of its recording if the lecturer has
-// left its script, and otherwise "". A scene may be shown several times.
-func (s *Shown) Add(source Source, index int, whatIf string) {
-	if !slices.Contains(s.titles, source.Title) {
-		s.titles = append(s.titles, source.Title)
+// Position is what a lecture has on the screen.
+type Position struct {
+	Index     int    `json:"index"`               // of the scene in its playlist
+	Name      string `json:"name"`                // of the scene
+	Recording string `json:"recording,omitempty"` // its path, or "" before the scene's first step
+	Step      int    `json:"step,omitempty"`      // set only while there is no recording to read it from
+}
+
+// NewShown begins a lecture.
+func NewShown(source Source) *Shown {
+	s := &Shown{}
+	s.SetSource(source)
+	return s
+}
+
+// Source returns the lecture's playlist.
+func (s *Shown) Source() Source {
+	source := Source{Title: s.state.Title}
+	for _, scene := range s.listScenes() {
+		source.Entries = append(source.Entries, scene.Entry)
+	}
+	return source
+}
+
+// SetSource replaces the playlist, which the lecturer may have edited during a break. A scene that was shown stays in the
+// hand-out even if its entry is gone.
+func (s *Shown) SetSource(source Source) {
+	scenes := make([]*shownScene, len(source.Entries))
+	isNew := map[*shownScene]bool{}
+	for i, entry := range source.Entries {
+		scenes[i] = &shownScene{Entry: entry}
+		isNew[scenes[i]] = true
 	}
 
-	scene := &shownScene{playlist: slices.Index(s.titles, source.Title), index: index, entry: source.Entries[index]}
-	at, isKnown := slices.BinarySearchFunc(s.scenes, scene, func(a, b *shownScene) int {
-		return cmp.Or(a.playlist-b.playlist, a.index-b.index)
+	next := 0 // the index after the last old scene that has been placed
+	for _, old := range s.state.Scenes {
+		i := slices.IndexFunc(scenes, func(scene *shownScene) bool { return isNew[scene] && scene.Entry == old.Entry })
+		old.IsRemoved = i < 0
+		switch {
+		case i >= 0:
+			scenes[i] = old
+			next = i + 1
+		case old.IsShown:
+			scenes = slices.Insert(scenes, next, old)
+			next++
+		}
+	}
+
+	s.state.Title, s.state.Scenes = source.Title, scenes
+	s.isChanged = true
+}
+
+// listScenes returns a scene for each entry of the playlist.
+func (s *Shown) listScenes() []*shownScene {
+	return slices.DeleteFunc(slices.Clone(s.state.Scenes), func(scene *shownScene) bool { return scene.IsRemoved })
+}
+
+// Add notes that the scene at an index of the playlist was shown. recording is a path, or "" for a scene without steps.
+// A later call for the same recording replaces hasWhatIf.
+func (s *Shown) Add(index int, recording string, hasWhatIf bool) {
+	scene := s.listScenes()[index]
+	if !scene.IsShown {
+		scene.IsShown, s.isChanged = true, true
+	}
+	if recording != "" {
+		s.setMember(&scene.Recordings, filepath.Base(recording), true)
+		s.setMember(&scene.WhatIfs, filepath.Base(recording), hasWhatIf)
+	}
+}
+
+// setMember adds a name to a list, or removes it.
+func (s *Shown) setMember(names *[]string, name string, isMember bool) {
+	switch i := slices.Index(*names, name); {
+	case isMember && i < 0:
+		*names = append(*names, name)
+	case !isMember && i >= 0:
+		*names = slices.Delete(*names, i, i+1)
+	default:
+		return
+	}
+	s.isChanged = true
+}
+
+// IndexOf returns the index in the playlist of the scene that has a recording, or -1.
+func (s *Shown) IndexOf(recording string) int {
+	return slices.IndexFunc(s.listScenes(), func(scene *shownScene) bool {
+		return slices.Contains(scene.Recordings, filepath.Base(recording))
 	})
-	if !isKnown {
-		s.scenes = slices.Insert(s.scenes, at, scene)
-	}
-	if whatIf != "" {
-		s.scenes[at].whatIfs = append(s.scenes[at].whatIfs, whatIf)
+}
+
+// Position returns what the lecture last had on the screen.
+func (s *Shown) Position() Position { return s.state.Position }
+
+// MoveTo notes what the lecture has on the screen.
+func (s *Shown) MoveTo(p Position) {
+	if p != s.state.Position {
+		s.state.Position, s.isChanged = p, true
 	}
 }
 
-// Write saves the scenes as a playlist beside the recordings, and returns its path. A recording takes the place of each
-// scene with a what-if. Without any, it writes nothing and returns "", because the original playlist will do.
-func (s *Shown) Write() (path string, err error) {
-	var entries []string
-	for _, scene := range s.scenes {
-		if scene.whatIfs == nil {
-			entries = append(entries, scene.entry)
-		}
-		for _, recording := range scene.whatIfs {
-			entries = append(entries, filepath.Base(recording)+besideOption.FindString(scene.entry))
-			path = max(path, pathBeside(recording)) // a recording's name begins with its time
-		}
-	}
-	if path == "" {
-		return "", nil
-	}
+// HasWhatIf reports whether any scene has a what-if. Otherwise the original playlist will do as a hand-out.
+func (s *Shown) HasWhatIf() bool {
+	return slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.WhatIfs) > 0 })
+}
 
-	removeOutdated()
-	return path, store.Replace(path, store.Text("# "+s.titles[0]+"\n\n"+strings.Join(entries, "\n\n")+"\n"))
+// listHandOut returns the playlist of the scenes that were shown. A recording takes the place of each scene with a what-if.
+func (s *Shown) listHandOut() Source {
+	list := Source{Title: s.state.Title}
+	for _, scene := range s.state.Scenes {
+		if scene.IsShown && len(scene.WhatIfs) == 0 {
+			list.Entries = append(list.Entries, scene.Entry)
+		}
+		for _, recording := range scene.WhatIfs {
+			list.Entries = append(list.Entries, recording+besideOption.FindString(scene.Entry))
+		}
+	}
+	return list
 }
 
 // besideOption matches the end of an entry that names a second run, which its recording does not hold.
 var besideOption = regexp.MustCompile(` --beside .*`)
-
-// shownSuffix ends the name of a playlist that Shown has written.
-const shownSuffix = "-shown.txt"
-
-// pathBeside returns the path of the playlist whose last what-if is in a recording.
-func pathBeside(recording string) string {
-	return strings.TrimSuffix(recording, ".synod") + shownSuffix
-}
-
-// removeOutdated deletes the playlists of earlier lectures whose last recording is gone, and which thus no longer play.
-func removeOutdated() {
-	recordings, err := store.List()
-	if err != nil {
-		return
-	}
-
-	files, _ := os.ReadDir(store.Folder())
-	for _, file := range files {
-		path := filepath.Join(store.Folder(), file.Name())
-		isInUse := slices.ContainsFunc(recordings, func(r store.Recording) bool { return pathBeside(r.Path) == path })
-		if strings.HasSuffix(path, shownSuffix) && !isInUse {
-			_ = os.Remove(path) // tried again after the next lecture
-		}
-	}
-}

@@ -7,10 +7,10 @@ import (
 	"synod/ui/internal/widget/layout"
 )
 
-// This file has the keys that choose a layout and move its borders, and what the shell asks about the plan.
+// This file has the keys that choose a layout, and what the shell asks about the plan.
 
 // IsForOneUser reports whether the layout is the frame, and not one for a lecture.
-func (s *Screen) IsForOneUser() bool { return s.layoutMode == s.homeLayout }
+func (c *viewChoices) IsForOneUser() bool { return c.layoutMode == c.homeLayout }
 
 // MinSize returns the smallest window for the layout.
 func (s *Screen) MinSize() (w, h int) { return layout.MinPresenterW, layout.MinPresenterH }
@@ -61,42 +61,4 @@ func (s *Screen) setLayoutMode(mode layout.Mode) {
 		s.run.SetCover(s.presenter.coveredParts(s.IsPresenting()))
 	}
 	s.host.SetHighContrast(s.IsPresenting())
-}
-
-func (s *Screen) widenPicture(by int) tea.Cmd { return s.moveBorder(layout.Offsets{W: by}) }
-
-// growPane makes the focused pane taller.
-func (s *Screen) growPane(by int) tea.Cmd {
-	if s.isSideViewFocused { // moveBorder resizes the main pane, which must shrink for another pane to grow
-		by = -by
-	}
-	return s.moveBorder(layout.Offsets{H: by})
-}
-
-// moveBorder enlarges the main pane, and says so if it cannot.
-func (s *Screen) moveBorder(by layout.Offsets) tea.Cmd {
-	s.setOffsets(s.offsets)
-	before := s.offsets
-	s.setOffsets(layout.Offsets{W: before.W + by.W, H: before.H + by.H})
-	switch {
-	case s.plan.division.Side.H == 0:
-		s.host.SetStatus(msgNoBorders)
-	case s.offsets == before:
-		s.host.SetStatus(msgBorderAtLimit)
-	}
-	return nil
-}
-
-// setOffsets moves the borders as far as the layout allows.
-func (s *Screen) setOffsets(wanted layout.Offsets) {
-	s.offsets = wanted
-	s.PrepareFrame()
-	s.offsets = s.plan.division.Offsets
-}
-
-// resetArrangement puts the borders and the nodes back in their default places.
-func (s *Screen) resetArrangement() tea.Cmd {
-	s.offsets, s.run.View.Order = layout.Offsets{}, nil
-	s.host.SetStatus(msgArrangementReset)
-	return nil
 }

@@ -173,7 +173,7 @@ func (s *shared) startDrag(onMove func(at tea.Mouse)) {
 func (s *Screen) dragBorder(direction layout.Offsets, from tea.Mouse) {
 	initial := s.plan.division.Offsets
 	s.startDrag(func(at tea.Mouse) {
-		s.setOffsets(layout.Offsets{W: initial.W + direction.W*(at.X-from.X), H: initial.H + direction.H*(at.Y-from.Y)})
+		s.borders.setOffsets(layout.Offsets{W: initial.W + direction.W*(at.X-from.X), H: initial.H + direction.H*(at.Y-from.Y)})
 	})
 }
 

@@ -1,0 +1,146 @@
+//go:build unix
+
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// classroom is a lecturer's machine, on which several processes follow each other.
+type classroom struct {
+	*testing.T
+	data, pages string
+}
+
+func newClassroom(t *testing.T) classroom { return classroom{t, t.TempDir(), t.TempDir()} }
+
+func (c classroom) must(err error) {
+	c.Helper()
+	if err != nil {
+		c.Fatal(err)
+	}
+}
+
+// start runs synod in a terminal, and waits for a text.
+func (c classroom) start(text string, args ...string) *pseudoTerminal {
+	c.Helper()
+	p := startArgsInTerminal(c.T, []string{"XDG_DATA_HOME=" + c.data, "SYNOD_ASCII=false"}, append(args, "--no-motion"))
+	p.readThrough(text)
+	return p
+}
+
+// export writes a playlist's page, and returns it.
+func (c classroom) export(list, page string) string {
+	c.Helper()
+	cmd := synodProcess(c.T, "export", list, "-o", page)
+	cmd.Dir, cmd.Env = c.pages, append(cmd.Env, "XDG_DATA_HOME="+c.data)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		c.Fatalf("export %s: %v\n%s", list, err, out)
+	}
+	return c.readPage(page)
+}
+
+func (c classroom) readPage(page string) string {
+	c.Helper()
+	text, err := os.ReadFile(filepath.Join(c.pages, page))
+	c.must(err)
+	return string(text)
+}
+
+// handOut types the last keys of a lecture, runs the command that synod prints, and returns the name of the page.
+func (c classroom) handOut(p *pseudoTerminal, keys string) string {
+	c.Helper()
+	p.send(keys).readThrough(".html")
+	command := printedExport.FindStringSubmatch(p.allOutput())
+	if command == nil {
+		c.Fatalf("got %q, want a command that exports the lecture", p.allOutput())
+	}
+	c.export(command[1], command[2])
+	return command[2]
+}
+
+// expectCrashes checks which nodes crash on a page.
+func (c classroom) expectCrashes(page, want string) {
+	c.Helper()
+	var crashed []string
+	for _, node := range strings.Fields("A1 A2 A3 L1 P2") {
+		if strings.Contains(c.readPage(page), node+" crashes") {
+			crashed = append(crashed, node)
+		}
+	}
+	if got := strings.Join(crashed, " "); got != want {
+		c.Errorf("%s has the crashes of %q, want %q", page, got, want)
+	}
+}
+
+func TestTeachingDayLosesNothing(t *testing.T) {
+	c := newClassroom(t)
+	folder := filepath.Join(t.TempDir(), "Week #3")
+	list := filepath.Join(folder, "monday.txt")
+	c.must(os.Mkdir(folder, 0o700))
+	c.must(os.WriteFile(list, []byte("== Lecture #3: Paxos\nmine@1 --with acceptors=5\none-round\none-round\none-round\n== Goodbye\n"), 0o600))
+	const mine = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndeliver P1>A1\n> Bravo.\n"
+	c.must(os.WriteFile(filepath.Join(folder, "mine.synod"), []byte(mine), 0o600))
+
+	c.start("Lecture", "present", list).send("))l:crash L1\rq").readThrough(".html") // the rehearsal
+
+	// The program is killed within a scene that has a what-if.
+	p := c.start("Lecture", "present", list)
+	p.send(")l)l:crash A1\r)l:crash A2\rJ").readThrough("--live") // the reply to J
+	c.must(p.cmd.Process.Kill())
+	_ = p.cmd.Wait()
+
+	morning := c.handOut(c.start("A2", "open", "--last"), ")l:crash A3\r)q")
+	afternoon := c.handOut(c.start("Lecture", "present", list), "))l:crash P2\rq")
+
+	c.expectCrashes(morning, "A1 A2 A3")
+	c.expectCrashes(afternoon, "P2")
+	for _, want := range []string{"Lecture #3: Paxos", "Bravo.", "Goodbye"} {
+		if !strings.Contains(c.readPage(morning), want) {
+			t.Errorf("the morning's page lacks %q", want)
+		}
+	}
+}
+
+func TestResumedSceneIsHandedOutOnce(t *testing.T) {
+	c := newClassroom(t)
+	c.start("nodes", "present", "first-class").send(")l:crash A1\rq").readThrough(".html")
+	c.must(os.Remove(filepath.Join(c.data, "synod", "playlist"))) // a lecture under Present leaves none
+
+	page := c.handOut(c.start("A1", "open", "--last"), "l:crash L1\rq")
+	c.expectCrashes(page, "A1 L1")
+	if text := c.readPage(page); !strings.Contains(text, "Why must nodes agree?") || strings.Count(text, "One round of Paxos</h1>") != 1 {
+		t.Error("the page lacks the first slide, or has not exactly one chapter for the scene")
+	}
+}
+
+func TestStepAndBesideApplyToAPlaylistsFirstRun(t *testing.T) {
+	c := newClassroom(t)
+	c.start("step 3", "open", "first-class@3")
+	c.start("One round", "open", "first-class", "--beside", "five-split").readThrough("both runs")
+}
+
+func TestReleasedHandOutGivesTheSamePageFromAnyFolder(t *testing.T) {
+	c := newClassroom(t)
+	released, err := filepath.Abs("../../presets/testdata/recordings/2026-12-31c")
+	c.must(err)
+	recordings := filepath.Join(c.data, "synod", "recordings")
+	c.must(os.CopyFS(recordings, os.DirFS(released)))
+
+	const list = "20261231-230945.393-stale-read-shown.txt"
+	page := c.export(filepath.Join(recordings, list), "original.html")
+	if c.export(filepath.Join(released, list), "copy.html") != page {
+		t.Error("the copy gives another page than the original")
+	}
+
+	for _, page := range []string{page, c.export(filepath.Join(released, "playlist.txt"), "playlist.html")} {
+		for _, want := range []string{"<title>Übung 4: Wer entscheidet?", "Wer entscheidet? &lt;b&gt;", "Now the store", "A stale read", "Questions?"} {
+			if !strings.Contains(page, want) || strings.Contains(page, "show of hands") {
+				t.Errorf("a page lacks %q, or has the speaker's note", want)
+			}
+		}
+	}
+}

@@ -1,0 +1,150 @@
+package playlist
+
+import (
+	"bytes"
+	"encoding/json"
+	"iter"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/ui/store"
+)
+
+// Each lecture has one file beside the recordings, which is named after the second in which it began. The file is the
+// playlist to hand out. Its last line is a comment with the lecture's state, for other processes to resume or follow it.
+
+const (
+	shownSuffix = "-shown.txt"
+	timeLayout  = "2006-01-02-150405"
+	stateMark   = "\n# state: "
+)
+
+// Path returns the path of the lecture's file, once it has been saved.
+func (s *Shown) Path() string { return s.path }
+
+// PageName returns a name for the exported page, which is that of no other lecture.
+func (s *Shown) PageName() string {
+	return "lecture-" + strings.TrimSuffix(filepath.Base(s.path), shownSuffix) + ".html"
+}
+
+// Save writes the lecture's file if anything has changed. A failure must not disturb the class, so only Flush reports it.
+func (s *Shown) Save() {
+	if s.isChanged {
+		s.isChanged = false
+		s.saveErr = s.write()
+	}
+}
+
+// Flush is like Save, but also repeats a write that has failed.
+func (s *Shown) Flush() error {
+	s.isChanged = s.isChanged || s.saveErr != nil
+	s.Save()
+	return s.saveErr
+}
+
+func (s *Shown) write() error {
+	state, err := json.Marshal(s.state)
+	if err != nil {
+		return err
+	}
+	text := s.listHandOut().Format() + stateMark + string(state) + "\n"
+	if s.path != "" {
+		return store.Replace(s.path, store.Text(text))
+	}
+
+	if err := os.MkdirAll(store.Folder(), 0o700); err != nil {
+		return err
+	}
+	removeOutdated()
+
+	path := findUnusedPath()
+	if err := store.WriteNew(path, text); err != nil {
+		return err
+	}
+	s.path = path
+	return nil
+}
+
+// findUnusedPath returns the path for a lecture that begins now.
+func findUnusedPath() string {
+	for begun := time.Now(); ; begun = begun.Add(time.Second) {
+		path := filepath.Join(store.Folder(), begun.Format(timeLayout)+shownSuffix)
+		if _, err := os.Lstat(path); err != nil {
+			return path
+		}
+	}
+}
+
+// SavedLectures yields each lecture that can be read, with the time of its last change, the most recent first.
+func SavedLectures() iter.Seq2[*Shown, time.Time] {
+	return func(yield func(*Shown, time.Time) bool) {
+		for _, file := range listFiles() {
+			if s := readShown(file.path); s != nil && !yield(s, file.changed) {
+				return
+			}
+		}
+	}
+}
+
+// FindShown returns the lecture in which a recording was made, or nil.
+func FindShown(recording string) *Shown {
+	for s := range SavedLectures() {
+		if s.IndexOf(recording) >= 0 {
+			return s
+		}
+	}
+	return nil
+}
+
+// readShown returns the lecture in a file, or nil if the file has no valid state.
+func readShown(path string) *Shown {
+	text, _ := os.ReadFile(path) // an unreadable file has none
+	_, state, _ := bytes.Cut(text, []byte(stateMark))
+
+	s := &Shown{path: path}
+	if json.Unmarshal(state, &s.state) != nil || slices.Contains(s.state.Scenes, nil) {
+		return nil
+	}
+	return s
+}
+
+type shownFile struct {
+	path    string
+	changed time.Time
+}
+
+// listFiles returns the files of all lectures, the most recently changed first.
+func listFiles() (files []shownFile) {
+	entries, _ := os.ReadDir(store.Folder()) // without the folder there are none
+	for _, entry := range slices.Backward(entries) {
+		if !strings.HasSuffix(entry.Name(), shownSuffix) || !entry.Type().IsRegular() {
+			continue
+		}
+		if info, err := entry.Info(); err == nil {
+			files = append(files, shownFile{filepath.Join(store.Folder(), entry.Name()), info.ModTime()})
+		}
+	}
+
+	slices.SortStableFunc(files, func(a, b shownFile) int { return b.changed.Compare(a.changed) })
+	return files
+}
+
+// removeOutdated deletes the files of lectures whose recordings are all gone. It spares those of the last day, because a
+// lecture that is under way may have no recording yet.
+func removeOutdated() {
+	recordings, err := store.List()
+	if err != nil {
+		return
+	}
+
+	for _, file := range listFiles() {
+		text, err := os.ReadFile(file.path)
+		isNamed := func(r store.Recording) bool { return bytes.Contains(text, []byte(filepath.Base(r.Path))) }
+		if err == nil && time.Since(file.changed) > 24*time.Hour && !slices.ContainsFunc(recordings, isNamed) {
+			_ = os.Remove(file.path) // tried again in the next lecture
+		}
+	}
+}
