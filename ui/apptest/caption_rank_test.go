@@ -93,7 +93,7 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		putTea   = `call c1 put lunch tea via A; until outcome("c1.2") == "ok"`
 		prepared = "call P1 propose pear; deliver P1>A1; "
 	)
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(t, []struct {
 		config         string
 		seed           uint64 // 0 for a run without automatic clients
 		commands, want string
@@ -121,7 +121,7 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		{"multi-paxos", 0, `step 8; fire S3 lead; deliver S3>A2; fire S1 heartbeat; ` +
 			`deliver S1>S2`, "a server does not see its own acceptor's promise"},
 		{"multi-paxos", 0, "step 8; fire S3 lead; deliver S3>A1; call c1 put x v via S1; deliver c1>S1", "The proposal is its own"},
-	} {
+	}, 8) {
 		experiment(t, c.config, ui.Simulation{Seed: max(1, c.seed), Clients: c.seed > 0}, func(p *program) {
 			p.press("space", "g").runCommands(strings.Split(c.commands, "; ")...)
 			if got := readCaption(p).pages[0]; !strings.Contains(got, c.want) {
@@ -148,7 +148,7 @@ func TestOverlappingWritesNeverMissEachOther(t *testing.T) {
 func TestEveryPutShowsWhoseCounterRises(t *testing.T) {
 	configs := []string{"riak", "quorum w=1", "quorum versions=latest", "quorum versions=vectors", "quorum versions=clients", "quorum nodes=7 stand-in=fallback"}
 	isPut := func(f engine.Fact) bool { return f.Kind == "put" && !strings.Contains(f.Value, " deleted") }
-	for _, tr := range testenv.Sample(t, listTours(configs, 1, 4), 12) {
+	for _, tr := range testenv.Sample(t, listTours(configs, 1, 4), 24) {
 		tr.play(t, func(p *program, stop tourStop) {
 			if stop.command == "" && slices.ContainsFunc(p.session().Time.Cursor().Explain().Facts, isPut) && show.NewViolation(p.session().Time.Cursor()) < 0 {
 				p.expectWrapped("1 to its own counter.")

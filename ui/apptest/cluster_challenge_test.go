@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/playback/playbook"
 )
 
@@ -30,7 +31,7 @@ func (p *program) followBanner() (keys int) {
 }
 
 func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
-	for _, demo := range []struct{ keys, title, summary, contrast string }{
+	for _, demo := range testenv.Sample(t, []struct{ keys, title, summary, contrast string }{
 		{"enter ! 1", "duel", "A duel is a livelock", ""},
 		{"enter ! 2", "late proposal", "P2 had to propose pear", "Agreement violated"},
 		{"right enter ! 1", "version vectors", "a read returns both", "✗ Lost write"},
@@ -44,7 +45,7 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 		{"right right right enter ! 1", "One round trip", "S1 ran Phase 1 once", ""},
 		{"right right right enter ! 2", "leader change", "survives a leader change", ""},
 		{"right right right enter ! 3", "finds a gap", "S3 filled the gap with a no-op", ""},
-	} {
+	}, 7) {
 		t.Run(demo.title, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				keys := strings.Fields(demo.keys)
@@ -79,10 +80,10 @@ func TestIdleClusterSuggestsAChallenge(t *testing.T) {
 }
 
 func TestSteadyClusterSuggestsEachChallengeInTurn(t *testing.T) {
-	for protocol, tasks := range map[string][]string{
+	for protocol, tasks := range sampleCases(t, map[string][]string{
 		"quorum": {"Can you make two writes conflict?", "How many crashes does it take to stop one?"},
 		"raft":   {"Can you get two leaders at once?", "Can you get a leader that lacks a committed entry?"},
-	} {
+	}, 3) {
 		synctest.Test(t, func(t *testing.T) {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{}))
 			for _, task := range tasks {

@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/run"
@@ -29,7 +30,7 @@ func (p *program) row(y int) string {
 func (p *program) timelineRow() string { return p.row(p.height() - 6) }
 
 func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range testenv.Pick[uint64](1, 3) {
 		withHoldingCluster(t, "paxos", Options{Play: &ui.Simulation{Seed: seed + 1, Clients: true}}, func(p *program) {
 			shown := map[string]time.Duration{}
 			for range 400 {
@@ -80,6 +81,8 @@ func TestHoldsAreSwitchedOffByKeyOrSpeed(t *testing.T) {
 }
 
 func TestSteadyCommitsNoLongerHold(t *testing.T) {
+	testenv.NeedLong(t, "it simulates several minutes")
+
 	withHoldingCluster(t, "raft servers=3", Options{}, func(p *program) {
 		p.wait(2 * time.Minute)
 		for range 100 {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -93,6 +94,8 @@ func TestReplayPausesAtAViolationAndKeepsTheLaterFaults(t *testing.T) {
 }
 
 func TestLongClusterIsReplayedOnlyAfterARewind(t *testing.T) {
+	testenv.NeedLong(t, "it simulates several minutes")
+
 	withCluster(t, "raft", Options{}, func(p *program) {
 		for p.press("space"); p.step() <= 2000; {
 			p.session().Step()
@@ -118,7 +121,7 @@ func TestSetupSwitchesARuleInAScenario(t *testing.T) {
 
 // Every field of every form can be changed, and then yields a cluster or says why not.
 func TestEverySetupFieldWorks(t *testing.T) {
-	for _, protocol := range presets.Protocols() {
+	for _, protocol := range testenv.Sample(t, presets.Protocols(), 6) {
 		if protocol.Outside {
 			continue
 		}
@@ -131,7 +134,7 @@ func TestEverySetupFieldWorks(t *testing.T) {
 }
 
 func TestDuelByHand(t *testing.T) {
-	for acceptors, keyOfP1 := range map[string]string{"3": "4", "5": "6"} {
+	for acceptors, keyOfP1 := range sampleCases(t, map[string]string{"3": "4", "5": "6"}, 2) {
 		withCluster(t, "paxos acceptors="+acceptors, Options{}, func(p *program) {
 			p.press("e").click("off ▸  slow Accepts").press("enter").session().Advance(2 * time.Minute)
 			if facts := p.world().Facts(); facts.Count("chosen") > 0 || facts.Count("free") < 12 {

@@ -1,6 +1,8 @@
 package apptest
 
 import (
+	"maps"
+	"slices"
 	"sync"
 	"testing"
 
@@ -18,3 +20,12 @@ func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
 }
 
 var presetNames = sync.OnceValue(presets.Names)
+
+// sampleCases is testenv.Sample for a table of named cases.
+func sampleCases[V any](t testing.TB, cases map[string]V, n int) map[string]V {
+	sample := map[string]V{}
+	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(cases)), n) {
+		sample[name] = cases[name]
+	}
+	return sample
+}

@@ -29,7 +29,7 @@ func TestComparePromptSuggestsTheTwin(t *testing.T) {
 }
 
 func TestCompareRuleOnAndOff(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
 		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{}).stepTo(11).press("B")
 		p.expect("beside +persist-promise").press("enter")
 		p.expect("no difference so far · other run · same steps, +persist-promise").expectNot("≠", "this run · ")
@@ -76,7 +76,7 @@ func TestCompareBranchesShowsWhereTheyDiverge(t *testing.T) {
 
 // Two protocols that meet the same faults move from one fault to the next, whichever leads.
 func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
-	for _, names := range [][2]string{{"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}} {
+	for _, names := range testenv.Sample(t, [][2]string{{"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}}, 4) {
 		for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {100, 30}, {120, 40}, {160, 45}}, 2) {
 			p := openPresetWith(t, size[0], size[1], names[0], Options{Layout: "presenter"}).compareWith(names[1])
 			if size[0] > 100 {
@@ -120,7 +120,7 @@ func TestCompareFromOptions(t *testing.T) {
 }
 
 func TestScenarioDoesNotDifferFromItself(t *testing.T) {
-	for _, preset := range samplePresets(t, 10) {
+	for _, preset := range samplePresets(t, 40) {
 		w, err := preset.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -138,7 +138,7 @@ func TestScenarioDoesNotDifferFromItself(t *testing.T) {
 }
 
 func TestEveryTwinCanBeCompared(t *testing.T) {
-	for _, p := range samplePresets(t, 8) {
+	for _, p := range samplePresets(t, 24) {
 		twin := p.Script.Head.Twin
 		if twin == "" {
 			continue
@@ -200,7 +200,7 @@ func (p *program) clickThrough() (screens []string) {
 }
 
 func TestClickerNarratesEveryStepOfBothRuns(t *testing.T) {
-	for _, pair := range [][2]string{{"promise-lost", "+persist-promise"}, {"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}} {
+	for _, pair := range testenv.Sample(t, [][2]string{{"promise-lost", "+persist-promise"}, {"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}}, 3) {
 		p := openPresetWith(t, 80, 24, pair[0], Options{Layout: "presenter"}).compareWith(pair[1])
 		screens := p.clickThrough()
 		for _, name := range pair {
@@ -260,6 +260,8 @@ func TestCoverHidesTheStepOfBothRuns(t *testing.T) {
 }
 
 func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {
+	testenv.NeedLong(t, "it reads every scenario")
+
 	for _, p := range presets.All() {
 		w, err := p.Script.World(presets.Protocols())
 		if err != nil {

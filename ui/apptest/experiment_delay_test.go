@@ -62,7 +62,7 @@ func TestClassicsNeedAtMostSixInputs(t *testing.T) {
 		p.runCommands("call P1 propose pear").toggleDelay("P1", "accept", "A2").toggleDelay("P1", "accept", "A3")
 		return p.runCommands("crash P1").stepUntilIdle()
 	}
-	for seed := range uint64(testenv.Pick(2, 20)) {
+	for seed := range uint64(testenv.Pick(1, 20)) {
 		idle := func(config string, test func(p *program)) {
 			experiment(t, config, ui.Simulation{Seed: seed + 1}, func(p *program) { test(p.press("space")) })
 		}

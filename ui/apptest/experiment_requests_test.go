@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/ui"
 	"synod/ui/internal/control/pace"
 	"synod/ui/run"
@@ -20,7 +21,7 @@ func experiment(t *testing.T, config string, simulation ui.Simulation, test func
 }
 
 func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
-	for _, seed := range []uint64{1, 4, 5} {
+	for _, seed := range testenv.Sample(t, []uint64{1, 4, 5}, 3) {
 		experiment(t, "paxos", ui.Simulation{Seed: seed, Clients: true}, func(p *program) {
 			p.press("n").expect("Which proposer?").press("1").submit("mine").expect("Automatic clients are now off")
 			p.waitFor("mine chosen")
@@ -178,7 +179,7 @@ func elapse(b *testing.B, s *run.Session, d time.Duration) {
 }
 
 func TestValueTypedAtTheListIsProposedWhole(t *testing.T) {
-	for _, value := range []string{"kiwi", "jam", "quince", "42", "0", "茶"} {
+	for _, value := range testenv.Sample(t, []string{"kiwi", "jam", "quince", "42", "0", "茶"}, 3) {
 		experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
 			p.press("space", "n", "right").typeText(value).expect("enter P2 propose " + value)
 			p.press("enter").expectTaken("call P2 propose " + value)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -16,7 +17,7 @@ func (p *program) expectAutomaticClients(want bool) *program {
 }
 
 func TestUndoneRequestLetsTheOpeningGoOn(t *testing.T) {
-	for _, wait := range []time.Duration{0, 3 * time.Second, 14 * time.Second} {
+	for _, wait := range testenv.Sample(t, []time.Duration{0, 3 * time.Second, 14 * time.Second}, 3) {
 		experiment(t, openingStore, ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 			p.wait(wait).press("n", "enter", "enter").expectWrapped("Automatic clients are now off")
 			p.wait(time.Second).press("backspace").expectWrapped("Automatic clients are on again.").waitFor("siblings")

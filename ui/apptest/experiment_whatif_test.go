@@ -15,7 +15,7 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 		presses = append(presses, n)
 	}
 
-	for _, n := range testenv.Sample(t, presses, 5) {
+	for _, n := range testenv.Sample(t, presses, 15) {
 		for _, fault := range [][]string{{"x", "2"}, {"d", "enter"}, {"#", "enter"}} {
 			p := start(t, 80, 24, Options{First: true, NoRecord: true}).repeat(n, "pgdown")
 			left := p.session().Time.Cursor()

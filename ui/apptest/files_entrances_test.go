@@ -36,7 +36,7 @@ var telltaleRecordings = []string{
 // The recordings since 2026-12-26 were made by hand. The others replay a scenario, and add one branch.
 func TestEntrancesAgreeOnRecordedExperiments(t *testing.T) {
 	var paths []string
-	for _, name := range testenv.Sample(t, telltaleRecordings, 3) {
+	for _, name := range testenv.Sample(t, telltaleRecordings, 5) {
 		paths = append(paths, releasedRecordings+name+".synod")
 	}
 	if testenv.Long() {

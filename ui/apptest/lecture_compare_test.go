@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/cards"
@@ -36,6 +37,8 @@ func questionsOf(s *script.Script) (texts []string) {
 }
 
 func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
+	testenv.NeedLong(t, "it follows two long runs on three screens")
+
 	raft, _ := presets.Find("raft-old-entry")
 	paxos, _ := presets.Find("paxos-old-entry")
 	p := startLecture(t, Options{Open: raft.Script, Name: raft.Name, Layout: "presenter", Beside: &ui.Beside{Words: paxos.Name}})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/run"
@@ -35,11 +36,15 @@ func TestEnterLeadsThroughDecideToTheNextCoreLesson(t *testing.T) {
 }
 
 func TestLessonMakesItsOwnArgumentUnderTheHistory(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	openCard(t, "L4", "Which value can P3 safely propose?").expect("ballot 1.P2").expectNot("★")
 	openCard(t, "L4", "There are three cases").expectNot("Can a later quorum")
 }
 
 func TestQuorumsOrPaxosEndsUnderTheLock(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	openCard(t, "L27", "Sources:").expect("cas Ann", "cas Bob").expectNot("controller")
 }
 
@@ -67,6 +72,8 @@ func failReview(t *testing.T, id string) *program {
 }
 
 func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	synctest.Test(t, func(t *testing.T) {
 		p := failReview(t, "L14").expect("Next: Decide").press("enter").expect("decision 1 of")
 
@@ -80,6 +87,8 @@ func TestDecideAfterAReviewIsIntroducedAndEndsOnItsRules(t *testing.T) {
 }
 
 func TestCoreCourseEndsWithWhatWasLearned(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	p := failReview(t, "L27").expect("Sources:", "the last lesson of the core course. esc lists")
 	p.repeat(4, "left").expect("What you have learned")
 }
@@ -94,6 +103,8 @@ func TestPlaceInRemovedSceneResumesAtTheNext(t *testing.T) {
 }
 
 func TestCoreCourseCoversRestartsLivelockAndVectors(t *testing.T) {
+	testenv.NeedLong(t, "it plays several lessons card by card")
+
 	openCard(t, "L5", "A2 forgot its promise").expect("'agreement' is violated")
 	openCard(t, "L5", "This is a livelock")
 	openCard(t, "L14", "What is its vector?").expectNot("buffet [A:2")
@@ -120,5 +131,7 @@ func TestQuestionsMissedInLesson27AreReviewedWhereTheyMoved(t *testing.T) {
 }
 
 func TestCardSaysThatARuleIsOff(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	openCard(t, "L4", "Sources:").expect("rule off: compare-ballots")
 }

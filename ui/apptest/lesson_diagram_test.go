@@ -1,6 +1,10 @@
 package apptest
 
-import "testing"
+import (
+	"testing"
+
+	"synod/internal/testenv"
+)
 
 // runToVerdict completes cards until a counterexample's verdict is shown.
 func (p *program) runToVerdict() *program {
@@ -15,6 +19,8 @@ func TestLessonDiagramShowsTheBrokenTimestamps(t *testing.T) {
 }
 
 func TestLessonHistoryMarksTheStaleReadAndShowsTheCopies(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	p := openCard(t, "L22", "What if a process simply").runToVerdict()
 	p.expect("|-R(x)0-| ✗", "primary S", "[   x=1   ][  all 0  ][  all 0  ][   x=1   ]", "P2's read x returned 0")
 	p.expectNot("|-W(x)1-| ✗", "P2.1", "tried:")

@@ -11,6 +11,8 @@ import (
 )
 
 func TestPaxosCardsLeaveOutOnlyWhatIsHidden(t *testing.T) {
+	testenv.NeedLong(t, "it plays several lessons card by card")
+
 	openCard(t, "L3", "P2 wants apple and starts").expect("accepted 1.P1 pear").expectNot("◀", "quorum")
 	openCard(t, "L4", "Look at the table of ballots").expect("ballot 1.P2", "reports", "adopts apple").expectNot("◂")
 	openCard(t, "L10", "different lunches, because").expect("state lunch soup", "state lunch pasta")
@@ -18,6 +20,8 @@ func TestPaxosCardsLeaveOutOnlyWhatIsHidden(t *testing.T) {
 
 // The verdicts name the voters, but the node at fault is the one that the explanation is about.
 func TestVerdictCardMarksTheHighlightedNode(t *testing.T) {
+	testenv.NeedLong(t, "it plays several lessons card by card")
+
 	for _, c := range []struct {
 		lesson, box string
 		node        engine.NodeID

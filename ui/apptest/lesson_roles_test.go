@@ -45,7 +45,7 @@ func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 
 func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		for protocol, title := range map[string]string{"paxos": "Be a proposer", "quorum": "Be a replica"} {
+		for protocol, title := range sampleCases(t, map[string]string{"paxos": "Be a proposer", "quorum": "Be a replica"}, 2) {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{})).wait(3 * time.Second)
 			before := p.session()
 			p.press("!").click(title).expect("You are ", " decide  q leave")
@@ -87,7 +87,7 @@ func TestRandomEventsInRoundKeepFrameValid(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			rng := rand.New(rand.NewPCG(uint64(i), 3))
 			p := start(t, 80, 24, Options{NoRecord: true, Motion: true})
-			for range testenv.Pick(25, 150) {
+			for range testenv.Pick(10, 150) {
 				if p.m.Address() != role.Address() { // the round has not begun, or is over
 					_ = p.m.Visit(role.Address())
 				}

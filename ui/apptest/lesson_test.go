@@ -24,7 +24,7 @@ import (
 
 // Enter never skips something that the user has to do, and no card is truncated.
 func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
-	for i, l := range testenv.Sample(t, presets.Course(), 20) {
+	for i, l := range testenv.Sample(t, presets.Course(), 30) {
 		size := [][2]int{{80, 24}, {100, 30}, {120, 40}, {48, 40}}[testenv.Pick(3-i, i/4)%4]
 		t.Run(l.ID, func(t *testing.T) {
 			p := openLesson(t, size[0], size[1], l.ID, Options{NoRecord: true})
@@ -113,7 +113,7 @@ func TestReleasedRecordingOpensInItsLesson(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatal(err)
 	}
-	for _, file := range testenv.Sample(t, files, 8) {
+	for _, file := range testenv.Sample(t, files, 32) {
 		s, err := run.ReadRecording(file)
 		if err != nil {
 			t.Fatal(err)
@@ -156,7 +156,7 @@ func TestProgressWithoutPlacesIsStillRead(t *testing.T) {
 }
 
 func TestPanesReturnToSameCard(t *testing.T) {
-	for _, keys := range [][]string{{}, {"right", "right", "left"}, {"enter", "enter", "left", "z", "L"}, {"R", "right"}, {"s", "down", "enter"}} {
+	for _, keys := range testenv.Sample(t, [][]string{{}, {"right", "right", "left"}, {"enter", "enter", "left", "z", "L"}, {"R", "right"}, {"s", "down", "enter"}}, 5) {
 		p := openLesson(t, 100, 30, "L3", Options{}).press("enter", "enter", "enter", "enter", "enter")
 		before := p.cardText()
 		p.press("i").expect("tab history", "The full run screen, at the same step").press(keys...).press("i")
@@ -237,6 +237,8 @@ func openCard(t *testing.T, lesson, text string) *program {
 }
 
 func TestCardsShowWhatTheirTextIsAbout(t *testing.T) {
+	testenv.NeedLong(t, "it plays several lessons card by card")
+
 	openCard(t, "L3", "P2 wants apple and starts").expect("┏ P2 ", "╭ P1 ", "╭ A1 ")
 	openCard(t, "L4", "Case 2: can another value").expect("▸1.P2").expectNot("▸1.P1", "ACCEPTORS").press("enter").expect("▸1.P1").expectNot("▸1.P2")
 	openCard(t, "L13", "What will c2 be told?").expect("put acks ●○")
@@ -244,6 +246,8 @@ func TestCardsShowWhatTheirTextIsAbout(t *testing.T) {
 }
 
 func TestLessonsArgueOnTheHistory(t *testing.T) {
+	testenv.NeedLong(t, "it plays several lessons card by card")
+
 	openCard(t, "L3", "Can pear still get a second vote").expect("▸1.P1", "✗ refused pear", "promise quorum")
 	openCard(t, "L3", "★ Solved").expect("★ pear chosen", "★ apple chosen", "✗ Agreement violated")
 	openCard(t, "L3", "holds in all").expect("back where your turn began").expectNot("✗", "★").press("enter").expect("No run leads").expectNot("✗", "★")
@@ -251,6 +255,8 @@ func TestLessonsArgueOnTheHistory(t *testing.T) {
 }
 
 func TestLesson14MarksOneCounterPerCard(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	p := openCard(t, "L14", "First A's counter").expect("▸A", "soup     [ 1 ][ 0 ][ 0 ]  ahead in A", "pasta    [ 0 ][ 1 ][ 0 ]  behind in A").expectNot("▸B")
 	p.press("enter").expect("▸B", "[ 0 ]  behind in B").expectNot("▸A")
 	p.press("enter").expect("▸C", "equal in C").expectNot("▸B")
@@ -258,6 +264,8 @@ func TestLesson14MarksOneCounterPerCard(t *testing.T) {
 }
 
 func TestLastCardStartsDecideRound(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	p := openCard(t, "L6", "! starts a Decide exercise")
 	card := p.cardText()
 	p.press("!").expect("You are A", "decision 1 of").press("q")
@@ -296,6 +304,8 @@ func TestCardsWorkByMouse(t *testing.T) {
 }
 
 func TestAnswerOrderIsPerUserAndStable(t *testing.T) {
+	testenv.NeedLong(t, "it opens a lesson for six users")
+
 	orders := map[string]bool{}
 	for range 6 {
 		t.Run("", func(t *testing.T) {

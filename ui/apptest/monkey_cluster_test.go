@@ -23,19 +23,19 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
 	protocols := []string{"paxos", "quorum", "raft"}
 	for _, p := range presets.Protocols() {
-		if testenv.Pick(false, true) && !p.Outside && !slices.Contains(protocols, p.Name) {
+		if !p.Outside && !slices.Contains(protocols, p.Name) {
 			protocols = append(protocols, p.Name)
 		}
 	}
-	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
+	for _, system := range playbook.Systems() {
 		protocols = append(protocols, system.Name)
 	}
 	protocols = append(protocols, "quorum opening=conflict", "quorum nodes=5 n=5 r=3 w=3", "paxos"+unseeded, "quorum n=4 r=2 w=3 stand-in=hint")
-	for i, protocol := range protocols {
+	for i, protocol := range testenv.Pick(protocols[:2], protocols) {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				m := newMonkey(t, protocol, uint64(i))
-				for range testenv.Pick(100, 200) {
+				for range testenv.Pick(50, 200) {
 					m.act()
 					m.expectValidFrame()
 					m.expectNextIsWhatForwardTakes()
@@ -55,7 +55,7 @@ func TestRandomInputWithStrip(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			m := newMonkey(t, protocol, uint64(i))
 			framesWithStrip := 0
-			for n := range testenv.Pick(120, 1000) {
+			for n := range testenv.Pick(30, 1000) {
 				if size := sizes[n/15%len(sizes)]; n%15 == 0 {
 					m.resize(size[0], size[1])
 					m.actBy(func() { m.press("esc") })

@@ -52,6 +52,10 @@ func TestRandomKeysInEveryPairOfModes(t *testing.T) {
 				continue
 			}
 			seed++
+			isSampled := testenv.Long() || seed%8 == 0
+			if !isSampled {
+				continue
+			}
 			t.Run(first.name+", "+second.name, func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) { testModePair(t, first, second, seed) })
 			})
@@ -101,8 +105,8 @@ func (m *monkey) actKeepingEditedRun() {
 // With each mode on top of a lecture, at a stop, a summary or a contrast, nothing panics and the recording replays.
 func TestRandomKeysInALectureInPairOfModes(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
-	for i, mode := range screenModes {
-		for _, presses := range testenv.Pick([]int{4 + i%4}, []int{1, 4, 6, 7, 14, 15}) {
+	for i, mode := range testenv.Sample(t, screenModes, 5) {
+		for _, presses := range testenv.Pick([]int{4 + i%4}, []int{1, 4, 5, 6, 7, 14, 15}) {
 			t.Run(fmt.Sprint(mode.name, ", ", presses), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					m := newMonkey(t, "paxos", uint64(20*i+presses))

@@ -65,7 +65,7 @@ func TestRandomEventsKeepFrameValid(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	keys := append(allBoundKeys(), "é", "水", "backspace", "enter", "enter", "down", "right", "right", "right")
 	pastes := []string{"drop P1>A1\nx", "\x1b[2J", "chosen() == \"pear\"", "", "acceptors=5 -adopt-highest-vote", "水水水水"}
-	events := testenv.Pick(400, 15_000)
+	events := testenv.Pick(150, 15_000)
 	p := start(t, 80, 24, Options{NoRecord: true, First: true, Motion: true, Layout: "network"})
 	for range events {
 		switch rng.IntN(25) {
@@ -100,7 +100,7 @@ func TestRandomEventsKeepFrameValid(t *testing.T) {
 // goroutines have.
 func TestRandomTerminalInputLeaksNoGoroutine(t *testing.T) {
 	t.Chdir(t.TempDir())
-	rounds, events := testenv.Pick(1, 8), testenv.Pick(200, 1000)
+	rounds, events := testenv.Pick(1, 8), testenv.Pick(60, 1000)
 	for seed := range rounds {
 		synctest.Test(t, func(t *testing.T) { runWithRandomInput(t, uint64(seed), events) })
 	}

@@ -25,7 +25,7 @@ func TestTabGoesThroughTheViews(t *testing.T) {
 }
 
 func TestTabMovesTheFocusInALargeWindow(t *testing.T) {
-	for _, size := range [][2]int{{90, 40}, {120, 40}, {140, 26}, {140, 36}, {240, 70}} {
+	for _, size := range testenv.Sample(t, [][2]int{{90, 40}, {120, 40}, {140, 26}, {140, 36}, {240, 70}}, 3) {
 		p := openPreset(t, size[0], size[1], "half-accepted").stepTo(6)
 		for _, title := range []string{"History", "Sequence", "What can happen next"} {
 			p.press("tab").expect("╭─ > "+title, "accepted 1.P1 pear ", "ACCEPTORS")
@@ -69,7 +69,7 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 		"put key1 va…1  context", "", // naive-quorum-right, to keep the context
 		"next: Client1's put milk+f…n reaches", "", // shopping-cart, to name the value at all
 	)
-	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 30) {
+	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 90) {
 		p := openPreset(t, 80, 24, preset.Name)
 		for n := 0; n < 400 && p.m.app.Overlay() == nil; n++ {
 			p.m.Tell("")
@@ -93,7 +93,7 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 func TestPresenterLayoutHasNoCutTextAt80Columns(t *testing.T) {
 	cutText := regexp.MustCompile(`… \d+ (more|line)`)
 	openPreset(t, 80, 24, "stale-read").stepTo(11).press("P").expect("a stale read: c2 reads soup").expectNot("…")
-	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 30) {
+	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 90) {
 		p := openPreset(t, 80, 24, preset.Name).press("P")
 		for n := 0; n < 400 && p.m.app.Overlay() == nil && p.session().Coming() != nil; n++ {
 			p.advanceScript()

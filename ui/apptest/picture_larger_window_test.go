@@ -88,7 +88,7 @@ func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
 // The windows have each way of sharing the screen: the picture alone, a strip, and boxes above it or beside it.
 func TestLargerWindowCutsNoMore(t *testing.T) {
 	windows := testenv.Pick(
-		[][2]int{{80, 24}, {100, 24}, {110, 30}, {100, 45}, {160, 45}},
+		[][2]int{{80, 24}, {110, 30}},
 		[][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}})
 	vocabularies := testenv.Pick(
 		[]vocabulary{{fig: "watermelon", pear: "strawberries"}},

@@ -45,10 +45,10 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 }
 
 func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
-	for key, want := range map[string]string{
+	for key, want := range sampleCases(t, map[string]string{
 		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
 		"f": "Only what ", "I": "Client operations", "y": "on Prepare(n)", "E": "ballot", "e": "3 ▸  acceptors",
-	} {
+	}, 4) {
 		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
 		before, back := p.screenText(), "esc"
 		if after := p.press(key).expect(want).press(back).screenText(); after != before {
@@ -107,7 +107,7 @@ func TestLinksFollowTheSettings(t *testing.T) {
 // At every step of every scenario, each host has a card, and the narration or the open question can be
 // read in full.
 func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
-	for i, preset := range samplePresets(t, 80) {
+	for i, preset := range samplePresets(t, 200) {
 		size := [][2]int{{80, 24}, {120, 40}, {80, 24}, {100, 30}}[i%4]
 		p := start(t, size[0], size[1], Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "network"})
 		opensOnHistory := strings.Contains(preset.Script.Print(), "\nshow grid\n")
@@ -133,7 +133,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 
 func TestNoScenarioOpensWithCutText(t *testing.T) {
 	cutText := regexp.MustCompile(`[\pL\pN\pP]…|more · z`) // an ellipsis on its own folds a log
-	for _, preset := range samplePresets(t, 6) {
+	for _, preset := range samplePresets(t, 40) {
 		p := openPresetWith(t, 80, 24, preset.Name, Options{Layout: "network"})
 		if screen := p.screenText(); cutText.MatchString(screen) {
 			t.Errorf("%s opens with cut text:\n%s", preset.Name, screen)

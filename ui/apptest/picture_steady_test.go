@@ -127,7 +127,7 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 }
 
 func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
-	for _, scenario := range samplePresets(t, 30) {
+	for _, scenario := range samplePresets(t, 120) {
 		p := openPreset(t, 80, 24, scenario.Name)
 		isAbandoned := newAbandonedFilter(scenario.Script, p.session().Time.Start().World)
 		badge := p.locateBadgeWhilePlaying()
@@ -240,7 +240,7 @@ func TestCassandraNamesItsInvariantInWords(t *testing.T) {
 }
 
 func TestLargerWindowGivesThePictureTheRoom(t *testing.T) {
-	for _, scenario := range samplePresets(t, 30) {
+	for _, scenario := range samplePresets(t, 120) {
 		p := openPreset(t, 100, 30, scenario.Name)
 		small := p.locateCards()
 		for _, size := range [][2]int{{120, 40}, {150, 42}, {160, 45}, {200, 60}} {
@@ -267,7 +267,7 @@ func TestLargerWindowGivesThePictureTheRoom(t *testing.T) {
 
 func TestLargeWindowLabelsTheLearnersMessages(t *testing.T) {
 	p := openPreset(t, 120, 40, "basic-paxos").stepTo(9)
-	for _, size := range [][2]int{{120, 40}, {160, 45}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{120, 40}, {160, 45}, {200, 60}}, 3) {
 		p.resize(size[0], size[1]).expect("History of ballots", "Sequence").expectNot("●▶")
 	}
 	p.press("tab", "tab", "tab").expect("What can happen next", "Guarantees")

@@ -66,7 +66,7 @@ var bothEndings = regexp.MustCompile(`━ ending 1.*━ ending 2`)
 func (p *program) showsBothEndings() bool { return bothEndings.MatchString(p.screenText()) }
 
 func TestLectureClosesOnBothEndings(t *testing.T) {
-	for _, protocol := range []string{"paxos", "quorum", "raft"} {
+	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum", "raft"}, 3) {
 		p := presentFile(t, saveOnFirstEnding(t, protocol, false))
 		before := ""
 		for n := 0; n < 30 && !p.showsBothEndings(); n++ {
@@ -197,7 +197,7 @@ func TestOnlyTwoEndingsAreContrasted(t *testing.T) {
 		return lecture
 	}
 
-	for _, makeLecture := range []func(*testing.T) string{whatIf, undo, threeEndings} {
+	for _, makeLecture := range testenv.Sample(t, []func(*testing.T) string{whatIf, undo, threeEndings}, 3) {
 		if frames := strings.Join(presentFile(t, makeLecture(t)).listFrames(), "\n"); bothEndings.MatchString(frames) {
 			t.Errorf("got two endings side by side, want none:\n%s", frames)
 		}
@@ -206,7 +206,7 @@ func TestOnlyTwoEndingsAreContrasted(t *testing.T) {
 
 func TestBothEndingsSurviveRandomKeys(t *testing.T) {
 	keys := strings.Fields("pgdown pgdown pgup right left [ ] x 1 2 esc tab backspace B z f y F O space")
-	for seed := range uint64(testenv.Pick(3, 12)) {
+	for seed := range uint64(testenv.Pick(1, 12)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		p := presentFile(t, saveOnFirstEnding(t, []string{"paxos", "quorum", "raft"}[seed%3], false))
 		p.pressUntil("pgdown", "ending 2: A crash ━")
@@ -217,6 +217,8 @@ func TestBothEndingsSurviveRandomKeys(t *testing.T) {
 }
 
 func TestViewerDoesNotFollowTheAuthorToTheSavedPosition(t *testing.T) {
+	testenv.NeedLong(t, "it simulates several minutes")
+
 	lecture := saveOnFirstEnding(t, "paxos", false)
 	expectJump := func(name string, want bool) {
 		t.Helper()

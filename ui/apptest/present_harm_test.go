@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/testenv"
 	"synod/ui/internal/observe/witness"
 	"synod/ui/show"
 )
@@ -20,13 +21,13 @@ func presenterText(frame string) string {
 // forEachPresentedStep calls check at each step of some scenarios, and of a sample of the others, unless a question
 // takes the place of the step's text.
 func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T, p *program)) {
-	for _, preset := range samplePresets(t, 8) {
-		if !slices.Contains(names, preset.Name) {
-			names = append(names, preset.Name)
+	for _, name := range presetNames() {
+		if !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
 
-	for _, name := range names {
+	for _, name := range testenv.Pick(names[:1], names) {
 		t.Run(name, func(t *testing.T) {
 			p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"})
 			run := p.m.app.RunScreen.Run()

@@ -101,7 +101,7 @@ func expectInOrder(t *testing.T, where, text string, wanted ...string) {
 }
 
 func TestOwnLectureIsPresentedWithItsChaptersAndWithoutItsFuture(t *testing.T) {
-	for _, protocol := range []string{"paxos", "quorum"} {
+	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 2) {
 		lecture, bare := improviseLecture(t, protocol)
 		frames := presentFile(t, lecture).listFrames()
 		expectInOrder(t, protocol, strings.Join(frames, "\n"),
@@ -183,7 +183,7 @@ func readExport(t *testing.T, c *clip.Clip, format *clip.Format) string {
 }
 
 func TestOwnLectureArrivesInEveryFormat(t *testing.T) {
-	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 1) {
+	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 2) {
 		lecture, _ := improviseLecture(t, protocol)
 		for i := range clip.Formats {
 			format := &clip.Formats[i]
@@ -225,7 +225,7 @@ func TestOwnLectureArrivesInEveryFormat(t *testing.T) {
 func TestChaptersChangeNoCaptionOfAnAnimation(t *testing.T) {
 	format, _ := clip.FindFormat(testenv.Pick("txt", "cast"), "")
 	top := testenv.Pick(captionTop, captionTop+1) // a cast has no key bar
-	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 1) {
+	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 2) {
 		lecture, bare := improviseLecture(t, protocol)
 		got := readRows(filmOf(t, clipOf(t, lecture, format), format), top, top+captionRows-1)
 		want := readRows(filmOf(t, clipOf(t, bare, format), format), top, top+captionRows-1)

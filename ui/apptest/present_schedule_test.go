@@ -21,7 +21,7 @@ func (p *program) captionText() string {
 
 func TestSpaceLeavesTimeToReadEveryText(t *testing.T) {
 	const perLetter = 30 * time.Millisecond
-	for _, name := range testenv.Sample(t, []string{"in-sync-all", "basic-paxos", "etcd-leader-loss"}, 1) {
+	for _, name := range testenv.Sample(t, []string{"in-sync-all", "basic-paxos", "etcd-leader-loss"}, 3) {
 		synctest.Test(t, func(t *testing.T) {
 			preset, _ := presets.Find(name)
 			p := startWithHolds(t, 80, 24, Options{Open: preset.Script, Name: name, NoRecord: true}).press("space")
@@ -44,7 +44,7 @@ func TestSpaceLeavesTimeToReadEveryText(t *testing.T) {
 }
 
 func TestRunningClusterStandsStillForAtMostAThirdOfItsFirstMinute(t *testing.T) {
-	for _, config := range testenv.Sample(t, []string{"paxos", "quorum", "raft"}, 1) {
+	for _, config := range testenv.Sample(t, []string{"paxos", "quorum", "raft"}, 3) {
 		for seed := range uint64(testenv.Pick(1, 4)) {
 			withHoldingCluster(t, config, Options{Play: &ui.Simulation{Seed: seed + 1, Clients: true}}, func(p *program) {
 				still, samples := 0, 0

@@ -8,6 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/screen/animation"
@@ -43,7 +44,7 @@ func (p *terminalProgram) messageColumn(text string) int {
 
 // Afterwards the frame is the same as without animation.
 func TestMessageTravelsBeforeItsEffectIsShown(t *testing.T) {
-	for _, size := range [...][2]int{{80, 24}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
 		withAnimatedGrid(t, size[0], size[1], func(p *terminalProgram) {
 			p.sendBytes("l")
 			p.expect("step 1 of 27")

@@ -150,7 +150,7 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 }
 
 func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
-	for seed := range testenv.Pick(3, 12) {
+	for seed := range testenv.Pick(1, 12) {
 		random := rand.New(rand.NewPCG(uint64(seed), 5))
 		p := openPreset(t, 120, 40, "promise-lost").stepTo(5)
 		p.walkTree(random, 25)

@@ -101,6 +101,8 @@ func TestTrialResultIsIgnoredAtAnotherStep(t *testing.T) {
 }
 
 func TestExerciseReportsUnreachableGoal(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
+
 	p := openLessonInPanes(t, 120, 40, "L3", Options{NoRecord: true}).press(")")
 	p.expect("Your turn: Get both pear and apple chosen")
 	for _, line := range []string{"deliver P1>A2 accept", "deliver P1>A3 accept"} {
@@ -126,7 +128,7 @@ func TestLessonNarrationFitsSmallWindow(t *testing.T) {
 	plain := func(text string) string {
 		return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", " ")), " ")
 	}
-	for _, l := range testenv.Sample(t, presets.Course(), 10) {
+	for _, l := range testenv.Sample(t, presets.Course(), 30) {
 		for k, scene := range l.Scenes {
 			p := openLessonInPanes(t, 80, 24, l.ID, Options{NoRecord: true})
 			for range k {
@@ -200,7 +202,7 @@ func TestExerciseReportsForbiddenStep(t *testing.T) {
 }
 
 func TestEveryExerciseCanBeSolvedInPanes(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 10) {
+	for _, l := range testenv.Sample(t, presets.Course(), 30) {
 		p := openLessonInPanes(t, 80, 24, l.ID, Options{NoRecord: true})
 		for i := 0; l.Scenes[i].Script != l.Exercise(); i++ {
 			p.press(")")
@@ -236,6 +238,8 @@ func TestLessonSaysWhatItWaitsFor(t *testing.T) {
 }
 
 func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
+
 	for _, over := range [][]string{nil, {"f"}, {"I"}, {"B", "ctrl+u", "a", "enter"}} {
 		p := openLessonInPanes(t, 120, 40, "L4", Options{NoRecord: true}).press("right", "right", "right", "right").answerQuestion(true).pressAndWait("w")
 		p.expect("step 18 of 21").press(over...).repeat(3, "right").expect("→: back to where you were.").press("right").expect("Two values were chosen")
@@ -246,7 +250,7 @@ func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {
 
 // The reason is shown in full both on a card that asks a missed question and in the presenter layout.
 func TestRightAnswerShowsItsWholeReason(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 20) {
+	for _, l := range testenv.Sample(t, presets.Course(), 30) {
 		for _, scene := range l.Scenes {
 			for i := range scene.Script.Entries {
 				e := &scene.Script.Entries[i]

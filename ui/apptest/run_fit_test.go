@@ -151,7 +151,7 @@ func TestEveryScenarioFits(t *testing.T) {
 			cases = append(cases, testCase{preset, size, ui.Layouts[(i+j)%len(ui.Layouts)]})
 		}
 	}
-	for _, c := range testenv.Sample(t, cases, 307) {
+	for _, c := range testenv.Sample(t, cases, 907) {
 		p := start(t, c.size[0], c.size[1], Options{Open: c.preset.Script, Name: c.preset.Name, NoRecord: true, Layout: c.layout})
 		for round := range 2 {
 			p.expectAllViewsFit(fmt.Sprintf("%s, %s at %v, round %d", c.preset.Name, c.layout, c.size, round))

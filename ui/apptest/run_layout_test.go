@@ -53,7 +53,7 @@ func (p *program) countNodeMoves(steps int) map[engine.NodeID]int {
 }
 
 func TestNodesRarelyMoveBetweenSteps(t *testing.T) {
-	for _, size := range [][2]int{{100, 30}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{100, 30}, {120, 40}, {200, 60}}, 3) {
 		for _, name := range []string{"", "presenter"} {
 			if name == "" && !layout.FitsBoxes(size[0], size[1]) {
 				continue
@@ -145,7 +145,7 @@ func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
 }
 
 func TestAllHostsFitAt80By24(t *testing.T) {
-	for name, steps := range map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10} {
+	for name, steps := range sampleCases(t, map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10}, 3) {
 		p := openPresetWith(t, 80, 24, name, Options{}).repeat(steps, "right").expectNot("(z)")
 		for _, h := range p.session().Time.Cursor().World.System().Hosts() {
 			p.expect(p.session().Time.Cursor().World.Protocol().Named(string(h)))

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 )
 
 // nearestReplicas is a store whose reads ask only the nearest replicas.
@@ -39,6 +40,8 @@ deliver dev1>c1
 
 // After "no violation" the search continues with other settings, and offers the run that it finds.
 func TestFollowUpCounterexampleCanBeVisited(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
+
 	synctest.Test(t, visitFollowUpCounterexample) // the search has a time limit, which a busy machine would reach
 }
 

@@ -126,7 +126,7 @@ func TestWaitingForATimerIsAChoice(t *testing.T) {
 func TestViolationIsNamedPositively(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "stale-read", Options{}).repeat(12, "right").press("right")
 	p.press("shift+tab", "z").expect("✗ a stale read since step", "✗ a stale read: ").expectNot("no stale read")
-	for _, preset := range samplePresets(t, 8) {
+	for _, preset := range samplePresets(t, 32) {
 		w, err := preset.Script.World(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

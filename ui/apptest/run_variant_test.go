@@ -52,7 +52,7 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 
 // What the main pane shows may not exist in the variant.
 func TestChangeWorksFromEveryView(t *testing.T) {
-	for _, key := range []string{"p", "v", "L", "T"} {
+	for _, key := range testenv.Sample(t, []string{"p", "v", "L", "T"}, 4) {
 		p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(8, "right").press(key)
 		p.screenText()
 		p.press("e").submit("-adopt-highest-vote").expect("rule off: adopt-highest-vote").press("esc", "right").screenText()
@@ -74,7 +74,7 @@ func TestChangePromptCompletesRules(t *testing.T) {
 }
 
 func TestHomeReturnsFromVariant(t *testing.T) {
-	for _, then := range [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}} {
+	for _, then := range testenv.Sample(t, [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}}, 3) {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right")
 		before := p.session().Time.Cursor().World.Fingerprint()
 		p.press("e").submit("acceptors=5").expect("A5", "home script").press(then...).press("e").submit("acceptors=4")

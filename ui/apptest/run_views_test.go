@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
 )
@@ -25,7 +26,7 @@ func TestProtocolMarksAreExplained(t *testing.T) {
 }
 
 func TestFogShowsOnlyWhatNodeKnows(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
 		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(11)
 		p.expect("★ pear").press("f")
 		p.expect("Only what A2 knows", "said ", "2.P2")
@@ -62,7 +63,7 @@ func TestFogWorksForEveryProtocol(t *testing.T) {
 }
 
 func TestFogComparesIndistinguishableStates(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}} {
+	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}}, 2) {
 		p := openPreset(t, size[0], size[1], "chosen-but-unknown").stepTo(7)
 		p.clickNode("P2").press("K").pressAndWait("enter").expect("both states side by side")
 		p.press("f").expect("this state", "a state that P2 cannot distinguish", "to P2", "the two are indistinguishable", "they differ: f leaves the local view").expectNot("★", "≠")
@@ -120,7 +121,7 @@ func TestClientOperationsExplainThemselves(t *testing.T) {
 
 func TestEveryViewHasItsOwnPresenterFormAndAnExplanation(t *testing.T) {
 	keyOfFrame := map[string]string{}
-	for _, key := range []string{"esc", "v", "L", "p", "T"} {
+	for _, key := range testenv.Sample(t, []string{"esc", "v", "L", "p", "T"}, 3) {
 		p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
 		p.rightClick(5, 12).press("?").expect("help: ", "The marks here").press("esc")
 		frame := p.press("P").screenText()

@@ -16,6 +16,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/cards"
@@ -121,14 +122,14 @@ func measureExports(t *testing.T) map[string]time.Duration {
 }
 
 func TestAllOutputsLastAsLongAsEditorSays(t *testing.T) {
-	for name, c := range map[string]struct {
+	for name, c := range sampleCases(t, map[string]struct {
 		file string
 		keys []string
 	}{
 		"a trimmed recording":       {recordCluster(t, "paxos", 6*time.Second).Print(), []string{"right", "s", "G", "left", "e", "g", "right"}},
 		"a fast one without pauses": {recordCluster(t, "quorum", 6*time.Second).Print(), []string{">", ">", "p"}},
 		"a scenario that goes back": {handWritten, []string{">", ">", ">", ">"}},
-	} {
+	}, 3) {
 		t.Run(name, func(t *testing.T) {
 			withOwnFile(t, c.file, func(p *program) {
 				p.press("_").press(c.keys...).press("t").submit("我的演讲").press("n").submit("第一步：提议者发送准备消息。")
@@ -255,6 +256,8 @@ func TestReplayListRenamesAndDeletes(t *testing.T) {
 }
 
 func TestExportPromptAddsExtension(t *testing.T) {
+	testenv.NeedLong(t, "it renders two pictures")
+
 	withEditor(t, func(p *program) {
 		p.press("x").expect("needs a site", "send the page").press("f").submit("v1.2").waitFor("Exported to v1.2.png")
 		p.press("x", "f").submit("Demo.PNG").waitFor("Exported to Demo.PNG,")

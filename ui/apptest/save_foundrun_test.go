@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui/store"
 )
 
@@ -35,6 +36,8 @@ func TestLookingAtAFoundRunRecordsNothing(t *testing.T) {
 }
 
 func TestFoundRunIsRecordedFromTheUsersFirstAction(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
+
 	for _, keys := range []string{"x 1", "n 2 k i w i enter", ": m a r k space a enter"} {
 		t.Run(keys, func(t *testing.T) {
 			p := openFoundRun(t).stepTo(1)
@@ -63,7 +66,7 @@ func TestFoundRunThatWasLeftRanksBehindTheUsersOwn(t *testing.T) {
 }
 
 func TestForwardKeyStopsAtTheEndOfAFailingRun(t *testing.T) {
-	for _, exit := range []string{"esc", "home"} {
+	for _, exit := range testenv.Sample(t, []string{"esc", "home"}, 2) {
 		p := openFoundRun(t).repeat(25, "right").expect("agreement violated", "The end.")
 		p.press(exit).expectNot("agreement violated")
 	}

@@ -42,7 +42,7 @@ func openOnLimitedDisk(t *testing.T, dir string, free *int) *program {
 
 func TestNoStepIsLostWhenDiskFillsAndRecovers(t *testing.T) {
 	keys := []string{"right", "right", "enter", "enter", "left", "down", "x", "home", "s"}
-	for seed := range testenv.Pick[uint64](8, 20) {
+	for seed := range testenv.Pick[uint64](3, 20) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		dir, space := t.TempDir(), 1<<20
 		p := openOnLimitedDisk(t, dir, &space)

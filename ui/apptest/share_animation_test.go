@@ -37,7 +37,7 @@ func filmPreset(t testing.TB, name string, o Options, w, h int) *export.Film {
 }
 
 func TestFilmMatchesInteractiveFrames(t *testing.T) {
-	for _, o := range []Options{{Layout: "network"}, {Layout: "study"}, {Layout: "presenter"}, {Layout: "log"}} {
+	for _, o := range testenv.Sample(t, []Options{{Layout: "network"}, {Layout: "study"}, {Layout: "presenter"}, {Layout: "log"}}, 4) {
 		p := openPresetWith(t, 120, 40, "chosen-but-unknown", o)
 		p.session().Replay = true // as a film is
 		shown := 0
@@ -95,7 +95,7 @@ func TestFilmHasFrameForEachAnswer(t *testing.T) {
 }
 
 func TestCastIdleLimitAllowsLongestPause(t *testing.T) {
-	for _, version := range []int{2, 3} {
+	for _, version := range testenv.Sample(t, []int{2, 3}, 2) {
 		for _, speed := range testenv.Pick([]float64{0.5}, []float64{0.5, 1, 4}) {
 			film := filmPreset(t, "chosen-but-unknown", Options{Speed: speed}, 80, 24)
 			var out strings.Builder
@@ -168,7 +168,7 @@ func BenchmarkFilm(b *testing.B) {
 }
 
 func TestCastHasMarkerForEveryChapter(t *testing.T) {
-	for _, name := range []string{"raft-figure-8", "stale-read"} {
+	for _, name := range testenv.Sample(t, []string{"raft-figure-8", "stale-read"}, 2) {
 		var cast strings.Builder
 		if err := filmPreset(t, name, Options{Speed: 1}, 80, 24).Cast(&cast, 2); err != nil {
 			t.Fatal(err)

@@ -49,7 +49,7 @@ func TestMenuNeedsOnlyArrowsAndEnter(t *testing.T) {
 }
 
 func TestMenuRunsEveryAction(t *testing.T) {
-	for _, c := range testenv.Sample(t, openSample(t, 80, 24).keys().Commands(), 10) {
+	for _, c := range testenv.Sample(t, openSample(t, 80, 24).keys().Commands(), 30) {
 		p := openSample(t, 80, 24).press("right", "right")
 		p.m.View()
 		if slices.Contains(append(p.m.app.RunScreen.MenuState().Hidden, "help", "commands"), c.Action) {
@@ -66,12 +66,12 @@ func TestMenuRunsActionByItsKey(t *testing.T) {
 
 func TestMenuSearchFindsEverydayWords(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos")
-	for query, want := range map[string]string{
+	for query, want := range sampleCases(t, map[string]string{
 		"kill": "Crash", "revive": "Crash", "crsh": "Crash", "kill a node": "Crash", "propose": "request", "write": "request", "read": "request",
 		"speed": "Slower", "lose message": "Drop", "bad network": "Drop", "partition": "Partition", "save": "Save", "quit": "Quit",
 		"undo": "Undo", "trim": "Trim", "note": "a note", "export": "Export",
 		"cut link": "one link", "add server": "request", "why": "algorithm", "bug": "Model-check", "history": "History", "gif": "Export", "fog": "local view", "open prom lost": "promise-lost",
-	} {
+	}, 5) {
 		if got := p.press("?", "/", "down").typeText(query).menuSelection(); !strings.Contains(got, want) {
 			t.Errorf("%q selects %q, want %q", query, got, want)
 		}
@@ -87,6 +87,8 @@ func TestMenuWorksByMouse(t *testing.T) {
 }
 
 func TestMenuOpensScenarioFromEveryScreen(t *testing.T) {
+	testenv.NeedLong(t, "it searches all scenarios from every screen")
+
 	for name, p := range openKeyedScreens(t) {
 		p.press("?").expect("Basics").press("/").typeText("open duelling-p")
 		x, y := p.locate("open duelling-p")
@@ -122,7 +124,7 @@ func TestKeyBarEntriesKeepTheirPlaces(t *testing.T) {
 
 func TestEscapeReturnsFromEveryViewAndMode(t *testing.T) {
 	want := openPreset(t, 80, 24, "basic-paxos").stepTo(3).press("esc").screenText()
-	for key := range strings.FieldsSeq("tab F v L p z T I f P C Q") {
+	for _, key := range testenv.Sample(t, strings.Fields("tab F v L p z T I f P C Q"), 4) {
 		p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).press(key, "esc")
 		if p.session().Quizzing {
 			t.Fatalf("after %s and esc, steps are still predicted", key)

@@ -42,7 +42,7 @@ func TestResumeRestoresRunAndBranches(t *testing.T) {
 }
 
 func TestResumeRestoresExercise(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 7) {
+	for _, l := range testenv.Sample(t, presets.Course(), 30) {
 		preset := l.Scenes[len(l.Scenes)-1]
 		t.Run(preset.Name, func(t *testing.T) {
 			useTempDataFolder(t)

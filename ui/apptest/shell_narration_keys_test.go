@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
 )
@@ -36,6 +37,8 @@ func findKeyMentions(p presets.Preset) (mentions []keyMention) {
 
 // Each key that a scenario names works at the step where the reader sees it, and does what the scenario says.
 func TestKeysNamedInScenariosWork(t *testing.T) {
+	testenv.NeedLong(t, "it reads every scenario")
+
 	pressed := 0
 	for _, preset := range presets.All() {
 		for _, mention := range findKeyMentions(preset) {

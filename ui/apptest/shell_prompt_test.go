@@ -102,7 +102,7 @@ func TestCompletedArgumentsCompile(t *testing.T) {
 }
 
 func TestEveryPromptDeletesAWord(t *testing.T) {
-	for _, key := range []string{":", "/", "W", "e", "B", "m", "r", "Y", "K"} {
+	for _, key := range testenv.Sample(t, []string{":", "/", "W", "e", "B", "m", "r", "Y", "K"}, 4) {
 		p := openSample(t, 120, 40).press("right", key, "ctrl+u").typeText("ab").press("left", "alt+d")
 		line := strings.Split(p.screenText(), "\n")[p.m.View().Cursor.Y]
 		line = strings.TrimSpace(strings.Replace(line, "enter ok  esc cancel", "", 1))
@@ -153,7 +153,7 @@ func TestLongPasteCanBeCancelled(t *testing.T) {
 }
 
 func TestPasteIntoOneLineIsJoinedAndTruncated(t *testing.T) {
-	for _, key := range testenv.Sample(t, []string{"/", "W", "e", "B", "m", "r", "Y", "K"}, 4) {
+	for _, key := range testenv.Sample(t, []string{"/", "W", "e", "B", "m", "r", "Y", "K"}, 8) {
 		p := openSample(t, 120, 40).press("right", key, "ctrl+u").paste("one\n\n two\n").expect("one two", "2 lines were joined into one")
 		p.paste(strings.Repeat("x ", 50_000)).expect("A line holds 4000 characters", "are left out")
 		p.press("a").expectNot("left out").press("esc").expect("step 1")

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/internal/widget/layout"
@@ -19,7 +20,7 @@ func startScreen(t *testing.T, w, h int, o Options) *program {
 
 func TestStartScreenLeadsEverywhere(t *testing.T) {
 	useTempDataFolder(t)
-	for _, size := range [][2]int{{layout.MinPresenterW, layout.MinPresenterH}, {80, 24}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{layout.MinPresenterW, layout.MinPresenterH}, {80, 24}, {120, 40}, {200, 60}}, 4) {
 		p := startScreen(t, size[0], size[1], Options{}).expect("> Play", "[Paxos]", "quorum store", "Raft", "Multi-Paxos", "more…", "Learn", "Browse", "Replay", "Present")
 		if size[0] >= 80 {
 			p.expect("promised", "Promise")
@@ -39,6 +40,8 @@ func TestAcceptorIsKilledInFourKeys(t *testing.T) {
 }
 
 func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
+	testenv.NeedLong(t, "it starts every protocol")
+
 	p := startScreen(t, 120, 40, Options{NoRecord: true})
 	played := map[string]bool{}
 	play := func(keys ...string) {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -25,7 +26,7 @@ func (p *program) expectBehind(want int) *program {
 }
 
 func TestReplicaLooksBehindUntilItIsRepaired(t *testing.T) {
-	for _, config := range []string{"quorum", "quorum n=5 r=3 w=3", "quorum versions=lww"} {
+	for _, config := range testenv.Sample(t, []string{"quorum", "quorum n=5 r=3 w=3", "quorum versions=lww"}, 3) {
 		experiment(t, config, ui.Simulation{Seed: 1}, func(p *program) {
 			missWrite(p).expect("down").expectBehind(0)
 			p.runCommands("restart C").expectBehind(1)
@@ -59,14 +60,14 @@ func TestBehindNamesItsKeyAmongSeveral(t *testing.T) {
 }
 
 func TestReplicaWithAConcurrentVersionIsNotCalledBehind(t *testing.T) {
-	for _, row := range []struct{ config, missedWrite, want string }{
+	for _, row := range testenv.Sample(t, []struct{ config, missedWrite, want string }{
 		{"quorum", "put hat blue", "lacks blue"},
 		{"quorum n=5 r=3 w=3", "put hat lavender", "lacks lavender"},
 		{"quorum versions=vectors", "put hat blue", "lacks blue"},
 		{"quorum", "put hat ultramarine-blue", "lacks a write"},
 		{"quorum", "put hat red", "lacks a write"}, // C shows a red of its own
 		{"quorum", "delete hat", "lacks a write"},
-	} {
+	}, 3) {
 		experiment(t, row.config, ui.Simulation{Seed: 1}, func(p *program) {
 			p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C")
 			p.runCommands("call c2 "+row.missedWrite+" via B", untilQuiet, "restart C").expect(row.want).expectBehind(0)

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -121,6 +122,8 @@ func TestMarkOfAMissedWriteStaysOnACrowdedCard(t *testing.T) {
 }
 
 func TestNoMessageOrTimerIsOnAWall(t *testing.T) {
+	testenv.NeedLong(t, "it simulates several minutes")
+
 	experiment(t, "multi-paxos servers=5", ui.Simulation{Seed: 8, Clients: true}, func(p *program) {
 		p.wait(time.Minute).press("space", "home").repeat(50, "right").runCommands("partition S1 S2 | S3 S4 S5")
 		for range 60 {

@@ -3,6 +3,8 @@ package apptest
 import (
 	"testing"
 	"time"
+
+	"synod/internal/testenv"
 )
 
 // These tests are the demonstrations of a store with more nodes than N. Every request is the one that the prompt suggests.
@@ -55,6 +57,8 @@ func TestTwoCrashesStopOneKeyButNotAnother(t *testing.T) {
 }
 
 func TestCassandrasClientsKeepUsingTheKeyThatWorks(t *testing.T) {
+	testenv.NeedLong(t, "it simulates several minutes")
+
 	withSmallCluster(t, "cassandra", Options{}, func(p *program) {
 		p.wait(30 * time.Second).expectStatus("QUORUM")
 		p.runCommands("crash C", "crash D").waitFor("dinner").expectWrapped("no quorum, but lunch has one.")

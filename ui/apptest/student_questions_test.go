@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/ui"
 	"synod/ui/run"
 )
@@ -56,7 +57,7 @@ func TestTieOfTimestampsIsToldAsATie(t *testing.T) {
 }
 
 func TestSmallQuorumsInviteToTheStaleRead(t *testing.T) {
-	for _, config := range []string{openingStore + " r=1 w=1", "quorum n=5 r=2 w=2", "quorum clients=1 r=1 w=2"} {
+	for _, config := range testenv.Sample(t, []string{openingStore + " r=1 w=1", "quorum n=5 r=2 w=2", "quorum clients=1 r=1 w=2"}, 3) {
 		experiment(t, config, ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 			p.press("!").expect("> 4 Stale read").press("esc")
 			p.expectCaption("try this", time.Minute).expect("a read can be stale")
@@ -79,6 +80,8 @@ func TestThingsToTryWarnOfAClusterOfAnotherSize(t *testing.T) {
 }
 
 func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
+	testenv.NeedLong(t, "it plays a long lesson card by card")
+
 	p, hasMissed := openLesson(t, 80, 24, "L5", Options{}).expect("Core 5 of 8 · L5 · Promised"), false
 	for p.reader().Card().Kind != run.Closing {
 		if c := p.reader().Card(); c.Kind == run.Asking && !hasMissed {

@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
 func TestReadOfAFileShowsItsRecords(t *testing.T) {
-	for _, system := range []string{"gfs", "hdfs"} {
+	for _, system := range testenv.Sample(t, []string{"gfs", "hdfs"}, 2) {
 		experiment(t, system, ui.Simulation{Seed: 1}, func(p *program) {
 			p.press("space").resize(120, 35)
 			reads := []string{"nothing", "r1", "r1, r2", "r1, r2, r3", "r1, r2, r3, r4", "…, r3, r4, r5"}
