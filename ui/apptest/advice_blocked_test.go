@@ -1,0 +1,70 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"synod/engine"
+	"synod/internal/testenv"
+	"synod/ui"
+)
+
+func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
+	cases := []struct{ config, faults, cure, keys string }{
+		{"paxos", "crash A1; crash A2", "x restart A1 or A2", "x 2"},
+		{"paxos", "partition A1 A2 A3 | P1 P2", "& heal the network", "&"},
+		{"paxos acceptors=4", "crash A1; crash A2; crash A4", "x restart A1 and A2", "x 1 x 2"},
+		{"quorum", "crash A; partition B", "& heal the network  x or restart A", "x 1"},
+		{"quorum", "crash B; crash C", "x restart B or C", "x 3"},
+		{"quorum", "partition A | B | C; crash A; crash B", "& heal the network  x and restart A", "& x 1"},
+		{"multi-paxos", "crash S1; crash S3", "x restart S1 or S3", "x 3"},
+		{"multi-paxos", "partition S1 | S2 | S3", "& heal the network", "&"},
+		{"raft", "crash S1; crash S2; crash S3", "x restart S1, S2 or S3", "x 2"},
+		{"raft", "partition S1 S2 | S3 S4 | S5", "& heal the network", "&"},
+	}
+	for _, c := range testenv.Pick(cases[:2], cases) {
+		experiment(t, c.config, ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
+			p.playFromStart(c.faults).press("space")
+			for range testenv.Pick(2, 6) {
+				p.wait(10*time.Second).expectOffer(c.cure, " ! ").expectNot("skip the wait")
+			}
+			if n := strings.Count(p.screenText(), "& heal"); n > 1 {
+				t.Errorf("%s: got the key to heal %d times, want it once", c.faults, n)
+			}
+			p.press("space").expectOffer(c.cure).press("space")
+
+			p.press(strings.Fields(c.keys)...).expectNot(c.cure, "■ blocked")
+			p.advanceUntil("successful request", func() bool {
+				for _, op := range p.world().History().Ops() {
+					if op.Outcome == engine.OK {
+						return true
+					}
+				}
+				return false
+			})
+		})
+	}
+}
+
+func TestPartitionOfAllProposersSaysSo(t *testing.T) {
+	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("partition A1 A2 A3 | P1 P2").expectWrapped("No proposer reaches a quorum.")
+	})
+}
+
+func TestClientInTheQueueForALockIsNotBlocked(t *testing.T) {
+	experiment(t, "zookeeper", ui.Simulation{Seed: 1}, func(p *program) {
+		for _, line := range []string{"call c1 lock door", "call c2 lock door", "crash p2"} {
+			p.runCommands(line).advanceUntil("idle cluster", p.session().Idle)
+		}
+		p.expectStatus("○ idle").expectNot("lost message")
+	})
+}
+
+func TestDropStartsOnAMessageThatCanArrive(t *testing.T) {
+	experiment(t, "paxos acceptors=5", ui.Simulation{Seed: 7, Clients: true}, func(p *program) {
+		p.press("space", "g").repeat(13, "right").press("x", "2", "right", "right", "d")
+		p.expect("1  P1's Accept 1.P1 pear to A1")
+	})
+}
