@@ -16,7 +16,8 @@ import (
 // This file answers the question "What goes wrong without this rule?" with a run.
 //
 // A search from the user's step is often too late: once a value is chosen, most of Paxos has done its work. And some
-// rules matter only in another cluster. So the run comes from the first of these that shows harm:
+// rules matter only in another cluster. So unless the user's own run shows the harm, the run comes from the first of
+// these that does:
 //
 //  1. a short search from the user's step;
 //  2. a search from the beginning of the user's cluster, unless the rule is known to matter only elsewhere;
@@ -30,12 +31,13 @@ import (
 // Origin is where a failing run starts.
 type Origin uint8
 
-// The origins, from the nearest to the farthest.
+// The origins. Those of a new run come first, from the nearest to the farthest.
 const (
 	Here Origin = iota
 	Beginning
 	DefaultCluster
 	Scenario
+	Past // the user has taken its steps already
 )
 
 // The budgets of states.
@@ -83,6 +85,12 @@ func (q Question) Answer(ctx context.Context) (*Failure, *ask.Case, error) {
 
 	if known.IsForOutcome && s.scenario != nil && !q.HasOwnCalls {
 		return s.scenario, nil, nil
+	}
+
+	if !known.IsForProgress {
+		if past, err := s.findPastHarm(q.Here); past != nil || err != nil {
+			return past, nil, err
+		}
 	}
 
 	step := q.Here.At.Step
@@ -183,6 +191,41 @@ func (s *selection) consider(f *Failure) {
 	}
 }
 
+// findPastHarm returns the user's own steps up to a harm for which the rule is to blame, or nil.
+func (s *selection) findPastHarm(here Start) (*Failure, error) {
+	sys, line := here.At.World.System(), here.At.Line()
+	for _, i := range show.Violations(here.At) {
+		step := here.At.Score[i].At
+		if step == 0 || step > maxSharedSteps {
+			continue
+		}
+
+		steps := listChoices(line[:step+1])
+		f := &Failure{Origin: Past, Violated: &sys.Properties()[i], protocol: s.protocol, head: here.Head}
+		if err := f.play(line[0].World, steps); err != nil {
+			return nil, err
+		}
+		if err := f.blame(witness.RulesOff(sys)); err != nil {
+			return nil, err
+		}
+
+		if s.rank(f) == telling {
+			f.Shared = f.cause.step - 1 // the run opens just before the rule is first missed
+			f.Steps = steps[f.Shared:]
+			return f, nil
+		}
+	}
+	return nil, nil
+}
+
+// listChoices returns the steps between the points of a line.
+func listChoices(line []*timeline.Point) (choices []engine.Choice) {
+	for _, p := range line[1:] {
+		choices = append(choices, p.Choice)
+	}
+	return choices
+}
+
 // search considers a counterexample from start, and returns the search. It does nothing if no better run is needed.
 func (s *selection) search(ctx context.Context, start Start, origin Origin, budget int) *ask.Case {
 	if s.err != nil || s.rank(s.best) == telling {
@@ -213,10 +256,7 @@ func playCounterexample(protocol *engine.Protocol, start Start, origin Origin, m
 	}
 
 	line := start.At.Line()
-	var shared []engine.Choice
-	for _, p := range line[1:] {
-		shared = append(shared, p.Choice)
-	}
+	shared := listChoices(line)
 
 	f := &Failure{Origin: origin, Shared: len(shared), Steps: found, Violated: model.Report.Broken, protocol: protocol, head: start.Head}
 	if err := f.play(line[0].World, slices.Concat(shared, found)); err != nil {
