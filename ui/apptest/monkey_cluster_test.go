@@ -105,6 +105,7 @@ var (
 	monkeyCommands = []string{"set r=1", "state", "compare", "back", "show versions", "show algorithm", "hide A9", "latency 2", "hello",
 		"status", "write quorum 3", "heal", "wait 5", "back 3", "goto 2", "goto 40",
 		"deliver all", "drop all", "dup all", "mark m1", "back m1", "> 水 <b>", "break flight() > 9", "unbreak", "what is a quorum", "save", "put via B",
+		"can a replica be {play} stale?", "change W to 3", "save as demo",
 		"call c1 put lunch blackcurrant", "call P1 propose uncharacteristically"}
 )
 

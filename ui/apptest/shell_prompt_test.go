@@ -220,7 +220,7 @@ func TestLongStatusMessageWraps(t *testing.T) {
 
 func TestPromptHintsAndErrorsWrap(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openSample(t, size[0], size[1]).press(":").expect("a command: deliver", "tab completes")
+		p := openSample(t, size[0], size[1]).press(":").expect("what is a quorum", "tab completes")
 		p.submit("mark here now").expect("'here now' is not a valid name for a mark", "expected up to 24", "reserved")
 		p.expect(": mark here now")
 	}
