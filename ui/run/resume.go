@@ -88,15 +88,21 @@ func wasChangedFrom(recording, file *script.Script) bool {
 	return overridesOf(recording, file) != "" || (recordsVariant(recording) && recording.Head.Title == file.Head.Title)
 }
 
-// reapplyChanges returns file as it was played in a recording with changed settings, or nil.
-func reapplyChanges(recording, file *script.Script, protocols engine.Registry) *script.Script {
-	file, _, err := file.Under(overridesOf(recording, file), protocols)
-	switch {
-	case err != nil:
+// reapplyChanges returns a script as it was played in a recording with changed settings, or nil.
+func reapplyChanges(recording, unchanged *script.Script, protocols engine.Registry) *script.Script {
+	file, _, err := unchanged.Under(overridesOf(recording, unchanged), protocols)
+	if err != nil {
 		return nil
-	case !recordsVariant(recording):
+	}
+
+	isRecordedNarration := func(e script.Entry) bool { return e.Kind == script.Narrate && hasEntry(recording, &e) }
+	if !slices.ContainsFunc(file.Entries, isRecordedNarration) { // earlier releases kept it under any settings
+		file = recfile.DropOutdatedNarration(unchanged, file, protocols)
+	}
+	if !recordsVariant(recording) {
 		return file
 	}
+
 	original, err := Open(file, protocols)
 	if err != nil {
 		return nil

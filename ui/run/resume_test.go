@@ -8,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/file/recfile"
 )
 
 func beginRecorded(t *testing.T, src *script.Script, name string) *Session {
@@ -122,6 +123,22 @@ func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 	}
 	if checked == 0 {
 		t.Error("no scenario in the sample has a variant, want at least one")
+	}
+}
+
+func TestResumeWithOtherSizesHasOnlyTheRecordedNarration(t *testing.T) {
+	p, _ := presets.Find("one-round")
+	narrated, _, err := p.Script.Under("acceptors=4", presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, source := range []*script.Script{narrated, recfile.DropOutdatedNarration(p.Script, narrated, presets.Protocols())} {
+		s := beginRecorded(t, source, p.Name)
+		s.Follow()
+		if got, want := len(resumeSession(t, s, p.Name).Script.Entries), len(s.Script.Entries); got != want {
+			t.Errorf("got %d entries after resuming, want %d", got, want)
+		}
 	}
 }
 

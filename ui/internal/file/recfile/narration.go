@@ -1,0 +1,36 @@
+package recfile
+
+import (
+	"reflect"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/script"
+)
+
+// DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
+// has other nodes or quorums, the result lacks its narration and questions, whose counts would be wrong.
+func DropOutdatedNarration(original, changed *script.Script, protocols engine.Registry) *script.Script {
+	if !original.BuiltIn || keepsSizes(original, changed.Head.Config.Settings, protocols) {
+		return changed
+	}
+
+	silent := *changed
+	silent.Head.Summary = ""
+	silent.Entries = slices.DeleteFunc(slices.Clone(changed.Entries), func(e script.Entry) bool {
+		return (IsTextOrGloss(e) && e.Kind != script.Chapter) || IsPrivate(e)
+	})
+	return &silent
+}
+
+// keepsSizes reports whether a script's cluster has as many nodes, and the same quorums, with other settings. A protocol
+// declares its quorums in the status of the initial state.
+func keepsSizes(s *script.Script, settings []engine.Setting, protocols engine.Registry) bool {
+	p := protocols.Find(s.Head.Protocol)
+	before, errBefore := engine.New(p, engine.Config{Network: s.Head.Config.Network, Settings: s.Head.Config.Settings})
+	after, errAfter := engine.New(p, engine.Config{Network: s.Head.Config.Network, Settings: settings})
+	if errBefore != nil || errAfter != nil {
+		return false
+	}
+	return slices.Equal(before.System().NodeNames(), after.System().NodeNames()) && reflect.DeepEqual(before.Status(), after.Status())
+}
