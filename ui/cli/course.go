@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -21,7 +22,7 @@ import (
 var courseSubcommands = []string{"review", "reset", "export", "map"}
 
 func (a *app) courseCommand() *cobra.Command {
-	cmd := newCommand("course [LESSON | TRACK | review | reset [LESSON] | export | map] [--plain] [--layout NAME]", cobra.MaximumNArgs(2), a.runCourse)
+	cmd := newCommand("course [LESSON | TRACK | review | reset [LESSON] | export | map] [--plain] [--layout NAME]", cobra.ArbitraryArgs, a.runCourse)
 	a.addPlainFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd
@@ -33,10 +34,11 @@ func (a *app) runCourse(args []string) error {
 		word = args[0]
 	}
 	switch {
-	case word == "reset":
+	case word == "reset" && len(args) <= 2:
 		return a.resetCourse(args[1:])
 	case len(args) > 1:
-		return usageErrorf("course takes one argument, or reset and a lesson; %s", cmp.Or(suggestLesson(args), "see synod course --help"))
+		advice := cmp.Or(suggestLesson(args), suggestEntry(strings.Join(args, " ")), "see synod course --help")
+		return usageErrorf("course takes one argument, or reset and a lesson; %s", advice)
 	case word == "":
 		return a.printCourse()
 	case word == "review":

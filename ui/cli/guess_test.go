@@ -49,6 +49,25 @@ func TestSpokenNamesLeadToWhatTheyName(t *testing.T) {
 	}
 }
 
+func TestEverydayWordsLeadToNoUnrelatedScenario(t *testing.T) {
+	useEmptyHome(t)
+	for line, want := range map[string]string{
+		"start":                 "synod --help has more; synod list start searches the scenarios",
+		"recordings":            "synod list recordings searches the scenarios",
+		"resume":                "synod list resume searches the scenarios",
+		"livelock":              "synod open duelling-proposers",
+		"siblings":              "synod open concurrent-siblings",
+		"quorum store":          "write synod store",
+		"learn last write wins": "synod course L14",
+		"course reset L1 L2":    "see synod course --help",
+		"export last run.gif":   "write --last",
+		"export --last run.gif": "write synod export --last -o run.gif",
+		"paxos --paused":        "with --no-clients it waits for your requests",
+	} {
+		expectAdvice(t, line, want)
+	}
+}
+
 func TestEveryScenarioIsFoundByItsNameWithSpaces(t *testing.T) {
 	useEmptyHome(t)
 	for _, name := range testenv.Sample(t, presets.Names(), 20) {

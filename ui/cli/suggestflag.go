@@ -55,6 +55,8 @@ func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
 		return usageErrorf("%s; that is the default, so leave it out", err)
 	case cmd.Name() == "export" && slices.Contains(outputExtensions, name): // such as --gif
 		return usageErrorf("%s; write -o FILE.%s", err, name)
+	case strings.HasSuffix(name, "paused") && slices.Contains(flags, "no-clients"): // --pause is a retry delay
+		return usageErrorf("%s; space pauses a cluster, and with --no-clients it waits for your requests", err)
 	case meant != "":
 		return usageErrorf("%s; expected '--%s'? (see %s --help)", err, meant, cmd.CommandPath())
 	}
