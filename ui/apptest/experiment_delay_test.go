@@ -90,7 +90,7 @@ func TestDelayIsShownRewoundAndUndone(t *testing.T) {
 		p.press("left").expectNot("1 message delayed").press("right").expect("1 message delayed")
 		p.stepUntilIdle().expect("Only delayed messages are left.").press("F").expect("‖ Accept delayed").press("F")
 
-		p.runCommands("crash A2").press("#").expect("It cannot arrive now").press("esc", "backspace")
+		p.runCommands("crash A2").press("#").expect("It cannot arrive now: A2 is down.").press("esc", "backspace")
 		p.press("backspace").expect("Undone: the delay of P1's Accept to A2").expectNot("1 message delayed")
 		p.stepUntilIdle().expectTaken("deliver P1>A2 accept")
 		p.press("T").expect("undone from step").expectWrapped("after a delay")

@@ -62,8 +62,10 @@ func (s Situation) offerDelay(c engine.Choice) Offer {
 	if !s.Run.Delayed().Has(c) {
 		return Offer{Text: "delay it", Action: Delay(c)}
 	}
-	if err := w.Legal(c); err != nil {
-		return Offer{Text: "release it", Action: Refusal(show.Clean("It cannot arrive now: " + err.Error() + "."))}
+	for _, e := range w.Flight() {
+		if reason := w.Blocked(e.Message); reason != "" && e.Choice(engine.DeliverMsg) == c {
+			return Offer{Text: "release it", Action: Refusal(show.Clean("It cannot arrive now: " + reason + "."))}
+		}
 	}
 	return Offer{Text: "release it", Action: Step(c)}
 }
