@@ -10,7 +10,9 @@ import (
 func EndlessWait(p *timeline.Point) (long, short string) {
 	w := p.World
 	for _, op := range w.History().AllPending() {
-		if w.Up(op.Client) && isWaitingSinceLoss(p, op) {
+		// A timer that stands still shows that the client waits on purpose, as it does in the queue for a lock.
+		hasTimer := len(w.Timers(op.Client)) > 0
+		if w.Up(op.Client) && !hasTimer && isWaitingSinceLoss(p, op) {
 			short = nameNode(w.System(), op.Client) + " waits for a lost message"
 			return short + "; nothing resends it", short
 		}
