@@ -15,7 +15,7 @@ const overtaken = "call P1 propose oak; deliver P1>A1; deliver P1>A2; deliver P1
 
 func TestAcceptorsRefuseBallotsAndNotValues(t *testing.T) {
 	withIdleCluster(t, "paxos acceptors=5", overtaken+"deliver P1>A4 accept", func(p *program) {
-		p.resize(160, 45).expect("A4 refuses oak in ballot 1.P1.", "✗ 1.P1").expectNot("✗ oak")
+		p.resize(160, 45).expect("A4 refuses to vote in ballot 1.P1.", "✗ 1.P1").expectNot("✗ oak")
 	})
 }
 
