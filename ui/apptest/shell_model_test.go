@@ -80,5 +80,5 @@ func TestScreenReaderText(t *testing.T) {
 	p.press("?")
 	expectText("Menu", "Run or pause")
 	p.press("esc", ":")
-	expectText("a command: deliver", "")
+	expectText("what is a quorum", "")
 }
