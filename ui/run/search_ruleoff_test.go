@@ -130,9 +130,10 @@ func TestEverySwitchLeadsToAFailingRun(t *testing.T) {
 func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 	for _, row := range testenv.Sample(t, [][2]string{
 		{"quorum -unknown-is-not-failed", "from here violates 'failed means failed'"},
-		{"paxos -prepare-first", "from the beginning violates 'agreement'"},
+		{"paxos -prepare-first", "Your run already shows it. Step 7 violates 'agreement'"},
 		{"paxos -unique-ballots", "(answer=or-equal). A run of 14 steps in another cluster"},
-		{"paxos -unique-ballots answer=or-equal", "from the beginning"},
+		{"paxos -unique-ballots answer=or-equal", "Your run already shows it. Step 19"},
+		{"paxos -persist-promise", "from the beginning"},
 		{"paxos -count-once acceptors=1", "in another cluster, with the default settings,"},
 		{"paxos -persist-promise acceptors=1 proposers=1", "in another cluster violates 'agreement'"},
 		{"paxos -retry -prepare-first", "What goes wrong without prepare-first?"},
