@@ -411,8 +411,8 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 		// One proposer serves as the example, if possible an active one, which has a ballot in progress.
 		activeFirst := append(c.activeProposers(w), unable...)
 		r.Capacity = c.findShortfall(w, activeFirst[0]).ForCluster()
-		if len(unable) > 1 {
-			r.Capacity = ranked.Join(ranked.New(ranked.Quorum, "No proposer reaches a quorum."), r.Capacity)
+		if len(unable) > 1 && r.IsBlocked {
+			r.Capacity = ranked.Join(ranked.New(ranked.Background, "No proposer reaches a quorum."), r.Capacity)
 		}
 		r.LacksQuorum = true
 	case unable != nil:
