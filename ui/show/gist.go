@@ -65,7 +65,7 @@ func GistOf(at *timeline.Point) Gist {
 // Gist returns the gist of the account's step, which must have led to at.
 func (a *Account) Gist(at *timeline.Point) Gist {
 	f := &gistFinder{a, at.State(), at.State().System()}
-	for _, rule := range []func() (Gist, bool){f.findViolation, f.findDecision, f.findLoss, f.findResponse, f.findRejection, f.findRefusal, f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther} {
+	for _, rule := range []func() (Gist, bool){f.findViolation, f.findDecision, f.findLoss, f.findShownResponse, f.findRejection, f.findRefusal, f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther} {
 		if g, ok := rule(); ok {
 			g.Word = Clean(f.now.Protocol().Named(g.Word))
 			return g
@@ -250,6 +250,17 @@ func (f *gistFinder) findResponse() (Gist, bool) {
 		}
 	}
 	return Gist{}, false
+}
+
+// findShownResponse is findResponse with the word on the client's card. The value of a write would suggest that it has won.
+func (f *gistFinder) findShownResponse() (Gist, bool) {
+	g, found := f.findResponse()
+	for _, op := range endedOps(f.Step.From, f.now) {
+		if op.Client == g.Node && op.Outcome == engine.OK && op.Value != "" {
+			g.Word = declaredRequest(f.now, op.Client).Response(op)
+		}
+	}
+	return g, found
 }
 
 // Told returns the response to op in a word or two, or "" if there is none.

@@ -77,6 +77,7 @@ func TestGistOfKnownSteps(t *testing.T) {
 		{"duelling-proposers", 28, show.Settles, "apple", ""},
 		{"duelling-proposers", 9, show.Refuses, "1.P1 < 1.P2", "A1"},
 		{"basic-paxos", 12, show.Answers, "pear", "P1"},
+		{"one-put-one-get", 5, show.Answers, "ok", "c1"},
 		{"stale-read", 11, show.Breach, "soup", "c2"},
 		{"sibling-dropped", 12, show.Breach, "milk", "dev2"},
 		{"raft-figure-8", 5, show.Settles, "b@2", "S1"},
