@@ -57,6 +57,17 @@ func TestCorrectMultiPaxosHasNoViolation(t *testing.T) {
 	).Run(t)
 }
 
+// Heartbeats are allowed here, because they are what resends an Accept.
+func TestResendingOverdueAcceptsIsSafe(t *testing.T) {
+	beats := engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 1}, {Limit: "retries"}}}
+	crash := engine.Menu{Crashes: 1, Bounds: beats.Bounds}
+	const onePut = "c1 put x a via S1"
+	multiPaxosTable(
+		exploretest.Row{Settings: "resend=overdue", Menu: &beats, Calls: onePut, Property: "all", Worlds: 153_746, Never: "SOME-GAP SOME-NO-OP"},
+		exploretest.Row{Settings: "resend=overdue servers=2", Menu: &crash, Property: "all", Worlds: 73_074, Never: "SOME-NO-OP"},
+	).Run(t)
+}
+
 const reconfigCalls = "c1 config A2, c2 put x a via S1, c3 put x b via S2"
 
 // Each rule, switched off, violates the property it protects in the given number of steps.
@@ -193,7 +204,7 @@ c3 put x d via S2
 S1 snapshot
 S2 snapshot
 S3 snapshot`
-	for _, settings := range []string{"commit=decide", "commit=index", "commit=heartbeat servers=5", "commit=decide reads=lease"} {
+	for _, settings := range []string{"commit=decide", "commit=index", "commit=heartbeat servers=5", "commit=decide reads=lease", "resend=overdue"} {
 		menu := engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any, Cuts: engine.Any, Bounds: []engine.Bound{{Limit: "ballots", N: 8}, {Limit: "retries", N: 6}}}
 		w := enginetest.Setup{Settings: "clients=3 window=2 nacks=true resource=true " + settings, Menu: menu, Calls: calls}.World(t, findProtocol("multi-paxos"))
 		r, err := explore.Walk(context.Background(), w, explore.WalkOptions{Runs: testenv.Pick(6, 60), Steps: 200})
