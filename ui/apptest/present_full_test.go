@@ -7,7 +7,7 @@ import (
 	"synod/presets"
 )
 
-// Only the first class trades words and large letters for rows.
+// Only the two classes trade words and large letters for rows.
 func TestOtherLecturesKeepTheStepsOwnWordsAndLargeLetters(t *testing.T) {
 	const large = "▀"
 	for name, wants := range sampleCases(t, map[string][][]string{

@@ -9,10 +9,12 @@ import (
 	"unicode/utf16"
 )
 
-func TestPageOfTheFirstClassIsSmallEnoughToMail(t *testing.T) {
-	page, err := synodProcess(t, "export", "first-class", "--format", "html").Output()
-	if err != nil || len(page) >= 300_000 {
-		t.Errorf("got %d bytes (%v), want fewer than 300,000", len(page), err)
+func TestPageOfEachClassIsSmallEnoughToMail(t *testing.T) {
+	for _, class := range []string{"first-class", "second-class"} {
+		page, err := synodProcess(t, "export", class, "--format", "html").Output()
+		if err != nil || len(page) >= 300_000 {
+			t.Errorf("%s: got %d bytes (%v), want fewer than 300,000", class, len(page), err)
+		}
 	}
 }
 

@@ -388,10 +388,13 @@ var (
 )
 
 func TestManualsPlaylistsPassTheirRehearsal(t *testing.T) {
-	page, _ := docs.Files.ReadFile("guide/lecture.md")
+	guide, _ := docs.Files.ReadFile("guide/lecture.md")
+	reference, _ := docs.Files.ReadFile("reference/presenting.md")
+	page := string(guide) + string(reference)
+
 	var lists []string
 	for _, pattern := range []*regexp.Regexp{printedPlaylist, playlistEntry} {
-		for _, found := range pattern.FindAllStringSubmatch(string(page), -1) {
+		for _, found := range pattern.FindAllStringSubmatch(page, -1) {
 			lists = append(lists, strings.ReplaceAll(found[1], `\n`, "\n"))
 		}
 	}

@@ -50,7 +50,8 @@ func (c *Challenge) IsMeantFor(sys *engine.System) bool {
 	return c.Suits != "" && evaluate(c.Suits, sys) == true
 }
 
-// Prediction is what a lecture asks its audience before the deciding step of a demonstration.
+// Prediction is what a lecture asks its audience before the deciding step of a demonstration. That step gives the
+// answer. If Answers ends in an explanation, the lecture first shows it, and marks the right answer.
 type Prediction struct {
 	Question string
 	Answers  string // in the scenario language, each with the claim that proves it right or wrong
