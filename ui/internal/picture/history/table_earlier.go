@@ -1,0 +1,49 @@
+package history
+
+import "slices"
+
+// fillSpareWidth replaces placeholders by the columns that the chart has omitted, the latest first, for as long as they
+// fit. No other column loses detail for them. A table that is lined up with another keeps the columns that both have.
+func (l *tableLayout) fillSpareWidth() {
+	if l.hiddenColumns > 0 || l.otherTable != nil {
+		return
+	}
+
+	wider := *l.Table // the chart is shared by all sizes
+	l.Table = &wider
+	for at := len(l.slots) - 2; at >= 0; at-- {
+		if l.slots[at].isPlaceholder() && !l.expandPlaceholder(at) {
+			return
+		}
+	}
+}
+
+// expandPlaceholder shows as many as fit of the columns that a slot counts, and reports whether that is all of them.
+func (l *tableLayout) expandPlaceholder(at int) bool {
+	before, after := l.slots[:at], l.slots[at+1:]
+	next, detail := l.Columns[after[0].column], after[0].detail
+	if next.Earlier == nil {
+		return false
+	}
+
+	for n := 1; n <= next.Omitted; n++ {
+		column := next.Earlier(n)
+		if column == nil {
+			return false
+		}
+		l.Columns = append(slices.Clip(l.Columns), *column) // at the end, because arrows refer to the indexes
+		after = append([]slot{l.columnSlot(len(l.Columns)-1, detailLevels{detail, detail})}, after...)
+
+		fitting := l.slots
+		l.slots = slices.Clone(before) // a placeholder's label depends on what precedes it
+		if n < next.Omitted {
+			l.slots = append(l.slots, l.placeholderSlot(next.Omitted-n, detail))
+		}
+		l.slots = append(l.slots, after...)
+		if !l.spreadSlots() {
+			l.slots = fitting
+			return false
+		}
+	}
+	return true
+}
