@@ -20,13 +20,27 @@ func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 		switch {
 		case was.voted != now.voted:
 			isChosen := card.LatestChosen(after).Value == was.voted.Value
-			canBeMissed := a.c.quorum1.Has(a.c.acceptors.All() &^ a.c.findHolders(after, was.voted.Value))
+			canBeMissed := a.c.canMiss(after, was.voted.Value)
 			return progress.Fate{Risk: a.c.describeLostVote(after, was.voted.Value), IsGrave: isChosen && canBeMissed}
 		case now.promised.Less(was.promised):
 			return progress.Fate{Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk."}
 		}
 	}
 	return progress.Fate{}
+}
+
+// DescribeRisk implements [progress.RiskSource]. It warns while too few votes for the chosen value are left.
+func (a acceptor) DescribeRisk(now *engine.World) string {
+	value := card.LatestChosen(now).Value
+	if value == "" || !a.c.canMiss(now, value) {
+		return ""
+	}
+	return a.c.describeLostVote(now, value)
+}
+
+// canMiss reports whether the acceptors without a vote for value form a Phase 1 quorum.
+func (c *cluster) canMiss(w *engine.World, value string) bool {
+	return c.quorum1.Has(c.acceptors.All() &^ c.findHolders(w, value))
 }
 
 // describeLostVote explains what follows after an acceptor has forgotten its vote for value. It names the
@@ -40,14 +54,12 @@ func (c *cluster) describeLostVote(w *engine.World, value string) string {
 	}
 
 	isChosen := card.LatestChosen(w).Value == value
-	others := c.acceptors.All() &^ holders
-	othersFormQuorum := c.quorum1.Has(others)
 	switch {
 	case !isChosen:
 		return survival + ". The lost vote may still be counted, which puts agreement at risk."
 	case holders == 0:
 		return survival + ", so a second value can be chosen."
-	case othersFormQuorum:
+	case c.canMiss(w, value):
 		return fmt.Sprintf("%s survives only on %s, so a quorum can miss it and choose a second value.", value, names)
 	}
 	return survival + ", so every quorum still reports it."

@@ -122,6 +122,9 @@ func (s *settings) describeCapacity(w *engine.World, v view) progress.Report {
 	keys := s.assessKeysInUse(w, v)
 	k := findWeakestKey(keys)
 	r := progress.Report{Subject: "quorum", IsPerKey: s.keysDiffer(v), LacksQuorum: k.hasNoQuorum(), IsBlocked: s.isBlocked(w, v)}
+	if k.readLack != nil {
+		r.ReadShortfall = k.readLack.describeForCluster(w)
+	}
 
 	switch {
 	case k.hasBothQuorums():

@@ -52,6 +52,14 @@ func (ch *change) addEffectOnData(c Consequence) Consequence {
 	return c
 }
 
+// DescribeRisk returns a sentence about how a later request can overturn what has been decided in w, or "".
+func DescribeRisk(w *engine.World) string {
+	if source, ok := findSource(w).(progress.RiskSource); ok {
+		return relabel(w, source.DescribeRisk(w))
+	}
+	return ""
+}
+
 // addStrandedNodes adds to text the sentence about the nodes that are cut off from the working side. The sentence
 // goes first if this step has cut them off, unless the leader cannot commit, which matters more.
 func (ch *change) addStrandedNodes(text ranked.Text) ranked.Text {
