@@ -14,7 +14,7 @@ import (
 var printedExport = regexp.MustCompile(`synod export (\S+) -o (lecture-[\d-]+\.html)`)
 
 func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
-	expectHandOut(t, "", "verdict on the author")
+	expectHandOut(t, "", "he crash did not change the outcome")
 	expectHandOut(t, " --beside -prepare-first", "Other run")
 }
 

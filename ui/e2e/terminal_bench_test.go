@@ -5,11 +5,15 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/creack/pty"
+
+	"synod/presets"
+	"synod/ui/run"
 )
 
 // ptySession is the program on a pseudo-terminal whose raw output is read.
@@ -101,6 +105,28 @@ func (s *ptySession) interruptAndWait() {
 // lastTextOfFrame ends the key bar, which is drawn last.
 const lastTextOfFrame = "menu"
 
+// recordOutage returns the file of a store that has run for so long, with a crash in the middle.
+func recordOutage(b *testing.B, length time.Duration) string {
+	b.Helper()
+	s, err := run.Play("quorum", "", 1, presets.Protocols())
+	if err != nil {
+		b.Fatal(err)
+	}
+	s.StartRecording("test", "quorum", nil)
+	for passed := time.Duration(0); passed < length; passed += time.Minute {
+		s.Advance(time.Minute)
+		if passed == length/2 {
+			s.Crash("dev1")
+		}
+	}
+
+	path := filepath.Join(b.TempDir(), "outage.synod")
+	if err := os.WriteFile(path, []byte(s.Record.Whole()), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	return path
+}
+
 // BenchmarkFirstFrame measures the time from process start to the last line of the first frame,
 // over 20 starts.
 func BenchmarkFirstFrame(b *testing.B) {
@@ -108,7 +134,11 @@ func BenchmarkFirstFrame(b *testing.B) {
 	for _, c := range []struct {
 		name string
 		args []string
-	}{{"list", nil}, {"run", []string{"open", "chosen-but-unknown"}}} {
+	}{
+		{"list", nil},
+		{"run", []string{"open", "chosen-but-unknown"}},
+		{"replay of 90 minutes", []string{"replay", recordOutage(b, 90*time.Minute)}},
+	} {
 		b.Run(c.name, func(b *testing.B) {
 			var took []time.Duration
 			for b.Loop() {

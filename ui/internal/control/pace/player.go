@@ -108,6 +108,14 @@ func (p *Player) Rewind() {
 	}
 }
 
+// SkipToEnd moves the player and the session to the last step of the schedule.
+func (p *Player) SkipToEnd() {
+	if steps := p.Schedule.Steps(); len(steps) > 0 {
+		p.at = Position{Step: len(steps) - 1}
+		p.jumpTo(p.Step().Point)
+	}
+}
+
 // Elapse plays on for some time. on is false at the end, and if the session has something to report,
 // such as a breakpoint.
 func (p *Player) Elapse(d time.Duration) (result action.Result, on bool) {

@@ -105,9 +105,14 @@ func (s *Schedule) FrameLength(p Position, interval time.Duration) time.Duration
 	return min(left, interval)
 }
 
-// Frames yields the position and the length of each frame of an animation.
+// Frames yields the position and the length of each frame of an animation, up to its closing. An introduction has a
+// frame even if it has no time.
 func (s *Schedule) Frames(interval time.Duration) iter.Seq2[Position, time.Duration] {
 	return func(yield func(Position, time.Duration) bool) {
+		if first := s.Step(0); first != nil && first.Announcement != nil && first.Length() == 0 && !yield(Position{}, 0) {
+			return
+		}
+
 		var length time.Duration
 		for p, on := s.Advance(Position{}, 0); on; p, on = s.Advance(p, length) {
 			length = s.FrameLength(p, interval)

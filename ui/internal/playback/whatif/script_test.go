@@ -280,7 +280,7 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	// The headline is about the put, and one fault is enough for that, whatever becomes of the violation.
 	s = openScenario(t, "stale-read", "1")
 	do(t, s, "drop c1>A; crash A")
-	wantVerdict(t, s, whatif.Changed, "Fault 1 is enough", "The request to A was dropped")
+	wantVerdict(t, s, whatif.Changed, "Fault 2 is enough", "The request to A was dropped")
 
 	s = openScenario(t, "concurrent-siblings", "3")
 	do(t, s, "crash C")

@@ -35,10 +35,8 @@ func windowFromStart(end *timeline.Point) window {
 
 // selectWindow returns the part of the user's run to compare. It reaches at most MaxRequestSteps to either side
 // of the last fault. Within that range, it starts just before the user first disturbs the run.
-func (a *Account) selectWindow(t *timeline.Timeline) window {
-	line := t.Line() // includes the steps after the cursor, since playing on would take them
+func (a *Account) selectWindow(line []*timeline.Point, lastFaultStep int) window {
 	lastStep := len(line) - 1
-	lastFaultStep := a.Last(t).Fault.Step
 	earliestAllowed := lastFaultStep - MaxRequestSteps
 	end := min(lastStep, lastFaultStep+MaxRequestSteps)
 

@@ -49,7 +49,7 @@ func listEndings(r *runview.Run) (endings []*timeline.Point) {
 // namesEndings reports whether the screen is for an audience. A built-in scenario explains its branches in its
 // narration, and needs no names for them.
 func (s *Screen) namesEndings() bool {
-	return (s.IsPresenting() || s.plan.replayStep != nil || s.isExport) && !s.run.FollowsScenario()
+	return (s.IsPresenting() || s.plan.replayStep != nil || s.plan.showsClosing() || s.isExport) && !s.run.FollowsScenario()
 }
 
 // nameCurrentEnding returns the name of the ending at the cursor, or "" if the screen shows none.
@@ -61,6 +61,9 @@ func (s *Screen) nameCurrentEnding() string {
 	}
 
 	player := s.scheduled
+	if player == nil && s.plan.showsClosing() {
+		player = s.findScriptPlayer()
+	}
 	if player == nil {
 		player = s.clicker.findLecturePlayer()
 	}

@@ -12,6 +12,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/share/story"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/show"
 )
@@ -25,18 +26,19 @@ type preview struct {
 	edits int             // of the run, when it was taken
 	tip   *timeline.Point // of the line, likewise
 
-	player   *pace.Player // nil while it is being measured, and after an error
-	length   time.Duration
-	err      error
-	isWanted bool // the user has asked to play it before it was measured
+	player    *pace.Player  // nil while it is being measured, and after an error
+	length    time.Duration // of a replay
+	gifLength time.Duration
+	err       error
+	isWanted  bool // the user has asked to play it before it was measured
 }
 
 // measuredMsg is the schedule of a preview, which has been computed in the background.
 type measuredMsg struct {
-	of       *preview
-	schedule *pace.Schedule
-	length   time.Duration
-	err      error
+	of                *preview
+	schedule          *pace.Schedule
+	length, gifLength time.Duration
+	err               error
 }
 
 // measure returns the command that brings the preview up to date, or nil if it is.
@@ -63,7 +65,11 @@ func (e *editor) measure(to screen.Updater) tea.Cmd {
 		if err != nil {
 			return measuredMsg{of: p, err: err}
 		}
-		return measuredMsg{p, schedule, schedule.Length(), nil}
+		gif, _, err := story.Animate(schedule, true)
+		if err != nil {
+			return measuredMsg{of: p, err: err}
+		}
+		return measuredMsg{p, schedule, schedule.Length(), gif.Length(), nil}
 	})
 }
 
@@ -71,7 +77,7 @@ func (e *editor) onMeasured(msg measuredMsg) {
 	if msg.of != e.preview {
 		return
 	}
-	e.preview.length, e.preview.err = msg.length, msg.err
+	e.preview.length, e.preview.gifLength, e.preview.err = msg.length, msg.gifLength, msg.err
 	if msg.err == nil {
 		e.preview.player = pace.NewPlayer(msg.schedule, e.edited.Session)
 	}
@@ -136,6 +142,7 @@ func (e *editor) describeEdit() string {
 	case p.player != nil:
 		length = fmt.Sprintf("Lasts %.1f s · outside", p.length.Seconds())
 	}
+
 	pauses := "on"
 	switch {
 	case h.NoPauses:
@@ -143,7 +150,13 @@ func (e *editor) describeEdit() string {
 	case p != nil && p.player != nil:
 		pauses = fmt.Sprintf("%.0f s", p.player.Schedule.Pauses().Seconds())
 	}
-	return fmt.Sprintf("%s · %s · {slower}{faster} %s · {holds} pauses %s · {title} title", length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
+
+	const format = "%s · %s · {slower}{faster} %s · {holds} pauses %s · {title} title"
+	line := fmt.Sprintf(format, length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
+	if p != nil && p.gifLength != p.length {
+		line += fmt.Sprintf(" · the GIF lasts %.0f s", p.gifLength.Seconds())
+	}
+	return line
 }
 
 func (e *editor) describeTrim() string {

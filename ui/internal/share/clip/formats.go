@@ -36,6 +36,12 @@ type Format struct {
 // IsImage reports whether the format is a picture that does not move.
 func (f *Format) IsImage() bool { return f.Name == "png" || f.Name == "svg" }
 
+// IsMovingImage reports whether the format is an animation that its viewer can neither pause nor seek in.
+func (f *Format) IsMovingImage() bool { return f.Animated && f.Binary }
+
+// MovingImageW and MovingImageH are the usual size of a recording's GIF, in cells. It is legible in a chat or on a slide.
+const MovingImageW, MovingImageH = 80, 24
+
 // RunOptions are the flags that the formats of a run itself depend on.
 type RunOptions struct{ ASCII, Messages bool }
 

@@ -142,20 +142,20 @@ func TestStoryKeepsTheOtherCardsAndTheirAddresses(t *testing.T) {
 
 func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 	for name, c := range map[string]struct {
-		lines         []string
-		want, verdict string
+		lines        []string
+		want, remark string
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
-		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "fails.", "“With your 2 faults"},
-		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put(lunch, tea) still open", "if the run goes on"},
+		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "With the 2 faults", "4 of 4 requests failed"},
+		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "If the run goes on", "c1's put(lunch, tea) still open"},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
 		last := page.Cards[len(page.Cards)-1]
 		if last.Kind != cardpage.Closing || !strings.Contains(last.Text, c.want) {
 			t.Errorf("%s: the last card says %q, want %q", name, last.Text, c.want)
 		}
-		if got := fmt.Sprint(last.Outcomes); (c.verdict == "") != (last.Outcomes == nil) || !strings.Contains(got, c.verdict) {
-			t.Errorf("%s: the verdict is %s, want %q", name, got, c.verdict)
+		if got := fmt.Sprint(last.Outcomes); (c.remark == "") != (last.Outcomes == nil) || !strings.Contains(got, c.remark) {
+			t.Errorf("%s: the remarks are %s, want %q", name, got, c.remark)
 		}
 	}
 }
@@ -194,7 +194,7 @@ func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
 	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
-		if got := fmt.Sprint(c.Outcomes); !strings.Contains(got, "1 of 3 replicas.”") || strings.Contains(got, "Faults 1") {
+		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas.") || strings.Contains(got, "Faults 1") {
 			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate", c.Kind, got)
 		}
 	}
@@ -325,7 +325,7 @@ func TestPageCallsTheEndingsTheScriptAndTheWhatIf(t *testing.T) {
 		want := "the script"
 		if strings.HasPrefix(c.At, "@a") && c.Step > 1 {
 			want = "the what-if"
-			hasVerdict = hasVerdict || strings.Contains(fmt.Sprint(c.Outcomes), "With your 2 faults")
+			hasVerdict = hasVerdict || strings.Contains(c.Text, "With the 2 faults")
 		}
 		if !slices.Contains(c.Status, cards.Remark{Text: want}) {
 			t.Errorf("the status at %s is %v, want %q in it", c.At, c.Status, want)

@@ -1,0 +1,85 @@
+package apptest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"synod/internal/testenv"
+	"synod/ui"
+	"synod/ui/export"
+)
+
+const (
+	blockedRecording = `synod: 1
+protocol: paxos
+menu: {crashes: any}
+encoding: 9
+---
+you crash A1
+you crash A2
+`
+	blockedIntroduction = "In this recording, the author crashed A1 and A2."
+	blockedClosing      = "With the 2 faults, the cluster is blocked."
+)
+
+func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
+	for _, speed := range []float64{1, 8} {
+		withOwnFile(t, blockedRecording, func(p *program) {
+			p.press("G").expectNot(blockedClosing) // it is no replay
+
+			p = openOwnFile(p.t, Options{Replay: true, Speed: speed}).expect(blockedIntroduction).expectNot("blocked")
+			p.wait(time.Minute).expect(blockedClosing, "the crash of A2")
+			p.press("esc").expect("step 2 of 2").expectNot(blockedClosing)
+			p.press("G").expect(blockedClosing).press("left").expect("step 1 of 2")
+			p.press("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)
+		})
+	}
+}
+
+func TestAnimationsOfARecordingHaveTheStatedLengthsAndMarkers(t *testing.T) {
+	withOwnFile(t, blockedRecording, func(p *program) {
+		measure := func(o Options) (length time.Duration, markers []time.Duration) {
+			o.Open, o.Motion = p.session().Script, true
+			film, err := ui.Film(o, 80, 24, export.Stretch{Last: 2})
+			if err != nil {
+				p.t.Fatal(err)
+			}
+			for frame := range film.Frames {
+				if frame.Chapters != nil {
+					markers = append(markers, length)
+				}
+				length += frame.Hold
+			}
+			return length, markers
+		}
+
+		steps, want := measure(Options{})
+		cast, got := measure(Options{Replay: true})
+		if want == nil || !slices.Equal(got, want) || cast < steps+10*time.Second {
+			p.t.Errorf("the cast lasts %v with markers at %v, want %v and a closing, with markers at %v", cast, got, steps, want)
+		}
+
+		gif, _ := measure(Options{Replay: true, Image: true})
+		stated := p.press("_").shownLength()
+		p.expect(fmt.Sprintf("lasts %.0f s", gif.Seconds()))
+		if got := openOwnFile(p.t, Options{Replay: true}).timePlaying(); (got - stated).Abs() > time.Second/4 {
+			p.t.Errorf("the replay lasts %v, and the editor says %v", got, stated)
+		}
+	})
+}
+
+func TestRandomKeysOnTheClosingOfAReplay(t *testing.T) {
+	t.Setenv("TMUX", "") // or copying would fill its buffer
+	for seed := range uint64(testenv.Pick(3, 40)) {
+		withOwnFile(t, blockedRecording, func(p *program) {
+			m := &monkey{openOwnFile(p.t, Options{Replay: true}), rand.New(rand.NewPCG(seed, 5))}
+			m.press("G").expect(blockedClosing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
+			for range 8 {
+				m.act()
+			}
+		})
+	}
+}
