@@ -88,7 +88,7 @@ func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
 // The windows have each way of sharing the screen: the picture alone, a strip, and boxes above it or beside it.
 func TestLargerWindowCutsNoMore(t *testing.T) {
 	windows := testenv.Pick(
-		[][2]int{{80, 24}, {110, 30}},
+		[][2]int{{80, 24}, {200, 60}},
 		[][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}})
 	vocabularies := testenv.Pick(
 		[]vocabulary{{fig: "watermelon", pear: "strawberries"}},
@@ -98,7 +98,7 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 
 	// A log keeps its side pane, even if that cuts a word.
 	runs := slices.DeleteFunc(append(slices.Clone(wordRuns), ring), func(r wordRun) bool { return r.name == "log" })
-	for _, r := range testenv.Pick(runs[:1], runs) {
+	for _, r := range testenv.Pick([]wordRun{ring}, runs) {
 		lines := r.listSteps(t)
 		for _, v := range vocabularies {
 			v.lunch = defaultWords.lunch
@@ -107,8 +107,8 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 				for _, size := range windows {
 					frames := r.playInWindow(t, v, lines, isTyped, size[0], size[1])
 					for _, smaller := range played {
-						// From 100 columns, a large store would rather cut a word than lose its cards or move a pane.
-						isCrowded := frames.w >= 100 && (r.name == "ring" || r.name == "siblings5")
+						// Beside a ring, whole words would cost these windows the cards or a pane.
+						isCrowded := r.name == "ring" && 100 <= frames.w && frames.w <= 160
 						if smaller.w > frames.w || smaller.h > frames.h || isCrowded {
 							continue
 						}

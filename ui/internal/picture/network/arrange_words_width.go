@@ -15,6 +15,15 @@ func (n *Network) WholeWordsWidth() int {
 	return n.wordRoom.width
 }
 
+// PreferredWidth is WholeWordsWidth for a store whose coordinators have cards, or 0. Those columns are not worth a pane.
+func (n *Network) PreferredWidth() int {
+	if n.roleGroup == nil || n.WholeWordsWidth() == 0 {
+		return 0
+	}
+	least, whole := (&arranger{Network: n, w: minWholeWordsWidth}).leastRoleWidths(), n.wholeRoleWidths()
+	return max(usualRoleWidth, whole.role) + max(usualRoleGap, whole.gap) + max(usualReplicaWidth, whole.replica) + least.ring
+}
+
 func (n *Network) measureWholeWordsWidth() int {
 	a := &arranger{Network: n}
 	switch {
