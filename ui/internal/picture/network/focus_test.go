@@ -34,12 +34,13 @@ func listFilled(pic *network.Picture) (texts []string) {
 }
 
 func TestOnlyTheLastStepIsFilledInALargePicture(t *testing.T) {
+	inFlight := strings.Repeat(" | Prepare 1.P1", 4) // between columns, these are filled too
 	for _, c := range []struct{ header, choices, want string }{
 		{fiveServersHeader, "fire S2 election, deliver S2>S4", "S4 | vote granted"},
 		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2 | S4's vote granted arrived"},
 		{fiveServersHeader, "fire S2 election, crash S3", "S3"},
-		{fiveAcceptorsHeader, "call P1 propose fig, deliver P1>A2", "A2 | Promise 1.P1"},
-		{fiveAcceptorsHeader, "call P1 propose fig, drop P1>A2", "Prepare 1.P1 lost"},
+		{fiveAcceptorsHeader, "call P1 propose fig, deliver P1>A2", "A2 | Promise 1.P1" + inFlight},
+		{fiveAcceptorsHeader, "call P1 propose fig, drop P1>A2", "Prepare 1.P1 lost" + inFlight},
 	} {
 		r := play(t, c.header, strings.Split(c.choices, ", ")...)
 		if got := strings.Join(listFilled(r.net.Layout(r.view(), 80, 17)), " | "); got != c.want {

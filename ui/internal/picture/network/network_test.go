@@ -95,7 +95,7 @@ func TestRaftShowsLeaderTermsAndCrash(t *testing.T) {
 
 func TestQuorumShowsSiblingsAndDivergence(t *testing.T) {
 	r := play(t, quorumHeader, "call c1 put lunch soup via dev1", "deliver c1>dev1", "call c2 put lunch pasta via dev2", "deliver c2>dev2", "deliver dev1>dev2 put")
-	wantText(t, r.screen(r.view()), "2 siblings", "pasta [dev1:0 dev2:1 dev3:0]", "soup  [dev1:1 dev2:0 dev3:0]", "put(lunch, soup)", "●○ 1 of 2")
+	wantText(t, r.screen(r.view()), "2 siblings", "pasta [dev1:0 dev2:1 dev3:0]", "soup  [dev1:1 dev2:0 dev3:0]", "put(lunch, soup)", "acks ●○ dev1")
 	items := r.net.Status(r.view())
 	if got, want := statusText(r.net, r.view()), "N=3 W=2 R=2 · R+W > N | replicas differ on lunch"; got != want || items[1].Property != "CONVERGE" {
 		t.Errorf("status = %q against %q, want %q against CONVERGE", got, items[len(items)-1].Property, want)

@@ -18,14 +18,9 @@ import (
 // listRoles returns the text of each coordinator's card, from the top.
 func listRoles(pic *network.Picture) (texts []string) {
 	for _, card := range pic.Cards {
-		if !card.IsRole {
-			continue
+		if card.IsRole {
+			texts = append(texts, textOf(card))
 		}
-		text := card.Footer.Line.String()
-		for _, t := range card.Texts {
-			text += t.Line.String() + "\n"
-		}
-		texts = append(texts, text)
 	}
 	return texts
 }
@@ -134,11 +129,10 @@ func TestLocalViewHasACoordinatorOnlyWhileItsNodeHasTheRequest(t *testing.T) {
 func TestReadListsItsRepliesAndTheirResult(t *testing.T) {
 	r := playAll(t, replicasHeader(5), putViaB, []string{"deliver dev2>c1", "call c1 get hat via dev3", "deliver c1>dev3",
 		"deliver dev3>dev1", "deliver dev1>dev3", "deliver dev3>dev4", "deliver dev4>dev3"})
-	wantRole(t, r.net.Layout(r.view(), 120, 28), "replies ●●● A C D", "A D: red [0 1 0 0 0]", "C: nothing", "result: red")
-
-	small := r.net.Layout(r.view(), 80, 17)
-	wantRole(t, small, "replies ●●● A C D", "result: red")
-	wantNoText(t, listRoles(small)[0], "A D:", "C:") // a part of the replies would mislead
+	for _, size := range storePictures {
+		wantRole(t, r.net.Layout(r.view(), size[0], size[1]),
+			"replies ●●● A C D", "A: red [0 1 0 0 0]", "C: nothing", "D: red [0 1 0 0 0]", "red wins: C had none")
+	}
 }
 
 func TestBlockingRepairDoesNotCallACurrentReplicaRepaired(t *testing.T) {
@@ -189,7 +183,7 @@ func TestRequestsFlyRightAndRepliesLeft(t *testing.T) {
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "dev1"), "put red [0 1 0 0 0] ▶")
 	wantText(t, linesOf(pic, "dev2"), "same node")
-	wantText(t, linesOf(pic, "dev4"), "◀ ack", "put red arrived")
+	wantText(t, linesOf(pic, "dev4"), "◀ ack", "put red [0 1 0 0 0] ▸")
 }
 
 func TestClickOnACoordinatorMeansItsNode(t *testing.T) {
@@ -290,12 +284,11 @@ func TestEverySplitOfAStoreIsDrawnTruly(t *testing.T) {
 				for _, at := range r.points[1:] {
 					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])
 					problem := cmp.Or(findCrossedWall(pic, at.World), findDefect(pic, at.World))
-					hasOpenCard := slices.ContainsFunc(pic.Cards, func(c network.Card) bool { return c.IsOpen })
 					switch {
 					case pic.Walls == nil && listCutOff(pic) == nil:
 						problem = "the partition has neither a wall nor marks"
 					case !hasReplicaCards(pic):
-					case pic.Walls == nil && (areClientsTogether || isFirstWithTop) && !hasOpenCard:
+					case pic.Walls == nil && (areClientsTogether || isFirstWithTop):
 						problem = "the partition has no wall"
 					default:
 						problem = cmp.Or(problem, findLabelBeyondWall(pic), findBorrowedWire(pic, at.World))
@@ -313,8 +306,8 @@ func TestEverySplitOfAStoreIsDrawnTruly(t *testing.T) {
 func findUnmarkedArrival(pic *network.Picture) string {
 	for _, m := range pic.Marks {
 		text := m.Line.String()
-		if m.Target.Peer != "" && strings.ContainsAny(text, "▸◂↑↓") && !strings.Contains(text, "arrived") {
-			return fmt.Sprintf("%q does not say that it has arrived", text)
+		if m.Target.Peer != "" && strings.ContainsAny(text, "▸◂↑↓") && listFilledSpans(m.Line) != nil {
+			return fmt.Sprintf("%q has arrived, but is filled", text)
 		}
 	}
 	return ""
@@ -358,7 +351,7 @@ func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
 		for _, fault := range testenv.Pick(faults[2*i:2*i+1], faults) {
 			header := "protocol: quorum\nparams: {nodes: 5, " + params + "}\nmenu: {crashes: any, cuts: any, drops: any}"
 			c := startCluster(t, presets.Protocols().Find("quorum"), play(t, header).last.World.System().Config())
-			first := map[[2]int]*network.Picture{}
+			first := map[string]*network.Picture{} // by size and by the rows of the walls
 			for frame := range 80 {
 				if frame%40 == 3+i {
 					c.inject(fault[frame/40])
@@ -374,14 +367,15 @@ func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
 							}
 							continue
 						}
-						first[size] = cmp.Or(first[size], pic)
+						layout := fmt.Sprint(size, countWallRows(pic))
+						first[layout] = cmp.Or(first[layout], pic)
 						if slices.ContainsFunc(pic.Chips, func(c network.Chip) bool { return c.Messages[0].Kind == "handoff" }) {
 							handoffs++
 						}
 
 						w := v.At.World
 						defect := cmp.Or(findDefect(pic, w), findCrossedWall(pic, w), findPassedCut(pic, v), findLabelBeyondWall(pic),
-							findUnmarkedArrival(pic), findBorrowedWire(pic, w), findMovedCard(first[size], pic))
+							findUnmarkedArrival(pic), findBorrowedWire(pic, w), findMovedCard(first[layout], pic))
 						if defect != "" {
 							t.Fatalf("%s, %s, frame %d: %s:\n%s", params, fault[0], frame, defect, paint(pic, false))
 						}

@@ -98,9 +98,9 @@ func TestWallDoesNotRunThroughAnOpenCard(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c2 put x 1 via dev5"),
 		[]string{"partition dev1 dev2 c1", "call c1 put x 2 via dev2", "deliver c1>dev2"})
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "dev2"), "1 [0 0 0 0 1]", "2 [0 1 0 0 0]", "keep both", "✂")
-	if pic.Walls != nil {
-		t.Errorf("got a wall, want marks:\n%s", paint(pic, false))
+	wantText(t, linesOf(pic, "dev2"), "1 [0 0 0 0 1]", "2 [0 1 0 0 0]", "keep both")
+	if pic.Walls == nil || findWallOnVersion(pic) != "" {
+		t.Errorf("want a wall below B's versions, got\n%s", paint(pic, false))
 	}
 }
 

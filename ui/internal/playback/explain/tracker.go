@@ -68,6 +68,11 @@ func (t *Tracker) Step(p *timeline.Point) *engine.Step {
 
 // Quorums returns the named quorums at p, for the key that the last one was about.
 func (t *Tracker) Quorums(p *timeline.Point) Overlap {
+	return t.MatchQuorums(p, func(_, _ *engine.Quorum) bool { return true })
+}
+
+// MatchQuorums is Quorums, but pairs a read only with a write that matches.
+func (t *Tracker) MatchQuorums(p *timeline.Point, matches func(write, read *engine.Quorum) bool) Overlap {
 	recent := t.quorumsAt(p)
 	isShown := func(q datedQuorum) bool { return q.Quorum != nil && p.Step-q.step < QuorumLifetime }
 	latest := recent.latest
@@ -78,7 +83,8 @@ func (t *Tracker) Quorums(p *timeline.Point) Overlap {
 		return Overlap{Write: latest.Quorum}
 	}
 	for _, write := range slices.Backward(recent.writes) {
-		if write.Key == latest.Key && isShown(write) && (latest.Follows == nil || latest.Follows(*write.Quorum)) {
+		isFollowed := write.Key == latest.Key && isShown(write) && (latest.Follows == nil || latest.Follows(*write.Quorum))
+		if isFollowed && matches(write.Quorum, latest.Quorum) {
 			return Overlap{Write: write.Quorum, Read: latest.Quorum}
 		}
 	}

@@ -1,0 +1,77 @@
+package apptest
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"synod/internal/testenv"
+	"synod/ui"
+)
+
+func TestCaptionSaysWhyAReplyWins(t *testing.T) {
+	const (
+		cat    = "call c1 put pet cat via B; " + untilQuiet + "; "
+		missA  = " via B; deliver c1>B; drop B>A; " + untilQuiet + "; "
+		dog    = "call c1 put pet dog" + missA
+		rivals = "call c2 put pet cat via A; deliver c2>A; drop A>B; drop A>C; " + untilQuiet + "; " + dog
+	)
+	for _, test := range []struct{ config, writes, want string }{
+		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
+		{"clients=3", cat + dog, "B:2 > B:1"}, // a table
+		{"repair=before", cat + dog, "B:2 > B:1"},
+		{"", cat + "call c1 delete pet" + missA, "tombstone [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1"},
+		{"", dog, "dog [0 1 0] wins: A replied with no version."},
+		{"versions=lww", cat + dog, "its timestamp is higher."},
+		{"versions=lww repair=before ask=enough digests=on", cat + dog, "its timestamp is higher."},
+		{"", rivals, "dog [0 1 0] are concurrent, so both are kept."},
+		{"versions=vectors", rivals, "dog [0 1 0] are concurrent, so both are kept."},
+	} {
+		withIdleCluster(t, "quorum "+test.config, test.writes+"call c1 get pet via A", func(p *program) {
+			screen := p.pressUntil("right", "The get finds").screenText()
+			if !strings.Contains(strings.Join(strings.Fields(screen), " "), test.want) {
+				t.Errorf("%s: got\n%s\nwant %q", test.config, screen, test.want)
+			}
+		})
+	}
+}
+
+func TestRepeatedPutIsCalledOne(t *testing.T) {
+	const lostAnswer = "call c1 put pet cat via B; deliver c1>B; deliver B>A; deliver A>B; drop B>c1; " + untilQuiet
+	withIdleCluster(t, "quorum", lostAnswer+"; fire c1 timeout; call c1 put pet cat via A; deliver c1>A", func(p *program) {
+		p.expect("repeated put").expectNot("replaces nothing")
+	})
+}
+
+func TestCardsAndHistoryAgreeOnWhoIsInBothQuorums(t *testing.T) {
+	historyRow := regexp.MustCompile(`(?m)^[ │]*([A-E])  .*in both`)
+	compared := 0
+	for _, config := range testenv.Pick([]string{""}, []string{"", "versions=lww", "n=5 r=3 w=3"}) {
+		for _, seed := range testenv.Pick([]uint64{6}, []uint64{1, 2, 3, 4, 5, 6, 7, 8}) {
+			experiment(t, "quorum opening=conflict "+config, ui.Simulation{Seed: seed, Clients: true}, func(p *program) {
+				p.resize(120, 35).wait(time.Second).press("space").repeat(40, "right")
+				for range testenv.Pick(10, 50) {
+					var inHistory []string
+					for _, row := range historyRow.FindAllStringSubmatch(p.press("right").screenText(), -1) {
+						inHistory = append(inHistory, "dev"+string('1'+rune(row[1][0]-'A')))
+					}
+
+					for place, text := range p.readPlaces() {
+						if inHistory == nil || !strings.Contains(text, "in both") {
+							continue
+						}
+						compared++
+						if host, _, _ := strings.Cut(place, ">"); !slices.Contains(inHistory, host) {
+							t.Fatalf("%s, seed %d: only the card says that %s is in both:\n%s", config, seed, host, p.screenText())
+						}
+					}
+				}
+			})
+		}
+	}
+	if compared == 0 {
+		t.Error("got no screen on which the history and a card mark an overlap")
+	}
+}
