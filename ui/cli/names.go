@@ -10,9 +10,9 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/playback/playbook"
-	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/runname"
 )
 
