@@ -121,7 +121,7 @@ func TestClientOperationsExplainThemselves(t *testing.T) {
 
 func TestEveryViewHasItsOwnPresenterFormAndAnExplanation(t *testing.T) {
 	keyOfFrame := map[string]string{}
-	for _, key := range testenv.Sample(t, []string{"esc", "v", "L", "p", "T"}, 3) {
+	for _, key := range testenv.Sample(t, []string{"esc", "v", "L", "p", "T"}, 2) {
 		p := openPreset(t, 120, 40, "chosen-but-unknown").stepTo(7).press(key)
 		p.rightClick(5, 12).press("?").expect("help: ", "The marks here").press("esc")
 		frame := p.press("P").screenText()

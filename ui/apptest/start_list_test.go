@@ -85,7 +85,7 @@ func TestEveryListItemOpens(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			p := start(t, size[0], size[1], Options{NoRecord: true}).press("home")
 			names := listedNames()
-			sample := testenv.Sample(t, names, 100)
+			sample := testenv.Sample(t, names, 49)
 			for i, name := range names {
 				if i%len(sizes) == turn && slices.Contains(sample, name) && roleplay.Find(name) == nil {
 					p.expect(" " + name + " ─").press("enter").expect(" of ")

@@ -277,7 +277,7 @@ func TestVerdictsOfWhatIfsWithSeveralFaults(t *testing.T) {
 	do(t, s, "crash S2; crash S3")
 	wantVerdict(t, s, whatif.Changed, "is blocked")
 
-	// The headline is about the put, and one fault is enough for that, whatever becomes of the violation.
+	// The drop alone also leaves the put without a result, but keeps the stale read.
 	s = openScenario(t, "stale-read", "1")
 	do(t, s, "drop c1>A; crash A")
 	wantVerdict(t, s, whatif.Changed, "Fault 2 is enough", "The request to A was dropped")
