@@ -21,6 +21,7 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 	for _, test := range []struct{ config, writes, want string }{
 		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
 		{"clients=3", cat + dog, "B:2 > B:1"}, // a table
+		{"n=5 r=2 w=2", cat + dog, "no counter is lower. R + W ≤ N, so the result may be stale."},
 		{"repair=before", cat + dog, "B:2 > B:1"},
 		{"", cat + "call c1 delete pet" + missA, "tombstone [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1"},
 		{"", dog, "dog [0 1 0] wins: A replied with no version."},

@@ -207,3 +207,18 @@ func TestCoordinatorInBothQuorumsStillComparesInFreePlay(t *testing.T) {
 	pic := network.New(r.points[0].World).Layout(r.view(), 80, 17)
 	wantText(t, textOf(cardOf(pic, "dev3")), "in both", "read quorum ●● A C", "A: cat", "C: dog", "dog wins: B:1 > B:0")
 }
+
+func TestFinishedTallyHidesNoKey(t *testing.T) {
+	r := playAll(t, triangleHeader(""), complete("c1 put dinner pasta via dev1"), complete("c1 put supper soup via dev1"),
+		missA("c1", "put supper stew"), exchange("c2", "get supper", 1, 3))
+	pic := network.New(r.points[0].World).Layout(r.view(), 80, 17)
+	wantText(t, textOf(cardOf(pic, "dev1")), "pasta [A:1", "soup", "●● A C", "stew wins")
+}
+
+func TestVerdictKeepsTheCornersAndYieldsToANewerLateReply(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put pet cat via dev1"), exchange("c1", "delete pet", 2, 3, 4),
+		[]string{"deliver dev2>c1"}, exchange("c2", "get pet", 1, 3, 4),
+		exchange("c1", "put pet dog", 5), []string{"deliver dev1>dev5 get", "deliver dev5>dev1 getreply"})
+	wantText(t, paint(r.net.Layout(&network.View{At: r.last.Parent}, 80, 17), false).String(), "╰delete wins: B:1>B:0")
+	wantNoText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), " wins")
+}
