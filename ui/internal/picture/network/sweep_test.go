@@ -43,7 +43,7 @@ func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 		r := playScript(t, scenario.Script)
 		isAbandoned := r.newAbandonedFilter()
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
-			first, seen := r.net.Layout(r.view(), size[0], size[1]), newLabelWatch()
+			first, seen := r.net.Layout(&network.View{At: r.points[0]}, size[0], size[1]), newLabelWatch()
 			for _, p := range r.points {
 				v := &network.View{At: p}
 				if next := p.Children(); len(next) > 0 {
