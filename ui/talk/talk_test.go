@@ -1,6 +1,7 @@
 package talk_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -35,7 +36,7 @@ func TestEveryScenarioPlays(t *testing.T) {
 			}
 		}
 		out := transcript(t, p.Name, append(lines, "state", "properties", "where", "help", "quit")...)
-		for _, want := range []string{"Step 1: ", "Left at step"} {
+		for _, want := range []string{fmt.Sprintf("Step %d: ", p.Script.Head.Begin+1), "Left at step"} {
 			if !strings.Contains(out, want) {
 				t.Errorf("%s: no %q in\n%s", p.Name, want, out)
 			}
