@@ -121,3 +121,13 @@ func TestSlideIsCentredAndTheFirstNamesTheKey(t *testing.T) {
 	}
 	p.press("pgdown").expectNot("page down")
 }
+
+func TestClickerGoesOnAfterAStrayKeyOnASlide(t *testing.T) {
+	p := present(t, 80, 24, slideEntry(t, playlist.Slide{Title: "Alpha"}), slideEntry(t, playlist.Slide{Title: "Bravo"}))
+	for _, stray := range []string{`"`, "r", ":"} {
+		p.press(stray, "pgdown").expect("Bravo").expectNot("cancel")
+		p.press(stray, ".", "pgup").expect("Alpha").expectNot("cancel")
+		p.press(stray, "right").expect("Bravo").press(stray, "left").expect("Alpha")
+	}
+	p.press(":").typeText("quorm").press("left", "u").expect(": quorum")
+}
