@@ -47,13 +47,6 @@ func (s server) narrateOpening(before, after *engine.World) progress.Surprise {
 			Reason:   "Prepare carries no value, so it need not wait for the commands.",
 		}
 	}
-	if old.phase == preparing && s.phase == leading && len(s.proposals) == 0 {
-		return progress.Surprise{
-			Mark:     name + " leads",
-			Headline: name + " has promises from a majority, and becomes the leader.",
-			Reason:   "Its heartbeats ♥ restart the others' lead timers. A follower whose timer runs out tries to lead.",
-		}
-	}
 	if proposed, isNew := card.FindNewFact(before, after, factFree); isNew && old.phase == leading {
 		return narrateProposal(name, proposed)
 	}

@@ -16,7 +16,10 @@ func TestSecondValueLeadsThroughTheLogToACrashOfItsLeader(t *testing.T) {
 			o := clusterOptions(t, "paxos", Options{Play: &ui.Simulation{Seed: 1 + 100*seed, Clients: true}})
 			p := startWithHolds(t, 80, 24, o).press("!").click("Choose a second value")
 
-			untold := []string{"Each slot is one Paxos", "every slot at once", "sends no Prepare", "Two slots are filled", "Press x to crash the leader"}
+			untold := []string{
+				"Each slot is one Paxos", "every slot at once", "only Phase 2: one round trip", "sends no Prepare",
+				"Two slots are filled", "Press x to crash the leader",
+			}
 			for start := time.Now(); time.Since(start) < time.Minute && len(untold) > 0; {
 				p.wait(time.Second).expectNot("overdue)", "opening")
 				if strings.Contains(joinWords(p.screenText()), untold[0]) {

@@ -24,7 +24,7 @@ func playCalmly(t *testing.T, config string, seed uint64) cluster {
 
 func (c cluster) wantLogOpening() {
 	c.t.Helper()
-	c.wantCaptions("Each slot is one Paxos", "every slot at once", "lead timers", "usual Phase 2", "no Prepare",
+	c.wantCaptions("Each slot is one Paxos", "every slot at once", "only Phase 2: one round trip", "usual Phase 2", "no Prepare",
 		"Two slots are filled", "two values are chosen", "if you crash")
 }
 
@@ -84,7 +84,7 @@ func TestLogOpeningGoesOnAfterAnUndo(t *testing.T) {
 var logOpeningClaims = map[string]func(*timeline.Point) bool{
 	"starts Phase 1 for a log": func(p *timeline.Point) bool { return hasSent(p, "prepare") },
 	"for every slot at once":   func(p *timeline.Point) bool { return hasSent(p, "promise") && countFacts(p, "chosen") == 0 },
-	"and becomes the leader":   func(p *timeline.Point) bool { return countFacts(p, "leads") > countFacts(p.Parent, "leads") },
+	"becomes the leader":       func(p *timeline.Point) bool { return countFacts(p, "leads") > countFacts(p.Parent, "leads") },
 	"Accept goes out":          func(p *timeline.Point) bool { return hasSent(p, "accept") },
 	"It sends no Prepare":      func(p *timeline.Point) bool { return hasSent(p, "accept") && !hasSent(p, "prepare") },
 	"Two slots are filled":     func(p *timeline.Point) bool { return countFacts(p, "chosen") == 2 },
