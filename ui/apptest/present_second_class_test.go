@@ -42,3 +42,9 @@ func TestFirstClassExplainsTheLostWriteAndTheCoordinatorsCard(t *testing.T) {
 		}
 	}
 }
+
+func TestLostPromiseCastsDoubtOnlyOnTheHigherBallot(t *testing.T) {
+	p := present(t, 80, 24, builtInEntry(t, "promise-lost"))
+	p.pressUntil("pgdown", "free to propose pear").expectNot("may be wrong")
+	p.pressUntil("pgdown", "free to propose apple").expect("That may be wrong here")
+}
