@@ -124,10 +124,10 @@ func (n *notedRun) isWhatIf(r *runview.Run, p *timeline.Point) bool {
 	return r.Inputs.InvolvesUser(p) && (n.isOwnFile || !r.IsScripted(p)) && !r.Moments.IsHidden(p)
 }
 
-// listOffers returns the lines that tell the user how to hand out each lecture that had a what-if.
-func (h *handOuts) listOffers() (lines []string) {
+// closeLectures closes all lectures, and returns the lines that tell the user how to hand out each one that had a what-if.
+func (h *handOuts) closeLectures() (lines []string) {
 	for _, lecture := range h.lectures {
-		switch err := lecture.Flush(); {
+		switch err := lecture.Close(); {
 		case !lecture.HasWhatIf():
 		case err != nil:
 			lines = append(lines, "The list of the scenes that you showed could not be saved: "+err.Error())

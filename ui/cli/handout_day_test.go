@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"synod/internal/testenv"
 )
 
 // classroom is a lecturer's machine, on which several processes follow each other.
@@ -115,6 +117,38 @@ func TestResumedSceneIsHandedOutOnce(t *testing.T) {
 	if text := c.readPage(page); !strings.Contains(text, "Why must nodes agree?") || strings.Count(text, "One round of Paxos</h1>") != 1 {
 		t.Error("the page lacks the first slide, or has not exactly one chapter for the scene")
 	}
+}
+
+func TestTwoLecturesInOneProcessAreBothHandedOut(t *testing.T) {
+	c := newClassroom(t)
+	p := c.start("nodes", "present", "first-class")
+	p.send(")l:crash A1\ri").readThrough("Present")
+	p.send("jjjjj\r3)l:crash A3\rq").readThrough(".html")
+	p.readThrough(".html")
+
+	commands := printedExport.FindAllStringSubmatch(p.allOutput(), -1)
+	for _, command := range commands {
+		c.export(command[1], command[2])
+	}
+	c.expectCrashes(commands[0][2], "A1")
+	c.expectCrashes(commands[1][2], "A3")
+}
+
+func TestLectureWithoutARunLeavesNoFile(t *testing.T) {
+	c := newClassroom(t)
+	c.must(c.start("nodes", "present", "first-class").send("q").cmd.Wait())
+	if left, _ := filepath.Glob(filepath.Join(c.data, "synod", "recordings", "*")); len(left) > 0 {
+		t.Errorf("got %q, want no file", left)
+	}
+}
+
+func TestLongestPlaylistCanBeHandedOut(t *testing.T) {
+	testenv.NeedLong(t, "it loads a playlist of the largest size")
+	c := newClassroom(t)
+	list := filepath.Join(t.TempDir(), "long.txt")
+	slide := "== Title\n== " + strings.Repeat("word ", 200) + "\n\n"
+	c.must(os.WriteFile(list, []byte("one-round\n"+strings.Repeat(slide, maxPlaylistSize/len(slide))), 0o600))
+	c.expectCrashes(c.handOut(c.start("One round", "present", list), "l:crash A1\rq"), "A1")
 }
 
 func TestStepAndBesideApplyToAPlaylistsFirstRun(t *testing.T) {

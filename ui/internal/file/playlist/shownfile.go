@@ -30,7 +30,7 @@ func (s *Shown) PageName() string {
 	return "lecture-" + strings.TrimSuffix(filepath.Base(s.path), shownSuffix) + ".html"
 }
 
-// Save writes the lecture's file if anything has changed. A failure must not disturb the class, so only Flush reports it.
+// Save writes the lecture's file if anything has changed. A failure must not disturb the class, so only Close reports it.
 func (s *Shown) Save() {
 	if s.isChanged {
 		s.isChanged = false
@@ -38,8 +38,14 @@ func (s *Shown) Save() {
 	}
 }
 
-// Flush is like Save, but also repeats a write that has failed.
-func (s *Shown) Flush() error {
+// Close saves the lecture for the last time, and repeats a write that has failed. A lecture without a recording can be
+// neither resumed nor handed out, so its file is deleted instead.
+func (s *Shown) Close() error {
+	if !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.Recordings) > 0 }) {
+		_ = os.Remove(s.path) // or else removeOutdated does
+		return nil
+	}
+
 	s.isChanged = s.isChanged || s.saveErr != nil
 	s.Save()
 	return s.saveErr
@@ -97,6 +103,15 @@ func FindShown(recording string) *Shown {
 		}
 	}
 	return nil
+}
+
+// StripState returns a playlist without the state of its lecture. That line repeats every entry, so it must not count
+// towards a playlist's limits.
+func StripState(text []byte) []byte {
+	if list, state, _ := bytes.Cut(text, []byte(stateMark)); json.Valid(state) {
+		return list
+	}
+	return text
 }
 
 // readShown returns the lecture in a file, or nil if the file has no valid state.
