@@ -67,7 +67,15 @@ func openOwnFile(t *testing.T, o Options) *program {
 // shownLength returns the length in the editor's line.
 func (p *program) shownLength() time.Duration {
 	p.t.Helper()
-	seconds, _ := strconv.ParseFloat(regexp.MustCompile(`Lasts (\S+) s`).FindStringSubmatch(p.waitFor(" s · at ").screenText())[1], 64)
+	length := regexp.MustCompile(` of (\S+) s · `)
+	for n := 0; !length.MatchString(p.screenText()); n++ {
+		if n == 120 {
+			p.t.Fatalf("got the screen\n%s\nwant a length in the editor's line", p.screenText())
+		}
+		p.wait(time.Second / 2)
+	}
+
+	seconds, _ := strconv.ParseFloat(length.FindStringSubmatch(p.screenText())[1], 64)
 	return time.Duration(seconds * float64(time.Second))
 }
 

@@ -31,7 +31,7 @@ func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
 			p.press("G").expectNot(blockedClosing) // it is no replay
 
 			p = openOwnFile(p.t, Options{Replay: true, Speed: speed}).expect(blockedIntroduction).expectNot("blocked")
-			p.wait(time.Minute).expect(blockedClosing, "the crash of A2")
+			p.wait(time.Minute).expect(blockedClosing, "Fault: the crash of A2", "g watch again", "esc the cluster", "_ edit", "? menu")
 			p.press("esc").expect("step 2 of 2").expectNot(blockedClosing)
 			p.press("G").expect(blockedClosing).press("left").expect("step 1 of 2")
 			p.press("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)
@@ -64,7 +64,7 @@ func TestAnimationsOfARecordingHaveTheStatedLengthsAndMarkers(t *testing.T) {
 
 		gif, _ := measure(Options{Replay: true, Image: true})
 		stated := p.press("_").shownLength()
-		p.expect(fmt.Sprintf("lasts %.0f s", gif.Seconds()))
+		p.expect(fmt.Sprintf("GIF %.0f s · not trimmed", gif.Seconds()), " s · t title")
 		if got := openOwnFile(p.t, Options{Replay: true}).timePlaying(); (got - stated).Abs() > time.Second/4 {
 			p.t.Errorf("the replay lasts %v, and the editor says %v", got, stated)
 		}

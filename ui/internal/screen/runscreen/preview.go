@@ -138,9 +138,12 @@ func (e *editor) describeEdit() string {
 	case p.err != nil:
 		return show.Capital(show.Clean(p.err.Error())) + "."
 	case p.player != nil && p.player.FindCursor():
-		length = fmt.Sprintf("Lasts %.1f s · at %.1f", p.length.Seconds(), p.player.Schedule.TimeAt(p.player.Position()).Seconds())
+		length = fmt.Sprintf("%.1f of %.1f s", p.player.Schedule.TimeAt(p.player.Position()).Seconds(), p.length.Seconds())
 	case p.player != nil:
-		length = fmt.Sprintf("Lasts %.1f s · outside", p.length.Seconds())
+		length = fmt.Sprintf("%.1f s · outside", p.length.Seconds())
+	}
+	if p != nil && p.gifLength != p.length {
+		length += fmt.Sprintf(" · GIF %.0f s", p.gifLength.Seconds())
 	}
 
 	pauses := "on"
@@ -152,11 +155,7 @@ func (e *editor) describeEdit() string {
 	}
 
 	const format = "%s · %s · {slower}{faster} %s · {holds} pauses %s · {title} title"
-	line := fmt.Sprintf(format, length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
-	if p != nil && p.gifLength != p.length {
-		line += fmt.Sprintf(" · the GIF lasts %.0f s", p.gifLength.Seconds())
-	}
-	return line
+	return fmt.Sprintf(format, length, e.describeTrim(), formatSpeed(cmp.Or(h.Speed, 1)), pauses)
 }
 
 func (e *editor) describeTrim() string {

@@ -42,10 +42,12 @@ func animate(t *testing.T, s *script.Script) (gif *pace.Schedule, text string) {
 func TestIntroductionSaysWhatTheAuthorDid(t *testing.T) {
 	const call = "call P1 propose pear\n"
 	for body, want := range map[string]string{
-		call + "you drop P1>A3 prepare\n":                   "dropped P1's Prepare to A3.",
-		"you crash A1\nyou crash A2\nyou restart A1\n":      "crashed A1 and A2, and restarted A1.",
-		"you crash A1\nundo 1\nyou crash A2 lose=disk\n":    "author crashed A2 (losing its disk).",
-		strings.Repeat("you crash A1\nyou restart A1\n", 5): "and caused 3 more faults.",
+		call + "you drop P1>A3 prepare\n":                                            "dropped P1's Prepare to A3.",
+		"you crash A1\nyou crash A2\nyou restart A1\n":                               "crashed A1 and A2, and restarted A1.",
+		"you crash A1\nundo 1\nyou crash A2 lose=disk\n":                             "author crashed A2 (losing its disk).",
+		strings.Repeat("you crash A1\nyou restart A1\n", 5):                          "and caused 3 more faults.",
+		"you crash A1\nyou crash A2\nyou crash A3\nyou restart A1\nyou restart A2\n": "and later repaired 1 fault.",
+
 		"you " + call:                 "made 1 request: P1's propose(pear).",
 		"> Watch A1.\nyou crash A1\n": "",
 		"you crash A1\n? Is it down?\n+ yes\n- no\n" + call: "",
@@ -66,8 +68,8 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 		{"quorum", outage, "With the 2 faults, the cluster is blocked. Only A is up", "lunch"},
 		{"quorum", "crash dev2", "No request follows the crash. Reads and writes can reach a quorum", "lunch"},
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
-		{"quorum", outage + "; call c1 get door via dev1", "failed, only after the recording ends", "lunch"},
-		{"quorum", outage + "; call c1 get door via dev1", "If the run goes on: With the 2 faults", "Restart"},
+		{"quorum", outage + "; call c1 get door via dev1", "get(door) still open. Faults: the crash of B; the crash of C.", "fail"},
+		{"quorum", outage + "; call c1 get door via dev1", "At the end: Only A is up", "Restart"},
 		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "With the crash, c1's put(door, red)", "If the run"},
 		{"paxos", "+60s; crash A1", " is chosen. No request follows the crash.", "If the run"},
 		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "The crash of P1 is enough for that.", "If the run"},

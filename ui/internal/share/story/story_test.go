@@ -147,7 +147,7 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
 		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "With the 2 faults", "4 of 4 requests failed"},
-		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "If the run goes on", "c1's put(lunch, tea) still open"},
+		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put(lunch, tea) still open", "if the run goes on"},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
 		last := page.Cards[len(page.Cards)-1]

@@ -1,0 +1,97 @@
+package story
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"synod/engine/script"
+)
+
+const pearIsChosen = `call P1 propose pear
+deliver P1>A1 prepare
+deliver P1>A2 prepare
+deliver A1>P1 promise
+deliver A2>P1 promise
+deliver P1>A1 accept
+deliver P1>A2 accept
+`
+
+// expectText checks that a text has one part and lacks another.
+func expectText(t *testing.T, got, want, unwanted string) {
+	t.Helper()
+	if !strings.Contains(got, want) || strings.Contains(got, unwanted) {
+		t.Errorf("got %q, want %q in it, and no %q", got, want, unwanted)
+	}
+}
+
+func TestNoClosingHidesABetterEnding(t *testing.T) {
+	for name, s := range map[string]*script.Script{
+		"a log":       writtenFor(t, "raft", "", "you crash S1\n"),
+		"a long note": written(t, "", "you crash A1\n> "+strings.Repeat("Look at A1. ", 15)+"\n"),
+		"the script":  written(t, "from: one-round 0123456789abcdef\n", "you crash A1\nback 1\n"+pearIsChosen),
+	} {
+		if _, got := animate(t, s); got != "" {
+			t.Errorf("%s: got the closing %q, want none", name, got)
+		}
+	}
+}
+
+func TestChosenValueIsNoForecast(t *testing.T) {
+	_, got := animate(t, written(t, "", pearIsChosen+"you crash A3\n"))
+	expectText(t, got, "pear is chosen in ballot 1.P1. Fault: the crash of A3.", "goes on")
+}
+
+func TestLedgerMarksALateAnswerButNotTheChoiceBeforeIt(t *testing.T) {
+	const body = pearIsChosen + "call P2 propose fig\nyou crash P2\n"
+	_, got := animate(t, written(t, "", body))
+	expectText(t, got, "returns pear, only after the recording ends, pear is chosen", "chosen, only after")
+}
+
+func TestPastDangerIsNoConclusion(t *testing.T) {
+	const rest = "you crash A1 lose=disk\nyou restart A1\nuntil flight() == 0\ncall P2 propose fig\nuntil flight() == 0\n"
+	s := written(t, "", pearIsChosen+rest)
+	_, got := animate(t, s)
+	expectText(t, got, "‘promises only rise’ violated.", "survives only")
+
+	page, _ := tell(t, s, "0", Options{})
+	expectText(t, fmt.Sprint(page.Cards[0].Outcomes), "a second value. That was at step 8.", "goes on")
+}
+
+func TestClosingDoesNotDenyThatFaultsLetAnotherProposerWin(t *testing.T) {
+	_, got := animate(t, record(t, "paxos", "opening=round", "+1.2s", "drop P1>A1 prepare", "drop P1>A2 prepare", "+40s"))
+	expectText(t, got, "fig is chosen", "did not change")
+}
+
+func TestClosingNamesARuleThatIsOff(t *testing.T) {
+	_, got := animate(t, written(t, "off: [adopt-highest-vote]\nabout: AGREE\n", twoValues))
+	expectText(t, got, "Rule off: adopt-highest-vote.", "did not change")
+}
+
+func TestClosingHasOneCountOfRequests(t *testing.T) {
+	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+25s"))
+	expectText(t, got, "In the whole run, ", "same answer")
+	expectText(t, got, "requests are not listed", "different answer")
+}
+
+func TestOverviewNamesNoFutureLeader(t *testing.T) {
+	for _, node := range []string{"S1", "S2", "S3"} {
+		page, _ := tell(t, record(t, "raft", "", "crash "+node), "0", Options{})
+		expectText(t, page.Cards[0].Text, "Nothing has been decided.", "leader")
+	}
+}
+
+func TestOverviewOfAShortRunShowsTheOverlap(t *testing.T) {
+	const settle = "\nuntil flight() == 0\n"
+	const body = "call c1 put k oak via dev1" + settle + "call c1 get k via dev1" + settle + "you crash dev3\ncall c1 put k elm via dev1" + settle
+	page, _ := tell(t, writtenFor(t, "quorum", "", body), "0", Options{})
+	expectText(t, page.Cards[0].Description, "in both", "stale")
+}
+
+func TestSingleOmittedEventIsListedInItsPlace(t *testing.T) {
+	all := []line{{rank: rankRoutine}, {rank: rankFault}}
+	all[0].Text, all[1].Text = "routine", "fault"
+	if got := selectLines(all, shortList, longList); len(got) != 2 || got[0].Text != "routine" {
+		t.Errorf("got the list %v, want both events in their order", got)
+	}
+}
