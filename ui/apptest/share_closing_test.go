@@ -83,3 +83,22 @@ func TestRandomKeysOnTheClosingOfAReplay(t *testing.T) {
 		})
 	}
 }
+
+func TestClosingOfALargeClusterKeepsEveryNode(t *testing.T) {
+	const recording = `synod: 1
+protocol: paxos
+params: acceptors=7
+menu: {crashes: any}
+encoding: 9
+---
+you crash A1
+call P1 propose pear
+until flight() == 0
+call P2 propose fig
+until flight() == 0
+> This note is long enough to take two of the rows that the picture of the closing needs.
+`
+	withOwnFile(t, recording, func(p *program) {
+		openOwnFile(p.t, Options{Replay: true}).resize(80, 24).press("G").expect("With the crash", "\n A7 ", "Fault: ")
+	})
+}
