@@ -54,9 +54,6 @@ func RunFollowUp(ctx context.Context, query *ask.Case, r *explore.Report, budget
 	c := *query
 	c.Options.Budget = budget
 	c.Report = r
-	if c.Options.MaxStates > 0 { // a budget stops a search within a level, where parallel workers have no fixed order
-		c.Options.Workers = 1
-	}
 	if !r.Exhausted {
 		return FollowUp{Tighter: c.Smaller(ctx)}
 	}
