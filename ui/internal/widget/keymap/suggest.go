@@ -1,6 +1,7 @@
 package keymap
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -10,10 +11,19 @@ import (
 // maxSuggested is how many commands Suggest returns at most.
 const maxSuggested = 2
 
-// Suggest returns the best possible commands for the words of a line. The user has not asked for a search, so it is
-// stricter than Search: it takes only whole words, and ignores the help.
-func Suggest(all []Command, words []string, isPossible func(action string) bool) (commands []Command) {
-	best := slices.DeleteFunc(findSuggestions(all, words), func(s suggestion) bool { return !isPossible(s.Action) })
+// Suggest returns the best possible commands for the most specific of some queries, which is the one with the fewest
+// matches. The user has not asked for a search, so it is stricter than Search: it takes only whole words, and ignores
+// the help.
+func Suggest(all []Command, queries [][]string, isPossible func(action string) bool) (commands []Command) {
+	var best []suggestion
+	for _, words := range queries {
+		found := findSuggestions(all, words)
+		if len(found) > 0 && (best == nil || cmp.Or(len(found)-len(best), found[0].rank-best[0].rank) < 0) {
+			best = found
+		}
+	}
+
+	best = slices.DeleteFunc(best, func(s suggestion) bool { return !isPossible(s.Action) })
 	for _, s := range best[:min(len(best), maxSuggested)] {
 		if s.rank == best[0].rank {
 			commands = append(commands, s.Command)
@@ -49,8 +59,7 @@ func findSuggestions(all []Command, words []string) []suggestion {
 // rankWholeWords returns how well a command has all words, from 0 for the best, or -1. Its name counts more than its
 // synonyms, and a word as it was typed more than its singular or plural: "nodes" are set up, but a "node" crashes.
 func (c *Command) rankWholeWords(words []string) int {
-	texts := []string{c.Name, c.Name + " " + c.Action + " " + c.Synonyms}
-	for i, text := range texts {
+	for i, text := range []string{c.Name, c.Name + " " + c.Action + " " + c.Synonyms} {
 		tokens := textsearch.Tokenize(text)
 		lacksWord := func(word string) bool { return !slices.Contains(tokens, word) }
 		lacksBothForms := func(word string) bool {
@@ -64,11 +73,6 @@ func (c *Command) rankWholeWords(words []string) int {
 		case !slices.ContainsFunc(words, lacksBothForms):
 			return 2*i + 1
 		}
-	}
-
-	// What follows a command's whole name is its operand, as in "save as demo".
-	if slices.Equal(textsearch.Tokenize(c.Name), words[:1]) {
-		return 2 * len(texts)
 	}
 	return -1
 }
