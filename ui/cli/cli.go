@@ -186,7 +186,7 @@ func withUsageHint(rule cobra.PositionalArgs) cobra.PositionalArgs {
 			return nil
 		}
 		if len(args) > 0 && resolveName(args[0]).cluster == cmd.Name() { // as in "synod quorum store"
-			return usageErrorf("%s does not take '%s'; for a running cluster, write synod %[2]s", cmd.Name(), args[0])
+			return usageErrorf("%s does not take '%s'; for a running cluster, write synod play %[2]s", cmd.Name(), args[0])
 		}
 		if advice := adviseOnExtraWords(cmd, args); advice != "" {
 			return usageErrorf("a name is one word, not '%s'; %s", strings.Join(args, " "), advice)

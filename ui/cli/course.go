@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -37,8 +36,7 @@ func (a *app) runCourse(args []string) error {
 	case word == "reset" && len(args) <= 2:
 		return a.resetCourse(args[1:])
 	case len(args) > 1:
-		advice := cmp.Or(suggestLesson(args), suggestEntry(strings.Join(args, " ")), "see synod course --help")
-		return usageErrorf("course takes one argument, or reset and a lesson; %s", advice)
+		return usageErrorf("course takes one argument, or reset and a lesson; %s", cmp.Or(suggestLesson(args), "synod course lists the lessons"))
 	case word == "":
 		return a.printCourse()
 	case word == "review":

@@ -13,9 +13,6 @@ import (
 	"synod/engine"
 	"synod/presets"
 	"synod/ui"
-	"synod/ui/internal/control/terms"
-	"synod/ui/internal/file/shellword"
-	"synod/ui/internal/text/textsearch"
 	"synod/ui/show"
 )
 
@@ -52,23 +49,10 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 	}
 
 	const generalAdvice = "synod play runs a cluster, synod learn opens the course, and synod --help has more"
-	if entry != "" && len(args) == 1 && !isTopic(first) { // an everyday word, such as "start", occurs in some entry by chance
-		entry = generalAdvice + "; synod list " + shellword.Quote(first) + " searches the scenarios"
+	if first == "start" { // it asks how to begin, and names no topic
+		entry = ""
 	}
 	return cmp.Or(named, entry, generalAdvice)
-}
-
-// isTopic reports whether a word is a term of a protocol, or a phrase by which scenarios are found.
-func isTopic(word string) bool {
-	isWord := func(other string) bool { return textsearch.TermKey(other) == textsearch.TermKey(word) }
-	for _, topic := range presets.Sayings() {
-		if slices.ContainsFunc(topic.Phrases, isWord) {
-			return true
-		}
-	}
-
-	isGeneral := slices.ContainsFunc(show.General(), func(m show.Meaning) bool { return isWord(m.Word) }) // as "recording" is
-	return !isGeneral && terms.Define(word, nil) != nil
 }
 
 // adviseOnExtraWords guesses what the user meant by several words where a command takes one name, or returns "".

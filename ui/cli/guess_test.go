@@ -49,20 +49,23 @@ func TestSpokenNamesLeadToWhatTheyName(t *testing.T) {
 	}
 }
 
-func TestEverydayWordsLeadToNoUnrelatedScenario(t *testing.T) {
+func TestEverydayLinesGetFittingAdvice(t *testing.T) {
 	useEmptyHome(t)
 	for line, want := range map[string]string{
-		"start":                 "synod --help has more; synod list start searches the scenarios",
-		"recordings":            "synod list recordings searches the scenarios",
-		"resume":                "synod list resume searches the scenarios",
-		"livelock":              "synod open duelling-proposers",
-		"siblings":              "synod open concurrent-siblings",
-		"quorum store":          "write synod store",
-		"learn last write wins": "synod course L14",
-		"course reset L1 L2":    "see synod course --help",
-		"export last run.gif":   "write --last",
-		"export --last run.gif": "write synod export --last -o run.gif",
-		"paxos --paused":        "with --no-clients it waits for your requests",
+		"start":                    "synod --help has more",
+		"stale":                    "synod open stale-read",
+		"election":                 "synod open raft-basic",
+		"partition":                "synod course L27",
+		"quiz":                     "synod open quiz-late-accept",
+		"livelock":                 "synod open duelling-proposers",
+		"siblings":                 "synod open concurrent-siblings",
+		"quorum store":             "write synod play store",
+		"quorum quorum":            "write synod play quorum",
+		"learn about paxos please": "synod course lists the lessons",
+		"course reset L1 L2":       "synod course lists the lessons",
+		"export last run.gif":      "write --last",
+		"export --last run.gif":    "write synod export --last -o run.gif",
+		"paxos --paused":           "with --no-clients it waits for your requests",
 	} {
 		expectAdvice(t, line, want)
 	}
