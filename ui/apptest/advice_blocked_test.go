@@ -15,9 +15,9 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 		{"paxos", "crash A1; crash A2", "x restart A1 or A2", "x 2"},
 		{"paxos", "partition A1 A2 A3 | P1 P2", "& heal the network", "&"},
 		{"paxos acceptors=4", "crash A1; crash A2; crash A4", "x restart A1 and A2", "x 1 x 2"},
-		{"quorum", "crash A; partition B", "& heal the network  x or restart A", "x 1"},
+		{"quorum", "crash A; partition B", "& heal, or  x restart A", "x 1"},
 		{"quorum", "crash B; crash C", "x restart B or C", "x 3"},
-		{"quorum", "partition A | B | C; crash A; crash B", "& heal the network  x and restart A", "& x 1"},
+		{"quorum", "partition A | B | C; crash A; crash B", "& heal, and  x restart A", "& x 1"},
 		{"multi-paxos", "crash S1; crash S3", "x restart S1 or S3", "x 3"},
 		{"multi-paxos", "partition S1 | S2 | S3", "& heal the network", "&"},
 		{"raft", "crash S1; crash S2; crash S3", "x restart S1, S2 or S3", "x 2"},
@@ -32,7 +32,6 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 			if n := strings.Count(p.screenText(), "& heal"); n > 1 {
 				t.Errorf("%s: got the key to heal %d times, want it once", c.faults, n)
 			}
-			p.press("space").expectOffer(c.cure).press("space")
 
 			p.press(strings.Fields(c.keys)...).expectNot(c.cure, "■ blocked")
 			p.advanceUntil("successful request", func() bool {
@@ -43,6 +42,21 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 				}
 				return false
 			})
+		})
+	}
+}
+
+func TestSteppingABlockedClusterShowsTheNextStep(t *testing.T) {
+	for config, lines := range map[string]string{
+		"paxos":                "call P1 propose tea; crash A2; crash A3",
+		"paxos -check-promise": "call P1 propose tea; crash A2; crash A3",
+		"quorum":               "call c1 put tea puer via A; crash B; crash C",
+	} {
+		experiment(t, config, ui.Simulation{Seed: 1}, func(p *program) {
+			p.playFromStart(lines).expectOffer("x restart")
+			for range 2 {
+				p.press("right").expect("next: ")
+			}
 		})
 	}
 }
