@@ -27,3 +27,16 @@ func TestCheckNamesTheStepOfTheUsersOwnHarm(t *testing.T) {
 		p.press("enter").expectWrapped("The missing rule first shows in step")
 	})
 }
+
+func TestCheckOpensAtNoUnrelatedRequest(t *testing.T) {
+	experiment(t, "quorum -tombstones", ui.Simulation{Seed: 683}, func(p *program) {
+		p.playFromStart("call c1 put hat red via A").advanceUntil("idle cluster", p.session().Idle)
+		for _, line := range []string{
+			"call c1 delete hat via A", "call c1 put cap blue via A", "call c2 get cap via A",
+			"crash C", "call c1 delete cap via A", "restart C", "call c2 get cap via C",
+		} {
+			p.runCommands(line).advanceUntil("idle cluster", p.session().Idle)
+		}
+		p.expectStatus("✗").pressAndWait("w").expectWrapped("A run of").press("enter").expectNot("delete hat")
+	})
+}

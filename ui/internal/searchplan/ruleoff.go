@@ -51,6 +51,10 @@ const (
 // maxSharedSteps is the latest step from which a run is sought. The steps before it have to be replayed.
 const maxSharedSteps = 2000
 
+// maxStepsToHarm is the longest way from a missing rule to its harm that is shown in the user's own run. A longer one
+// tends to start at an unrelated request, and a search finds a clearer run.
+const maxStepsToHarm = 20
+
 // Start is a point from which the model checker can search.
 type Start struct {
 	Head script.Head // for the script of a run that is found
@@ -209,7 +213,7 @@ func (s *selection) findPastHarm(here Start) (*Failure, error) {
 			return nil, err
 		}
 
-		if s.rank(f) == telling {
+		if s.rank(f) == telling && step-f.cause.step <= maxStepsToHarm {
 			f.Shared = f.cause.step - 1 // the run opens just before the rule is first missed
 			f.Steps = steps[f.Shared:]
 			return f, nil
