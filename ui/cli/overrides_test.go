@@ -25,6 +25,7 @@ func TestOtherSizesDropOnlyBuiltInNarration(t *testing.T) {
 		{"one-round", "quorum2=3", false},
 		{"one-round", "acceptors=3", true},
 		{"one-round", "nacks=on -check-promise", true},
+		{"one-round", "learners=2 proposers=3", true},
 		{own, "acceptors=4", true},
 	} {
 		_, output := runMain("run", c.name, "--with", c.with)

@@ -9,7 +9,7 @@ import (
 )
 
 // DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
-// has other nodes or quorums, the result lacks its narration and questions, whose counts would be wrong.
+// has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong.
 func DropOutdatedNarration(original, changed *script.Script, protocols engine.Registry) *script.Script {
 	if !original.BuiltIn || keepsSizes(original, changed.Head.Config.Settings, protocols) {
 		return changed
@@ -23,7 +23,7 @@ func DropOutdatedNarration(original, changed *script.Script, protocols engine.Re
 	return &silent
 }
 
-// keepsSizes reports whether a script's cluster has as many nodes, and the same quorums, with other settings. A protocol
+// keepsSizes reports whether a script's cluster has as many servers, and the same quorums, with other settings. A protocol
 // declares its quorums in the status of the initial state.
 func keepsSizes(s *script.Script, settings []engine.Setting, protocols engine.Registry) bool {
 	p := protocols.Find(s.Head.Protocol)
@@ -32,5 +32,16 @@ func keepsSizes(s *script.Script, settings []engine.Setting, protocols engine.Re
 	if errBefore != nil || errAfter != nil {
 		return false
 	}
-	return slices.Equal(before.System().NodeNames(), after.System().NodeNames()) && reflect.DeepEqual(before.Status(), after.Status())
+	return countServers(before.System()) == countServers(after.System()) && reflect.DeepEqual(before.Status(), after.Status())
+}
+
+// countServers returns the number of nodes that form quorums, such as acceptors. Another proposer, learner or client
+// only looks on while a script plays.
+func countServers(sys *engine.System) (n int) {
+	for _, node := range sys.Nodes() {
+		if role := sys.Role(node.ID); role.Hub || role.Peers {
+			n++
+		}
+	}
+	return n
 }
