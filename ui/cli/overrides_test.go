@@ -32,5 +32,8 @@ func TestOtherSizesDropOnlyBuiltInNarration(t *testing.T) {
 		if got := strings.Contains(output, "Two of three acceptors"); got != c.want {
 			t.Errorf("%s --with %s: got narration %v, want %v", c.name, c.with, got, c.want)
 		}
+		if got := strings.Contains(output, "are left out"); got == c.want {
+			t.Errorf("%s --with %s: got a notice %v, want %v", c.name, c.with, got, !c.want)
+		}
 	}
 }

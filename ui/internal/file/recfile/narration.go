@@ -8,6 +8,9 @@ import (
 	"synod/engine/script"
 )
 
+// NoNarrationNotice replaces the summary of a scenario whose narration is dropped.
+const NoNarrationNotice = "The narration and questions were written for other settings, and are left out."
+
 // DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
 // has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong.
 func DropOutdatedNarration(original, changed *script.Script, protocols engine.Registry) *script.Script {
@@ -16,7 +19,7 @@ func DropOutdatedNarration(original, changed *script.Script, protocols engine.Re
 	}
 
 	silent := *changed
-	silent.Head.Summary = ""
+	silent.Head.Summary = NoNarrationNotice
 	silent.Entries = slices.DeleteFunc(slices.Clone(changed.Entries), func(e script.Entry) bool {
 		return (IsTextOrGloss(e) && e.Kind != script.Chapter) || IsPrivate(e)
 	})
