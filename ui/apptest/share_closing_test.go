@@ -99,6 +99,6 @@ until flight() == 0
 > This note is long enough to take two of the rows that the picture of the closing needs.
 `
 	withOwnFile(t, recording, func(p *program) {
-		openOwnFile(p.t, Options{Replay: true}).resize(80, 24).press("G").expect("With the crash", "\n A7 ", "Fault: ")
+		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).press("G").expect("With the crash", "\n A7 ", "Fault: ")
 	})
 }
