@@ -20,6 +20,8 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 	)
 	for _, test := range []struct{ config, writes, want string }{
 		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
+		{"", cat + dog, "R + W > N, so read and write quorums overlap."},
+		{"", cat + strings.ReplaceAll(dog, "c1", "c2"), "'s dog are concurrent"}, // [0 2* 0] would seem to follow [0 1 0]
 		{"clients=3", cat + dog, "B:2 > B:1"}, // a table
 		{"n=5 r=2 w=2", cat + dog, "no counter is lower. R + W ≤ N, so the result may be stale."},
 		{"repair=before", cat + dog, "B:2 > B:1"},
@@ -27,7 +29,8 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 		{"", dog, "dog [0 1 0] wins: A replied with no version."},
 		{"versions=lww", cat + dog, "its timestamp is higher."},
 		{"versions=lww repair=before ask=enough digests=on", cat + dog, "its timestamp is higher."},
-		{"", rivals, "dog [0 1 0] are concurrent, so both are kept."},
+		{"", rivals, "dog [0 1 0] are concurrent, so both are kept. To resolve these siblings"},
+		{"", cat + "call c2 put pet eel via C; " + untilQuiet + "; call c1 get pet via B; " + untilQuiet + "; " + dog, "B's counter is higher, and none is lower."},
 		{"versions=vectors", rivals, "dog [0 1 0] are concurrent, so both are kept."},
 	} {
 		withIdleCluster(t, "quorum "+test.config, test.writes+"call c1 get pet via A", func(p *program) {
@@ -75,4 +78,14 @@ func TestCardsAndHistoryAgreeOnWhoIsInBothQuorums(t *testing.T) {
 	if compared == 0 {
 		t.Error("got no screen on which the history and a card mark an overlap")
 	}
+}
+
+func TestHistoryKeepsItsWidthWhereWholeWordsCannotFit(t *testing.T) {
+	const steps = "call c1 put lunch omelette; " + untilQuiet + "; call c1 get lunch; " + untilQuiet
+	withIdleCluster(t, "quorum nodes=5", steps, func(p *program) {
+		title := regexp.MustCompile(`╭[^╭]*History of operations[^╮]*╮`).FindString(p.resize(160, 45).screenText())
+		if width := len([]rune(title)); width < 56 {
+			t.Errorf("the history has %d columns, want at least 56:\n%s", width, p.screenText())
+		}
+	})
 }

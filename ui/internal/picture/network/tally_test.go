@@ -119,7 +119,7 @@ func TestTimeoutDoesNotReplaceTheVerdict(t *testing.T) {
 
 func TestTwoRequestsAtOneNodeKeepTheirNames(t *testing.T) {
 	r := playAll(t, triangleHeader(""), exchange("c1", "put pet cat", 1), exchange("c2", "get pet", 1, 3))
-	wantText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "put acks ●○ A", "get replies ●● A C", "cat wins")
+	wantText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "put acks ●○ A", "read quorum ●● A C", "cat wins")
 }
 
 func TestFinishedCoordinatorGivesItsRowsToTheReplies(t *testing.T) {

@@ -68,11 +68,6 @@ func (t *Tracker) Step(p *timeline.Point) *engine.Step {
 
 // Quorums returns the named quorums at p, for the key that the last one was about.
 func (t *Tracker) Quorums(p *timeline.Point) Overlap {
-	return t.MatchQuorums(p, func(_, _ *engine.Quorum) bool { return true })
-}
-
-// MatchQuorums is Quorums, but pairs a read only with a write that matches.
-func (t *Tracker) MatchQuorums(p *timeline.Point, matches func(write, read *engine.Quorum) bool) Overlap {
 	recent := t.quorumsAt(p)
 	isShown := func(q datedQuorum) bool { return q.Quorum != nil && p.Step-q.step < QuorumLifetime }
 	latest := recent.latest
@@ -83,12 +78,26 @@ func (t *Tracker) MatchQuorums(p *timeline.Point, matches func(write, read *engi
 		return Overlap{Write: latest.Quorum}
 	}
 	for _, write := range slices.Backward(recent.writes) {
-		isFollowed := write.Key == latest.Key && isShown(write) && (latest.Follows == nil || latest.Follows(*write.Quorum))
-		if isFollowed && matches(write.Quorum, latest.Quorum) {
+		if write.Key == latest.Key && isShown(write) && (latest.Follows == nil || latest.Follows(*write.Quorum)) {
 			return Overlap{Write: write.Quorum, Read: latest.Quorum}
 		}
 	}
 	return Overlap{Read: latest.Quorum}
+}
+
+// MatchQuorums is Quorums, but replaces a write that does not match the read by the latest one that does.
+func (t *Tracker) MatchQuorums(p *timeline.Point, matches func(write, read *engine.Quorum) bool) Overlap {
+	o := t.Quorums(p)
+	if o.Write == nil || o.Read == nil || matches(o.Write, o.Read) {
+		return o
+	}
+
+	for _, write := range slices.Backward(t.quorumsAt(p).writes) {
+		if write.Key == o.Read.Key && p.Step-write.step < QuorumLifetime && matches(write.Quorum, o.Read) {
+			return Overlap{Write: write.Quorum, Read: o.Read}
+		}
+	}
+	return Overlap{Read: o.Read}
 }
 
 // quorumsAt extends the nearest known summary before p up to p.
