@@ -95,3 +95,37 @@ func TestSingleOmittedEventIsListedInItsPlace(t *testing.T) {
 		t.Errorf("got the list %v, want both events in their order", got)
 	}
 }
+
+func TestCountOfOmittedEventsIsListedAtTheFirstOfThem(t *testing.T) {
+	all := []line{{rank: rankFault}, {rank: rankRoutine}, {rank: rankFault}, {rank: rankRoutine}}
+	for i := range all {
+		all[i].Step = i
+	}
+	if got := selectLines(all, shortList, longList); len(got) != 3 || got[1].Step != 1 {
+		t.Errorf("got the list %v, want the count between the faults", got)
+	}
+}
+
+func TestEndingAdmitsAnOpenRequest(t *testing.T) {
+	const settle = "\nuntil flight() == 0\n"
+	const failure = "you crash dev3\ncall c1 put k oak via dev3\ndrop c1>dev3\nfire c1 timeout\nyou restart dev3\n"
+	s := writtenFor(t, "quorum", "", failure+"call c1 put k elm via dev1"+settle+"call c1 get k via dev1\n")
+	_, got := animate(t, s)
+	expectText(t, got, "The last one that ended succeeded.", "The last one succeeded")
+
+	page, _ := tell(t, s, "0", Options{})
+	expectText(t, page.Cards[0].Text, "get(k) still open.", "goes on")
+}
+
+func TestIntroductionBeginsWithTheAuthorsOwnTitle(t *testing.T) {
+	for header, want := range map[string]string{
+		"title: Two sides\n":                             "Two sides. In this recording",
+		"title: Who wins?\n":                             "Who wins? In this recording",
+		"title: Single-decree Paxos\n":                   "In this recording",
+		"title: Single-decree Paxos, with acceptors=3\n": "In this recording",
+	} {
+		if got := replayOf(t, written(t, header, "you crash A1\n")).Step(0).Announcement.Text; !strings.HasPrefix(got, want) {
+			t.Errorf("%q: got the introduction %q, want it to begin with %q", header, got, want)
+		}
+	}
+}

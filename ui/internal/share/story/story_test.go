@@ -194,8 +194,8 @@ func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
 	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
-		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas.") || strings.Contains(got, "Faults 1") {
-			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate", c.Kind, got)
+		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas. The recording stops with c1's get(lunch) still open.") || strings.Contains(got, "Faults 1") {
+			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate and the open get", c.Kind, got)
 		}
 	}
 }
@@ -267,7 +267,7 @@ func TestClipSaysWhatCameBefore(t *testing.T) {
 func TestListOfALongRunIsShortAndKeepsTheNote(t *testing.T) {
 	page, _ := tell(t, written(t, "", strings.Repeat("you crash A1\nyou restart A1\n", 40)+"> Why?\n"), "0", Options{})
 	got := formatLines(page)
-	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.HasSuffix(got, "69 more events.") {
+	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.Contains(got, "69 more events.") {
 		t.Errorf("got the list\n%s\nwant at most %d lines with the note, and a count of the rest", got, longList)
 	}
 }
