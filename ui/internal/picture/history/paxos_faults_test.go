@@ -42,3 +42,9 @@ func TestNarrowTableKeepsBothChosenValues(t *testing.T) {
 		expect(t, picture, "★ chosen ★ chosen", "!2nd")
 	}
 }
+
+func TestCellKeepsThePromiseOfAnAcceptorThatMissedTheAccept(t *testing.T) {
+	const steps = "call P1 propose fig; deliver P1>A1; deliver P1>A2; deliver A1>P1; deliver A2>P1; crash A1; drop P1>A1"
+	line := playScript(t, "synod: 1\nprotocol: paxos\n---\n"+strings.ReplaceAll(steps, "; ", "\n"))
+	expect(t, drawIn(View{At: last(line)}, 30, 13), "promised, was down")
+}
