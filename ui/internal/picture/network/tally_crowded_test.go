@@ -84,3 +84,22 @@ func TestDeliveredLabelInARowOfItsOwnSaysArrived(t *testing.T) {
 	r := playScenario(t, "quiz-same-number")
 	wantText(t, paint(r.net.Layout(&network.View{At: r.points[10]}, 80, 17), false).String(), "Promise 1.P1 arrived")
 }
+
+func TestReadDuringAPutIsComparedWithThePutThatItReturns(t *testing.T) {
+	r := playAll(t, triangleHeader("r: 1, w: 1"), complete("c1 put pet cat via dev1"), exchange("c1", "put pet dog", 2), exchange("c2", "get pet", 2))
+	screen := paint(r.net.Layout(r.view(), 80, 17), false).String()
+	wantText(t, screen, "in both quorums")
+	wantNoText(t, screen, "do not overlap")
+}
+
+func TestVerdictYieldsToASelectedTimeout(t *testing.T) {
+	r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 3))
+	v := r.view()
+	v.Next, v.IsSelection = parseChoice(t, "fire dev1 timeout"), true
+	wantText(t, textOf(cardOf(r.net.Layout(v, 80, 17), "dev1")), "timeout")
+}
+
+func TestFinishedPutShowsItsSiblings(t *testing.T) {
+	r := playAll(t, triangleHeader(""), complete("c1 put pet cat via dev2"), exchange("c2", "put pet dog", 1, 3))
+	wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1")), "2 siblings", "●● A C")
+}

@@ -205,7 +205,7 @@ func TestSplitOfAFilledStoreKeepsItsWall(t *testing.T) {
 func TestCoordinatorInBothQuorumsStillComparesInFreePlay(t *testing.T) {
 	r := playAll(t, triangleHeader(""), complete("c1 put pet cat via dev1"), missA("c1", "put pet dog"), exchange("c2", "get pet", 3, 1))
 	pic := network.New(r.points[0].World).Layout(r.view(), 80, 17)
-	wantText(t, textOf(cardOf(pic, "dev3")), "in both", "read quorum ●● A C", "A: cat", "C: dog", "dog wins: B:1 > B:0")
+	wantText(t, textOf(cardOf(pic, "dev3")), "in both,", "read quorum ●● A C", "A: cat", "C: dog", "dog wins: B:1 > B:0")
 }
 
 func TestFinishedTallyHidesNoKey(t *testing.T) {
