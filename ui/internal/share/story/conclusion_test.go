@@ -114,7 +114,7 @@ func TestEndingAdmitsAnOpenRequest(t *testing.T) {
 	expectText(t, got, "The last one that ended succeeded.", "The last one succeeded")
 
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, page.Cards[0].Text, "get(k) still open.", "goes on")
+	expectText(t, page.Cards[0].Text, "1 request still open.", "goes on")
 }
 
 func TestIntroductionBeginsWithTheAuthorsOwnTitle(t *testing.T) {

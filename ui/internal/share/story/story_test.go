@@ -194,7 +194,7 @@ func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
 	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
-		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas. The recording stops with c1's get(lunch) still open.") || strings.Contains(got, "Faults 1") {
+		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas. The recording stops with 1 request still open.") || strings.Contains(got, "Faults 1") {
 			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate and the open get", c.Kind, got)
 		}
 	}
