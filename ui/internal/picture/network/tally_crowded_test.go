@@ -103,3 +103,10 @@ func TestFinishedPutShowsItsSiblings(t *testing.T) {
 	r := playAll(t, triangleHeader(""), complete("c1 put pet cat via dev2"), exchange("c2", "put pet dog", 1, 3))
 	wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1")), "2 siblings", "●● A C")
 }
+
+func TestFinishedTallyIsNotAboveTheQuorumOfAnotherPut(t *testing.T) {
+	r := playAll(t, triangleHeader(""), exchange("c2", "put pet dog", 3, 2), []string{"drop dev3>dev1"}, exchange("c1", "put pet cat", 1, 3))
+	text := textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev3"))
+	wantText(t, text, "write quorum: cat")
+	wantNoText(t, text, "●● B C")
+}
