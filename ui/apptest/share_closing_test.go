@@ -31,7 +31,7 @@ func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
 			p.press("G").expectNot(blockedClosing) // it is no replay
 
 			p = openOwnFile(p.t, Options{Replay: true, Speed: speed}).expect(blockedIntroduction).expectNot("blocked")
-			p.wait(time.Minute).expect(blockedClosing, "Fault: the crash of A2", "g watch again", "esc the cluster", "_ edit", "? menu")
+			p.wait(time.Minute).expect(blockedClosing, "Faults: the crash of A1;", "g rewind", "esc the cluster", "_ edit", "? menu")
 			p.press("esc").expect("step 2 of 2").expectNot(blockedClosing)
 			p.press("G").expect(blockedClosing).press("left").expect("step 1 of 2")
 			p.press("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)

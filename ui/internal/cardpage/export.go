@@ -99,7 +99,10 @@ func transcript(d deck) string {
 			addElement("p", outcome.Text)
 		}
 		for _, line := range d.linesOf(at) {
-			addElement("p", fmt.Sprintf("Step %d: %s", line.Step, line.Text))
+			if line.Tone != "aside" { // the count of omitted events has no step
+				line.Text = fmt.Sprintf("Step %d: %s", line.Step, line.Text)
+			}
+			addElement("p", line.Text)
 		}
 		solution := ""
 		for i, a := range c.Answers {

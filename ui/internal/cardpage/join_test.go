@@ -2,6 +2,7 @@ package cardpage
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"synod/presets"
@@ -51,5 +52,15 @@ func TestJoinedRunsKeepTheirPicturesAndGetDistinctAddresses(t *testing.T) {
 	}
 	if at := joined.Cards[second].At; at == joined.Cards[0].At {
 		t.Errorf("both runs start at %s, want different addresses", at)
+	}
+}
+
+func TestTranscriptGivesTheCountOfOmittedEventsNoStep(t *testing.T) {
+	run := &Run{
+		Lesson: &cards.Lesson{Cards: []cards.Card{{Kind: Overview}}},
+		Lines:  []Line{{Remark: cards.Remark{Text: "2 more", Tone: "aside"}, Step: 4}},
+	}
+	if got := transcript(join("one", []*Run{run})); !strings.Contains(got, "<p>2 more</p>") {
+		t.Errorf("got the transcript %q, want the count without a step", got)
 	}
 }

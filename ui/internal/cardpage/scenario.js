@@ -82,11 +82,14 @@
 
 		/** @param {number} at */
 		const runOf = at => runs ? chapters.filter(start => start <= at).length : 0
+		// An aside counts the events that the list omits, so it has no step of its own.
+		/** @param {Line} line */
+		const isMarked = line => !line.before && line.tone !== "aside"
 		// listLines adds the list of what happened in the current run, if it has one. Each line leads to its card.
 		const listLines = () => {
 			const own = lines.filter(line => runOf(line.card) === runOf(index))
 			if (own.length === 0) return
-			const section = addElement("div", "", "lines"), current = own.filter(line => !line.before && line.card <= index).at(-1)
+			const section = addElement("div", "", "lines"), current = own.filter(line => isMarked(line) && line.card <= index).at(-1)
 			const isClip = own[0].before, firstAction = own.find(line => line.tone === "action")
 			for (const before of isClip ? [true, false] : [false]) {
 				const group = own.filter(line => Boolean(line.before) === before)
@@ -95,7 +98,7 @@
 				if (group.length) addElement("h2", heading + legend, "", section)
 				for (const line of group) {
 					const row = addElement(before ? "p" : "a", "", "line " + (line.tone ?? ""), section)
-					addElement("small", `step ${line.step}`, "", row)
+					addElement("small", line.tone === "aside" ? "" : `step ${line.step}`, "", row)
 					addElement("span", line.text, "", row)
 					if (before) continue
 					row.setAttribute("href", addressOf(line.card))
@@ -107,7 +110,7 @@
 				}
 			}
 		}
-		for (const line of lines.filter(line => !line.before && line.tone !== "aside")) {
+		for (const line of lines.filter(isMarked)) {
 			addElement("i", "", line.tone, byId("marks")).style.left = 100 * line.card / last + "%"
 		}
 

@@ -197,6 +197,12 @@ func Describe(w *engine.World, c engine.Choice) string {
 		return phrase + " that cuts off " + prose.List(names)
 	case c.Verb == engine.CrashHost && c.Kind != "": // Kind is the storage that the crash destroys
 		return "the loss of " + nameNode(w, c.From) + "'s " + c.Kind
+	case c.Late():
+		return "a late message from " + nameNode(w, c.From) + " to " + nameNode(w, c.To)
+	case c.Verb == engine.Assume && c.Key == engine.Wiped:
+		return "the loss of " + nameNode(w, c.From) + "'s disk"
+	case c.Verb == engine.Assume:
+		return "the state “" + show.OnScreen(w.System(), string(c.From)+" "+c.Key) + "”"
 	case c.Verb == engine.CutLink && c.N == engine.OneWay:
 		return phrase + " from " + nameNode(w, c.From) + " to " + nameNode(w, c.To)
 	case c.To != "": // "the cut between A and B"

@@ -16,9 +16,9 @@ func isProposal(sys *engine.System, node engine.NodeID) bool {
 	return !role.Client && role.Leads == nil && len(role.Calls) == 1 && len(role.Calls[0].Args) > 0 && role.Calls[0].Args[0].Name == "value"
 }
 
-// isSingleValueConsensus reports whether the cluster agrees on one value, as in basic Paxos, rather than on a log
+// IsSingleValueConsensus reports whether the cluster agrees on one value, as in basic Paxos, rather than on a log
 // or a store. Such a cluster has a node whose only call is a proposal.
-func isSingleValueConsensus(sys *engine.System) bool {
+func IsSingleValueConsensus(sys *engine.System) bool {
 	isProposer := func(n engine.NodeSpec) bool { return isProposal(sys, n.ID) }
 	return slices.ContainsFunc(sys.Nodes(), isProposer)
 }
@@ -27,7 +27,7 @@ func isSingleValueConsensus(sys *engine.System) bool {
 // if agreement is violated.
 func chosenValues(w *engine.World) (values []string) {
 	sys := w.System()
-	if !isSingleValueConsensus(sys) {
+	if !IsSingleValueConsensus(sys) {
 		return nil
 	}
 

@@ -39,7 +39,7 @@ func TestNoClosingHidesABetterEnding(t *testing.T) {
 
 func TestChosenValueIsNoForecast(t *testing.T) {
 	_, got := animate(t, written(t, "", pearIsChosen+"you crash A3\n"))
-	expectText(t, got, "pear is chosen in ballot 1.P1. Fault: the crash of A3.", "goes on")
+	expectText(t, got, "pear is chosen in ballot 1.P1. Fault by the author: the crash of A3.", "goes on")
 }
 
 func TestLedgerMarksALateAnswerButNotTheChoiceBeforeIt(t *testing.T) {
@@ -55,7 +55,7 @@ func TestPastDangerIsNoConclusion(t *testing.T) {
 	expectText(t, got, "‘promises only rise’ violated.", "survives only")
 
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[0].Outcomes), "a second value. That was at step 8.", "goes on")
+	expectText(t, fmt.Sprint(page.Cards[0].Outcomes), "a second value (as of step 8).", "goes on")
 }
 
 func TestClosingDoesNotDenyThatFaultsLetAnotherProposerWin(t *testing.T) {
@@ -77,7 +77,7 @@ func TestClosingHasOneCountOfRequests(t *testing.T) {
 func TestOverviewNamesNoFutureLeader(t *testing.T) {
 	for _, node := range []string{"S1", "S2", "S3"} {
 		page, _ := tell(t, record(t, "raft", "", "crash "+node), "0", Options{})
-		expectText(t, page.Cards[0].Text, "Nothing has been decided.", "leader")
+		expectText(t, page.Cards[0].Text, "Nothing has been decided yet.", "leader")
 	}
 }
 
@@ -96,13 +96,13 @@ func TestSingleOmittedEventIsListedInItsPlace(t *testing.T) {
 	}
 }
 
-func TestCountOfOmittedEventsIsListedAtTheFirstOfThem(t *testing.T) {
+func TestCountOfOmittedEventsComesLast(t *testing.T) {
 	all := []line{{rank: rankFault}, {rank: rankRoutine}, {rank: rankFault}, {rank: rankRoutine}}
 	for i := range all {
 		all[i].Step = i
 	}
-	if got := selectLines(all, shortList, longList); len(got) != 3 || got[1].Step != 1 {
-		t.Errorf("got the list %v, want the count between the faults", got)
+	if got := selectLines(all, shortList, longList); len(got) != 3 || got[2].Text != "2 more events are not listed." {
+		t.Errorf("got the list %v, want the count after the faults", got)
 	}
 }
 

@@ -267,7 +267,7 @@ func TestClipSaysWhatCameBefore(t *testing.T) {
 func TestListOfALongRunIsShortAndKeepsTheNote(t *testing.T) {
 	page, _ := tell(t, written(t, "", strings.Repeat("you crash A1\nyou restart A1\n", 40)+"> Why?\n"), "0", Options{})
 	got := formatLines(page)
-	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.Contains(got, "69 more events.") {
+	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.Contains(got, "69 more events are not listed.") {
 		t.Errorf("got the list\n%s\nwant at most %d lines with the note, and a count of the rest", got, longList)
 	}
 }
