@@ -11,8 +11,9 @@ import (
 	"synod/ui/internal/searchplan"
 )
 
-func TestResultDependsOnlyOnTheBudget(t *testing.T) {
-	testenv.NeedLong(t, "it repeats several searches")
+// searchBasicPaxos returns the scenario's query and its report. A maxStates of 0 sets no limit.
+func searchBasicPaxos(t *testing.T, maxStates int) (*ask.Case, *explore.Report) {
+	t.Helper()
 	preset, _ := presets.Find("basic-paxos")
 	start, err := preset.Script.World(presets.Protocols())
 	if err != nil {
@@ -20,7 +21,7 @@ func TestResultDependsOnlyOnTheBudget(t *testing.T) {
 	}
 	query := &ask.Case{At: timeline.New(start).Start(), Menu: ask.MenuAt(preset.Script.Head, start)}
 	query.About.Property = ask.Property(start.System(), "")
-	query.Options.Reduce = query.About.Reductions()
+	query.Options.Reduce, query.Options.MaxStates = query.About.Reductions(), maxStates
 	if query.World, err = query.About.Begin(start, query.Menu); err != nil {
 		t.Fatal(err)
 	}
@@ -28,6 +29,26 @@ func TestResultDependsOnlyOnTheBudget(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return query, report
+}
+
+func TestSmallerModelsGetAllWorkersUnderMaxStates(t *testing.T) {
+	query, report := searchBasicPaxos(t, 1000)
+	query.Options.Workers = 3
+	decided := searchplan.RunFollowUp(t.Context(), query, report, 5000).Tighter.Decided
+	if len(decided) == 0 {
+		t.Fatal("no smaller model was decided")
+	}
+	for _, smaller := range decided {
+		if smaller.Report.Workers != 3 {
+			t.Errorf("a smaller model had %d workers, want 3", smaller.Report.Workers)
+		}
+	}
+}
+
+func TestResultDependsOnlyOnTheBudget(t *testing.T) {
+	testenv.NeedLong(t, "it repeats several searches")
+	query, report := searchBasicPaxos(t, 0)
 
 	describe := func(budget, workers int) string {
 		query.Options.Workers = workers
