@@ -45,6 +45,6 @@ func TestFirstClassExplainsTheLostWriteAndTheCoordinatorsCard(t *testing.T) {
 
 func TestLostPromiseCastsDoubtOnlyOnTheHigherBallot(t *testing.T) {
 	p := present(t, 80, 24, builtInEntry(t, "promise-lost"))
-	p.pressUntil("pgdown", "free to propose pear").expectNot("may be wrong")
+	p.pressUntil("pgdown", "free to propose pear").expectNot("may be wrong").expectWrapped("A1 and A2 have promised")
 	p.pressUntil("pgdown", "free to propose apple").expect("That may be wrong here")
 }
