@@ -1,6 +1,7 @@
 package outlook
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -69,8 +70,9 @@ func (cs *Coordinators) canAnyArrive(matches func(*engine.Message) bool) bool {
 }
 
 // ListTallies returns the requests for which a node has a tally to show, with a read that compares replies last. Each tally
-// names its request, or else its client. isLocal limits them to those that the node itself remembers.
-func (cs *Coordinators) ListTallies(node engine.NodeID, isLocal bool) (served []subject.Coordinator) {
+// names its request, or else its client; a comparison beside other keys names its key. isLocal limits them to those that
+// the node itself remembers.
+func (cs *Coordinators) ListTallies(node engine.NodeID, isLocal bool, hasOtherKey func(string) bool) (served []subject.Coordinator) {
 	w := cs.world
 	for _, name := range w.System().NodeNames() {
 		id := engine.NodeID(name)
@@ -95,10 +97,14 @@ func (cs *Coordinators) ListTallies(node engine.NodeID, isLocal bool) (served []
 
 	areAlike := len(served) > 1 && served[0].Request == served[1].Request
 	for i, c := range served {
-		if areAlike {
-			c.Request = string(c.Tally.Tint.By) + "'s"
+		label := cmp.Or(c.Closing, c.Request+" "+c.Tally.Label)
+		switch _, counted, _ := strings.Cut(label, " "); {
+		case areAlike:
+			label = string(c.Tally.Tint.By) + "'s " + counted
+		case c.Compares && c.Request != "" && hasOtherKey(c.Key):
+			label = c.Key + "'s " + counted
 		}
-		served[i].Tally.Label = strings.TrimSpace(c.Request + " " + c.Tally.Label)
+		served[i].Tally.Label = strings.TrimSpace(label)
 	}
 	return served
 }

@@ -33,6 +33,7 @@ type linkCell struct {
 	dots   uint8
 	arms   network.Arms
 	weight network.Weight
+	works  bool   // a link of its trunk which is not broken passes through
 	trunk  uint16 // of the link that has drawn the arms; a number keeps the cells small
 }
 
@@ -84,7 +85,7 @@ func (p *linkPainter) claimCell(x, y int) *linkCell {
 		lighter := *cell
 		*cell = linkCell{weight: p.link.Weight}
 		if p.link.Square && lighter.trunk == p.trunk { // a junction keeps its shape
-			cell.arms, cell.trunk = lighter.arms, lighter.trunk
+			cell.arms, cell.works, cell.trunk = lighter.arms, lighter.works, lighter.trunk
 		}
 	}
 	return cell
@@ -146,11 +147,12 @@ func (p *linkPainter) addArms(x, y int, arms network.Arms) {
 	case !isTrunk && arms == vertical && cell.arms&^vertical != 0:
 		return
 	}
+	cell.works = !p.link.Broken || (cell.works && cell.trunk == p.trunk && !isTrunk) // a row's link may be cut one way
 	cell.arms, cell.trunk = arms, p.trunk
 	text := lightLines[arms]
 	switch {
 	case arms&vertical != 0:
-	case p.link.Broken:
+	case !cell.works:
 		text = "╌"
 	case len(p.link.Port) > 1 && y == int(p.link.Port[0].Y)/4:
 		text = heavyLines[arms]

@@ -1,0 +1,41 @@
+package network_test
+
+import (
+	"strings"
+	"testing"
+
+	"synod/ui/internal/picture/network"
+)
+
+func TestTallyThatOmitsALateReplyIsCalledAQuorum(t *testing.T) {
+	r := playAll(t, triangleHeader(""), complete("c1 put pet cat via dev1"), exchange("c2", "get pet", 1, 2, 3))
+	wantText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "read quorum ●● A B")
+}
+
+func TestTallyOfARequestThatTimedOutSaysSo(t *testing.T) {
+	for _, request := range []string{"put pet cat", "get pet"} {
+		r := playAll(t, triangleHeader(""), exchange("c1", request, 1), []string{"fire dev1 timeout"})
+		wantText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), strings.Fields(request)[0]+" timed out ●○ A")
+	}
+}
+
+func TestCoordinatorKeepsItsBadgeWhileItsTimeoutIsNext(t *testing.T) {
+	r := playAll(t, triangleHeader(""), exchange("c1", "get pet", 1, 3), []string{"deliver dev1>c1", "crash dev2"})
+	v := r.view()
+	v.Next = parseChoice(t, "fire dev1 timeout")
+	wantText(t, textOf(cardOf(r.net.Layout(v, 80, 17), "dev1")), "timeout", "coordinator")
+}
+
+func TestTallyBelowAnotherKeyNamesItsOwn(t *testing.T) {
+	r := playAll(t, triangleHeader(""), complete("c1 put car volvo via dev1"), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 3))
+	wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1")), "volvo", "pet's quorum ●● A C", "dog wins")
+}
+
+func TestWireThatAWorkingLinkSharesIsNotDashed(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: {acceptors: 5}\nmenu: {crashes: any}", "call P1 propose fig", "crash A4")
+	v := r.view()
+	v.Next = parseChoice(t, "deliver P1>A4")
+	screen := paint(r.net.Layout(v, 100, 26), false).String()
+	wantText(t, screen, "╌ Prepare 1.P1")
+	wantNoText(t, screen, "│╌┼", "│╌┤")
+}
