@@ -22,7 +22,7 @@ func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
 
 			page, _ := tell(t, s, "0", Options{})
 			expectText(t, formatLines(page), "Assume "+want, "the restart")
-			expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), titleEnding, "verdict")
+			expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), titleEnding, "restart")
 		}
 	}
 }
@@ -41,4 +41,10 @@ func TestClosingTellsTwoCrashesOfANodeApart(t *testing.T) {
 func TestClosingNamesTheBallotThatFirstChoseTheValue(t *testing.T) {
 	_, got := animate(t, written(t, "", "you "+pearIsChosen+"call P2 propose fig\nuntil flight() == 0\n"))
 	expectText(t, got, "★ pear is chosen in ballot 1.P1.", "★ pear is chosen again")
+}
+
+func TestPageKeepsTheVerdictOnFaultsAfterAnAssumption(t *testing.T) {
+	s := written(t, "", "you assume A3 promised 2.P2\nyou call P1 propose pear\nyou crash A1\nyou crash A2\n")
+	page, _ := tell(t, s, "0", Options{})
+	expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), "verdict", "the restart")
 }
