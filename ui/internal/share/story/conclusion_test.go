@@ -129,3 +129,9 @@ func TestIntroductionBeginsWithTheAuthorsOwnTitle(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatIfWithoutAnAnswerHasNoOutcome(t *testing.T) {
+	s := written(t, "", "call P1 propose oak\nwhat-if\n| deliver P1>A1 prepare\nyou crash A3\ndeliver P1>A1 prepare\n")
+	page, _ := tell(t, s, "0", Options{})
+	expectText(t, page.Cards[0].Text, "P1's propose(oak) still open.", "the outcome")
+}
