@@ -29,7 +29,7 @@ func (a *Account) ListFaults(end *timeline.Point) (faults []Fault) {
 	add(DescribeDelay, end, a.PendingAt(end).Delays...)
 
 	distinguishFaults(faults)
-	markRestarts(faults, line)
+	addRemarks(faults, line)
 	return faults
 }
 
@@ -58,14 +58,21 @@ func distinguishFaults(faults []Fault) {
 	}
 }
 
-// markRestarts adds a remark to the name of each crash whose host restarts on a line, or it would seem to stay down.
-func markRestarts(faults []Fault, line []*timeline.Point) {
+// addRemarks marks each assumption, and each outage that ends on a line, or it would seem to last.
+func addRemarks(faults []Fault, line []*timeline.Point) {
+	heals := func(p *timeline.Point) bool { return p.Choice.Verb == engine.HealLink && len(p.State().Cuts()) == 0 }
 	for i, f := range faults {
 		restarts := func(p *timeline.Point) bool {
 			return p.Choice.Verb == engine.RestartHost && p.Choice.From == f.Choice.From
 		}
-		if f.Choice.Verb == engine.CrashHost && !losesData(f.Choice) && slices.ContainsFunc(line[f.Before.Step+1:], restarts) {
+
+		switch verb, later := f.Choice.Verb, line[f.Before.Step+1:]; {
+		case verb == engine.Assume:
+			faults[i].Name += " (assumed)"
+		case verb == engine.CrashHost && !losesData(f.Choice) && slices.ContainsFunc(later, restarts):
 			faults[i].Name += " (restarted)"
+		case (verb == engine.CutLink || verb == engine.PartitionHosts) && slices.ContainsFunc(later, heals):
+			faults[i].Name += " (healed)"
 		}
 	}
 }

@@ -48,3 +48,36 @@ func TestPageKeepsTheVerdictOnFaultsAfterAnAssumption(t *testing.T) {
 	page, _ := tell(t, s, "0", Options{})
 	expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), "verdict", "the restart")
 }
+
+func TestClosingWithoutAVerdictTellsOfTheBlockageAndTheAssumption(t *testing.T) {
+	const faults = "you assume dev1 wiped\nyou restart dev1\nyou crash dev2\nyou crash dev3\n"
+	_, got := animate(t, writtenFor(t, "quorum", "", "call c1 put k oak via dev1\nuntil flight() == 0\n"+faults))
+	expectText(t, got, " is up, and W = 2", "the restart")
+	expectText(t, got, "disk (assumed)", "the restart")
+}
+
+func TestLastCardStatesABlockageOnce(t *testing.T) {
+	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 get door via dev1"), "0", Options{})
+	last := page.Cards[len(page.Cards)-1]
+	if got := fmt.Sprint(last.Text, last.Outcomes); strings.Count(got, "Only A is up") != 1 {
+		t.Errorf("got %q, want the blockage once", got)
+	}
+}
+
+func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
+	s := record(t, "quorum", "", "partition dev1", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
+	page, _ := tell(t, s, "0", Options{})
+	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), " succeeded.", "goes on")
+
+	_, got := animate(t, s)
+	expectText(t, got, "(healed)", "goes on")
+}
+
+func TestSurpriseDisplacesNoRepair(t *testing.T) {
+	all := []line{{rank: rankSurprise}, {rank: rankRoutine}, {rank: rankRoutine}}
+	for range longList / 2 {
+		all = append(all, line{rank: rankFault}, line{rank: rankRepair})
+	}
+	got := selectLines(all, shortList, longList)
+	expectText(t, got[len(got)-1].Text, "2 more events", "3 more")
+}
