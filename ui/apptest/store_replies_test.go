@@ -21,7 +21,7 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 	for _, test := range []struct{ config, writes, want string }{
 		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
 		{"", cat + dog, "R + W > N, so the quorums overlap."},
-		{"", cat + dog, "R = 2, so A does not wait for C."},
+		{"", cat + dog, "R = 2, so A does not wait for B."},
 		{"", cat + strings.ReplaceAll(dog, "c1", "c2"), "'s dog are concurrent"}, // [0 2* 0] would seem to follow [0 1 0]
 		{"clients=3", cat + dog, "B:2 > B:1"},                                    // a table
 		{"n=5 r=2 w=2", cat + dog, "no counter is lower. R + W ≤ N, so the result may be stale."},
@@ -100,6 +100,6 @@ func TestRepairedCoordinatorKeepsItsNote(t *testing.T) {
 
 func TestLateAckIsExplained(t *testing.T) {
 	withIdleCluster(t, "quorum", "call c1 put pet cat via A", func(p *program) {
-		p.pressUntil("right", "late ack").expect("needs only a quorum")
+		p.pressUntil("right", "late ack").expect("A quorum, timeout or crash ends the wait.")
 	})
 }

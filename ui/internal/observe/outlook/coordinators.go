@@ -16,6 +16,8 @@ type Coordinators struct {
 	subject.Coordination
 	world *engine.World
 
+	HidesQuorums bool // a lesson has yet to introduce the term
+
 	// Both may be nil.
 	LastStep  *engine.Step               // a message that it has delivered still counts
 	Abandoned func(*engine.Message) bool // reports whether a script will never deliver a message
@@ -97,8 +99,19 @@ func (cs *Coordinators) ListTallies(node engine.NodeID, isLocal bool, hasOtherKe
 
 	areAlike := len(served) > 1 && served[0].Request == served[1].Request
 	for i, c := range served {
+		count, _ := c.Tally.Value.(engine.Count)
+		hasTimedOut := c.Closing != "" && count.Have < count.Need
+		if cs.HidesQuorums && !hasTimedOut {
+			c.Closing = ""
+		}
+
 		label := cmp.Or(c.Closing, c.Request+" "+c.Tally.Label)
-		switch _, counted, _ := strings.Cut(label, " "); {
+		_, counted, _ := strings.Cut(label, " ")
+		if hasTimedOut { // those words need their subject
+			counted = label
+		}
+
+		switch {
 		case areAlike:
 			label = string(c.Tally.Tint.By) + "'s " + counted
 		case c.Compares && c.Request != "" && hasOtherKey(c.Key):

@@ -39,3 +39,24 @@ func TestWireThatAWorkingLinkSharesIsNotDashed(t *testing.T) {
 	wantText(t, screen, "╌ Prepare 1.P1")
 	wantNoText(t, screen, "│╌┼", "│╌┤")
 }
+
+func TestCutWireStaysDashedUnderAFilledLabel(t *testing.T) {
+	r := play(t, "protocol: paxos\nparams: {acceptors: 5}\nmenu: {cuts: any}", "partition P2 A3", "call P1 propose fig")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "├╌")
+}
+
+func TestTwoTimeoutsAtOneNodeNameTheirRequests(t *testing.T) {
+	r := playAll(t, triangleHeader(""), exchange("c1", "get pet", 1), exchange("c2", "get pet", 1), []string{"fire dev1 timeout"})
+	wantText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "c1's get timed out", "c2's get timed out")
+}
+
+func TestFinishedPutSaysWhichValueItLacks(t *testing.T) {
+	r := playAll(t, triangleHeader(""), missA("c2", "put pet crab"), exchange("c1", "put pet newt", 1), []string{"fire dev1 timeout"})
+	wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1")), "lacks crab")
+}
+
+func TestLateSiblingsShareARow(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put pet newt via dev1"), complete("c2 put pet crab via dev3"),
+		exchange("c1", "get pet", 1, 2, 3, 4))
+	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "late D: crab, newt")
+}

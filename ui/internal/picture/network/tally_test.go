@@ -92,7 +92,7 @@ func TestRepliesNeverReplaceStoredSiblings(t *testing.T) {
 	r := playScenario(t, "concurrent-siblings")
 	for h := 15; h <= 24; h++ {
 		text := textOf(cardOf(r.net.Layout(&network.View{At: r.points[14]}, 80, h), "dev3"))
-		wantText(t, text, "\npasta [A:0 B:1 C:0]", "\nsoup  [A:1 B:0 C:0]", "coordinator", "●● A C", "concurrent: keep both", "in both quorums")
+		wantText(t, text, "\npasta [A:0 B:1 C:0]", "\nsoup  [A:1 B:0 C:0]", "2 siblings", "●● A C", "concurrent: keep both", "in both quorums")
 	}
 }
 
