@@ -60,3 +60,12 @@ func TestLateSiblingsShareARow(t *testing.T) {
 		exchange("c1", "get pet", 1, 2, 3, 4))
 	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "late D: crab, newt")
 }
+
+func TestVerdictYieldsToALaterWriteQuorum(t *testing.T) {
+	for _, key := range []string{"pet", "loaf"} {
+		r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 3), exchange("c1", "put "+key+" rye", 3, 1))
+		text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1"))
+		wantText(t, text, "write quorum: rye")
+		wantNoText(t, text, "dog wins")
+	}
+}
