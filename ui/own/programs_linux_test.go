@@ -236,6 +236,27 @@ func TestTimerFiresWhenClockAdvances(t *testing.T) {
 	}
 }
 
+// A Go program that blocks in a read can look idle before it has replied, which would make every test
+// of these programs depend on the machine's load.
+func TestSampleProgramsDoNotBlockInRead(t *testing.T) {
+	p, w, err := startWorld(t, "echo", "nodes=1 workload=echo")
+	if err != nil {
+		t.Fatal(err)
+	}
+	takeSteps(t, w, "call c1 echo x", "deliver c1>n0", "deliver n0>c1 echo_ok")
+	info, err := os.ReadFile(fmt.Sprintf("/proc/%d/fdinfo/0", p.pool[0].proc.pid))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var position, flags int
+	if _, err := fmt.Sscanf(string(info), "pos: %d\nflags: %o", &position, &flags); err != nil {
+		t.Fatal(err)
+	}
+	if flags&syscall.O_NONBLOCK == 0 {
+		t.Errorf("flags of standard input = %#o, want O_NONBLOCK among them", flags)
+	}
+}
+
 // Close kills all descendants, including those that left the process group.
 func TestCloseKillsDescendants(t *testing.T) {
 	p, w, err := startWorld(t, "leaves", "nodes=2 workload=echo")

@@ -28,10 +28,14 @@ func Main(name string) int {
 		return 2
 	}
 	c := newVirtualClock()
+	stdin := os.Stdin
+	if c.page != nil { // synod runs it, without the overlay
+		stdin = openPolledStdin()
+	}
 	lines := make(chan string)
 	go func() {
 		defer close(lines)
-		for in := bufio.NewScanner(os.Stdin); in.Scan(); {
+		for in := bufio.NewScanner(stdin); in.Scan(); {
 			lines <- in.Text()
 		}
 	}()

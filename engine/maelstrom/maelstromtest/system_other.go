@@ -5,3 +5,5 @@ package maelstromtest
 import "os"
 
 func notifyClockMoves(chan os.Signal) {}
+
+func openPolledStdin() *os.File { return os.Stdin }
