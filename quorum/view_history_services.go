@@ -18,8 +18,12 @@ type service struct {
 	answer engine.Body   // to the client; nil until it is sent
 
 	hasTimedOut bool // a timer has caused the answer
-	isOrphaned  bool // the node crashed before it answered
+	hasCrashed  bool // the node has crashed since it accepted the request
+	isFollowed  bool // a client's write has reached some node since the answer
 }
+
+// isOrphaned reports whether the node crashed before it answered.
+func (s *service) isOrphaned() bool { return s.hasCrashed && s.answer == nil }
 
 // findService returns the service of a request, or nil if it has none or its client has moved on.
 func (h *storeHistory) findService(id string) *service {
@@ -56,8 +60,14 @@ func (h *storeHistory) recordServices(s *engine.Step, next *engine.World) {
 	after := next.Node(node).(replica)
 	h.services = slices.Clone(h.services)
 
+	for i := range h.services {
+		served := &h.services[i]
+		served.hasCrashed = served.hasCrashed || (served.node == node && !next.Up(node))
+		served.isFollowed = served.isFollowed || (served.answer != nil && deliversClientWrite(s))
+	}
 	for i := range after.ops {
-		h.editService(after.ops[i].id, node).op = &after.ops[i]
+		open := h.editService(after.ops[i].id, node)
+		open.op, open.hasCrashed = &after.ops[i], false // a duplicate may reach it after a restart
 	}
 	for _, op := range before.ops {
 		if after.findOp(op.id) >= 0 {
@@ -66,7 +76,6 @@ func (h *storeHistory) recordServices(s *engine.Step, next *engine.World) {
 		closed := h.editService(op.id, node)
 		op.responses = withResponsesOf(s, &op)
 		closed.op = &op
-		closed.isOrphaned = closed.answer == nil && !next.Up(node)
 	}
 
 	for _, q := range s.Quorums {
@@ -81,6 +90,14 @@ func (h *storeHistory) recordServices(s *engine.Step, next *engine.World) {
 			answered.answer, answered.hasTimedOut = m.Body, s.Choice.Verb == engine.FireTimer
 		}
 	}
+}
+
+func deliversClientWrite(s *engine.Step) bool {
+	if s.Choice.Verb != engine.DeliverMsg || s.Taken == nil {
+		return false
+	}
+	_, isWrite := s.Taken.Body.(clientPut)
+	return isWrite
 }
 
 // withResponsesOf returns the responses of an operation, with those of the step that has closed it.

@@ -1,6 +1,7 @@
 package network_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,9 +64,48 @@ func TestLateSiblingsShareARow(t *testing.T) {
 
 func TestVerdictYieldsToALaterWriteQuorum(t *testing.T) {
 	for _, key := range []string{"pet", "loaf"} {
-		r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 3), exchange("c1", "put "+key+" rye", 3, 1))
-		text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1"))
-		wantText(t, text, "write quorum: rye")
-		wantNoText(t, text, "dog wins")
+		get, put := exchange("c2", "get pet", 1, 3), exchange("c1", "put "+key+" rye", 3, 1)
+		for _, steps := range [][]string{slices.Concat(get, put), slices.Concat(get[:3], put[:2], []string{"deliver dev3>dev1 getreply"}, put[2:])} {
+			r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), steps)
+			text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1"))
+			wantText(t, text, "write quorum: rye")
+			wantNoText(t, text, "dog wins")
+		}
 	}
+}
+
+func TestComparisonEndsWhenAWriteOvertakesTheRead(t *testing.T) {
+	get := exchange("c2", "get pet", 1, 3)
+	for name, steps := range map[string][]string{
+		"a later put":              slices.Concat(get, exchange("c1", "put pet lynx", 2)),
+		"a later put of a new key": slices.Concat(get, exchange("c1", "put car volvo", 2)),
+		"a later delete":           slices.Concat(get, exchange("c1", "delete pet", 2)),
+		"an earlier put arrives":   slices.Concat(exchange("c1", "put pet lynx", 2), get, []string{"deliver dev2>dev1 put"}),
+		"a put during the read":    slices.Concat(get[:3], exchange("c1", "put pet lynx", 1), get[3:]),
+	} {
+		for _, params := range []string{"", "nodes: 4, n: 4, r: 2, w: 2", "nodes: 5, n: 5, r: 2, w: 2"} {
+			t.Run(name+" "+params, func(t *testing.T) {
+				draw := func(steps []string) string {
+					r := playAll(t, triangleHeader(params), missA("c1", "put pet dog"), steps)
+					return paint(r.net.Layout(r.view(), 120, 28), false).String()
+				}
+				wantText(t, draw(get), "dog wins")
+				wantNoText(t, draw(steps), "dog wins")
+				wantText(t, draw(steps), "●● A C")
+			})
+		}
+	}
+}
+
+func TestRestartedNodeHasNoTally(t *testing.T) {
+	for _, request := range []string{"get pet", "put pet eel"} {
+		r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", request, 1, 3), []string{"crash dev1", "restart dev1"})
+		wantNoText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "coordinator", "●", "wins")
+	}
+}
+
+func TestEqualRepliesShareARowToMakeRoomForLateOnes(t *testing.T) {
+	r := playAll(t, triangleHeader("nodes: 5, n: 5, r: 3, w: 2"), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 2, 3, 4, 5),
+		[]string{"deliver dev1>c2", "deliver dev1>dev4", "deliver dev1>dev5", "call c1 get pet via dev2"})
+	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "B C: dog", "late ", "dog wins")
 }

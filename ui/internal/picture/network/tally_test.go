@@ -217,8 +217,8 @@ func TestFinishedTallyHidesNoKey(t *testing.T) {
 
 func TestVerdictKeepsTheCornersAndYieldsToANewerLateReply(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put pet cat via dev1"), exchange("c1", "delete pet", 2, 3, 4),
-		[]string{"deliver dev2>c1"}, exchange("c2", "get pet", 1, 3, 4),
-		exchange("c1", "put pet dog", 5), []string{"deliver dev1>dev5 get", "deliver dev5>dev1 getreply"})
+		[]string{"deliver dev2>c1"}, exchange("c1", "put pet dog", 5),
+		exchange("c2", "get pet", 1, 3, 4), []string{"deliver dev1>dev5 get", "deliver dev5>dev1 getreply"})
 	wantText(t, paint(r.net.Layout(&network.View{At: r.last.Parent}, 80, 17), false).String(), "╰delete wins: B:1>B:0")
 	wantNoText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), " wins")
 }
