@@ -110,3 +110,18 @@ func TestFinishedTallyIsNotAboveTheQuorumOfAnotherPut(t *testing.T) {
 	wantText(t, text, "write quorum: cat")
 	wantNoText(t, text, "●● B C")
 }
+
+func TestTallyLeavesAHintItsLabel(t *testing.T) {
+	for _, key := range []string{"tea", "supper"} {
+		r := playAll(t, unnamedHeader+"\nparams: {versions: lww, stand-in: hint}", exchange("c1", "put "+key+" chai", 2), []string{"fire dev2 timeout"})
+		for height := 16; height <= 28; height++ {
+			wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, height), "dev2")), "hint for")
+		}
+	}
+}
+
+func TestRuleAboveRepliesIsOnTheCountOfTheirRead(t *testing.T) {
+	r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c1", "put car volvo", 1), exchange("c2", "get pet", 1, 3))
+	text := textOf(cardOf(r.net.Layout(r.view(), 120, 28), "dev1"))
+	wantText(t, text, "put acks ●○ A\n", "●● A C ─", "dog wins")
+}

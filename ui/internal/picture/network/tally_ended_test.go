@@ -100,6 +100,7 @@ func TestComparisonEndsWhenAWriteOvertakesTheRead(t *testing.T) {
 func TestRestartedNodeHasNoTally(t *testing.T) {
 	for _, request := range []string{"get pet", "put pet eel"} {
 		r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", request, 1, 3), []string{"crash dev1", "restart dev1"})
+		wantText(t, textOf(cardOf(r.net.Layout(&network.View{At: r.last.Parent.Parent}, 80, 17), "dev1")), "●● A C")
 		wantNoText(t, textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1")), "coordinator", "●", "wins")
 	}
 }
