@@ -178,3 +178,16 @@ func TestReleasedHandOutGivesTheSamePageFromAnyFolder(t *testing.T) {
 		}
 	}
 }
+
+func TestReleasedHandOutOfTheSecondClassKeepsItsScenes(t *testing.T) {
+	c := newClassroom(t)
+	released, err := filepath.Abs("../../presets/testdata/recordings/2027-01-01")
+	c.must(err)
+
+	page := c.export(filepath.Join(released, "2027-01-01-155702-shown.txt"), "shown.html")
+	for _, want := range []string{"What must a crash not erase?", "How does a node catch up?", "Are overlapping quorums enough for a lock?"} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+}

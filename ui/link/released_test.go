@@ -28,6 +28,8 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"first-class-what-if-saved")
 	checkReleasedLinks(t, "2026-12-31c", "store-five-partition-note-title-saved", "paxos-lost-disk-note-saved",
 		"20261231-230939.979-one-put-one-get")
+	checkReleasedLinks(t, "2027-01-01", "store-differing-replies-repair-note-saved", "multi-paxos-opening-saved",
+		"20270101-155711.210-lock-in-store")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
