@@ -77,7 +77,7 @@ func TestReductionsRespectBans(t *testing.T) {
 	} {
 		w := worldWithBans(t, setup, "paxos", line)
 		every := explore.Reductions{Advisory: true, Sinks: true, RPC: true, Symmetry: true}
-		for _, reduce := range testenv.Pick([]explore.Reductions{every}, []explore.Reductions{{}, {Symmetry: true}, {RPC: true}, every}) {
+		for _, reduce := range testenv.PickRows(t, []explore.Reductions{every}, []explore.Reductions{{}, {Symmetry: true}, {RPC: true}, every}) {
 			r := exploretest.Search(t, w, explore.Options{Property: "AGREE", Reduce: reduce})
 			if (r.Broken != nil) != breaks {
 				t.Errorf("never %s, %v: broken = %v, want %v", line, r.Reduced, r.Broken != nil, breaks)

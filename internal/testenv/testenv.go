@@ -1,8 +1,9 @@
 // Package testenv decides how much work tests do. By default, a sweep over all scenarios takes a
-// fixed sample; with SYNOD_LONG=1, as in CI, it runs in full.
+// fixed sample; with SYNOD_LONG=1, as in CI, it runs in full. So does a test that -run selects.
 package testenv
 
 import (
+	"flag"
 	"os"
 	"runtime/debug"
 	"testing"
@@ -19,7 +20,7 @@ func NeedLong(t testing.TB, reason string) {
 	}
 }
 
-// Pick returns quick by default and long with SYNOD_LONG.
+// Pick returns quick by default and long with SYNOD_LONG. For the rows of a table, use PickRows.
 func Pick[T any](quick, long T) T {
 	if Long() {
 		return long
@@ -27,11 +28,24 @@ func Pick[T any](quick, long T) T {
 	return quick
 }
 
-// Sample returns one item in every n, or all items with SYNOD_LONG. The offset depends on the
-// test's name, so that different sweeps cover different items. A sample of a non-empty list is
-// never empty.
+// PickRows returns all rows with SYNOD_LONG or -run, so that a new row runs when its author tries
+// the test. Otherwise it returns quick, and logs how many rows that leaves out.
+func PickRows[T any](t testing.TB, quick, all []T) []T {
+	t.Helper()
+	if Long() || flag.Lookup("test.run").Value.String() != "" {
+		return all
+	}
+	if len(quick) < len(all) {
+		t.Logf("this sample leaves out %d of %d rows: name the test with -run to run all", len(all)-len(quick), len(all))
+	}
+	return quick
+}
+
+// Sample is PickRows with one item in every n as the quick rows. The offset depends on the test's
+// name, so that different sweeps cover different items. A sample of a non-empty list is never empty.
 func Sample[T any](t testing.TB, items []T, n int) []T {
-	if Long() || len(items) == 0 {
+	t.Helper()
+	if len(items) == 0 {
 		return items
 	}
 	offset := 0
@@ -42,7 +56,7 @@ func Sample[T any](t testing.TB, items []T, n int) []T {
 	for i := offset % min(n, len(items)); i < len(items); i += n {
 		sample = append(sample, items[i])
 	}
-	return sample
+	return PickRows(t, sample, items)
 }
 
 // Tests allocate much and retain little, so collecting garbage less often saves much of their time.

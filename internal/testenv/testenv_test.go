@@ -1,23 +1,58 @@
 package testenv_test
 
 import (
+	"flag"
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"synod/internal/testenv"
 )
 
-func TestSampleIsCompleteOnlyInALongRun(t *testing.T) {
-	items := []int{0, 1, 2, 3, 4, 5}
-	t.Setenv("SYNOD_LONG", "")
-	if got := testenv.Sample(t, items, 3); len(got) != 2 || got[1] != got[0]+3 {
+var items = []int{0, 1, 2, 3, 4, 5}
+
+// startedWith sets SYNOD_LONG and the pattern of -run until the test ends, and returns a test that keeps its log.
+func startedWith(t *testing.T, long, pattern string) *loggedTest {
+	t.Setenv("SYNOD_LONG", long)
+
+	run := flag.Lookup("test.run").Value
+	before := run.String()
+	t.Cleanup(func() { _ = run.Set(before) })
+	if err := run.Set(pattern); err != nil {
+		t.Fatal(err)
+	}
+	return &loggedTest{TB: t}
+}
+
+type loggedTest struct {
+	testing.TB
+	log string
+}
+
+func (t *loggedTest) Logf(format string, args ...any) { t.log += fmt.Sprintf(format, args...) }
+
+func TestQuickSampleLogsWhatItLeavesOut(t *testing.T) {
+	quick := startedWith(t, "", "")
+	if got := testenv.Sample(quick, items, 3); len(got) != 2 || got[1] != got[0]+3 {
 		t.Errorf("Sample(3) = %v, want every third item", got)
 	}
-	if got := testenv.Sample(t, items, 1000); len(got) != 1 {
+	if want := "leaves out 4 of 6 rows"; !strings.Contains(quick.log, want) {
+		t.Errorf("got the log %q, want %q in it", quick.log, want)
+	}
+	if got := testenv.Sample(quick, items, 1000); len(got) != 1 {
 		t.Errorf("Sample(1000) = %v, want one item", got)
 	}
-	t.Setenv("SYNOD_LONG", "1")
-	if got := testenv.Sample(t, items, 3); !slices.Equal(got, items) {
-		t.Errorf("long Sample(3) = %v, want %v", got, items)
+}
+
+func TestLongOrNamedTestRunsAllRows(t *testing.T) {
+	for _, c := range []struct{ long, pattern string }{{"1", ""}, {"", "Captions"}, {"1", "^(TestA|TestB)$"}} {
+		test := startedWith(t, c.long, c.pattern)
+		if got := testenv.Sample(test, items, 3); !slices.Equal(got, items) || test.log != "" {
+			t.Errorf("%+v: got the sample %v and the log %q, want %v and no log", c, got, test.log, items)
+		}
+		if got := testenv.PickRows(test, items[:1], items); !slices.Equal(got, items) {
+			t.Errorf("%+v: got the rows %v, want %v", c, got, items)
+		}
 	}
 }

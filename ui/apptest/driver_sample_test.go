@@ -12,6 +12,7 @@ import (
 
 // samplePresets is testenv.Sample of all scenarios, but parses only those in the sample.
 func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
+	t.Helper()
 	for _, name := range testenv.Sample(t, presetNames(), n) {
 		p, _ := presets.Find(name)
 		sample = append(sample, p)
@@ -23,6 +24,7 @@ var presetNames = sync.OnceValue(presets.Names)
 
 // sampleCases is testenv.Sample for a table of named cases.
 func sampleCases[V any](t testing.TB, cases map[string]V, n int) map[string]V {
+	t.Helper()
 	sample := map[string]V{}
 	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(cases)), n) {
 		sample[name] = cases[name]

@@ -25,7 +25,7 @@ import (
 // Enter never skips something that the user has to do, and no card is truncated.
 func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
 	for i, l := range testenv.Sample(t, presets.Course(), 30) {
-		size := [][2]int{{80, 24}, {100, 30}, {120, 40}, {48, 40}}[testenv.Pick(3-i, i/4)%4]
+		size := [][2]int{{80, 24}, {100, 30}, {120, 40}, {48, 40}}[testenv.Pick(3-i%4, i/4%4)]
 		t.Run(l.ID, func(t *testing.T) {
 			p := openLesson(t, size[0], size[1], l.ID, Options{NoRecord: true})
 			for range 400 {

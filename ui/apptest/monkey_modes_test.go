@@ -106,7 +106,7 @@ func (m *monkey) actKeepingEditedRun() {
 func TestRandomKeysInALectureInPairOfModes(t *testing.T) {
 	t.Chdir(t.TempDir()) // some keys write files
 	for i, mode := range testenv.Sample(t, screenModes, 5) {
-		for _, presses := range testenv.Pick([]int{4 + i%4}, []int{1, 4, 5, 6, 7, 14, 15}) {
+		for _, presses := range testenv.PickRows(t, []int{4 + i%4}, []int{1, 4, 5, 6, 7, 14, 15}) {
 			t.Run(fmt.Sprint(mode.name, ", ", presses), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					m := newMonkey(t, "paxos", uint64(20*i+presses))

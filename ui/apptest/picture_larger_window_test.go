@@ -98,11 +98,11 @@ func TestLargerWindowCutsNoMore(t *testing.T) {
 
 	// A log keeps its side pane, even if that cuts a word.
 	runs := slices.DeleteFunc(append(slices.Clone(wordRuns), ring), func(r wordRun) bool { return r.name == "log" })
-	for _, r := range testenv.Pick([]wordRun{ring}, runs) {
+	for _, r := range testenv.PickRows(t, []wordRun{ring}, runs) {
 		lines := r.listSteps(t)
 		for _, v := range vocabularies {
 			v.lunch = defaultWords.lunch
-			for _, isTyped := range testenv.Pick([]bool{true}, []bool{false, true}) {
+			for _, isTyped := range testenv.PickRows(t, []bool{true}, []bool{false, true}) {
 				var played []windowFrames
 				for _, size := range windows {
 					frames := r.playInWindow(t, v, lines, isTyped, size[0], size[1])

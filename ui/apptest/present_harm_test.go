@@ -27,7 +27,7 @@ func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T,
 		}
 	}
 
-	for _, name := range testenv.Pick(names[:1], names) {
+	for _, name := range testenv.PickRows(t, names[:1], names) {
 		t.Run(name, func(t *testing.T) {
 			p := openPresetWith(t, 80, 24, name, Options{Layout: "presenter"})
 			run := p.m.app.RunScreen.Run()

@@ -70,7 +70,7 @@ func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 
 func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
 	keys := strings.Fields("pgdown pgdown pgdown pgdown x 2 pgdown pgdown pgup pgdown home pgdown pgdown pgdown pgdown pgdown pgdown pgdown pgdown")
-	for _, pause := range testenv.Pick([]time.Duration{300 * time.Millisecond}, []time.Duration{0, 300 * time.Millisecond, 3 * time.Second}) {
+	for _, pause := range testenv.PickRows(t, []time.Duration{300 * time.Millisecond}, []time.Duration{0, 300 * time.Millisecond, 3 * time.Second}) {
 		synctest.Test(t, func(t *testing.T) {
 			moving, cutting := startBuiltInLecture(t, true), startBuiltInLecture(t, false)
 			for _, key := range keys {

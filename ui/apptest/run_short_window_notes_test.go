@@ -9,15 +9,17 @@ import (
 	"synod/internal/testenv"
 )
 
-// smallWindows are too small for the frame.
-var smallWindows = testenv.Pick([][2]int{{100, 18}, {60, 16}}, [][2]int{{100, 18}, {60, 16}, {72, 40}, {75, 24}, {80, 19}, {132, 16}})
+// listSmallWindows returns windows that are too small for the frame.
+func listSmallWindows(t *testing.T) [][2]int {
+	return testenv.PickRows(t, [][2]int{{100, 18}, {60, 16}}, [][2]int{{100, 18}, {60, 16}, {72, 40}, {75, 24}, {80, 19}, {132, 16}})
+}
 
 // unwrapNotes returns a text on one line, without the bars that mark a note.
 func unwrapNotes(text string) string { return joinWords(strings.ReplaceAll(text, "┃", "")) }
 
 func TestSmallWindowShowsEveryNote(t *testing.T) {
-	for _, name := range testenv.Pick([]string{"first-steps"}, []string{"first-steps", "stale-read", "chosen-but-unknown", "sloppy-quorum", "log-basic"}) {
-		for _, size := range smallWindows {
+	for _, name := range testenv.PickRows(t, []string{"first-steps"}, []string{"first-steps", "stale-read", "chosen-but-unknown", "sloppy-quorum", "log-basic"}) {
+		for _, size := range listSmallWindows(t) {
 			p := openPreset(t, size[0], size[1], name)
 			entries := p.session().Script.Entries
 
@@ -41,7 +43,7 @@ func TestSmallWindowShowsEveryNote(t *testing.T) {
 
 func TestSmallWindowShowsQuorumSizesAndViolation(t *testing.T) {
 	violation := regexp.MustCompile(`━ +✗ (a stale read|violation)`)
-	for _, size := range smallWindows {
+	for _, size := range listSmallWindows(t) {
 		p := openPreset(t, size[0], size[1], "stale-read")
 		for range 30 {
 			p.expect("N=3 W=1 R=1")

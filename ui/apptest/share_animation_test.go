@@ -96,7 +96,7 @@ func TestFilmHasFrameForEachAnswer(t *testing.T) {
 
 func TestCastIdleLimitAllowsLongestPause(t *testing.T) {
 	for _, version := range testenv.Sample(t, []int{2, 3}, 2) {
-		for _, speed := range testenv.Pick([]float64{0.5}, []float64{0.5, 1, 4}) {
+		for _, speed := range testenv.PickRows(t, []float64{0.5}, []float64{0.5, 1, 4}) {
 			film := filmPreset(t, "chosen-but-unknown", Options{Speed: speed}, 80, 24)
 			var out strings.Builder
 			if err := film.Cast(&out, version); err != nil {

@@ -43,7 +43,7 @@ func TestStoreFromTheStartScreenExplainsVersionVectors(t *testing.T) {
 }
 
 func TestSearchAnswersAlikeWithAndWithoutTheOpening(t *testing.T) {
-	for _, rule := range testenv.Pick([]string{"r=1 w=1"}, []string{"-count-replicas", "-persist-before-ack", "-transfer-first", "r=1 w=1"}) {
+	for _, rule := range testenv.PickRows(t, []string{"r=1 w=1"}, []string{"-count-replicas", "-persist-before-ack", "-transfer-first", "r=1 w=1"}) {
 		var frames [2][]string
 		for i, config := range []string{"quorum", openingStore} {
 			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).press("space").pressAndWait("w")

@@ -53,8 +53,8 @@ func TestRepeatedPutIsCalledOne(t *testing.T) {
 func TestCardsAndHistoryAgreeOnWhoIsInBothQuorums(t *testing.T) {
 	historyRow := regexp.MustCompile(`(?m)^[ │]*([A-E])  .*in both`)
 	compared := 0
-	for _, config := range testenv.Pick([]string{""}, []string{"", "versions=lww", "n=5 r=3 w=3"}) {
-		for _, seed := range testenv.Pick([]uint64{6}, []uint64{1, 2, 3, 4, 5, 6, 7, 8}) {
+	for _, config := range testenv.PickRows(t, []string{""}, []string{"", "versions=lww", "n=5 r=3 w=3"}) {
+		for _, seed := range testenv.PickRows(t, []uint64{6}, []uint64{1, 2, 3, 4, 5, 6, 7, 8}) {
 			experiment(t, "quorum opening=conflict "+config, ui.Simulation{Seed: seed, Clients: true}, func(p *program) {
 				p.resize(120, 35).wait(time.Second).press("space").repeat(40, "right")
 				for range testenv.Pick(10, 50) {

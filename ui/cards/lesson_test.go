@@ -18,7 +18,7 @@ func TestCounterexampleEndsWithVerdict(t *testing.T) {
 		"L21": {"the clock condition"}, "L22": {"linearizable", "causally consistent"}, "L23": {"election safety"},
 		"L24": {"state machine safety"}, "L25": {"leader completeness"}, "L26": {"linearizable"},
 	}
-	for _, id := range testenv.Pick([]string{"L23"}, strings.Fields("L4 L5 L6 L7 L14 L18 L19 L21 L22 L23 L24 L25 L26")) {
+	for _, id := range testenv.PickRows(t, []string{"L23"}, strings.Fields("L4 L5 L6 L7 L14 L18 L19 L21 L22 L23 L24 L25 L26")) {
 		l, _ := presets.FindLesson(id)
 		told, err := Tell(l)
 		if err != nil {

@@ -13,7 +13,7 @@ import (
 func TestCardPrintsNoSentenceTwice(t *testing.T) {
 	const folder = "../../presets/testdata/recordings/2026-12-29/"
 	files, _ := filepath.Glob(folder + "*.synod")
-	for _, file := range testenv.Pick([]string{folder + "paxos-crash-restart.synod", folder + "store-loss-isolate.synod"}, files) {
+	for _, file := range testenv.PickRows(t, []string{folder + "paxos-crash-restart.synod", folder + "store-loss-isolate.synod"}, files) {
 		source, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -38,7 +38,7 @@ func listSwitchQuestions() (questions []string) {
 
 //synod:release
 func TestLargerSearchKeepsEveryCounterexample(t *testing.T) {
-	for _, question := range testenv.Pick([]string{"quorum --off count-replicas"}, listSwitchQuestions()) {
+	for _, question := range testenv.PickRows(t, []string{"quorum --off count-replicas"}, listSwitchQuestions()) {
 		if doc, _ := checkFirst(t, question); doc.Answer != "yes" {
 			continue
 		}
@@ -60,7 +60,7 @@ func TestLargerSearchKeepsEveryCounterexample(t *testing.T) {
 
 //synod:release
 func TestCounterexamplesRespectTheBounds(t *testing.T) {
-	for _, question := range testenv.Pick([]string{"paxos --off persist-tried"}, listSwitchQuestions()) {
+	for _, question := range testenv.PickRows(t, []string{"paxos --off persist-tried"}, listSwitchQuestions()) {
 		forbidden := map[string]string{ // by flags, a pattern for the steps
 			"--crashes 0":         `crash `,
 			"--with crashes=1":    `(?s)crash .*crash `,
@@ -101,7 +101,7 @@ func TestBoundsAndCallsRestrictTheTestCases(t *testing.T) {
 		// The put and the get are decided within these limits, but the case that deletes is not.
 		{"store --off tombstones --in-order --crashes 0 --with fire=false --depth 14", exitUnfinished},
 	}
-	for _, row := range testenv.Pick(rows[:3], rows) {
+	for _, row := range testenv.PickRows(t, rows[:3], rows) {
 		if doc, status := checkFirst(t, row.arguments); status != row.status {
 			t.Errorf("%s: got %q and status %d, want status %d", row.arguments, doc.Text, status, row.status)
 		}

@@ -61,18 +61,15 @@ func childEnv() []string {
 }
 
 // TestScripts runs the command-line sessions in testdata/script. Starting hundreds of processes is
-// slow. So without SYNOD_LONG it runs a sample of the scripts, unless -run selects some by name, and
+// slow. So without SYNOD_LONG it runs a sample of the scripts, unless -run selects the test, and
 // skips what they mark as [long].
 func TestScripts(t *testing.T) {
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(flag.Lookup("test.run").Value.String(), "/") {
-		files = testenv.Sample(t, files, 5)
-	}
 	testscript.Run(t, testscript.Params{
-		Files:               files,
+		Files:               testenv.Sample(t, files, 5),
 		RequireExplicitExec: true,
 		UpdateScripts:       *update,
 		Condition: func(cond string) (bool, error) {

@@ -10,6 +10,7 @@ import (
 
 // samplePresets is testenv.Sample of all scenarios, but parses only those in the sample.
 func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
+	t.Helper()
 	for _, name := range testenv.Sample(t, presetNames(), n) {
 		p, _ := presets.Find(name)
 		sample = append(sample, p)

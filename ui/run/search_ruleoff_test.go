@@ -156,7 +156,7 @@ func TestStoreWithTheSettingThatARuleNeedsGetsItsOwnRun(t *testing.T) {
 }
 
 func TestRunWithoutTombstonesEndsWithTheDelete(t *testing.T) {
-	for _, step := range testenv.Pick([]int{41}, []int{20, 35, 40, 41}) {
+	for _, step := range testenv.PickRows(t, []int{41}, []int{20, 35, 40, 41}) {
 		c := play(t, "quorum -tombstones", 1)
 		c.runToStep(step)
 		answer, _ := c.answerSafetyCheck()

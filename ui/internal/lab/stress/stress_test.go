@@ -81,7 +81,7 @@ func TestSearchFindsConsensusBugs(t *testing.T) {
 func TestSearchPassesCorrectConsensus(t *testing.T) {
 	runs := testenv.Pick(1, 8)
 	for _, program := range []string{"raft", "paxos"} {
-		for _, nodes := range testenv.Pick([]int{3}, []int{1, 3, 5}) {
+		for _, nodes := range testenv.PickRows(t, []int{3}, []int{1, 3, 5}) {
 			r, err := Search(t.Context(), inProcess(program), Options{Config: linKV(nodes), Runs: runs, Steps: 400, Seed: 2})
 			if err != nil || r.Finding != nil || r.Undecided("") != "" {
 				t.Errorf("%s on %d nodes: got %+v, %v; want a pass", program, nodes, r, err)
