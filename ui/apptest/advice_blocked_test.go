@@ -15,7 +15,7 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 		{"paxos", "crash A1; crash A2", "x restart A1 or A2", "x 2"},
 		{"paxos", "partition A1 A2 A3 | P1 P2", "& heal the network", "&"},
 		{"paxos acceptors=4", "crash A1; crash A2; crash A4", "x restart A1 and A2", "x 1 x 2"},
-		{"quorum", "crash A; partition B", "& heal, or  x restart A", "x 1"},
+		{"quorum", "crash A; partition B", "& heal the network", "&"},
 		{"quorum", "crash B; crash C", "x restart B or C", "x 3"},
 		{"quorum", "partition A | B | C; crash A; crash B", "& heal, and  x restart A", "& x 1"},
 		{"multi-paxos", "crash S1; crash S3", "x restart S1 or S3", "x 3"},
@@ -34,16 +34,53 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 			}
 
 			p.press(strings.Fields(c.keys)...).expectNot(c.cure, "■ blocked")
-			p.advanceUntil("successful request", func() bool {
-				for _, op := range p.world().History().Ops() {
-					if op.Outcome == engine.OK {
-						return true
-					}
-				}
-				return false
-			})
+			p.advanceUntil("successful request", p.hasSuccessfulRequest)
 		})
 	}
+}
+
+func TestHintedKeyAndEnterEndABlockage(t *testing.T) {
+	for _, c := range testenv.Sample(t, []struct{ config, faults string }{
+		{"paxos", "call P1 propose tea; crash A2; crash A3"},
+		{"paxos", "crash A3; partition A1 P1; call P1 propose tea"},
+		{"paxos acceptors=5", "call P1 propose tea; crash A2; crash A3; crash A4; crash A5"},
+		{"quorum", "crash B; crash C"},
+		{"quorum", "partition A | B | C; crash B; crash C"},
+		{"quorum", "crash A; crash B; crash C"},
+		{"quorum", "crash c1; partition c2; crash B; crash C"},
+		{"multi-paxos", "crash S2; crash S3"},
+		{"multi-paxos", "crash S3; partition S1"},
+	}, 3) {
+		experiment(t, c.config, ui.Simulation{Seed: 1, Clients: !strings.Contains(c.faults, "call")}, func(p *program) {
+			p.playFromStart(c.faults).press("space").wait(5 * time.Second)
+			for range 3 {
+				switch text := p.screenText(); {
+				case strings.Contains(text, "& heal the network"), strings.Contains(text, "& heal, and"):
+					p.press("&")
+				case strings.Contains(text, "x restart"):
+					p.press("x").expect("enter restart").press("enter")
+				}
+				p.wait(time.Second)
+			}
+
+			p.expectNot("x restart", "■ blocked").advanceUntil("successful request", p.hasSuccessfulRequest)
+		})
+	}
+}
+
+func (p *program) hasSuccessfulRequest() bool {
+	for _, op := range p.world().History().Ops() {
+		if op.Outcome == engine.OK {
+			return true
+		}
+	}
+	return false
+}
+
+func TestRestartThatLeavesARequestStuckIsNotOffered(t *testing.T) {
+	withIdleCluster(t, "paxos", "crash A3; call P1 propose tea; partition A1 P1", func(p *program) {
+		p.resize(160, 45).expectWrapped("Heal the network.").expectOffer("& heal the network").expectNot("restart A3")
+	})
 }
 
 func TestSteppingABlockedClusterShowsTheNextStep(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 type Cure struct {
 	Heals    bool // healing all links is one of them
 	Restarts []engine.HostID
-	NeedsAll bool // otherwise, any one of them is enough
+	NeedsAll bool // otherwise, any one of Restarts is enough
 }
 
 // Exists reports whether the cure has any repair.
@@ -26,6 +26,9 @@ func FindCure(w *engine.World) Cure {
 	repairs := listRepairs(w)
 	failsAlone := func(repair engine.Choice) bool { return !isCuredBy(w, repair) }
 	if sufficient := slices.DeleteFunc(slices.Clone(repairs), failsAlone); len(sufficient) > 0 {
+		if sufficient[0].Verb == engine.HealLink { // a restart would leave the requests behind the partition stuck
+			return Cure{Heals: true}
+		}
 		return newCure(sufficient, false)
 	}
 	if !isCuredBy(w, repairs...) {

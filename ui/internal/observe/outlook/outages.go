@@ -349,16 +349,18 @@ func (ch *change) addLostLeader(text ranked.Text) ranked.Text {
 }
 
 // addRestartAdvice adds a hint such as "Restarting A1 or A2 would be enough." to quorumText, if one restart gives a
-// partitioned cluster a quorum again. If that text advises a heal, the two cures become one sentence.
+// partitioned cluster a quorum again. If that text advises a heal, a restart must also help every open request.
 func (ch *change) addRestartAdvice(quorumText ranked.Text) ranked.Text {
 	if len(ch.after.Cuts()) == 0 { // then the protocol's own text has the hint
 		return quorumText
 	}
 
 	var hosts []string
+	advisesHeal := quorumText.Contains(progress.HealAdvice)
+	needsHeal := func(attempt progress.Wait) bool { return advisesHeal && !attempt.IsPassive && hasObstacle(&attempt) }
 	for _, host := range ch.after.System().Hosts() {
 		restarted, _, err := ch.after.Take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)})
-		if err == nil && !Of(restarted).LacksQuorum {
+		if err == nil && !Of(restarted).LacksQuorum && !slices.ContainsFunc(Of(restarted).Waits, needsHeal) {
 			hosts = append(hosts, ch.name(string(host)))
 		}
 	}
@@ -367,7 +369,7 @@ func (ch *change) addRestartAdvice(quorumText ranked.Text) ranked.Text {
 	}
 
 	names := prose.ListWith(hosts, "or")
-	if !quorumText.Contains(progress.HealAdvice) {
+	if !advisesHeal {
 		return quorumText.Add(ranked.Forecast, "Restarting "+names+" would be enough.")
 	}
 	return quorumText.Without(ranked.New(ranked.Forecast, progress.HealAdvice)).Add(ranked.Forecast, "Heal the network, or restart "+names+".")
