@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"errors"
+	"strings"
 	"testing"
 	"unicode"
 
@@ -25,6 +27,30 @@ func TestKeyTablesHaveUniqueKeysAndDescriptions(t *testing.T) {
 			}
 			if c := b.Command(); c.Help == "" || canvas.Width(c.Name) > 34 || !unicode.IsUpper(rune(c.Name[0])) {
 				t.Errorf("%s: got title %q and sentence %q, want a capitalized title of at most 34 cells, and a line in actions.txt", b.Action, c.Name, c.Help)
+			}
+		}
+	}
+}
+
+func TestEveryActionThatTheManualNamesCanBeBound(t *testing.T) {
+	const nameColumn = 60
+	for i, text := range strings.Split(KeyTable(), "\n\n") {
+		for line := range strings.Lines(text) {
+			cells := []rune(strings.TrimRight(line, "\n"))
+			if len(cells) <= nameColumn {
+				continue
+			}
+
+			action := string(cells[nameColumn:])
+			keys := Keys{action: {"alt+f9"}}
+			_, conflict := keys.Conflict()
+			if err := errors.Join(keys.Check(action), conflict); err != nil {
+				t.Errorf("binding %s: got %v, want no error", action, err)
+			}
+
+			config := keymap.Config{Overrides: keymap.Overrides(keys), Globals: new(app).globalActions(), CanSuspend: true}
+			if b := config.Apply(keySections()[i].Table).Lookup("alt+f9"); b == nil || b.Action != action {
+				t.Errorf("%s: got %v for the new key, want %s", keySections()[i].Title, b, action)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/screen/probe"
 )
 
@@ -124,5 +125,23 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 			t.Errorf("%s moves the keys:\n%s\n%s", key, usual, line)
 		}
 		p.press(key)
+	}
+}
+
+func TestClickerKeysCanBeBound(t *testing.T) {
+	keys := ui.Keys{"on": {"down"}, "reveal": {"f5"}}
+	scenes := []ui.Scene{slideEntry(t, playlist.Slide{Title: "Welcome"}), builtInEntry(t, "one-round")}
+	p := start(t, 80, 24, Options{Open: scenes[0].Script, Name: scenes[0].Name, Playlist: scenes, Layout: "presenter", Keys: keys})
+
+	p.press("f5").expectNot("Welcome").press("f5").expect("Welcome")
+	p.press("down").expectNot("Welcome").press("pgup").expect("Welcome")
+	p.press("space").expectNot("Welcome").press("pgup").press("pgdown").expectNot("Welcome").repeat(3, "down")
+	if p.step() == 0 {
+		t.Errorf("got step 0 after three clicks, want a later one:\n%s", p.screenText())
+	}
+
+	lesson := openLesson(t, 80, 24, "L1", Options{Keys: keys, NoRecord: true})
+	if first := lesson.cardText(); lesson.press("enter").cardText() == first {
+		t.Errorf("got the same card after enter, want the next:\n%s", lesson.screenText())
 	}
 }

@@ -119,7 +119,7 @@ func (c *Comparison) Keys() (own, clicker keymap.Table) {
 	}
 	clicker = keymap.Table{
 		keymap.New(keymap.Run, "on", "pgdown", "Clicker: forward, then the next scenario", key(nextClick, c.host.Advance)).ChangesRun(),
-		keymap.New(keymap.Run, "back", "pgup", "Clicker: a step back", key(previousStep, c.host.Retreat)),
+		keymap.New(keymap.Run, "back", "pgup", "Clicker: a step back", key(previousStep, c.host.Retreat)).Fixed(),
 	}
 	return own, clicker
 }

@@ -89,7 +89,7 @@ func DefaultKeys() keymap.Table { return new(Screen).bindings() }
 
 func (s *Screen) bindings() keymap.Table {
 	return keymap.Table{
-		keymap.New(keymap.Run, "on", "enter space right pgdown", "Next card", s.advance),
+		keymap.New(keymap.Run, "on", "enter space right pgdown", "Next card", s.advance).Fixed(),
 		keymap.New(keymap.Run, "back", "left backspace pgup", "Previous card, or undo a step", s.goBack),
 		keymap.NewNumbered(keymap.Teach, "answer", 9, "Answer, or take a step", s.pickNumber),
 		keymap.New(keymap.Run, "others", "0", "Show the next nine steps", s.nextChoicePage),

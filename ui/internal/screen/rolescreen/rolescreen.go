@@ -92,7 +92,7 @@ func (s *Screen) bindings(optionCount int) keymap.Table {
 	return keymap.Table{
 		keymap.NewNumbered(keymap.Teach, "answer", optionCount, "Decide", s.decide).
 			InFooterIf(mainSlot, isUndecided).WithFooterWord("decide"),
-		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).
+		keymap.New(keymap.Run, "on", "enter space right", "Skip ahead; the next decision", s.advance).Fixed().
 			InFooterIf(mainSlot, s.isDecided).WithFooterText(s.describeAdvance),
 		keymap.New(keymap.Run, "back", "left h", "Take the decision back", s.takeBack).
 			InFooterIf(backSlot, s.canTakeBack).WithFooterWord("take back"),

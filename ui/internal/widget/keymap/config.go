@@ -73,9 +73,8 @@ var validKey = regexp.MustCompile(`^((ctrl|alt|shift)\+)*([^\s[:cntrl:]]|up|down
 // renamedActions maps old action names, which settings may still use, to the current ones.
 var renamedActions = map[string]string{"tour": "begin"}
 
-// Check returns an error if the action does not exist or one of its keys is not a key name.
-func (o Overrides) Check(action string, sections []Section) error {
-	var names []string
+// listBindable returns the names of the actions that the settings can bind.
+func listBindable(sections []Section) (names []string) {
 	for _, s := range sections {
 		for _, b := range s.Table {
 			if name := b.Name(); !s.Fixed && name != "" && !slices.Contains(names, name) {
@@ -83,6 +82,12 @@ func (o Overrides) Check(action string, sections []Section) error {
 			}
 		}
 	}
+	return names
+}
+
+// Check returns an error if the action does not exist or one of its keys is not a key name.
+func (o Overrides) Check(action string, sections []Section) error {
+	names := listBindable(sections)
 	if !slices.Contains(names, cmp.Or(renamedActions[action], action)) {
 		return fmt.Errorf("there is no action '%s'; expected %s", action, engine.Nearest(action, names))
 	}
@@ -122,6 +127,9 @@ func (o Overrides) Conflict(sections []Section) (action string, err error) {
 
 // keysFor returns the user's keys for a binding, or nil.
 func (o Overrides) keysFor(b *Binding) []string {
+	if b.fixed {
+		return nil
+	}
 	keys := o[b.Name()]
 	for old, current := range renamedActions {
 		if keys == nil && current == b.Action {
@@ -131,18 +139,19 @@ func (o Overrides) keysFor(b *Binding) []string {
 	return keys
 }
 
-// rebind puts the user's keys into a table. Ctrl+C always quits.
+// rebind puts the user's keys into a table. Ctrl+C always quits, and page down always goes on, as many hints say.
 func (o Overrides) rebind(table Table) Table {
 	taken := slices.Concat(slices.Collect(maps.Values(o))...)
 	for i := range table {
 		b := &table[i]
 		keys := o.keysFor(b)
-		givesWay := b.yields && slices.Contains(taken, b.FirstKey())
+		givesWay := b.yields && slices.Contains(taken, b.FirstKey()) && !slices.Contains(o[b.Action], b.FirstKey())
 		if b.numbered || (keys == nil && !givesWay) {
 			continue
 		}
-		if b.Action == "quit" && !slices.Contains(keys, "ctrl+c") {
-			keys = append(slices.Clone(keys), "ctrl+c")
+		if (b.Action == "quit" || b.Action == "on") && !givesWay {
+			isBound := func(key string) bool { return slices.Contains(keys, key) }
+			keys = slices.Concat(keys, slices.DeleteFunc(slices.Clone(b.Keys()), isBound))
 		}
 		b.SetKeys(keys...)
 		b.SetHelp(Label(b.FirstKey()), b.Help().Desc)

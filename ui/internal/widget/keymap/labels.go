@@ -3,6 +3,7 @@ package keymap
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"synod/internal/prose"
@@ -41,16 +42,17 @@ func PaneKeys(keyFor func(action string) string) pane.Keys {
 type Section struct {
 	Title string
 	Table Table
-	Fixed bool // its actions are not offered in the settings
+	Fixed bool // the settings offer only those of its actions that another section has too
 }
 
-// Reference returns the plain-text reference of all keys, with the action names for the settings.
+// Reference returns the plain-text reference of all keys, with the names of the actions that the settings can bind.
 func Reference(sections []Section) string {
 	var b strings.Builder
+	bindable := listBindable(sections)
 	for _, s := range sections {
 		b.WriteString(s.Title + "\n")
 		for _, group := range Groups {
-			if lines := referenceLines(s.Table, group); len(lines) > 0 {
+			if lines := referenceLines(s.Table, group, bindable); len(lines) > 0 {
 				b.WriteString(string(group) + "\n" + strings.Join(lines, "\n") + "\n")
 			}
 		}
@@ -59,7 +61,7 @@ func Reference(sections []Section) string {
 	return strings.TrimSpace(b.String())
 }
 
-func referenceLines(table Table, group Group) (lines []string) {
+func referenceLines(table Table, group Group, bindable []string) (lines []string) {
 	for _, b := range table {
 		if b.Group != group {
 			continue
@@ -68,7 +70,11 @@ func referenceLines(table Table, group Group) (lines []string) {
 		if b.numbered {
 			keys = b.Help().Key
 		}
-		lines = append(lines, strings.TrimRight(fmt.Sprintf("  %-20s%-38s%s", keys, b.Help().Desc, b.Name()), " "))
+		name := b.Name()
+		if b.fixed || !slices.Contains(bindable, name) {
+			name = ""
+		}
+		lines = append(lines, strings.TrimRight(fmt.Sprintf("  %-20s%-38s%s", keys, b.Help().Desc, name), " "))
 	}
 	return lines
 }
