@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/text"
+	"synod/internal/built"
 )
 
 // At most maxReportedErrors errors of a file are reported, and at most maxCountedErrors counted.
@@ -59,9 +60,13 @@ func comparePositions(a, b *Error) int {
 func (el *errorList) sortedChain(s *Script) *Error {
 	all := slices.Clone(el.errors)
 	slices.SortStableFunc(all, comparePositions)
-	if len(all) > 0 && s.Head.Encoding > engine.EncodingVersion {
-		const format = "a newer synod wrote this file (encoding %d; this one has %d), so upgrade synod to read it: %s"
-		problem := fmt.Sprintf(format, s.Head.Encoding, engine.EncodingVersion, all[0].Problem)
+	hasLaterEncoding := s.Head.Encoding > engine.EncodingVersion
+	if len(all) > 0 && (hasLaterEncoding || built.Before(s.Head.Made)) {
+		evidence := "built on " + built.TimeOf(s.Head.Made).Format("2006-01-02")
+		if hasLaterEncoding {
+			evidence = fmt.Sprintf("encoding %d; this one has %d", s.Head.Encoding, engine.EncodingVersion)
+		}
+		problem := fmt.Sprintf("a newer synod wrote this file (%s), so upgrade synod to read it: %s", evidence, all[0].Problem)
 		return &Error{File: all[0].File, Line: all[0].Line, Col: all[0].Col, Problem: problem}
 	}
 

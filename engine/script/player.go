@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/built"
 	"synod/internal/callqueue"
 )
 
@@ -368,6 +369,8 @@ func (p *Player) excuseIfOutdated(err error, ev *Event) error {
 // that made it, if known, and how to continue.
 func (p *Player) divergenceAdvice(e *Entry) string {
 	switch {
+	case built.Before(p.script.Head.Made) && p.script.overrides == "":
+		return "; a newer synod wrote this file, so upgrade synod, or play the rest anyway with --go-on"
 	case !e.Printed || p.script.overrides != "":
 		return ""
 	case p.script.Head.Made == "":

@@ -4,10 +4,14 @@ import (
 	"cmp"
 	"runtime/debug"
 	"strings"
+
+	"synod/internal/built"
 )
 
 // tag is the version of a release, set by the linker: -ldflags "-X synod/ui/cli.tag=v1.2.3".
 var tag string
+
+func init() { built.At = buildTime() }
 
 // versionString returns the program's version and, if known, its commit.
 func versionString() string {

@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/internal/built"
 	"synod/ui"
 	"synod/ui/canvas"
 	"synod/ui/web/rest"
@@ -25,6 +26,7 @@ func Main() {
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
 	host := js.Global().Get("synod")
+	built.At = built.TimeOf(host.Get("version").String())
 	o := ui.Options{Program: "synod " + host.Get("version").String(), Motion: !host.Get("still").Bool(), Theme: host.Get("theme").String(), Layout: host.Get("layout").String()}
 	for i, scenes := 0, host.Get("scenes"); i < scenes.Length(); i++ {
 		o.Offer = append(o.Offer, readScene(scenes.Index(i))...)
