@@ -144,7 +144,9 @@ func Bounded(m engine.Menu, offered []engine.Choice, bounds []string) (engine.Me
 			m.Calls = offered
 		case name == "losses" && value != "":
 			m.Losses = strings.Split(value, ",")
-		case err != nil || n < 0 || n > maxBound:
+		case n > maxBound:
+			return m, fmt.Errorf("'%s' is too large; expected at most %d", abbreviate(word), maxBound)
+		case err != nil || n < 0:
 			return m, fmt.Errorf("'%s' is not a bound; expected one such as crashes=1, fire=false or calls=none", abbreviate(word))
 		case name == "leap":
 			m.Leap = n

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -36,7 +37,8 @@ func (a *app) runCourse(args []string) error {
 	case word == "reset" && len(args) <= 2:
 		return a.resetCourse(args[1:])
 	case len(args) > 1:
-		return usageErrorf("course takes one argument, or reset and a lesson; %s", cmp.Or(suggestLesson(args), "synod course lists the lessons"))
+		advice := cmp.Or(suggestLesson(args), suggestSearch(strings.Join(args, " "))+"synod course lists the lessons")
+		return usageErrorf("course takes one argument, or reset and a lesson; %s", advice)
 	case word == "":
 		return a.printCourse()
 	case word == "review":
@@ -70,7 +72,7 @@ func findLesson(id string) (presets.Lesson, error) {
 	for _, track := range tracks.All() {
 		names = append(append(names, track.Name), track.Lessons...)
 	}
-	return presets.Lesson{}, usageErrorf("there is no lesson '%s'; expected %s; synod course lists them", id, engine.Nearest(id, names))
+	return presets.Lesson{}, usageErrorf("there is no lesson '%s'; expected %s; %ssynod course lists them", id, engine.Nearest(id, names), suggestSearch(id))
 }
 
 func (a *app) openLesson(id string) error {

@@ -54,21 +54,38 @@ func TestEverydayLinesGetFittingAdvice(t *testing.T) {
 	for line, want := range map[string]string{
 		"start":                    "synod --help has more",
 		"stale":                    "synod open stale-read",
-		"election":                 "synod open raft-basic",
-		"partition":                "synod course L27",
 		"quiz":                     "synod open quiz-late-accept",
-		"livelock":                 "synod open duelling-proposers",
 		"siblings":                 "synod open concurrent-siblings",
 		"quorum store":             "write synod play store",
 		"quorum quorum":            "write synod play quorum",
 		"learn about paxos please": "synod course lists the lessons",
 		"course reset L1 L2":       "synod course lists the lessons",
+		"open last":                "write synod open --last",
+		"export run.gif":           "write synod export --last -o run.gif",
+		"learn read repair":        "synod list read repair searches the scenarios and lessons, and synod course lists the lessons",
 		"export last run.gif":      "write --last",
 		"export --last run.gif":    "write synod export --last -o run.gif",
 		"paxos --paused":           "with --no-clients it waits for your requests",
 	} {
 		expectAdvice(t, line, want)
 	}
+}
+
+func TestWordOutsideAScenariosNameLeadsToTheSearch(t *testing.T) {
+	useEmptyHome(t)
+	for word, found := range map[string]string{"election": "raft-basic", "livelock": "duelling-proposers", "partition": "L27", "install": "raft-snapshot"} {
+		advice := "synod list " + word + " searches the scenarios and lessons, and synod --help lists the commands"
+		expectAdvice(t, word, advice)
+		if status, got := runMain("list", word); status != 0 || !strings.Contains(got, found) {
+			t.Errorf("synod list %s: got status %d and %q, want %s in it", word, status, got, found)
+		}
+	}
+	expectAdvice(t, "open install", "and synod --help lists the commands")
+}
+
+func TestNumberOverItsLimitIsToldTheLimit(t *testing.T) {
+	expectAdvice(t, "check one-round --crashes 65536", "from 0 to 65535, or any")
+	expectAdvice(t, "check one-round --with drops=65536", "at most 65535")
 }
 
 func TestEveryScenarioIsFoundByItsNameWithSpaces(t *testing.T) {

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -147,8 +148,8 @@ func (sf *searchFlags) overrideFaultModel(w *engine.World, m engine.Menu) (engin
 		switch {
 		case text == "any":
 			v = engine.Any
-		case err != nil || v < 0 || v > 1<<16-1:
-			return m, usageErrorf("--%s cannot be %s; expected a non-negative number, or any", boundFlags[i], text)
+		case err != nil || v < 0 || v > math.MaxUint16:
+			return m, usageErrorf("--%s cannot be %s; expected a number from 0 to %d, or any", boundFlags[i], text, math.MaxUint16)
 		}
 		*n = v
 	}
