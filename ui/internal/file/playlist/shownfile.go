@@ -42,7 +42,7 @@ func (s *Shown) Save() {
 // neither resumed nor handed out, so its file is deleted instead.
 func (s *Shown) Close() error {
 	if !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.Recordings) > 0 }) {
-		_ = os.Remove(s.path) // or else removeOutdated does
+		_ = os.Remove(s.path) // if this fails, removeOutdated deletes the file later
 		return nil
 	}
 
