@@ -267,7 +267,10 @@ func formatFlags(flags []ask.Flag) string {
 	var words []string
 	for _, f := range flags {
 		words = append(words, "--"+f.Name)
-		if f.Value != "" {
+		switch {
+		case slices.Contains([]string{"goal", "invariant", "unknown", "eventually", "eventually-always"}, f.Name):
+			words = append(words, shellword.QuoteExpression(f.Value))
+		case f.Value != "":
 			words = append(words, shellword.Quote(f.Value))
 		}
 	}

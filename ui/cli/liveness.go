@@ -173,7 +173,7 @@ func (ss *searchStart) livenessTrace(title, goal string, r *explore.Report) *scr
 func nextFlags(r *explore.Report, goal string) string {
 	liveness := r.Course
 	if liveness != nil && liveness.Unbounded != nil && !liveness.Reachable {
-		return "--goal " + shellword.Quote(goal)
+		return "--goal " + shellword.QuoteExpression(goal)
 	}
 	return ask.Next(r)
 }

@@ -176,3 +176,10 @@ func TestOnlyASettingThatStandsAloneGetsItsFlag(t *testing.T) {
 		}
 	}
 }
+
+func TestSuggestedCheckHasItsStringsInSingleQuotes(t *testing.T) {
+	_, got := runMain("check", "basic-paxos", "--with", "calls=none", "--goal", `chosen() == "pear"`)
+	if want := `--goal "chosen() == 'pear'"`; !strings.Contains(got, want) {
+		t.Errorf("got\n%s\nwant a command with %s", got, want)
+	}
+}

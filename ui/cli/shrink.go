@@ -58,7 +58,7 @@ func (a *app) shrinkRun(ss *searchStart, keep string, to *outputFile, sf *search
 		keep = `broken("` + id + `")`
 	}
 	if keep == "" {
-		return usageErrorf(`missing condition; add for example --keep 'chosen() == "pear"'`)
+		return usageErrorf(`missing condition; add for example --keep "chosen() == 'pear'"`)
 	}
 	condition, err := script.Compile(keep, ss.initial.System())
 	if err != nil {

@@ -45,10 +45,10 @@ func openState(t testing.TB, name string) *run.Session {
 // enter reads a line and passes it to the session if it is for that. It returns the result as lines.tsv writes it.
 func enter(s *run.Session, line string, e command.Entrance) (result string, reading command.Reading) {
 	reading = command.Read(line, s, e)
-	_, flag, isSetting := strings.Cut(reading.Problem, "--with '")
+	_, flag, isSetting := strings.Cut(reading.Problem, "--with ")
 	switch {
 	case isSetting && reading.Suggestions == nil, reading.Setting != "":
-		return "setting " + reading.Setting + strings.TrimSuffix(flag, "'"), reading
+		return "setting " + reading.Setting + strings.Trim(flag, `"`), reading
 	case reading.Problem != "":
 		return "refused " + reading.Problem, reading
 	case reading.Definitions != nil:

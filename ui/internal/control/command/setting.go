@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/settingname"
+	"synod/ui/internal/file/shellword"
 	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 )
@@ -55,7 +56,7 @@ func (r reader) adviseOnSetting(text string) string {
 		return cmp.Or(findCommand(firstWord(line)).in(r.entrance), "to change the setting, write "+line)
 	}
 	if overrides, ok := r.findSetting(text, true); ok {
-		return "to change the setting, start synod with --with '" + overrides + "'"
+		return "to change the setting, start synod with --with " + shellword.Quote(overrides)
 	}
 	if name := firstWord(text); r.findParam(name) != nil {
 		return "to change the setting, start synod with --with " + name + "=VALUE"
@@ -70,7 +71,7 @@ func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) Re
 	switch {
 	case equivalent.Overrides == "", r.entrance == Requests, CheckSetting(equivalent.Overrides, r.sys) != nil:
 	case r.entrance.isPlain():
-		reading.Problem = "to change the setting, start synod with --with '" + equivalent.Overrides + "'"
+		reading.Problem = "to change the setting, start synod with --with " + shellword.Quote(equivalent.Overrides)
 	default:
 		reading.Suggestions = []string{"set " + equivalent.Overrides}
 		reading.Problem = "to change the setting, write " + reading.Suggestions[0]
@@ -228,7 +229,7 @@ func (r reader) readSetting(overrides string) Reading {
 	if err := CheckSetting(overrides, r.sys); err != nil {
 		return Reading{Problem: "a setting needs a new run, and this one is not possible: " + err.Error()}
 	}
-	return r.advise(advice{plain: "a setting needs a new run; start synod with --with '" + overrides + "'"})
+	return r.advise(advice{plain: "a setting needs a new run; start synod with --with " + shellword.Quote(overrides)})
 }
 
 // CheckSetting returns an error if no cluster can start with a system's settings and some overrides.

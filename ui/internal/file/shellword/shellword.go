@@ -36,6 +36,20 @@ func quoteFor(system, word string) string {
 	return "'" + strings.ReplaceAll(word, "'", escapedQuote) + "'"
 }
 
+// stringLiteral matches a string in an expression.
+var stringLiteral = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|` + "`[^`]*`")
+
+// QuoteExpression is Quote for an expression. It puts the strings in single quotes, because PowerShell and the command
+// prompt have no escape for a double quote in common.
+func QuoteExpression(expression string) string {
+	return Quote(stringLiteral.ReplaceAllStringFunc(expression, func(literal string) string {
+		if text := literal[1 : len(literal)-1]; literal[0] == '"' && !strings.ContainsAny(text, `'\`) {
+			return "'" + text + "'"
+		}
+		return literal
+	}))
+}
+
 // QuotePath is Quote for a path, whose leading ~/ the shell has to expand.
 func QuotePath(path string) string {
 	if rest, isAtHome := strings.CutPrefix(path, "~/"); isAtHome {

@@ -16,3 +16,15 @@ func TestWordIsQuotedForItsSystem(t *testing.T) {
 		}
 	}
 }
+
+func TestExpressionHasItsStringsInSingleQuotes(t *testing.T) {
+	for expression, want := range map[string]string{
+		`chosen() == "fig" && up("A1")`: `chosen() == 'fig' && up('A1')`,
+		`learnt() in ["", 'a "b" c']`:   `learnt() in ['', 'a "b" c']`,
+		`chosen() != "it's" + "\""`:     `chosen() != "it's" + "\""`,
+	} {
+		if got := QuoteExpression(expression); got != Quote(want) {
+			t.Errorf("got %s, want %s", got, Quote(want))
+		}
+	}
+}
