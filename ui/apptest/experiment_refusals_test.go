@@ -127,6 +127,18 @@ func TestBlockedClusterGetsItsCuresAsAlternatives(t *testing.T) {
 	}
 
 	withIdleCluster(t, "quorum", "cut A B; crash A; crash B; crash C", func(p *program) {
-		p.resize(160, 45).expectNot("Restart A, B and C.")
+		p.resize(160, 45).expectNot("Restart 2 of A, B and C.")
 	})
+}
+
+func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
+	const three = "crash A; crash B; crash C"
+	for _, c := range []struct{ config, commands, want string }{
+		{"quorum", three, "Restart 2 of A, B and C."},
+		{"quorum r=3 w=3", three, "Restart A, B and C."},
+		{"quorum r=1 w=1", three, "Restart A, B or C."},
+		{"quorum nodes=5", three + "; crash D; crash E", "Restart 2 of B, C and D."},
+	} {
+		withIdleCluster(t, c.config, c.commands, func(p *program) { p.resize(160, 45).expectWrapped(c.want) })
+	}
 }

@@ -51,18 +51,21 @@ func FindShortfall(s *model.Settings, w *engine.World, v model.Membership, op mo
 
 	areClientsCutOff := closest == nil && len(s.Clients) > 0
 	if areClientsCutOff {
-		return shortfallWithoutCoordinator(s, w, op)
+		return shortfallWithoutCoordinator(s, w, v, op)
 	}
 	return closest
 }
 
 // shortfallWithoutCoordinator describes the missing quorum for op when no client reaches any node.
-func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, op model.Operation) *Shortfall {
+func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, v model.Membership, op model.Operation) *Shortfall {
 	lack := &Shortfall{Need: s.QuorumSize(&op)}
 	lack.Down = prose.Strings(s.Shape.Nodes)
 	lack.Rule = "no client reaches a coordinator"
 
 	if !slices.ContainsFunc(s.Shape.Nodes, w.Up) {
+		if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil { // a quorum of the replicas is enough
+			lack.Down, lack.Missing = crashed.Down, crashed.Missing
+		}
 		lack.HasCuts = len(w.Cuts()) > 0
 		return lack
 	}
