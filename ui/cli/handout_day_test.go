@@ -191,3 +191,42 @@ func TestReleasedHandOutOfTheSecondClassKeepsItsScenes(t *testing.T) {
 		}
 	}
 }
+
+func TestLastReturnsToTheSlide(t *testing.T) {
+	c := newClassroom(t)
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	write := func(text string) { c.must(os.WriteFile(list, []byte("# Monday\n"+text), 0o600)) }
+	quit := func(p *pseudoTerminal) string {
+		p.send("q")
+		c.must(p.cmd.Wait())
+		return p.allOutput()
+	}
+	const mention = "--last."
+	write("== Alpha\n\n== Bravo\n\none-round\n== Charlie\n\n== Delta\n")
+
+	p := c.start("Alpha", "present", list)
+	p.send(")").readThrough("Bravo") // no run has been recorded yet
+	if got := quit(p); strings.Contains(got, mention) {
+		t.Errorf("got a mention of --last in the first lecture: %q", got)
+	}
+
+	p = c.start("Bravo", "open", "--last")
+	p.send(")l)").readThrough("Charlie")
+	quit(p)
+	quit(c.start(mention, "present", list))
+
+	write("== Inserted\n\n== Alpha\n\n== Bravo\n\none-round\n== Charlie\n\n== Delta\n")
+	quit(c.start("Charlie", "open", "--last"))
+
+	write("== Inserted\n\n== Alpha\n\n== Bravo\n\none-round\n== Reworded\n\n== Delta\n")
+	p = c.start("Reworded", "open", "--last")
+	p.send(")").readThrough("Delta")
+	quit(p)
+	if got := quit(c.start("Inserted", "present", list)); strings.Contains(got, mention) {
+		t.Errorf("got a mention of --last after a finished lecture: %q", got)
+	}
+
+	// A later run takes the lecture's place.
+	quit(c.start("stale", "open", "stale-read").send(":crash B\r"))
+	quit(c.start("stale", "open", "--last"))
+}

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -11,7 +13,7 @@ import (
 	"synod/ui/store"
 )
 
-// This file lets open --last return to the file or the lecture in which a recording was made.
+// This file lets open --last return to the file or the lecture that the user has left.
 
 // rememberSource records which file or playlist is open, so that open --last can return to it.
 func (a *app) rememberSource(arg string) {
@@ -29,22 +31,102 @@ func (a *app) rememberSource(arg string) {
 	_ = store.KeepList(kept) // on failure, --last opens only the recording
 }
 
+// findLastLecture returns the lecture that was the user's last run, or nil. recordings are the newest first.
+func findLastLecture(recordings []store.Recording) *playlist.Shown {
+	for lecture, changed := range playlist.SavedLectures() {
+		if !lecture.HasBegun() { // its program was killed, or is still open
+			continue
+		}
+		if len(recordings) == 0 || lecture.IndexOf(recordings[0].Path) >= 0 {
+			return lecture
+		}
+		if info, err := os.Stat(recordings[0].Path); err == nil && info.ModTime().Before(changed) {
+			return lecture
+		}
+		break
+	}
+	return nil
+}
+
+// restoreUnrecordedScene reopens the last lecture if it stopped on a scene without a recording, such as a slide, and
+// returns that scene. Otherwise it returns nil.
+func (a *app) restoreUnrecordedScene(recordings []store.Recording) *ui.Scene {
+	lecture := findLastLecture(recordings)
+	if lecture == nil || lecture.Position().Recording != "" || !a.hasScreen() || a.usesLineMode() {
+		return nil
+	}
+
+	_, _, kept := a.loadKeptSource()
+	isSaved := func(entry string) bool { return slices.Contains(lecture.Source().Entries, entry) }
+	list := a.restoreLecture(lecture, kept, kept != nil && slices.ContainsFunc(a.screen.shown.Source().Entries, isSaved))
+	if list == nil {
+		a.screen.shown = nil
+		return nil
+	}
+
+	index := findPosition(lecture.Position(), list)
+	a.screen.playlist, a.screen.scene = list, index
+	lecture.MoveTo(playlist.Position{Index: index, Name: list[index].Name})
+	return &list[index]
+}
+
+// findPosition returns the index of a position in a playlist that may have been edited since. A slide that has been
+// reworded has a new name, so it is known only by its index.
+func findPosition(at playlist.Position, list []ui.Scene) int {
+	index := min(max(0, at.Index), len(list)-1)
+	named := slices.IndexFunc(list, func(s ui.Scene) bool { return s.Name == at.Name })
+	if list[index].Name != at.Name && named >= 0 {
+		return named
+	}
+	return index
+}
+
+// findLectureLayout returns the layout of a lecture's last recording. One that has none gets the presenter's.
+func findLectureLayout(lecture *playlist.Shown, recordings []store.Recording) string {
+	if len(recordings) > 0 && lecture.IndexOf(recordings[0].Path) >= 0 {
+		if layout := store.KeptLayout(recordings[0].Path); slices.Contains(ui.Layouts, layout) {
+			return layout
+		}
+	}
+	return "presenter"
+}
+
+// mentionUnfinishedLecture tells the user of --last, if that would continue the playlist that is being opened.
+func (a *app) mentionUnfinishedLecture() {
+	recordings, _ := store.List() // without them, a lecture may still have stopped on a slide
+	last := findLastLecture(recordings)
+	if last == nil {
+		return
+	}
+
+	stopped, opened := last.Source(), a.screen.shown.Source()
+	isMidway := last.Position().Index < len(stopped.Entries)-1
+	if isMidway && stopped.Title == opened.Title {
+		a.lastWarning = cmp.Or(a.lastWarning, "To continue your last lecture instead, quit and run synod open --last.")
+	}
+}
+
+// loadKeptSource is loadScriptOrPlaylist for what rememberSource has recorded. Its results are zero if there is nothing.
+func (a *app) loadKeptSource() (s *script.Script, name string, list []ui.Scene) {
+	if kept := store.KeptList(); kept != "" {
+		if s, name, list, err := a.loadScriptOrPlaylist(kept); err == nil {
+			return s, name, list
+		}
+	}
+	return nil, "", nil
+}
+
 // restoreSource returns the script that r was recorded from, if its lecture or the remembered file or playlist still
 // has it. It reopens a playlist at that entry.
 func (a *app) restoreSource(r *store.Recording) *script.Script {
-	var list []ui.Scene
-	var file *script.Script
-	if kept := store.KeptList(); kept != "" {
-		s, name, scenes, err := a.loadScriptOrPlaylist(kept)
-		if err == nil && scenes == nil && r.Of(name) {
-			file = s
-		}
-		list = scenes
+	file, name, list := a.loadKeptSource()
+	if list != nil || !r.Of(name) {
+		file = nil
 	}
 
 	index := -1
 	if lecture := playlist.FindShown(r.Path); lecture != nil {
-		list = a.restoreLecture(lecture, list, r)
+		list = a.restoreLecture(lecture, list, findSceneOf(r, list) >= 0)
 		index = lecture.IndexOf(r.Path)
 	}
 	if index < 0 { // r is from plain mode or an earlier release, or its entry has been edited
@@ -60,19 +142,20 @@ func (a *app) restoreSource(r *store.Recording) *script.Script {
 	return list[index].Script
 }
 
-// restoreLecture continues the account of the lecture in which r was recorded, and returns its scenes, or nil. kept is the
-// remembered playlist, which may have edits from the break. If it is another one, the account supplies the entries.
-func (a *app) restoreLecture(lecture *playlist.Shown, kept []ui.Scene, r *store.Recording) []ui.Scene {
+// restoreLecture continues the account of a lecture, and returns its scenes, or nil. kept is the remembered playlist,
+// which may have edits from the break. If it shares no scene with the lecture, or has another title, the account
+// supplies the entries.
+func (a *app) restoreLecture(lecture *playlist.Shown, kept []ui.Scene, sharesScene bool) []ui.Scene {
 	ofKept, saved := a.screen.shown, lecture.Source()
 	a.screen.shown = lecture
-	if findSceneOf(r, kept) >= 0 && ofKept.Source().Title == saved.Title {
+	if sharesScene && ofKept.Source().Title == saved.Title {
 		lecture.SetSource(ofKept.Source())
 		return kept
 	}
 
 	scenes, err := a.loadPlaylist(source{name: lecture.Path(), text: []byte(saved.Format())})
 	if err != nil {
-		a.warnf("only this run of the lecture is resumed: %s", err)
+		a.warnf("only the last run of the lecture is resumed: %s", err)
 		return nil
 	}
 	list, loaded := splitScenes(scenes, saved.Title)

@@ -241,6 +241,9 @@ func (a *app) openNamed(arg, beside string) error {
 	if err := a.loadBeside(beside); err != nil {
 		return err
 	}
+	if list != nil && !a.usesLineMode() {
+		a.mentionUnfinishedLecture()
+	}
 	a.rememberSource(source) // for synod open --last
 	return a.presentScript(s, name)
 }
@@ -284,13 +287,21 @@ func (a *app) addGoOnFlag(cmd *cobra.Command) {
 // unless one was given, its layout. It warns about any recordings that it skipped.
 func (a *app) continueLast(layoutGiven bool) error {
 	all, err := store.List()
-	if err == nil && len(all) == 0 {
-		err = store.ErrNone
-	}
 	if err != nil {
 		return err
 	}
+
 	a.allowDamaged, a.isResuming = true, true
+	if scene := a.restoreUnrecordedScene(all); scene != nil {
+		if !layoutGiven {
+			a.screen.layout = findLectureLayout(a.screen.shown, all)
+		}
+		return a.presentScript(scene.Script, scene.Name)
+	}
+	if len(all) == 0 {
+		return store.ErrNone
+	}
+
 	var hangUp error
 	for i, r := range all {
 		s, err := a.loadPlayable(r.Path)

@@ -144,6 +144,12 @@ func (s *Shown) MoveTo(p Position) {
 	}
 }
 
+// HasBegun reports whether the lecture has a recording, or is past its first scene.
+func (s *Shown) HasBegun() bool {
+	isRecorded := func(scene *shownScene) bool { return len(scene.Recordings) > 0 }
+	return s.state.Position.Index > 0 || slices.ContainsFunc(s.state.Scenes, isRecorded)
+}
+
 // HasWhatIf reports whether any scene has a what-if. Otherwise the original playlist will do as a hand-out.
 func (s *Shown) HasWhatIf() bool {
 	return slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.WhatIfs) > 0 })

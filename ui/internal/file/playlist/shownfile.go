@@ -38,10 +38,10 @@ func (s *Shown) Save() {
 	}
 }
 
-// Close saves the lecture for the last time, and repeats a write that has failed. A lecture without a recording can be
-// neither resumed nor handed out, so its file is deleted instead.
+// Close saves the lecture for the last time, and repeats a write that has failed. A lecture that has not begun has
+// nothing to resume or hand out, so its file is deleted instead.
 func (s *Shown) Close() error {
-	if !slices.ContainsFunc(s.state.Scenes, func(scene *shownScene) bool { return len(scene.Recordings) > 0 }) {
+	if !s.HasBegun() {
 		_ = os.Remove(s.path) // if this fails, removeOutdated deletes the file later
 		return nil
 	}
