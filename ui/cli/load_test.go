@@ -136,3 +136,32 @@ func TestDamagedHeaderSalvagesNothing(t *testing.T) {
 		t.Error("got a script for an error without a line, want nil")
 	}
 }
+
+func TestRunPrintsSlidesAsTheyWillAppear(t *testing.T) {
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	if err := os.WriteFile(list, []byte("== Quorums\n== N is the # of replicas.\n== W (# of acks) is 2.\none-round\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	var out, errs bytes.Buffer
+	status := Main([]string{"run", list}, strings.NewReader(""), &out, &errs)
+	if want := "== Quorums\n== N is the\n== W (# of acks) is 2.\n\n"; status != 0 || errs.String() != want {
+		t.Errorf("got status %d and the errors %q, want 0 and %q", status, errs.String(), want)
+	}
+	if got := out.String(); !strings.HasPrefix(got, "ok      one-round") || strings.Count(got, "\n") != 1 {
+		t.Errorf("got the output %q, want only the line for one-round", got)
+	}
+}
+
+func TestLargePlaylistIsToldItsLimit(t *testing.T) {
+	list := filepath.Join(t.TempDir(), "monday.txt")
+	if err := os.WriteFile(list, []byte(strings.Repeat("== Größe\n", maxPlaylistSize/10)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, command := range []string{"run", "open", "notes"} {
+		if status, got := runMain(command, list); status == 0 || !strings.Contains(got, "at most 256 KB") {
+			t.Errorf("%s: got status %d and %q, want a failure that names the limit", command, status, got)
+		}
+	}
+}
