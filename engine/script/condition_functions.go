@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/natural"
 )
 
 // conditionFunctions returns the functions that only conditions have. An omitted optional argument
@@ -47,7 +48,7 @@ func argMatches(args []string, i int, value string) bool {
 // digits compare as numbers, and "none" is lowest. Text after a space, such as a vote's value or an
 // entry's command, is ignored.
 func evalAbove(_ *view, args []string) (any, error) {
-	return naturalGreater(rankOf(args[0]), rankOf(args[1])), nil
+	return natural.Greater(rankOf(args[0]), rankOf(args[1])), nil
 }
 
 // rankOf returns the part of a ballot, term or version that evalAbove compares, or "" for none.
@@ -59,44 +60,15 @@ func rankOf(number string) string {
 	return strings.TrimLeft(number, "-–")
 }
 
-// naturalGreater reports whether a sorts after b when runs of digits compare as numbers.
-func naturalGreater(a, b string) bool {
-	for a != "" && b != "" {
-		x, y, restA, restB := leadingRun(a), leadingRun(b), "", ""
-		restA, restB = a[len(x):], b[len(y):]
-		x, y = strings.TrimLeft(x, "0"), strings.TrimLeft(y, "0")
-		if x != y {
-			if isDigit(a[0]) && isDigit(b[0]) && len(x) != len(y) {
-				return len(x) > len(y)
-			}
-			return x > y
-		}
-		a, b = restA, restB
-	}
-	return a != ""
-}
-
-// leadingRun returns the longest prefix of s that has only digits or only non-digits.
-func leadingRun(s string) string {
-	for i := range len(s) {
-		if isDigit(s[i]) != isDigit(s[0]) {
-			return s[:i]
-		}
-	}
-	return s
-}
-
 // evalNumber returns the first number in a string, or -1.
 func evalNumber(_ *view, args []string) (any, error) {
 	at := strings.IndexFunc(args[0], func(r rune) bool { return r >= '0' && r <= '9' })
 	if at < 0 {
 		return -1, nil
 	}
-	n, err := strconv.Atoi(leadingRun(args[0][at:]))
+	n, err := strconv.Atoi(natural.LeadingRun(args[0][at:]))
 	return n, err
 }
-
-func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
 // evalBy returns the nodes that recorded facts of a kind.
 func evalBy(v *view, args []string) (any, error) {

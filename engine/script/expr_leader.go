@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/natural"
 )
 
 // leaderForm returns the form of the IDs of the nodes that can lead, or "" if none can.
@@ -45,12 +46,12 @@ func evalLeader(v *view, _ []string) (any, error) {
 		if i := slices.IndexFunc(fields, func(f engine.Field) bool { return f.ID == schema.Epoch }); i >= 0 {
 			epoch = fields[i].Text
 		}
-		if leader == "" || naturalGreater(epoch, latest) {
+		if leader == "" || natural.Greater(epoch, latest) {
 			leader, latest = id, epoch
 		}
 	}
 	for f := range v.w.Facts().Of(schema.Elected) {
-		if naturalGreater(f.Key, latest) {
+		if natural.Greater(f.Key, latest) {
 			return "", nil
 		}
 	}

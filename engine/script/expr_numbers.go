@@ -11,6 +11,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"synod/engine"
+	"synod/internal/natural"
 )
 
 // Fields, facts and results are texts. Where an expression compares one with a number, or
@@ -45,7 +46,7 @@ func compareRanks(a, b string) int {
 	switch {
 	case a == b:
 		return 0
-	case a != "-" && (b == "-" || naturalGreater(a, b)):
+	case a != "-" && (b == "-" || natural.Greater(a, b)):
 		return 1
 	}
 	return -1
