@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"strings"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/store"
 )
 
@@ -63,15 +65,34 @@ func (r *Recording) Start(head script.Head, at *timeline.Point, create func() (*
 	r.noteError(err)
 }
 
-// recordingHeader returns the header for a recording of s. It names the program and, if s is a
-// built-in scenario, that scenario with its digest.
+// recordingHeader returns the header for a recording of s. It names the program and, if s is built in, its origin.
+// That tells the script's narration from the notes that the user adds.
 func recordingHeader(program string, s *script.Script, name string) script.Head {
 	h := s.Head
 	h.Made = program
-	if p, ok := presets.Find(name); ok && p.Script.Head.Title == h.Title && haveSameSystem(&p.Script.Head, &h) {
+	if p, ok := presets.Find(name); ok && isOfScenario(s, p.Script) {
 		h.From = p.Name + " " + p.Digest()
+	} else if isNarratedGuide(s, name) {
+		h.From = name + " " + recfile.DigestNarration(s)
 	}
 	return h
+}
+
+// isOfScenario reports whether s is a built-in scenario, with or without overrides. A lesson with overrides is not,
+// since it cannot be rejoined.
+func isOfScenario(s, scenario *script.Script) bool {
+	if s.BuiltIn && s.Changed() {
+		return s.Head.Lesson.ID == ""
+	}
+	return scenario.Head.Title == s.Head.Title && haveSameSystem(&scenario.Head, &s.Head)
+}
+
+// isNarratedGuide reports whether s is the guided scenario with the given name, and has its narration. A user's file, a
+// recording or a run that the model checker has found may have that name too.
+func isNarratedGuide(s *script.Script, name string) bool {
+	g, ok := playbook.FindGuided(name)
+	isBuiltIn := s.BuiltIn || (s.File == "" && s.Head.Encoding == 0 && !s.Head.Guided)
+	return ok && isBuiltIn && strings.HasPrefix(s.Head.Title, g.Title()) && len(recfile.OfKind(s.Entries, script.Narrate)) > 0
 }
 
 // Write appends a complete line, or at first the header, from the script recorder. After a disk

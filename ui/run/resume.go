@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/playbook"
 )
 
 // SourceOf returns the script that a recording followed, for Session.Continue. That is file or, if
@@ -16,7 +17,8 @@ import (
 // its settings, before or during the run, are applied again. It returns nil if the script differs
 // in more than that and its prose, or cannot take the recorded steps.
 func SourceOf(recording, file *script.Script, name string, protocols engine.Registry) *script.Script {
-	if from, _, named := strings.Cut(recording.Head.From, " "); named {
+	from, digest := recfile.OriginOf(recording)
+	if _, isGuided := playbook.FindGuided(from); digest != "" && !isGuided { // only the caller can supply a guided one
 		p, ok := presets.Find(from)
 		if !ok || recfile.HasOtherSteps(recording) {
 			return nil

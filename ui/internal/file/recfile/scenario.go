@@ -1,6 +1,8 @@
 package recfile
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"slices"
 	"strings"
 
@@ -8,26 +10,52 @@ import (
 	"synod/presets"
 )
 
+// The header's "from" has the name and a digest of the built-in script that a recording followed. That is a scenario of
+// the package presets, possibly under other settings, or a guided scenario, which this package cannot play.
+
+// OriginOf returns the name and the digest of the built-in script that a recording followed. Both may be empty.
+func OriginOf(recording *script.Script) (name, digest string) {
+	name, digest, _ = strings.Cut(recording.Head.From, " ")
+	return name, digest
+}
+
+// DigestNarration returns the digest of a guided scenario. It has no file, so the digest covers its narration.
+func DigestNarration(s *script.Script) string {
+	var words []string
+	for _, e := range OfKind(s.Entries, script.Narrate) {
+		words = append(words, strings.Fields(e.Text)...)
+	}
+	sum := sha256.Sum256([]byte(strings.Join(words, " ")))
+	return hex.EncodeToString(sum[:8])
+}
+
 // FindScenario returns the built-in scenario that a recording's header names, or nil.
 func FindScenario(recording *script.Script) *script.Script {
-	name, _, _ := strings.Cut(recording.Head.From, " ") // "NAME DIGEST"
+	name, _ := OriginOf(recording)
 	if scenario, found := presets.Find(name); found {
 		return scenario.Script
 	}
 	return nil
 }
 
+// HasOverrides reports whether a recording followed its built-in scenario under other settings, which its title lists.
+func HasOverrides(recording *script.Script) bool {
+	scenario := FindScenario(recording)
+	return scenario != nil && strings.HasPrefix(recording.Head.Title, scenario.Head.Title+script.OverridesInTitle)
+}
+
 // IsOfOtherEdition reports whether the built-in scenario that a recording followed has changed in any way since.
 func IsOfOtherEdition(recording *script.Script) bool {
-	name, digest, _ := strings.Cut(recording.Head.From, " ")
+	name, digest := OriginOf(recording)
 	scenario, found := presets.Find(name)
 	return found && scenario.Digest() != digest
 }
 
 // HasOtherSteps reports whether the built-in scenario that a recording followed takes other steps today. It compares
-// them up to where the user first leaves the script. New prose makes no difference.
+// them up to where the user first leaves the script. New prose makes no difference. Under other settings, the steps may
+// differ anyway, so it reports false.
 func HasOtherSteps(recording *script.Script) bool {
-	if !IsOfOtherEdition(recording) {
+	if !IsOfOtherEdition(recording) || HasOverrides(recording) {
 		return false
 	}
 	scenario := *FindScenario(recording)

@@ -1,4 +1,5 @@
-package catalog
+// Package rehearsal makes the script of a guided scenario, by following the hints of its challenge.
+package rehearsal
 
 import (
 	"cmp"
@@ -15,8 +16,6 @@ import (
 	"synod/ui/run"
 )
 
-// This file makes a scene of a playbook's demonstration, by following its hints.
-
 const (
 	// lectureSeed makes a demonstration the same in every lecture.
 	lectureSeed = 1
@@ -32,37 +31,37 @@ type rehearsal struct {
 	moves []int          // the steps that a hinted move follows
 }
 
-// playOut turns a challenge into a scene for a lecture. It solves the challenge by following its hints, and
-// returns the resulting run as a script with narration.
-func playOut(protocol string, c *playbook.Challenge, protocols engine.Registry) (Scene, error) {
-	lectured := *c
-	lectured.Title = cmp.Or(c.LectureTitle, c.Title)
-	c = &lectured
+// PlayOut solves the challenge of a guided scenario by following its hints, and returns the resulting run as a script
+// with narration.
+func PlayOut(g playbook.Guided, protocols engine.Registry) (*script.Script, *playbook.Demonstration, error) {
+	lectured := *g.Challenge
+	lectured.Title = g.Title()
+	c := &lectured
 
-	r, err := setUp(protocol, c, protocols)
+	r, err := setUp(g.Protocol, c, protocols)
 	if err != nil {
-		return Scene{}, err
+		return nil, nil, err
 	}
 	if err := r.followHints(); err != nil {
-		return Scene{}, err
+		return nil, nil, err
 	}
 
 	predictStep, decidingStep, err := r.findPredictionSteps(c)
 	if err != nil {
-		return Scene{}, err
+		return nil, nil, err
 	}
 	demonstration := &playbook.Demonstration{Challenge: c, PredictStep: predictStep, Stops: r.findStops(predictStep, decidingStep)}
 
 	source, err := r.toScript()
 	if err != nil {
-		return Scene{}, err
+		return nil, nil, err
 	}
 	notes, err := r.narrate(demonstration, decidingStep)
 	if err != nil {
-		return Scene{}, err
+		return nil, nil, err
 	}
 	source.Entries = insertNarration(source.Entries, notes)
-	return Scene{Script: source, Demonstration: demonstration}, nil
+	return source, demonstration, nil
 }
 
 // findPredictionSteps returns the step at which the class is asked to predict the outcome of a challenge, and the

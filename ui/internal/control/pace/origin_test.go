@@ -1,0 +1,109 @@
+package pace_test
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/control/pace"
+	"synod/ui/internal/control/rehearsal"
+	"synod/ui/internal/file/recfile"
+	"synod/ui/internal/playback/playbook"
+	"synod/ui/run"
+)
+
+// recordWhatIf plays a script for a few steps, adds a note, crashes a node, and adds another.
+func recordWhatIf(t *testing.T, source *script.Script, name string) *script.Script {
+	t.Helper()
+	s, err := run.Open(source, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.StartRecording("test", name, nil)
+	s.PlayTo(strconv.Itoa(source.Head.Begin + 3))
+
+	w := s.Time.Cursor().State()
+	for _, n := range w.System().Nodes() {
+		if w.Up(n.ID) && !w.System().Role(n.ID).Client {
+			for _, line := range []string{"> Before.", "crash " + string(w.System().HostOf(n.ID)), "> After."} {
+				if _, problem := s.Say(line); problem != "" {
+					t.Fatalf("%s: %s: %s", name, line, problem)
+				}
+			}
+			break
+		}
+	}
+
+	recording, err := script.Parse("test", []byte(s.Record.Whole()))
+	if err == nil {
+		recording, _, err = recfile.Resolve(recording)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recording
+}
+
+func expectOwnNotes(t *testing.T, recording *script.Script, want ...string) {
+	t.Helper()
+	if got := slices.Sorted(maps.Keys(pace.OwnNotes(recording))); !slices.Equal(got, want) {
+		t.Errorf("from %q: got the notes %q, want %q", recording.Head.From, got, want)
+	}
+}
+
+func TestNarrationOfAGuidedScenarioIsNoNote(t *testing.T) {
+	names := []string{"present-short-1", "present-quorum-5-no-contrast"}
+	for _, listing := range playbook.Listings() {
+		for _, g := range playbook.ListGuided(listing.Protocol) {
+			names = append(names, g.Name)
+		}
+	}
+
+	for _, name := range names {
+		guided := rehearsal.FindScript(name)
+		recording := recordWhatIf(t, guided, name)
+		expectOwnNotes(t, recording, "After.", "Before.")
+		if run.SourceOf(recording, guided, name, presets.Protocols()) == nil {
+			t.Errorf("%s: the recording does not resume in its scenario", name)
+		}
+
+		// The narration of another edition is unknown, so only a note after the user's fault is certainly theirs.
+		recording.Head.From = name + " 0123456789abcdef"
+		for i, e := range recording.Entries {
+			if e.Kind == script.Narrate && !strings.Contains(e.Text, "After.") {
+				recording.Entries[i].Text = "Once, " + e.Text
+			}
+		}
+		expectOwnNotes(t, recording, "After.")
+	}
+}
+
+func TestNarrationUnderOtherSettingsIsNoNote(t *testing.T) {
+	scenario, _ := presets.Find("one-round")
+	changed, _, err := scenario.Script.Under("learners=2", presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	recording := recordWhatIf(t, changed, "one-round")
+	expectOwnNotes(t, recording, "After.", "Before.")
+
+	recording.Head.From = "one-round 0123456789abcdef"
+	if recfile.HasOtherSteps(recording) || run.SourceOf(recording, nil, "one-round", presets.Protocols()) == nil {
+		t.Error("after its scenario is reworded, the recording does not resume")
+	}
+}
+
+func TestFileWithTheNameOfAGuidedScenarioKeepsItsNotes(t *testing.T) {
+	const name = "present-paxos-1"
+	own, err := script.Parse(name+".synod", []byte(rehearsal.FindScript(name).Print()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if recording := recordWhatIf(t, own, name); recording.Head.From != "" || len(pace.OwnNotes(recording)) < 3 {
+		t.Errorf("got the origin %q and the notes %v, want no origin, and all narration as notes", recording.Head.From, pace.OwnNotes(recording))
+	}
+}
