@@ -337,7 +337,7 @@ func TestHeadlineSaysThatTheLastWriteDiffers(t *testing.T) {
 	do(t, s, "20s")
 	leader := string(findLeader(t, s))
 	do(t, s, "call c1 put x fig via "+leader+"; drop c1>"+leader+"; 1s; call c2 put x rice via "+leader)
-	wantVerdict(t, s, whatif.Slower, "The order differs: the last write is fig, not rice.")
+	wantVerdict(t, s, whatif.Changed, "With your drop, every answer is the same, but x ends as fig instead of rice.")
 }
 
 func findLeader(t testing.TB, s *run.Session) engine.NodeID {

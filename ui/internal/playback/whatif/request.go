@@ -2,9 +2,9 @@ package whatif
 
 import (
 	"slices"
-	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/playback/recap"
 )
 
 // maxAttempts is how many attempts of an automatic client count as one request towards a horizon.
@@ -56,7 +56,7 @@ func (r *Run) findRetried(call engine.Choice) (key requestKey, isRetry bool) {
 	}
 
 	last := r.requests[len(r.requests)-1]
-	return last.key, isSameRequest(last.choice, call) && r.hasFailed(last.key)
+	return last.key, recap.IsSameCall(last.choice, call) && r.hasFailed(last.key)
 }
 
 // canRetry reports whether the latest request has been refused, and has attempts left.
@@ -106,8 +106,7 @@ func pendingRequests(w *engine.World) (requests []trackedRequest) {
 
 // requestOf returns the request for an operation that has begun before the comparison starts.
 func requestOf(op *engine.Op) trackedRequest {
-	call := engine.Choice{Verb: engine.CallOp, From: op.Client, Kind: op.Name, Key: strings.Join(op.Args, " ")}
-	return trackedRequest{key: requestKey{earlierOpID: op.ID}, choice: call, opID: op.ID}
+	return trackedRequest{key: requestKey{earlierOpID: op.ID}, choice: recap.CallOf(op), opID: op.ID}
 }
 
 // findRequest returns the run's request with the given key.
@@ -117,11 +116,4 @@ func (r *Run) findRequest(key requestKey) (request trackedRequest, found bool) {
 		return trackedRequest{}, false
 	}
 	return r.requests[i], true
-}
-
-// isSameRequest reports whether two calls are equal, whatever their servers.
-func isSameRequest(a, b engine.Choice) bool {
-	a, _ = a.SplitVia()
-	b, _ = b.SplitVia()
-	return a == b
 }
