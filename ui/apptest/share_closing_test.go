@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/ui"
+	"synod/ui/canvas"
 	"synod/ui/export"
 )
 
@@ -100,5 +103,54 @@ until flight() == 0
 `
 	withOwnFile(t, recording, func(p *program) {
 		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).press("G").expect("With the crash", "\n A7 ", "Fault: ")
+	})
+}
+
+func TestReplayOfALogClosesOnItsCluster(t *testing.T) {
+	const recording = `synod: 1
+protocol: raft
+params: servers=3
+menu: {crashes: any}
+encoding: 9
+---
+fire S1 election
+until flight() == 0
+call c1 append pear via S1
+until flight() == 0
+you crash S1
+fire S2 election
+until leader() == "S2"
+`
+	const closing = "S2 took over as leader. 1 request succeeded, and none failed."
+	withOwnFile(t, recording, func(p *program) {
+		p = openOwnFile(p.t, Options{Replay: true}).expect("the author crashed S1.").expectNot(closing)
+		p.wait(3*time.Minute).expect(closing, "No write was discarded.", "S3", "pear", "g rewind", "? menu").expectNot("script ends")
+		_, row := p.locate("S3")
+		p.press("esc").expectNot(closing)
+		if _, got := p.locate("S3"); got != row {
+			p.t.Errorf("S3 is in row %d of the closing, want row %d as at the last step", row, got)
+		}
+
+		for _, isGIF := range []bool{false, true} {
+			o := Options{Open: p.session().Script, Replay: true, Motion: true, Image: isGIF}
+			film, err := ui.Film(o, 80, 24, export.Stretch{Last: p.session().Time.Cursor().Step})
+			if err != nil {
+				p.t.Fatal(err)
+			}
+			var cells []canvas.Glyph
+			for frame := range film.Frames {
+				cells = frame.Cells
+			}
+			last := prose.JoinFunc(cells, "", func(g canvas.Glyph) string { return g.Text })
+			if !strings.Contains(last, closing) || !strings.Contains(last, "pear") {
+				p.t.Errorf("the animation ends on\n%s\nwant the cluster and the closing", last)
+			}
+		}
+
+		for seed := range uint64(testenv.Pick(2, 30)) {
+			m := &monkey{openOwnFile(p.t, Options{Replay: true}), rand.New(rand.NewPCG(seed, 6))}
+			m.press("G").expect(closing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
+			m.press("G").expectValidFrame()
+		}
 	})
 }

@@ -106,19 +106,22 @@ func (s *Session) cmdUntil(text string) (msg, problem string) {
 	return msg, ""
 }
 
-// pauseReason returns why autoplay must pause at p, a violation or a breakpoint, or "".
-func (s *Session) pauseReason(p *timeline.Point) string {
+// findPause returns why autoplay must pause at p: a violation, the end of a replay or a breakpoint. Otherwise it is zero.
+func (s *Session) findPause(p *timeline.Point) action.Result {
 	if p.Parent == nil {
-		return ""
+		return action.Result{}
 	}
 	if why := s.Broke(p); why != "" {
-		return why
+		return action.Report(why)
 	}
-	if why := s.describeEndOfReplay(p); why != "" {
-		return why
+	if end := s.findEndOfReplay(p); end.Kind != action.Done {
+		return end
 	}
-	return s.debug.DescribeStop(p)
+	return action.Report(s.debug.DescribeStop(p))
 }
+
+// pauseReason returns the text of findPause.
+func (s *Session) pauseReason(p *timeline.Point) string { return s.findPause(p).Text }
 
 // NodeNext advances to the next step in which node id takes part, playing on past the known run if
 // necessary.

@@ -36,6 +36,9 @@ func animate(t *testing.T, s *script.Script) (gif *pace.Schedule, text string) {
 	if c == nil {
 		return gif, ""
 	}
+	if c.Picture == nil {
+		return gif, joinSentences(c.Headline, c.Text)
+	}
 	return gif, joinSentences(c.Headline, c.Text, strings.Join(c.Picture.Sentences(), " "))
 }
 
@@ -94,7 +97,7 @@ func TestRunWithoutResultOrFaultHasNoClosing(t *testing.T) {
 
 func TestClosingCountsFailuresIfTheComparisonOmitsAFault(t *testing.T) {
 	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+3s", "restart dev2", "+6m", "crash dev3"))
-	if !strings.HasPrefix(got, "With 2 faults, 1 of ") || strings.Contains(got, "without") {
+	if !strings.HasPrefix(got, "With 2 faults, one get failed, and succeeded when retried.") || strings.Contains(got, "without") {
 		t.Errorf("got the closing %q, want a count of both faults and of the failure", got)
 	}
 }

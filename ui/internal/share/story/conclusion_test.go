@@ -27,7 +27,6 @@ func expectText(t *testing.T, got, want, unwanted string) {
 
 func TestNoClosingHidesABetterEnding(t *testing.T) {
 	for name, s := range map[string]*script.Script{
-		"a log":       writtenFor(t, "raft", "", "you crash S1\n"),
 		"a long note": written(t, "", "you crash A1\n> "+strings.Repeat("Look at A1. ", 15)+"\n"),
 		"the script":  written(t, "from: one-round 0123456789abcdef\n", "you crash A1\nback 1\n"+pearIsChosen),
 	} {
@@ -69,7 +68,7 @@ func TestClosingNamesARuleThatIsOff(t *testing.T) {
 }
 
 func TestClosingHasOneCountOfRequests(t *testing.T) {
-	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+25s"))
+	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 put door red via dev2", "+25s"))
 	expectText(t, got, "In the whole run, ", "same answer")
 	expectText(t, got, "requests are not listed", "different answer")
 }
@@ -89,7 +88,7 @@ func TestOverviewOfAShortRunShowsTheOverlap(t *testing.T) {
 }
 
 func TestSingleOmittedEventIsListedInItsPlace(t *testing.T) {
-	all := []line{{rank: rankRoutine}, {rank: rankFault}}
+	all := []*line{{rank: rankRoutine}, {rank: rankFault}}
 	all[0].Text, all[1].Text = "routine", "fault"
 	if got := selectLines(all, shortList, longList); len(got) != 2 || got[0].Text != "routine" {
 		t.Errorf("got the list %v, want both events in their order", got)
@@ -97,24 +96,39 @@ func TestSingleOmittedEventIsListedInItsPlace(t *testing.T) {
 }
 
 func TestCountOfOmittedEventsComesLast(t *testing.T) {
-	all := []line{{rank: rankFault}, {rank: rankRoutine}, {rank: rankFault}, {rank: rankRoutine}}
+	all := []*line{{rank: rankFault}, {rank: rankRoutine}, {rank: rankFault}, {rank: rankRoutine}}
 	for i := range all {
 		all[i].Step = i
 	}
-	if got := selectLines(all, shortList, longList); len(got) != 3 || got[2].Text != "2 more events are not listed." {
+	if got := selectLines(all, shortList, longList); len(got) != 3 || got[2].Text != "2 more events, from step 1 on, are not listed." {
 		t.Errorf("got the list %v, want the count after the faults", got)
 	}
 }
 
-func TestEndingAdmitsAnOpenRequest(t *testing.T) {
+func TestEndingNamesAnOpenRequestOnlyIfAFaultHoldsItUp(t *testing.T) {
 	const settle = "\nuntil flight() == 0\n"
 	const failure = "you crash dev3\ncall c1 put k oak via dev3\ndrop c1>dev3\nfire c1 timeout\nyou restart dev3\n"
-	s := writtenFor(t, "quorum", "", failure+"call c1 put k elm via dev1"+settle+"call c1 get k via dev1\n")
-	_, got := animate(t, s)
-	expectText(t, got, "The last one that ended succeeded.", "The last one succeeded")
+	const healthy = failure + "call c1 put k elm via dev1" + settle + "call c1 get k via dev1\n"
+	for rest, want := range map[string]string{
+		"":                                 "",
+		"you crash dev3\n":                 "",
+		"you drop c1>dev1\n":               "1 request still open.",
+		"you crash dev1\n":                 "1 request still open.",
+		"you crash dev2\nyou crash dev3\n": "1 request still open.",
+		"you delay c1>dev1\n":              "1 request still open.",
 
-	page, _ := tell(t, s, "0", Options{})
-	expectText(t, page.Cards[0].Text, "1 request still open.", "goes on")
+		"call c2 get k via dev2\nyou drop c1>dev1\n": "1 request held up.",
+	} {
+		s := writtenFor(t, "quorum", "", healthy+rest)
+		_, closing := animate(t, s)
+		page, _ := tell(t, s, "0", Options{})
+		for _, got := range []string{closing, page.Cards[0].Text} {
+			if !strings.Contains(got, want) || strings.Contains(got, "The recording stops") != (want != "") {
+				t.Errorf("after %q: got %q, want %q about the open get", rest, got, want)
+			}
+		}
+		expectText(t, closing, "Since the last failure, 1 request has succeeded.", "The last")
+	}
 }
 
 func TestIntroductionBeginsWithTheAuthorsOwnTitle(t *testing.T) {

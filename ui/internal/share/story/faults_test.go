@@ -72,12 +72,3 @@ func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
 	_, got := animate(t, s)
 	expectText(t, got, "(healed)", "goes on")
 }
-
-func TestSurpriseDisplacesNoRepair(t *testing.T) {
-	all := []line{{rank: rankSurprise}, {rank: rankRoutine}, {rank: rankRoutine}}
-	for range longList / 2 {
-		all = append(all, line{rank: rankFault}, line{rank: rankRepair})
-	}
-	got := selectLines(all, shortList, longList)
-	expectText(t, got[len(got)-1].Text, "2 more events", "3 more")
-}

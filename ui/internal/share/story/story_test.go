@@ -146,7 +146,7 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 		want, remark string
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
-		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "With the 2 faults", "4 of 4 requests failed"},
+		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "With the 2 faults", "3 of 3 requests failed"},
 		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put(lunch, tea) still open", "if the run goes on"},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
@@ -174,8 +174,8 @@ func TestStatusAboveAHistoryHasTheSizesAndNoOtherKey(t *testing.T) {
 	if got := fmt.Sprint(page.Cards[0].Status); strings.Contains(got, "cup") || !strings.Contains(got, "N=3") {
 		t.Errorf("got the status %s above the history of tea", got)
 	}
-	if got := page.Cards[0].Text; !strings.Contains(got, "put(cup, at)") {
-		t.Errorf("got %q, want the open request in it", got)
+	if got := page.Cards[0].Text; strings.Contains(got, "put(cup, at)") {
+		t.Errorf("got %q, want nothing about a request that no fault holds up", got)
 	}
 }
 
@@ -267,7 +267,7 @@ func TestClipSaysWhatCameBefore(t *testing.T) {
 func TestListOfALongRunIsShortAndKeepsTheNote(t *testing.T) {
 	page, _ := tell(t, written(t, "", strings.Repeat("you crash A1\nyou restart A1\n", 40)+"> Why?\n"), "0", Options{})
 	got := formatLines(page)
-	if len(page.Lines) > longList+1 || !strings.Contains(got, "note: Why?") || !strings.Contains(got, "69 more events are not listed.") {
+	if len(page.Lines) > longList || !strings.Contains(got, "note: Why?") || !strings.Contains(got, "70 more events, from step 11 on, are not listed.") {
 		t.Errorf("got the list\n%s\nwant at most %d lines with the note, and a count of the rest", got, longList)
 	}
 }

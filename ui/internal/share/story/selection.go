@@ -1,0 +1,148 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/ui/cards"
+	"synod/ui/internal/cardpage"
+	"synod/ui/internal/observe/delay"
+	"synod/ui/show"
+)
+
+// This file shortens the list of an overview. A fault is listed only together with its repair, or its outage would
+// seem to last.
+
+// linkRepairs gives each fault among the lines the repairs that end it, one for each branch.
+func linkRepairs(lines []*line) {
+	var faults []*line
+	for _, l := range lines {
+		switch {
+		case l.point == nil:
+		case l.rank == rankFault:
+			faults = append(faults, l)
+		case l.rank == rankRepair:
+			precedes := func(other *line) bool { return isAncestor(other.point, l.point) }
+			for _, f := range faults {
+				if endsOutage(l.point, f.choice) && precedes(f) && !slices.ContainsFunc(f.repairs, precedes) {
+					f.repairs = append(f.repairs, l)
+					l.rank = rankLinkedRepair
+				}
+			}
+		}
+	}
+}
+
+// rankRepairsOf gives a rank of their own to the repairs of some faults.
+func rankRepairsOf(faults []*line, r rank) {
+	for _, f := range faults {
+		for _, repair := range f.repairs {
+			repair.rank = r
+		}
+	}
+}
+
+// isAncestor reports whether a run passes through earlier on its way to p.
+func isAncestor(earlier, p *timeline.Point) bool {
+	return earlier.Step <= p.Step && p.Up(p.Step-earlier.Step) == earlier
+}
+
+// endsOutage reports whether the repair in the step to p leaves nothing of a fault. That of a delay is its delivery.
+func endsOutage(p *timeline.Point, fault engine.Choice) bool {
+	repair := p.Choice
+	switch fault.Verb {
+	case engine.CrashHost, engine.Assume:
+		return repair.Verb == engine.RestartHost && repair.From == fault.From
+	case engine.CutLink:
+		return repair.Verb == engine.HealLink && !p.State().Cut(engine.HostID(fault.From), engine.HostID(fault.To))
+	case engine.PartitionHosts:
+		return repair.Verb == engine.HealLink && len(p.State().Cuts()) == 0
+	}
+	return repair == fault && delay.IsRelease(p)
+}
+
+// selectLines returns the most important lines, in their order. Those up to rankResult may take most places, and the
+// others only fill the list to the usual length. The last of the places has a count of the rest, if there is any.
+func selectLines(all []*line, usual, most int) (selected []*line) {
+	kept := keepLines(all, usual, most)
+	omitted := listOmitted(all, kept)
+	if omitted != nil {
+		kept = keepLines(all, min(usual, most-1), most-1)
+		omitted = listOmitted(all, kept)
+	}
+	if len(omitted) == 1 { // it needs no more room than its count
+		kept[omitted[0]] = true
+	}
+
+	selected = slices.DeleteFunc(slices.Clone(all), func(l *line) bool { return !kept[l] })
+	if len(omitted) > 1 {
+		selected = append(selected, summarizeOmitted(omitted))
+	}
+	return selected
+}
+
+// minResults is how many of the last results a list keeps beyond its usual length.
+const minResults = 2
+
+// keepLines returns the set of the most important lines; see selectLines.
+func keepLines(all []*line, usual, most int) map[*line]bool {
+	order := make([]int, len(all))
+	for i := range order {
+		order[i] = i
+	}
+
+	// Of several results, the later ones say more about the ending. Of the other lines, the earlier ones are the causes.
+	slices.SortFunc(order, func(i, j int) int {
+		if all[i].rank == all[j].rank && (all[i].rank == rankResult || all[i].rank == rankResponse) {
+			return j - i
+		}
+		return cmp.Or(cmp.Compare(all[i].rank, all[j].rank), i-j)
+	})
+
+	kept, results := map[*line]bool{}, 0
+	for _, i := range order {
+		l, room := all[i], usual
+		if l.rank == rankResult {
+			results++
+		}
+		if l.rank < rankResult || (l.rank == rankResult && results <= minResults) {
+			room = most
+		}
+
+		// The repair of a fault before a clip may belong to the clip's own list.
+		isSettled := func(other *line) bool { return kept[other] || other.IsBefore != l.IsBefore }
+		together := slices.DeleteFunc(append([]*line{l}, l.repairs...), isSettled)
+		if l.rank < rankRoutine && len(kept)+len(together) <= room {
+			for _, other := range together {
+				kept[other] = true
+			}
+		}
+	}
+	return kept
+}
+
+// listOmitted returns the lines that are not kept, apart from the requests that a kept answer repeats.
+func listOmitted(all []*line, kept map[*line]bool) (omitted []*line) {
+	isAnswered := map[string]bool{}
+	for l := range kept {
+		isAnswered[l.request] = true
+	}
+
+	for _, l := range all {
+		if !kept[l] && (l.rank != rankRequest || !isAnswered[l.request]) {
+			omitted = append(omitted, l)
+		}
+	}
+	return omitted
+}
+
+// summarizeOmitted returns the line that stands for several, and leads to the first of them. A page shows no step
+// beside a line of its tone, so its text has the step.
+func summarizeOmitted(omitted []*line) *line {
+	summary := cardpage.Line{Step: omitted[0].Step, Card: omitted[0].Card, IsBefore: omitted[0].IsBefore}
+	text := show.Count(len(omitted)) + " more events, from step " + show.Count(summary.Step) + " on, are not listed."
+	summary.Remark = cards.Remark{Text: text, Tone: toneAside}
+	return &line{Line: summary}
+}
