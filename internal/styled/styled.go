@@ -28,6 +28,7 @@ const (
 	Arrow    // the text is arrowheads, which a painter may replace with rotated shapes
 	Optional // a table leaves the span out of a cell rather than fold a column
 	Symbol   // the text is a mark, which a quotation in prose leaves out
+	Shaded   // a quiet form of Filled: the text keeps its colour, on a grey background
 )
 
 // Role returns the style without its attributes.

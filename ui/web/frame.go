@@ -127,7 +127,7 @@ func (d *screenDiffer) encodeRow(out *strings.Builder, y int) {
 }
 
 // showsOnBlank reports whether a space in style s is visible.
-func showsOnBlank(s canvas.Style) bool { return s.IsReverse() || s.IsUnderlined() }
+func showsOnBlank(s canvas.Style) bool { return s.IsReverse() || s.IsUnderlined() || s.IsShaded() }
 
 // hasUncertainWidth reports whether a browser's fonts may draw text at a different width than a
 // terminal does.
