@@ -204,7 +204,10 @@ func (c operation) shortLabel() string {
 	case entryConsumerGone:
 		consumer := c.arg(0)
 		return consumer + " gone"
-	case opConsume, opAck, opNack:
+	case opConsume: // the longest text sets the width of all cells
+		consumer := c.arg(0)
+		return "get " + consumer
+	case opAck, opNack:
 		consumer := c.arg(0)
 		return name + " " + consumer
 	}
@@ -255,8 +258,8 @@ func (m requestVoteReply) Chip() engine.Chip {
 	return chip
 }
 
-// Chip returns the message's label in the picture, such as "x=1 after 3, term 1". It names the new entries, and
-// the preceding entry that the follower must already have.
+// Chip returns the message's label in the picture, such as "x=1 after 3 (t1)". It names the new entries, and
+// the preceding entry that the follower must already have. A bare "term 1" would be taken for the sender's.
 func (m appendEntries) Chip() engine.Chip {
 	if len(m.entries) == 0 {
 		return m.heartbeatChip()
@@ -270,7 +273,7 @@ func (m appendEntries) Chip() engine.Chip {
 	carried := m.entriesLabel()
 	if m.prevLog.index > 0 {
 		placed := carried + " after " + itoa(m.prevLog.index)
-		chip.Payload = append(chip.Payload, placed+", term "+itoa(m.prevLog.term), placed)
+		chip.Payload = append(chip.Payload, placed+" (t"+itoa(m.prevLog.term)+")", placed)
 	}
 	chip.Payload = append(chip.Payload, carried)
 	return chip

@@ -231,7 +231,7 @@ func TestComparisonLabelsEachAnswerAboveItsNetwork(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "raft-old-entry", Options{Layout: "presenter"}).compareWith("paxos-old-entry")
 	p.expect("There are five servers.", "Five servers, with an acceptor each.")
 	screens := p.clickThrough()
-	want := regexp.MustCompile(`With what\?.* Raft .*answer: c .*♛S2 [^♛]*x=c³.* Paxos .*answer: b .*♛S2 [^♛]*x=b 5\.S2`)
+	want := regexp.MustCompile(`With what\?.* Raft .*answer: c .*♛S2 [^♛]*x=c t3.* Paxos .*answer: b .*♛S2 [^♛]*x=b 5\.S2`)
 	if last := screens[len(screens)-1]; !want.MatchString(last) {
 		t.Errorf("got the last screen\n%s\nwant it to match %s", p.screenText(), want)
 	}

@@ -37,7 +37,8 @@ func TestOnlyTheLastStepIsFilledInALargePicture(t *testing.T) {
 	inFlight := strings.Repeat(" | Prepare 1.P1", 4) // between columns, these are filled too
 	for _, c := range []struct{ header, choices, want string }{
 		{fiveServersHeader, "fire S2 election, deliver S2>S4", "S4 | vote granted"},
-		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2 | S4's vote granted arrived"},
+		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S4>S2", "S2"}, // a delivered message is never filled
+		{fiveServersHeader, "fire S2 election, deliver S2>S4, deliver S2>S5, deliver S4>S2, deliver S5>S2, deliver S2>S4 append", "S4 | ▏no-op t1 | ack up to 1"},
 		{fiveServersHeader, "fire S2 election, crash S3", "S3"},
 		{fiveAcceptorsHeader, "call P1 propose fig, deliver P1>A2", "A2 | Promise 1.P1" + inFlight},
 		{fiveAcceptorsHeader, "call P1 propose fig, drop P1>A2", "Prepare 1.P1 lost" + inFlight},
@@ -65,7 +66,7 @@ func TestOnlyTheLastStepsLinkIsBrightAmongFiveAcceptors(t *testing.T) {
 func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
 	small := paint(r.net.Layout(r.view(), 80, 17), false).String()
-	wantText(t, small, "4 older messages in flight", "─ RequestVote term 1 ▶")
+	wantText(t, small, "4 older messages", "─ RequestVote term 1 ▶")
 	wantNoText(t, small, "S2's", "S3's") // the only line is S3's
 	wantText(t, r.screen(r.view()), "S2's RequestVote", "S3's RequestVote")
 

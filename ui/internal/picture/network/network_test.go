@@ -87,7 +87,7 @@ func TestRaftShowsLeaderTermsAndCrash(t *testing.T) {
 	r := play(t, raftHeader, append(raftElection[:3:3], "call c1 append pear", "deliver c1>S1", "crash S3")...)
 	v := r.view()
 	v.Next = parseChoice(t, "deliver S1>S2 append 1 (after 0 of term 0: -@1 pear@1, committed 0)")
-	wantText(t, r.screen(v), "♛ leader · term 1", "term 1 · voted for S1", "no-op¹   pear¹", "match S2:0 S3:0", " AppendEntries no-op, pear ▶▶", "S3 ✗ down", "append(pear)")
+	wantText(t, r.screen(v), "♛ leader · term 1", "term 1 · voted for S1", "▏no-op  ▏pear", "▏term 1 ▏term 1", "match S2:0 S3:0", " AppendEntries no-op, pear ▶▶", "S3 ✗ down", "append(pear)")
 	if got, want := statusText(r.net, v), "leader S1"; got != want {
 		t.Errorf("status = %q, want %q", got, want)
 	}

@@ -44,8 +44,8 @@ func TestOverwrittenEntryStaysBelowItsSuccessor(t *testing.T) {
 		before, _, _ := strings.Cut(line, text)
 		return network.Width(before)
 	}
-	if !strings.Contains(lines[2], "was fig¹") || column(lines[1], "rice²  ") != column(lines[2], "was fig¹") {
-		t.Errorf("got\n%s\nwant \"was fig¹\" below rice²", strings.Join(lines, "\n"))
+	if !strings.Contains(lines[2], "was fig t1") || column(lines[1], "▏rice t2") != column(lines[2], " was fig t1") {
+		t.Errorf("got\n%s\nwant \"was fig t1\" below rice", strings.Join(lines, "\n"))
 	}
 }
 
@@ -54,7 +54,7 @@ func TestNewLeaderShowsWhatWasReported(t *testing.T) {
 		"fire S1 lead", "deliver S1>A2 prepare", "deliver A2>S1 promise", "call c1 put x fig", "deliver c1>S1", "call c2 put y pear", "deliver c2>S1",
 		"deliver S1>A2 accept 1.S1/2", "crash S1", "fire S3 lead", "deliver S3>A2 prepare", "deliver A2>S3 promise")
 	pic := r.net.Layout(r.view(), 80, 17)
-	wantText(t, linesOf(pic, "S3"), "no-op", "y=pear", "1.S3", "no report", "S2 reported")
+	wantText(t, linesOf(pic, "S3"), "no-op", "y=pear", "1.S3", "no repo", "S2 repo")
 	wantText(t, linesOf(pic, "S2"), "1.S1", "Accept slots 1, 2", "quorum")
 }
 
@@ -80,7 +80,7 @@ func TestLongLogsKeepTheirFirstConflictInView(t *testing.T) {
 		return strings.Join(entries, " ")
 	}
 	r := play(t, raftHeader+fmt.Sprintf("\nstart: [\"S1 log %s\", \"S2 log %s\", S1 term 3, S2 term 3]", logOf(2), logOf(3)), "fire S3 election")
-	wantText(t, r.rowsScreen(), "1–24", "w25²", "w25³", "w40²", "w40³")
+	wantText(t, r.rowsScreen(), "index …25      …37", "40\n", "▏w25 ", "▏w40 ", "▏term 2", "▏term 3")
 }
 
 func TestManyServersKeepTheirLogsAndTerms(t *testing.T) {
@@ -90,7 +90,7 @@ func TestManyServersKeepTheirLogsAndTerms(t *testing.T) {
 		c.advance(20 * time.Second)
 		pic := c.net.Layout(&network.View{At: c.line.Cursor()}, 80, 16)
 		for i := range servers {
-			wantText(t, linesOf(pic, engine.HostID(fmt.Sprint("S", i+1))), "term 1", "pear¹")
+			wantText(t, linesOf(pic, engine.HostID(fmt.Sprint("S", i+1))), "term 1", "▏pear  t1")
 		}
 	}
 }

@@ -37,11 +37,11 @@ func TestRealSystemsShowTheirSubject(t *testing.T) {
 		step     int
 		want     []string
 	}{
-		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid 1.1", "lock-3★"}},
+		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid  1.1 ★", "1.3 ★", "▏lock-3"}},
 		{"etcd-wait-is-over", 8, []string{"c1 holds door", "c2 waits for door"}},
 		{"etcd-leader-loss", 22, []string{"as S2 has applied it", "fruit = pear"}},
 		{"rmq-redelivery", 21, []string{"ready           m1 requeued", "unacknowledged  none"}},
-		{"in-sync-all", 8, []string{"▼ R1's high watermark 0", " ISR\n", "offset 0"}},
+		{"in-sync-all", 8, []string{"▼ R1's high watermark 0", " ISR\n", "offset  0"}},
 		{"clock-skew", 0, []string{"◆ tea", "replicas A B C"}},
 	} {
 		r := playScenario(t, c.scenario)
@@ -160,7 +160,7 @@ func TestRowsSayEachThingOnceAndInWords(t *testing.T) {
 		want     string
 	}{
 		{"longest-log-wins", 10, "JN3 in the quorum · promised epoch 3"},
-		{"order-lost", 9, "zxid 1.1 or 1.2"},
+		{"order-lost", 9, "zxid  1.1 or 1.2"},
 	} {
 		r := playScenario(t, c.scenario)
 		wantText(t, paint(r.net.Layout(r.viewAt(c.step), 80, 17), false).String(), c.want)

@@ -1,0 +1,230 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/internal/subject"
+)
+
+// This file writes the cells of a log, and the remarks below them. A settled cell is shaded, and what the last step
+// has changed is filled.
+
+const (
+	// cellEdge begins a cell. It parts neighbours of one colour, and shows the cells where there are no colours.
+	cellEdge = "▏"
+	// knownMark is on an entry that its own host knows to be committed.
+	knownMark = "✓"
+)
+
+// formatLog returns the lines of a host's log.
+func (t *logColumns) formatLog(c *content) []Line {
+	lines := make([]Line, t.plan.logLines)
+	for column, index := range t.indexes {
+		for i, part := range t.formatCell(c, index) {
+			lines[i] = lines[i].appendAt(column*t.cellWidth, part)
+		}
+	}
+
+	if lines[0] == nil { // the log ends before the first column
+		lines[0] = Line{{Text: " " + c.log.describeEnd(), Style: Muted}}
+	}
+	return lines
+}
+
+// formatCell returns the lines of the cell for one index of a card's log: the value, its ballot or term, and a mark.
+func (t *logColumns) formatCell(c *content, index int) []Line {
+	e := c.log.at(index)
+	switch {
+	case index > c.log.last():
+		return nil
+	case index <= c.log.compacted || index < c.log.first:
+		return []Line{{{Text: " …", Style: Muted}}}
+	case e.Text == "":
+		return []Line{{{Text: " empty", Style: Muted}}}
+	}
+
+	tag := t.formatTag(e.Tint)
+	if t.hasOwnNumber(c.log, index) {
+		tag = c.log.numberAt(index)
+	}
+
+	style, mark := e.chooseLook(c.down)
+	line := func(text string, mark Span) Line { return t.fillCell(Span{Text: cellEdge + text, Style: style}, mark) }
+	if t.plan.logLines > 1 {
+		return []Line{line(e.Text, Span{Style: style}), line(tag, mark)}
+	}
+
+	tag = strings.TrimRight(" "+tag, " ")
+	width := min(t.entryRoom.textWidth, t.cellWidth-Width(cellEdge+tag+mark.Text)) // the tags and the marks line up
+	value := t.shortenText(e.Text, width)
+	return []Line{line(value+spaces(width-Width(value))+tag, mark)}
+}
+
+// fillCell returns a text and its mark in the width of a cell, with a space between them if there is room.
+func (t *logColumns) fillCell(text, mark Span) Line {
+	room := t.cellWidth - Width(mark.Text)
+	text.Text = t.shortenText(text.Text, room)
+	if Width(text.Text) < room {
+		text.Text += " "
+	}
+
+	padding := Span{Text: spaces(room - Width(text.Text)), Style: text.Style}
+	if mark.Style == text.Style { // a page paints each span as a box of its own
+		return Line{{Text: text.Text + mark.Text + padding.Text, Style: text.Style}}
+	}
+	return Line{text, mark, padding}
+}
+
+// chooseLook returns the style of an entry's cell, and the mark that ends it.
+func (e *logEntry) chooseLook(isDown bool) (style Style, mark Span) {
+	style = e.hue | Shaded
+	switch {
+	case e.fault != "":
+		style = Danger | Filled | Bold
+	case e.changed:
+		style = e.hue | Filled | Bold
+	case e.differs():
+		style = Danger | Shaded
+	case e.isJustLearned:
+		style = Good | Filled | Bold
+	}
+	if isDown {
+		style &^= Shaded
+	}
+
+	mark = Span{Text: " ", Style: style}
+	switch {
+	case e.fault != "":
+		mark.Text = refusedMark
+	case e.differs():
+		mark.Text = "≠"
+	case e.Committed && style&Filled == 0:
+		mark = Span{Text: knownMark, Style: Good | style&Shaded}
+	case e.Committed:
+		mark.Text = knownMark
+	}
+	return style, mark
+}
+
+// formatTag returns the ballot or the term of an entry, such as "2.S1", "term 2" or "t2".
+func (t *logColumns) formatTag(tint engine.Tint) string {
+	word := cmp.Or(t.termWord, "term")
+	switch {
+	case tint.By != "":
+		return itoa(tint.Round) + "." + t.displayText(string(tint.By))
+	case tint.Round == 0:
+		return ""
+	case t.plan.logLines > 1:
+		return word + " " + itoa(tint.Round)
+	case t.words.IndexHasTerm, t.isRealSystem() && t.entryRoom.tint.Round < 2: // the heading or the card's title has it
+		return ""
+	}
+	return prefixWithin(word, 1) + itoa(tint.Round)
+}
+
+// logRemark is what a card says about an index of its log.
+type logRemark struct {
+	x        int      // of the cell
+	wordings []string // longest first
+	style    Style
+}
+
+// listRemarks returns the remarks on the cells of a log, from the left. Neighbours that were replaced, are wrong or differ
+// share one.
+func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
+	before := 0 // the index of the previous column
+	for column, index := range t.indexes {
+		add := func(style Style, wordings ...string) {
+			remarks = append(remarks, logRemark{t.cellX(column), wordings, style})
+		}
+
+		switch e := log.at(index); {
+		case log.hasReplaced(index) && log.hasReplaced(before):
+		case log.hasReplaced(index):
+			add(fillIf(log.isJustReplaced, Danger), t.describeReplaced(log.replaced)...)
+		case e.fault != "" && (e.fault == log.at(before).fault || t.findFirstWith(e.fault, index) != log):
+		case e.fault == subject.Lost || e.fault == subject.Disputed:
+			add(Danger|Bold, t.committedWord()+", but "+e.fault, e.fault)
+		case e.fault != "":
+			add(Danger|Bold, e.fault)
+		case e.Note != "":
+			add(Plain|Bold, e.Note, t.shortenText(e.Note, 2*maxEntryWidth), t.shortenText(e.Note, t.cellWidth-1))
+		case e.learned != "":
+			known := e.learned + " is " + t.committedWord()
+			add(fillIf(e.isJustLearned, Danger), "differs: it knows that "+known, "differs: "+known+" "+knownMark, "differs")
+		case e.differs() && !log.at(before).differs():
+			add(Danger, "differs from the "+t.committedWord()+" entry", "differs from "+t.committedWord(), "differs")
+		}
+		before = index
+	}
+	return remarks
+}
+
+// fillIf returns a style as it is, or filled if it marks the subject of the frame.
+func fillIf(isSubject bool, style Style) Style {
+	if isSubject {
+		return style&^Shaded | Filled | Bold
+	}
+	return style
+}
+
+// findFirstWith returns the first log that has a fault at an index, if possible of a host that is up. It explains it for all.
+func (t *logColumns) findFirstWith(fault string, index int) *logTail {
+	wrong := slices.DeleteFunc(slices.Clone(t.cards), func(c *content) bool { return c.log.at(index).fault != fault })
+	return wrong[max(0, slices.IndexFunc(wrong, func(c *content) bool { return !c.down }))].log
+}
+
+// describeReplaced returns the wordings for the entries that a log has just lost, such as "was fig t1, plum t1".
+func (t *logColumns) describeReplaced(replaced []oldEntry) []string {
+	tagged := prose.FormatEach(replaced, func(e oldEntry) string { return strings.TrimSpace(e.Text + " " + t.formatTag(e.Tint)) })
+	short := prose.FormatEach(replaced, func(e oldEntry) string { return t.shortenText(e.Text, maxEntryWidth) })
+	wordings := []string{"was " + strings.Join(tagged, ", "), "was " + strings.Join(short, ", ")}
+	if len(replaced) > 1 {
+		wordings = append(wordings, "was "+short[0]+" and "+itoa(len(replaced)-1)+" more")
+	}
+	return wordings
+}
+
+// placeRemarks returns the remarks on a card's log in the longest wordings that fit below their cells on one line. It
+// tries to leave each of the spare widths free on that line, in turn. If no wording fits, it leaves remarks out.
+func (t *logColumns) placeRemarks(c *content, spares ...int) (texts []Text) {
+	const maxWordings = 3
+	remarks := t.listRemarks(c.log)
+	line := freeStretch{left: t.plan.heading.X, right: t.plan.heading.X + t.plan.heading.W}
+
+	for _, spare := range append(spares, 0) {
+		for wording := range maxWordings {
+			for _, right := range []int{line.right, line.right - spare} {
+				texts = placeWordings(remarks, wording, line.left, right, c.down)
+				if len(texts) == len(remarks) && line.widestPartBeside(texts).width() >= spare {
+					return texts
+				}
+			}
+		}
+	}
+	return texts
+}
+
+// placeWordings returns those remarks that fit between the columns left and right in one of their wordings. A remark
+// may move to the left as long as it stays below its cell.
+func placeWordings(remarks []logRemark, wording, left, right int, isDown bool) (texts []Text) {
+	const minOverlap = 4
+	for _, r := range remarks {
+		text := " " + r.wordings[min(wording, len(r.wordings)-1)]
+		x := min(r.x, right-Width(text))
+		if x < left || x+Width(text) < r.x+min(minOverlap, Width(text)) {
+			continue
+		}
+
+		left = x + Width(text)
+		if left < right && !slices.ContainsFunc(remarks, func(next logRemark) bool { return next.x == left }) {
+			text, left = text+" ", left+1
+		}
+		texts = append(texts, Text{X: x, Line: greyIf(isDown, Line{{Text: text, Style: r.style}})})
+	}
+	return texts
+}

@@ -1,0 +1,125 @@
+package network_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/presets"
+	"synod/ui/internal/picture/network"
+)
+
+const multiPaxosHeader = "protocol: multi-paxos\nparams: {servers: 3, clients: 2, candidates: 3, window: 4}"
+
+// losingVote leaves S1 with a vote for pear in slot 1, in which S2 and S3 choose fig.
+var losingVote = []string{
+	"fire S1 lead", "deliver S1>A2 prepare", "deliver A2>S1 promise", "call c1 put x pear", "deliver c1>S1",
+	"fire S2 lead", "deliver S2>A3 prepare", "deliver A3>S2 promise", "call c2 put x fig via S2", "deliver c2>S2",
+	"deliver S2>A3 accept", "deliver A3>S2 accepted",
+}
+
+func TestLosingVoteStaysInItsCellAfterTheDecision(t *testing.T) {
+	r := play(t, multiPaxosHeader, append(slices.Clip(losingVote), "deliver S2>S1 decide")...)
+	wantText(t, linesOf(r.net.Layout(r.viewAt(r.last.Step-1), 80, 17), "S1"), "▏x=pear", "▏1.S1 ≠", "differs from the chosen entry")
+
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "S1"), "▏x=pear", "▏1.S1 ≠", "differs: it knows that x=fig is chosen")
+	wantText(t, paint(pic, false).String(), "chosen x=fig ★")
+}
+
+func TestOnlyWhatTheStepHasChangedIsBrightInTheGrid(t *testing.T) {
+	r := play(t, multiPaxosHeader, append(slices.Clip(losingVote), "deliver S2>S3 decide")...)
+	for back, want := range []string{
+		"S3 | ▏x=fig | ▏1.S2 ✓",
+		"S2 | ▏x=fig | ▏1.S2 ✓ | Reply fig to c2 | Decide slot 1: x=fig | Decide slot 1: x=fig",
+		"S3 | ▏x=fig | ▏1.S2 | x=fig ★ | Accepted slot 1",
+	} {
+		filled := listFilled(r.net.Layout(r.viewAt(r.last.Step-back), 80, 17))
+		if got := strings.Join(filled, " | "); got != want {
+			t.Errorf("%d steps before the end: filled = %q, want %q", back, got, want)
+		}
+	}
+}
+
+func TestSlotOfTheStepIsInViewAndHiddenSlotsAreAnnounced(t *testing.T) {
+	r := playScenario(t, "gap-and-no-op")
+	wantText(t, paint(r.net.Layout(r.viewAt(22), 80, 17), false).String(), "slot …135    136   …138")
+}
+
+func TestEveryOverwrittenEntryIsNamed(t *testing.T) {
+	r := play(t, raftHeader+"\nstart: [\"S1 log a@1 fig@1 plum@1\", \"S2 log a@1 rice@2\", \"S3 log a@1 rice@2\", S1 term 2, S2 term 2, S3 term 2, S2 leads]",
+		"fire S2 beat", "deliver S2>S1 append", "deliver S1>S2 appended", "deliver S2>S1 append")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S1"), "was fig t1, plum t1")
+	wantText(t, r.screen(r.viewAt(3)), "rice after 1 (t1)") // "term 1" would read as the sender's
+}
+
+func TestLostEntryIsExplainedWithoutHidingARefusal(t *testing.T) {
+	r := playScenario(t, "raft-figure-8")
+	pic := r.net.Layout(r.viewAt(12), 80, 17)
+	wantText(t, linesOf(pic, "S2"), "committed, but lost")
+	wantText(t, linesOf(pic, "S3"), "✗ rejects S5: log term 2 ≠ 3")
+}
+
+var headingNumber = regexp.MustCompile(`[\d.]+`)
+
+// findColumns returns the column of each number in the heading of the logs.
+func findColumns(pic *network.Picture) map[string]int {
+	columns := map[string]int{}
+	isAxis := func(m network.Mark) bool {
+		return slices.Contains([]string{"slot ", "index ", "zxid ", "offset "}, m.Line.String())
+	}
+	if axis := slices.IndexFunc(pic.Marks, isAxis); axis > 0 {
+		numbers := pic.Marks[axis-1].Line.String()
+		for _, at := range headingNumber.FindAllStringIndex(numbers, -1) {
+			columns[numbers[at[0]:at[1]]] = network.Width(numbers[:at[0]])
+		}
+	}
+	return columns
+}
+
+// TestGridIsSteady pins, for 150 steps with a crash and a restart, at how many steps a column moves, and how many messages
+// are only counted. A lower count is welcome. Before accepting a higher one, look at the frames.
+func TestGridIsSteady(t *testing.T) {
+	for _, c := range []struct {
+		protocol, servers string
+		moves, undrawn    int
+	}{
+		{"multi-paxos", "3", 3, 209},
+		{"multi-paxos", "5", 1, 362},
+		{"raft", "3", 4, 29},
+		{"raft", "5", 1, 105},
+	} {
+		p := presets.Protocols().Find(c.protocol)
+		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))
+
+		var moves, undrawn, seen int
+		var before map[string]int
+		for step := range 150 {
+			switch step {
+			case 60:
+				cluster.inject("crash S1")
+			case 110:
+				cluster.inject("restart S1")
+			default:
+				cluster.step()
+			}
+
+			v := cluster.view()
+			v.Running = false
+			pic := cluster.net.Layout(v, 80, 17)
+			columns := findColumns(pic)
+			for number, x := range columns {
+				if was, wasShown := before[number]; wasShown && was != x {
+					moves++
+					break
+				}
+			}
+			before, undrawn, seen = columns, undrawn+len(pic.Undrawn), seen+len(columns)
+		}
+		if seen == 0 || moves != c.moves || undrawn != c.undrawn {
+			t.Errorf("%s with %s servers: got %d moves of %d columns, and %d undrawn messages; want %d and %d",
+				c.protocol, c.servers, moves, seen, undrawn, c.moves, c.undrawn)
+		}
+	}
+}
