@@ -170,3 +170,10 @@ func TestIncrementalDrawMatchesFullDraw(t *testing.T) {
 		t.Errorf("redrawing the same screen changed %v, want nothing", where)
 	}
 }
+
+func TestShadedBlankHasABackground(t *testing.T) {
+	p, _ := drawPicture(t, 2, 1, 1, func(c *canvas.Canvas) { c.Text(0, 0, " ", canvas.Hue0.Shade()) })
+	if shaded, plain := p.Image.At(1, 1), p.Image.At(glyph.W+1, 1); shaded == plain {
+		t.Errorf("got the colour %v behind a shaded and a plain blank, want two colours", plain)
+	}
+}

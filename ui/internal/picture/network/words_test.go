@@ -247,7 +247,7 @@ func TestCardCutsOnlyTheWordThatDoesNotFit(t *testing.T) {
 func TestMultiPaxosKeepsValuesWhole(t *testing.T) {
 	r := play(t, "protocol: multi-paxos\nparams: servers=3 clients=2", "fire S1 lead", "until flight() == 0",
 		"call c1 put x blackcurrant", "deliver c1>S1", "deliver S1>A2 accept")
-	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "Accept 1.S1 #1 x=blackcurrant", "slot  1 ★", "▏x=blackcurrant")
+	wantText(t, paint(r.net.Layout(r.view(), 80, 17), false).String(), "Accept 1.S1 #1 x=blackcurrant", "1 x=blackcurrant ★", "▏x=blackcurrant")
 }
 
 func TestClientWithALongValueSaysThatItWaits(t *testing.T) {
