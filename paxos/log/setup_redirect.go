@@ -15,3 +15,6 @@ func (cl client) ListTargets(w *engine.World, call engine.Choice) []engine.NodeI
 	}
 	return card.ListTargets(w, call.From, contenders)
 }
+
+// LastServer implements [subject.Retrier].
+func (cl client) LastServer() engine.NodeID { return cl.server }

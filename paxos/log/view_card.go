@@ -24,11 +24,6 @@ func (cl client) Card() engine.Card {
 // Card shows the server's role, its progress towards a majority and the commands that it knows to
 // be chosen.
 func (s server) Card() engine.Card {
-	return s.cardWith(func(int) string { return "reported" })
-}
-
-// cardWith is Card with a function that says who has reported the vote in a slot.
-func (s server) cardWith(reported func(slot int) string) engine.Card {
 	c := engine.Card{State: "follower", Width: 27, Lines: 2}
 	switch s.phase {
 	case preparing:
@@ -47,31 +42,29 @@ func (s server) cardWith(reported func(slot int) string) engine.Card {
 	if !s.c.executeInOrder { // the state then does not follow from the log
 		c.Rows = append(c.Rows, card.Text("state", "state", s.state.String()))
 	}
-	log := engine.Log{First: s.snapshotSlot + 1, Last: max(s.log.lastSlot(s.snapshotSlot), s.reports.Last()), Chosen: factChosen}
-	log.At = func(slot int) engine.Entry { return s.cardEntry(slot, reported) }
+	log := engine.Log{First: s.snapshotSlot + 1, Last: max(s.log.lastSlot(s.snapshotSlot), s.reports.Last()), Chosen: factChosen, At: s.cardEntry}
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: log})
 	return c
 }
 
-// cardEntry returns the command that the server knows to be chosen in a slot. For an open slot, a new
-// leader shows what the promises have reported, and what it therefore proposes.
-func (s server) cardEntry(slot int, reported func(slot int) string) engine.Entry {
+// cardEntry returns the command that the server knows to be chosen in a slot, or else what it proposes there to settle
+// a takeover. The vote of an acceptor on its host replaces either.
+func (s server) cardEntry(slot int) engine.Entry {
 	if value, known := s.log.valueAt(slot); known {
 		return engine.Entry{Text: commandLabel(value), Value: value, Committed: true}
 	}
-	vote := s.reports.At(slot)
-	isProposed := func(value string) bool {
-		return slices.ContainsFunc(s.proposals, func(p proposal) bool { return p.slot == slot && p.value == value })
-	}
-	switch {
-	case vote.Cast() && isProposed(vote.Value):
-		return engine.Entry{Text: commandLabel(vote.Value), Value: vote.Value, Tint: engine.Tint(s.tried), Note: reported(slot)}
-	case vote.Cast():
-		return engine.Entry{Note: reported(slot) + " " + commandLabel(vote.Value)}
-	case isProposed(noOp):
-		return engine.Entry{Text: commandLabel(noOp), Value: noOp, Tint: engine.Tint(s.tried), Note: "no report"}
+	if proposal := s.proposalEntry(slot); s.reports.At(slot).Cast() || proposal.Value == noOp {
+		return proposal
 	}
 	return engine.Entry{}
+}
+
+// voteEntry returns a vote as an entry of a log, or the zero value if none was cast.
+func voteEntry(v ballot.Vote) engine.Entry {
+	if !v.Cast() {
+		return engine.Entry{}
+	}
+	return engine.Entry{Text: commandLabel(v.Value), Value: v.Value, Tint: engine.Tint(v.Ballot)}
 }
 
 // buildCard returns a node's card. It shows a candidate as preempted once the acceptor on its host has
@@ -81,7 +74,7 @@ func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 	if !isServer {
 		return w.Node(id).(engine.CardNode).Card()
 	}
-	shown := s.cardWith(func(slot int) string { return s.describeReport(w, slot) })
+	shown := s.Card()
 	if !c.shareHosts || s.phase != preparing {
 		return shown
 	}
@@ -91,26 +84,10 @@ func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 	return shown
 }
 
-// describeReport returns "S2 reported", with the first acceptor that has promised and has cast the highest
-// reported vote in a slot. It names none if acceptors may forget votes or break promises.
-func (s server) describeReport(w *engine.World, slot int) string {
-	vote, sys := s.reports.At(slot), w.System()
-	for _, id := range s.c.acceptors.List(s.promised) {
-		cast := engine.Fact{Kind: factVote, Node: id, Key: ballot.At(vote.Ballot, slot), Value: vote.Value}
-		if s.c.hasSoundReports(s.c.acceptance) && w.Facts().Has(cast) {
-			return string(sys.HostOf(id)) + " reported"
-		}
-	}
-	return "reported"
-}
-
 // Card shows the acceptor's promise and its votes.
 func (a acceptor) Card() engine.Card {
 	log := engine.Log{First: a.truncated + 1, Last: max(a.truncated, a.votes.Last()), Chosen: factChosen, At: func(slot int) engine.Entry {
-		if v := a.votes.Get(slot); v.Cast() {
-			return engine.Entry{Text: commandLabel(v.Value), Value: v.Value, Tint: engine.Tint(v.Ballot)}
-		}
-		return engine.Entry{}
+		return voteEntry(a.votes.Get(slot))
 	}}
 	return engine.Card{Width: 24, Rows: []engine.Row{card.Ballot("promised", "promised", a.promised), {Label: "log", Value: log}}}
 }
@@ -186,7 +163,7 @@ func (m Reply) Chip() engine.Chip { return engine.Chip{Details: []string{m.Resul
 // Chip shows the ballot.
 func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
-// Chip shows the ballot and the reported vote, or how many there are.
+// Chip shows the ballot and the reported votes.
 func (m Promise) Chip() engine.Chip {
 	chip := card.Chip(m.N, "")
 	switch {
@@ -194,7 +171,7 @@ func (m Promise) Chip() engine.Chip {
 		vote := m.Votes[0]
 		chip.Payload, chip.PayloadTint = card.WithBallot(slotPayload(vote.Slot, vote.Value), vote.Ballot), engine.Tint(vote.Ballot)
 	case len(m.Votes) > 1:
-		chip.Payload = []string{strconv.Itoa(len(m.Votes)) + " votes"}
+		chip.Payload = listVoteWordings(m.Votes)
 	}
 	return chip
 }

@@ -24,7 +24,25 @@ func TestRunningTakeoverKeepsTheReportedVote(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, "multi-paxos", o)).press("space", "g")
 		p.runCommands("step 6", "call c1 put x pear via S3", "deliver c1>S3", "deliver S3>A1 accept", "crash S3")
 
-		p.press("space").waitFor("becomes the leader with ballot 2.")
-		p.expect("A promise reports 'put x pear' in slot 1")
+		p.press("space").waitFor("leads with 2.")
+		p.expect("must propose the highest vote in slot 1: 'put x pear'", "proposes the highest vote: x=pear")
 	})
+}
+
+func TestAlgorithmMarksTheLineThatDecidesATakeover(t *testing.T) {
+	p := openPreset(t, 80, 24, "paxos-old-entry").press("G", "y")
+	p.expect("▶10·  if votes were reported: v ← the highest vote  slot 1: put x b (4.S1)")
+}
+
+func TestQuestionAboutATakeoverKeepsItsAnswerOffTheCard(t *testing.T) {
+	p := openPreset(t, 80, 30, "paxos-old-entry").stepTo(16)
+	p.expect("b: the vote with the highest ballot counts", "reported x=c 3.S2, S3 x=b 4.S1").expectNot("so far")
+}
+
+func TestLongNoteLeavesThePresenterItsPicture(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "gap-and-no-op", Options{Layout: "presenter"})
+	for p.step() < 4 {
+		p.press("pgdown")
+	}
+	p.expect("S2 and S3 have promised", "a command that does nothing.", "highest: #135 pear 1.S1, #140 water 1.S1", "gap: #136, #137")
 }

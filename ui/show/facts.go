@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/subject"
 	"synod/ui/internal/observe/outlook"
 )
 
@@ -111,12 +112,17 @@ func Outcome(p *engine.Protocol, op *engine.Op) string {
 
 // describeOutcome is Outcome as the client's card in w has it: a write usually returns just "ok".
 func describeOutcome(w *engine.World, op *engine.Op) string {
+	shown := *op
 	if op.Outcome == engine.OK && op.Value != "" {
-		shown := *op
 		shown.Value = declaredRequest(w, op.Client).Response(op)
-		op = &shown
 	}
-	return nameHosts(w, Outcome(w.Protocol(), op))
+
+	// After a retry, "via" would credit a server that has not answered.
+	args, via := engine.SplitVia(op.Args)
+	if client, retries := w.Node(op.Client).(subject.Retrier); retries && op.Outcome == engine.OK && client.LastServer() != via {
+		shown.Args = args
+	}
+	return nameHosts(w, Outcome(w.Protocol(), &shown))
 }
 
 // declaredRequest returns how a client's card shows its responses.

@@ -1,0 +1,124 @@
+package log
+
+import (
+	"slices"
+	"strconv"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/internal/subject"
+	"synod/paxos/ballot"
+)
+
+// This file shows and narrates how a new leader settles the slots that its predecessors have left open.
+
+// report is the votes in one promise.
+type report struct {
+	from  engine.NodeID
+	votes ballot.Votes
+}
+
+// Takeover implements [subject.TakeoverSource]. It covers the window, in which the server proposes at once.
+func (s server) Takeover() (slots []subject.OpenSlot) {
+	first := s.firstUnknown()
+	if s.phase == following || first <= s.truncatedElsewhere {
+		return nil
+	}
+
+	last := s.reports.Last()
+	for _, p := range s.proposals {
+		if p.value == noOp { // a gap may lie after all the reported votes
+			last = max(last, p.slot)
+		}
+	}
+	for slot := first; slot <= min(last, first+s.c.window-1); slot++ {
+		if s.knowsSlot(slot) {
+			continue
+		}
+		open := subject.OpenSlot{Index: slot, Highest: voteEntry(s.reports.At(slot)), Proposal: s.proposalEntry(slot)}
+		for _, r := range s.heard {
+			open.Reports = append(open.Reports, subject.Report{From: r.from, Vote: voteEntry(r.votes.At(slot))})
+		}
+		slots = append(slots, open)
+	}
+	return slots
+}
+
+// proposalEntry returns the server's open proposal in a slot, or the zero value.
+func (s server) proposalEntry(slot int) engine.Entry {
+	if i := slices.IndexFunc(s.proposals, func(p proposal) bool { return p.slot == slot }); i >= 0 {
+		return voteEntry(ballot.Vote{Ballot: s.tried, Value: s.proposals[i].value})
+	}
+	return engine.Entry{}
+}
+
+// whyTakeOffice narrates the end of Phase 1. It leads with the votes that bind the leader, or else with a gap.
+func (s server) whyTakeOffice(fx *engine.Effects) {
+	if !fx.Explaining() {
+		return
+	}
+
+	var adopted ballot.Votes
+	for _, open := range s.Takeover() {
+		if vote := s.reports.At(open.Index); vote.Cast() && s.c.adoptHighestVote {
+			adopted = append(adopted, ballot.Entry{Slot: open.Index, Vote: vote})
+		}
+	}
+	slots := prose.List(prose.FormatEach(adopted, func(e ballot.Entry) string { return strconv.Itoa(e.Slot) }))
+	gap, hasGap := s.firstGap()
+	unknown := slices.IndexFunc(s.reports, func(e ballot.Entry) bool { return !s.knowsSlot(e.Slot) })
+
+	outcome, reason := "becomes the leader with ballot "+s.tried.String(), "From now on a command needs only Phase 2: one round trip"
+	switch leads := "leads with " + s.tried.String() + ", and "; {
+	case len(adopted) > 1:
+		outcome, reason = leads+"must propose the highest votes in slots "+slots, s.explainAdopted(adopted)
+	case len(adopted) == 1:
+		outcome, reason = leads+"must propose the highest vote in slot "+slots+": "+quoteVote(adopted[0].Vote), s.explainAdopted(adopted)
+	case hasGap:
+		outcome, reason = leads+"fills slot "+strconv.Itoa(gap)+" with a no-op", "No promise reports a vote there, and later slots wait for this gap"
+	case unknown >= 0:
+		reason = "A promise reports " + quoteVote(s.reports[unknown].Vote) + " in slot " + strconv.Itoa(s.reports[unknown].Slot) + ", which may be chosen"
+	}
+	if adopted != nil && hasGap {
+		reason += ". Slot " + strconv.Itoa(gap) + " is a gap without a vote, so a no-op fills it"
+	}
+	fx.Why("take-office", s.tried.String(), s.c.acceptors.Names(s.promised), reason, outcome)
+}
+
+func quoteVote(v ballot.Vote) string { return "'" + stripRequestID(v.Value) + "'" }
+
+// explainAdopted returns why a new leader proposes some reported votes: the first that has beaten a vote for another
+// command, or else that they may be chosen.
+func (s server) explainAdopted(adopted ballot.Votes) string {
+	for _, winner := range adopted {
+		for _, r := range s.heard {
+			if loser := r.votes.At(winner.Slot); loser.Cast() && loser.Ballot.Less(winner.Ballot) && loser.Value != winner.Value {
+				return "In slot " + strconv.Itoa(winner.Slot) + ", " + quoteVote(winner.Vote) + " in " + winner.Ballot.String() +
+					" beats " + quoteVote(loser) + " in " + loser.Ballot.String() + ", and may already be chosen"
+			}
+		}
+	}
+	if len(adopted) > 1 {
+		return "A reported vote may be for a command that is already chosen"
+	}
+	return "The vote is from ballot " + adopted[0].Ballot.String() + ", and its command may already be chosen"
+}
+
+// listVoteWordings returns the wordings of several reported votes, longest first, such as "#1 x=a, #2 x=b 1.S1".
+// Neighbours that have the same ballot share it.
+func listVoteWordings(votes ballot.Votes) []string {
+	var numbered, withBallots, bare []string
+	for i, v := range votes {
+		text := commandLabel(v.Value)
+		bare = append(bare, text)
+		if i == len(votes)-1 || votes[i+1].Ballot != v.Ballot {
+			text += " " + v.Ballot.String()
+		}
+		withBallots = append(withBallots, text)
+		numbered = append(numbered, "#"+strconv.Itoa(v.Slot)+" "+text)
+	}
+
+	count := strconv.Itoa(len(votes)) + " votes"
+	inSlots := count + " in #" + strconv.Itoa(votes[0].Slot) + "–" + strconv.Itoa(votes.Last())
+	return []string{prose.Join(numbered, ", "), prose.Join(withBallots, ", "), prose.Join(bare, ", "), inSlots, count}
+}

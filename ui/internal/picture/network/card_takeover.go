@@ -1,0 +1,160 @@
+package network
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/internal/subject"
+)
+
+// This file shows a takeover below the log of the new leader, down to its card's bottom edge. Each open slot gets two
+// lines if it can: what the promises have reported, and what follows. Otherwise it gets one, or the slots share them.
+//
+//	┃▏x=fig                                    ┃
+//	┃▏3.S3                                     ┃
+//	┃ #1 S3 reported x=fig 2.S2, S1 x=pear 1.S1┃
+//	┗ proposes the highest: x=fig (2.S2 > 1.S1)┛
+
+// declaredTakeover returns the slots that a node has to settle, or nil.
+func (f *facts) declaredTakeover(id engine.NodeID) []subject.OpenSlot {
+	if source, takesOver := f.World.Node(id).(subject.TakeoverSource); takesOver && f.World.Up(id) {
+		return source.Takeover()
+	}
+	return nil
+}
+
+// readTakeover returns the slots that a card reports on. They go once another host has voted in the new ballot, unless
+// the caption still tells the takeover.
+func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
+	id := c.host.nodes[0]
+	slots := t.declaredTakeover(id)
+	if slots == nil || slots[0].Reports == nil || !c.hasActiveRound { // a preempted candidate has none
+		return nil
+	}
+
+	hasVoted := func(other *content) bool {
+		isNew := func(e logEntry) bool { return e.Tint == engine.Tint{Round: c.round, By: id} }
+		return other != c && slices.ContainsFunc(other.log.entries, isNew)
+	}
+	isTakeover := func(s recentStep) bool {
+		return s.isTold && s.Choice.Actor() == id && s.Quorums != nil && s.Quorums[0].Reads
+	}
+	if slices.ContainsFunc(t.cards, hasVoted) && !slices.ContainsFunc(t.recent, isTakeover) {
+		return nil
+	}
+	return slots
+}
+
+// describeTakeover returns up to count lines about the open slots. Each is a list of wordings, longest first.
+func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (lines [][]string) {
+	var highest, values, gaps []string
+	for _, slot := range slots {
+		reports, conclusions, summaries := t.describeSlot(slot)
+		switch number := "#" + itoa(slot.Index); {
+		case t.Asks: // the conclusion may be the answer
+			lines = append(lines, reports)
+		case count >= 2*len(slots):
+			lines = append(lines, reports, conclusions)
+		case count >= len(slots):
+			lines = append(lines, append([]string{reports[0] + " → " + conclusions[0]}, summaries...))
+		case slot.Highest.Text == "":
+			gaps = append(gaps, number)
+		default:
+			highest, values = append(highest, number+" "+t.formatVote(slot.Highest)), append(values, number+" "+t.displayText(slot.Highest.Text))
+		}
+	}
+
+	withBallots, bare, empty := joinAfter("highest: ", highest), joinAfter("highest: ", values), joinAfter("gap: ", gaps)
+	switch {
+	case highest != nil && gaps != nil && count == 1:
+		return [][]string{{withBallots + " · " + empty, bare + " · " + empty}}
+	case highest != nil:
+		lines = append(lines, []string{joinAfter("highest reported: ", highest), withBallots, bare})
+	}
+	if gaps != nil {
+		lines = append(lines, []string{"no vote reported, so a " + empty, empty})
+	}
+	return lines[:min(len(lines), count)]
+}
+
+func joinAfter(start string, items []string) string { return start + strings.Join(items, ", ") }
+
+// formatVote returns a reported vote with its ballot.
+func (t *logColumns) formatVote(vote engine.Entry) string {
+	return cmp.Or(strings.TrimSpace(t.displayText(vote.Text)+" "+t.formatTag(vote.Tint)), "no vote")
+}
+
+// describeSlot returns the wordings of what the promises have reported in a slot, of what follows, and of both in short.
+func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, summaries []string) {
+	var votes []engine.Entry // the distinct ones
+	var rival engine.Entry   // a vote for another command than the highest
+	names := map[engine.Entry]string{}
+	for _, r := range slot.Reports {
+		if names[r.Vote] == "" {
+			votes = append(votes, r.Vote)
+		}
+		if r.Vote.Text != "" && r.Vote.Value != slot.Highest.Value {
+			rival = r.Vote
+		}
+		names[r.Vote] += t.byID[r.From].name + " "
+	}
+
+	all := names[votes[0]] + "reported " + t.formatVote(votes[0])
+	for _, vote := range votes[1:] {
+		all += ", " + names[vote] + t.formatVote(vote)
+	}
+	long, short, winner := "slot "+itoa(slot.Index)+": ", "#"+itoa(slot.Index)+" ", t.formatVote(slot.Highest)
+	reports = []string{long + all, short + all, short + "reported " + winner}
+	evidence := " from " + strings.TrimSpace(names[slot.Highest])
+	if rival.Text != "" {
+		reports[2], evidence = joinAfter(short+"reported ", prose.FormatEach(votes, t.formatVote)), " > "+t.formatVote(rival)
+	}
+
+	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest is "+winner
+	switch {
+	case highest == "" && proposal == "":
+		conclusions, verdict, evidence = []string{"a gap so far"}, "no vote so far", ""
+	case highest == "":
+		conclusions, verdict, evidence = []string{"a gap, so it proposes " + proposal}, "no vote reported, so "+proposal, ""
+	case proposal == "":
+		conclusions, verdict = []string{"highest so far: " + highest}, "so far "+winner
+	case slot.Proposal.Value != slot.Highest.Value:
+		conclusions, verdict, evidence = []string{"ignores it, and proposes " + proposal}, "ignores "+winner, ""
+	case rival.Text != "":
+		ballots := t.formatTag(slot.Highest.Tint) + " > " + t.formatTag(rival.Tint)
+		conclusions = []string{"proposes the highest: " + highest + " (" + ballots + ")", "proposes the highest: " + ballots}
+	default:
+		conclusions = []string{"proposes the highest vote: " + highest, "proposes the highest vote"}
+	}
+	return reports, conclusions, []string{long + verdict + evidence, short + verdict + evidence, short + verdict}
+}
+
+// drawTakeover writes a takeover from line y on, and returns the part of the bottom edge that is still free. A vote that
+// the leader proposes again is filled.
+func (r *rowCard) drawTakeover(y int, bottom freeStretch) freeStretch {
+	slots, room := r.content.log.takeover, bottom.width()-1
+	for _, wordings := range r.logs.describeTakeover(slots, bottom.y-y+1) {
+		wordings = append(wordings, r.shortenText(wordings[len(wordings)-1], room))
+		text := wordings[slices.IndexFunc(wordings, func(text string) bool { return Width(text) <= room })]
+
+		line := Line{{Text: prefixWithin(" "+text+" ", bottom.width()), Style: Bold}}
+		for _, slot := range slots {
+			winner, rest := r.logs.formatVote(slot.Highest), line[len(line)-1]
+			before, after, found := strings.Cut(rest.Text, winner)
+			if found && slot.Highest.Text != "" && slot.Proposal.Value == slot.Highest.Value && !r.Asks {
+				line = append(line[:len(line)-1], Span{Text: before, Style: Bold}, Span{Text: winner, Style: r.tintHue(slot.Highest.Tint) | Filled | Bold}, Span{Text: after, Style: Bold})
+			}
+		}
+		r.add(bottom.left, y, bottom.right, line)
+		if y == bottom.y {
+			bottom.left += line.Width()
+		}
+		y++
+	}
+
+	r.note = &cardNote{} // the decision is in those lines
+	return bottom
+}

@@ -1,0 +1,52 @@
+package network_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/ui/internal/picture/network"
+)
+
+// rivalVotes continues losingVote until S3, which has voted for fig, leads with a promise from S1, which has voted for pear.
+var rivalVotes = append(slices.Clip(losingVote[:len(losingVote)-1]), "crash S2", "fire S3 lead", "deliver S3>A1 prepare", "deliver A1>S3 promise")
+
+func TestTakeoverComparesTheReportedVotesUntilAnAcceptArrives(t *testing.T) {
+	r := play(t, multiPaxosHeader, append(slices.Clip(rivalVotes), "deliver S3>A1 accept")...)
+	layoutAt := func(back int) *network.Picture { return r.net.Layout(r.viewAt(r.last.Step-back), 80, 17) }
+
+	wantText(t, linesOf(layoutAt(2), "S3"), "promises ●○", "slot 1: S3 reported x=fig 1.S2", "highest so far: x=fig")
+	wantText(t, linesOf(layoutAt(1), "S3"), "▏1.S3", "S3 reported x=fig 1.S2, S1 x=pear 1.S1", "proposes the highest: x=fig (1.S2 > 1.S1)")
+	wantNoText(t, linesOf(layoutAt(0), "S3"), "reported", "highest")
+
+	for _, card := range layoutAt(1).Cards {
+		if card.Style == network.Good {
+			t.Errorf("%s has a quorum's frame during the takeover", card.Host)
+		}
+	}
+	if got := findMovedCard(layoutAt(3), layoutAt(1)); got != "" {
+		t.Error(got)
+	}
+}
+
+func TestTakeoverAmongFiveServersKeepsTheCountAndNamesTheWinner(t *testing.T) {
+	r := play(t, strings.Replace(multiPaxosHeader, "servers: 3", "servers: 5", 1)+
+		"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, A2 voted 1 1.S2 c9.2 put x fig, S3 tried 1.S3]",
+		"fire S3 lead", "deliver S3>A1 prepare", "deliver A1>S3 promise", "deliver S3>A2 prepare", "deliver A2>S3 promise")
+	wantText(t, linesOf(r.net.Layout(r.viewAt(3), 80, 17), "S3"), "promises ●●○", "slot 1: so far x=pear 1.S1 from S1")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "slot 1: highest is x=fig 1.S2 > x=pear 1.S1")
+}
+
+func TestPreemptedCandidateShowsNoReports(t *testing.T) {
+	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]", "fire S1 lead", "fire S3 lead", "fire S3 lead", "deliver S3>A1 prepare 2.S3")
+	wantText(t, linesOf(r.net.Layout(r.viewAt(1), 80, 17), "S1"), "so far")
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "S1"), "preempted")
+	wantNoText(t, linesOf(pic, "S1"), "reported", "so far")
+}
+
+func TestPromiseNamesItsVotes(t *testing.T) {
+	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, A1 voted 2 1.S1 c9.2 put y tea]", "fire S3 lead", "deliver S3>A1 prepare")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S1"), "Promise x=pear, y=tea 1.S1")
+	wantText(t, r.screen(r.view()), "#1 x=pear, #2 y=tea 1.S1")
+}
