@@ -14,6 +14,7 @@ type OpenSlot struct {
 	Reports  []Report // in the order in which the promises arrived
 	Highest  engine.Entry
 	Proposal engine.Entry
+	IsGap    bool // the proposal only fills the slot, so that later ones can be executed
 }
 
 // Report is what one promise says about a slot.

@@ -27,7 +27,7 @@ func (s server) Takeover() (slots []subject.OpenSlot) {
 
 	last := s.reports.Last()
 	for _, p := range s.proposals {
-		if p.value == noOp { // a gap may lie after all the reported votes
+		if p.value == noOp || last >= first { // a gap, or a new command that goes out with the adopted ones
 			last = max(last, p.slot)
 		}
 	}
@@ -36,6 +36,7 @@ func (s server) Takeover() (slots []subject.OpenSlot) {
 			continue
 		}
 		open := subject.OpenSlot{Index: slot, Highest: voteEntry(s.reports.At(slot)), Proposal: s.proposalEntry(slot)}
+		open.IsGap = open.Proposal.Value == noOp
 		for _, r := range s.heard {
 			open.Reports = append(open.Reports, subject.Report{From: r.from, Vote: voteEntry(r.votes.At(slot))})
 		}

@@ -50,7 +50,7 @@ func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 
 // describeTakeover returns up to count lines about the open slots. Each is a list of wordings, longest first.
 func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (lines [][]string) {
-	var highest, values, gaps []string
+	var highest, values, gaps, fills []string
 	for _, slot := range slots {
 		reports, conclusions, summaries := t.describeSlot(slot)
 		switch number := "#" + itoa(slot.Index); {
@@ -61,13 +61,13 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 		case count >= len(slots):
 			lines = append(lines, append([]string{reports[0] + " → " + conclusions[0]}, summaries...))
 		case slot.Highest.Text == "":
-			gaps = append(gaps, number)
+			gaps, fills = append(gaps, number), append(fills, strings.TrimSpace(number+" "+t.displayText(slot.Proposal.Text)))
 		default:
 			highest, values = append(highest, number+" "+t.formatVote(slot.Highest)), append(values, number+" "+t.displayText(slot.Highest.Text))
 		}
 	}
 
-	withBallots, bare, empty := joinAfter("highest: ", highest), joinAfter("highest: ", values), joinAfter("gap: ", gaps)
+	withBallots, bare, empty := joinAfter("highest: ", highest), joinAfter("highest: ", values), joinAfter("no vote: ", gaps)
 	switch {
 	case highest != nil && gaps != nil && count == 1:
 		return [][]string{{withBallots + " · " + empty, bare + " · " + empty}}
@@ -75,7 +75,7 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 		lines = append(lines, []string{joinAfter("highest reported: ", highest), withBallots, bare})
 	}
 	if gaps != nil {
-		lines = append(lines, []string{"no vote reported, so a " + empty, empty})
+		lines = append(lines, []string{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), empty})
 	}
 	return lines[:min(len(lines), count)]
 }
@@ -108,17 +108,19 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 	}
 	long, short, winner := "slot "+itoa(slot.Index)+": ", "#"+itoa(slot.Index)+" ", t.formatVote(slot.Highest)
 	reports = []string{long + all, short + all, short + "reported " + winner}
-	evidence := " from " + strings.TrimSpace(names[slot.Highest])
+	evidence := " by " + strings.Join(strings.Fields(names[slot.Highest]), ", ")
 	if rival.Text != "" {
 		reports[2], evidence = joinAfter(short+"reported ", prose.FormatEach(votes, t.formatVote)), " > "+t.formatVote(rival)
 	}
 
-	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest is "+winner
+	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest vote "+winner
 	switch {
 	case highest == "" && proposal == "":
 		conclusions, verdict, evidence = []string{"a gap so far"}, "no vote so far", ""
+	case highest == "" && slot.IsGap:
+		conclusions, verdict, evidence = []string{"a gap, so it proposes " + proposal}, "no vote, a gap: proposes "+proposal, ""
 	case highest == "":
-		conclusions, verdict, evidence = []string{"a gap, so it proposes " + proposal}, "no vote reported, so "+proposal, ""
+		conclusions, verdict, evidence = []string{"so it is free to propose " + proposal}, "no vote, so free for "+proposal, ""
 	case proposal == "":
 		conclusions, verdict = []string{"highest so far: " + highest}, "so far "+winner
 	case slot.Proposal.Value != slot.Highest.Value:

@@ -55,7 +55,7 @@ func TestNewLeaderShowsWhatWasReported(t *testing.T) {
 		"deliver S1>A2 accept 1.S1/2", "crash S1", "fire S3 lead", "deliver S3>A2 prepare", "deliver A2>S3 promise")
 	pic := r.net.Layout(r.view(), 80, 17)
 	wantText(t, linesOf(pic, "S3"), "▏no-op   ▏y=pear", "▏1.S3    ▏1.S3", "slot 1 ●○",
-		"slot 1: no vote reported, so no-op", "slot 2: highest is y=pear 1.S1 from S2")
+		"slot 1: no vote, a gap: proposes no-op", "slot 2: highest vote y=pear 1.S1 by S2")
 	wantText(t, linesOf(pic, "S2"), "1.S1", "Accept slots 1, 2")
 	wantNoText(t, paint(pic, false).String(), "quorum")
 }

@@ -33,8 +33,14 @@ func TestTakeoverAmongFiveServersKeepsTheCountAndNamesTheWinner(t *testing.T) {
 	r := play(t, strings.Replace(multiPaxosHeader, "servers: 3", "servers: 5", 1)+
 		"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, A2 voted 1 1.S2 c9.2 put x fig, S3 tried 1.S3]",
 		"fire S3 lead", "deliver S3>A1 prepare", "deliver A1>S3 promise", "deliver S3>A2 prepare", "deliver A2>S3 promise")
-	wantText(t, linesOf(r.net.Layout(r.viewAt(3), 80, 17), "S3"), "promises ●●○", "slot 1: so far x=pear 1.S1 from S1")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "slot 1: highest is x=fig 1.S2 > x=pear 1.S1")
+	wantText(t, linesOf(r.net.Layout(r.viewAt(3), 80, 17), "S3"), "promises ●●○", "slot 1: so far x=pear 1.S1 by S1")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "#1 highest vote x=fig 1.S2 > x=pear 1.S1")
+}
+
+func TestTakeoverSaysWhyANewCommandGetsItsSlot(t *testing.T) {
+	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]",
+		"fire S3 lead", "call c1 put y tea via S3", "deliver c1>S3", "deliver S3>A1 prepare", "deliver A1>S3 promise")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "slot 1: highest vote x=pear 1.S1 by S1", "slot 2: no vote, so free for y=tea")
 }
 
 func TestPreemptedCandidateShowsNoReports(t *testing.T) {
