@@ -204,9 +204,9 @@ func (c operation) shortLabel() string {
 	case entryConsumerGone:
 		consumer := c.arg(0)
 		return consumer + " gone"
-	case opConsume: // the longest text sets the width of all cells
+	case opConsume: // it subscribes; the longest text sets the width of all cells
 		consumer := c.arg(0)
-		return "get " + consumer
+		return "sub " + consumer
 	case opAck, opNack:
 		consumer := c.arg(0)
 		return name + " " + consumer

@@ -44,5 +44,5 @@ func TestLongNoteLeavesThePresenterItsPicture(t *testing.T) {
 	for p.step() < 4 {
 		p.press("pgdown")
 	}
-	p.expect("S2 and S3 have promised", "a command that does nothing.", "highest: #135 pear 1.S1, #140 water 1.S1", "no vote, so #136 no-op, #137 no-op")
+	p.expect("S2 and S3 have promised", "a command that does nothing.", "highest: #135 pear 1.S1, #140 water 1.S1", "no vote reported, so #136 no-op, #137 no-op")
 }

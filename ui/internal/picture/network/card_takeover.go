@@ -61,7 +61,7 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 		case count >= len(slots):
 			lines = append(lines, append([]string{reports[0] + " → " + conclusions[0]}, summaries...))
 		case slot.Highest.Text == "":
-			gaps, fills = append(gaps, number), append(fills, strings.TrimSpace(number+" "+t.displayText(slot.Proposal.Text)))
+			gaps, fills = append(gaps, number), append(fills, number+" "+cmp.Or(t.displayText(slot.Proposal.Text), "is free"))
 		default:
 			highest, values = append(highest, number+" "+t.formatVote(slot.Highest)), append(values, number+" "+t.displayText(slot.Highest.Text))
 		}

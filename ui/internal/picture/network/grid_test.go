@@ -88,7 +88,7 @@ func TestGridIsSteady(t *testing.T) {
 		{"multi-paxos", "3", 3, 209},
 		{"multi-paxos", "5", 1, 362},
 		{"raft", "3", 4, 29},
-		{"raft", "5", 1, 105},
+		{"raft", "5", 2, 105},
 	} {
 		p := presets.Protocols().Find(c.protocol)
 		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))
