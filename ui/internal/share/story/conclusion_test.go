@@ -127,7 +127,7 @@ func TestEndingNamesAnOpenRequestOnlyIfAFaultHoldsItUp(t *testing.T) {
 				t.Errorf("after %q: got %q, want %q about the open get", rest, got, want)
 			}
 		}
-		expectText(t, closing, "Since the last failure, 1 request has succeeded.", "The last")
+		expectText(t, closing, "Since the last failed request, 1 has succeeded.", "The last")
 	}
 }
 

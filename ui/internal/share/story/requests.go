@@ -53,7 +53,7 @@ func describeLatestSuccesses(w *engine.World) string {
 	if successes == 0 {
 		return ""
 	}
-	return "Since the last failure, " + prose.Count(successes, "request has", "requests have") + " succeeded."
+	return "Since the last failed request, " + prose.Count(successes, "has", "have") + " succeeded."
 }
 
 // describeOpenRequests returns a sentence about some of the requests that have no result in w, or "". It only counts
