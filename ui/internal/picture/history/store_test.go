@@ -201,3 +201,20 @@ until outcome("c2.2") == "ok"
 	at := last(playScript(t, run))
 	expect(t, drawIn(View{At: at, Name: NameOfTable(at)}, 80, 16), "nothing: stale")
 }
+
+func TestStripHasTheVectorsOfWritesUnlessTheyCostARequest(t *testing.T) {
+	strip := stripAt(playPreset(t, "concurrent-siblings"))
+	expect(t, drawIn(strip, 120, stripHeight), "soup [1 0 0]", "pasta [0 1 0]", "buffet [2 1 0]", "get lunch")
+
+	hasVectors := false
+	for w := 60; w <= 120; w++ {
+		picture := drawIn(strip, w, stripHeight)
+		if hasVectors && !strings.Contains(picture, "buffet [2 1 0]") {
+			t.Errorf("width %d: want the vectors that a narrower strip has:\n%s", w, picture)
+		}
+		hasVectors = strings.Contains(picture, "buffet [2 1 0]")
+		if hasVectors {
+			expect(t, picture, "put soup", "put pasta", "c1 get", "put buffet")
+		}
+	}
+}

@@ -47,3 +47,26 @@ func (l *tableLayout) expandPlaceholder(at int) bool {
 	}
 	return true
 }
+
+// useFullestForms gives the columns their fullest forms, if all that are shown still fit.
+func (l *tableLayout) useFullestForms() {
+	if l.otherTable != nil {
+		return
+	}
+
+	table, slots := *l.Table, l.slots // the chart is shared by all sizes
+	table.Columns, l.slots = slices.Clone(table.Columns), slices.Clone(slots)
+	for i, sl := range slots {
+		if sl.isPlaceholder() || sl.detail > 0 || table.Columns[sl.column].Fullest.Lanes == nil {
+			continue
+		}
+		column := &table.Columns[sl.column]
+		column.Forms[0], l.slots[i].w = column.Fullest, l.columnWidth(column.Fullest, 0)
+	}
+
+	if l.spreadSlots() {
+		l.Table = &table
+	} else {
+		l.slots = slots
+	}
+}
