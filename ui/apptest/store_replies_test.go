@@ -94,7 +94,7 @@ func TestHistoryKeepsItsWidthWhereWholeWordsCannotFit(t *testing.T) {
 func TestRepairedCoordinatorKeepsItsNote(t *testing.T) {
 	const stale = "call c1 put pet cat via A; " + untilQuiet + "; crash C; call c1 put pet dog via A; " + untilQuiet + "; restart C; "
 	withIdleCluster(t, "quorum", stale+"call c2 get pet via C", func(p *program) {
-		p.pressUntil("right", "repaired: was cat").press("right").expect("repaired: was cat", "dog wins")
+		p.pressUntil("right", "repaired: was cat").press("right").expect("repaired: was cat", "dog won")
 	})
 }
 

@@ -53,10 +53,24 @@ func (h *storeHistory) CoordinatorOf(w *engine.World, client engine.NodeID) subj
 	if served == nil { // an observer that has not followed the run still sees an open operation
 		served = h.findOpenService(w, request.ID)
 	}
-	if served == nil {
-		return h.describeExpected(w, request)
-	}
 
+	var c subject.Coordinator
+	if served == nil {
+		c = h.describeExpected(w, request)
+	} else {
+		c = h.describeService(w, request, served)
+	}
+	c.Reads = !calls.IsWrite(request)
+	c.IsCurrent = isLatest(w, request) && (served == nil || !served.isFollowed)
+	return c
+}
+
+func isLatest(w *engine.World, request *engine.Op) bool {
+	return recentReadsAndWrites(w)[0].ID == request.ID
+}
+
+// describeService returns the node that has accepted a request.
+func (h *storeHistory) describeService(w *engine.World, request *engine.Op, served *service) subject.Coordinator {
 	c := subject.Coordinator{Node: served.node, Role: "coordinator", Key: request.Args[0], Stage: subject.Closed}
 	c.Outcome, c.HasAnswered = served.describeOutcome(), served.answer != nil
 	if model.ReplicaOf(w.Node(served.node)).FindOp(served.id) >= 0 {
@@ -66,7 +80,7 @@ func (h *storeHistory) CoordinatorOf(w *engine.World, client engine.NodeID) subj
 	c.Concerns = func(m *engine.Message) bool {
 		_, isRepair := m.Body.(message.RepairPut)
 		awaitsReplies := c.Stage == subject.Open && !calls.IsWrite(request)
-		return m.Key == request.ID && !served.hasCrashed && (m.To == client || isRepair || awaitsReplies)
+		return m.Key == request.ID && !served.hasCrashed && (m.To == request.Client || isRepair || awaitsReplies)
 	}
 
 	op := served.tallied()
@@ -80,11 +94,21 @@ func (h *storeHistory) CoordinatorOf(w *engine.World, client engine.NodeID) subj
 		latest = served.op
 	}
 	c.Members = model.NodesOf(latest.Seats[:latest.Asked])
-	c.Tally = h.tallyRow(op)
-	if c.Tally.Label == countedWord(op) {
-		c.Request, c.Closing = request.Name, served.nameClosedTally(request)
+
+	tally, isPlain := h.tallyRow(op)
+	c.Tally = tally
+	if isPlain {
+		c.Request = request.Name
+		c.HasTimedOut = served.hasFailed() && served.hasTimedOut
+		c.HasReadQuorum = served.quorum != nil && !op.Write
 	}
-	h.addDetails(&c, w, served)
+
+	switch {
+	case op.Write:
+		c.Written = h.writeRows(op)
+	case !served.isFollowed:
+		h.addReplies(&c, w, request, served)
+	}
 	return c
 }
 
@@ -167,21 +191,12 @@ func (s *service) tallied() *model.Operation {
 	return &s.quorum.Operation
 }
 
-// nameClosedTally returns the label of a tally that would otherwise seem to await responses, or to list the late ones.
-func (s *service) nameClosedTally(request *engine.Op) string {
-	switch _, hasFailed := s.answer.(message.NoQuorum); {
-	case hasFailed && s.hasTimedOut:
-		return request.Name + " timed out"
-	case s.quorum != nil && !calls.IsWrite(request):
-		return "read quorum"
-	}
-	return ""
-}
-
-// tallyRow returns the progress of an operation towards its quorum, with the nodes whose responses count.
-func (s *Cluster) tallyRow(op *model.Operation) engine.Row {
+// tallyRow returns the progress of an operation towards its quorum, with the nodes whose responses count. isPlain reports
+// whether its label only names those responses.
+func (s *Cluster) tallyRow(op *model.Operation) (row engine.Row, isPlain bool) {
 	x, label := s.FirstUnmet(op), countedWord(op)
-	if op.Phase == model.Repairing { // the row also names the replicas that needed no repair
+	isPlain = op.Phase != model.Repairing
+	if !isPlain { // the row also names the replicas that needed no repair
 		label = "in sync"
 	}
 	count := engine.Count{Have: s.CountReceived(op, x), Need: x.Count}
@@ -189,13 +204,13 @@ func (s *Cluster) tallyRow(op *model.Operation) engine.Row {
 
 	if each := s.Requirements(op); x.Centre != model.AllCentres && len(each) > 1 { // a quorum in each centre
 		if count.Have < count.Need {
-			label = "centre " + strconv.Itoa(x.Centre+1)
+			label, isPlain = "centre "+strconv.Itoa(x.Centre+1), false
 		} else {
 			counted = s.CountedResponses(op)
 			count = engine.Count{Have: len(counted), Need: x.Count * len(each)}
 		}
 	}
-	return engine.Row{Label: label, Value: count, Text: listResponders(counted), Tint: engine.Tint{By: op.Client()}}
+	return engine.Row{Label: label, Value: count, Text: listResponders(counted), Tint: engine.Tint{By: op.Client()}}, isPlain
 }
 
 // listResponders returns a list such as "A B×2". A node responds once for each replica that it replaces.
@@ -222,82 +237,51 @@ func countedWord(op *model.Operation) string {
 	return "replies"
 }
 
-// addDetails adds the details of a write, or the replies to a read and how they compare.
-func (s *Cluster) addDetails(c *subject.Coordinator, w *engine.World, served *service) {
-	op := served.tallied()
-	if op.Write {
-		c.Details = [][]engine.Row{s.writeRows(op)}
-		return
-	}
-
-	replies, compared := op.Responses, replyComparison{}
-	if served.quorum == nil {
-		compared.offers = s.listOffers(w, op.Key, replies)
-	} else {
-		replies, compared = served.quorum.Responses, s.compareReplies(w, served.quorum)
-	}
-	isCurrent := !s.isOvertaken(w, served)
-	if _, hasFailed := served.answer.(message.NoQuorum); isCurrent && !hasFailed && !served.isOrphaned() {
-		c.Verdict = compared.verdict
-	}
-
-	c.Details, c.Compares = [][]engine.Row{rowsByVersion("", compared.offers)}, isCurrent && replies.AreDifferent()
-	if c.Compares {
-		c.Details = slices.Insert(c.Details, 0, rowsBySender(replies, compared.offers))
-	}
-
-	if served.quorum == nil || served.op == nil || served.op.Phase != model.Answered {
-		return
-	}
-
-	// Read repair waits for the late replies. Unless the card compares vectors, those replies matter more.
-	late := served.op.Responses.Filter(func(x model.Response) bool { return !replies.HasSeat(x.From, x.Seat) })
-	if len(late) == 0 {
-		return
-	}
-	if !served.op.Responses.Merged(s.Scheme).Equal(served.quorum.Object) { // a late reply has something newer
-		c.Verdict = nil
-	}
-
-	timely, lateRows := c.Details[0], rowsByVersion("late ", s.listOffers(w, op.Key, late))
-	withLate := [][]engine.Row{slices.Concat(timely, lateRows), slices.Concat(timely, omitVectors(lateRows))}
-	if full := late.FullReplies(); len(lateRows) > 1 && len(full) == len(late) && !late.AreDifferent() { // siblings
-		row := s.objectRow("late "+model.SpaceList(model.NodesOf(late.Seats()))+":", full[0].Object)
-		withLate = append(withLate, append(slices.Clip(timely), row))
-	}
-	grouped := c.Details[len(c.Details)-1]
-	withLate = append(withLate, slices.Concat(grouped, omitVectors(lateRows)))
-	if c.Verdict == nil {
-		withLate = append(withLate, omitVectors(slices.Concat(grouped, lateRows)))
-	}
-	c.Details = slices.Concat(withLate, c.Details)
-}
-
-// isOvertaken reports whether a write has followed the answer to a read, or its coordinator stores one that the answer
-// lacks. The winner among the replies would then seem to have beaten that write.
-func (s *Cluster) isOvertaken(w *engine.World, served *service) bool {
-	if served.answer == nil || served.quorum == nil {
-		return false
-	}
-
-	found := served.quorum.Object
-	isNewer := func(e model.Entry) bool { return !s.Scheme.Merge(found, e.Object).Equal(found) }
-	return served.isFollowed || slices.ContainsFunc(model.ReplicaOf(w.Node(served.node)).Store.OfKey(served.quorum.Key), isNewer)
-}
-
-func omitVectors(rows []engine.Row) []engine.Row {
-	rows = slices.Clone(rows)
-	for i := range rows {
-		if v, isVersion := rows[i].Value.(engine.Version); isVersion {
-			rows[i].Value = engine.Version{Value: v.Value}
+// addReplies adds the replies to a read, and how they compare. The verdict is in the past tense once the read has
+// returned, or something newer has come, which its winner would otherwise seem to have beaten.
+func (s *Cluster) addReplies(c *subject.Coordinator, w *engine.World, request *engine.Op, served *service) {
+	read, stored := served.quorum, model.ReplicaOf(w.Node(c.Node)).Store.OfKey(c.Key)
+	add := func(offers []offer, result version.Object, isLate bool) {
+		for _, o := range offers {
+			isIn := func(object version.Object) bool { return slices.ContainsFunc(s.offersIn(w, c.Key, object), o.isSame) }
+			isStored := slices.ContainsFunc(stored, func(e model.Entry) bool { return isIn(e.Object) })
+			c.Replies = append(c.Replies, subject.Reply{Version: o.row(), From: o.from, IsLate: isLate, IsInResult: isIn(result), IsStored: isStored})
 		}
 	}
-	return rows
+
+	if read == nil {
+		add(s.listOffers(w, c.Key, served.op.Responses), served.op.Responses.Merged(s.Scheme), false)
+		c.Compares = served.op.Responses.AreDifferent()
+		return
+	}
+
+	compared, all := s.compareReplies(w, read), read.Responses
+	add(compared.offers, read.Object, false)
+	if served.op != nil && served.op.Phase == model.Answered { // read repair waits for the late replies
+		late := served.op.Responses.Filter(func(x model.Response) bool { return !read.Responses.HasSeat(x.From, x.Seat) })
+		add(s.listOffers(w, c.Key, late), read.Object, true)
+		all = slices.Concat(all, late)
+	}
+
+	isNewer := func(o version.Object) bool { return !s.Scheme.Merge(read.Object, o).Equal(read.Object) }
+	c.IsOvertaken = slices.ContainsFunc(stored, func(e model.Entry) bool { return isNewer(e.Object) })
+	c.Compares = all.AreDifferent() || c.IsOvertaken
+	c.IsPast = request.Outcome != engine.Pending || !isLatest(w, request) || c.IsOvertaken || isNewer(all.Merged(s.Scheme))
+
+	switch {
+	case served.hasFailed() || served.isOrphaned():
+	case c.IsPast:
+		c.Verdict = compared.pastVerdict
+	default:
+		c.Verdict = compared.verdict
+	}
 }
 
 // writeRows returns the version that a write sends, and the nodes whose acks do not count, such as a hint's.
 func (s *Cluster) writeRows(op *model.Operation) (rows []engine.Row) {
-	if op.Value != version.Deleted || s.Tombstones {
+	if op.Value != version.Deleted {
+		rows = append(rows, s.objectRow("put", op.Object)) // as its messages are labelled
+	} else if s.Tombstones {
 		rows = append(rows, s.objectRow("sent", op.Object))
 	}
 
@@ -332,6 +316,9 @@ func (s *service) describeOutcome() []string {
 	case message.PutOK:
 		return []string{"answered ok"}
 	case message.GetOK:
+		if s.isFollowed { // the result would seem to be current
+			return []string{"answered"}
+		}
 		return []string{"result: " + listValues(answer.Object), "answered"}
 	case message.Refused:
 		return []string{"refused"}

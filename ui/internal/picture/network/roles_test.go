@@ -131,7 +131,7 @@ func TestReadListsItsRepliesAndTheirResult(t *testing.T) {
 		"deliver dev3>dev1", "deliver dev1>dev3", "deliver dev3>dev4", "deliver dev4>dev3"})
 	for _, size := range storePictures {
 		wantRole(t, r.net.Layout(r.view(), size[0], size[1]),
-			"replies ●●● A C D", "A: red [0 1 0 0 0]", "C: nothing", "D: red [0 1 0 0 0]", "red wins: C had none")
+			"replies ●●● A C D", "A D: red [0 1 0 0 0]", "C: nothing", "red wins: C had none")
 	}
 }
 

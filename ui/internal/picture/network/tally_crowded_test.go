@@ -60,13 +60,13 @@ func TestVerdictNamesTheReplyIfBothHaveOneValue(t *testing.T) {
 	}
 }
 
-func TestTallyOnAFullCardIsBesideItsOwnKey(t *testing.T) {
+func TestTallyOnAFullCardHidesNoKey(t *testing.T) {
 	keys := slices.Concat(complete("c1 put dinner pasta via dev1"), complete("c1 put supper soup via dev1"))
 	for _, key := range []string{"dinner", "supper"} {
 		for count, replicas := range map[string][]int{"●○ A": nil, "●● A C": {3}} {
 			r := playAll(t, triangleHeader(""), keys, exchange("c2", "get "+key, 1, replicas...))
 			pic := network.New(r.points[0].World).Layout(r.view(), 80, 17)
-			wantText(t, strings.Join(strings.Fields(textOf(cardOf(pic, "dev1"))), " "), "pasta [A:1", "soup [A:1", key+": "+count)
+			wantText(t, strings.Join(strings.Fields(textOf(cardOf(pic, "dev1"))), " "), "dinner: pasta [1 0 0]", "supper: soup [1 0 0]", count)
 		}
 	}
 }
@@ -76,7 +76,7 @@ func TestLateReplyOutranksTheVectorOfRepliesThatAgree(t *testing.T) {
 		exchange("c1", "put lunch omelette", 4), exchange("c2", "get lunch", 2, 3),
 		[]string{"deliver dev2>dev4 get", "deliver dev4>dev2 getreply"})
 	for _, size := range [][2]int{{100, 26}, {110, 28}, {120, 28}} {
-		wantText(t, paint(r.net.Layout(r.view(), size[0], size[1]), false).String(), "dev2 dev3: pancakes", "late dev4: omelette")
+		wantText(t, paint(r.net.Layout(r.view(), size[0], size[1]), false).String(), "dev3: pancakes", "late dev4: omelette")
 	}
 }
 
@@ -92,11 +92,11 @@ func TestReadDuringAPutIsComparedWithThePutThatItReturns(t *testing.T) {
 	wantNoText(t, screen, "do not overlap")
 }
 
-func TestVerdictYieldsToASelectedTimeout(t *testing.T) {
+func TestSelectedTimeoutIsAnnouncedBesideTheVerdict(t *testing.T) {
 	r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 3))
 	v := r.view()
 	v.Next, v.IsSelection = parseChoice(t, "fire dev1 timeout"), true
-	wantText(t, textOf(cardOf(r.net.Layout(v, 80, 17), "dev1")), "timeout")
+	wantText(t, paint(r.net.Layout(v, 80, 17), false).String(), "timeout", "dog wins")
 }
 
 func TestFinishedPutShowsItsSiblings(t *testing.T) {

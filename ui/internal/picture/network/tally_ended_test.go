@@ -56,25 +56,25 @@ func TestFinishedPutSaysWhichValueItLacks(t *testing.T) {
 	wantText(t, textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1")), "lacks crab")
 }
 
-func TestLateSiblingsShareARow(t *testing.T) {
+func TestLateSiblingsAreListed(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put pet newt via dev1"), complete("c2 put pet crab via dev3"),
 		exchange("c1", "get pet", 1, 2, 3, 4))
-	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "late D: crab, newt")
+	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "late D: crab", "late D: newt")
 }
 
-func TestVerdictYieldsToALaterWriteQuorum(t *testing.T) {
+func TestVerdictIsPastBesideALaterWriteQuorum(t *testing.T) {
 	for _, key := range []string{"pet", "loaf"} {
 		get, put := exchange("c2", "get pet", 1, 3), exchange("c1", "put "+key+" rye", 3, 1)
 		for _, steps := range [][]string{slices.Concat(get, put), slices.Concat(get[:3], put[:2], []string{"deliver dev3>dev1 getreply"}, put[2:])} {
 			r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), steps)
 			text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1"))
-			wantText(t, text, "write quorum: rye")
+			wantText(t, text, "★ acked", "dog won")
 			wantNoText(t, text, "dog wins")
 		}
 	}
 }
 
-func TestComparisonEndsWhenAWriteOvertakesTheRead(t *testing.T) {
+func TestVerdictIsPastOnceAWriteOvertakesTheRead(t *testing.T) {
 	get := exchange("c2", "get pet", 1, 3)
 	for name, steps := range map[string][]string{
 		"a later put":              slices.Concat(get, exchange("c1", "put pet lynx", 2)),
@@ -91,7 +91,7 @@ func TestComparisonEndsWhenAWriteOvertakesTheRead(t *testing.T) {
 				}
 				wantText(t, draw(get), "dog wins")
 				wantNoText(t, draw(steps), "dog wins")
-				wantText(t, draw(steps), "●● A C")
+				wantText(t, draw(steps), "●● A C", "dog won")
 			})
 		}
 	}
@@ -106,7 +106,6 @@ func TestRestartedNodeHasNoTally(t *testing.T) {
 }
 
 func TestEqualRepliesShareARowToMakeRoomForLateOnes(t *testing.T) {
-	r := playAll(t, triangleHeader("nodes: 5, n: 5, r: 3, w: 2"), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 2, 3, 4, 5),
-		[]string{"deliver dev1>c2", "deliver dev1>dev4", "deliver dev1>dev5", "call c1 get pet via dev2"})
+	r := playAll(t, triangleHeader("nodes: 5, n: 5, r: 3, w: 2"), missA("c1", "put pet dog"), exchange("c2", "get pet", 1, 2, 3, 4, 5))
 	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "B C: dog", "late ", "dog wins")
 }
