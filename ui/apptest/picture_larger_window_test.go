@@ -87,10 +87,10 @@ func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
 
 // The windows have each way of sharing the screen: the picture alone, a strip, and boxes above it or beside it.
 func TestLargerWindowCutsNoMore(t *testing.T) {
-	windows := testenv.Pick(
+	windows := testenv.PickRows(t,
 		[][2]int{{80, 24}, {200, 60}},
 		[][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}})
-	vocabularies := testenv.Pick(
+	vocabularies := testenv.PickRows(t,
 		[]vocabulary{{fig: "watermelon", pear: "strawberries"}},
 		[]vocabulary{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
 			{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}})

@@ -151,7 +151,7 @@ func TestHealthyClusterRaisesNoAlarm(t *testing.T) {
 	for _, f := range testenv.Sample(t, listFreeClusters(t), 6) {
 		t.Run(f.name, func(t *testing.T) {
 			skipExceptions(t)
-			for _, latency := range menuLatencies[:testenv.Pick(2, len(menuLatencies))] {
+			for _, latency := range testenv.PickRows(t, menuLatencies[:2], menuLatencies) {
 				c := f.start(t, 1, latency)
 				if warning, _ := sim.DescribeShortTimeout(c.world(), latency); warning != "" {
 					if latency <= sim.DefaultLatency {

@@ -65,7 +65,7 @@ var benchmarkedBugs = []string{"raft/longest-log", "raft/commit-all"}
 
 //synod:release
 func TestSearchFindsConsensusBugs(t *testing.T) {
-	for _, program := range consensusBugs[:testenv.Pick(2, len(consensusBugs))] {
+	for _, program := range testenv.PickRows(t, consensusBugs[:2], consensusBugs) {
 		t.Run(program, func(t *testing.T) {
 			r, err := Search(t.Context(), inProcess(program), Options{Config: linKV(3), Seed: 1})
 			if err != nil {

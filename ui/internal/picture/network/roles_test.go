@@ -348,7 +348,7 @@ func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
 
 	handoffs := 0
 	for i, params := range settings {
-		for _, fault := range testenv.Pick(faults[2*i:2*i+1], faults) {
+		for _, fault := range testenv.PickRows(t, faults[2*i:2*i+1], faults) {
 			header := "protocol: quorum\nparams: {nodes: 5, " + params + "}\nmenu: {crashes: any, cuts: any, drops: any}"
 			c := startCluster(t, presets.Protocols().Find("quorum"), play(t, header).last.World.System().Config())
 			first := map[string]*network.Picture{} // by size and by the rows of the walls

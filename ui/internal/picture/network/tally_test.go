@@ -185,7 +185,7 @@ func TestSplitOfAFilledStoreKeepsItsWall(t *testing.T) {
 				exchange("c2", "get pet", via, split.readers[1:]...))
 			r := playAll(t, replicasHeader(5), store, during)
 
-			for _, size := range testenv.Pick(storePictures[:1], storePictures) {
+			for _, size := range testenv.PickRows(t, storePictures[:1], storePictures) {
 				hasWall := split.hasWall || r.net.Layout(r.view(), size[0], size[1]).Walls != nil
 				for _, at := range r.points[len(r.points)-len(during):] {
 					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])

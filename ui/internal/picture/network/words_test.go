@@ -72,7 +72,7 @@ func findCutTexts(pic *network.Picture) map[string]string {
 }
 
 func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
-	for _, acceptors := range testenv.Pick([]int{3, 4, 5}, []int{2, 3, 4, 5}) {
+	for _, acceptors := range testenv.PickRows(t, []int{3, 4, 5}, []int{2, 3, 4, 5}) {
 		for _, word := range []string{"banana", "avocado", "tiramisu", "王小明"} {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
@@ -105,7 +105,7 @@ func TestWordCoversThePaddingOfItsCard(t *testing.T) {
 }
 
 func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
-	for _, acceptors := range testenv.Pick([]int{3, 4}, []int{2, 3, 4, 5}) {
+	for _, acceptors := range testenv.PickRows(t, []int{3, 4}, []int{2, 3, 4, 5}) {
 		for _, words := range [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}} {
 			hasAdopted := map[*network.Network]bool{}
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
@@ -190,8 +190,8 @@ func TestArrangementThatCutsNoWordIsKept(t *testing.T) {
 
 func TestLargerPictureCutsNoMore(t *testing.T) {
 	sizes := [][2]int{{80, 17}, {84, 17}, {90, 17}, {96, 23}, {100, 23}, {106, 26}, {116, 26}, {130, 36}}
-	for _, acceptors := range testenv.Pick([]int{5}, []int{3, 4, 5}) {
-		for _, word := range testenv.Pick([]string{"strawberry"}, []string{"chocolate", "strawberry", "blackcurrant", "uncharacteristically"}) {
+	for _, acceptors := range testenv.PickRows(t, []int{5}, []int{3, 4, 5}) {
+		for _, word := range testenv.PickRows(t, []string{"strawberry"}, []string{"chocolate", "strawberry", "blackcurrant", "uncharacteristically"}) {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				var smaller map[string]string
 				for i, size := range sizes {
