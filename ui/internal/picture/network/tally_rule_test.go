@@ -55,11 +55,16 @@ func TestFinishedComparisonIsQuietAndEndsAtTheNextRequestOrFault(t *testing.T) {
 	}
 }
 
-func TestEndedReadDoesNotBringBackAnEarlierCoordinator(t *testing.T) {
+func TestEndedReadKeepsItsCardAndItsLinksAfterAFault(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put pet cat via dev1"), complete("c2 get pet via dev3"), []string{"crash dev2"})
-	if roles := listRoles(r.layOutInPlay()); len(roles) != 0 {
-		t.Errorf("coordinators = %q, want none", roles)
+	if roles := listRoles(r.layOutInPlay()); len(roles) != 1 || !strings.Contains(roles[0], "C as coordinator") || strings.Contains(roles[0], "cat") {
+		t.Errorf("coordinators = %q, want only C, without its result", roles)
 	}
+}
+
+func TestRepairedCoordinatorPutsItsOwnReplyInThePast(t *testing.T) {
+	r := playAll(t, triangleHeader("r: 3"), catThenDog, exchange("c2", "get pet", 1, 2, 3))
+	wantText(t, textOf(cardOf(r.layOutInPlay(), "dev1")), "dog [A:1 B:1 C:0]", "A had cat", "dog wins")
 }
 
 func TestOvertakenReadShowsItsRepliesUntilItsAnswerArrives(t *testing.T) {

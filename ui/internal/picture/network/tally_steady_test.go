@@ -123,11 +123,11 @@ func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
 		{3, "two keys", steadiness{steps: 124, changes: 0, reads: 5, lacking: 0}},
 		{3, "siblings", steadiness{steps: 157, changes: 0, reads: 5, lacking: 0}},
 		{3, "overlapping", steadiness{steps: 155, changes: 0, reads: 5, lacking: 0}},
-		{5, "one key", steadiness{steps: 181, changes: 10, reads: 5, lacking: 0}},
-		{5, "all reply", steadiness{steps: 181, changes: 10, reads: 5, lacking: 0}},
-		{5, "two keys", steadiness{steps: 192, changes: 11, reads: 5, lacking: 0}},
-		{5, "siblings", steadiness{steps: 241, changes: 29, reads: 5, lacking: 0}},
-		{5, "overlapping", steadiness{steps: 245, changes: 19, reads: 5, lacking: 2}},
+		{5, "one key", steadiness{steps: 181, changes: 0, reads: 5, lacking: 0}},
+		{5, "all reply", steadiness{steps: 181, changes: 0, reads: 5, lacking: 0}},
+		{5, "two keys", steadiness{steps: 192, changes: 1, reads: 5, lacking: 0}},
+		{5, "siblings", steadiness{steps: 241, changes: 23, reads: 5, lacking: 0}},
+		{5, "overlapping", steadiness{steps: 245, changes: 9, reads: 5, lacking: 2}},
 	} {
 		points := playStaleReads(t, test.nodes, test.kind)
 		var worlds []*engine.World
