@@ -31,6 +31,11 @@ func (r *playedRun) viewAt(step int) *network.View {
 	return &network.View{At: p}
 }
 
+func TestNarrowPictureOfEtcdKeepsTheRevision(t *testing.T) {
+	r := playScenario(t, "lock-in-etcd")
+	wantText(t, paint(r.net.Layout(r.viewAt(12), 52, 30), false).String(), "revision 2")
+}
+
 func TestRealSystemsShowTheirSubject(t *testing.T) {
 	for _, c := range []struct {
 		scenario string

@@ -1,6 +1,7 @@
 package network_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -55,4 +56,14 @@ func TestPromiseNamesItsVotes(t *testing.T) {
 	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, A1 voted 2 1.S1 c9.2 put y tea]", "fire S3 lead", "deliver S3>A1 prepare")
 	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S1"), "Promise x=pear, y=tea 1.S1")
 	wantText(t, r.screen(r.view()), "#1 x=pear, #2 y=tea 1.S1")
+}
+
+func TestSlotNumberIsNotFollowedByABareCount(t *testing.T) {
+	r := playScenario(t, "log-basic")
+	twoNumbers := regexp.MustCompile(`slot \d+ \d`)
+	for width := 50; width <= 100; width++ {
+		if screen := paint(r.net.Layout(r.viewAt(7), width, 30), false).String(); twoNumbers.MatchString(screen) {
+			t.Fatalf("got\n%s\nwant the leader's votes as circles or names", screen)
+		}
+	}
 }
