@@ -135,3 +135,29 @@ func TestEncodingsTellNodesApart(t *testing.T) {
 }
 
 func TestTranscripts(t *testing.T) { enginetest.Transcripts(t, Protocol(), "testdata") }
+
+func TestWritesAreShownAsOutcomesAndKeepTheirResults(t *testing.T) {
+	w := worldWithLeader(t)
+	for _, test := range []struct{ call, result, shown string }{
+		{"put door free", "free", "ok"},
+		{"get door", "free", "free"},
+		{"cas door free Ann", "Ann", "ok"},
+		{"cas door free Bob", "kept Ann", "failed (kept Ann)"},
+		{"cas door free Ann via S1", "kept Ann", "failed (kept Ann)"},
+		{"cas door Ann kept", "kept", "ok"},
+		{"add n 5", "5", "5"},
+	} {
+		w = enginetest.Play(t, w, "call c1 "+test.call+"\ndeliver c1>S1\ndeliver S1>A2 accept\ndeliver A2>S1 accepted")
+		replies := slices.DeleteFunc(slices.Clone(w.Flight()), func(m engine.Envelope) bool { return m.Kind != kindReply })
+		if got := replies[0].Body.(Reply); got.Text() != test.result || got.Chip().Details[0] != test.shown {
+			t.Errorf("%s: reply = %q with the label %q, want %q with %q", test.call, got.Text(), got.Chip().Details, test.result, test.shown)
+		}
+
+		w = enginetest.Deliver(t, w).World
+		op := w.History().Last()
+		card, _ := w.Card("c1")
+		if got := card.Request().Response(op); op.Value != test.result || got != test.shown {
+			t.Errorf("%s: result = %q, shown as %q, want %q and %q", test.call, op.Value, got, test.result, test.shown)
+		}
+	}
+}

@@ -82,7 +82,7 @@ func evalKeyOp(cmd command, current string) (result, after string, ok bool) {
 		return current, current, true
 	case opCAS:
 		if current != cmd.arg(1) {
-			return "kept " + current, current, true
+			return keptPrefix + current, current, true
 		}
 		return cmd.arg(2), cmd.arg(2), true
 	case opAdd:
@@ -93,6 +93,9 @@ func evalKeyOp(cmd command, current string) (result, after string, ok bool) {
 	}
 	return "", "", false
 }
+
+// keptPrefix starts the result of a compare-and-set that has failed. The key's value follows.
+const keptPrefix = "kept "
 
 // absentValue is the value of a key that was never set.
 const absentValue = "nothing"

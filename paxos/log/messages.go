@@ -1,6 +1,7 @@
 package log
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -36,14 +37,17 @@ func (m Request) Text() string { return parseCommand(m.Command).opText() }
 func (m Request) Says() string { return "request " + captionValue(m.Command) }
 
 // Reply carries the result of a command to its client.
-type Reply struct{ ID, Result string }
+type Reply struct {
+	ID, Result string
+	shown      string // Result as it is displayed; it is no part of the message's identity
+}
 
 func (Reply) Kind() string   { return kindReply }
 func (m Reply) Key() string  { return m.ID }
 func (m Reply) Text() string { return m.Result }
 
 // Says implements [engine.Spoken].
-func (m Reply) Says() string { return "reply: " + m.Result }
+func (m Reply) Says() string { return "reply: " + cmp.Or(m.shown, m.Result) }
 
 // Prepare asks for a promise for all slots at once: Phase 1(a). Slots selects the votes to report.
 type Prepare struct {

@@ -110,7 +110,7 @@ func (s server) whyConfig(slot int, fx *engine.Effects) {
 // sendReply sends the result to the command's client, if that is a node of the cluster.
 func (s server) sendReply(cmd command, result string, fx *engine.Effects) {
 	if slices.Contains(s.c.clients, cmd.clientID()) {
-		fx.Send(cmd.clientID(), Reply{cmd.id, result})
+		fx.Send(cmd.clientID(), Reply{ID: cmd.id, Result: result, shown: describeResult(cmd, result)})
 	}
 }
 

@@ -1,6 +1,7 @@
 package log
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,10 +16,30 @@ import (
 
 // Card shows the client's request, and its fencing token if it holds a lock.
 func (cl client) Card() engine.Card {
+	shown := card.Client()
 	if cl.token > 0 {
-		return card.Client(card.Text("token", "token", strconv.Itoa(cl.token)))
+		shown.Rows = append(shown.Rows, card.Text("token", "token", strconv.Itoa(cl.token)))
 	}
-	return card.Client()
+
+	request := shown.Request()
+	defaultResponse := request.Response
+	request.Format = func(op *engine.Op) string {
+		return describeResult(command{words: append([]string{op.Name}, op.Args...)}, defaultResponse(op))
+	}
+	shown.Rows[0].Value = request
+	return shown
+}
+
+// describeResult returns a command's result as it is shown. A put or a successful compare-and-set returns the value that
+// it has written, which would look like the result of a get.
+func describeResult(cmd command, result string) string {
+	switch op := cmd.words[0]; {
+	case op == opPut, op == opCAS && result == cmd.arg(2):
+		return "ok"
+	case op == opCAS && strings.HasPrefix(result, keptPrefix):
+		return "failed (" + result + ")"
+	}
+	return result
 }
 
 // Card shows the server's role, its progress towards a majority and the commands that it knows to
@@ -158,7 +179,13 @@ func (m Request) Chip() engine.Chip {
 }
 
 // Chip shows the result.
-func (m Reply) Chip() engine.Chip { return engine.Chip{Details: []string{m.Result}} }
+func (m Reply) Chip() engine.Chip {
+	shown := cmp.Or(m.shown, m.Result)
+	if strings.HasPrefix(m.Result, keptPrefix) {
+		return engine.Chip{Details: []string{shown, "failed"}}
+	}
+	return engine.Chip{Details: []string{shown}}
+}
 
 // Chip shows the ballot.
 func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }

@@ -134,7 +134,7 @@ func TestLogIsDrawnInSlotColumns(t *testing.T) {
 
 func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
 	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("◂ S5 ", "◂ S1 ")
-	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).press("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: soup")
+	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).press("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: ok")
 	openPresetWith(t, 200, 60, "raft-figure-8", Options{Layout: "presenter"}).press("F").repeat(8, "right").expect("◂ S5 vote for me, term 5", "◂ S3 yes, term 5").expectNot("in flight")
 }
 

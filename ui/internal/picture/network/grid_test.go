@@ -32,7 +32,7 @@ func TestOnlyWhatTheStepHasChangedIsBrightInTheGrid(t *testing.T) {
 	r := play(t, multiPaxosHeader, append(slices.Clip(losingVote), "deliver S2>S3 decide")...)
 	for back, want := range []string{
 		"S3 | ▏x=fig | ▏1.S2 ✓",
-		"S2 | ▏x=fig | ▏1.S2 ✓ | Reply fig to c2 | Decide slot 1: x=fig | Decide slot 1: x=fig",
+		"S2 | ▏x=fig | ▏1.S2 ✓ | Reply ok to c2 | Decide slot 1: x=fig | Decide slot 1: x=fig",
 		"S3 | ▏x=fig | ▏1.S2 | x=fig ★ | Accepted slot 1",
 	} {
 		filled := listFilled(r.net.Layout(r.viewAt(r.last.Step-back), 80, 17))
