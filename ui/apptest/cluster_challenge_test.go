@@ -34,6 +34,7 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 	for _, demo := range testenv.Sample(t, []struct{ keys, title, summary, contrast string }{
 		{"enter ! 1", "duel", "A duel is a livelock", ""},
 		{"enter ! 2", "late proposal", "P2 had to propose pear", "Agreement violated"},
+		{"enter ! 6", "forgets its promise", "A2 forgot its promise", "Only fig is chosen"},
 		{"right enter ! 1", "version vectors", "a read returns both", "✗ Lost write"},
 		{"right enter ! 2", "merges siblings", "had seen both siblings", ""},
 		{"right enter ! 3", "Read repair", "sent it the newer one", ""},
@@ -45,6 +46,7 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 		{"right right right enter ! 1", "One round trip", "S1 ran Phase 1 once", ""},
 		{"right right right enter ! 2", "leader change", "survives a leader change", ""},
 		{"right right right enter ! 3", "finds a gap", "S3 filled the gap with a no-op", ""},
+		{"right right right enter ! 5", "catches up", "S3 has caught up", ""},
 	}, 7) {
 		t.Run(demo.title, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
