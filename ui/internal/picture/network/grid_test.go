@@ -123,3 +123,18 @@ func TestGridIsSteady(t *testing.T) {
 		}
 	}
 }
+
+func TestLogsAreDrawnInAWindowOfAnySize(t *testing.T) {
+	for name, r := range map[string]*playedRun{
+		"the only client below a wall": play(t, fiveServersHeader, "partition S1 S2"),
+		"a takeover":                   play(t, multiPaxosHeader, rivalVotes...),
+	} {
+		for width := 1; width <= 110; width += 3 {
+			for height := 1; height <= 24; height++ {
+				if overlap := findOverlap(r.net.Layout(r.view(), width, height)); overlap != "" {
+					t.Fatalf("%s at %d×%d: %s", name, width, height, overlap)
+				}
+			}
+		}
+	}
+}
