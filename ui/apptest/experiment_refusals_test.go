@@ -136,6 +136,8 @@ func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 	for _, c := range []struct{ config, commands, want string }{
 		{"quorum", three, "Restart 2 of A, B and C."},
 		{"quorum r=3 w=3", three, "Restart A, B and C."},
+		{"quorum r=3 w=1", three, "Restart A, B and C."},
+		{"quorum r=1 w=2", three, "Restart 2 of A, B and C."},
 		{"quorum r=1 w=1", three, "Restart A, B or C."},
 		{"quorum nodes=5", three + "; crash D; crash E", "Restart 2 of B, C and D."},
 	} {

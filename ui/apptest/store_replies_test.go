@@ -100,6 +100,6 @@ func TestRepairedCoordinatorKeepsItsNote(t *testing.T) {
 
 func TestLateAckIsExplained(t *testing.T) {
 	withIdleCluster(t, "quorum", "call c1 put pet cat via A", func(p *program) {
-		p.pressUntil("right", "late ack").expectWrapped("A quorum, a timeout or a crash ends the wait.")
+		p.pressUntil("right", "late ack").expectWrapped("A quorum, timeout or crash ends the wait.")
 	})
 }
