@@ -279,9 +279,10 @@ func (s *Cluster) addReplies(c *subject.Coordinator, w *engine.World, request *e
 
 // writeRows returns the version that a write sends, and the nodes whose acks do not count, such as a hint's.
 func (s *Cluster) writeRows(op *model.Operation) (rows []engine.Row) {
-	if op.Value != version.Deleted {
+	isDelete := op.Value == version.Deleted
+	if !isDelete && len(op.Object.Siblings) == 1 {
 		rows = append(rows, s.objectRow("put", op.Object)) // as its messages are labelled
-	} else if s.Tombstones {
+	} else if !isDelete || s.Tombstones { // not what the client has put
 		rows = append(rows, s.objectRow("sent", op.Object))
 	}
 

@@ -60,13 +60,13 @@ func TestVerdictNamesTheReplyIfBothHaveOneValue(t *testing.T) {
 	}
 }
 
-func TestTallyOnAFullCardHidesNoKey(t *testing.T) {
+func TestTallyOnAFullCardNamesItsOwnKey(t *testing.T) {
 	keys := slices.Concat(complete("c1 put dinner pasta via dev1"), complete("c1 put supper soup via dev1"))
 	for _, key := range []string{"dinner", "supper"} {
 		for count, replicas := range map[string][]int{"●○ A": nil, "●● A C": {3}} {
 			r := playAll(t, triangleHeader(""), keys, exchange("c2", "get "+key, 1, replicas...))
 			pic := network.New(r.points[0].World).Layout(r.view(), 80, 17)
-			wantText(t, strings.Join(strings.Fields(textOf(cardOf(pic, "dev1"))), " "), "dinner: pasta [1 0 0]", "supper: soup [1 0 0]", count)
+			wantText(t, strings.Join(strings.Fields(textOf(cardOf(pic, "dev1"))), " "), "dinner: pasta [1 0 0]", "supper: soup [1 0 0]", "get "+key+" "+count)
 		}
 	}
 }

@@ -68,7 +68,7 @@ func TestVerdictIsPastBesideALaterWriteQuorum(t *testing.T) {
 		for _, steps := range [][]string{slices.Concat(get, put), slices.Concat(get[:3], put[:2], []string{"deliver dev3>dev1 getreply"}, put[2:])} {
 			r := playAll(t, triangleHeader(""), missA("c1", "put pet dog"), steps)
 			text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, 17), "dev1"))
-			wantText(t, text, "★ acked", "dog won")
+			wantText(t, text, "★ acked", "write quorum: rye", "dog won")
 			wantNoText(t, text, "dog wins")
 		}
 	}

@@ -126,3 +126,30 @@ func TestLongValuesKeepTheirVectorsOrElseTheirLines(t *testing.T) {
 	r = playAll(t, triangleHeader("nodes: 5, n: 5, r: 3, w: 2"), writes, exchange("c2", "get jam", 1, 2, 3))
 	wantRole(t, r.net.Layout(r.view(), 80, 17), "A: strawberry", "[1 0 0 0 0]", "B C: marmalade", "[1 1 0 0 0]")
 }
+
+// catBesideDog leaves A with the siblings cat and dog. B and C have cat.
+var catBesideDog = slices.Concat(complete("c1 put pet cat via dev2"), exchange("c2", "put pet dog", 1))
+
+func TestReplyWithSiblingsIsShownWholeOrNotAtAll(t *testing.T) {
+	r := playAll(t, triangleHeader("w: 1"), catBesideDog, []string{"drop all put", "deliver dev1>c2"},
+		exchange("c1", "put pet eel", 2), []string{"drop all put", "deliver dev2>c1"}, exchange("c2", "get pet", 1, 2, 3))
+	for h := 15; h <= 24; h++ {
+		text := textOf(cardOf(network.New(r.points[0].World).Layout(r.view(), 80, h), "dev1"))
+		text = strings.ReplaceAll(text, " had ", ": ")
+		wantText(t, text, "concurrent")
+		if strings.Contains(text, "A: cat") != strings.Contains(text, "A: dog") {
+			t.Errorf("height %d: got a part of A's reply:\n%s", h, text)
+		}
+	}
+}
+
+func TestSiblingThatAPutCarriesIsNotSaidToBePut(t *testing.T) {
+	wantRole(t, playAll(t, replicasHeader(5), catBesideDog).layOutInPlay(), "sent cat, dog")
+}
+
+func TestTableCountsRepairsOnlyOnce(t *testing.T) {
+	r := playScenario(t, "monotonic-reads")
+	screen := paint(r.net.Layout(r.viewAt(17), 80, 18), false).String()
+	wantText(t, screen, "repaired ●○", "sage wins")
+	wantNoText(t, screen, "●○ B")
+}

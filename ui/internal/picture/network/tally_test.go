@@ -101,7 +101,7 @@ func TestBadgeStaysOnlyWhileAMessageOfItsReadCanArrive(t *testing.T) {
 	for step, stays := range map[string]bool{"crash dev3": true, "crash dev2": false, "partition dev2": false, "drop dev1>dev2": false} {
 		r := playAll(t, triangleHeader(""), read, []string{step})
 		text := textOf(cardOf(r.net.Layout(r.view(), 80, 17), "dev1"))
-		if strings.Contains(text, "coordinator") != stays || (stays && !strings.Contains(text, "●● A C")) {
+		if strings.Contains(text, "coordinator") != stays || (stays && !strings.Contains(text, "●● A C")) || (step == "crash dev2" && strings.Contains(text, "●●")) {
 			t.Errorf("after %s: want badge and count = %v, got\n%s", step, stays, text)
 		}
 	}
