@@ -18,6 +18,8 @@ const (
 	cellEdge = "▏"
 	// knownMark is on an entry that its own host knows to be committed.
 	knownMark = "✓"
+	// remarkGap is the piece of a card's edge between the remarks on its log and any other text.
+	remarkGap = 1
 )
 
 // formatLog returns the lines of a host's log.
@@ -129,6 +131,7 @@ func (t *logColumns) formatTag(tint engine.Tint) string {
 // logRemark is what a card says about an index of its log.
 type logRemark struct {
 	x        int      // of the cell
+	number   string   // of the entry
 	wordings []string // longest first
 	style    Style
 }
@@ -136,26 +139,34 @@ type logRemark struct {
 // listRemarks returns the remarks on the cells of a log, from the left. Neighbours that were replaced, are wrong or differ
 // share one.
 func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
-	before := 0 // the index of the previous column
+	before := 0            // the index of the previous column
+	sharesLearned := false // the last remark is on a neighbour whose outcome the host knows
 	for column, index := range t.indexes {
 		add := func(style Style, wordings ...string) {
-			remarks = append(remarks, logRemark{t.cellX(column), wordings, style})
+			remarks = append(remarks, logRemark{t.cellX(column), t.indexLabel(index), wordings, style})
 		}
 
-		switch e := log.at(index); {
+		e := log.at(index)
+		sharesLearned = sharesLearned && e.learned != "" && e.fault == ""
+		switch {
 		case log.hasReplaced(index) && log.hasReplaced(before):
 		case log.hasReplaced(index):
 			add(fillIf(log.isJustReplaced, Danger), t.describeReplaced(log.replaced)...)
 		case e.fault != "" && (e.fault == log.at(before).fault || t.findFirstWith(e.fault, index) != log):
-		case e.fault == subject.Lost || e.fault == subject.Disputed:
+		case (e.fault == subject.Lost || e.fault == subject.Disputed) && !e.differs():
 			add(Danger|Bold, t.committedWord()+", but "+e.fault, e.fault)
 		case e.fault != "":
 			add(Danger|Bold, e.fault)
 		case e.Note != "":
 			add(Plain|Bold, e.Note, t.shortenText(e.Note, 2*maxEntryWidth), t.shortenText(e.Note, t.cellWidth-1))
+		case e.learned != "" && sharesLearned:
+			shared := &remarks[len(remarks)-1]
+			shared.wordings = []string{"these differ: it knows what is " + t.committedWord(), "differ, as it knows"}
+			shared.style = fillIf(e.isJustLearned, shared.style)
 		case e.learned != "":
-			known := e.learned + " is " + t.committedWord()
-			add(fillIf(e.isJustLearned, Danger), "differs: it knows that "+known, "differs: "+known+" "+knownMark, "differs")
+			sharesLearned = true
+			known, short := e.learned+" is "+t.committedWord(), t.shortenText(e.learned, maxEntryWidth)
+			add(fillIf(e.isJustLearned, Danger), "differs: it knows that "+known, "differs: "+known+" "+knownMark, "differs: knows "+short)
 		case e.differs() && !log.at(before).differs():
 			add(Danger, "differs from the "+t.committedWord()+" entry", "differs from "+t.committedWord(), "differs")
 		}
@@ -189,42 +200,58 @@ func (t *logColumns) describeReplaced(replaced []oldEntry) []string {
 	return wordings
 }
 
-// placeRemarks returns the remarks on a card's log in the longest wordings that fit below their cells on one line. It
-// tries to leave each of the spare widths free on that line, in turn. If no wording fits, it leaves remarks out.
+// placeRemarks returns the remarks on a card's log on one line: below their cells in the longest wordings that fit, or
+// else as a numbered list. It tries to leave each of the spare widths free on that line, in turn.
 func (t *logColumns) placeRemarks(c *content, spares ...int) (texts []Text) {
 	const maxWordings = 3
 	remarks := t.listRemarks(c.log)
 	line := freeStretch{left: t.plan.heading.X, right: t.plan.heading.X + t.plan.heading.W}
 
 	for _, spare := range append(spares, 0) {
+		fits := func() bool { return len(texts) == len(remarks) && line.widestPartBeside(texts).width() >= spare }
 		for wording := range maxWordings {
-			for _, right := range []int{line.right, line.right - spare} {
-				texts = placeWordings(remarks, wording, line.left, right, c.down)
-				if len(texts) == len(remarks) && line.widestPartBeside(texts).width() >= spare {
+			for _, right := range []int{line.right, line.right - spare - remarkGap} {
+				texts = placeBelowCells(remarks, wording, line.left, right)
+				if fits() {
 					return texts
 				}
 			}
+		}
+
+		texts = placeAsList(remarks, line)
+		if fits() {
+			break
 		}
 	}
 	return texts
 }
 
-// placeWordings returns those remarks that fit between the columns left and right in one of their wordings. A remark
-// may move to the left as long as it stays below its cell.
-func placeWordings(remarks []logRemark, wording, left, right int, isDown bool) (texts []Text) {
-	const minOverlap = 4
+// placeBelowCells returns the remarks in one of their wordings between the columns left and right, or nil if one does not
+// fit. A remark may move to the left as long as it stays below its cell.
+func placeBelowCells(remarks []logRemark, wording, left, right int) (texts []Text) {
+	const minOverlap = 5
 	for _, r := range remarks {
-		text := " " + r.wordings[min(wording, len(r.wordings)-1)]
+		text := " " + r.wordings[min(wording, len(r.wordings)-1)] + " "
 		x := min(r.x, right-Width(text))
 		if x < left || x+Width(text) < r.x+min(minOverlap, Width(text)) {
-			continue
+			return nil
 		}
 
+		texts = append(texts, Text{X: x, Line: Line{{Text: text, Style: r.style}}})
 		left = x + Width(text)
-		if left < right && !slices.ContainsFunc(remarks, func(next logRemark) bool { return next.x == left }) {
-			text, left = text+" ", left+1
+	}
+	return texts
+}
+
+// placeAsList returns the remarks that fit on a line, each after the number of its entry. Those on the last step come first.
+func placeAsList(remarks []logRemark, line freeStretch) (texts []Text) {
+	filledFirst := func(a, b logRemark) int { return cmp.Compare(b.style&Filled, a.style&Filled) }
+	for _, r := range slices.SortedStableFunc(slices.Values(remarks), filledFirst) {
+		text := " #" + r.number + " " + r.wordings[len(r.wordings)-1] + " "
+		if Width(text) <= line.width() {
+			texts = append(texts, Text{X: line.left, Line: Line{{Text: text, Style: r.style}}})
+			line.left += Width(text)
 		}
-		texts = append(texts, Text{X: x, Line: greyIf(isDown, Line{{Text: text, Style: r.style}})})
 	}
 	return texts
 }

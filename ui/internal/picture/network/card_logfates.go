@@ -135,13 +135,22 @@ func (t *logColumns) findNewestLeader() (newest *content) {
 }
 
 // findCommitted reports whether an observer knows that an index is committed, and returns its entry if a log has it.
+// If a violation has committed several, it names none of them.
 func (t *logColumns) findCommitted(index int) (text string, isCommitted bool) {
+	if t.hidesOutcome() {
+		return "", false
+	}
+
 	for _, c := range t.cards {
-		if e := c.log.at(index); !t.hidesOutcome() && (e.fate == committedEntry || e.learned != "") {
-			return cmp.Or(e.learned, e.Text), true
+		e := c.log.at(index)
+		if e.fate == committedEntry && text != "" && text != e.Text {
+			return "twice", true
+		}
+		if e.fate == committedEntry || e.learned != "" {
+			text = cmp.Or(text, e.learned, e.Text)
 		}
 	}
-	return "", !t.hidesOutcome() && t.hasCommitFact(t.World, index)
+	return text, text != "" || t.hasCommitFact(t.World, index)
 }
 
 // isJustCommitted reports whether the last step has committed an index that is committed now. Without facts, that is

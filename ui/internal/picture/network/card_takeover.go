@@ -27,7 +27,7 @@ func (f *facts) declaredTakeover(id engine.NodeID) []subject.OpenSlot {
 }
 
 // readTakeover returns the slots that a card reports on. They go once another host has voted in the new ballot, unless
-// the caption still tells the takeover.
+// the caption still tells the takeover, or the leader has ignored a report.
 func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 	id := c.host.nodes[0]
 	slots := t.declaredTakeover(id)
@@ -42,7 +42,10 @@ func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 	isTakeover := func(s recentStep) bool {
 		return s.isTold && s.Choice.Actor() == id && s.Quorums != nil && s.Quorums[0].Reads
 	}
-	if slices.ContainsFunc(t.cards, hasVoted) && !slices.ContainsFunc(t.recent, isTakeover) {
+	isIgnored := func(s subject.OpenSlot) bool {
+		return s.Highest.Text != "" && s.Proposal.Text != "" && s.Proposal.Value != s.Highest.Value
+	}
+	if slices.ContainsFunc(t.cards, hasVoted) && !slices.ContainsFunc(t.recent, isTakeover) && !slices.ContainsFunc(slots, isIgnored) {
 		return nil
 	}
 	return slots
@@ -135,11 +138,30 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 }
 
 // drawTakeover writes a takeover from line y on, and returns the part of the bottom edge that is still free. A vote that
-// the leader proposes again is filled.
-func (r *rowCard) drawTakeover(y int, bottom freeStretch) freeStretch {
+// the leader proposes again is filled. The edge keeps a violation or a new refusal, and a spare width if it can.
+func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch {
+	isHarm := r.note.frame == Danger || (r.note.refusal && r.note.style != Muted)
+	if isHarm {
+		spare = r.note.format(bottom.width()).Width()
+	} else {
+		r.note = &cardNote{} // the decision is in these lines
+	}
+
+	count := bottom.y - y
+	if !slices.Contains(r.wallRows, bottom.y) || (count == 0 && r.content.leads) { // only a decision may cover a wall
+		count++
+	}
+
 	slots, room := r.content.log.takeover, bottom.width()-1
-	for _, wordings := range r.logs.describeTakeover(slots, bottom.y-y+1) {
-		wordings = append(wordings, r.shortenText(wordings[len(wordings)-1], room))
+	for _, wordings := range r.logs.describeTakeover(slots, count) {
+		shortest := wordings[len(wordings)-1]
+		if y == bottom.y && spare > 0 && Width(shortest+" ") <= room-spare {
+			room -= spare + Width(" ")
+		} else if y == bottom.y && isHarm {
+			break
+		}
+
+		wordings = append(wordings, r.shortenText(shortest, room))
 		text := wordings[slices.IndexFunc(wordings, func(text string) bool { return Width(text) <= room })]
 
 		line := Line{{Text: prefixWithin(" "+text+" ", bottom.width()), Style: Bold}}
@@ -156,7 +178,5 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch) freeStretch {
 		}
 		y++
 	}
-
-	r.note = &cardNote{} // the decision is in those lines
 	return bottom
 }

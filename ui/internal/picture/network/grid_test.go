@@ -87,7 +87,7 @@ func TestGridIsSteady(t *testing.T) {
 	}{
 		{"multi-paxos", "3", 3, 209},
 		{"multi-paxos", "5", 1, 362},
-		{"raft", "3", 4, 29},
+		{"raft", "3", 2, 29},
 		{"raft", "5", 2, 105},
 	} {
 		p := presets.Protocols().Find(c.protocol)
@@ -137,4 +137,49 @@ func TestLogsAreDrawnInAWindowOfAnySize(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestRemarksOnALogHideNothingInTheEdge(t *testing.T) {
+	for _, c := range []struct {
+		scenario string
+		step     int
+		want     []string
+	}{
+		{"gap-and-no-op", 24, []string{"these differ: it knows what is chosen"}},
+		{"gfs-record-append", 20, []string{"#0 the copies differ", "#1 a duplicate"}},
+		{"raft-two-changes", 28, []string{"differs", "✗ violation", "members S1 S2 S3 ┛"}},
+		{"lease-reads", 19, []string{"highest vote soup", "lease until 20"}},
+		{"rmq-mirrors-ignore", 20, []string{"lost", "synchronised rabbit1"}},
+		{"unseen-tail-kept", 17, []string{"differs from committed ━ epoch 2 > 1"}},
+	} {
+		r := playScenario(t, c.scenario)
+		wantText(t, paint(r.net.Layout(r.viewAt(c.step), 80, 15), false).String(), c.want...)
+	}
+}
+
+func TestEntryThatANodeMistakesForChosenIsNotCalledChosen(t *testing.T) {
+	r := playScenario(t, "commit-index-unchecked")
+	text := linesOf(r.net.Layout(r.viewAt(10), 80, 17), "S1")
+	wantText(t, text, "disputed")
+	wantNoText(t, text, "chosen")
+}
+
+func TestColumnsStayWhenAFollowerLearnsItsWholeLog(t *testing.T) {
+	const log = " log a@1 b@1 c@1 d@1 e@1 f@1 g@1 h@1"
+	r := play(t, raftHeader+"\nstart: [S1"+log+", S2"+log+", S3"+log+", S1 term 1, S2 term 1, S3 term 1, S1 leads]",
+		"call c1 append i", "deliver c1>S1", "deliver S1>S2 append", "deliver S2>S1 appended", "fire S1 beat", "deliver S1>S2 append")
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "S2"), "▏i", "✓")
+	wantNoText(t, linesOf(pic, "S2"), "▏a")
+}
+
+func TestClientBesideTheHeadingKeepsTheMarkOfItsViolation(t *testing.T) {
+	r := playScenario(t, "lease-never-ends")
+	wantText(t, textOf(cardOf(r.net.Layout(r.viewAt(15), 80, 17), "c1")), "nothing", "✗")
+}
+
+func TestSlotThatIsChosenTwiceNamesNoWinnerAndKeepsItsCause(t *testing.T) {
+	r := playScenario(t, "slot-used-twice")
+	wantText(t, paint(r.net.Layout(r.viewAt(14), 80, 17), false).String(), "slot  1 ✗", "S2 reported soup")
+	wantText(t, r.screen(r.viewAt(14)), "chosen twice")
 }

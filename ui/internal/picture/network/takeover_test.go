@@ -54,8 +54,8 @@ func TestPreemptedCandidateShowsNoReports(t *testing.T) {
 
 func TestPromiseNamesItsVotes(t *testing.T) {
 	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, A1 voted 2 1.S1 c9.2 put y tea]", "fire S3 lead", "deliver S3>A1 prepare")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S1"), "Promise x=pear, y=tea 1.S1")
-	wantText(t, r.screen(r.view()), "#1 x=pear, #2 y=tea 1.S1")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S1"), "Promise 1.S3 x=pear, y=tea")
+	wantText(t, r.screen(r.view()), "Promise 1.S3 x=pear, y=tea 1.S1")
 }
 
 func TestSlotNumberIsNotFollowedByABareCount(t *testing.T) {
@@ -66,4 +66,18 @@ func TestSlotNumberIsNotFollowedByABareCount(t *testing.T) {
 			t.Fatalf("got\n%s\nwant the leader's votes as circles or names", screen)
 		}
 	}
+}
+
+func TestTakeoverHidesNeitherAViolationNorARefusal(t *testing.T) {
+	r := playScenario(t, "slot-used-twice")
+	wantText(t, linesOf(r.net.Layout(r.viewAt(13), 80, 17), "S2"), "ignores it", "✗ violation")
+
+	r = play(t, multiPaxosHeader+"\nstart: [A3 voted 1 1.S1 c9.1 put x pear]", "fire S2 lead", "fire S3 lead", "deliver S2>A3 prepare")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "S3 reported x=pear", "✗ refuses 1.S2")
+}
+
+func TestCandidateWritesNothingOnAWall(t *testing.T) {
+	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]", "partition S1", "fire S1 lead")
+	text := linesOf(r.net.Layout(r.view(), 80, 17), "S1")
+	wantText(t, text, "so far x=pear", " partition "+strings.Repeat("━", 40))
 }
