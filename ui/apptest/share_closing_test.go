@@ -121,10 +121,10 @@ you crash S1
 fire S2 election
 until leader() == "S2"
 `
-	const closing = "S2 took over as leader. 1 request succeeded, and none failed."
+	const closing = "S2 took over as leader. 1 request got a result."
 	withOwnFile(t, recording, func(p *program) {
 		p = openOwnFile(p.t, Options{Replay: true}).expect("the author crashed S1.").expectNot(closing)
-		p.wait(3*time.Minute).expect(closing, "No write was discarded.", "S3", "pear", "g rewind", "? menu").expectNot("script ends")
+		p.wait(3*time.Minute).expect(closing, "No log entry was discarded.", "S3", "pear", "g rewind", "? menu").expectNot("script ends")
 		_, row := p.locate("S3")
 		p.press("esc").expectNot(closing)
 		if _, got := p.locate("S3"); got != row {

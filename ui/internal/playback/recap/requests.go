@@ -88,21 +88,21 @@ func (rs Requests) Find(opID string) Request {
 }
 
 // DescribeRecovered returns a clause such as "one read failed, and succeeded when retried" about the requests that
-// have recovered, or "". It says "one other read" if some have failed for good, since those are told first.
+// have recovered, or "". It says "one other request" if some have failed for good, since those are told first.
 func (rs Requests) DescribeRecovered() string {
 	recovered := rs.Select(Request.HasRecovered)
 	if len(recovered) == 0 {
 		return ""
 	}
 
-	other := ""
+	other, noun := "", show.Clean(recovered[0][0].Name)
 	if len(rs.Select(Request.HasFailed)) > len(recovered) {
-		other = "other "
+		other, noun = "other ", "request"
 	}
 
 	subject := show.Count(len(recovered)) + " " + other + "requests"
 	if len(recovered) == 1 {
-		subject = "one " + other + show.Clean(recovered[0][0].Name)
+		subject = "one " + other + noun
 	}
 	return subject + " failed, and succeeded when retried"
 }

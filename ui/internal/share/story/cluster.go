@@ -37,7 +37,7 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point) (headline, det
 
 	writes := describeLostEntries(w, logs)
 	if writes == "" && logs.HasEntries && !logs.HasConflict {
-		writes = "No write was discarded."
+		writes = "No log entry was discarded."
 	}
 
 	open := session.Inputs.ListHeldUp(end)
@@ -46,7 +46,7 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point) (headline, det
 	}
 
 	recovery := ""
-	if open == nil && blockage == "" && slices.ContainsFunc(requests, hasFailedForGood) {
+	if blockage == "" && slices.ContainsFunc(requests, hasFailedForGood) {
 		recovery = describeLatestSuccesses(w)
 	}
 	return story, joinSentences(writes, recovery, blockage, describeOpenRequests(w, open, maxNamedRequests))
@@ -83,12 +83,14 @@ func describeLeadership(session *run.Session, end *timeline.Point) string {
 	case takeovers == 1:
 		text = name + " took over as " + office
 	case isElectedSince && recap.CountTakeovers(start, w) == 0:
-		text = name + " is the only " + office + " so far"
+		text = name + " is the " + office + ", and has not been replaced"
 	}
 
 	switch deposed := len(acting) - 1; {
 	case outlook.Of(w).IsLeaderStuck:
 		text += ", but cannot commit"
+	case outlook.Of(w).LacksQuorum:
+		text += ", but the cluster is blocked"
 	case deposed > 0:
 		text += ", but " + prose.Plural(deposed, "a former one has", show.Count(deposed)+" former ones have") + " not stepped down"
 	}
@@ -145,29 +147,29 @@ func describeLoss(entries []recap.LostEntry, adjective string) string {
 	return show.Clean(text + ".")
 }
 
-// nameFailures returns sentences about the requests that have failed up to end, or else about the number of successes.
+// nameFailures returns sentences about the requests that have failed up to end, or else about the number of results.
 // It returns "" if no request has ended.
 func nameFailures(end *timeline.Point, requests recap.Requests) string {
 	failed := requests.Select(hasFailedForGood)
-	if len(failed) == 0 {
-		if len(requests.Select(recap.Request.HasEnded)) == 0 {
-			return ""
-		}
-		return show.Capital(countFailures(end.State(), requests))
+	text, ended := "", len(requests.Select(recap.Request.HasEnded))
+	if len(failed) > 0 {
+		text = describeFailures(end, failed, ended)
 	}
-
-	text := describeFailures(end, failed)
 	if recovered := requests.DescribeRecovered(); recovered != "" {
 		text = joinSentences(text, show.Capital(recovered)+".")
+	}
+
+	if text == "" && ended > 0 { // a result need not be a success: a compare-and-set may lose
+		text = prose.Count(ended, "request", "requests") + " got a result."
 	}
 	return show.Clean(text)
 }
 
 // describeFailures names a few requests that have failed for good, and counts the others.
-func describeFailures(end *timeline.Point, failed recap.Requests) string {
+func describeFailures(end *timeline.Point, failed recap.Requests, ended int) string {
 	names := prose.FormatEach(failed[:min(len(failed), maxNamedRequests)], func(r recap.Request) string { return nameRequest(end.State(), r[0]) })
 	if len(failed) > maxNamedRequests {
-		return names[0] + " and " + show.Count(len(failed)-1) + " other requests failed or got no result."
+		return names[0] + " and " + show.Count(len(failed)-1) + " more of " + show.Count(ended) + " requests failed or got no result."
 	}
 
 	results := prose.FormatEach(failed, func(r recap.Request) string { return describeLastAttempt(end, r.Last()) })
