@@ -137,7 +137,8 @@ func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 		{"quorum", three, "Restart 2 of A, B and C."},
 		{"quorum r=3 w=3", three, "Restart A, B and C."},
 		{"quorum r=3 w=1", three, "Restart A, B and C."},
-		{"quorum r=1 w=2", three, "Restart 2 of A, B and C."},
+		{"quorum r=1 w=2", three, "Restart A, B and C."},
+		{"quorum nodes=4 stand-in=fallback", three + "; crash D", "Restart A, B, C and D."},
 		{"quorum r=1 w=1", three, "Restart A, B or C."},
 		{"quorum nodes=5", three + "; crash D; crash E", "Restart 2 of B, C and D."},
 	} {

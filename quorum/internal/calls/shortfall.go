@@ -63,7 +63,8 @@ func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, v model.Mem
 	lack.Rule = "no client reaches a coordinator"
 
 	if !slices.ContainsFunc(s.Shape.Nodes, w.Up) {
-		if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil { // a quorum of the replicas is enough
+		hasOneQuorum := s.R == s.W && s.StandIn == model.StrictQuorum // otherwise, what is enough depends on the request
+		if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil && hasOneQuorum {
 			lack.Down, lack.Missing = crashed.Down, crashed.Missing
 		}
 		lack.HasCuts = len(w.Cuts()) > 0
