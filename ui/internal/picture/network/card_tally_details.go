@@ -14,8 +14,8 @@ import (
 const maxListedSenders = 3
 
 // format returns the lines of a detail, with its vector in the form f. Its senders share a line if they fit. Otherwise
-// those after the first get their own. If lines are tight, a shared one may cover both margins, or lose a vector that is
-// not compared.
+// those after the first get their own. If lines are tight, a shared one may cover both margins, lose a vector that is
+// not compared, or have an ellipsis for the further senders.
 func (d detail) format(f form, width int, isTight bool) []tallyLine {
 	sharedWidth := d.measure(d.senders, f)
 	if isTight && !d.isCompared && len(d.senders) > 1 {
@@ -23,6 +23,11 @@ func (d detail) format(f form, width int, isTight bool) []tallyLine {
 	}
 	if len(d.senders) <= 1 || d.mayLoseVector || d.measure(d.senders[:1], f) > width || sharedWidth < width || (isTight && sharedWidth == width) {
 		return d.wrap(d.senders, f, width)
+	}
+
+	if isTight {
+		d.verb = strings.TrimPrefix(d.verb, ":")
+		return d.wrap([]string{d.senders[0] + "…"}, f, width)
 	}
 
 	lines, others := d.wrap(d.senders[:1], f, width), d.senders[1:]

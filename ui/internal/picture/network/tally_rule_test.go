@@ -153,3 +153,13 @@ func TestTableCountsRepairsOnlyOnce(t *testing.T) {
 	wantText(t, screen, "repaired ●○", "sage wins")
 	wantNoText(t, screen, "●○ B")
 }
+
+func TestLongKeyDoesNotDisplaceWhoHasAnswered(t *testing.T) {
+	r := playAll(t, triangleHeader(""), complete("c1 put pet cat via dev1"), exchange("c2", "get customer-address", 1, 3))
+	wantText(t, textOf(cardOf(r.layOutInPlay(), "dev1")), "●● A C")
+}
+
+func TestSharedVersionIsNotCreditedToOneReplica(t *testing.T) {
+	r := playAll(t, replicasHeader(5), complete("c1 put pet newt via dev1"), complete("c2 put pet crab via dev3"), exchange("c1", "get pet", 1, 2, 3))
+	wantRole(t, r.layOutInPlay(), "A… crab", "A… newt")
+}
