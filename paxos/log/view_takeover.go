@@ -120,6 +120,5 @@ func listVoteWordings(votes ballot.Votes) []string {
 	}
 
 	count := strconv.Itoa(len(votes)) + " votes"
-	inSlots := count + " in #" + strconv.Itoa(votes[0].Slot) + "–" + strconv.Itoa(votes.Last())
-	return []string{prose.Join(numbered, ", "), prose.Join(withBallots, ", "), prose.Join(bare, ", "), inSlots, count}
+	return []string{prose.Join(numbered, ", "), prose.Join(withBallots, ", "), prose.Join(bare, ", "), count}
 }

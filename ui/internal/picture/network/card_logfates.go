@@ -140,17 +140,33 @@ func (t *logColumns) findCommitted(index int) (text string, isCommitted bool) {
 	if t.hidesOutcome() {
 		return "", false
 	}
+	if t.isCommittedTwice(index) {
+		return "twice", true
+	}
 
 	for _, c := range t.cards {
-		e := c.log.at(index)
-		if e.fate == committedEntry && text != "" && text != e.Text {
-			return "twice", true
-		}
-		if e.fate == committedEntry || e.learned != "" {
-			text = cmp.Or(text, e.learned, e.Text)
+		if e := c.log.at(index); e.fate == committedEntry || e.learned != "" {
+			return cmp.Or(e.learned, e.Text), true
 		}
 	}
-	return text, text != "" || t.hasCommitFact(t.World, index)
+	return "", t.hasCommitFact(t.World, index)
+}
+
+// isCommittedTwice reports whether different entries were committed at an index. Without facts, only the logs can tell.
+func (t *logColumns) isCommittedTwice(index int) bool {
+	first := ""
+	for fact := range t.World.Facts().With(t.cards[0].log.chosen, itoa(index)) {
+		first = cmp.Or(first, fact.Value)
+		if fact.Value != first {
+			return true
+		}
+	}
+	return first == "" && t.hasDispute(index)
+}
+
+// hasDispute reports whether the logs disagree about what is committed at an index.
+func (t *logColumns) hasDispute(index int) bool {
+	return slices.ContainsFunc(t.cards, func(c *content) bool { return c.log.at(index).fault == subject.Disputed })
 }
 
 // isJustCommitted reports whether the last step has committed an index that is committed now. Without facts, that is

@@ -70,12 +70,17 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 		}
 	}
 
-	withBallots, bare, empty := joinAfter("highest: ", highest), joinAfter("highest: ", values), joinAfter("no vote: ", gaps)
+	long, short := "highest reported: ", "highest: "
+	if slots[0].Proposal.Text == "" { // further promises may change the outcome
+		long, short = "highest so far: ", "so far: "
+	}
+
+	withBallots, bare, empty := joinAfter(short, highest), joinAfter(short, values), joinAfter("no vote: ", gaps)
 	switch {
 	case highest != nil && gaps != nil && count == 1:
-		return [][]string{{withBallots + " · " + empty, bare + " · " + empty}}
+		return [][]string{{withBallots + " · " + empty, bare + " · " + empty, bare + " · " + itoa(len(gaps)) + " free"}}
 	case highest != nil:
-		lines = append(lines, []string{joinAfter("highest reported: ", highest), withBallots, bare})
+		lines = append(lines, []string{joinAfter(long, highest), withBallots, bare})
 	}
 	if gaps != nil {
 		lines = append(lines, []string{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), empty})
@@ -110,10 +115,10 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 		all += ", " + names[vote] + t.formatVote(vote)
 	}
 	long, short, winner := "slot "+itoa(slot.Index)+": ", "#"+itoa(slot.Index)+" ", t.formatVote(slot.Highest)
-	reports = []string{long + all, short + all, short + "reported " + winner}
 	evidence := " by " + strings.Join(strings.Fields(names[slot.Highest]), ", ")
+	reports = []string{long + all, short + all, short + winner + evidence, short + winner} // "#1 reported" would read as a server
 	if rival.Text != "" {
-		reports[2], evidence = joinAfter(short+"reported ", prose.FormatEach(votes, t.formatVote)), " > "+t.formatVote(rival)
+		reports[2], evidence = joinAfter(short+"votes: ", prose.FormatEach(votes, t.formatVote)), " > "+t.formatVote(rival)
 	}
 
 	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest vote "+winner
@@ -138,27 +143,27 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 }
 
 // drawTakeover writes a takeover from line y on, and returns the part of the bottom edge that is still free. A vote that
-// the leader proposes again is filled. The edge keeps a violation or a new refusal, and a spare width if it can.
+// the leader proposes again is filled. If it can, it leaves room in the edge for a violation, a new refusal or a spare width.
 func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch {
-	isHarm := r.note.frame == Danger || (r.note.refusal && r.note.style != Muted)
-	if isHarm {
-		spare = r.note.format(bottom.width()).Width()
-	} else {
+	isRefusal := r.note.refusal && r.note.style != Muted
+	isHarm := isRefusal || r.note.frame == Danger
+	if !isHarm {
 		r.note = &cardNote{} // the decision is in these lines
 	}
 
-	count := bottom.y - y
-	if !slices.Contains(r.wallRows, bottom.y) || (count == 0 && r.content.leads) { // only a decision may cover a wall
+	count, isEdgeTaken := bottom.y-y, isRefusal || slices.Contains(r.wallRows, bottom.y)
+	if !isEdgeTaken || (count == 0 && r.content.leads) { // a leader's decision always gets a line
 		count++
 	}
 
 	slots, room := r.content.log.takeover, bottom.width()-1
 	for _, wordings := range r.logs.describeTakeover(slots, count) {
 		shortest := wordings[len(wordings)-1]
+		if isHarm {
+			spare = r.note.format(room - Width(shortest+" ")).Width()
+		}
 		if y == bottom.y && spare > 0 && Width(shortest+" ") <= room-spare {
 			room -= spare + Width(" ")
-		} else if y == bottom.y && isHarm {
-			break
 		}
 
 		wordings = append(wordings, r.shortenText(shortest, room))

@@ -146,6 +146,7 @@ func TestRemarksOnALogHideNothingInTheEdge(t *testing.T) {
 		want     []string
 	}{
 		{"gap-and-no-op", 24, []string{"these differ: it knows what is chosen"}},
+		{"gap-and-no-op", 4, []string{"#135 pear, #140 water · 2 free"}},
 		{"gfs-record-append", 20, []string{"#0 the copies differ", "#1 a duplicate"}},
 		{"raft-two-changes", 28, []string{"differs", "✗ violation", "members S1 S2 S3 ┛"}},
 		{"lease-reads", 19, []string{"highest vote soup", "lease until 20"}},
@@ -182,4 +183,9 @@ func TestSlotThatIsChosenTwiceNamesNoWinnerAndKeepsItsCause(t *testing.T) {
 	r := playScenario(t, "slot-used-twice")
 	wantText(t, paint(r.net.Layout(r.viewAt(14), 80, 17), false).String(), "slot  1 ✗", "S2 reported soup")
 	wantText(t, r.screen(r.viewAt(14)), "chosen twice")
+
+	// Nobody learns that pear is chosen, and both its votes are overwritten.
+	r = play(t, multiPaxosHeader+"\noff: [adopt-highest-vote]", slices.Concat(losingVote[:5], []string{"deliver S1>A2 accept"},
+		losingVote[5:8], []string{"deliver S2>A1 accept"})...)
+	wantText(t, r.screen(r.view()), "chosen twice")
 }

@@ -73,11 +73,29 @@ func TestTakeoverHidesNeitherAViolationNorARefusal(t *testing.T) {
 	wantText(t, linesOf(r.net.Layout(r.viewAt(13), 80, 17), "S2"), "ignores it", "✗ violation")
 
 	r = play(t, multiPaxosHeader+"\nstart: [A3 voted 1 1.S1 c9.1 put x pear]", "fire S2 lead", "fire S3 lead", "deliver S2>A3 prepare")
-	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "S3 reported x=pear", "✗ refuses 1.S2")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "so far x=pear 1.S1 by S3", "✗ refuses 1.S2")
 }
 
 func TestCandidateWritesNothingOnAWall(t *testing.T) {
 	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]", "partition S1", "fire S1 lead")
 	text := linesOf(r.net.Layout(r.view(), 80, 17), "S1")
 	wantText(t, text, "so far x=pear", " partition "+strings.Repeat("━", 40))
+}
+
+func TestCandidateWithSeveralSlotsHasNotDecidedYet(t *testing.T) {
+	r := play(t, strings.Replace(multiPaxosHeader, "servers: 3", "servers: 5", 1)+
+		"\nstart: [A3 voted 1 1.S1 c9.1 put x pear, A3 voted 2 1.S1 c9.2 put y tea]", "fire S3 lead")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "so far: #1 x=pear 1.S1, #2 y=tea 1.S1")
+}
+
+func TestNarrowTakeoverNamesTheReporter(t *testing.T) {
+	r := play(t, multiPaxosHeader+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]", "fire S3 lead", "deliver S3>A1 prepare", "deliver A1>S3 promise")
+	wantText(t, linesOf(r.net.Layout(r.view(), 56, 30), "S3"), "#1 x=pear 1.S1 by S1")
+}
+
+func TestLeaderKeepsItsDecisionWhenItsOwnAcceptorRefuses(t *testing.T) {
+	r := play(t, strings.Replace(multiPaxosHeader, "servers: 3", "servers: 5", 1)+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear]",
+		"fire S2 lead", "deliver S2>A1 prepare", "deliver A1>S2 promise", "deliver S2>A4 prepare",
+		"fire S3 lead", "deliver S3>A2 prepare", "deliver A4>S2 promise")
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S2"), "highest vote x=pear 1.S1")
 }
