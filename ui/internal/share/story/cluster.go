@@ -24,8 +24,8 @@ func isAboutLeaders(w *engine.World) bool {
 	return !history.Exists(w.System()) && recap.CountElections(w) > 0
 }
 
-// concludeOnLeaders is conclude for a run that isAboutLeaders.
-func concludeOnLeaders(session *run.Session, end *timeline.Point) (headline, details string) {
+// concludeOnLeaders is conclude for a run that isAboutLeaders. verdict may be nil.
+func concludeOnLeaders(session *run.Session, end *timeline.Point, verdict *whatif.Comparison) (headline, details string) {
 	w := end.State()
 	requests := recap.ListRequests(w)
 	story := joinSentences(describeLeadership(session, end), nameFailures(end, requests))
@@ -33,6 +33,12 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point) (headline, det
 
 	if show.Violations(end) != nil {
 		return describeResult(session, end), joinSentences(describeLostEntries(w, logs), story, blockage)
+	}
+
+	// Only the comparison knows of harm that fails no request, such as a second holder of a lock.
+	seemsHealthy := blockage == "" && logs.Lost == nil && !slices.ContainsFunc(requests, recap.Request.HasFailed)
+	if seemsHealthy && isConclusive(verdict) && verdict.Verdict == whatif.Changed {
+		story = joinSentences(story, verdict.Headline)
 	}
 
 	writes := describeLostEntries(w, logs)
@@ -46,7 +52,7 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point) (headline, det
 	}
 
 	recovery := ""
-	if blockage == "" && slices.ContainsFunc(requests, hasFailedForGood) {
+	if blockage == "" && !outlook.Of(w).IsLeaderStuck && slices.ContainsFunc(requests, hasFailedForGood) {
 		recovery = describeLatestSuccesses(w)
 	}
 	return story, joinSentences(writes, recovery, blockage, describeOpenRequests(w, open, maxNamedRequests))
