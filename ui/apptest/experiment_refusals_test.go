@@ -140,7 +140,7 @@ func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 		{"quorum r=1 w=2", three, "Restart A, B and C."},
 		{"quorum nodes=4 stand-in=fallback", three + "; crash D", "Restart A, B, C and D."},
 		{"quorum r=1 w=1", three, "Restart A, B or C."},
-		{"quorum nodes=5", three + "; crash D; crash E", "Restart 2 of B, C and D."},
+		{"quorum nodes=5", three + "; crash D; crash E", "Restart A, B, C, D and E."},
 	} {
 		withIdleCluster(t, c.config, c.commands, func(p *program) { p.resize(160, 45).expectWrapped(c.want) })
 	}

@@ -63,7 +63,7 @@ func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, v model.Mem
 	lack.Rule = "no client reaches a coordinator"
 
 	if !slices.ContainsFunc(s.Shape.Nodes, w.Up) {
-		hasOneQuorum := s.R == s.W && s.StandIn == model.StrictQuorum // otherwise, what is enough depends on the request
+		hasOneQuorum := s.R == s.W && s.N == len(s.Shape.Nodes) && s.StandIn == model.StrictQuorum // otherwise, what is enough depends on the request
 		if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil && hasOneQuorum {
 			lack.Down, lack.Missing = crashed.Down, crashed.Missing
 		}
