@@ -60,21 +60,20 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 	}
 
 	var adopted ballot.Votes
-	for _, open := range s.Takeover() {
-		if vote := s.reports.At(open.Index); vote.Cast() && s.c.adoptHighestVote {
-			adopted = append(adopted, ballot.Entry{Slot: open.Index, Vote: vote})
+	for _, vote := range s.reports { // also those beyond the window
+		if s.c.adoptHighestVote && !s.knowsSlot(vote.Slot) && s.firstUnknown() > s.truncatedElsewhere {
+			adopted = append(adopted, vote)
 		}
 	}
-	slots := prose.List(prose.FormatEach(adopted, func(e ballot.Entry) string { return strconv.Itoa(e.Slot) }))
 	gap, hasGap := s.firstGap()
 	unknown := slices.IndexFunc(s.reports, func(e ballot.Entry) bool { return !s.knowsSlot(e.Slot) })
 
 	outcome, reason := "becomes the leader with ballot "+s.tried.String(), "From now on a command needs only Phase 2: one round trip"
 	switch leads := "leads with " + s.tried.String() + ", and "; {
 	case len(adopted) > 1:
-		outcome, reason = leads+"must propose the highest votes in slots "+slots, s.explainAdopted(adopted)
+		outcome, reason = leads+"must propose the highest votes in "+nameSlots(adopted), s.explainAdopted(adopted)
 	case len(adopted) == 1:
-		outcome, reason = leads+"must propose the highest vote in slot "+slots+": "+quoteVote(adopted[0].Vote), s.explainAdopted(adopted)
+		outcome, reason = leads+"must propose the highest vote in "+nameSlots(adopted)+": "+quoteVote(adopted[0].Vote), s.explainAdopted(adopted)
 	case hasGap:
 		outcome, reason = leads+"fills slot "+strconv.Itoa(gap)+" with a no-op", "No promise reports a vote there, and later slots wait for this gap"
 	case unknown >= 0:
@@ -84,6 +83,17 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 		reason += ". Slot " + strconv.Itoa(gap) + " is a gap without a vote, so a no-op fills it"
 	}
 	fx.Why("take-office", s.tried.String(), s.c.acceptors.Names(s.promised), reason, outcome)
+}
+
+// nameSlots lists the slots of a few votes, and counts those of many.
+func nameSlots(votes ballot.Votes) string {
+	const maxListed = 3
+	if len(votes) > maxListed {
+		return strconv.Itoa(len(votes)) + " slots"
+	}
+
+	numbers := prose.FormatEach(votes, func(e ballot.Entry) string { return strconv.Itoa(e.Slot) })
+	return prose.Plural(len(votes), "slot ", "slots ") + prose.List(numbers)
 }
 
 func quoteVote(v ballot.Vote) string { return "'" + stripRequestID(v.Value) + "'" }

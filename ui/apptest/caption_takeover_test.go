@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -45,4 +46,11 @@ func TestLongNoteLeavesThePresenterItsPicture(t *testing.T) {
 		p.press("pgdown")
 	}
 	p.expect("S2 and S3 have promised", "a command that does nothing.", "highest: #135 pear 1.S1, #140 water 1.S1", "no vote reported, so #136 no-op, #137 no-op")
+}
+
+func TestTakeoverCountsTheVotesBeyondItsWindow(t *testing.T) {
+	const unlearned = "call c1 put x fig via S1; deliver c1>S1; deliver all accept; deliver all accepted; deliver S1>c1; drop all decide; "
+	steps := "fire S1 lead; deliver all prepare; deliver all promise; " + strings.Repeat(unlearned, 5) +
+		"crash S1; fire S2 lead; deliver S2>A3 prepare; deliver A3>S2 promise"
+	captionCase{"multi-paxos", 1, steps, "must propose the highest votes in 5 slots.", ""}.check(t, false)
 }
