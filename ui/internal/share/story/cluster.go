@@ -36,7 +36,8 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point, verdict *whati
 	}
 
 	// Only the comparison knows of harm that fails no request, such as a second holder of a lock.
-	seemsHealthy := blockage == "" && logs.Lost == nil && !slices.ContainsFunc(requests, recap.Request.HasFailed)
+	hasSameLeader := recap.CountTakeovers(findStateBeforeFaults(session, end), w) == 0
+	seemsHealthy := hasSameLeader && blockage == "" && logs.Lost == nil && !slices.ContainsFunc(requests, recap.Request.HasFailed)
 	if seemsHealthy && isConclusive(verdict) && verdict.Verdict == whatif.Changed {
 		story = joinSentences(story, verdict.Headline)
 	}
@@ -58,14 +59,19 @@ func concludeOnLeaders(session *run.Session, end *timeline.Point, verdict *whati
 	return story, joinSentences(writes, recovery, blockage, describeOpenRequests(w, open, maxNamedRequests))
 }
 
+// findStateBeforeFaults returns the state before the first fault on the way to end, or else the initial one.
+func findStateBeforeFaults(session *run.Session, end *timeline.Point) *engine.World {
+	if faults := session.Inputs.ListFaults(end); faults != nil {
+		return faults[0].Before.State()
+	}
+	return session.Time.Start().State()
+}
+
 // describeLeadership returns who leads at end, and whether that has changed since the first fault. It names no node but
 // the rightful leader.
 func describeLeadership(session *run.Session, end *timeline.Point) string {
 	w, start := end.State(), session.Time.Start().State()
-	before := start
-	if faults := session.Inputs.ListFaults(end); faults != nil {
-		before = faults[0].Before.State()
-	}
+	before := findStateBeforeFaults(session, end)
 
 	office := cmp.Or(outlook.Vocabulary(w.System()).Leader, "leader")
 	leader, acting := recap.FindLeader(w), recap.ListActingLeaders(w)
@@ -99,8 +105,20 @@ func describeLeadership(session *run.Session, end *timeline.Point) string {
 		text += ", but the cluster is blocked"
 	case deposed > 0:
 		text += ", but " + prose.Plural(deposed, "a former one has", show.Count(deposed)+" former ones have") + " not stepped down"
+	case isIsolated(w, leader):
+		text += ", but is cut off"
 	}
 	return text + "."
+}
+
+// isIsolated reports whether a partition leaves a node without any other server.
+func isIsolated(w *engine.World, id engine.NodeID) bool {
+	sys := w.System()
+	isReached := func(n engine.NodeSpec) bool {
+		return !sys.Role(n.ID).Client && sys.HostOf(n.ID) != sys.HostOf(id) && w.Connected(id, n.ID)
+	}
+	hasCut := slices.ContainsFunc(sys.Hosts(), func(h engine.HostID) bool { return w.Cut(sys.HostOf(id), h) })
+	return hasCut && !slices.ContainsFunc(sys.Nodes(), isReached)
 }
 
 // describeLostEntries returns a sentence for each way in which the logs have lost entries, or "".
