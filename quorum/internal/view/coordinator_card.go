@@ -66,7 +66,10 @@ func (h *storeHistory) CoordinatorOf(w *engine.World, client engine.NodeID) subj
 }
 
 func isLatest(w *engine.World, request *engine.Op) bool {
-	return recentReadsAndWrites(w)[0].ID == request.ID
+	for latest := range recentReadsAndWrites(w.History()) {
+		return latest.ID == request.ID
+	}
+	return false
 }
 
 // describeService returns the node that has accepted a request.
@@ -135,7 +138,7 @@ func (h *storeHistory) MayCompare(write, read *engine.Quorum) bool {
 
 // latestRequestOf returns a client's latest get, put or delete, or nil if it is not among the recent ones.
 func latestRequestOf(w *engine.World, client engine.NodeID) *engine.Op {
-	for _, op := range recentReadsAndWrites(w) {
+	for op := range recentReadsAndWrites(w.History()) {
 		if op.Client == client {
 			return op
 		}

@@ -206,7 +206,7 @@ func (s *Cluster) describeHiddenWrite(w *engine.World, v model.Membership, read 
 
 // findLastAckedWrite returns the newest successful put or delete of key among the recent operations, or nil.
 func findLastAckedWrite(w *engine.World, key string) *engine.Op {
-	for _, op := range recentReadsAndWrites(w) {
+	for op := range recentReadsAndWrites(w.History()) {
 		if calls.IsWrite(op) && op.Outcome == engine.OK && op.Args[0] == key {
 			return op
 		}

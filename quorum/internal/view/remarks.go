@@ -89,7 +89,7 @@ func (s *Cluster) remarkOnOverlap(w *engine.World, read *evidence.FormedQuorum) 
 // mayHaveWriteWithLevel reports whether a recent write of a key has named a consistency level in place of W. Not only
 // the last write matters, because an earlier one may be its sibling. If the last is too old to tell, it may have.
 func (s *Cluster) mayHaveWriteWithLevel(w *engine.World, key string) bool {
-	ops, hasWrite := recentReadsAndWrites(w), false
+	ops, hasWrite := listReadsAndWrites(w.History()), false
 	for _, op := range ops {
 		if !calls.IsWrite(op) || op.Args[0] != key {
 			continue

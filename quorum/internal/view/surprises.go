@@ -3,6 +3,7 @@ package view
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -76,7 +77,7 @@ func (s *Cluster) findCentreMove(before, after *engine.World) progress.Surprise 
 		if op == nil || before.History().Pending(id) != nil || !calls.TakesKey(op.Name) {
 			continue
 		}
-		earlier := recentReadsAndWrites(before)
+		earlier := listReadsAndWrites(before.History())
 		i := slices.IndexFunc(earlier, func(other *engine.Op) bool { return other.Client == id })
 		if i < 0 {
 			continue
@@ -96,20 +97,25 @@ func (s *Cluster) findCentreMove(before, after *engine.World) progress.Surprise 
 	return progress.Surprise{}
 }
 
-// recentReadsAndWrites returns the latest reads and writes, newest first.
-func recentReadsAndWrites(w *engine.World) []*engine.Op { return listReadsAndWrites(w.History()) }
-
-// listReadsAndWrites is recentReadsAndWrites for a history.
-func listReadsAndWrites(h engine.History) (ops []*engine.Op) {
-	for op := range h.Recent() {
-		if len(ops) == maxRecalledOps {
-			break
-		}
-		if op.Name == "get" || calls.IsWrite(op) {
-			ops = append(ops, op)
+// recentReadsAndWrites yields the latest reads and writes, newest first.
+func recentReadsAndWrites(h engine.History) iter.Seq[*engine.Op] {
+	return func(yield func(*engine.Op) bool) {
+		count := 0
+		for op := range h.Recent() {
+			if op.Name != "get" && !calls.IsWrite(op) {
+				continue
+			}
+			count++
+			if !yield(op) || count == maxRecalledOps {
+				return
+			}
 		}
 	}
-	return ops
+}
+
+// listReadsAndWrites collects recentReadsAndWrites.
+func listReadsAndWrites(h engine.History) []*engine.Op {
+	return slices.Collect(recentReadsAndWrites(h))
 }
 
 // findFresherRead looks for an earlier get that saw a value that lastGet has missed. For example, if c1 got soup and
@@ -208,7 +214,7 @@ func hasCountableCopies(w *engine.World, op *engine.Op) bool {
 
 // findLostCopy returns a surprise if a crash has left an acknowledged write with fewer copies than its quorum.
 func (s *Cluster) findLostCopy(before, after *engine.World, crashed engine.NodeID) progress.Surprise {
-	for _, write := range recentReadsAndWrites(after) {
+	for write := range recentReadsAndWrites(after.History()) {
 		if !hasCountableCopies(after, write) {
 			continue
 		}
@@ -229,7 +235,7 @@ func (s *Cluster) findLossBeforeAck(w *engine.World, put *engine.Op) progress.Su
 	// Too few copies prove a loss only if each ack stood for a copy that findCopies can recognize. Repeated
 	// acks, hints, truncated vectors and deletes all break that link.
 	areAcksCopies := s.CountReplicas && !s.TracksFailures() && s.Truncate == 0
-	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(recentReadsAndWrites(w), isDelete) {
+	if !areAcksCopies || len(left) >= s.copiesPromised(put) || slices.ContainsFunc(listReadsAndWrites(w.History()), isDelete) {
 		return progress.Surprise{}
 	}
 	return s.describeFewCopies(w, put, left, "A replica has lost it since sending its ack")
@@ -243,7 +249,7 @@ func (s *Cluster) findDisjointWrite(w *engine.World, write *engine.Op) progress.
 	}
 
 	key, value := write.Args[0], writtenValue(write)
-	ops := recentReadsAndWrites(w)
+	ops := listReadsAndWrites(w.History())
 	i := slices.IndexFunc(ops, func(op *engine.Op) bool {
 		return op.ID != write.ID && op.Args[0] == key && hasCountableCopies(w, op)
 	})
