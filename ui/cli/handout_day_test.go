@@ -230,3 +230,16 @@ func TestLastReturnsToTheSlide(t *testing.T) {
 	quit(c.start("stale", "open", "stale-read").send(":crash B\r"))
 	quit(c.start("stale", "open", "--last"))
 }
+
+func TestReleasedHandOutOfAnUnfinishedClassEndsWhereTheClassDid(t *testing.T) {
+	c := newClassroom(t)
+	released, err := filepath.Abs("../../presets/testdata/recordings/2027-01-02")
+	c.must(err)
+
+	page := c.export(filepath.Join(released, "2027-01-02-043044-shown.txt"), "shown.html")
+	for title, want := range map[string]bool{"One server leads": true, "What if the leader crashes?": true, "Back to the quorum store": false} {
+		if got := strings.Contains(page, title); got != want {
+			t.Errorf("the page has %q = %v, want %v", title, got, want)
+		}
+	}
+}

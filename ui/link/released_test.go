@@ -13,6 +13,9 @@ import (
 	"synod/ui/plain"
 )
 
+// abbreviatedInLink is so long that its link names each message with as few words as identify it.
+const abbreviatedInLink = "multi-paxos-five-split-note-saved"
+
 func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-25", "basic-paxos", "raft-figure-8", "concurrent-siblings")
 	checkReleasedLinks(t, "2026-12-26", "play-paxos", "play-quorum")
@@ -30,6 +33,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"20261231-230939.979-one-put-one-get")
 	checkReleasedLinks(t, "2027-01-01", "store-differing-replies-repair-note-saved", "multi-paxos-opening-saved",
 		"20270101-155711.210-lock-in-store")
+	checkReleasedLinks(t, "2027-01-02", abbreviatedInLink, "guided-what-if-saved", "kafka-failover-typed-request-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
@@ -52,7 +56,8 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 		}
 
 		gotSteps, wantSteps := stepLines(got), stepLinesUpToTrim(t, want)
-		if slices.ContainsFunc(want.Entries, func(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 }) {
+		hasUndoneSteps := slices.ContainsFunc(want.Entries, func(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 })
+		if hasUndoneSteps || name == abbreviatedInLink {
 			gotSteps, wantSteps = stepLinesToEnd(t, got), stepLinesToEnd(t, want) // a link lacks the undone steps
 		}
 		if !slices.Equal(gotSteps, wantSteps) {
