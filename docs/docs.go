@@ -20,5 +20,6 @@ var Pages = []string{
 	"reference/quorums", "reference/raft", "reference/raft-bugs", "reference/differences", "reference/json",
 	"reference/limits", "reference/upgrading",
 	"extending/own-protocol", "extending/own-programs", "extending/lab",
-	"code", "contributing/recipes", "contributing/testing", "contributing/releasing", "contributing/writing", "contributing/figures",
+	"code", "contributing/architecture", "contributing/recipes", "contributing/testing", "contributing/releasing",
+	"contributing/writing", "contributing/figures",
 }
