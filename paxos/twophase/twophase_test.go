@@ -55,7 +55,8 @@ func TestWrongVariantsAreFound(t *testing.T) {
 // allows: any database may prepare or abort, and one may commit once all are prepared. The model
 // checker's counts must match the reference search's.
 func TestDatabaseStatesMatchTCommit(t *testing.T) {
-	for _, c := range []struct{ n, crashes, worlds int }{{2, 1, 1_186}, {3, 0, 5_516}}[:testenv.Pick(1, 2)] {
+	cases := []struct{ n, crashes, worlds int }{{2, 1, 1_186}, {3, 0, 5_516}}
+	for _, c := range testenv.PickRows(t, cases[:1], cases) {
 		n, got := c.n, map[string]bool{}
 		w := enginetest.Setup{Settings: fmt.Sprint("databases=", n), Network: engine.SentSet, Menu: engine.Menu{Crashes: c.crashes}, Calls: "C commit"}.World(t, Protocol())
 		r := enginetest.Search{Stop: func(w *engine.World) bool {

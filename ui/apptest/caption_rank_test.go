@@ -133,7 +133,8 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 
 func TestOverlappingWritesNeverMissEachOther(t *testing.T) {
 	configs := []string{"quorum versions=lww", "quorum", "quorum versions=latest", "quorum versions=lww nodes=6", "cassandra", "riak"}
-	for _, tr := range listTours(configs, 1, testenv.Pick[uint64](1, 4))[:testenv.Pick(1, 24)] {
+	tours := listTours(configs, 1, 4)
+	for _, tr := range testenv.PickRows(t, tours[:1], tours) {
 		experiment(t, tr.config, ui.Simulation{Seed: tr.seed, Clients: true}, func(p *program) {
 			p.press("space", "g").runCommands("step 120")
 			for _, at := range p.session().Time.Line() {

@@ -83,9 +83,10 @@ func forEachMaskedRun(t *testing.T, p *engine.Protocol, visit func([]*timeline.P
 	for i := 0; i < cmp.Or(*runs, testenv.Pick(0, 10)) && len(settings.pairs) > 0; i++ {
 		play(settings.draw().System().Config(), nil, 120)
 	}
+	maxSteps := testenv.Pick(20, 200)
 	for _, s := range parseScenarios(t, p, testenv.Pick(1, 1000)) {
 		line := playToEnd(t, s).Line()
-		cfg, steps := line[0].State().System().Config(), line[1:min(len(line), testenv.Pick(20, 200))]
+		cfg, steps := line[0].State().System().Config(), line[1:min(len(line), maxSteps)]
 		play(cfg, steps, 0)
 		if switches := p.Switches(); switches != nil && cfg.Off == nil && cfg.Start == nil {
 			cfg.Off = []string{pick(rng, switches...)}
