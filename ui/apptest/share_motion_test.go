@@ -1,7 +1,9 @@
 package apptest
 
 import (
+	"bytes"
 	"fmt"
+	"image/gif"
 	"os"
 	"slices"
 	"testing"
@@ -93,6 +95,41 @@ func TestReplayStandsStillForAtMostTwoFifthsOfItsLength(t *testing.T) {
 		t.Logf("%s: still for %v of %v (%d%%)", name, still, length, 100*still/length)
 		if still > length*2/5 {
 			t.Errorf("%s stands still for %v of %v, want at most two fifths", name, still, length)
+		}
+	}
+}
+
+func TestGIFRestsOnItsLastFrame(t *testing.T) {
+	const rest = 200 // centiseconds
+	s := builtInEntry(t, "basic-paxos").Script
+	withoutPauses := *s
+	withoutPauses.Head.NoPauses = true
+
+	for name, c := range map[string]struct {
+		options Options
+		rests   bool
+	}{
+		"default":       {Options{Open: s, Speed: 1}, true},
+		"--no-hold":     {Options{Open: s, Speed: 1, NoHold: true}, false},
+		"--speed":       {Options{Open: s, Speed: 2}, false},
+		"pauses: false": {Options{Open: &withoutPauses, Speed: 1}, false},
+	} {
+		c.options.Motion, c.options.Image = true, true
+		film, err := ui.Film(c.options, 80, 24, export.Stretch{First: 7, Last: 8})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var file bytes.Buffer
+		if err := film.GIF(&file); err != nil {
+			t.Fatal(err)
+		}
+		decoded, err := gif.DecodeAll(&file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if last := decoded.Delay[len(decoded.Delay)-1]; (last >= rest) != c.rests {
+			t.Errorf("%s: got a last frame of %d cs, want at least %d: %v", name, last, rest, c.rests)
 		}
 	}
 }
