@@ -39,15 +39,23 @@ func quoteFor(system, word string) string {
 // stringLiteral matches a string in an expression.
 var stringLiteral = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|` + "`[^`]*`")
 
-// QuoteExpression is Quote for an expression. It puts the strings in single quotes, because PowerShell and the command
-// prompt have no escape for a double quote in common.
+// QuoteExpression is Quote for an expression. Its strings get the other kind of quotes than the whole, because the
+// shells have no escape for a quote in common.
 func QuoteExpression(expression string) string {
-	return Quote(stringLiteral.ReplaceAllStringFunc(expression, func(literal string) string {
-		if text := literal[1 : len(literal)-1]; literal[0] == '"' && !strings.ContainsAny(text, `'\`) {
-			return "'" + text + "'"
+	if quoted := Quote(requoteStrings(expression, "'")); !strings.HasPrefix(quoted, "'") {
+		return quoted
+	}
+	return Quote(requoteStrings(expression, `"`))
+}
+
+// requoteStrings puts the strings of an expression in the given quotes, unless that would need an escape.
+func requoteStrings(expression, quote string) string {
+	return stringLiteral.ReplaceAllStringFunc(expression, func(literal string) string {
+		if text := literal[1 : len(literal)-1]; literal[0] != '`' && !strings.ContainsAny(text, quote+`\`) {
+			return quote + text + quote
 		}
 		return literal
-	}))
+	})
 }
 
 // QuotePath is Quote for a path, whose leading ~/ the shell has to expand.

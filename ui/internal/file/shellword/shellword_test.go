@@ -1,6 +1,9 @@
 package shellword
 
-import "testing"
+import (
+	"runtime"
+	"testing"
+)
 
 func TestWordIsQuotedForItsSystem(t *testing.T) {
 	for _, c := range []struct{ system, word, want string }{
@@ -17,14 +20,27 @@ func TestWordIsQuotedForItsSystem(t *testing.T) {
 	}
 }
 
-func TestExpressionHasItsStringsInSingleQuotes(t *testing.T) {
+func TestExpressionHasItsStringsInSingleQuotesIfPossible(t *testing.T) {
 	for expression, want := range map[string]string{
 		`chosen() == "fig" && up("A1")`: `chosen() == 'fig' && up('A1')`,
-		`learnt() in ["", 'a "b" c']`:   `learnt() in ['', 'a "b" c']`,
+		`learnt() in ["", 'a "b" c']`:   `learnt() in ["", 'a "b" c']`,
 		`chosen() != "it's" + "\""`:     `chosen() != "it's" + "\""`,
 	} {
 		if got := QuoteExpression(expression); got != Quote(want) {
 			t.Errorf("got %s, want %s", got, Quote(want))
+		}
+	}
+}
+
+func TestNegatedExpressionNeedsNoEscape(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the command prompt has only double quotes")
+	}
+
+	const want = `'crashed("A1") && !crashed("A3")'`
+	for _, expression := range []string{`crashed("A1") && !crashed("A3")`, `crashed('A1') && !crashed('A3')`} {
+		if got := QuoteExpression(expression); got != want {
+			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }
