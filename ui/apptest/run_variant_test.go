@@ -117,8 +117,31 @@ func TestLabelsChangeOnlyTheDisplay(t *testing.T) {
 	}
 	p.press("right").expect("LastVote 1.P1")
 	p.press("t").expect("prepare_ok")
-	p.press("R").repeat(2, "right").expect("prepare_ok").press("t").expect("promises", "Names as in the scenario.").expectNot("prepare_ok ")
+	p.press("R").repeat(2, "right").expect("prepare_ok").press("t").expect("promises", "The protocol's own names.").expectNot("prepare_ok ")
 	p.press(":").submit("labels parlament").expect("expected 'parliament'?")
+}
+
+func TestRealSystemTogglesWithItsProtocol(t *testing.T) {
+	labels := func(p *program) string { return p.world().System().Labels() }
+	for _, system := range testenv.Sample(t, []string{"etcd", "rabbitmq", "kafka", "gfs", "riak", "cassandra"}, 2) {
+		experiment(t, system, ui.Simulation{Seed: 1}, func(p *program) {
+			for range 2 {
+				if got := labels(p.press("t").expect("The protocol's own names.")); got != engine.Plain {
+					t.Errorf("%s: got the names of %s, want the protocol's", system, got)
+				}
+				if got := labels(p.press("t")); got != system {
+					t.Errorf("got the names of %s, want those of %s", got, system)
+				}
+			}
+		})
+	}
+
+	if got := labels(openPreset(t, 80, 24, "hdfs-pipeline-recovery").press("t", "R", "t")); got != "hdfs" {
+		t.Errorf("after starting over: got the names of %s, want those of hdfs", got)
+	}
+	if got := labels(openPreset(t, 80, 24, "raft-basic").press("t", "t")); got != "rabbitmq" {
+		t.Errorf("got the names of %s in Raft, want those of its second system", got)
+	}
 }
 
 func TestSystemDifferencesPage(t *testing.T) {

@@ -55,7 +55,7 @@ const (
 	msgNotStuck        = "Nothing blocks progress here."
 	msgNothingAgainst  = "Nothing prevents it: you can take it now."
 	MsgWalk            = "{take}: step through it."
-	msgPlainNames      = "Names as in the scenario."
+	msgPlainNames      = "The protocol's own names."
 	msgChapter         = "A new chapter begins: {play} continues."
 	MsgPredict         = "What will happen? Answer with a number, or skip it with {forward}."
 	msgWalking         = "{forward} steps through the run that the model checker found."

@@ -66,6 +66,7 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 		return s.Notify(err.Error())
 	}
 
+	formerLabels := s.run.FormerLabels
 	if draft != nil {
 		err = s.openDraft(draft, at) // also finishes the old run
 	} else {
@@ -76,6 +77,7 @@ func (s *Screen) reopenOriginal(at, status string) tea.Cmd {
 		return s.Notify(err.Error())
 	}
 
+	s.run.FormerLabels = formerLabels
 	s.host.SetStatus(cmp.Or(s.host.Status(), status))
 	return nil
 }
