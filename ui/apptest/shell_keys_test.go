@@ -10,6 +10,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/screen/probe"
+	"synod/ui/internal/widget/keymap"
 )
 
 func TestReboundKeysWorkAndAreShown(t *testing.T) {
@@ -129,12 +130,13 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 }
 
 func TestClickerKeysCanBeBound(t *testing.T) {
-	keys := ui.Keys{"on": {"down"}, "reveal": {"f5"}}
+	keys := ui.Keys{"on": {"down"}, "reveal": {"f5"}, keymap.ClickerBack: {"up"}}
 	scenes := []ui.Scene{slideEntry(t, playlist.Slide{Title: "Welcome"}), builtInEntry(t, "one-round")}
 	p := start(t, 80, 24, Options{Open: scenes[0].Script, Name: scenes[0].Name, Playlist: scenes, Layout: "presenter", Keys: keys})
 
 	p.press("f5").expectNot("Welcome").press("f5").expect("Welcome")
 	p.press("down").expectNot("Welcome").press("pgup").expect("Welcome")
+	p.press("down").expectNot("Welcome").press("up").expect("Welcome")
 	p.press("space").expectNot("Welcome").press("pgup").press("pgdown").expectNot("Welcome").repeat(3, "down")
 	if p.step() == 0 {
 		t.Errorf("got step 0 after three clicks, want a later one:\n%s", p.screenText())

@@ -64,7 +64,7 @@ func (a *app) applyConfig(flags *pflag.FlagSet) (resolvedConfig, error) {
 	if f == nil {
 		return resolvedConfig{}, usageError{err}
 	}
-	keys, keysErr := validateKeyBindings(f)
+	keys, keysErr := a.resolveKeyBindings(f)
 	values, valuesErr := f.Resolve(settingDefinitions(f.ThemeNames(), a.defaultsToASCII()), settingsFromFlags(flags), os.Getenv)
 	if err := config.Join(err, keysErr, valuesErr); err != nil {
 		return resolvedConfig{}, usageError{err}
@@ -142,24 +142,6 @@ func buildUserThemes(f *config.File) (map[string]*canvas.Theme, error) {
 		out[t.Name] = theme
 	}
 	return out, config.Join(errs...)
-}
-
-// validateKeyBindings returns the configuration file's key bindings, and errors for invalid or
-// conflicting ones.
-func validateKeyBindings(f *config.File) (ui.Keys, error) {
-	keys, line := ui.Keys{}, map[string]int{}
-	var errs []error
-	for _, b := range f.Keys {
-		keys[b.Action], line[b.Action] = b.Keys, b.Line
-		if err := keys.Check(b.Action); err != nil {
-			errs = append(errs, f.Refuse(b.Line, err))
-			delete(keys, b.Action)
-		}
-	}
-	if action, err := keys.Conflict(); err != nil {
-		errs = append(errs, f.Refuse(line[action], err))
-	}
-	return keys, config.Join(errs...)
 }
 
 func joinCommas(all []string) string { return strings.Join(all, ", ") }

@@ -73,6 +73,16 @@ var validKey = regexp.MustCompile(`^((ctrl|alt|shift)\+)*([^\s[:cntrl:]]|up|down
 // renamedActions maps old action names, which settings may still use, to the current ones.
 var renamedActions = map[string]string{"tour": "begin"}
 
+// ClickerBack is the entry of Overrides for a clicker's way back, which is each fixed binding of page up. The settings
+// cannot name it; they give it keys through the action "previous".
+const ClickerBack = "clicker back"
+
+// SpellArrow returns the name of a key that is written with an arrow sign, such as "shift+up" for "shift+↑". It returns any
+// other key as it is.
+func SpellArrow(key string) string { return arrowNames.Replace(key) }
+
+var arrowNames = strings.NewReplacer("→", "right", "←", "left", "↑", "up", "↓", "down")
+
 // listBindable returns the names of the actions that the settings can bind.
 func listBindable(sections []Section) (names []string) {
 	for _, s := range sections {
@@ -115,7 +125,7 @@ func (o Overrides) Conflict(sections []Section) (action string, err error) {
 					continue
 				}
 				overridden := b.Action
-				if o[overridden] == nil {
+				if o.keysFor(&b) == nil {
 					overridden, owner = owner, overridden
 				}
 				return overridden, fmt.Errorf("the key '%s' for %s already belongs to %s; give that another key too", key, overridden, owner)
@@ -127,6 +137,9 @@ func (o Overrides) Conflict(sections []Section) (action string, err error) {
 
 // keysFor returns the user's keys for a binding, or nil.
 func (o Overrides) keysFor(b *Binding) []string {
+	if b.fixed && b.FirstKey() == "pgup" {
+		return o[ClickerBack]
+	}
 	if b.fixed {
 		return nil
 	}
@@ -139,7 +152,7 @@ func (o Overrides) keysFor(b *Binding) []string {
 	return keys
 }
 
-// rebind puts the user's keys into a table. Ctrl+C always quits, and page down always goes on, as many hints say.
+// rebind puts the user's keys into a table. Ctrl+C always quits, and the page keys always work as a clicker, as many hints say.
 func (o Overrides) rebind(table Table) Table {
 	taken := slices.Concat(slices.Collect(maps.Values(o))...)
 	for i := range table {
@@ -149,7 +162,7 @@ func (o Overrides) rebind(table Table) Table {
 		if b.numbered || (keys == nil && !givesWay) {
 			continue
 		}
-		if (b.Action == "quit" || b.Action == "on") && !givesWay {
+		if (b.Action == "quit" || b.Action == "on" || b.fixed) && !givesWay {
 			isBound := func(key string) bool { return slices.Contains(keys, key) }
 			keys = slices.Concat(keys, slices.DeleteFunc(slices.Clone(b.Keys()), isBound))
 		}

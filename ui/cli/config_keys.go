@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"synod/internal/prose"
+	"synod/ui"
+	"synod/ui/config"
+	"synod/ui/internal/widget/keymap"
+)
+
+// resolveKeyBindings returns the configuration file's key bindings, and errors for invalid or conflicting ones.
+func (a *app) resolveKeyBindings(f *config.File) (ui.Keys, error) {
+	keys, line := ui.Keys{}, map[string]int{}
+	var errs []error
+	for _, b := range f.Keys {
+		keys[b.Action], line[b.Action] = b.Keys, b.Line
+		if err := keys.Check(b.Action); err != nil {
+			errs = append(errs, f.Refuse(b.Line, err))
+			delete(keys, b.Action)
+		}
+	}
+	if action, err := assignPrevious(keys).Conflict(); err != nil {
+		errs = append(errs, f.Refuse(cmp.Or(line[action], line["previous"]), err))
+	}
+	if errs != nil {
+		return nil, config.Join(errs...)
+	}
+
+	for _, b := range f.Keys {
+		if err := spellArrows(keys, b.Action); err != nil {
+			a.warnf("%v; until then it is ignored", f.Refuse(b.Line, err))
+		}
+	}
+	return assignPrevious(keys), nil
+}
+
+// assignPrevious returns the bindings in force. The keys of "previous" open the previous scenario. If another action
+// of a run has one of them, they are a clicker's way back instead, which takes precedence only in a lecture.
+func assignPrevious(keys ui.Keys) ui.Keys {
+	if _, err := keys.Conflict(); err == nil || keys["previous"] == nil {
+		return keys
+	}
+
+	assigned := maps.Clone(keys)
+	assigned[keymap.ClickerBack] = keys["previous"]
+	delete(assigned, "previous")
+	return assigned
+}
+
+// spellArrows replaces the arrow signs among the keys of an action with the arrow keys. If that causes a conflict, it
+// returns the conflict, and the signs have no effect.
+func spellArrows(keys ui.Keys, action string) error {
+	written := keys[action]
+	others := slices.DeleteFunc(slices.Clone(written), func(key string) bool { return keymap.SpellArrow(key) != key })
+	if len(others) == len(written) {
+		return nil
+	}
+
+	keys[action] = prose.FormatEach(written, keymap.SpellArrow)
+	_, conflict := assignPrevious(keys).Conflict()
+	if conflict == nil {
+		return nil
+	}
+
+	// An action with no other key gets its default back, unless the file has given that away.
+	delete(keys, action)
+	if _, err := assignPrevious(keys).Conflict(); err != nil || len(others) > 0 {
+		keys[action] = written
+	}
+	return conflict
+}

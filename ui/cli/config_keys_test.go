@@ -1,0 +1,96 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/adrg/xdg"
+	"github.com/spf13/pflag"
+
+	"synod/ui"
+	"synod/ui/canvas"
+	"synod/ui/internal/widget/keymap"
+)
+
+// loadSettings applies a configuration file, and returns the resulting flags and the warnings.
+func loadSettings(t *testing.T, text string) (flags screenFlags, warnings string, err error) {
+	t.Helper()
+	home := t.TempDir()
+	t.Cleanup(xdg.Reload)
+	t.Setenv("XDG_CONFIG_HOME", home)
+	xdg.Reload()
+
+	if err := os.Mkdir(filepath.Join(home, "synod"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(home, "synod", "config.yaml"), []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	var errs strings.Builder
+	a := &app{errs: &errs}
+	_, err = a.applyConfig(pflag.NewFlagSet("test", pflag.ContinueOnError))
+	return a.screen, errs.String(), err
+}
+
+func TestReleasedSettingsKeepTheirMeaning(t *testing.T) {
+	text, err := os.ReadFile("testdata/settings/2027-01-02.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, warnings, err := loadSettings(t, string(text))
+	if err != nil || warnings != "" {
+		t.Fatalf("got error %v and warnings %q, want neither", err, warnings)
+	}
+
+	if want := (ui.Keys{"on": {"down"}, "reveal": {".", "f5"}}); !reflect.DeepEqual(got.keys, want) {
+		t.Errorf("got keys %v, want %v", got.keys, want)
+	}
+	hall, err := canvas.Named("light").With("good", "#007a3d")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got.layout != "presenter" || got.theme != "hall" || !reflect.DeepEqual(got.userTheme, hall) {
+		t.Errorf("got layout %s and theme %s, want presenter, and hall as light with its own green", got.layout, got.theme)
+	}
+}
+
+func TestArrowSignsAndPreviousAreResolved(t *testing.T) {
+	for _, c := range []struct {
+		written, warning string
+		want             ui.Keys
+	}{
+		{"on: ↓, forward: →", "", ui.Keys{"on": {"down"}, "forward": {"right"}}},
+		{"forward: ←, back: →, wider: ctrl+→", "", ui.Keys{"forward": {"left"}, "back": {"right"}, "wider": {"ctrl+right"}}},
+		{"on: down, previous: up", "", ui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}}},
+		{"on: ↓, previous: ↑", "", ui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}}},
+
+		// These have always loaded, and their keys keep working.
+		{"previous: f7", "", ui.Keys{"previous": {"f7"}}},
+		{"previous: up, select above: k", "", ui.Keys{"previous": {"up"}, "select above": {"k"}}},
+		{"back: ↑", "config.yaml:1: the key 'up' for back already belongs to select above", ui.Keys{}},
+		{"drop: [↓, f5]", "'down' for drop", ui.Keys{"drop": {"↓", "f5"}}},
+		{"drop: ↓, dup: d", "'down' for drop", ui.Keys{"drop": {"↓"}, "dup": {"d"}}},
+	} {
+		got, warnings, err := loadSettings(t, "keys: {"+c.written+"}")
+		if err != nil || !reflect.DeepEqual(got.keys, c.want) {
+			t.Errorf("%s: got %v and error %v, want %v", c.written, got.keys, err, c.want)
+		}
+		if !strings.Contains(warnings, c.warning) || (warnings == "") != (c.warning == "") {
+			t.Errorf("%s: got warnings %q, want %q", c.written, warnings, c.warning)
+		}
+	}
+
+	for written, want := range map[string]string{
+		"back: up":                 "config.yaml:1: the key 'up' for back already belongs to select above",
+		"on: down, previous: down": "config.yaml:1: the key 'down' for ",
+		"clicker back: up":         "there is no action 'clicker back'",
+	} {
+		if _, _, err := loadSettings(t, "keys: {"+written+"}"); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got error %v, want %q", written, err, want)
+		}
+	}
+}
