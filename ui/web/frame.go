@@ -9,6 +9,7 @@ import (
 
 	"synod/ui"
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 )
 
 // Frame is one update of the page: the rows that changed and the current state of everything else.
@@ -16,7 +17,8 @@ type Frame struct {
 	// Rows encodes the rows that changed. Each is a row number followed by runs. A run is a style,
 	// a width in cells (empty unless a browser might draw the text at another width), and the text.
 	Rows string
-	// Colours lists the theme's background and then the colour of each role. It is empty if the
+	// Colours lists the theme's background, the colour of each role, the shade, the colour of text on a tint, and
+	// the tint of each role. It is empty if the
 	// theme is unchanged.
 	Colours string
 	Title   string
@@ -138,11 +140,12 @@ func hasUncertainWidth(text string) bool {
 
 // cssColours formats a theme for Frame.Colours.
 func cssColours(t *canvas.Theme) string {
-	out := hexColour(t.Ground())
+	out, tints := hexColour(t.Ground()), ""
 	for _, role := range canvas.Roles() {
 		out += " " + hexColour(t.Ink(role))
+		tints += " " + hexColour(t.Paper(emphasis.Tint(role)))
 	}
-	return out
+	return out + " " + hexColour(t.Paper(canvas.Plain.Shade())) + " " + hexColour(t.Ink(emphasis.Tint(canvas.Plain))) + tints
 }
 
 func hexColour(c color.RGBA) string { return fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B) }
