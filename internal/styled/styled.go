@@ -8,12 +8,13 @@ type Style uint16
 const (
 	Plain Style = iota
 	Muted
-	Faint // links at rest
-	Select
+	Faint  // links at rest
+	Select // the user's: the selection and the next step
 	Danger
 	Good
-	Fresh // changed in the last step, or on the path of the current value
-	Hue0  // the first of Hues
+	Fresh   // changed in the last step, or on the path of the current value
+	Warning // behind, different or at risk
+	Hue0    // the first of Hues
 )
 
 // Hues is the number of hues.
@@ -28,7 +29,13 @@ const (
 	Arrow    // the text is arrowheads, which a painter may replace with rotated shapes
 	Optional // a table leaves the span out of a cell rather than fold a column
 	Symbol   // the text is a mark, which a quotation in prose leaves out
-	Shaded   // a quiet form of Filled: the text keeps its colour, on a grey background
+	Shaded   // the text keeps its colour, on a grey background
+)
+
+// The levels of emphasis above coloured text; see package emphasis. A painter without tints draws both solid.
+const (
+	Subject = Filled | Bold   // the step that the caption tells, a violation, its evidence, or what enter would pick
+	Tinted  = Filled | Shaded // whatever else goes on
 )
 
 // Role returns the style without its attributes.

@@ -31,7 +31,7 @@ func (p *terminalProgram) messageColumn(text string) int {
 		}
 		sum, n := 0, 0
 		for x := range p.width() {
-			if _, st := c.Cell(x, y); st == canvas.Select.Bold().Reverse() && x > 4 {
+			if _, st := c.Cell(x, y); st == canvas.Plain.Bold().Reverse() && x > 4 {
 				sum, n = sum+x, n+1
 			}
 		}

@@ -110,7 +110,7 @@ func (p *networkPainter) describe(v *network.View) string {
 // summarize returns the items of the status line.
 func (p *networkPainter) summarize(v *network.View) (items []Remark) {
 	for _, item := range p.net.Status(v) {
-		tone := map[network.Style]string{network.Good: toneGood, network.Select: toneWarning}[item.Long[0].Style.Role()]
+		tone := map[network.Style]string{network.Good: toneGood, network.Warning: toneWarning}[item.Long[0].Style.Role()]
 		items = append(items, Remark{item.Long.String(), tone})
 	}
 	return items

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 	"synod/ui/scene"
 )
 
@@ -142,7 +143,7 @@ func (b Brush) drawStar(c *canvas.Canvas, t *scene.Placed) {
 
 func headStyle(t *scene.Placed) canvas.Style {
 	if t.Named {
-		return canvas.Select.Bold().Reverse()
+		return emphasis.Subject(canvas.Select)
 	}
 	return canvas.Hue(t.Hue - 1)
 }
@@ -150,7 +151,7 @@ func headStyle(t *scene.Placed) canvas.Style {
 // emphasize returns st in bold reverse video if t is the focus and the brush is Loud.
 func (b Brush) emphasize(st canvas.Style, t *scene.Placed) canvas.Style {
 	if b.Loud && t.Point {
-		return st.Bold().Reverse()
+		return emphasis.Subject(st)
 	}
 	return st
 }
@@ -228,7 +229,7 @@ func (b Brush) drawValue(c *canvas.Canvas, t *scene.Placed) {
 			before, after = "┃", "┃"
 		}
 	default:
-		st = st.Bold().Reverse()
+		st = emphasis.Subject(st)
 	}
 	x := c.Text(t.X, t.Y+t.H/2, before+text+after, st)
 	if h.Apart {

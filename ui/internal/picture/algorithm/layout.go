@@ -61,7 +61,7 @@ var looks = [...]struct {
 	failed:   {"✗", "x", styled.Danger | styled.Bold, " fails"},
 	waiting:  {"○", "o", styled.Fresh | styled.Bold, " waits"},
 	ran:      {"▶", "*", styled.Good | styled.Bold, " runs"},
-	broken:   {"!", "!", styled.Danger | styled.Bold | styled.Filled, " goes wrong"},
+	broken:   {"!", "!", styled.Danger | styled.Subject, " goes wrong"},
 }
 
 // operators spells out the symbols whose usual fallback of one character would change the meaning of the code.

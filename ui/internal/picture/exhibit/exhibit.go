@@ -55,7 +55,7 @@ func OfNetwork(at *timeline.Point, net *network.Network, v network.View) Panel {
 	return Panel{At: at, Network: net, View: &v, Draw: func(c *canvas.Canvas) {
 		w, h := c.Size()
 		_, idealHeight := net.Heights(w)
-		terminal.Draw(c, net.Layout(&v, w, min(h, idealHeight)))
+		terminal.Draw(c, terminal.Layout(c, net, v, w, min(h, idealHeight)))
 	}}
 }
 

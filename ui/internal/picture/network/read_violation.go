@@ -48,7 +48,7 @@ func (f *facts) noteViolation() {
 			f.notes[h.index].frame = Danger
 		default:
 			texts := []string{refusedMark + " " + cmp.Or(sanitize(mark.Text), "violation"), refusedMark}
-			f.notes[h.index] = cardNote{texts: texts, style: Danger | Filled | Bold, frame: Danger}
+			f.notes[h.index] = cardNote{texts: texts, style: Danger | Subject, frame: Danger}
 		}
 	}
 }

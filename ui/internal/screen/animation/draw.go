@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 	"synod/ui/pane"
 )
 
@@ -77,13 +78,13 @@ func (an *animation) drawMarkerOnLine(w pane.Way, progress float64) {
 				text = "●"
 			}
 		}
-		an.patchCell(x, w.Y, text, canvas.Select.Bold().Reverse())
+		an.patchCell(x, w.Y, text, emphasis.Subject(canvas.Plain))
 	}
 }
 
 // drawMessage draws a message on its path and, once it has arrived, the comparison beside it.
 func (an *animation) drawMessage(p *pane.Parcel, progress float64) {
-	text, style := p.Text, canvas.Select.Bold().Reverse()
+	text, style := p.Text, emphasis.Subject(canvas.Plain)
 	if p.Lost {
 		text, style = "✗ "+text, canvas.Danger.Bold()
 	}

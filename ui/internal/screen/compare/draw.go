@@ -416,7 +416,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 	if f.RunNames != nil {
 		name = f.RunNames[i]
 	}
-	end := rule.TextMax(1, 0, title.W-2, " "+name+" ", canvas.Select.Bold())
+	end := rule.TextMax(1, 0, title.W-2, " "+name+" ", canvas.Plain.Bold())
 	switch kind {
 	case stateGrids:
 		pane.Cluster(f.Padded(picture), &v)
@@ -428,7 +428,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 	}
 	net, view := c.networkOf(i), f.Run.NetworkView(&v)
 	view.FreshOnly = v.Rings() && picture.H < minRingHeight && v.Rows == nil && view.Time == nil
-	terminal.Draw(f.Canvas.In(picture), net.Layout(view, picture.W, picture.H))
+	terminal.Draw(f.Canvas.In(picture), terminal.Layout(f.Canvas, net, *view, picture.W, picture.H))
 	runview.DrawCondition(rule.In(canvas.Rect{X: end, W: title.W - end, H: 1}), net.Status(view))
 }
 

@@ -138,7 +138,7 @@ func (s *Screen) drawPicture(c *canvas.Canvas, area canvas.Rect) {
 		cells.Draw(c.In(area), chart, nil)
 		return
 	}
-	terminal.Draw(c.In(area), s.network.Layout(s.networkView(), area.W, area.H))
+	terminal.Draw(c.In(area), terminal.Layout(c, s.network, *s.networkView(), area.W, area.H))
 }
 
 // drawOptions draws a numbered list from row y down. A click on an option presses its number key.

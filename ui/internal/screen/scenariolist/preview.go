@@ -130,7 +130,7 @@ func (p *picture) draw(c *canvas.Canvas) bool {
 	clusterFits := clusterRows >= minRows
 	if clusterFits {
 		view := &network.View{View: scene.View{World: state, Quiet: true, Covers: p.precedesQuestion}}
-		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), net.Layout(view, w, clusterRows))
+		terminal.Draw(c.In(canvas.Rect{W: w, H: clusterRows}), terminal.Layout(c, net, *view, w, clusterRows))
 		y = clusterRows + gap
 	}
 	if historyPlan != nil {
