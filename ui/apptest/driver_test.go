@@ -479,6 +479,13 @@ func (p *program) expectValidFrame() {
 			p.t.Fatalf("got row %q, want at most %d printable cells", line, p.width())
 		}
 	}
+
+	keyRows := strings.Join(lines[max(0, len(lines)-2):], "\n")
+	for _, meanings := range [][2]string{{" x crash ", " x restart "}, {" # delay ", " # release"}} {
+		if strings.Contains(keyRows, meanings[0]) && strings.Contains(keyRows, meanings[1]) {
+			p.t.Fatalf("a key has two meanings:\n%s", keyRows)
+		}
+	}
 }
 
 // expectLegalChoices checks that a choice is shown as blocked exactly if it is illegal.

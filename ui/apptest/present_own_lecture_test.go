@@ -261,7 +261,7 @@ func TestChapterAfterAJumpHeadsOnlyItsEnding(t *testing.T) {
 
 func TestChaptersLeaveRoomForTheKeys(t *testing.T) {
 	lecture, _ := improviseLecture(t, "quorum")
-	p := openFile(t, 80, 24, lecture, Options{}).expect("Setting up   _ edit  r save")
+	p := openFile(t, 80, 24, lecture, Options{}).expect("Setting up   tab history  _ edit  r save")
 	p.press("right").expect("backspace undo the crash", "The outage") // a new title is shown even if the keys have to go
 	p.press("right").expect("next: C restarts", "Two ways   _ edit  r save  1-9 answer")
 	p.repeat(2, "right").press("y").expect("r save  esc back")

@@ -113,7 +113,7 @@ func TestMenuStartsWithActionsOfCurrentMode(t *testing.T) {
 
 func TestKeyBarEntriesKeepTheirPlaces(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{}))
-	const keys = "←→ step  x crash  d drop  n request  y why  tab "
+	const keys = "←→ step  x crash  d drop  c partition  n request  y why "
 	want, _ := p.locate(keys)
 	for _, key := range []string{"space", "right", "right", "down", "space"} {
 		if got, _ := p.press(key).locate(keys); got != want {

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 	"synod/ui/show"
 )
 
@@ -219,7 +220,7 @@ func (b *Beside) composeText(w, runW int, sideBySide, large bool) *comparedText 
 	case b.showsAnswers():
 		t.both.add(questionRank, b.headingLines(w))
 	case b.Question == nil && !b.sharesText():
-		t.both.add(differenceRank, wrapLine(line{text: b.describeDivergence(), ink: canvas.Select.Bold()}, w, false))
+		t.both.add(differenceRank, wrapLine(line{text: b.describeDivergence(), ink: emphasis.Warning.Bold()}, w, false))
 	}
 	areas, areaW := [2]*textArea{&t.runs[0], &t.runs[1]}, runW
 	if b.sharesText() {
@@ -308,7 +309,7 @@ func (b *Beside) answerLines(i, w int, large bool) (out []stageLine) {
 	if a.Kind == show.Breach || b.Asks.Answers[1-i].Kind == show.Breach { // ✗ and ✓ are label enough
 		label = " " + a.Word + " "
 	}
-	first := line{mark: label, style: ink.Bold().Reverse(), x: canvas.Width(label) + 1, text: a.Why}
+	first := line{mark: label, style: emphasis.Subject(ink), x: canvas.Width(label) + 1, text: a.Why}
 	wide := canvas.LettersWide(a.Word)
 	large = large && wide > 0 && wide+2+minReasonWidth <= w
 	if large {

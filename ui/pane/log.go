@@ -6,6 +6,7 @@ import (
 
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 )
 
 // Log draws the current line of the run, with the description and reason of each step, scrolled to
@@ -82,7 +83,7 @@ func highlightMatches(c *canvas.Canvas, l line, y int, found string) {
 			return
 		}
 		i += from
-		c.Text(l.x+canvas.Width(l.text[:i]), y, l.text[i:i+len(word)], canvas.Select.Bold().Reverse())
+		c.Text(l.x+canvas.Width(l.text[:i]), y, l.text[i:i+len(word)], emphasis.Subject(canvas.Select))
 		from = i + len(word)
 	}
 }

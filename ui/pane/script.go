@@ -74,7 +74,7 @@ func chapterLines(v *View, title string, w int) []line {
 	if v.isShortCaption() && !v.isBeforeFirstStep() { // a bare title would seem to describe the step in the picture
 		return line{text: "Next chapter: " + title, ink: canvas.Frame}.wrap(w)
 	}
-	return line{text: title, ink: canvas.Select.Bold()}.wrap(w)
+	return line{text: title, ink: canvas.Plain.Bold()}.wrap(w)
 }
 
 // searchTaskLines renders a lesson's task to run the model checker. It shows the instruction while the lesson is
@@ -162,14 +162,14 @@ func (v *View) awaitsAnswer() bool { return v.AsksLater || v.hasOpenQuestion() }
 
 // quoteLines renders narration with a bar at its left.
 func quoteLines(text string, w int) []line {
-	return wrapLine(line{mark: "│", style: canvas.Select, x: 2, text: cleanParagraphs(text)}, w, true)
+	return wrapLine(line{mark: "│", style: canvas.Muted, x: 2, text: cleanParagraphs(text)}, w, true)
 }
 
 // boldQuoteLines renders narration that is the main text on the screen: in bold, with a thick bar down its left side.
 func boldQuoteLines(text string, w int) []line {
 	const indent = 2
 	quote := line{text: cleanParagraphs(text), ink: canvas.Plain.Bold()}
-	return wrapLine(quote.withMark("┃", canvas.Select.Bold(), indent), w, true)
+	return wrapLine(quote.withMark("┃", canvas.Muted.Bold(), indent), w, true)
 }
 
 // questionLines renders a question with its numbered answers and, once it is answered, the solution

@@ -9,6 +9,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/canvas"
+	"synod/ui/internal/emphasis"
 	"synod/ui/scene"
 	"synod/ui/scene/cells"
 )
@@ -151,7 +152,7 @@ func (s *sequenceView) momentLook(m *scene.Moment) cells.Look {
 		l.Name = canvas.Select.Bold()
 	}
 	if m.Step == s.selectedStep() && (s.shift != 0 || s.cone != nil) {
-		l.Name, l.Lead = canvas.Select.Bold().Reverse(), ">"
+		l.Name, l.Lead = emphasis.Subject(canvas.Select), ">"
 	}
 	return l
 }

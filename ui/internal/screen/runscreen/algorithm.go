@@ -176,6 +176,8 @@ func placeForAlgorithm(b keymap.Binding, state algorithmKeys) keymap.Binding {
 		return b.WithFooterWord("close").IfFooterHasRoom()
 	case "delay", "pane":
 		return b.InFooter(0)
+	case "cut/heal", "heal":
+		return b.MovedInFooter(slotSuggested)
 	}
 	return b
 }

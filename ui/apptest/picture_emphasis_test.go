@@ -1,0 +1,128 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"synod/ui"
+	"synod/ui/canvas"
+)
+
+// emphasisOf returns how the first occurrence of a text is drawn: "solid", "tinted", "shaded" or "plain".
+func (p *program) emphasisOf(text string) string {
+	p.t.Helper()
+	switch style := p.styleOfText(text); {
+	case style.IsReverse() && style.IsShaded():
+		return "tinted"
+	case style.IsReverse():
+		return "solid"
+	case style.IsShaded():
+		return "shaded"
+	}
+	return "plain"
+}
+
+func (p *program) styleOfText(text string) canvas.Style {
+	p.t.Helper()
+	_, style := p.m.Canvas().Cell(p.locate(text))
+	return style
+}
+
+func (p *program) expectEmphasis(want map[string]string) *program {
+	p.t.Helper()
+	for text, level := range want {
+		if got := p.emphasisOf(text); got != level {
+			p.t.Errorf("%q is %s, want %s:\n%s", text, got, level, p.screenText())
+		}
+	}
+	return p
+}
+
+// openAfterFirstPromise returns a paused cluster in which A1 has just sent a Promise, while a Prepare is still in flight.
+func openAfterFirstPromise(t *testing.T, o Options) *program {
+	o.Play = &ui.Simulation{Seed: 1}
+	return start(t, 80, 24, clusterOptions(t, "paxos", o)).playFromStart("call P1 propose oak; deliver P1>A1")
+}
+
+func TestOnlyTheLastStepsMessageIsSolid(t *testing.T) {
+	p := openAfterFirstPromise(t, Options{})
+	p.expectEmphasis(map[string]string{"Promise 1.P1": "solid", "Prepare 1.P1 ▶": "tinted", "Prepare 1.P1 ▸": "plain", "paused": "shaded"})
+
+	p.press("x").expectEmphasis(map[string]string{"Promise 1.P1": "tinted", "1  A1": "tinted", "A1 ━": "solid"})
+}
+
+func TestProjectorHasNoTintsAndNoPanel(t *testing.T) {
+	for name, o := range map[string]Options{
+		"presenter": {Layout: "presenter"}, "contrast": {Theme: "contrast"}, "contrast-light": {Theme: "contrast-light"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := openAfterFirstPromise(t, o)
+			p.expectEmphasis(map[string]string{"Prepare 1.P1 ▶": "solid", "Prepare 1.P1 ▸": "plain", "A1 promises": "plain", "step 2": "plain"})
+		})
+	}
+}
+
+func TestPanelLiesBehindTheTimelineAndTheText(t *testing.T) {
+	p := openAfterFirstPromise(t, Options{})
+	const timelineRow, keyBarRow = 18, 23
+	for y := 1; y < p.height(); y++ {
+		want := timelineRow <= y && y < keyBarRow
+		for _, x := range []int{0, p.width() - 1} {
+			if _, style := p.m.Canvas().Cell(x, y); style.IsShaded() != want {
+				t.Errorf("cell %d of row %d is shaded = %v, want %v", x, y, style.IsShaded(), want)
+			}
+		}
+	}
+}
+
+func TestSuggestedKeysStandOutFromPermanentOnes(t *testing.T) {
+	p := openAfterFirstPromise(t, Options{}).runCommands("crash A2", "crash A3")
+	for text, want := range map[string]canvas.Style{"x restart A": canvas.Select, "d drop": canvas.Plain, "drop  c": canvas.Muted} {
+		if got := p.styleOfText(text).Role(); got != want {
+			t.Errorf("%q has the colour role %d, want %d", text, got, want)
+		}
+	}
+	p.expectNot("x crash")
+}
+
+func TestNextViewGivesWayToThePartition(t *testing.T) {
+	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).wait(time.Second).expect("c partition").expectNot("tab history")
+	p.press("space").expect("c partition")
+	if got := strings.TrimSpace(p.row(22)); !strings.HasPrefix(got, "next:") || !strings.HasSuffix(got, "tab history") {
+		t.Errorf("the hint line is %q, want the next step, and tab at its end", got)
+	}
+}
+
+func TestPausedRecordingWithAPartitionOffersToHeal(t *testing.T) {
+	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-five-split-note-saved.synod"
+	for _, isReplay := range []bool{false, true} {
+		p := openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: isReplay}).runCommands("goto 130")
+		p.expect("step 130", "& heal")
+	}
+}
+
+func TestSlowMotionHidesNeitherTheBadgeNorTheStep(t *testing.T) {
+	withHoldingCluster(t, "paxos", Options{}, func(p *program) {
+		p.resize(80, 24).waitFor("^ slow motion").expect("▶ running", "step ")
+		p.click("^ slow motion").wait(3 * time.Second).expect("▶ running").expectNot("^ slow motion")
+	})
+	withHoldingCluster(t, "paxos", Options{Layout: "presenter"}, func(p *program) {
+		p.resize(80, 24).waitFor("^ slow motion").expect("step ")
+	})
+}
+
+func TestTimelineMarksRequestsUpToTheEndOfALongRun(t *testing.T) {
+	withCluster(t, "quorum", Options{Play: &ui.Simulation{Seed: 5, Clients: true}}, func(p *program) {
+		p.resize(80, 24)
+		for p.step() < 150 {
+			p.wait(time.Second)
+		}
+
+		const longestBlank = 14
+		past, _, _ := strings.Cut(p.timelineRow(), "█")
+		if strings.Contains(past, strings.Repeat("━", longestBlank+1)) {
+			t.Errorf("the timeline is %q, want no more than %d cells without a label", past, longestBlank)
+		}
+	})
+}
