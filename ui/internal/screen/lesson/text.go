@@ -125,7 +125,7 @@ func (s *Screen) addQuestion(b *textBlock, q *script.Entry) {
 		case given == 0 && !picked && s.course.touch:
 			continue // it is a button
 		case picked && !(given == index+1 && answer.Right):
-			mark = "✗"
+			mark, style = "✗", canvas.Danger.Bold()
 		case given > 0 && answer.Right:
 			mark, style = "✓", canvas.Good.Bold()
 		case given > 0:

@@ -1,0 +1,79 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+
+	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/canvas"
+	"synod/ui/run"
+)
+
+// findPanel returns the first row of the panel, which spans the window.
+func (p *program) findPanel() int {
+	p.t.Helper()
+	for y := range p.height() {
+		if _, style := p.m.Canvas().Cell(0, y); style.IsShaded() {
+			return y
+		}
+	}
+	p.t.Fatalf("got no panel:\n%s", p.screenText())
+	return 0
+}
+
+func TestLessonsPictureIsCloseAboveItsPanel(t *testing.T) {
+	useTempDataFolder(t)
+	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 60}} {
+		p := openLesson(t, size[0], size[1], "L1", Options{NoRecord: true}).press("enter")
+		panel := p.findPanel()
+		for range 2 {
+			const longestGap = 3
+			if got := p.press("enter").findPanel(); got != panel {
+				t.Errorf("%v: the panel moves from row %d to %d", size, panel, got)
+			}
+			above := strings.Split(p.screenText(), "\n")[panel-longestGap-1 : panel]
+			if strings.TrimSpace(strings.Join(above, "")) == "" {
+				t.Errorf("%v: got more than %d blank rows above the panel:\n%s", size, longestGap, p.screenText())
+			}
+		}
+	}
+}
+
+func TestAnswerDoesNotMoveItsQuestion(t *testing.T) {
+	for _, lesson := range testenv.Sample(t, presets.Course(), 3) {
+		for _, size := range [][2]int{{80, 24}, {120, 35}} {
+			p := openLesson(t, size[0], size[1], lesson.ID, Options{NoRecord: true})
+			for r := p.reader(); r.Card().Kind != run.YourTurn && r.Card().Kind != run.Closing && p.reader() == r; p.completeCard() {
+				if c := r.Card(); c.Kind == run.Asking && r.Run.Answers[c.Entry] == 0 {
+					p.expectQuestionStays()
+				}
+			}
+		}
+	}
+}
+
+// expectQuestionStays gives a wrong and then the right answer.
+func (p *program) expectQuestionStays() {
+	p.t.Helper()
+	question := canvas.Wrap(p.reader().Card().Entry.Text, 30)[0]
+	_, want := p.locate(question)
+	for _, isRight := range []bool{false, true} {
+		if _, got := p.answerCard(isRight).locate(question); got != want {
+			p.t.Errorf("the question moves from row %d to %d:\n%s", want, got, p.screenText())
+		}
+		if _, y := p.locate(question); !isRight && !p.hasRedCrossBelow(y) {
+			p.t.Errorf("got no red ✗ at the wrong answer:\n%s", p.screenText())
+		}
+	}
+}
+
+func (p *program) hasRedCrossBelow(y int) bool {
+	for ; y < p.height(); y++ {
+		if x := strings.Index(p.row(y), "✗"); x >= 0 {
+			_, style := p.m.Canvas().Cell(x, y)
+			return style.Role() == canvas.Danger
+		}
+	}
+	return false
+}
