@@ -97,7 +97,7 @@ func TestNextViewGivesWayToThePartition(t *testing.T) {
 func TestPausedRecordingWithAPartitionOffersToHeal(t *testing.T) {
 	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-five-split-note-saved.synod"
 	for _, isReplay := range []bool{false, true} {
-		p := openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: isReplay}).runCommands("goto 130")
+		p := openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: isReplay, At: "130"})
 		p.expect("step 130", "& heal")
 	}
 }

@@ -48,7 +48,7 @@ func TestTallQuestionCostsAStoreNoPane(t *testing.T) {
 
 func TestAlgorithmLeavesFourReplicasOnTheScreen(t *testing.T) {
 	withIdleCluster(t, "quorum nodes=4", "call c1 put lunch tea", func(p *program) {
-		p.resize(120, 35).press("y").expect("↑ Algorithm", "HASH RING")
+		p.resize(120, 35).press("y").expect("Algorithm", "z zooms", "HASH RING")
 	})
 }
 
