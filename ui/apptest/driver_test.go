@@ -460,7 +460,7 @@ func (p *program) expectNot(texts ...string) *program {
 // expectWrapped is expect for a text that may be wrapped over several rows.
 func (p *program) expectWrapped(text string) *program {
 	p.t.Helper()
-	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "", "┃", "").Replace
+	squeeze := strings.NewReplacer(" ", "", "\n", "", "│", "", "┃", "", "▌", "").Replace
 	if screen := p.screenText(); !strings.Contains(squeeze(screen), squeeze(text)) {
 		p.t.Fatalf("want %q on the screen, got:\n%s", text, screen)
 	}
