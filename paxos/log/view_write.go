@@ -50,6 +50,11 @@ func (s server) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.St
 	return progress.NewWrite(progress.Undecided, value, "on no acceptor")
 }
 
+// HasFailedCondition implements [progress.ConditionalClient] for a compare-and-set.
+func (client) HasFailedCondition(op *engine.Op) bool {
+	return op.Name == opCAS && strings.HasPrefix(op.Value, keptPrefix)
+}
+
 // describeAdoption returns a sentence if a new leader has proposed the value that is chosen in a slot again.
 // Otherwise it returns "".
 func describeAdoption(w *engine.World, value string, slot int) string {

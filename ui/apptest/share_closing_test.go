@@ -25,7 +25,7 @@ you crash A1
 you crash A2
 `
 	blockedIntroduction = "In this recording, the author crashed A1 and A2."
-	blockedClosing      = "With the 2 faults, the cluster is blocked."
+	blockedClosing      = "Nothing is chosen, and the cluster is blocked."
 )
 
 func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
@@ -34,7 +34,7 @@ func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
 			p.press("G").expectNot(blockedClosing) // it is no replay
 
 			p = openOwnFile(p.t, Options{Replay: true, Speed: speed}).expect(blockedIntroduction).expectNot("blocked")
-			p.wait(time.Minute).expect(blockedClosing, "Faults: the crash of A1;", "g rewind", "esc the cluster", "_ edit", "? menu")
+			p.wait(time.Minute).expect(blockedClosing, "Cause: A1 and A2 crashed.", "g rewind", "esc the cluster", "_ edit", "? menu")
 			p.press("esc").expect("step 2 of 2").expectNot(blockedClosing)
 			p.press("G").expect(blockedClosing).press("left").expect("step 1 of 2")
 			p.press("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)
@@ -102,7 +102,16 @@ until flight() == 0
 > This note is long enough to take two of the rows that the picture of the closing needs.
 `
 	withOwnFile(t, recording, func(p *program) {
-		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).press("G").expect("With the crash", "\n A7 ", "Fault: ")
+		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).press("G").expect("pear is chosen", "\n A7 ", "Fault: ", "closing needs.”")
+	})
+}
+
+func TestClosingHasItsArgumentAndInALargeWindowTheCluster(t *testing.T) {
+	const recording = blockedRecording + "you restart A1\ncall P1 propose pear\nuntil flight() == 0\n"
+	withOwnFile(t, recording, func(p *program) {
+		p = openOwnFile(p.t, Options{Replay: true}).resize(80, 24).press("G")
+		p.expect("▌ ★ pear is chosen.", "ballot 1.P1", "Can a later quorum miss pear?").expectNot("learned")
+		p.resize(120, 35).expect("▌ ★ pear is chosen.", "Can a later quorum miss pear?", "learned")
 	})
 }
 
@@ -121,15 +130,11 @@ you crash S1
 fire S2 election
 until leader() == "S2"
 `
-	const closing = "S2 took over as leader. 1 request got a result."
+	const closing = "S2 took over as leader."
 	withOwnFile(t, recording, func(p *program) {
 		p = openOwnFile(p.t, Options{Replay: true}).expect("the author crashed S1.").expectNot(closing)
-		p.wait(3*time.Minute).expect(closing, "No log entry was discarded.", "S3", "pear", "g rewind", "? menu").expectNot("script ends")
-		_, row := p.locate("S3")
+		p.wait(3*time.Minute).expect(closing, "No request failed.", "Fault: S1 crashed.", "S3", "pear", "g rewind", "? menu").expectNot("script ends")
 		p.press("esc").expectNot(closing)
-		if _, got := p.locate("S3"); got != row {
-			p.t.Errorf("S3 is in row %d of the closing, want row %d as at the last step", row, got)
-		}
 
 		for _, isGIF := range []bool{false, true} {
 			o := Options{Open: p.session().Script, Replay: true, Motion: true, Image: isGIF}

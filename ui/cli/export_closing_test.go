@@ -21,7 +21,7 @@ func TestOnlyTheAnimationOfAWholeRecordingHasAnIntroductionAndAClosing(t *testin
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, text := range []string{"the author crashed A1.", "No request follows the crash."} {
+		for _, text := range []string{"the author crashed A1.", "Fault: A1 crashed."} {
 			if got := strings.Contains(string(cast), text); got != want {
 				t.Errorf("with %s, the cast has %q = %v, want %v", flag, text, got, want)
 			}

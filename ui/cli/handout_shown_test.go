@@ -14,7 +14,7 @@ import (
 var printedExport = regexp.MustCompile(`synod export (\S+) -o (lecture-[\d-]+\.html)`)
 
 func TestLectureWithAWhatIfCanBeHandedOut(t *testing.T) {
-	expectHandOut(t, "", "he crash did not change the outcome")
+	expectHandOut(t, "", "Fault: A2 crashed.")
 	expectHandOut(t, " --beside -prepare-first", "Other run")
 }
 

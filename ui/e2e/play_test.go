@@ -69,7 +69,7 @@ func TestPaxosIsBrokenRewoundSavedAndReplayed(t *testing.T) {
 				t.Errorf("got the recording\n%s\nand error %v, want a line %q", saved, err, want)
 			}
 		}
-		x.runCommand("clear; synod replay mine.synod --speed 8").waitForText("The recording ends here", "apple chosen", "the crash of")
+		x.runCommand("clear; synod replay mine.synod --speed 8").waitForText("The recording ends here", "apple is chosen", "A2 crashed")
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
-	"synod/ui/show"
 )
 
 // Request is the attempts at one call, in order. All but the last have failed.
@@ -14,11 +13,8 @@ type Request []*engine.Op
 // Last returns the latest attempt.
 func (r Request) Last() *engine.Op { return r[len(r)-1] }
 
-// HasEnded reports whether some attempt has ended.
-func (r Request) HasEnded() bool { return r[0].Outcome != engine.Pending }
-
 // HasFailed reports whether the first attempt has failed or got no result, whatever has come of a retry.
-func (r Request) HasFailed() bool { return r.HasEnded() && r[0].Outcome != engine.OK }
+func (r Request) HasFailed() bool { return r[0].Outcome != engine.Pending && r[0].Outcome != engine.OK }
 
 // HasRecovered reports whether the request has failed, and then succeeded.
 func (r Request) HasRecovered() bool { return len(r) > 1 && r.Last().Outcome == engine.OK }
@@ -85,24 +81,4 @@ func (rs Requests) Find(opID string) Request {
 		}
 	}
 	return nil
-}
-
-// DescribeRecovered returns a clause such as "one read failed, and succeeded when retried" about the requests that
-// have recovered, or "". It says "one other request" if some have failed for good, since those are told first.
-func (rs Requests) DescribeRecovered() string {
-	recovered := rs.Select(Request.HasRecovered)
-	if len(recovered) == 0 {
-		return ""
-	}
-
-	other, noun := "", show.Clean(recovered[0][0].Name)
-	if len(rs.Select(Request.HasFailed)) > len(recovered) {
-		other, noun = "other ", "request"
-	}
-
-	subject := show.Count(len(recovered)) + " " + other + "requests"
-	if len(recovered) == 1 {
-		subject = "one " + other + noun
-	}
-	return subject + " failed, and succeeded when retried"
 }

@@ -37,9 +37,9 @@ func animate(t *testing.T, s *script.Script) (gif *pace.Schedule, text string) {
 		return gif, ""
 	}
 	if c.Picture == nil {
-		return gif, joinSentences(c.Headline, c.Text)
+		return gif, joinSentences(c.Headline, c.Text())
 	}
-	return gif, joinSentences(c.Headline, c.Text, strings.Join(c.Picture.Sentences(), " "))
+	return gif, joinSentences(c.Headline, c.Text(), strings.Join(c.Picture.Sentences(), " "))
 }
 
 func TestIntroductionSaysWhatTheAuthorDid(t *testing.T) {
@@ -68,14 +68,14 @@ func TestIntroductionSaysWhatTheAuthorDid(t *testing.T) {
 func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 	const outage = "crash dev2; crash dev3"
 	for _, c := range []struct{ protocol, lines, want, unwanted string }{
-		{"quorum", outage, "With the 2 faults, the cluster is blocked. Only A is up", "lunch"},
-		{"quorum", "crash dev2", "No request follows the crash. Reads and writes can reach a quorum", "lunch"},
+		{"quorum", outage, "The cluster is blocked. Cause: B and C crashed. Only A is up", "lunch"},
+		{"quorum", "crash dev2", "No request has ended yet. Fault: B crashed. Reads and writes can reach a quorum", "lunch"},
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
-		{"quorum", outage + "; call c1 get door via dev1", "get(door) still open. Faults by the author: the crash of B; the crash of C.", "fail"},
+		{"quorum", outage + "; call c1 get door via dev1", "c1's get(door) is still waiting.", "fail"},
 		{"quorum", outage + "; call c1 get door via dev1", ". Only A is up", "Restart"},
-		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "With the crash, c1's put(door, red)", "If the run"},
-		{"paxos", "+60s; crash A1", " is chosen. No request follows the crash.", "If the run"},
-		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "The crash of P1 is enough for that.", "If the run"},
+		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no answer. Cause: B crashed.", "If the run"},
+		{"paxos", "+60s; crash A1", " is chosen. Fault: A1 crashed.", "Without"},
+		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "Without any of the faults, oak could have been chosen.", "Cause"},
 	} {
 		_, got := animate(t, record(t, c.protocol, "", strings.Split(c.lines, "; ")...))
 		if !strings.Contains(got, c.want) {
@@ -89,16 +89,34 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 	}
 }
 
+func TestClosingGivesUpFaultsAndReasonsWholeAndCountsTheFaults(t *testing.T) {
+	c := &Closing{
+		Headline:   "Headline.",
+		faultLines: []string{"Faults: one; two; three; four.", "Faults: one; 3 more."},
+		reasons:    []string{"The first reason.", "A second one. It goes on and on.", "Last."},
+	}
+	for rows, want := range map[int]string{
+		2: "Faults: one; 3 more.",
+		3: "Faults: one; 3 more.|The first reason.",
+		4: "Faults: one; two; three;|four.|The first reason.",
+		6: "Faults: one; two; three;|four.|The first reason.|A second one.|It goes on and on. Last.",
+	} {
+		if got := strings.Join(c.Lines(24, rows), "|"); got != want {
+			t.Errorf("in %d rows: got %q, want %q", rows, got, want)
+		}
+	}
+}
+
 func TestRunWithoutResultOrFaultHasNoClosing(t *testing.T) {
 	if _, got := animate(t, record(t, "paxos", "", "call P1 propose oak", "+1s")); got != "" {
 		t.Errorf("got the closing %q, want none", got)
 	}
 }
 
-func TestClosingCountsFailuresIfTheComparisonOmitsAFault(t *testing.T) {
+func TestClosingHasNoCauseIfTheComparisonOmitsAFault(t *testing.T) {
 	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 get door via dev2", "+3s", "restart dev2", "+6m", "crash dev3"))
-	if !strings.HasPrefix(got, "With 2 faults, one get failed, and succeeded when retried.") || strings.Contains(got, "without") {
-		t.Errorf("got the closing %q, want a count of both faults and of the failure", got)
+	if !strings.HasPrefix(got, "c1's get(door) failed, and succeeded when retried. Faults: B crashed and restarted; C crashed.") || !strings.Contains(got, "c1 get door, ⊘") {
+		t.Errorf("got the closing %q, want both faults, and the failure in its text and its picture", got)
 	}
 }
 
@@ -140,7 +158,7 @@ func TestGIFOfARunWithoutEventsKeepsItsBeginning(t *testing.T) {
 
 func TestOverviewDrawsTheRequestThatTheVerdictNames(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "call c1 put door red via dev2", "+3s", "restart dev2", "+40s"), "0", Options{})
-	if c := page.Cards[0]; !strings.HasPrefix(c.Text, "How it ends: With the crash, c1's put(door, red)") || !strings.Contains(c.Description, "put red") {
+	if c := page.Cards[0]; !strings.HasPrefix(c.Text, "How it ends: c1's put(door, red)") || !strings.Contains(c.Description, "put red") {
 		t.Errorf("the overview says %q below %q, want both about the put of red", c.Text, c.Description)
 	}
 	if got := formatLines(page); !strings.Contains(got, "more events") {

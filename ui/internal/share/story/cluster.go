@@ -3,81 +3,95 @@ package story
 import (
 	"cmp"
 	"slices"
-	"strings"
+	"time"
 
 	"synod/engine"
-	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/internal/ranked"
+	"synod/internal/subject"
 	"synod/ui/internal/observe/outlook"
-	"synod/ui/internal/picture/history"
 	"synod/ui/internal/playback/recap"
 	"synod/ui/internal/playback/whatif"
-	"synod/ui/run"
 	"synod/ui/show"
 )
 
-// This file says how a run ends if its picture is the cluster. Unlike a history, that shows nothing of the past, so the
-// text tells it: "S4 took over as leader. c1's append(plum) got no result. The uncommitted entry plum was discarded."
+// This file says what has become of the cluster of an ending: its quorum, its leader, its logs and its lock.
 
-// isAboutLeaders reports whether the ending of a run at w is told from its leaders and logs, and not by a comparison.
-func isAboutLeaders(w *engine.World) bool {
-	return !history.Exists(w.System()) && recap.CountElections(w) > 0
+// describeShortfall returns why there is no quorum, or "". It is about reads if no write has been hit.
+func (e *ending) describeShortfall() string {
+	report := outlook.Of(e.w)
+	if !report.LacksQuorum && !report.IsLeaderStuck && report.ReadShortfall == nil {
+		return ""
+	}
+
+	why, hit := report.Capacity, slices.Concat(e.failed, e.w.History().AllPending())
+	isWrite := func(op *engine.Op) bool { return slices.Contains(findRequestRow(e.w, op.Client).Writes, op.Name) }
+	if report.ReadShortfall != nil && len(hit) > 0 && !slices.ContainsFunc(hit, isWrite) {
+		why = report.ReadShortfall
+	}
+	return outlook.Relabel(e.w, why.AtLeast(ranked.Reason)).Without(ranked.New(ranked.Reason, e.Headline)).String()
 }
 
-// concludeOnLeaders is conclude for a run that isAboutLeaders. verdict may be nil.
-func concludeOnLeaders(session *run.Session, end *timeline.Point, verdict *whatif.Comparison) (headline, details string) {
-	w := end.State()
-	requests := recap.ListRequests(w)
-	story := joinSentences(describeLeadership(session, end), nameFailures(end, requests))
-	logs, blockage := recap.ReadLogs(end), describeBlockage(w, nil)
-
-	if show.Violations(end) != nil {
-		return describeResult(session, end), joinSentences(describeLostEntries(w, logs), story, blockage)
+// isInDanger reports whether an open or a new request may be blocked, although none is known to be.
+func (e *ending) isInDanger() bool {
+	isOfWaitingClient := func(cut [2]engine.HostID) bool {
+		return slices.ContainsFunc(e.w.History().AllPending(), func(op *engine.Op) bool { return e.w.System().HostOf(op.Client) == cut[0] })
 	}
-
-	// Only the comparison knows of harm that fails no request, such as a second holder of a lock.
-	hasSameLeader := recap.CountTakeovers(findStateBeforeFaults(session, end), w) == 0
-	seemsHealthy := hasSameLeader && blockage == "" && logs.Lost == nil && !slices.ContainsFunc(requests, recap.Request.HasFailed)
-	if seemsHealthy && isConclusive(verdict) && verdict.Verdict == whatif.Changed {
-		story = joinSentences(story, verdict.Headline)
-	}
-
-	writes := describeLostEntries(w, logs)
-	if writes == "" && logs.HasEntries && !logs.HasConflict {
-		writes = "No log entry was discarded."
-	}
-
-	open := session.Inputs.ListHeldUp(end)
-	if w.History().Last() == nil {
-		open = w.History().AllPending()
-	}
-
-	recovery := ""
-	if blockage == "" && !outlook.Of(w).IsLeaderStuck && slices.ContainsFunc(requests, hasFailedForGood) {
-		recovery = describeLatestSuccesses(w)
-	}
-	return story, joinSentences(writes, recovery, blockage, describeOpenRequests(w, open, maxNamedRequests))
+	hasLostLeader := recap.CountElections(e.w) > 0 && recap.FindLeader(e.w) == ""
+	return hasLostLeader || e.describeShortfall() != "" || slices.ContainsFunc(e.w.Cuts(), isOfWaitingClient)
 }
 
-// findStateBeforeFaults returns the state before the first fault on the way to end, or else the initial one.
-func findStateBeforeFaults(session *run.Session, end *timeline.Point) *engine.World {
-	if faults := session.Inputs.ListFaults(end); faults != nil {
-		return faults[0].Before.State()
+// describeOutage returns how long the cluster was blocked, if that is over, and otherwise "". Judging every state would
+// be slow, so it looks only around each crash, cut and repair, and gives up if a blockage begins or ends elsewhere.
+func (e *ending) describeOutage() string {
+	const aftermathSteps = 60 // the requests under way may still finish
+	causes := []engine.Verb{engine.CrashHost, engine.RestartHost, engine.CutLink, engine.PartitionHosts, engine.HealLink}
+
+	var length time.Duration
+	periods, calledBefore, watchedUntil, isBlocked := 0, 0, 0, false
+	for _, p := range e.line[1:] {
+		wasBlocked := isBlocked
+		if slices.Contains(causes, p.Choice.Verb) {
+			if whatif.IsBlocked(p.Parent.State()) != wasBlocked {
+				return ""
+			}
+			watchedUntil = p.Step + aftermathSteps
+		}
+		if p.Step <= watchedUntil {
+			isBlocked = whatif.IsBlocked(p.State())
+		}
+
+		if wasBlocked {
+			length += time.Duration(p.Timing.Delay) * time.Millisecond
+		}
+		if wasBlocked && !isBlocked {
+			periods, calledBefore = periods+1, p.State().History().Len()
+		}
 	}
-	return session.Time.Start().State()
+	if length < time.Second || isBlocked || whatif.IsBlocked(e.w) {
+		return ""
+	}
+
+	text := "The cluster was blocked for " + show.Count(int(length.Round(time.Second).Seconds())) + prose.Plural(periods, " s", " s in all")
+	if slices.ContainsFunc(e.w.History().Ops()[calledBefore:], func(op *engine.Op) bool { return op.Outcome == engine.OK }) {
+		text += ", and then served requests again"
+	}
+	return text + "."
 }
 
-// describeLeadership returns who leads at end, and whether that has changed since the first fault. It names no node but
-// the rightful leader.
-func describeLeadership(session *run.Session, end *timeline.Point) string {
-	w, start := end.State(), session.Time.Start().State()
-	before := findStateBeforeFaults(session, end)
+// describeLeadership returns a sentence if the leader has changed or is gone since the first fault, and otherwise "". It
+// names no node but the rightful leader.
+func (e *ending) describeLeadership() string {
+	before := e.session.Time.Start().State()
+	if e.faults != nil {
+		before = e.faults[0].Before.State()
+	}
 
-	office := cmp.Or(outlook.Vocabulary(w.System()).Leader, "leader")
-	leader, acting := recap.FindLeader(w), recap.ListActingLeaders(w)
-	takeovers := recap.CountTakeovers(before, w)
-	changes := "The " + office + " changed " + prose.Plural(takeovers, "once", show.Count(takeovers)+" times")
-	if leader == "" {
+	office := cmp.Or(outlook.Vocabulary(e.w.System()).Leader, "leader")
+	leader, acting := recap.FindLeader(e.w), recap.ListActingLeaders(e.w)
+	takeovers := recap.CountTakeovers(before, e.w)
+	changes := "The " + office + " changed " + show.Times(takeovers)
+	if leader == "" && recap.CountElections(e.w) > 0 {
 		if acting != nil {
 			office = "undisputed " + office
 		}
@@ -86,135 +100,48 @@ func describeLeadership(session *run.Session, end *timeline.Point) string {
 		}
 		return "There is no " + office + " now."
 	}
-
-	name := show.Clean(outlook.Name(w.System(), leader))
-	text := name + " is still the " + office
-	switch isElectedSince := recap.CountElections(w) > recap.CountElections(before); {
-	case takeovers > 1:
-		text = changes + ", and is now " + name
-	case takeovers == 1:
-		text = name + " took over as " + office
-	case isElectedSince && recap.CountTakeovers(start, w) == 0:
-		text = name + " is the " + office + ", and has not been replaced"
+	if takeovers == 0 {
+		return ""
 	}
 
-	switch deposed := len(acting) - 1; {
-	case outlook.Of(w).IsLeaderStuck:
-		text += ", but cannot commit"
-	case outlook.Of(w).LacksQuorum:
-		text += ", but the cluster is blocked"
-	case deposed > 0:
+	name := outlook.Name(e.w.System(), leader)
+	text := name + " took over as " + office
+	if takeovers > 1 {
+		text = changes + ", and is now " + name
+	}
+	if deposed := len(acting) - 1; deposed > 0 {
 		text += ", but " + prose.Plural(deposed, "a former one has", show.Count(deposed)+" former ones have") + " not stepped down"
-	case isIsolated(w, leader):
-		text += ", but is cut off"
 	}
 	return text + "."
 }
 
-// isIsolated reports whether a partition leaves a node without any other server.
-func isIsolated(w *engine.World, id engine.NodeID) bool {
-	sys := w.System()
-	isReached := func(n engine.NodeSpec) bool {
-		return !sys.Role(n.ID).Client && sys.HostOf(n.ID) != sys.HostOf(id) && w.Connected(id, n.ID)
-	}
-	hasCut := slices.ContainsFunc(sys.Hosts(), func(h engine.HostID) bool { return w.Cut(sys.HostOf(id), h) })
-	return hasCut && !slices.ContainsFunc(sys.Nodes(), isReached)
-}
-
-// describeLostEntries returns a sentence for each way in which the logs have lost entries, or "".
-func describeLostEntries(w *engine.World, logs recap.Logs) string {
-	committed := cmp.Or(outlook.Vocabulary(w.System()).Committed, "committed")
-	uncommitted := ""
-	if logs.MarksCommit {
-		uncommitted = "uncommitted"
-	}
-
-	describe := func(loss recap.Loss, wasCommitted bool, adjective string) string {
-		isOther := func(e recap.LostEntry) bool { return e.Loss != loss || e.WasCommitted != wasCommitted }
-		return describeLoss(slices.DeleteFunc(slices.Clone(logs.Lost), isOther), adjective)
-	}
-	return joinSentences(
-		describe(recap.Discarded, true, committed),
-		describe(recap.Discarded, false, uncommitted),
-		describe(recap.Overruled, false, uncommitted),
-	)
-}
-
-// maxNamedEntries is how many lost entries a sentence names. It only counts more.
-const maxNamedEntries = 2
-
-// describeLoss returns a sentence about entries that are lost in the same way, or "". adjective may be empty.
-func describeLoss(entries []recap.LostEntry, adjective string) string {
-	n := len(entries)
-	if n == 0 {
+// describeDiscarded returns a sentence about some entries, of which all or none were committed, or "".
+func (e *ending) describeDiscarded(entries []*recap.Entry, marksCommit bool) string {
+	adjective := ""
+	switch {
+	case len(entries) == 0:
 		return ""
+	case entries[0].WasCommitted:
+		adjective = cmp.Or(outlook.Vocabulary(e.w.System()).Committed, "committed") + " "
+	case marksCommit:
+		adjective = "uncommitted "
 	}
 
-	noun := strings.TrimSpace(adjective + " " + prose.Plural(n, "entry", "entries"))
-	text := show.Count(n) + " " + noun
-	if n <= maxNamedEntries {
-		text = "The " + noun + " " + prose.List(prose.FormatEach(entries, func(e recap.LostEntry) string { return "‘" + e.Text + "’" }))
-	}
-
-	if entries[0].Loss == recap.Discarded {
-		text += prose.Plural(n, " was", " were") + " discarded"
-	} else {
-		text += prose.Plural(n, " lost its place to another", " lost their places to others")
-	}
-
-	switch rewritten := len(slices.DeleteFunc(entries, func(e recap.LostEntry) bool { return !e.IsRewritten })); {
-	case rewritten == n:
-		text += ", and " + prose.Plural(n, "was", "were") + " written again"
-	case rewritten > 0:
-		text += ", and " + show.Count(rewritten) + " of them " + prose.Plural(rewritten, "was", "were") + " written again"
-	}
-	return show.Clean(text + ".")
+	names := prose.FormatEach(entries, func(entry *recap.Entry) string { return entry.Text })
+	return prose.Count(len(entries), adjective+"entry was", adjective+"entries were") + " discarded" + listNames(names) + "."
 }
 
-// nameFailures returns sentences about the requests that have failed up to end, or else about the number of results.
-// It returns "" if no request has ended.
-func nameFailures(end *timeline.Point, requests recap.Requests) string {
-	failed := requests.Select(hasFailedForGood)
-	text, ended := "", len(requests.Select(recap.Request.HasEnded))
-	if len(failed) > 0 {
-		text = describeFailures(end, failed, ended)
+// describeMistakenHolders returns a sentence about the clients that have lost a lock without knowing, or "".
+func describeMistakenHolders(w *engine.World) string {
+	for _, n := range w.System().Nodes() {
+		source, declares := n.Node.(subject.Source)
+		if !declares {
+			continue
+		}
+		if service := source.Subject(w).Service; service != nil && service.MistakenHolders != nil {
+			names := show.OnScreen(w.System(), prose.List(service.MistakenHolders))
+			return names + " wrongly " + prose.Plural(len(service.MistakenHolders), "believes that it holds", "believe that they hold") + " the lock."
+		}
 	}
-	if recovered := requests.DescribeRecovered(); recovered != "" {
-		text = joinSentences(text, show.Capital(recovered)+".")
-	}
-
-	if text == "" && ended > 0 { // a result need not be a success: a compare-and-set may lose
-		text = prose.Count(ended, "request", "requests") + " got a result."
-	}
-	return show.Clean(text)
-}
-
-// describeFailures names a few requests that have failed for good, and counts the others.
-func describeFailures(end *timeline.Point, failed recap.Requests, ended int) string {
-	names := prose.FormatEach(failed[:min(len(failed), maxNamedRequests)], func(r recap.Request) string { return nameRequest(end.State(), r[0]) })
-	if len(failed) > maxNamedRequests {
-		return names[0] + " and " + show.Count(len(failed)-1) + " more of " + show.Count(ended) + " requests failed or got no result."
-	}
-
-	results := prose.FormatEach(failed, func(r recap.Request) string { return describeLastAttempt(end, r.Last()) })
-	if len(slices.Compact(slices.Clone(results))) == 1 {
-		return prose.List(names) + " " + results[0] + "."
-	}
-
-	var sentences []string
-	for i, name := range names {
-		sentences = append(sentences, name+" "+results[i]+".")
-	}
-	return joinSentences(sentences...)
-}
-
-// describeLastAttempt returns a predicate such as "got no result, but fig is committed".
-func describeLastAttempt(end *timeline.Point, op *engine.Op) string {
-	if op.Outcome != engine.Unknown { // an open retry follows a failure
-		return "failed"
-	}
-	if fate := whatif.DescribeKeptValue(end, op); fate != "" {
-		return "got no result, but " + fate
-	}
-	return "got no result"
+	return ""
 }

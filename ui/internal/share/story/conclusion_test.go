@@ -1,11 +1,11 @@
 package story
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"synod/engine/script"
+	"synod/ui/cards"
 )
 
 const pearIsChosen = `call P1 propose pear
@@ -25,6 +25,15 @@ func expectText(t *testing.T, got, want, unwanted string) {
 	}
 }
 
+// readCard returns the text of a card and its remarks.
+func readCard(c cards.Card) string {
+	text := c.Text
+	for _, remark := range c.Outcomes {
+		text += " " + remark.Text
+	}
+	return text
+}
+
 func TestNoClosingHidesABetterEnding(t *testing.T) {
 	for name, s := range map[string]*script.Script{
 		"a long note": written(t, "", "you crash A1\n> "+strings.Repeat("Look at A1. ", 15)+"\n"),
@@ -38,23 +47,14 @@ func TestNoClosingHidesABetterEnding(t *testing.T) {
 
 func TestChosenValueIsNoForecast(t *testing.T) {
 	_, got := animate(t, written(t, "", pearIsChosen+"you crash A3\n"))
-	expectText(t, got, "pear is chosen in ballot 1.P1. Fault by the author: the crash of A3.", "goes on")
-}
-
-func TestLedgerMarksALateAnswerButNotTheChoiceBeforeIt(t *testing.T) {
-	const body = pearIsChosen + "call P2 propose fig\nyou crash P2\n"
-	_, got := animate(t, written(t, "", body))
-	expectText(t, got, "returns pear, only after the recording ends, pear is chosen", "chosen, only after")
+	expectText(t, got, "★ pear is chosen. Fault: A3 crashed.", "goes on")
 }
 
 func TestPastDangerIsNoConclusion(t *testing.T) {
 	const rest = "you crash A1 lose=disk\nyou restart A1\nuntil flight() == 0\ncall P2 propose fig\nuntil flight() == 0\n"
 	s := written(t, "", pearIsChosen+rest)
 	_, got := animate(t, s)
-	expectText(t, got, "‘promises only rise’ violated.", "survives only")
-
-	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[0].Outcomes), "a second value (as of step 8).", "goes on")
+	expectText(t, got, "✗ A1 had promised 1.P1, but has lost that promise.", "survives only")
 }
 
 func TestClosingDoesNotDenyThatFaultsLetAnotherProposerWin(t *testing.T) {
@@ -67,16 +67,10 @@ func TestClosingNamesARuleThatIsOff(t *testing.T) {
 	expectText(t, got, "Rule off: adopt-highest-vote.", "did not change")
 }
 
-func TestClosingHasOneCountOfRequests(t *testing.T) {
-	_, got := animate(t, record(t, "quorum", "", "crash dev2", "call c1 put door red via dev2", "+25s"))
-	expectText(t, got, "In the whole run, ", "same answer")
-	expectText(t, got, "requests are not listed", "different answer")
-}
-
 func TestOverviewNamesNoFutureLeader(t *testing.T) {
 	for _, node := range []string{"S1", "S2", "S3"} {
 		page, _ := tell(t, record(t, "raft", "", "crash "+node), "0", Options{})
-		expectText(t, page.Cards[0].Text, "Nothing has been decided yet.", "leader")
+		expectText(t, page.Cards[0].Text, "No request has ended yet.", "leader")
 	}
 }
 
@@ -109,25 +103,25 @@ func TestEndingNamesAnOpenRequestOnlyIfAFaultHoldsItUp(t *testing.T) {
 	const settle = "\nuntil flight() == 0\n"
 	const failure = "you crash dev3\ncall c1 put k oak via dev3\ndrop c1>dev3\nfire c1 timeout\nyou restart dev3\n"
 	const healthy = failure + "call c1 put k elm via dev1" + settle + "call c1 get k via dev1\n"
+	const waiting = "c1's get(k) is still waiting."
 	for rest, want := range map[string]string{
 		"":                                 "",
 		"you crash dev3\n":                 "",
-		"you drop c1>dev1\n":               "1 request still open.",
-		"you crash dev1\n":                 "1 request still open.",
-		"you crash dev2\nyou crash dev3\n": "1 request still open.",
-		"you delay c1>dev1\n":              "1 request still open.",
+		"you drop c1>dev1\n":               waiting,
+		"you crash dev1\n":                 waiting,
+		"you crash dev2\nyou crash dev3\n": waiting,
+		"you delay c1>dev1\n":              waiting,
 
-		"call c2 get k via dev2\nyou drop c1>dev1\n": "1 request held up.",
+		"call c2 get k via dev2\nyou drop c1>dev1\n": waiting,
 	} {
 		s := writtenFor(t, "quorum", "", healthy+rest)
 		_, closing := animate(t, s)
 		page, _ := tell(t, s, "0", Options{})
-		for _, got := range []string{closing, page.Cards[0].Text} {
-			if !strings.Contains(got, want) || strings.Contains(got, "The recording stops") != (want != "") {
+		for _, got := range []string{closing, readCard(page.Cards[0])} {
+			if !strings.Contains(got, want) || strings.Contains(got, "still waiting") != (want != "") {
 				t.Errorf("after %q: got %q, want %q about the open get", rest, got, want)
 			}
 		}
-		expectText(t, closing, "Since the last failed request, 1 has succeeded.", "The last")
 	}
 }
 
@@ -147,5 +141,5 @@ func TestIntroductionBeginsWithTheAuthorsOwnTitle(t *testing.T) {
 func TestWhatIfWithoutAnAnswerHasNoOutcome(t *testing.T) {
 	s := written(t, "", "call P1 propose oak\nwhat-if\n| deliver P1>A1 prepare\nyou crash A3\ndeliver P1>A1 prepare\n")
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, page.Cards[0].Text, "P1's propose(oak) still open.", "the outcome")
+	expectText(t, page.Cards[0].Text, "Nothing is chosen yet.", "the outcome")
 }

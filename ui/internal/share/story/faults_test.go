@@ -28,32 +28,37 @@ func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
 }
 
 func TestShortenedListOfFaultsKeepsALostDisk(t *testing.T) {
-	_, got := animate(t, written(t, "", pearIsChosen+strings.Repeat("you crash A3\nyou restart A3\n", 4)+"you crash A1 lose=disk\n"))
-	expectText(t, got, "; the loss of A1's disk; 2 more.", "the restart")
+	const crashes = "you crash A3\nyou restart A3\nyou crash A3\nyou restart A3\nyou partition A2\nyou heal\n"
+	_, c, _ := Animate(replayOf(t, written(t, "", pearIsChosen+strings.Repeat(crashes, 4)+"you crash A1 lose=disk\n")), true)
+	expectText(t, c.Lines(80, 3)[0], "Faults: A3 crashed and restarted; A1 crashed and lost its disk; 11 more.", "the restart")
+}
+
+func TestClosingListsTheFaultsOfTheScriptAndNamesNoCause(t *testing.T) {
+	_, got := animate(t, written(t, "", "call P1 propose pear\nscripted crash A1\nyou crash A2\n"))
+	expectText(t, got, "the cluster is blocked. Faults: A1 and A2 crashed.", "Cause")
 }
 
 func TestClosingTellsTwoCrashesOfANodeApart(t *testing.T) {
 	_, got := animate(t, record(t, "quorum", "", "crash dev3", "call c1 put k oak via dev3", "+3s", "restart dev3", "+20s", "crash dev3"))
-	expectText(t, got, "The crash of C at step 1 is enough", "C is enough")
-	expectText(t, got, "Faults: the crash of C at step 1 (restarted); the crash of C at step ", "Fault:")
+	expectText(t, got, "Cause: C crashed and restarted. Other fault: C crashed.", "Fault:")
 }
 
-func TestClosingNamesTheBallotThatFirstChoseTheValue(t *testing.T) {
+func TestClosingNamesTheChosenValueOnce(t *testing.T) {
 	_, got := animate(t, written(t, "", "you "+pearIsChosen+"call P2 propose fig\nuntil flight() == 0\n"))
-	expectText(t, got, "★ pear is chosen in ballot 1.P1.", "★ pear is chosen again")
+	expectText(t, got, "★ pear is chosen. ballot", "★ pear is chosen again")
 }
 
-func TestPageKeepsTheVerdictOnFaultsAfterAnAssumption(t *testing.T) {
+func TestPageListsAnAssumptionAmongTheFaultsAndNamesNoCause(t *testing.T) {
 	s := written(t, "", "you assume A3 promised 2.P2\nyou call P1 propose pear\nyou crash A1\nyou crash A2\n")
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), "verdict", "the restart")
+	expectText(t, readCard(page.Cards[len(page.Cards)-1]), "was assumed; A1 and A2 crashed.", "Cause")
 }
 
 func TestClosingWithoutAVerdictTellsOfTheBlockageAndTheAssumption(t *testing.T) {
 	const faults = "you assume dev1 wiped\nyou restart dev1\nyou crash dev2\nyou crash dev3\n"
 	_, got := animate(t, writtenFor(t, "quorum", "", "call c1 put k oak via dev1\nuntil flight() == 0\n"+faults))
 	expectText(t, got, " is up, and W = 2", "the restart")
-	expectText(t, got, "disk (assumed)", "the restart")
+	expectText(t, got, "disk was assumed", "the restart")
 }
 
 func TestLastCardStatesABlockageOnce(t *testing.T) {
@@ -65,10 +70,10 @@ func TestLastCardStatesABlockageOnce(t *testing.T) {
 }
 
 func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
-	s := record(t, "quorum", "", "partition dev1", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
+	s := record(t, "quorum", "", "partition dev1 | dev2 | dev3", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), " succeeded.", "goes on")
+	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests again.", "goes on")
 
 	_, got := animate(t, s)
-	expectText(t, got, "(healed)", "goes on")
+	expectText(t, got, "the network was split several ways for a while", "goes on")
 }

@@ -1,73 +1,202 @@
 package story
 
 import (
+	"slices"
+	"strings"
+
 	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/ui/internal/observe/outlook"
+	"synod/ui/internal/picture/history"
 	"synod/ui/internal/playback/recap"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/show"
 )
 
-// This file counts and names the requests of an ending.
+// This file says what the requests of an ending have got. Every attempt counts as a request, as in the history.
 
-const maxNamedRequests = 2
-
-// hasFailedForGood reports whether a request has failed, and no retry has succeeded.
-func hasFailedForGood(r recap.Request) bool { return r.HasFailed() && !r.HasRecovered() }
+// maxTraced is the most writes that a closing traces. Each takes a pass over the steps since its call.
+const maxTraced = 20
 
 // nameRequest returns a name such as "c1's put(lunch, tea)".
 func nameRequest(w *engine.World, op *engine.Op) string { return whatif.Describe(w, recap.CallOf(op)) }
 
-// countFailures returns the end of a sentence that counts the requests without success, and the successes that have
-// followed them by w.
-func countFailures(w *engine.World, requests recap.Requests) string {
-	ended := len(requests.Select(recap.Request.HasEnded))
-	failed := len(requests.Select(recap.Request.HasFailed))
-	recovered := len(requests.Select(recap.Request.HasRecovered))
-	switch {
-	case ended == 0:
-		return "no request has ended."
-	case failed == 0:
-		return prose.Count(ended, "request", "requests") + " succeeded, and none failed."
-	case failed == recovered:
-		return requests.DescribeRecovered() + "."
-	}
-
-	text := show.Count(failed) + " of " + prose.Count(ended, "request", "requests") + " failed or got no result"
-	if recovered > 0 {
-		text += ", and " + show.Count(recovered) + " of those succeeded when retried"
-	}
-	return joinSentences(text+".", describeLatestSuccesses(w))
+// listFailed returns the requests of w that have ended without success.
+func listFailed(w *engine.World) []*engine.Op {
+	return slices.DeleteFunc(w.History().Ops(), func(op *engine.Op) bool {
+		if client, ok := w.Node(op.Client).(progress.ConditionalClient); ok && op.Outcome == engine.OK {
+			return !client.HasFailedCondition(op)
+		}
+		return op.Outcome == engine.OK || op.Outcome == engine.Pending
+	})
 }
 
-// describeLatestSuccesses returns a sentence about the requests that have succeeded since the last failure, or "".
-func describeLatestSuccesses(w *engine.World) string {
-	successes := 0
-	for op := range w.History().Recent() {
-		if op.Outcome == engine.OK {
-			successes++
-		} else if op.Outcome != engine.Pending {
+func nameFailure(op *engine.Op) string {
+	if op.Outcome == engine.Unknown {
+		return "got no answer"
+	}
+	return "failed"
+}
+
+// findCounterpart returns the same request as op in w, which is of another run. It returns nil if there is none, or if op is nil.
+func findCounterpart(w *engine.World, op *engine.Op) *engine.Op {
+	for other := range w.History().Recent() {
+		if op != nil && other.ID == op.ID && recap.IsSameCall(recap.CallOf(other), recap.CallOf(op)) {
+			return other
+		}
+	}
+	return nil
+}
+
+// describeFailures names the one request that has ended without success, or counts several. It returns "" for none.
+func (e *ending) describeFailures() string {
+	if len(e.failed) == 0 {
+		return ""
+	}
+	if len(e.failed) > 1 {
+		kinds := slices.Compact(slices.Sorted(slices.Values(prose.FormatEach(e.failed, nameFailure))))
+		ended := e.w.History().Last().ReturnIndex()
+		return show.Count(len(e.failed)) + " of " + show.Count(ended) + " requests " + strings.Join(kinds, " or ") + "."
+	}
+
+	op, sequel := e.failed[0], ""
+	write := whatif.TraceWrite(e.end, op)
+	readsIt := func(read *engine.Op) bool {
+		return op.HappensBefore(read) && slices.Contains(listValuesRead(e.w, read), write.Value) && read.Args[0] == op.Args[0]
+	}
+	switch {
+	case e.hasRecovered(op):
+		sequel = ", and succeeded when retried"
+	case write.Status == progress.Kept && slices.ContainsFunc(e.w.History().Ops(), readsIt):
+		sequel = ", but a later read returned " + write.Value
+	case write.Status == progress.Kept:
+		sequel = ", but " + write.Value + " " + write.Predicate
+	}
+	return nameRequest(e.w, op) + " " + nameFailure(op) + sequel + "."
+}
+
+// explainFailures finds the cause of the failures, and says how a single one came about.
+func (e *ending) explainFailures() {
+	if len(e.failed) == 1 {
+		e.addReasons(firstSentence(whatif.ExplainFailure(e.end, e.failed[0])))
+	}
+	if baseline := e.recording.Baseline(); baseline == nil || len(listFailed(baseline.State())) > 0 {
+		return
+	}
+
+	// A second fault may be needed only because it has shifted the timing of a request, or its choice of a server.
+	haveSameID := func(a, b *engine.Op) bool { return a.ID == b.ID }
+	cause := e.recording.FindCause(func(p *timeline.Point) bool {
+		failed := listFailed(p.State())
+		return slices.EqualFunc(failed[:min(len(failed), len(e.failed))], e.failed, haveSameID)
+	})
+	if len(cause) == 1 {
+		e.cause = cause
+	}
+}
+
+// hasRecovered reports whether the client of op has repeated it until it succeeded. Only calls without arguments, such as
+// the question who leads, may lie in between.
+func (e *ending) hasRecovered(op *engine.Op) bool {
+	for _, next := range e.w.History().Ops()[op.ReturnIndex():] {
+		isRepeat := recap.IsSameCall(recap.CallOf(next), recap.CallOf(op))
+		if isRepeat && next.Outcome == engine.OK {
+			return !slices.Contains(e.failed, next)
+		}
+		if args, _ := engine.SplitVia(next.Args); next.Client == op.Client && !isRepeat && len(args) > 0 {
 			break
 		}
 	}
-	if successes == 0 {
-		return ""
-	}
-	return "Since the last failed request, " + prose.Count(successes, "has", "have") + " succeeded."
+	return false
 }
 
-// describeOpenRequests returns a sentence about some of the requests that have no result in w, or "". It only counts
-// them if there are more than maxNamed.
-func describeOpenRequests(w *engine.World, open []*engine.Op, maxNamed int) string {
-	count := prose.Count(len(open), "request", "requests")
-	switch {
-	case len(open) == 0:
-		return ""
-	case len(open) <= maxNamed:
-		names := prose.FormatEach(open, func(op *engine.Op) string { return nameRequest(w, op) })
-		return show.Clean("The recording stops with " + prose.List(names) + " still open.")
-	case len(open) < len(w.History().AllPending()):
-		return "The recording stops with " + count + " held up."
+// describeEffects returns a sentence about the writes to a log that took effect without an answer, and their indexes.
+// If some write cannot be traced, a count would mislead, so there is none.
+func (e *ending) describeEffects() (sentence string, indexes []int) {
+	inDoubt := slices.DeleteFunc(slices.Clone(e.failed), func(op *engine.Op) bool { return op.Outcome != engine.Unknown })
+	if e.hasHistory || len(inDoubt) > maxTraced {
+		return "", nil
 	}
-	return "The recording stops with " + count + " still open."
+
+	var values []string
+	for _, op := range inDoubt {
+		switch write := whatif.TraceWrite(e.end, op); write.Status {
+		case progress.Untraced:
+			return "", nil
+		case progress.Kept:
+			values, indexes = append(values, write.Value), append(indexes, write.Position)
+		}
+	}
+	if values == nil || len(e.failed) == 1 { // describeFailures tells it
+		return "", indexes
+	}
+	return prose.Count(len(values), "write", "writes") + " without an answer took effect" + listNames(values) + ".", indexes
+}
+
+// listNames returns the end of a sentence that has counted some things: all of their names, or none if they are many.
+func listNames(names []string) string {
+	const maxNamed = 6
+	if len(names) > maxNamed {
+		return ""
+	}
+	return ": " + strings.Join(names, ", ")
+}
+
+// listValuesRead returns the values in the response to op, if its client declares that to be a list, and otherwise nil.
+func listValuesRead(w *engine.World, op *engine.Op) []string {
+	if op.Outcome != engine.OK || !slices.Contains(findRequestRow(w, op.Client).Lists, op.Name) {
+		return nil
+	}
+	return strings.Fields(op.Value)
+}
+
+// findRequestRow returns what the card of a store's client declares about its operations. It is zero in other protocols.
+func findRequestRow(w *engine.World, client engine.NodeID) engine.Request {
+	if node, hasCard := w.Node(client).(engine.CardNode); hasCard && history.Exists(w.System()) {
+		return node.Card().Request()
+	}
+	return engine.Request{}
+}
+
+// describeConflict returns a sentence about the recent writes of a store's key that are siblings at the end, or "".
+func (e *ending) describeConflict() string {
+	var siblings []string
+	ops, key := e.w.History().Ops(), ""
+	for i := len(ops) - 1; e.hasHistory && i >= max(0, len(ops)-maxTraced); i-- {
+		write := whatif.TraceWrite(e.end, ops[i])
+		if write.IsSibling && (key == "" || key == ops[i].Args[0]) && !slices.Contains(siblings, write.Value) {
+			siblings, key = slices.Insert(siblings, 0, write.Value), ops[i].Args[0]
+		}
+	}
+	if len(siblings) < 2 {
+		return ""
+	}
+	return "Conflict: " + prose.List(siblings) + " are siblings under " + key + "."
+}
+
+// describeWaiting returns a sentence about the requests that a fault holds up, or "".
+func (e *ending) describeWaiting() string {
+	held := e.session.Inputs.ListHeldUp(e.end)
+	switch len(held) {
+	case 0:
+		return ""
+	case 1:
+		return nameRequest(e.w, held[0]) + " is still waiting."
+	}
+	clients := prose.FormatEach(held, func(op *engine.Op) string { return outlook.Name(e.w.System(), op.Client) })
+	slices.Sort(clients)
+	return prose.List(clients) + " are still waiting."
+}
+
+// countTimeouts returns how often clients have waited in vain. A timer without a bar is routine.
+func (e *ending) countTimeouts() (n int) {
+	sys := e.w.System()
+	for _, p := range e.line {
+		if c := p.Choice; c.Verb == engine.FireTimer && sys.Role(c.From).Client && sys.Role(c.From).Timer(c.Kind).Bar {
+			n++
+		}
+	}
+	return n
 }

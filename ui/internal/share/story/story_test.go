@@ -92,7 +92,7 @@ you crash A3
 
 func TestOverviewListsFaultsNotesAndOutcomes(t *testing.T) {
 	page, _ := tell(t, written(t, "off: [adopt-highest-vote]\nabout: AGREE\n", twoValues), "0", Options{})
-	if first := page.Cards[0]; first.Kind != cardpage.Overview || first.Text != "How it ends: ✗ agreement violated." {
+	if first := page.Cards[0]; first.Kind != cardpage.Overview || first.Text != "How it ends: ✗ Agreement violated: fig and pear are both chosen." {
 		t.Errorf("the first card is %q of kind %q, want the overview", first.Text, first.Kind)
 	}
 	if got := page.Cards[0].Description; !strings.Contains(got, "1.P1") || !strings.Contains(got, "1.P2") {
@@ -145,9 +145,9 @@ func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
 		lines        []string
 		want, remark string
 	}{
-		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "returns tea.", ""},
-		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "With the 2 faults", "3 of 3 requests failed"},
-		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "c1's put(lunch, tea) still open", "if the run goes on"},
+		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "✓ No request failed.", ""},
+		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "The cluster is blocked.", "4 of 4 requests failed"},
+		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "The cluster is blocked.", "c1's put(lunch, tea) is still waiting."},
 	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
 		last := page.Cards[len(page.Cards)-1]
@@ -194,9 +194,7 @@ func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
 	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
-		if got := c.Text; !strings.HasSuffix(got, "1 of 3 replicas. The recording stops with 1 request still open.") || strings.Contains(got, "Faults 1") {
-			t.Errorf("the %s card has the verdict %s, want it to end with the put's fate and the open get", c.Kind, got)
-		}
+		expectText(t, readCard(c), "Cause: B and C crashed.", "Faults 1")
 	}
 }
 
@@ -204,10 +202,10 @@ func TestHistoryIsOfTheKeyThatTheEndingTellsOf(t *testing.T) {
 	const put, other, wait = "you call c1 put tea green via dev1\n", "you call c1 put cup red via dev1\n", "until flight() == 0\n"
 	const staleRead = put + "deliver c1>dev1\nyou drop dev1>dev3\n" + wait + "you call c2 get tea via dev3\n" + wait
 	for name, c := range map[string]struct{ header, body, text, named string }{
-		"one key":         {"", put + wait, "put(tea, green)", ""},
-		"a later request": {"", put + wait + other, "put(tea, green)", "key: tea"},
-		"the last key":    {"", other + wait + put + wait, "put(tea, green)", "key: tea"},
-		"a violation":     {"params: r=1 w=1\n", staleRead + other + wait, "tale read", "key: tea"},
+		"one key":      {"", put + wait, "No request failed", ""},
+		"a failure":    {"", put + "deliver c1>dev1\nyou drop dev1>dev2\nyou drop dev1>dev3\nfire c1 timeout\n" + other + wait, "put(tea, green)", "key: tea"},
+		"the last key": {"", other + wait + put + wait, "No request failed", "key: tea"},
+		"a violation":  {"params: r=1 w=1\n", staleRead + other + wait, "tale read", "key: tea"},
 	} {
 		page, _ := tell(t, writtenFor(t, "quorum", c.header, c.body), "0", Options{})
 		for _, card := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
@@ -325,7 +323,7 @@ func TestPageCallsTheEndingsTheScriptAndTheWhatIf(t *testing.T) {
 		want := "the script"
 		if strings.HasPrefix(c.At, "@a") && c.Step > 1 {
 			want = "the what-if"
-			hasVerdict = hasVerdict || strings.Contains(c.Text, "With the 2 faults")
+			hasVerdict = hasVerdict || strings.Contains(readCard(c), "Cause: A1 and A2 crashed.")
 		}
 		if !slices.Contains(c.Status, cards.Remark{Text: want}) {
 			t.Errorf("the status at %s is %v, want %q in it", c.At, c.Status, want)

@@ -1,0 +1,83 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"synod/engine"
+	"synod/internal/prose"
+	"synod/ui/internal/playback/fault"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/show"
+)
+
+// This file says what was done to the cluster of an ending.
+
+// describeFaults returns the line about the faults in several lengths, longest first. It is nil if there are none.
+func (e *ending) describeFaults() (forms []string) {
+	var cause, others []whatif.Fault
+	for i, f := range e.faults {
+		if slices.Contains(e.cause, i) {
+			cause = append(cause, f)
+		} else {
+			others = append(others, f)
+		}
+	}
+
+	start, label := "", prose.Plural(len(others), "Fault: ", "Faults: ")
+	if cause != nil {
+		start, label = "Cause: "+e.joinFaults(cause)+".", prose.Plural(len(others), "Other fault: ", "Other faults: ")
+	}
+
+	// The later faults give way, but the likely causes of a violation come last.
+	const maxNamed = 40
+	for named := slices.Clone(others); len(named) > 0; {
+		if more := len(others) - len(named); more == 0 {
+			forms = append(forms, joinSentences(start, label+e.joinFaults(named)+"."))
+		} else if len(named) <= maxNamed {
+			forms = append(forms, joinSentences(start, label+e.joinFaults(named)+"; "+show.Count(more)+" more."))
+		}
+
+		last := len(named) - 1
+		for last > 0 && named[last].BreaksModel() {
+			last--
+		}
+		named = slices.Delete(named, last, last+1)
+	}
+
+	if cause != nil && others == nil {
+		return []string{start}
+	}
+	return forms
+}
+
+// joinFaults lists some faults. Successive crashes that end alike share a clause, and so do many drops.
+func (e *ending) joinFaults(faults []whatif.Fault) string {
+	const maxNamedDrops = 2
+	rest := slices.DeleteFunc(slices.Clone(faults), func(f whatif.Fault) bool { return f.Choice.Verb == engine.DropMsg })
+	var dropped []string
+	if drops := len(faults) - len(rest); drops > maxNamedDrops {
+		faults, dropped = rest, []string{show.Count(drops) + " messages were dropped"}
+	}
+
+	var clauses, subjects []string
+	lastPredicate := ""
+	for _, f := range faults {
+		subject, predicate := f.Clause(e.line)
+		if f.Choice.Verb == engine.CrashHost && !f.BreaksModel() && predicate == lastPredicate && !slices.Contains(subjects, subject) {
+			subjects = append(subjects, subject)
+			clauses[len(clauses)-1] = prose.List(subjects) + " " + predicate
+		} else {
+			subjects, lastPredicate = []string{subject}, predicate
+			clauses = append(clauses, subject+" "+predicate)
+		}
+	}
+	return strings.Join(append(clauses, dropped...), "; ")
+}
+
+// nameBaseline returns the start of a sentence about the run without the faults.
+func (e *ending) nameBaseline() string {
+	noun := cmp.Or(whatif.Noun(e.faults[0].Choice), fault.Delay.Noun) // a delay's choice is a delivery
+	return prose.Plural(len(e.faults), "Without the "+noun, "Without any of the faults")
+}

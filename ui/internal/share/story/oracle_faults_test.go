@@ -1,0 +1,253 @@
+package story
+
+import (
+	"fmt"
+	"math/bits"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/prose"
+	"synod/ui/internal/observe/outlook"
+	"synod/ui/internal/playback/recap"
+	"synod/ui/internal/playback/whatif"
+	"synod/ui/show"
+)
+
+// This file is the oracle's part for what a closing says about faults. It replays the run with fewer of them, without
+// package whatif's replays.
+
+// isFault reports whether the step to p crashes a host, cuts links, or loses a message that could have arrived.
+func (o *oracle) isFault(p *timeline.Point) bool {
+	switch c, w := p.Choice, p.Parent.State(); c.Verb {
+	case engine.CrashHost, engine.PartitionHosts:
+		return true
+	case engine.DropMsg:
+		isCut := w.Cut(w.System().HostOf(c.From), w.System().HostOf(c.To))
+		return o.session.Inputs.AuthorOf(p) == whatif.User || (w.Up(c.To) && !isCut)
+	}
+	return false
+}
+
+// tellFault returns the clause that a closing may have for the fault at p. All drops have the same.
+func (o *oracle) tellFault(p *timeline.Point) string {
+	c, later := p.Choice, o.end.Line()[p.Step:]
+	switch c.Verb {
+	case engine.DropMsg:
+		return "drop"
+	case engine.PartitionHosts:
+		side, _, _ := strings.Cut(c.Key, " |")
+		names := prose.FormatEach(strings.Fields(side), func(host string) string { return o.name(engine.NodeID(host)) })
+		text := prose.List(names) + prose.Plural(len(names), " was", " were") + " cut off"
+		if slices.ContainsFunc(later, func(p *timeline.Point) bool { return len(p.State().Cuts()) == 0 }) {
+			return text + " for a while"
+		}
+		return text
+	}
+
+	isRestarted := slices.ContainsFunc(later, func(p *timeline.Point) bool { return p.State().HostUp(engine.HostID(c.From)) })
+	return o.name(c.From) + map[[2]bool]string{
+		{false, false}: " crashed",
+		{false, true}:  " crashed and restarted",
+		{true, false}:  " crashed and lost its " + c.Kind,
+		{true, true}:   " restarted without its " + c.Kind,
+	}[[2]bool{c.Kind != "", isRestarted}]
+}
+
+var (
+	faultLinePattern = regexp.MustCompile(`^(Faults?|Cause): (.+?)\.(?: Other faults?: (.+)\.)?$`)
+	crashesPattern   = regexp.MustCompile(`^(.+ and \w+)( crashed| crashed and restarted)$`)
+	countPattern     = regexp.MustCompile(`^(\d+) (more|messages were dropped)$`)
+)
+
+// expandClauses returns a clause for each fault in a list. One that is only counted is "".
+func expandClauses(list string) (clauses []string) {
+	for clause := range strings.SplitSeq(list, "; ") {
+		if m := crashesPattern.FindStringSubmatch(clause); m != nil {
+			clauses = append(clauses, prose.FormatEach(splitList(m[1]), func(name string) string { return name + m[2] })...)
+		} else if m := countPattern.FindStringSubmatch(clause); m != nil {
+			clauses = append(clauses, slices.Repeat([]string{map[string]string{"messages were dropped": "drop"}[m[2]]}, number(m[1]))...)
+		} else if strings.HasSuffix(clause, " was dropped") {
+			clauses = append(clauses, "drop")
+		} else if clause != "" {
+			clauses = append(clauses, clause)
+		}
+	}
+	return clauses
+}
+
+// areClausesOf reports whether clauses name or count exactly the given faults.
+func (o *oracle) areClausesOf(clauses []string, faults []*timeline.Point) bool {
+	left := prose.FormatEach(faults, o.tellFault)
+	for _, clause := range clauses {
+		if i := slices.Index(left, clause); i >= 0 {
+			left = slices.Delete(left, i, i+1)
+		} else if clause != "" {
+			return false
+		}
+	}
+	return len(clauses) == len(faults)
+}
+
+// checkFaults returns what is wrong with the line about the faults, in any of its lengths.
+func (o *oracle) checkFaults() (problems []string) {
+	if (o.faults == nil) != (o.closing.faultLines == nil) {
+		return []string{fmt.Sprintf("%d faults have %d lines", len(o.faults), len(o.closing.faultLines))}
+	}
+
+	for i, line := range o.closing.faultLines {
+		m := faultLinePattern.FindStringSubmatch(line)
+		if m == nil {
+			return []string{fmt.Sprintf("%q has no known form", line)}
+		}
+
+		named := expandClauses(m[2])
+		if !o.areClausesOf(append(expandClauses(m[3]), named...), o.faults) {
+			problems = append(problems, fmt.Sprintf("%q differs from the faults %q", line, prose.FormatEach(o.faults, o.tellFault)))
+		}
+		if i == 0 && m[1] == "Cause" && !o.isCause(named, true) && !o.isCause(named, false) {
+			problems = append(problems, "no replay confirms the cause")
+		}
+	}
+	return problems
+}
+
+// isHarmed reports whether a run has the kind of harm that the headline states. No other headline may have a cause.
+func (o *oracle) isHarmed(end *timeline.Point) bool {
+	w, headline := end.State(), o.closing.Headline
+	switch violations := show.Violations(o.end); {
+	case violations != nil:
+		return end.Score[violations[0]].Broken != ""
+	case strings.Contains(headline, "wrongly"):
+		return describeMistakenHolders(w) != ""
+	case strings.Contains(headline, "no quorum"):
+		return outlook.Of(w).KeysWithoutQuorum != nil
+	case strings.HasSuffix(headline, "is blocked.") && !strings.Contains(headline, ", but"):
+		return hasBlockage(w)
+	case strings.HasPrefix(headline, "No request") || strings.Contains(headline, "chosen"):
+		return false
+	}
+	hasFailed := func(op *engine.Op) bool { return op.Outcome == engine.Failed || op.Outcome == engine.Unknown }
+	return len(o.listFailures()) > 0 && slices.ContainsFunc(w.History().Ops(), hasFailed)
+}
+
+// isCause reports whether the run is unharmed without faults, and harmed with only those that the clauses name.
+func (o *oracle) isCause(clauses []string, isRedirected bool) bool {
+	if o.isHarmed(o.replayWith(nil, isRedirected)) {
+		return false
+	}
+	for set := range uint(1) << len(o.faults) {
+		var faults []*timeline.Point
+		for i, p := range o.faults {
+			if set&(1<<i) != 0 {
+				faults = append(faults, p)
+			}
+		}
+		if bits.OnesCount(set) == len(clauses) && o.areClausesOf(clauses, faults) && o.isHarmed(o.replayWith(faults, isRedirected)) {
+			return true
+		}
+	}
+	return false
+}
+
+// replayWith plays the run again with only some faults, and returns its end. Requests, repairs and those faults keep
+// their times, except that a request waits for those that had ended before it. It goes to the replay's leader if
+// isRedirected, and otherwise to the same server.
+func (o *oracle) replayWith(faults []*timeline.Point, isRedirected bool) *timeline.Point {
+	if len(faults) == len(o.faults) {
+		return o.end
+	}
+
+	line := o.end.Line()[o.faults[0].Step:]
+	fork := o.session.Sim.Fork(line[0].Parent)
+	fork.Adopt(line[0].Timing)
+	fork.Clients, fork.LatencyKey = false, line[0].Timing.Keyed
+	now := fork.Now()
+
+	const patience = time.Minute
+	playUntil := func(isDone func() bool, deadline time.Duration) {
+		for next := fork; !isDone() && next.Step() && next.Now() <= deadline; {
+			fork = next
+		}
+	}
+	never := func() bool { return false }
+
+	for _, p := range line {
+		now += time.Duration(p.Timing.Delay) * time.Millisecond
+		c := p.Choice
+		isRepair := c.Verb == engine.RestartHost || c.Verb == engine.HealLink
+		if c.Verb != engine.CallOp && !isRepair && !slices.Contains(faults, p) {
+			continue
+		}
+
+		playUntil(never, now)
+		if c.Verb == engine.CallOp {
+			isLate := func(op *engine.Op) bool { return p.Parent.State().History().Pending(op.Client) == nil }
+			playUntil(func() bool { return !slices.ContainsFunc(fork.World().History().AllPending(), isLate) }, now+patience)
+			now = max(now, fork.Now())
+		}
+		if c.Verb == engine.CallOp && isRedirected {
+			c = redirectCall(c, fork.World())
+		}
+		fork.InjectAt(c, now) // the repair of an omitted fault is impossible
+	}
+
+	playUntil(never, now)
+	playUntil(func() bool { return len(fork.World().History().AllPending()) == 0 }, now+patience)
+	return fork.Point
+}
+
+// playOn returns the state after two more minutes, with or without new requests.
+func (o *oracle) playOn(hasClients bool) *engine.World {
+	fork := o.session.Sim.Fork(o.end)
+	fork.Adopt(o.end.Timing)
+	fork.Clients = hasClients
+
+	isBusy := func() bool { return hasClients || len(fork.World().History().AllPending()) > 0 }
+	for deadline := fork.Now() + 2*time.Minute; isBusy() && fork.Now() < deadline && fork.Step(); {
+	}
+	return fork.World()
+}
+
+// finishesOpenRequests reports whether the requests that are open at the end all end if the run goes on. One for a lock
+// need not, since the holder makes no more requests.
+func (o *oracle) finishesOpenRequests() bool {
+	return !slices.ContainsFunc(o.playOn(false).History().AllPending(), func(op *engine.Op) bool { return op.Name != "lock" })
+}
+
+// staysBlocked reports whether no new write succeeds if the run goes on.
+func (o *oracle) staysBlocked() bool {
+	return !slices.ContainsFunc(o.playOn(true).History().Ops(), func(op *engine.Op) bool {
+		return findCounterpart(o.w, op) == nil && op.Outcome == engine.OK && (findWrittenValue(op) != "" || op.Name == "request")
+	})
+}
+
+// redirectCall sends a call that was made in one run to the leader of another, if it has one.
+func redirectCall(c engine.Choice, to *engine.World) engine.Choice {
+	call, server := c.SplitVia()
+	if leader := recap.FindLeader(to); server != "" && leader != "" {
+		call.Key = strings.TrimSpace(call.Key + " via " + string(leader))
+		return call
+	}
+	return c
+}
+
+// baselineClaims returns the claims about the run without faults. No form has "would".
+func baselineClaims() []claim {
+	const without = `Without (?:any of the faults|the \w+), `
+	return []claim{
+		{without + `(\w+) could have been chosen\.`, func(o *oracle, m []string) bool {
+			return slices.Equal(listChosen(o.replayWith(nil, true).State()), m[1:])
+		}},
+		{without + `it could have returned (.+)\.`, func(o *oracle, m []string) bool {
+			read := findWorstViolation(o.end).State().History().Last()
+			return slices.ContainsFunc(o.replayWith(nil, true).State().History().Ops(), func(op *engine.Op) bool {
+				return nameRequest(o.w, op) == nameRequest(o.w, read) && areSame(strings.Fields(op.Value), splitList(m[1]))
+			})
+		}},
+		{without + `the violation could have happened too\.`, func(o *oracle, _ []string) bool { return o.isHarmed(o.replayWith(nil, true)) }},
+	}
+}
