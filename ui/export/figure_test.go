@@ -135,7 +135,7 @@ func TestFigureOmitsLeftoverMessages(t *testing.T) {
 
 func TestGridColoursEntriesByTerm(t *testing.T) {
 	_, svg := renderFigure(t, "raft-figure-8", "", func(f *export.Figure) { f.Grid = true })
-	for entry, term := range map[string]int{"a¹": 1, "b²": 2, "c³": 3} {
+	for entry, term := range map[string]int{"a t1": 1, "b t2": 2, "c t3": 3} {
 		if !regexp.MustCompile(`fill="` + vector.Light.Hues[term] + `"[^>]*>` + entry + "<").MatchString(svg) {
 			t.Errorf("%s does not have the colour of term %d", entry, term)
 		}

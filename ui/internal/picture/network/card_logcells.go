@@ -125,8 +125,11 @@ func (t *logColumns) formatTag(tint engine.Tint) string {
 	case t.words.IndexHasTerm, t.isRealSystem() && t.entryRoom.tint.Round < 2: // the heading or the card's title has it
 		return ""
 	}
-	return prefixWithin(word, 1) + itoa(tint.Round)
+	return abbreviateTerm(word, tint.Round)
 }
+
+// abbreviateTerm returns a term after the first letter of the protocol's word for it, such as "t2" or "e2".
+func abbreviateTerm(word string, term int) string { return prefixWithin(word, 1) + itoa(term) }
 
 // logRemark is what a card says about an index of its log.
 type logRemark struct {
