@@ -4,7 +4,9 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/internal/subject"
 )
 
@@ -187,4 +189,12 @@ func (m member) explainOldEpoch(from engine.NodeID, kind string, epoch int, fx *
 	}
 	fx.Why("late-epoch", args...)
 	fx.Because(subject.Rewording{"refuse-old-epoch"})
+}
+
+// RemarkOn implements [progress.RemarkSource]. A record has no request ID, so ONCE cannot tell a retry from a second send.
+func (member) RemarkOn(_ *engine.Step, rule string, _ func() progress.Recollection) ranked.Text {
+	if rule != "ONCE" {
+		return nil
+	}
+	return ranked.New(ranked.Risk, "The check counts a repeated value as a retry, even if it was sent twice on purpose.")
 }

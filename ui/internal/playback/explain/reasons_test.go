@@ -30,6 +30,9 @@ const (
 	slotGap = `fire S1 lead; deliver S1>A2 prepare; deliver A2>S1 promise
 		call c1 put x fig; deliver c1>S1 request; call c2 put y pear; deliver c2>S1 request
 		deliver S1>A2 accept 1.S1/2; crash S1; fire S2 lead; deliver S2>A3 prepare; deliver A3>S2 promise`
+	appendTea    = "call c1 append tea; deliver c1>R1"
+	acknowledged = `fire R2 fetch; deliver R2>R1 fetch; deliver R1>R2 records; deliver R2>R1 fetch
+		fire R3 fetch; deliver R3>R1 fetch; deliver R1>R3 records; deliver R3>R1 fetch; deliver R1>c1`
 )
 
 func TestCaptionsLookAtTheState(t *testing.T) {
@@ -55,6 +58,7 @@ func TestCaptionsLookAtTheState(t *testing.T) {
 			"multi-paxos", "fire S1 lead; fire S3 lead; deliver S3>A2 prepare; deliver A2>S3 promise; fire S3 heartbeat; deliver S3>S1 heartbeat",
 			"S1 stops campaigning",
 		},
+		{"write-all", appendTea + "; " + acknowledged + "; " + appendTea, "twice in its log. The check counts a repeated value as a retry"},
 		{"zab", "call c1 write tea; fire c1 timeout", "The outcome is unknown: the write may"},
 	} {
 		m := momentAt(t, playWithFaults(t, row.protocol, row.choices))
