@@ -3,6 +3,7 @@ package log
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"synod/engine"
 	"synod/internal/prose"
@@ -82,7 +83,14 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 	if adopted != nil && hasGap {
 		reason += ". Slot " + strconv.Itoa(gap) + " is a gap without a vote, so a no-op fills it"
 	}
-	fx.Why("take-office", s.tried.String(), s.c.acceptors.Names(s.promised), reason, outcome)
+
+	// A short caption loses its last sentence. A leader that is bound by a vote must keep the reason for that.
+	promisers := s.c.acceptors.Names(s.promised)
+	sentences := []string{"A majority has promised (" + promisers + ")", reason}
+	if adopted != nil {
+		slices.Reverse(sentences)
+	}
+	fx.Why("take-office", s.tried.String(), promisers, strings.Join(sentences, ". "), outcome)
 }
 
 // nameSlots lists the slots of a few votes, and counts those of many.
@@ -98,21 +106,22 @@ func nameSlots(votes ballot.Votes) string {
 
 func quoteVote(v ballot.Vote) string { return "'" + stripRequestID(v.Value) + "'" }
 
-// explainAdopted returns why a new leader proposes some reported votes: the first that has beaten a vote for another
-// command, or else that they may be chosen.
+// explainAdopted returns why a new leader proposes some reported votes: they may be chosen. That sentence is short, so
+// that a running cluster has time for it. The first vote that has beaten one for another command follows.
 func (s server) explainAdopted(adopted ballot.Votes) string {
+	reason := prose.Plural(len(adopted), "That command", "Those commands") + " may already be chosen"
 	for _, winner := range adopted {
 		for _, r := range s.heard {
 			if loser := r.votes.At(winner.Slot); loser.Cast() && loser.Ballot.Less(winner.Ballot) && loser.Value != winner.Value {
-				return "In slot " + strconv.Itoa(winner.Slot) + ", " + quoteVote(winner.Vote) + " in " + winner.Ballot.String() +
-					" beats " + quoteVote(loser) + " in " + loser.Ballot.String() + ", and may already be chosen"
+				return reason + ". In slot " + strconv.Itoa(winner.Slot) + ", " + quoteVote(winner.Vote) + " in " + winner.Ballot.String() +
+					" beats " + quoteVote(loser) + " in " + loser.Ballot.String()
 			}
 		}
 	}
 	if len(adopted) > 1 {
-		return "A reported vote may be for a command that is already chosen"
+		return reason
 	}
-	return "The vote is from ballot " + adopted[0].Ballot.String() + ", and its command may already be chosen"
+	return reason + ". Its vote is from ballot " + adopted[0].Ballot.String()
 }
 
 // listVoteWordings returns the wordings of several reported votes, longest first, such as "#1 x=a, #2 x=b 1.S1".

@@ -2,11 +2,17 @@ package pace_test
 
 import (
 	"regexp"
+	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/control/pace"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/moments"
 	"synod/ui/run"
 )
@@ -62,5 +68,35 @@ func TestIdleTimeIsCut(t *testing.T) {
 	whole := scheduleOf(t, s, script.Head{})
 	if moving := whole.Length() - whole.Pauses(); moving < 5*time.Second || moving > 15*time.Second {
 		t.Errorf("20 s with a long wait for a timeout take %v without the pauses, want 5 to 15 s", moving)
+	}
+}
+
+func TestRunningTakeoverKeepsItsReason(t *testing.T) {
+	takeovers := 0
+	for _, seed := range []uint64{1, 3, 4, 8, 14, 15, 38, 47} {
+		s, err := run.Play("multi-paxos", "servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.StartRecording("test", "multi-paxos", nil)
+		s.Advance(time.Duration(14+seed%24) * time.Second)
+		w := s.Time.Cursor().State()
+		leader := slices.IndexFunc(w.System().Nodes(), func(n engine.NodeSpec) bool { return outlook.Leads(w, n.ID) })
+		s.Say("crash " + string(w.System().Nodes()[leader].ID))
+		s.Advance(20 * time.Second)
+
+		for _, st := range scheduleOf(t, s, script.Head{}).Steps() {
+			m := st.Moment
+			if m == nil || m.Step != st.Point.Step || !strings.Contains(m.Headline, "must propose the highest") {
+				continue
+			}
+			takeovers++
+			if got := pace.CaptionText(st.Caption); !strings.Contains(got, "may already be chosen") {
+				t.Errorf("seed %d, step %d: got the caption %q, want its reason too", seed, st.Point.Step, got)
+			}
+		}
+	}
+	if takeovers < 10 {
+		t.Errorf("got %d takeovers that adopt a vote, want at least 10", takeovers)
 	}
 }

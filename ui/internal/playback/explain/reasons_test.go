@@ -48,7 +48,8 @@ func TestCaptionsLookAtTheState(t *testing.T) {
 			"raft", raftLeader + `; fire S2 election; deliver S2>S3 vote; deliver S3>S2 voted; deliver S2>S1 append`,
 			"S1 overwrites no-op (term 1) at index 1.",
 		},
-		{"multi-paxos", slotGap, "S2 leads with 1.S2, and must propose the highest vote in slot 2: 'put y pear'. A majority has promised (S2, S3)."},
+		{"multi-paxos", slotGap, "S2 leads with 1.S2, and must propose the highest vote in slot 2: 'put y pear'. That command may already be chosen."},
+		{"multi-paxos", slotGap, "A majority has promised (S2, S3)."},
 		{"multi-paxos", slotGap, "Slot 1 is a gap without a vote, so a no-op fills it."},
 		{
 			"multi-paxos", slotGap + "; deliver S2>A3 accept 1.S2/2; deliver A3>S2 accepted; deliver S2>A3 accept; deliver A3>S2 accepted",
