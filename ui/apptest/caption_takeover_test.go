@@ -54,3 +54,8 @@ func TestTakeoverCountsTheVotesBeyondItsWindow(t *testing.T) {
 		"crash S1; fire S2 lead; deliver S2>A3 prepare; deliver A3>S2 promise"
 	captionCase{"multi-paxos", 1, steps, "must propose the highest votes in 5 slots.", ""}.check(t, false)
 }
+
+func TestFailedCompareAndSetHasLargeLetters(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "lock-in-log", Options{Layout: "presenter"}).stepTo(32)
+	p.expect("failed (kept Ann)", "one owner", "▀█▀▀  ▀▀▀▄ █ █ ▄▀▀▀▄ ▄▀▀▀█") // a row of "failed"
+}

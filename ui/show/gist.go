@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/progress"
 )
 
 // Gist is the main point of a step: the one thing to highlight, or to show in large letters in a
@@ -258,6 +259,9 @@ func (f *gistFinder) findShownResponse() (Gist, bool) {
 	for _, op := range endedOps(f.Step.From, f.now) {
 		if op.Client == g.Node && op.Outcome == engine.OK && op.Value != "" {
 			g.Word = declaredRequest(f.now, op.Client).Response(op)
+			if client, ok := f.now.Node(op.Client).(progress.ConditionalClient); ok && client.HasFailedCondition(op) {
+				g.Word = "failed" // its details are too long for large letters
+			}
 		}
 	}
 	return g, found
