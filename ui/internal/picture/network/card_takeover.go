@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/internal/prose"
 	"synod/internal/subject"
 )
 
@@ -52,8 +51,8 @@ func (t *logColumns) readTakeover(c *content) []subject.OpenSlot {
 }
 
 // describeTakeover returns up to count lines about the open slots. Each is a list of wordings, longest first.
-func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (lines [][]string) {
-	var highest, values, gaps, fills []string
+func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (lines [][]Line) {
+	var highest, values, gaps, fills []Line
 	for _, slot := range slots {
 		reports, conclusions, summaries := t.describeSlot(slot)
 		switch number := "#" + itoa(slot.Index); {
@@ -62,11 +61,13 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 		case count >= 2*len(slots):
 			lines = append(lines, reports, conclusions)
 		case count >= len(slots):
-			lines = append(lines, append([]string{reports[0] + " → " + conclusions[0]}, summaries...))
+			lines = append(lines, append([]Line{slices.Concat(reports[0], bold(" → "), conclusions[0])}, summaries...))
 		case slot.Highest.Text == "":
-			gaps, fills = append(gaps, number), append(fills, number+" "+cmp.Or(t.displayText(slot.Proposal.Text), "is free"))
+			gaps = append(gaps, bold(number))
+			fills = append(fills, bold(number+" "+cmp.Or(t.displayText(slot.Proposal.Text), "is free")))
 		default:
-			highest, values = append(highest, number+" "+t.formatVote(slot.Highest)), append(values, number+" "+t.displayText(slot.Highest.Text))
+			highest = append(highest, slices.Concat(bold(number+" "), t.formatVote(slot, slot.Highest)))
+			values = append(values, bold(number+" "+t.displayText(slot.Highest.Text)))
 		}
 	}
 
@@ -78,25 +79,37 @@ func (t *logColumns) describeTakeover(slots []subject.OpenSlot, count int) (line
 	withBallots, bare, empty := joinAfter(short, highest), joinAfter(short, values), joinAfter("no vote: ", gaps)
 	switch {
 	case highest != nil && gaps != nil && count == 1:
-		return [][]string{{withBallots + " · " + empty, bare + " · " + empty, bare + " · " + itoa(len(gaps)) + " free"}}
+		dot, free := bold(" · "), bold(itoa(len(gaps))+" free")
+		return [][]Line{{slices.Concat(withBallots, dot, empty), slices.Concat(bare, dot, empty), slices.Concat(bare, dot, free)}}
 	case highest != nil:
-		lines = append(lines, []string{joinAfter(long, highest), withBallots, bare})
+		lines = append(lines, []Line{joinAfter(long, highest), withBallots, bare})
 	}
 	if gaps != nil {
-		lines = append(lines, []string{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), empty})
+		lines = append(lines, []Line{joinAfter("no vote reported, so ", fills), joinAfter("no vote, so ", fills), empty})
 	}
 	return lines[:min(len(lines), count)]
 }
 
-func joinAfter(start string, items []string) string { return start + strings.Join(items, ", ") }
+func bold(text string) Line { return Line{{Text: text, Style: Bold}} }
 
-// formatVote returns a reported vote with its ballot.
-func (t *logColumns) formatVote(vote engine.Entry) string {
-	return cmp.Or(strings.TrimSpace(t.displayText(vote.Text)+" "+t.formatTag(vote.Tint)), "no vote")
+func joinAfter(start string, items []Line) (line Line) {
+	for _, item := range items {
+		line, start = slices.Concat(line, bold(start), item), ", "
+	}
+	return line
+}
+
+// formatVote returns a reported vote with its ballot. The vote that the leader proposes again is filled.
+func (t *logColumns) formatVote(slot subject.OpenSlot, vote engine.Entry) Line {
+	text := strings.TrimSpace(t.displayText(vote.Text) + " " + t.formatTag(vote.Tint))
+	if text != "" && vote == slot.Highest && slot.Proposal.Value == vote.Value && !t.Asks {
+		return Line{{Text: text, Style: t.tintHue(vote.Tint) | Filled | Bold}}
+	}
+	return bold(cmp.Or(text, "no vote"))
 }
 
 // describeSlot returns the wordings of what the promises have reported in a slot, of what follows, and of both in short.
-func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, summaries []string) {
+func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, summaries []Line) {
 	var votes []engine.Entry // the distinct ones
 	var rival engine.Entry   // a vote for another command than the highest
 	names := map[engine.Entry]string{}
@@ -110,40 +123,52 @@ func (t *logColumns) describeSlot(slot subject.OpenSlot) (reports, conclusions, 
 		names[r.Vote] += t.byID[r.From].name + " "
 	}
 
-	all := names[votes[0]] + "reported " + t.formatVote(votes[0])
-	for _, vote := range votes[1:] {
-		all += ", " + names[vote] + t.formatVote(vote)
+	var named, unnamed []Line
+	evidence := bold(" by " + strings.Join(strings.Fields(names[slot.Highest]), ", "))
+	names[votes[0]] += "reported "
+	for _, vote := range votes {
+		unnamed = append(unnamed, t.formatVote(slot, vote))
+		named = append(named, slices.Concat(bold(names[vote]), t.formatVote(slot, vote)))
 	}
-	long, short, winner := "slot "+itoa(slot.Index)+": ", "#"+itoa(slot.Index)+" ", t.formatVote(slot.Highest)
-	evidence := " by " + strings.Join(strings.Fields(names[slot.Highest]), ", ")
-	reports = []string{long + all, short + all, short + winner + evidence, short + winner} // "#1 reported" would read as a server
+	long, short, winner := "slot "+itoa(slot.Index)+": ", "#"+itoa(slot.Index)+" ", t.formatVote(slot, slot.Highest)
+	brief := slices.Concat(bold(short), winner) // "#1 reported" would read as a server
+	reports = []Line{joinAfter(long, named), joinAfter(short, named), slices.Concat(brief, evidence), brief}
 	if rival.Text != "" {
-		reports[2], evidence = joinAfter(short+"votes: ", prose.FormatEach(votes, t.formatVote)), " > "+t.formatVote(rival)
+		reports[2], evidence = joinAfter(short+"votes: ", unnamed), slices.Concat(bold(" > "), t.formatVote(slot, rival))
 	}
 
-	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest vote "+winner
+	var outcomes []string
+	highest, proposal, verdict := t.displayText(slot.Highest.Text), t.displayText(slot.Proposal.Text), "highest vote "
 	switch {
 	case highest == "" && proposal == "":
-		conclusions, verdict, evidence = []string{"a gap so far"}, "no vote so far", ""
+		outcomes, verdict = []string{"a gap so far"}, "no vote so far"
 	case highest == "" && slot.IsGap:
-		conclusions, verdict, evidence = []string{"a gap, so it proposes " + proposal}, "no vote, a gap: proposes "+proposal, ""
+		outcomes, verdict = []string{"a gap, so it proposes " + proposal}, "no vote, a gap: proposes "+proposal
 	case highest == "":
-		conclusions, verdict, evidence = []string{"so it is free to propose " + proposal}, "no vote, so free for "+proposal, ""
+		outcomes, verdict = []string{"so it is free to propose " + proposal}, "no vote, so free for "+proposal
 	case proposal == "":
-		conclusions, verdict = []string{"highest so far: " + highest}, "so far "+winner
+		outcomes, verdict = []string{"highest so far: " + highest}, "so far "
 	case slot.Proposal.Value != slot.Highest.Value:
-		conclusions, verdict, evidence = []string{"ignores it, and proposes " + proposal}, "ignores "+winner, ""
+		outcomes, verdict, evidence = []string{"ignores it, and proposes " + proposal}, "ignores ", nil
 	case rival.Text != "":
 		ballots := t.formatTag(slot.Highest.Tint) + " > " + t.formatTag(rival.Tint)
-		conclusions = []string{"proposes the highest: " + highest + " (" + ballots + ")", "proposes the highest: " + ballots}
+		outcomes = []string{"proposes the highest: " + highest + " (" + ballots + ")", "proposes the highest: " + ballots}
 	default:
-		conclusions = []string{"proposes the highest vote: " + highest, "proposes the highest vote"}
+		outcomes = []string{"proposes the highest vote: " + highest, "proposes the highest vote"}
 	}
-	return reports, conclusions, []string{long + verdict + evidence, short + verdict + evidence, short + verdict}
+	for _, text := range outcomes {
+		conclusions = append(conclusions, bold(text))
+	}
+
+	if highest == "" {
+		winner, evidence = nil, nil
+	}
+	brief = slices.Concat(bold(short+verdict), winner)
+	return reports, conclusions, []Line{slices.Concat(bold(long+verdict), winner, evidence), slices.Concat(brief, evidence), brief}
 }
 
-// drawTakeover writes a takeover from line y on, and returns the part of the bottom edge that is still free. A vote that
-// the leader proposes again is filled. If it can, it leaves room in the edge for a violation, a new refusal or a spare width.
+// drawTakeover writes a takeover from line y on, and returns the part of the bottom edge that is still free. If it
+// can, it leaves room in the edge for a violation, a new refusal or a spare width.
 func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch {
 	isRefusal := r.note.refusal && r.note.style != Muted
 	isHarm := isRefusal || r.note.frame == Danger
@@ -156,9 +181,9 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch
 		count++
 	}
 
-	slots, room := r.content.log.takeover, bottom.width()-1
-	for _, wordings := range r.logs.describeTakeover(slots, count) {
-		shortest := wordings[len(wordings)-1]
+	room := bottom.width() - 1
+	for _, wordings := range r.logs.describeTakeover(r.content.log.takeover, count) {
+		shortest := wordings[len(wordings)-1].String()
 		if isHarm {
 			spare = r.note.format(room - Width(shortest+" ")).Width()
 		}
@@ -166,16 +191,10 @@ func (r *rowCard) drawTakeover(y int, bottom freeStretch, spare int) freeStretch
 			room -= spare + Width(" ")
 		}
 
-		wordings = append(wordings, r.shortenText(shortest, room))
-		text := wordings[slices.IndexFunc(wordings, func(text string) bool { return Width(text) <= room })]
-
-		line := Line{{Text: prefixWithin(" "+text+" ", bottom.width()), Style: Bold}}
-		for _, slot := range slots {
-			winner, rest := r.logs.formatVote(slot.Highest), line[len(line)-1]
-			before, after, found := strings.Cut(rest.Text, winner)
-			if found && slot.Highest.Text != "" && slot.Proposal.Value == slot.Highest.Value && !r.Asks {
-				line = append(line[:len(line)-1], Span{Text: before, Style: Bold}, Span{Text: winner, Style: r.tintHue(slot.Highest.Tint) | Filled | Bold}, Span{Text: after, Style: Bold})
-			}
+		wordings = append(wordings, bold(r.shortenText(shortest, room)))
+		line := slices.Concat(bold(" "), wordings[slices.IndexFunc(wordings, func(line Line) bool { return line.Width() <= room })])
+		if line.Width() < bottom.width() {
+			line = append(line, bold(" ")...)
 		}
 		r.add(bottom.left, y, bottom.right, line)
 		if y == bottom.y {

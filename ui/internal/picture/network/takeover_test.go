@@ -99,3 +99,16 @@ func TestLeaderKeepsItsDecisionWhenItsOwnAcceptorRefuses(t *testing.T) {
 		"fire S3 lead", "deliver S3>A2 prepare", "deliver A4>S2 promise")
 	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S2"), "highest vote x=pear 1.S1")
 }
+
+func TestTakeoverFillsOnlyTheVotesThatItAdopts(t *testing.T) {
+	// The winner in slot 1 reads like the loser in slot 2.
+	r := play(t, multiPaxosHeader+"\nstart: [A3 voted 1 1.S1 c9.1 get x, A3 voted 2 1.S1 c9.2 get x, A1 voted 2 1.S2 c8.1 put y b, S3 tried 1.S3]",
+		"fire S3 lead", "deliver S3>A1 prepare", "deliver A1>S3 promise")
+	pic := r.net.Layout(r.view(), 80, 17)
+	wantText(t, linesOf(pic, "S3"), "highest vote get 1.S1", "y=b 1.S2 > get 1.S1")
+
+	filled := strings.Join(listFilled(pic), " | ")
+	if strings.Count(filled, "get 1.S1") != 1 || !strings.Contains(filled, "y=b 1.S2") {
+		t.Errorf("filled = %q, want the winner of each slot, once", filled)
+	}
+}
