@@ -68,14 +68,11 @@ func (s server) Card() engine.Card {
 	return c
 }
 
-// cardEntry returns the command that the server knows to be chosen in a slot, or else what it proposes there to settle
-// a takeover. The vote of an acceptor on its host replaces either.
+// cardEntry returns the command that the server knows to be chosen in a slot. The vote of an acceptor on its host
+// replaces it. A proposal is no entry: it would look like a vote, although that acceptor may have refused it.
 func (s server) cardEntry(slot int) engine.Entry {
 	if value, known := s.log.valueAt(slot); known {
 		return engine.Entry{Text: commandLabel(value), Value: value, Committed: true}
-	}
-	if proposal := s.proposalEntry(slot); s.reports.At(slot).Cast() || proposal.Value == noOp {
-		return proposal
 	}
 	return engine.Entry{}
 }
@@ -88,21 +85,46 @@ func voteEntry(v ballot.Vote) engine.Entry {
 	return engine.Entry{Text: commandLabel(v.Value), Value: v.Value, Tint: engine.Tint(v.Ballot)}
 }
 
-// buildCard returns a node's card. It shows a candidate as preempted once the acceptor on its host has
-// promised a higher ballot, although the server itself finds out only from a heartbeat or a Nack.
+// buildCard returns a node's card. It shows a candidate as preempted, and a leader as overtaken, once the acceptor on
+// its host has promised a higher ballot, although the server itself finds out only from a heartbeat or a Nack.
 func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 	s, isServer := w.Node(id).(server)
 	if !isServer {
 		return w.Node(id).(engine.CardNode).Card()
 	}
 	shown := s.Card()
-	if !c.shareHosts || s.phase != preparing {
+	if !c.shareHosts {
 		return shown
 	}
-	if own := w.Node(c.acceptors[c.servers.Index(id)]).(acceptor); s.tried.Less(own.promised) {
+
+	switch own := w.Node(c.acceptors[c.servers.Index(id)]).(acceptor); {
+	case s.phase == following:
+		shown.Rows = append(shown.Rows, s.describeGaps(own)...)
+	case s.phase == preparing && s.tried.Less(own.promised):
 		shown.State, shown.Tint, shown.Rows = "preempted", engine.Tint{}, shown.Rows[1:] // without the count of promises
+	case s.tried.Less(own.promised):
+		shown.State = s.tried.String() + " overtaken"
 	}
 	return shown
+}
+
+// describeGaps returns a row such as "lacks 5–22" for the slots in which the host has neither a vote nor a chosen
+// command. It returns nil if they are few, as they are when messages overtake each other.
+func (s server) describeGaps(own acceptor) []engine.Row {
+	var gaps []int
+	for slot, end := s.firstUnknown(), max(s.log.Last(), own.votes.Last()); slot < end; slot++ {
+		if !s.knowsSlot(slot) && !own.votes.Get(slot).Cast() {
+			gaps = append(gaps, slot)
+		}
+	}
+
+	switch count := len(gaps); {
+	case count <= s.c.window:
+		return nil
+	case gaps[count-1]-gaps[0] < count:
+		return []engine.Row{{Label: "lacks", Text: strconv.Itoa(gaps[0]) + "–" + strconv.Itoa(gaps[count-1])}}
+	}
+	return []engine.Row{{Text: strconv.Itoa(len(gaps)) + " gaps"}}
 }
 
 // Card shows the acceptor's promise and its votes.
