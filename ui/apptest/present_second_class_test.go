@@ -47,6 +47,7 @@ func TestScenesOfTheSecondClassShowTheirPoints(t *testing.T) {
 			{"Two values are chosen", "(forgot)"},
 			{"━ promise lost", "━ promise kept on disk", "✗ refused", "Only fig is chosen"},
 		},
+		"present-multi-paxos-1": {{"The second command is about to reach S1", "c2's put lunch fig ▶"}},
 		"present-multi-paxos-2": {{"Below S3's log are the reports", "S3 reported no vote, S2 pear 1.S1", "proposes the highest vote"}},
 		"present-multi-paxos-3": {{"Below S3's log are the reports", "reported no vote", "a gap, so it proposes no-op"}},
 		"present-multi-paxos-4": {
