@@ -74,7 +74,7 @@ type Replies struct {
 type Log struct {
 	First, Last int
 	// At returns the entry at an index, or the zero value for a gap. It is called only for the last
-	// few indexes.
+	// few indexes, and for those that are drawn.
 	At func(index int) Entry
 
 	Match  []Counter // a leader's match index for each follower

@@ -28,3 +28,9 @@ type Retrier interface {
 	// LastServer returns the server that has answered the client's last request.
 	LastServer() engine.NodeID
 }
+
+// EntryLabeler is implemented by a node whose log entries leave out the key of their command to stay short.
+type EntryLabeler interface {
+	// LabelWithKey returns the text of an entry with its key, such as "alice=100", given its engine.Entry.Value.
+	LabelWithKey(value string) string
+}

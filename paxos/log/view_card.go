@@ -149,6 +149,14 @@ func commandLabel(value string) string {
 	return cmd.words[0]
 }
 
+// LabelWithKey implements [subject.EntryLabeler].
+func (server) LabelWithKey(value string) string {
+	if cmd := parseCommand(value); len(cmd.words) == 3 && cmd.words[0] == opPut {
+		return cmd.arg(0) + "=" + cmd.arg(1)
+	}
+	return stripRequestID(value)
+}
+
 // slotChoosers returns the acceptors whose votes chose a command. The newest vote completed their
 // quorum.
 func slotChoosers(before engine.Facts, chosen engine.Fact) []engine.NodeID {

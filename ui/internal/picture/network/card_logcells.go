@@ -43,13 +43,13 @@ func (t *logColumns) formatCell(c *content, index int) []Line {
 	switch {
 	case index > c.log.last():
 		return nil
-	case index <= c.log.compacted || index < c.log.first:
+	case index <= c.log.compacted:
 		return []Line{{{Text: " …", Style: Muted}}}
 	case e.Text == "":
 		return []Line{{{Text: " empty", Style: Muted}}}
 	}
 
-	tag := t.formatTag(e.Tint)
+	text, tag := t.nameEntry(index, e.Text, e.Value), t.formatTag(e.Tint)
 	if t.hasOwnNumber(c.log, index) {
 		tag = c.log.numberAt(index)
 	}
@@ -57,13 +57,29 @@ func (t *logColumns) formatCell(c *content, index int) []Line {
 	style, mark := e.chooseLook(c.down)
 	line := func(text string, mark Span) Line { return t.fillCell(Span{Text: cellEdge + text, Style: style}, mark) }
 	if t.plan.logLines > 1 {
-		return []Line{line(e.Text, Span{Style: style}), line(tag, mark)}
+		return []Line{line(text, Span{Style: style}), line(tag, mark)}
 	}
 
+	room := t.cellWidth - Width(cellEdge+mark.Text)
 	tag = strings.TrimRight(" "+tag, " ")
-	width := min(t.entryRoom.textWidth, t.cellWidth-Width(cellEdge+tag+mark.Text)) // the tags and the marks line up
-	value := t.shortenText(e.Text, width)
+	if e.Tint.By != "" { // a long name in a ballot gives way to the value, but its number does not
+		tag = truncateText(tag, max(room-min(t.entryRoom.textWidth, maxEntryWidth), Width(" "+itoa(e.Tint.Round)+".S1")))
+	}
+	width := min(max(t.entryRoom.textWidth, Width(text)), room-Width(tag)) // the tags and the marks line up
+	value := t.shortenText(text, width)
 	return []Line{line(value+spaces(width-Width(value))+tag, mark)}
+}
+
+// nameEntry returns the text of an entry with its key if that fits, or if another command in its column would look the same.
+func (t *logColumns) nameEntry(index int, text, value string) string {
+	label := t.labelWithKey(text, value)
+	looksAlike := func(c *content) bool {
+		return c.log.at(index).Text == text && t.labelWithKey(text, c.log.at(index).Value) != label
+	}
+	if Width(label)-t.entryRoom.textWidth <= t.spareWidth || slices.ContainsFunc(t.cards, looksAlike) {
+		return label
+	}
+	return text
 }
 
 // fillCell returns a text and its mark in the width of a cell, with a space between them if there is room.
@@ -137,6 +153,7 @@ type logRemark struct {
 	number   string   // of the entry
 	wordings []string // longest first
 	style    Style
+	isOfGone bool // it is about entries that are gone, so it names their numbers when it leaves its cell
 }
 
 // listRemarks returns the remarks on the cells of a log, from the left. Neighbours that were replaced, are wrong or differ
@@ -146,7 +163,7 @@ func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
 	sharesLearned := false // the last remark is on a neighbour whose outcome the host knows
 	for column, index := range t.indexes {
 		add := func(style Style, wordings ...string) {
-			remarks = append(remarks, logRemark{t.cellX(column), t.indexLabel(index), wordings, style})
+			remarks = append(remarks, logRemark{x: t.cellX(column), number: t.indexLabel(index), wordings: wordings, style: style})
 		}
 
 		e := log.at(index)
@@ -155,6 +172,11 @@ func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
 		case log.hasReplaced(index) && log.hasReplaced(before):
 		case log.hasReplaced(index):
 			add(fillIf(log.isJustReplaced, Danger), t.describeReplaced(log.replaced)...)
+			gone, last := &remarks[len(remarks)-1], t.indexLabel(log.replaced[len(log.replaced)-1].index)
+			gone.isOfGone = true
+			if last != gone.number && last != "" {
+				gone.number += "–" + last
+			}
 		case e.fault != "" && (e.fault == log.at(before).fault || t.findFirstWith(e.fault, index) != log):
 		case (e.fault == subject.Lost || e.fault == subject.Disputed) && !e.differs():
 			add(Danger|Bold, t.committedWord()+", but "+e.fault, e.fault)
@@ -168,7 +190,8 @@ func (t *logColumns) listRemarks(log *logTail) (remarks []logRemark) {
 			shared.style = fillIf(e.isJustLearned, shared.style)
 		case e.learned != "":
 			sharesLearned = true
-			known, short := e.learned+" is "+t.committedWord(), t.shortenText(e.learned, maxEntryWidth)
+			learned := t.nameEntry(index, e.learned, e.learnedValue)
+			known, short := learned+" is "+t.committedWord(), t.shortenText(learned, maxEntryWidth)
 			add(fillIf(e.isJustLearned, Danger), "differs: it knows that "+known, "differs: "+known+" "+knownMark, "differs: knows "+short)
 		case e.differs() && !log.at(before).differs():
 			add(Danger, "differs from the "+t.committedWord()+" entry", "differs from "+t.committedWord(), "differs")
@@ -235,6 +258,9 @@ func placeBelowCells(remarks []logRemark, wording, left, right int) (texts []Tex
 	const minOverlap = 5
 	for _, r := range remarks {
 		text := " " + r.wordings[min(wording, len(r.wordings)-1)] + " "
+		if r.isOfGone && r.x+Width(text) > right {
+			text = " #" + r.number + text
+		}
 		x := min(r.x, right-Width(text))
 		if x < left || x+Width(text) < r.x+min(minOverlap, Width(text)) {
 			return nil

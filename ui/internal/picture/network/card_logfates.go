@@ -12,8 +12,7 @@ import (
 // This file compares the entries of the logs with what is committed, and finds those that were replaced or are wrong.
 
 // judgeEntry compares an entry with the one that an observer knows to be committed at its index.
-func (t *logColumns) judgeEntry(log *logTail, index int) (fate entryFate) {
-	e := log.at(index).Entry
+func (t *logColumns) judgeEntry(log *logTail, index int, e engine.Entry) (fate entryFate) {
 	if e.Value != "" && !t.hidesOutcome() {
 		for fact := range t.World.Facts().With(log.chosen, itoa(index)) {
 			if fact.Value == e.Value {
@@ -68,8 +67,8 @@ func (t *logColumns) listUnapplied() (texts []string) {
 // judgeEntries gives each entry its fate, and marks those that a violation is about.
 func (t *logColumns) judgeEntries() {
 	for _, c := range t.cards {
-		for i := range c.log.entries {
-			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i)
+		for i, e := range c.log.entries {
+			c.log.entries[i].fate = t.judgeEntry(c.log, c.log.first+i, e.Entry)
 		}
 	}
 	if !t.hasViolation() {
@@ -145,8 +144,8 @@ func (t *logColumns) findCommitted(index int) (text string, isCommitted bool) {
 	}
 
 	for _, c := range t.cards {
-		if e := c.log.at(index); e.fate == committedEntry || e.learned != "" {
-			return cmp.Or(e.learned, e.Text), true
+		if e := c.log.at(index); e.fate == committedEntry || e.learned != "" || (e.Committed && !e.differs()) {
+			return t.nameEntry(index, cmp.Or(e.learned, e.Text), cmp.Or(e.learnedValue, e.Value)), true
 		}
 	}
 	return "", t.hasCommitFact(t.World, index)

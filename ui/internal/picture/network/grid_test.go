@@ -181,7 +181,7 @@ func TestClientBesideTheHeadingKeepsTheMarkOfItsViolation(t *testing.T) {
 
 func TestSlotThatIsChosenTwiceNamesNoWinnerAndKeepsItsCause(t *testing.T) {
 	r := playScenario(t, "slot-used-twice")
-	wantText(t, paint(r.net.Layout(r.viewAt(14), 80, 17), false).String(), "slot  1 ✗", "S2 reported soup")
+	wantText(t, paint(r.net.Layout(r.viewAt(14), 80, 17), false).String(), "slot  1 twice ✗", "S2 reported soup")
 	wantText(t, r.screen(r.viewAt(14)), "chosen twice")
 
 	// Nobody learns that pear is chosen, and both its votes are overwritten.
