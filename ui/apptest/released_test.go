@@ -130,3 +130,12 @@ func TestReleasedProgressResumesAtTheSameCard(t *testing.T) {
 		t.Errorf("resumed at point %s, want %s", got, want)
 	}
 }
+
+func TestReleasedProgressResumesInARewordedLesson(t *testing.T) {
+	useReleasedDataFolder(t, "2027-01-02")
+	p := start(t, 80, 24, Options{}).expect("Continue", "L10 · card 8 of 20")
+	p.press("enter").expect("L10 · A log of decisions", "8 of 20", "The Accept for slot 2 has reached S2 first")
+	if got, want := p.session().Time.Cursor().ID(), "a8"; got != want {
+		t.Errorf("resumed at point %s, want %s", got, want)
+	}
+}
