@@ -17,10 +17,11 @@ import (
 
 // This file says what has become of the cluster of an ending: its quorum, its leader, its logs and its lock.
 
-// describeShortfall returns why there is no quorum, or "". It is about reads if no write has been hit.
+// describeShortfall returns why some or all requests have no quorum, or "". It is about reads if no write has been hit.
 func (e *ending) describeShortfall() string {
 	report := outlook.Of(e.w)
-	if !report.LacksQuorum && !report.IsLeaderStuck && report.ReadShortfall == nil {
+	isPartial := report.ReadShortfall != nil || (len(report.Capacity) > 0 && report.Capacity[0].Rank == ranked.Quorum)
+	if !report.LacksQuorum && !report.IsLeaderStuck && !isPartial {
 		return ""
 	}
 

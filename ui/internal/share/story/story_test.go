@@ -181,10 +181,10 @@ func TestStatusAboveAHistoryHasTheSizesAndNoOtherKey(t *testing.T) {
 
 func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 	const body = "you call c1 put tea green via dev1\nuntil flight() == 0\nyou call c1 put cup red via dev1\nuntil flight() == 0\n" +
-		"you crash dev1\nyou crash dev2\nyou crash dev3\n"
-	page, _ := tell(t, writtenFor(t, "quorum", "params: nodes=4\noff: [tombstones]\n", body), "0", Options{})
+		"you crash dev3\n"
+	page, _ := tell(t, writtenFor(t, "quorum", "params: nodes=4 w=3\noff: [tombstones]\n", body), "0", Options{})
 	got := fmt.Sprint(page.Cards[0].Status)
-	for _, want := range []string{"key: cup", "rule off: tombstones", "no quorum for cup"} {
+	for _, want := range []string{"key: cup", "rule off: tombstones", "no write quorum for cup"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("got the status %s, want %q in it", got, want)
 		}
