@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"synod/engine"
-	"synod/presets"
+	"synod/engine/timeline"
 	"synod/ui/internal/picture/network"
 )
 
@@ -59,24 +59,41 @@ func countMajorities(screen string, servers int) (majorities, unmarked int) {
 	return majorities, unmarked
 }
 
+// pickDuelStep returns a step of a duel in which messages arrive in any order, and the older ones rarely.
+func pickDuelStep(t *testing.T, w *engine.World, servers int, random *rand.Rand) engine.Choice {
+	const recent = 5
+	server, flight := "S"+strconv.Itoa(1+random.IntN(servers)), w.Flight()
+	switch n := random.IntN(10); {
+	case n == 0 || len(flight) == 0 || w.Steps() < 2:
+		return parseChoice(t, "fire "+server+" lead")
+	case n == 1 && w.History().Pending("c1") == nil:
+		return parseChoice(t, "call c1 put x fig via "+server)
+	}
+
+	flight = slices.SortedFunc(slices.Values(flight), func(a, b engine.Envelope) int { return int(b.Sent) - int(a.Sent) })
+	return flight[random.IntN(min(recent, len(flight)))].Choice(engine.DeliverMsg)
+}
+
 func TestMajorityOfCellsInOneBallotIsMarkedAsChosen(t *testing.T) {
-	p, seen := presets.Protocols().Find("multi-paxos"), 0
-	for seed := range uint64(12) {
-		servers, random := 3+2*int(seed%2), rand.New(rand.NewPCG(seed, 0))
-		cluster := startCluster(t, p, withSetting(withSetting(p.Play, "servers", strconv.Itoa(servers)), "candidates", "3"))
-		for step := range 300 {
-			if random.IntN(12) == 0 {
-				cluster.inject("fire S" + strconv.Itoa(1+random.IntN(3)) + " lead")
-			} else {
-				cluster.step()
+	seen := 0
+	for seed := range uint64(500) {
+		servers, random := 3+2*int(seed%3/2), rand.New(rand.NewPCG(seed, 0))
+		header := "protocol: multi-paxos\nparams: {servers: " + strconv.Itoa(servers) + ", candidates: " + strconv.Itoa(servers) + "}"
+		r := play(t, header+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, S1 tried 1.S1]")
+		line := timeline.New(r.last.World)
+		for range 20 {
+			step := pickDuelStep(t, line.Cursor().World, servers, random)
+			if _, err := line.Take(step); err != nil {
+				t.Fatal(err)
+			}
+			if step.Kind != "accept" {
+				continue
 			}
 
-			v := cluster.view()
-			v.Running = false
-			screen := paint(cluster.net.Layout(v, 100, 40), false).String()
+			screen := paint(r.net.Layout(&network.View{At: line.Cursor()}, 100, 40), false).String()
 			majorities, unmarked := countMajorities(screen, servers)
 			if unmarked > 0 {
-				t.Fatalf("seed %d, step %d: got\n%s\nwant every majority marked as chosen", seed, step, screen)
+				t.Fatalf("seed %d, step %d: got\n%s\nwant every majority marked as chosen", seed, line.Cursor().Step, screen)
 			}
 			seen += majorities
 		}
