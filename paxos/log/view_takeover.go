@@ -3,7 +3,6 @@ package log
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"synod/engine"
 	"synod/internal/prose"
@@ -86,11 +85,11 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 
 	// A short caption loses its last sentence. A leader that is bound by a vote must keep the reason for that.
 	promisers := s.c.acceptors.Names(s.promised)
-	sentences := []string{"A majority has promised (" + promisers + ")", reason}
+	first, last := "A majority has promised ("+promisers+")", reason
 	if adopted != nil {
-		slices.Reverse(sentences)
+		first, last = last, first
 	}
-	fx.Why("take-office", s.tried.String(), promisers, strings.Join(sentences, ". "), outcome)
+	fx.Why("take-office", s.tried.String(), promisers, first+". "+last, outcome)
 }
 
 // nameSlots lists the slots of a few votes, and counts those of many.
