@@ -10,11 +10,18 @@ import (
 func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
 	const lacks = "refused the glossary lacks "
 	for _, c := range [][3]string{
-		{"raft", "what is a heartbeat", lacks + "'heartbeat'; "},
-		{"S1", "What is a conflict?", lacks + "'conflict'; "},
-		{"P1", "what are merkle forests ?", lacks + "'merkle forests'; "},
+		{"S1", "What is a shard?", lacks + "'shard'; "},
+		{"P1", "what are random forests ?", lacks + "'random forests'; "},
+		{"P1", "what does zebra mean", lacks + "'zebra'; "},
 		{"P1", "what is the status", lacks + "'status'; status describes the cluster"},
 		{"P1", "define zebra", lacks + "'zebra'; "},
+
+		// An entry whose name contains the term is offered, that of the run's protocol first.
+		{"raft", "what is a heartbeat", "defines heartbeat: "},
+		{"S1", "what is a vector", "defines version vector: "},
+		{"S1", "what does stale mean", "defines stale read: "},
+		{"S1", "what are concurrent writes", "defines concurrent: "},
+		{"P1", "what is sloppy", "defines sloppy quorum: "},
 
 		// The glossary of a run also has its rules and invariants.
 		{"P1", "what is persist-promise", "defines the promise is on disk before it is sent (rule persist-promise): If it is switched off"},

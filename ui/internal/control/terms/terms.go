@@ -49,6 +49,30 @@ func Define(query string, current *engine.Protocol) (definitions []Definition) {
 	return definitions
 }
 
+// FindContaining returns a few entries whose name contains a term, such as "version vector" for "vector". Those of the
+// run's protocol and the general terms hide all others, and a concept hides the messages that are named after it.
+func FindContaining(term string, current *engine.Protocol) []Definition {
+	const maxFound = 3
+	var concepts, others []Definition
+	for i, s := range append([]section{newSection(show.Words(current, current), "")}, sections()...) {
+		isOwnOrGeneral := i < 2
+		for _, m := range s.meanings {
+			switch d := (Definition{m, m.Word + s.qualifier}); {
+			case m.Kind == "field" || !textsearch.Matches(m.Word, term):
+			case isOwnOrGeneral && m.Kind != "message":
+				concepts = append(concepts, d)
+			case isOwnOrGeneral, m.Kind == "" && others == nil:
+				others = append(others, d)
+			}
+		}
+	}
+
+	if concepts == nil {
+		concepts = others
+	}
+	return concepts[:min(len(concepts), maxFound)]
+}
+
 // otherNames maps a textbook's name for a term to the glossary's.
 var otherNames = map[string]string{
 	"ballot number":      "ballot",
@@ -63,6 +87,11 @@ var otherNames = map[string]string{
 	"linearizability":    "linearizable",
 	"last write wins":    "last writer wins",
 	"decide":             "decided",
+	"virtual node":       "vnode",
+	"star":               "dot",
+	"LOCAL_ONE":          "consistency level",
+	"LOCAL_QUORUM":       "consistency level",
+	"EACH_QUORUM":        "consistency level",
 }
 
 // defineTerm returns the first meaning of a term in the protocol or system that scope names, or anywhere if it is
@@ -116,6 +145,7 @@ func defineInScope(key, scope string) (Definition, bool) {
 type section struct {
 	scopes    []string // the names by which a question selects it
 	qualifier string   // such as " (Raft)"; empty for the core
+	meanings  []show.Meaning
 	byKey     map[string]show.Meaning
 }
 
@@ -160,7 +190,7 @@ var coreProtocols = map[string][]string{
 }
 
 func newSection(meanings []show.Meaning, qualifier string, scopes ...string) section {
-	s := section{qualifier: qualifier, byKey: map[string]show.Meaning{}}
+	s := section{qualifier: qualifier, meanings: meanings, byKey: map[string]show.Meaning{}}
 	for _, name := range scopes {
 		s.scopes = append(s.scopes, textsearch.TermKey(name))
 	}

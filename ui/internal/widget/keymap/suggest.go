@@ -11,15 +11,16 @@ import (
 // maxSuggested is how many commands Suggest returns at most.
 const maxSuggested = 2
 
-// Suggest returns the best possible commands for the most specific of some queries, which is the one with the fewest
-// matches. The user has not asked for a search, so it is stricter than Search: it takes only whole words, and ignores
-// the help.
+// Suggest returns the best possible commands for the best of some queries: the longest that matches, then the one
+// that matches best, then the first. The user has not asked for a search, so it is stricter than Search: it takes only
+// whole words, and ignores the help.
 func Suggest(all []Command, queries [][]string, isPossible func(action string) bool) (commands []Command) {
 	var best []suggestion
+	var bestWords []string
 	for _, words := range queries {
 		found := findSuggestions(all, words)
-		if len(found) > 0 && (best == nil || cmp.Or(len(found)-len(best), found[0].rank-best[0].rank) < 0) {
-			best = found
+		if len(words) > 0 && len(found) > 0 && (best == nil || cmp.Or(len(bestWords)-len(words), found[0].rank-best[0].rank) < 0) {
+			best, bestWords = found, words
 		}
 	}
 
