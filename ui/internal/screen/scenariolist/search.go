@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/internal/widget/prompt"
+	"synod/ui/show"
 )
 
 const hintSearch = "a question, a name, or what happened in one of your runs"
@@ -40,6 +41,9 @@ func (s *Screen) setFilter(filter string) {
 
 	if s.hasCatalog() && len(s.filter) > 1 { // the first letter of "what" does not ask about W
 		s.definitions = terms.Define(s.filter, nil)
+		if rule, ok := catalog.FindRule(s.filter); ok && s.definitions == nil {
+			s.definitions = []terms.Definition{{Term: rule.ID, Meaning: show.Meaning{Says: rule.Description}}}
+		}
 	}
 
 	var closeMatches, looseMatches []item
