@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"synod/internal/prose"
 	"synod/ui"
@@ -50,16 +51,18 @@ func assignPrevious(keys ui.Keys) ui.Keys {
 	return assigned
 }
 
+var spellArrow = strings.NewReplacer("→", "right", "←", "left", "↑", "up", "↓", "down").Replace
+
 // spellArrows replaces the arrow signs among the keys of an action with the arrow keys. If that causes a conflict, it
 // returns the conflict, and the signs have no effect.
 func spellArrows(keys ui.Keys, action string) error {
 	written := keys[action]
-	others := slices.DeleteFunc(slices.Clone(written), func(key string) bool { return keymap.SpellArrow(key) != key })
+	others := slices.DeleteFunc(slices.Clone(written), func(key string) bool { return spellArrow(key) != key })
 	if len(others) == len(written) {
 		return nil
 	}
 
-	keys[action] = prose.FormatEach(written, keymap.SpellArrow)
+	keys[action] = prose.FormatEach(written, spellArrow)
 	_, conflict := assignPrevious(keys).Conflict()
 	if conflict == nil {
 		return nil

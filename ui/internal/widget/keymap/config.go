@@ -77,12 +77,6 @@ var renamedActions = map[string]string{"tour": "begin"}
 // cannot name it; they give it keys through the action "previous".
 const ClickerBack = "clicker back"
 
-// SpellArrow returns the name of a key that is written with an arrow sign, such as "shift+up" for "shift+↑". It returns any
-// other key as it is.
-func SpellArrow(key string) string { return arrowNames.Replace(key) }
-
-var arrowNames = strings.NewReplacer("→", "right", "←", "left", "↑", "up", "↓", "down")
-
 // listBindable returns the names of the actions that the settings can bind.
 func listBindable(sections []Section) (names []string) {
 	for _, s := range sections {
