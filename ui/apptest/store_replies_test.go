@@ -103,3 +103,21 @@ func TestLateAckIsExplained(t *testing.T) {
 		p.pressUntil("right", "late ack").expectWrapped("A quorum, timeout or crash ends the wait.")
 	})
 }
+
+func TestTableDrawsACountOnlyWithItsLabel(t *testing.T) {
+	const read = "call c1 put lunch fig via B; deliver c1>B; deliver B>C; deliver C>B; deliver B>D; deliver D>B; deliver B>c1; " +
+		"call c2 get lunch via C; deliver c2>C; deliver C>B; deliver C>D; deliver D>C"
+	withIdleCluster(t, "quorum nodes=5", read, func(p *program) {
+		p.expect("in both quorums").expectNot("●● C D").resize(160, 45).expect("replies ●● C D")
+	})
+}
+
+func TestFallbackNodeThatHoldsTheValueForAnotherIsExplained(t *testing.T) {
+	const read = "crash B; crash C; call c1 put lunch fig via D; deliver c1>D; fire D suspect-dev3; fire D suspect-dev2; " +
+		"deliver D>E; deliver D>A; deliver E>D; deliver A>D; deliver D>c1; fire A suspect-dev2; fire A suspect-dev3; " +
+		"call c2 get lunch via A; deliver c2>A; deliver A>E; deliver E>A"
+	const reason = "A holds fig for B, but was asked in place of C."
+	withIdleCluster(t, "quorum nodes=5 stand-in=fallback", read, func(p *program) {
+		p.expect("finds nothing").expectWrapped(reason).runCommands("deliver A>c2").expect("Stale read").expectWrapped(reason)
+	})
+}

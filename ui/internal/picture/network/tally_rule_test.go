@@ -109,13 +109,18 @@ func TestTableShowsTheCountAndTheVerdict(t *testing.T) {
 	}
 
 	put := append(exchange("c1", "put pet dog", at[0], at[1]), "drop all put", fmt.Sprintf("deliver dev%d>c1", at[0]))
-	for via, want := range map[int][]string{at[2]: {"●● ", "dog wins"}, at[0]: {"●● "}} {
+	for via, want := range map[int][]string{at[2]: {"c2's read quorum", "dog wins"}, at[0]: {"in both quorums"}} {
 		pic := playAll(t, header, put, exchange("c2", "get pet", via, at[1])).layOutInPlay()
 		if hasReplicaCards(pic) {
 			t.Fatalf("got cards, want the table:\n%s", paint(pic, false))
 		}
 		wantText(t, paint(pic, false).String(), want...)
+		wantNoText(t, paint(pic, false).String(), "  ●● ") // without its label
 	}
+
+	r := playAll(t, header, put, exchange("c2", "get pet", at[0], at[1]))
+	wider := network.New(r.points[0].World).Layout(r.view(), 110, 13)
+	wantText(t, paint(wider, false).String(), "read quorum ●● ")
 }
 
 func TestLongValuesKeepTheirVectorsOrElseTheirLines(t *testing.T) {
@@ -162,4 +167,18 @@ func TestLongKeyDoesNotDisplaceWhoHasAnswered(t *testing.T) {
 func TestSharedVersionIsNotCreditedToOneReplica(t *testing.T) {
 	r := playAll(t, replicasHeader(5), complete("c1 put pet newt via dev1"), complete("c2 put pet crab via dev3"), exchange("c1", "get pet", 1, 2, 3))
 	wantRole(t, r.layOutInPlay(), "A… crab", "A… newt")
+}
+
+func TestCoordinatorWithSiblingsShowsAReplyThatLacksOne(t *testing.T) {
+	// A has cat, C has dog, and B has both.
+	cat := append(exchange("c1", "put pet cat", 1, 2), "drop dev1>dev3", "deliver dev1>c1")
+	dog := append(exchange("c2", "put pet dog", 3, 2), "drop dev3>dev1", "deliver dev3>c2")
+
+	r := playAll(t, triangleHeader(""), cat, dog, exchange("c1", "get pet", 2, 3))
+	wantText(t, textOf(cardOf(r.layOutInPlay(), "dev2")), "2 siblings", "●● B C", "C: dog", "concurrent: keep both")
+
+	r = playAll(t, triangleHeader(""), cat, dog, exchange("c1", "get pet", 1, 3, 2))
+	card := textOf(cardOf(r.layOutInPlay(), "dev1"))
+	wantText(t, card, "2 siblings", "repaired: adds dog")
+	wantNoText(t, card, "was cat")
 }

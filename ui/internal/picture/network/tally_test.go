@@ -90,8 +90,11 @@ func TestRepliesNeverReplaceStoredSiblings(t *testing.T) {
 	for h := 15; h <= 24; h++ {
 		text := textOf(cardOf(r.net.Layout(&network.View{At: r.points[14]}, 80, h), "dev3"))
 		wantText(t, text, "\npasta [A:0 B:1 C:0]", "\nsoup  [A:1 B:0 C:0]", "2 siblings", "●● A C", "concurrent: keep both")
-		if h >= 17 {
+		switch {
+		case h >= 21:
 			wantText(t, text, "in both quorums")
+		case h >= 17: // a reply that differs matters more
+			wantText(t, text, "A: soup")
 		}
 	}
 }
