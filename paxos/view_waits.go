@@ -368,9 +368,7 @@ func (c *cluster) shortfallAmong(w *engine.World, available set) *progress.Short
 	return &progress.Shortfall{
 		Available: card.Names(w, c.acceptors.List(available)),
 		Down:      card.Names(w, c.acceptors.List(c.acceptors.All()&^available)),
-		Missing:   countMissing(available, quorum),
 		Rule:      rule,
-		HasCuts:   len(w.Cuts()) > 0,
 	}
 }
 
@@ -407,10 +405,11 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	switch {
 	case able == nil && unable == nil:
 		r.Capacity = ranked.New(ranked.Quorum, "No proposer is up to start a ballot.")
+		r.IsImpaired = true
 	case able == nil:
 		// One proposer serves as the example, if possible an active one, which has a ballot in progress.
 		activeFirst := append(c.activeProposers(w), unable...)
-		r.Capacity = c.findShortfall(w, activeFirst[0]).ForCluster()
+		r.Capacity = c.findShortfall(w, activeFirst[0]).Explain()
 		if len(unable) > 1 && r.IsBlocked {
 			r.Capacity = ranked.Join(ranked.New(ranked.Background, "No proposer reaches a quorum."), r.Capacity)
 		}

@@ -127,20 +127,20 @@ func TestBlockedClusterGetsItsCuresAsAlternatives(t *testing.T) {
 	}
 
 	withIdleCluster(t, "quorum", "cut A B; crash A; crash B; crash C", func(p *program) {
-		p.resize(160, 45).expectNot("Restart 2 of A, B and C.")
+		p.resize(160, 45).expectWrapped("Heal the network, and restart A and B.")
 	})
 }
 
 func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 	const three = "crash A; crash B; crash C"
 	for _, c := range []struct{ config, commands, want string }{
-		{"quorum", three, "Restart 2 of A, B and C."},
+		{"quorum", three, "Restarting A and B would be enough."},
 		{"quorum r=3 w=3", three, "Restart A, B and C."},
 		{"quorum r=3 w=1", three, "Restart A, B and C."},
-		{"quorum r=1 w=2", three, "Restart A, B and C."},
-		{"quorum nodes=4 stand-in=fallback", three + "; crash D", "Restart A, B, C and D."},
+		{"quorum r=1 w=2", three, "Restarting A and B would be enough."},
+		{"quorum nodes=4 stand-in=fallback", three + "; crash D", "Restarting A and B would be enough."},
 		{"quorum r=1 w=1", three, "Restart A, B or C."},
-		{"quorum nodes=5", three + "; crash D; crash E", "Restart A, B, C, D and E."},
+		{"quorum nodes=5", three + "; crash D; crash E", "Restarting B and C would be enough."},
 	} {
 		withIdleCluster(t, c.config, c.commands, func(p *program) { p.resize(160, 45).expectWrapped(c.want) })
 	}

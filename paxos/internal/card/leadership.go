@@ -91,7 +91,7 @@ func (l Leadership) describeNoMajority() ranked.Text {
 	best := slices.MaxFunc(l.Contenders, func(a, b Contender) int { return a.Reached.Size() - b.Reached.Size() })
 	lack := findShortfall(l.World, best.ID, l.Members, best.Voters)
 	if lack.Asker != "" {
-		return ranked.Join(ranked.New(ranked.Quorum, "No server reaches a majority."), lack.ForCluster())
+		return ranked.Join(ranked.New(ranked.Quorum, "No server reaches a majority."), lack.Explain())
 	}
 	return lack.Explain()
 }

@@ -47,14 +47,13 @@ func findShortfall(w *engine.World, id engine.NodeID, group members.Group, voter
 	}
 
 	majority := voters.Size()/2 + 1
-	lack := progress.Shortfall{Down: down, Rule: fmt.Sprintf("a majority is %d", majority), HasCuts: len(w.Cuts()) > 0}
+	lack := progress.Shortfall{Down: down, Rule: fmt.Sprintf("a majority is %d", majority)}
 	if voters != group.All() {
 		lack.Among = "the voters"
 	}
 
-	if len(up) < majority { // "Only S1 is up, and a majority is 2. Restart S2 or S3."
+	if len(up) < majority { // "Only S1 is up, and a majority is 2."
 		lack.Available = up
-		lack.Missing = majority - len(up)
 	} else { // "S1 reaches only itself, and a majority is 2."
 		reachable := group.Linked(w, id) & voters
 		lack.Asker = Name(w, id)

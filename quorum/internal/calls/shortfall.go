@@ -51,23 +51,18 @@ func FindShortfall(s *model.Settings, w *engine.World, v model.Membership, op mo
 
 	areClientsCutOff := closest == nil && len(s.Clients) > 0
 	if areClientsCutOff {
-		return shortfallWithoutCoordinator(s, w, v, op)
+		return shortfallWithoutCoordinator(s, w, op)
 	}
 	return closest
 }
 
 // shortfallWithoutCoordinator describes the missing quorum for op when no client reaches any node.
-func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, v model.Membership, op model.Operation) *Shortfall {
+func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, op model.Operation) *Shortfall {
 	lack := &Shortfall{Need: s.QuorumSize(&op)}
 	lack.Down = prose.Strings(s.Shape.Nodes)
 	lack.Rule = "no client reaches a coordinator"
 
 	if !slices.ContainsFunc(s.Shape.Nodes, w.Up) {
-		hasOneQuorum := s.R == s.W && s.N == len(s.Shape.Nodes) && s.StandIn == model.StrictQuorum // otherwise, what is enough depends on the request
-		if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil && hasOneQuorum {
-			lack.Down, lack.Missing = crashed.Down, crashed.Missing
-		}
-		lack.HasCuts = len(w.Cuts()) > 0
 		return lack
 	}
 
@@ -76,7 +71,7 @@ func shortfallWithoutCoordinator(s *model.Settings, w *engine.World, v model.Mem
 		lack.Asker = string(s.Clients[i])
 		return lack
 	}
-	lack.Down, lack.Missing, lack.HasCuts = prose.Strings(s.Clients), 1, len(w.Cuts()) > 0
+	lack.Down = prose.Strings(s.Clients)
 	lack.Rule = "only clients make requests"
 	return lack
 }
@@ -159,7 +154,6 @@ func ShortfallAt(s *model.Settings, w *engine.World, v model.Membership, coordin
 	lack.Coordinator, lack.Asker = coordinator, string(coordinator)
 	if crashed := shortfallAmong(s, v, op, w.Up); crashed != nil {
 		lack.Shortfall = crashed.Shortfall
-		lack.HasCuts = len(w.Cuts()) > 0
 	}
 	return lack
 }
@@ -174,7 +168,7 @@ func shortfallAmong(s *model.Settings, v model.Membership, op model.Operation, i
 			continue
 		}
 		lack := &Shortfall{Have: s.CountOutstanding(&op, x), Need: x.Count, IsInOneCentre: x.Centre != model.AllCentres && s.NumCentres() > 1}
-		lack.Missing, lack.Rule = lack.Need-lack.Have, fmt.Sprintf("%s = %d", x.Name, x.Count)
+		lack.Rule = fmt.Sprintf("%s = %d", x.Name, x.Count)
 		isIgnored := func(seat ring.Seat) bool { return !s.SeatCounts(x, seat) }
 		lack.Available = prose.Strings(model.NodesOf(slices.DeleteFunc(slices.Clone(op.Seats), isIgnored)))
 		replicas := model.NodesOf(slices.DeleteFunc(slices.Clone(s.PrimarySeats(op.Key, v)), isIgnored))

@@ -4,48 +4,83 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/progress"
+	"synod/internal/prose"
 )
 
-// Cure is the repairs that end a blockage. The zero value has none.
+// Cure is the repairs that end an outage. Captions, hints and pickers all offer this one. The zero value has none.
 type Cure struct {
-	Heals    bool // healing all links is one of them
-	Restarts []engine.HostID
-	NeedsAll bool // otherwise, any one of Restarts is enough
+	Heals     bool // healing all links is one of them
+	Restarts  []engine.HostID
+	NeedsAll  bool // otherwise, any one repair is enough
+	IsPartial bool // the status is not "blocked", as when only writes fail
 }
 
 // Exists reports whether the cure has any repair.
 func (c Cure) Exists() bool { return c.Heals || len(c.Restarts) > 0 }
 
-// FindCure returns the cure for a cluster whose status is "blocked". It tries the repairs out, so the result is zero if
-// none helps.
+// ListRestarts returns a list such as "A1 or A2".
+func (c Cure) ListRestarts(sys *engine.System) string {
+	names := prose.FormatEach(c.Restarts, func(h engine.HostID) string { return Name(sys, engine.NodeID(h)) })
+	if c.NeedsAll {
+		return prose.List(names)
+	}
+	return prose.ListWith(names, "or")
+}
+
+// describe returns the advice for a caption about w, or "".
+func (c Cure) describe(w *engine.World) string {
+	switch names := c.ListRestarts(w.System()); {
+	case !c.Exists():
+		return ""
+	case c.Restarts == nil:
+		return "Heal the network."
+	case c.Heals && c.NeedsAll:
+		return "Heal the network, and restart " + names + "."
+	case c.Heals:
+		return "Heal the network, or restart " + names + "."
+	case c.NeedsAll && len(c.Restarts) < len(listRepairs(w)): // other nodes may do as well
+		return "Restarting " + names + " would be enough."
+	default:
+		return "Restart " + names + "."
+	}
+}
+
+// FindCure returns the cure for a cluster in which some or all new requests cannot succeed. It tries the repairs out, so
+// the result is zero if none helps.
 func FindCure(w *engine.World) Cure {
-	if !hasBlockingStatus(w) {
+	repairs := listRepairs(w)
+	if repairs == nil {
+		return Cure{}
+	}
+	incurable := countSymptoms(applyRepairs(w, repairs...))
+	if countSymptoms(w) <= incurable {
 		return Cure{}
 	}
 
-	repairs := listRepairs(w)
-	failsAlone := func(repair engine.Choice) bool { return !isCuredBy(w, repair) }
-	if sufficient := slices.DeleteFunc(slices.Clone(repairs), failsAlone); len(sufficient) > 0 {
-		if sufficient[0].Verb == engine.HealLink { // a restart would leave the requests behind the partition stuck
-			return Cure{Heals: true}
-		}
-		return newCure(sufficient, false)
+	isCuredBy := func(repairs ...engine.Choice) bool { return countSymptoms(applyRepairs(w, repairs...)) <= incurable }
+	sufficient := slices.DeleteFunc(slices.Clone(repairs), func(repair engine.Choice) bool { return !isCuredBy(repair) })
+	if len(sufficient) > 0 && sufficient[0].Verb == engine.HealLink { // a restart may leave requests behind the partition stuck
+		isStuck := func(attempt progress.Wait) bool { return !attempt.IsPassive && hasObstacle(&attempt) }
+		sufficient = slices.DeleteFunc(sufficient, func(repair engine.Choice) bool {
+			return repair.Verb == engine.RestartHost && slices.ContainsFunc(Of(applyRepairs(w, repair)).Waits, isStuck)
+		})
 	}
-	if !isCuredBy(w, repairs...) {
-		return Cure{}
+	if len(sufficient) > 0 {
+		return newCure(w, sufficient, false)
 	}
 
 	// Leave out each repair that the others can do without.
 	for i := len(repairs) - 1; i >= 0; i-- {
-		if others := slices.Concat(repairs[:i], repairs[i+1:]); isCuredBy(w, others...) {
+		if others := slices.Concat(repairs[:i], repairs[i+1:]); isCuredBy(others...) {
 			repairs = others
 		}
 	}
-	return newCure(repairs, true)
+	return newCure(w, repairs, true)
 }
 
-func newCure(repairs []engine.Choice, needsAll bool) Cure {
-	cure := Cure{NeedsAll: needsAll}
+func newCure(w *engine.World, repairs []engine.Choice, needsAll bool) Cure {
+	cure := Cure{NeedsAll: needsAll, IsPartial: !hasBlockingStatus(w)}
 	for _, repair := range repairs {
 		if repair.Verb == engine.HealLink {
 			cure.Heals = true
@@ -69,16 +104,22 @@ func listRepairs(w *engine.World) (repairs []engine.Choice) {
 	return repairs
 }
 
-// isCuredBy reports whether new requests can get a quorum after some repairs.
-func isCuredBy(w *engine.World, repairs ...engine.Choice) bool {
+// applyRepairs returns the state after some repairs. It skips one that is not possible.
+func applyRepairs(w *engine.World, repairs ...engine.Choice) *engine.World {
 	for _, repair := range repairs {
-		next, _, err := w.Take(repair)
-		if err != nil {
-			return false
+		if next, _, err := w.Take(repair); err == nil {
+			w = next
 		}
-		w = next
 	}
-	return !hasBlockingStatus(w) && !Of(w).LacksQuorum
+	return w
+}
+
+// countSymptoms returns the number of signs that new requests cannot succeed.
+func countSymptoms(w *engine.World) int {
+	report, clients := Of(w), ListClients(w.System())
+	hasNoClient := clients != nil && !slices.ContainsFunc(clients, w.Up)
+	signs := []bool{hasBlockingStatus(w), report.LacksQuorum, report.IsImpaired, hasNoClient}
+	return len(slices.DeleteFunc(signs, func(isPresent bool) bool { return !isPresent }))
 }
 
 func hasBlockingStatus(w *engine.World) bool {

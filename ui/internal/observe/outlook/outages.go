@@ -6,7 +6,6 @@ import (
 
 	"synod/engine"
 	"synod/internal/progress"
-	"synod/internal/prose"
 	"synod/internal/ranked"
 )
 
@@ -80,7 +79,7 @@ func (ch *change) describeConnectivity() Consequence {
 	quorumText := ch.report.Capacity // such as "P1 can reach a quorum, but P2 cannot."
 	decidedText := ch.describeDecided()
 	if ch.report.IsBlocked {
-		return Consequence{Sentences: ranked.Join(ch.aboutCluster("The cluster is still blocked."), ch.addRestartAdvice(quorumText), decidedText)}
+		return Consequence{Sentences: ranked.Join(ch.aboutCluster("The cluster is still blocked."), quorumText, decidedText)}
 	}
 
 	if ch.report.LacksQuorum { // but a request in progress can still finish
@@ -346,33 +345,6 @@ func (ch *change) addLostLeader(text ranked.Text) ranked.Text {
 		return text.Add(ranked.Background, lost)
 	}
 	return ranked.Join(ranked.New(ranked.Quorum, lost), text)
-}
-
-// addRestartAdvice adds a hint such as "Restarting A1 or A2 would be enough." to quorumText, if one restart gives a
-// partitioned cluster a quorum again. If that text advises a heal, a restart must also help every open request.
-func (ch *change) addRestartAdvice(quorumText ranked.Text) ranked.Text {
-	if len(ch.after.Cuts()) == 0 { // then the protocol's own text has the hint
-		return quorumText
-	}
-
-	var hosts []string
-	advisesHeal := quorumText.Contains(progress.HealAdvice)
-	needsHeal := func(attempt progress.Wait) bool { return advisesHeal && !attempt.IsPassive && hasObstacle(&attempt) }
-	for _, host := range ch.after.System().Hosts() {
-		restarted, _, err := ch.after.Take(engine.Choice{Verb: engine.RestartHost, From: engine.NodeID(host)})
-		if err == nil && !Of(restarted).LacksQuorum && !slices.ContainsFunc(Of(restarted).Waits, needsHeal) {
-			hosts = append(hosts, ch.name(string(host)))
-		}
-	}
-	if hosts == nil {
-		return quorumText
-	}
-
-	names := prose.ListWith(hosts, "or")
-	if !advisesHeal {
-		return quorumText.Add(ranked.Forecast, "Restarting "+names+" would be enough.")
-	}
-	return quorumText.Without(ranked.New(ranked.Forecast, progress.HealAdvice)).Add(ranked.Forecast, "Heal the network, or restart "+names+".")
 }
 
 // cutsOnlyDownHosts reports whether a step cuts links without any immediate effect: each new cut has a crashed host

@@ -7,7 +7,7 @@ func TestPaxosClaimsNoMoreThanTheRunShows(t *testing.T) {
 	checkExamples(t, "paxos", []example{
 		{"every acceptor has replied", setup{Settings: "nacks=true"}, late + "; fire P1 retry", "0 promises", "whether more replies"},
 		{"every acceptor has refused", setup{Settings: "nacks=true"}, late, "was refused", "may still vote"},
-		{"a restart would not help", setup{}, "partition A1; crash A1; crash A2", "also cut", "Restart A1"},
+		{"a restart would not help", setup{}, "partition A1; crash A1; crash A2", "Restart A2.", "Restart A1"},
 		{"an accept is the first promise", setup{}, "call P1 propose pear; drop P1>A3; deliver", "had promised nothing", "has promised nothing"},
 		{"an equal ballot is promised", setup{Settings: "answer=or-equal"}, late, "promises no ballot below", "only ballots above"},
 	})
@@ -19,7 +19,7 @@ func TestStoreClaimsNoMoreThanTheRunShows(t *testing.T) {
 	const unanswered = put + "deliver c1>dev1; deliver dev1>dev2; deliver dev2>dev1; drop dev1>c1; fire c1 timeout; "
 	sloppy, latest := setup{Settings: "nodes=5 stand-in=fallback"}, setup{Settings: "versions=latest"}
 	checkExamples(t, "quorum", []example{
-		{"a restart would not help", setup{}, "partition dev1; crash dev1; crash dev2", "also cut", "Restart dev1"},
+		{"a restart would not help", setup{}, "partition dev1; crash dev1; crash dev2", "Restart dev2.", "Restart dev1"},
 		{"a second crash", setup{Settings: "w=3 r=1"}, "crash dev2; " + put + "crash dev3", "Only dev1 is up, and W = 3", "reaches 2 replicas"},
 		{"a failure is reported", setup{Off: "unknown-is-not-failed"}, put + "drop c1>dev1; fire c1 timeout", "For all c1 knows", ""},
 		{"truncated vectors", setup{Settings: "truncate=1"}, "call c1 put k a via dev2; deliver; " + again, "vectors are concurrent", "writes are concurrent"},

@@ -17,6 +17,7 @@ type Situation struct {
 	IsPlaying  bool
 	InFog      bool // what only an observer knows is hidden
 	NodeCursor bool // the user has selected a node
+	ShowsCure  bool // a hint offers the run's cure
 }
 
 func (s Situation) firstKey(action string) string { return s.Keys.Find(action).FirstKey() }

@@ -22,7 +22,9 @@ import (
 // This file performs the actions that package intervene returns.
 
 func (s *Screen) interventionSituation() intervene.Situation {
-	return intervene.Situation{Run: s.run, Keys: s.baseKeys, IsPlaying: s.playing, InFog: s.plan.inFog, NodeCursor: s.plan.nodeCursor}
+	return intervene.Situation{
+		Run: s.run, Keys: s.baseKeys, IsPlaying: s.playing, InFog: s.plan.inFog, NodeCursor: s.plan.nodeCursor, ShowsCure: s.plan.banner.offersCure,
+	}
 }
 
 // interventionHandler returns the handler of a key whose action depends on the situation.
