@@ -29,11 +29,8 @@ func FindRule(query string) (rule Rule, ok bool) {
 var ruleIndex = sync.OnceValues(func() (rules []Rule, index *textsearch.Index) {
 	var documents []textsearch.Document
 	for _, p := range presets.Protocols() {
-		for _, r := range p.Rules {
-			if !r.Switch {
-				continue
-			}
-
+		for _, id := range p.Switches() {
+			r := p.Rule(id)
 			d := textsearch.NewDocument(r.ID+" "+r.Name+" "+r.Off, p.Name+" "+p.Title, r.Why+" "+r.Breaks)
 			if slices.Contains(coreProtocols, p.Name) {
 				d.Bias = introductionBias
