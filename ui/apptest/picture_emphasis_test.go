@@ -126,3 +126,13 @@ func TestTimelineMarksRequestsUpToTheEndOfALongRun(t *testing.T) {
 		}
 	})
 }
+
+func TestKeyBarWithoutARowAboveKeepsItsKeys(t *testing.T) {
+	const recording = "../../presets/testdata/recordings/2027-01-02/store-five-crash-saved.synod"
+	p := openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.")
+	for _, want := range []string{"n request", "_ edit", "r save"} {
+		if got := p.keyBar(); !strings.Contains(got, want) {
+			t.Errorf("the key bar is %q, want %q in it", got, want)
+		}
+	}
+}
