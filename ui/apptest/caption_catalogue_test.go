@@ -140,7 +140,7 @@ func (c *catalogue) addIntervention(p *program, stop tourStop, caption screenCap
 	_, comparison, _ := strings.Cut(p.press("B").screenText(), "\n")
 	headline, _, _ := strings.Cut(comparison, "\n\n")
 	headline, _, _ = strings.Cut(headline, "\n the same requests") // a full window has no gap before the ledger
-	fmt.Fprintf(&c.faults, "\tB: %s\n", joinWords(headline))
+	fmt.Fprintf(&c.faults, "\tB: %s\n", joinWords(strings.ReplaceAll(headline, "▌", "")))
 	p.press("esc")
 }
 
