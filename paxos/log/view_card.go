@@ -2,6 +2,7 @@ package log
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -108,23 +109,25 @@ func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 	return shown
 }
 
-// describeGaps returns a row such as "lacks 5–22" for the slots in which the host has neither a vote nor a chosen
-// command. It returns nil if they are few, as they are when messages overtake each other.
+// describeGaps returns a row such as "lacks 5–22" if the host has many gaps, which are slots with neither a vote nor a
+// chosen command. A few are normal, since messages overtake each other. The range begins where catching up does.
 func (s server) describeGaps(own acceptor) []engine.Row {
-	var gaps []int
+	gaps, lastGap, firstKnown := 0, 0, math.MaxInt
 	for slot, end := s.firstUnknown(), max(s.log.Last(), own.votes.Last()); slot < end; slot++ {
-		if !s.knowsSlot(slot) && !own.votes.Get(slot).Cast() {
-			gaps = append(gaps, slot)
+		if s.knowsSlot(slot) {
+			firstKnown = min(firstKnown, slot)
+		} else if !own.votes.Get(slot).Cast() {
+			gaps, lastGap = gaps+1, slot
 		}
 	}
 
-	switch count := len(gaps); {
-	case count <= s.c.window:
+	switch {
+	case gaps <= s.c.window:
 		return nil
-	case gaps[count-1]-gaps[0] < count:
-		return []engine.Row{{Label: "lacks", Text: strconv.Itoa(gaps[0]) + "–" + strconv.Itoa(gaps[count-1])}}
+	case lastGap < firstKnown:
+		return []engine.Row{{Label: "lacks", Text: strconv.Itoa(s.firstUnknown()) + "–" + strconv.Itoa(lastGap)}}
 	}
-	return []engine.Row{{Text: strconv.Itoa(len(gaps)) + " gaps"}}
+	return []engine.Row{{Text: strconv.Itoa(gaps) + " gaps"}}
 }
 
 // Card shows the acceptor's promise and its votes.

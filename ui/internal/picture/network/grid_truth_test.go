@@ -133,6 +133,13 @@ func TestFollowerThatIsFarBehindSaysWhatItLacks(t *testing.T) {
 	wantNoText(t, linesOf(pic, "S2"), "lacks", "gaps")
 }
 
+func TestFollowerLacksASlotThatItHasOnlyVotedIn(t *testing.T) {
+	steps := slices.Concat(firstLeader, chooseCommands(9), []string{"call c1 put x fig via S1", "deliver c1>S1", "deliver S1>A3 accept"})
+	steps[slices.Index(steps, "drop S1>A3 accept")] = "deliver S1>A3 accept"
+	r := play(t, multiPaxosHeader, steps...)
+	wantText(t, linesOf(r.net.Layout(r.view(), 80, 17), "S3"), "lacks 1–9")
+}
+
 func TestSlotsOfALeaderThatIsFarBehindHaveTheirEntries(t *testing.T) {
 	r := play(t, multiPaxosHeader, slices.Concat(firstLeader, chooseCommands(30), []string{
 		"crash S1", "fire S3 lead", "deliver S3>A2 prepare", "deliver A2>S3 promise",
