@@ -183,6 +183,15 @@ func commandLabel(value string) string {
 	return value
 }
 
+// LabelWithKey implements [subject.EntryLabeler].
+func (server) LabelWithKey(value string) string {
+	command := parseEntry(value).value
+	if op := parseCommand(command); len(op) > 2 && op[0] == opPut {
+		return op.arg(0) + "=" + op.arg(1)
+	}
+	return commandLabel(command)
+}
+
 // shortLabel returns an operation of the key-value store or the queue in a word or two, for a cell of the log.
 func (c operation) shortLabel() string {
 	name := c[0]

@@ -3,6 +3,7 @@ package apptest
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"synod/internal/testenv"
 	"synod/ui"
@@ -19,4 +20,11 @@ func TestReadOfAFileShowsItsRecords(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestEtcdsCellsKeepTheirKeysWhereThereIsRoom(t *testing.T) {
+	withCluster(t, "etcd", manualClients(), func(p *program) {
+		p.resize(120, 35).wait(time.Minute).expect("committed no-op")
+		p.runCommands("put alice 100").waitFor("▏alice=100")
+	})
 }
