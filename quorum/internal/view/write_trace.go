@@ -68,6 +68,7 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 
 	var reached []engine.NodeID
 	var kept, purged, withSiblings int
+	siblings := ""
 	replicas := r.ReplicasOf(key, r.LatestView(w))
 	for _, id := range replicas {
 		if !r.hasReached(w, id, t) {
@@ -83,7 +84,7 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 			purged++
 		}
 		if t.isIn(held) && len(held.Siblings) > 1 && !held.Tombstone() {
-			withSiblings++
+			withSiblings, siblings = withSiblings+1, wording.ListWords(held.Live())
 		}
 	}
 
@@ -106,7 +107,7 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 		return progress.NewWrite(progress.Undecided, value, "on no replica")
 	case withSiblings > 0:
 		write := newCountedWrite(value, "sibling on", "is a sibling on", withSiblings, n)
-		write.IsSibling = true
+		write.Siblings = siblings
 		if kept > withSiblings {
 			write.Label = fmt.Sprintf("on %d of %d, sibling on %d", kept, n, withSiblings)
 			write.Predicate = fmt.Sprintf("is on %d of %d replicas, and a sibling on %d of them", kept, n, withSiblings)

@@ -47,7 +47,7 @@ func TestNoClosingHidesABetterEnding(t *testing.T) {
 
 func TestChosenValueIsNoForecast(t *testing.T) {
 	_, got := animate(t, written(t, "", pearIsChosen+"you crash A3\n"))
-	expectText(t, got, "★ pear is chosen. Fault: A3 crashed.", "goes on")
+	expectText(t, got, "★ pear is chosen. Fault: A3 crashed.", "could")
 }
 
 func TestPastDangerIsNoConclusion(t *testing.T) {
@@ -59,12 +59,12 @@ func TestPastDangerIsNoConclusion(t *testing.T) {
 
 func TestClosingDoesNotDenyThatFaultsLetAnotherProposerWin(t *testing.T) {
 	_, got := animate(t, record(t, "paxos", "opening=round", "+1.2s", "drop P1>A1 prepare", "drop P1>A2 prepare", "+40s"))
-	expectText(t, got, "fig is chosen", "did not change")
+	expectText(t, got, "fig is chosen", "Cause")
 }
 
 func TestClosingNamesARuleThatIsOff(t *testing.T) {
 	_, got := animate(t, written(t, "off: [adopt-highest-vote]\nabout: AGREE\n", twoValues))
-	expectText(t, got, "Rule off: adopt-highest-vote.", "did not change")
+	expectText(t, got, "Rule off: adopt-highest-vote.", "Cause")
 }
 
 func TestOverviewNamesNoFutureLeader(t *testing.T) {

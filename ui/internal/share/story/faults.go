@@ -27,7 +27,7 @@ func (e *ending) describeFaults() (forms []string) {
 
 	start, label := "", prose.Plural(len(others), "Fault: ", "Faults: ")
 	if cause != nil {
-		start, label = "Cause: "+e.joinFaults(cause)+".", prose.Plural(len(others), "Other fault: ", "Other faults: ")
+		start, label = "Cause: "+e.joinFaults(cause)+e.dateIfAlike(cause, others)+".", prose.Plural(len(others), "Other fault: ", "Other faults: ")
 	}
 
 	// The later faults give way, but the likely causes of a violation come last.
@@ -50,6 +50,17 @@ func (e *ending) describeFaults() (forms []string) {
 		return []string{start}
 	}
 	return forms
+}
+
+// dateIfAlike returns the steps of some faults, such as " (step 4)", if one of them reads like another fault, or "".
+func (e *ending) dateIfAlike(faults, others []whatif.Fault) string {
+	word := func(f whatif.Fault) string { return e.joinFaults([]whatif.Fault{f}) }
+	taken := prose.FormatEach(others, word)
+	if !slices.ContainsFunc(faults, func(f whatif.Fault) bool { return slices.Contains(taken, word(f)) }) {
+		return ""
+	}
+	steps := prose.FormatEach(faults, func(f whatif.Fault) string { return show.Count(f.Before.Step + 1) })
+	return prose.Plural(len(steps), " (step ", " (steps ") + prose.List(steps) + ")"
 }
 
 // joinFaults lists some faults. Successive crashes that end alike share a clause, and so do many drops.

@@ -18,10 +18,10 @@ func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
 			expectText(t, replayOf(t, s).Step(0).Announcement.Text, "assumed "+want, "by itself")
 
 			_, closing := animate(t, s)
-			expectText(t, closing, want, "the restart")
+			expectText(t, closing, want, "restarted without")
 
 			page, _ := tell(t, s, "0", Options{})
-			expectText(t, formatLines(page), "Assume "+want, "the restart")
+			expectText(t, formatLines(page), "Assume "+want, "restarted without")
 			expectText(t, fmt.Sprint(page.Cards[len(page.Cards)-1]), titleEnding, "restart")
 		}
 	}
@@ -30,7 +30,7 @@ func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
 func TestShortenedListOfFaultsKeepsALostDisk(t *testing.T) {
 	const crashes = "you crash A3\nyou restart A3\nyou crash A3\nyou restart A3\nyou partition A2\nyou heal\n"
 	_, c, _ := Animate(replayOf(t, written(t, "", pearIsChosen+strings.Repeat(crashes, 4)+"you crash A1 lose=disk\n")), true)
-	expectText(t, c.Lines(80, 3)[0], "Faults: A3 crashed and restarted; A1 crashed and lost its disk; 11 more.", "the restart")
+	expectText(t, c.Lines(80, 3)[0], "Faults: A3 crashed and restarted; A1 crashed and lost its disk; 11 more.", "restarted without")
 }
 
 func TestClosingListsTheFaultsOfTheScriptAndNamesNoCause(t *testing.T) {
@@ -46,6 +46,7 @@ func TestClosingTellsTwoCrashesOfANodeApart(t *testing.T) {
 func TestClosingNamesTheChosenValueOnce(t *testing.T) {
 	_, got := animate(t, written(t, "", "you "+pearIsChosen+"call P2 propose fig\nuntil flight() == 0\n"))
 	expectText(t, got, "★ pear is chosen. ballot", "★ pear is chosen again")
+	expectText(t, got, "in 1.P1", "chosen in 2.P2")
 }
 
 func TestPageListsAnAssumptionAmongTheFaultsAndNamesNoCause(t *testing.T) {
@@ -57,8 +58,8 @@ func TestPageListsAnAssumptionAmongTheFaultsAndNamesNoCause(t *testing.T) {
 func TestClosingWithoutAVerdictTellsOfTheBlockageAndTheAssumption(t *testing.T) {
 	const faults = "you assume dev1 wiped\nyou restart dev1\nyou crash dev2\nyou crash dev3\n"
 	_, got := animate(t, writtenFor(t, "quorum", "", "call c1 put k oak via dev1\nuntil flight() == 0\n"+faults))
-	expectText(t, got, " is up, and W = 2", "the restart")
-	expectText(t, got, "disk was assumed", "the restart")
+	expectText(t, got, " is up, and W = 2", "restarted without")
+	expectText(t, got, "disk was assumed", "restarted without")
 }
 
 func TestLastCardStatesABlockageOnce(t *testing.T) {
@@ -72,8 +73,8 @@ func TestLastCardStatesABlockageOnce(t *testing.T) {
 func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
 	s := record(t, "quorum", "", "partition dev1 | dev2 | dev3", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests again.", "goes on")
+	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests again.", "is blocked")
 
 	_, got := animate(t, s)
-	expectText(t, got, "the network was split several ways for a while", "goes on")
+	expectText(t, got, "the network was split several ways for a while", "is blocked")
 }

@@ -58,7 +58,7 @@ func (o *oracle) tellFault(p *timeline.Point) string {
 }
 
 var (
-	faultLinePattern = regexp.MustCompile(`^(Faults?|Cause): (.+?)\.(?: Other faults?: (.+)\.)?$`)
+	faultLinePattern = regexp.MustCompile(`^(Faults?|Cause): (.+?)(?: \(steps? ([\d, and]+)\))?\.(?: Other faults?: (.+)\.)?$`)
 	crashesPattern   = regexp.MustCompile(`^(.+ and \w+)( crashed| crashed and restarted)$`)
 	countPattern     = regexp.MustCompile(`^(\d+) (more|messages were dropped)$`)
 )
@@ -105,8 +105,12 @@ func (o *oracle) checkFaults() (problems []string) {
 		}
 
 		named := expandClauses(m[2])
-		if !o.areClausesOf(append(expandClauses(m[3]), named...), o.faults) {
+		if !o.areClausesOf(append(expandClauses(m[4]), named...), o.faults) {
 			problems = append(problems, fmt.Sprintf("%q differs from the faults %q", line, prose.FormatEach(o.faults, o.tellFault)))
+		}
+		dated := slices.DeleteFunc(slices.Clone(o.faults), func(p *timeline.Point) bool { return !slices.Contains(splitList(m[3]), show.Count(p.Step)) })
+		if m[3] != "" && !o.areClausesOf(named, dated) {
+			problems = append(problems, fmt.Sprintf("%q has the steps of other faults", line))
 		}
 		if i == 0 && m[1] == "Cause" && !o.isCause(named, true) && !o.isCause(named, false) {
 			problems = append(problems, "no replay confirms the cause")

@@ -73,6 +73,8 @@ func (e *ending) describeFailures() string {
 		sequel = ", but a later read returned " + write.Value
 	case write.Status == progress.Kept:
 		sequel = ", but " + write.Value + " " + write.Predicate
+	case write.Status == progress.Lost:
+		sequel = ", and " + write.Value + " " + write.Predicate
 	}
 	return nameRequest(e.w, op) + " " + nameFailure(op) + sequel + "."
 }
@@ -160,20 +162,15 @@ func findRequestRow(w *engine.World, client engine.NodeID) engine.Request {
 	return engine.Request{}
 }
 
-// describeConflict returns a sentence about the recent writes of a store's key that are siblings at the end, or "".
+// describeConflict returns a sentence about the latest write of a store that has siblings at the end, or "".
 func (e *ending) describeConflict() string {
-	var siblings []string
-	ops, key := e.w.History().Ops(), ""
+	ops := e.w.History().Ops()
 	for i := len(ops) - 1; e.hasHistory && i >= max(0, len(ops)-maxTraced); i-- {
-		write := whatif.TraceWrite(e.end, ops[i])
-		if write.IsSibling && (key == "" || key == ops[i].Args[0]) && !slices.Contains(siblings, write.Value) {
-			siblings, key = slices.Insert(siblings, 0, write.Value), ops[i].Args[0]
+		if write := whatif.TraceWrite(e.end, ops[i]); write.Siblings != "" {
+			return "Conflict: " + write.Siblings + " are siblings under " + ops[i].Args[0] + "."
 		}
 	}
-	if len(siblings) < 2 {
-		return ""
-	}
-	return "Conflict: " + prose.List(siblings) + " are siblings under " + key + "."
+	return ""
 }
 
 // describeWaiting returns a sentence about the requests that a fault holds up, or "".
