@@ -12,6 +12,7 @@ func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
 	for _, c := range [][3]string{
 		{"S1", "What is a shard?", lacks + "'shard'; "},
 		{"P1", "what are random forests ?", lacks + "'random forests'; "},
+		{"S1", "what is read latency", lacks + "'read latency'; "},
 		{"P1", "what does zebra mean", lacks + "'zebra'; "},
 		{"P1", "what is the status", lacks + "'status'; status describes the cluster"},
 		{"P1", "define zebra", lacks + "'zebra'; "},

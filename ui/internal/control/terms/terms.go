@@ -87,6 +87,7 @@ var otherNames = map[string]string{
 	"linearizability":    "linearizable",
 	"last write wins":    "last writer wins",
 	"decide":             "decided",
+	"concurrent writes":  "concurrent",
 	"virtual node":       "vnode",
 	"star":               "dot",
 	"LOCAL_ONE":          "consistency level",
