@@ -36,7 +36,7 @@ func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
 			for range 400 {
 				p.wait(stillFrame)
 				for _, word := range []string{" refuse", "is chosen", "must propose"} {
-					if strings.Contains(p.row(19), word) && strings.Contains(p.row(0), "^ slow") {
+					if strings.Contains(p.row(19), word) && strings.Contains(p.timelineRow(), "^ slow") {
 						shown[word] += stillFrame
 					}
 				}
@@ -56,7 +56,7 @@ func TestHoldsChangeNeitherTimeNorRecording(t *testing.T) {
 		withHoldingCluster(t, "raft servers=3", Options{NoHold: noHold}, func(p *program) {
 			held := false
 			for p.step() < 60 {
-				held = strings.Contains(p.wait(stillFrame).row(0), "^ slow") || held
+				held = strings.Contains(p.wait(stillFrame).timelineRow(), "^ slow") || held
 			}
 			if held == noHold {
 				t.Errorf("with NoHold = %t, held = %t", noHold, held)

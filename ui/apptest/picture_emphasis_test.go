@@ -63,6 +63,28 @@ func TestProjectorHasNoTintsAndNoPanel(t *testing.T) {
 	}
 }
 
+func TestProjectorFillsOnlyTheMessageThatEnterWouldPick(t *testing.T) {
+	p := openAfterFirstPromise(t, Options{Theme: "contrast"}).press("d")
+	var filled []string
+	for _, label := range []string{"Promise 1.P1", "Prepare 1.P1"} {
+		for y := range 18 {
+			if x := strings.Index(p.row(y), label); x >= 0 {
+				if _, style := p.m.Canvas().Cell(canvas.Width(p.row(y)[:x]), y); style.IsReverse() {
+					filled = append(filled, label)
+				}
+			}
+		}
+	}
+	if len(filled) != 1 {
+		t.Errorf("the filled labels are %q, want one:\n%s", filled, p.screenText())
+	}
+}
+
+func TestPartitionGivesWayInABarThatIsTooShort(t *testing.T) {
+	openAfterFirstPromise(t, Options{ASCII: true}).expect("n request", "y why")
+	openAfterFirstPromise(t, Options{}).resize(70, 24).expect("n request", "y why")
+}
+
 func TestPanelLiesBehindTheTimelineAndTheText(t *testing.T) {
 	p := openAfterFirstPromise(t, Options{})
 	const timelineRow, keyBarRow = 18, 23
@@ -102,13 +124,19 @@ func TestPausedRecordingWithAPartitionOffersToHeal(t *testing.T) {
 	}
 }
 
-func TestSlowMotionHidesNeitherTheBadgeNorTheStep(t *testing.T) {
+func TestSlowMotionIsLabelledBesideAFullStatusLine(t *testing.T) {
 	withHoldingCluster(t, "paxos", Options{}, func(p *program) {
-		p.resize(80, 24).waitFor("^ slow motion").expect("▶ running", "step ")
+		p.resize(80, 24).waitFor("is chosen in ballot").waitFor("^ slow motion").expect("▶ running", "is chosen in ballot", "step ")
 		p.click("^ slow motion").wait(3 * time.Second).expect("▶ running").expectNot("^ slow motion")
 	})
 	withHoldingCluster(t, "paxos", Options{Layout: "presenter"}, func(p *program) {
 		p.resize(80, 24).waitFor("^ slow motion").expect("step ")
+	})
+}
+
+func TestNoKeyOfTheRunIsOfferedUnderTheSetup(t *testing.T) {
+	withCluster(t, "quorum", Options{}, func(p *program) {
+		p.resize(80, 24).press("space").expect("tab history").press("e").expectNot("tab history")
 	})
 }
 
