@@ -162,3 +162,14 @@ func TestPartialOutageLeavesRoomForAnotherCrash(t *testing.T) {
 		})
 	}
 }
+
+func TestCureLetsSomeServerLead(t *testing.T) {
+	// S4 alone would make a majority of the new voters, but only S1 campaigns, and it does not know them.
+	openPresetWith(t, 80, 24, "old-voters-gone", Options{At: "3"}).expectWrapped("Restarting S3 and S4 would be enough.")
+}
+
+func TestComparisonNamesTheCure(t *testing.T) {
+	withIdleCluster(t, "paxos", "call P1 propose oak; crash A1; crash A2", func(p *program) {
+		p.pressAndWait("B").expectWrapped("Only A3 is up, and a quorum is 2. Restart A1 or A2.")
+	})
+}

@@ -50,8 +50,9 @@ func (l Leadership) Describe(r *progress.Report) {
 	}
 
 	viable, whoCanLead := l.findViableLeaders()
-	if viable == nil {
-		return // a majority is connected but can elect no one, which only the protocol can explain
+	if viable == nil { // a majority is connected but can elect no one, which only the protocol can explain
+		r.IsImpaired = true
+		return
 	}
 
 	r.Capacity = l.addStaleLeaders(whoCanLead)

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 )
 
 // Cure is the repairs that end an outage. Captions, hints and pickers all offer this one. The zero value has none.
@@ -44,6 +45,14 @@ func (c Cure) describe(w *engine.World) string {
 	default:
 		return "Restart " + names + "."
 	}
+}
+
+// AddCure returns the capacity in a report on w, followed by the cure if that is a shortfall.
+func AddCure(w *engine.World, report progress.Report) ranked.Text {
+	if report.Capacity == nil || (!report.LacksQuorum && !report.IsImpaired) {
+		return report.Capacity
+	}
+	return report.Capacity.Add(ranked.Forecast, FindCure(w).describe(w))
 }
 
 // FindCure returns the cure for a cluster in which some or all new requests cannot succeed. It tries the repairs out, so
