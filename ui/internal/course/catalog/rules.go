@@ -11,7 +11,7 @@ import (
 // Rule is a rule that the user can switch off. Its description ends in the command that does so.
 type Rule struct{ ID, Description string }
 
-// FindRule returns the rule that a query names, or else one whose description has most of its words.
+// FindRule returns the rule that a query names, or else one whose description matches it better than any other.
 func FindRule(query string) (rule Rule, ok bool) {
 	rules, index := ruleIndex()
 	if i := slices.IndexFunc(rules, func(r Rule) bool { return hasSameWords(r.ID, query) }); i >= 0 {
@@ -19,8 +19,15 @@ func FindRule(query string) (rule Rule, ok bool) {
 	}
 
 	// Two words, such as "stale read", name a topic rather than describe a rule.
-	hits, words := index.Rank(query), len(textsearch.Keywords(query))
-	if len(hits) == 0 || words < 3 || 3*hits[0].Words < 2*words || !hits[0].IsClose() {
+	const leastWords, leastLead = 3, 0.11
+	hits := index.Rank(query)
+	if len(hits) == 0 || hits[0].Words < leastWords || 3*hits[0].Words < 2*len(textsearch.Keywords(query)) || !hits[0].IsClose() {
+		return Rule{}, false
+	}
+	isRival := func(h textsearch.Hit) bool {
+		return rules[h.Index].ID != rules[hits[0].Index].ID && h.Score > hits[0].Score-leastLead
+	}
+	if slices.ContainsFunc(hits, isRival) {
 		return Rule{}, false
 	}
 	return rules[hits[0].Index], true

@@ -15,6 +15,8 @@ func TestRuleIsFoundByItsDescription(t *testing.T) {
 		"duplicate promise counted twice": "synod check paxos --off count-once",
 		"acceptor forgets its promise":    "synod check paxos --off persist-promise",
 		"stale read":                      "",
+		"leader commits old term":         "",
+		"paxos with five acceptors":       "",
 		"paxos":                           "",
 		"shopping cart":                   "",
 	} {
