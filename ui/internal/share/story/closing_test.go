@@ -69,7 +69,7 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 	const outage = "crash dev2; crash dev3"
 	for _, c := range []struct{ protocol, lines, want, unwanted string }{
 		{"quorum", outage, "The cluster is blocked. Cause: B and C crashed. Only A is up", "lunch"},
-		{"quorum", "crash dev2", "No request has ended yet. Fault: B crashed. Reads and writes can reach a quorum", "lunch"},
+		{"quorum", "crash dev2", "No request has been made. Fault: B crashed. Reads and writes can reach a quorum", "lunch"},
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
 		{"quorum", outage + "; call c1 get door via dev1", "c1's get(door) is still waiting.", "fail"},
 		{"quorum", outage + "; call c1 get door via dev1", ". Only A is up", "Restart"},
@@ -164,6 +164,13 @@ func TestOverviewDrawsTheRequestThatTheVerdictNames(t *testing.T) {
 	if got := formatLines(page); !strings.Contains(got, "more events") {
 		t.Errorf("got the list\n%s\nwant a count of the routine", got)
 	}
+}
+
+func TestShortOverviewListsTheAutomaticRequestsToo(t *testing.T) {
+	s := startClusterFor(t, "quorum", 3, 10*time.Second)
+	disturb(t, s, "clients off; 6s; partition dev1 c1; call c1 put cart mango via dev1; 15s; heal")
+	page, _ := tell(t, recordingOf(t, s), "0", Options{})
+	expectText(t, formatLines(page), "put(lunch, ", "more event")
 }
 
 func TestOverviewOfTheDefaultRunListsTheAdoption(t *testing.T) {

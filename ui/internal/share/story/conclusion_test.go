@@ -70,7 +70,7 @@ func TestClosingNamesARuleThatIsOff(t *testing.T) {
 func TestOverviewNamesNoFutureLeader(t *testing.T) {
 	for _, node := range []string{"S1", "S2", "S3"} {
 		page, _ := tell(t, record(t, "raft", "", "crash "+node), "0", Options{})
-		expectText(t, page.Cards[0].Text, "No request has ended yet.", "leader")
+		expectText(t, page.Cards[0].Text, "No request has been made.", "leader")
 	}
 }
 

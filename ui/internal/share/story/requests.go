@@ -82,7 +82,7 @@ func (e *ending) describeFailures() string {
 // explainFailures finds the cause of the failures, and says how a single one came about.
 func (e *ending) explainFailures() {
 	if len(e.failed) == 1 {
-		e.addReasons(firstSentence(whatif.ExplainFailure(e.end, e.failed[0])))
+		e.addReasons(firstSentence(whatif.ExplainFailure(e.end, e.failed[0])), whatif.TraceWrite(e.end, e.failed[0]).Why)
 	}
 	if baseline := e.recording.Baseline(); baseline == nil || len(listFailed(baseline.State())) > 0 {
 		return
@@ -114,27 +114,27 @@ func (e *ending) hasRecovered(op *engine.Op) bool {
 	return false
 }
 
-// describeEffects returns a sentence about the writes to a log that took effect without an answer, and their indexes.
-// If some write cannot be traced, a count would mislead, so there is none.
-func (e *ending) describeEffects() (sentence string, indexes []int) {
+// describeEffects returns a sentence about the writes to a log that took effect without an answer, or "". If some write
+// cannot be traced, a count would mislead, so there is none.
+func (e *ending) describeEffects() string {
 	inDoubt := slices.DeleteFunc(slices.Clone(e.failed), func(op *engine.Op) bool { return op.Outcome != engine.Unknown })
-	if e.hasHistory || len(inDoubt) > maxTraced {
-		return "", nil
+	if e.hasHistory || len(e.failed) == 1 || len(inDoubt) > maxTraced { // describeFailures tells of a single one
+		return ""
 	}
 
 	var values []string
 	for _, op := range inDoubt {
 		switch write := whatif.TraceWrite(e.end, op); write.Status {
 		case progress.Untraced:
-			return "", nil
+			return ""
 		case progress.Kept:
-			values, indexes = append(values, write.Value), append(indexes, write.Position)
+			values = append(values, write.Value)
 		}
 	}
-	if values == nil || len(e.failed) == 1 { // describeFailures tells it
-		return "", indexes
+	if values == nil {
+		return ""
 	}
-	return prose.Count(len(values), "write", "writes") + " without an answer took effect" + listNames(values) + ".", indexes
+	return prose.Count(len(values), "write", "writes") + " without an answer took effect" + listNames(values) + "."
 }
 
 // listNames returns the end of a sentence that has counted some things: all of their names, or none if they are many.
