@@ -245,6 +245,17 @@ func TestKnownBackgroundIsNotPainted(t *testing.T) {
 	}
 }
 
+func TestGNUScreenGetsNoPanel(t *testing.T) {
+	const panel = "48;5;235"
+	for line, want := range map[string]bool{"COLORFGBG=15;0 open": true, "STY=1.pts-0 open": false} {
+		p := startInTerminal(t, backgroundTimeoutVariable+"=1ns", line, "chinese.synod@1")
+		p.redraw()
+		if frame := p.redraw(); strings.Contains(frame, panel) != want {
+			t.Errorf("%s: a panel is painted = %v, want %v: %q", line, !want, want, frame)
+		}
+	}
+}
+
 func TestBackgroundIsPaintedForAThemeOrAnUnnumberedColour(t *testing.T) {
 	for _, line := range []string{"COLORFGBG=default;default open", "COLORFGBG=0;default open", "STY=1.pts-0 open --theme dark"} {
 		startInTerminal(t, line, "chinese.synod@1").waitUntilPainted(true)

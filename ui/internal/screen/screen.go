@@ -139,6 +139,8 @@ type Host interface {
 	Notify(text string) tea.Cmd
 	// DrawStatusBar draws the prompt or the message, and the keys. A screen calls it last in Draw.
 	DrawStatusBar(c *canvas.Canvas, bar layout.Bar)
+	// DrawPanel is emphasis.DrawPanel, unless the terminal cannot paint one.
+	DrawPanel(c *canvas.Canvas)
 
 	OpenOverlay(o overlay.Overlay) tea.Cmd
 	OpenPrompt(p prompt.Prompt) tea.Cmd

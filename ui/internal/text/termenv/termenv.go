@@ -28,14 +28,15 @@ func HasLegacyCharset() bool {
 // IsLinuxConsole reports whether the terminal is the Linux console, whose fonts draw ★, ✓, ◉ and □ alike.
 func IsLinuxConsole() bool { return os.Getenv("TERM") == "linux" }
 
+// IsGNUScreen reports whether the terminal is GNU screen, which shows a painted background only in patches, because it
+// erases cells without their colour.
+func IsGNUScreen() bool { return os.Getenv("STY") != "" }
+
 // KeepsOwnBackground reports whether to leave the background unpainted even if the terminal does not report it. Either
-// the environment tells its colour, or the terminal is GNU screen, which shows a painted background only in patches,
-// because it erases cells without their colour.
+// the environment tells its colour, or the terminal cannot paint it.
 func KeepsOwnBackground() bool {
 	_, isKnown := declaredBackground()
-	isGNUScreen := os.Getenv("STY") != ""
-
-	return isKnown || IsLinuxConsole() || isGNUScreen
+	return isKnown || IsLinuxConsole() || IsGNUScreen()
 }
 
 // HasLightBackground reports whether COLORFGBG names a light background.
