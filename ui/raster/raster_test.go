@@ -171,6 +171,19 @@ func TestIncrementalDrawMatchesFullDraw(t *testing.T) {
 	}
 }
 
+func TestShadeOfAMonochromePictureDiffersFromItsGround(t *testing.T) {
+	c, shot := canvas.New(2, 1, canvas.Mono(), false), &canvas.Shot{}
+	c.Text(0, 0, " ", canvas.Plain.Shade())
+	c.Shoot(shot)
+	p, err := raster.New(2, 1, 1, canvas.Mono())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Draw(shot); p.Image.At(1, 1) == p.Image.At(glyph.W+1, 1) {
+		t.Errorf("the shade and the ground are both %v", p.Image.At(1, 1))
+	}
+}
+
 func TestShadedBlankHasABackground(t *testing.T) {
 	p, _ := drawPicture(t, 2, 1, 1, func(c *canvas.Canvas) { c.Text(0, 0, " ", canvas.Hue0.Shade()) })
 	if shaded, plain := p.Image.At(1, 1), p.Image.At(glyph.W+1, 1); shaded == plain {
