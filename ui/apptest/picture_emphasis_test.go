@@ -164,3 +164,40 @@ func TestKeyBarWithoutARowAboveKeepsItsKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestProjectorDoesNotFillAnOldMessageToACrashedNode(t *testing.T) {
+	openPresetWith(t, 80, 24, "raft-old-entry", Options{Layout: "presenter", At: "9"}).expectEmphasis(map[string]string{"vote? term 4": "plain"})
+}
+
+func TestMessageThatAQuestionAsksAboutIsSolid(t *testing.T) {
+	openPresetWith(t, 80, 24, "paused-leader", Options{At: "20"}).expect("✂ R1–auth cut").expectEmphasis(map[string]string{"c2's read ▶": "solid"})
+}
+
+func TestPresenterSetsTheStepApartFromItsHeadline(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "raft-old-entry", Options{Layout: "presenter", At: "9"})
+	if p.styleOfText("9  S3 rejects").IsBold() || !p.styleOfText("rejects S1's").IsBold() {
+		t.Errorf("want only the headline in bold:\n%s", p.screenText())
+	}
+}
+
+func TestShortVerdictTakesOneRow(t *testing.T) {
+	withIdleCluster(t, "paxos", "call P1 propose oak; crash A1", func(p *program) {
+		p.pressAndWait("B").expect("Either way, oak is chosen. Your crash did not change the outcome.")
+		if !p.styleOfText("Either way").IsBold() || p.styleOfText("Your crash").IsBold() {
+			t.Errorf("want only the first sentence in bold:\n%s", p.screenText())
+		}
+	})
+}
+
+func TestClientsTimerStaysOnItsLine(t *testing.T) {
+	p := start(t, 80, 24, clusterOptions(t, "multi-paxos", Options{Play: &ui.Simulation{Seed: 411, Clients: true}}))
+	p.press("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right").expect("next: c1's retry timer fires")
+	if _, y := p.locate("▶▶"); !strings.Contains(p.row(y), "c1  put(x, rice)") {
+		t.Errorf("want the timer beside c1's request:\n%s", p.screenText())
+	}
+}
+
+func TestClosingKeepsTheMessagesInFlight(t *testing.T) {
+	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-leader-crash-saved.synod"
+	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.", "Reply ok to c1")
+}
