@@ -36,7 +36,7 @@ func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
 			for range 400 {
 				p.wait(stillFrame)
 				for _, word := range []string{" refuse", "is chosen", "must propose"} {
-					if strings.Contains(p.row(19), word) && strings.Contains(p.timelineRow(), "^ slow") {
+					if strings.Contains(p.row(19), word) && strings.Contains(p.timelineRow(), "slow motion") {
 						shown[word] += stillFrame
 					}
 				}
@@ -56,7 +56,7 @@ func TestHoldsChangeNeitherTimeNorRecording(t *testing.T) {
 		withHoldingCluster(t, "raft servers=3", Options{NoHold: noHold}, func(p *program) {
 			held := false
 			for p.step() < 60 {
-				held = strings.Contains(p.wait(stillFrame).timelineRow(), "^ slow") || held
+				held = strings.Contains(p.wait(stillFrame).timelineRow(), "slow motion") || held
 			}
 			if held == noHold {
 				t.Errorf("with NoHold = %t, held = %t", noHold, held)
@@ -73,7 +73,7 @@ func TestHoldsAreSwitchedOffByKeyOrSpeed(t *testing.T) {
 	for _, key := range []string{"^", ">"} {
 		withHoldingCluster(t, "paxos", Options{}, func(p *program) {
 			held := p.waitFor("slow motion").step()
-			if p.press(key).wait(3*time.Second).expectNot("^ slow").step() <= held {
+			if p.press(key).wait(3*time.Second).expectNot("slow motion").step() <= held {
 				t.Errorf("after %s the run is still at step %d", key, held)
 			}
 		})
@@ -86,9 +86,9 @@ func TestSteadyCommitsNoLongerHold(t *testing.T) {
 	withHoldingCluster(t, "raft servers=3", Options{}, func(p *program) {
 		p.wait(2 * time.Minute)
 		for range 100 {
-			p.wait(stillFrame).expectNot("^ slow")
+			p.wait(stillFrame).expectNot("slow motion")
 		}
-		p.press("x", "enter").waitFor("slow motion")
+		p.press("x", "enter").waitFor("slow motion").expect("S3 down█", "step 480")
 	})
 }
 
