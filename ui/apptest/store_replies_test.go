@@ -118,6 +118,6 @@ func TestFallbackNodeThatHoldsTheValueForAnotherIsExplained(t *testing.T) {
 		"call c2 get lunch via A; deliver c2>A; deliver A>E; deliver E>A"
 	const reason = "A holds fig for B, but was asked in place of C."
 	withIdleCluster(t, "quorum nodes=5 stand-in=fallback", read, func(p *program) {
-		p.expect("finds nothing").expectWrapped(reason).runCommands("deliver A>c2").expect("Stale read").expectWrapped(reason)
+		p.expect("finds nothing").expectWrapped(reason).runCommands("deliver A>c2").expect("Stale read", "quorum was sloppy").expectWrapped(reason)
 	})
 }
