@@ -179,7 +179,8 @@ func TestShadeOfAMonochromePictureDiffersFromItsGround(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p.Draw(shot); p.Image.At(1, 1) == p.Image.At(glyph.W+1, 1) {
+	p.Draw(shot)
+	if p.Image.At(1, 1) == p.Image.At(glyph.W+1, 1) {
 		t.Errorf("the shade and the ground are both %v", p.Image.At(1, 1))
 	}
 }
