@@ -99,13 +99,13 @@ func (e *ending) explainFailures() {
 	}
 }
 
-// hasRecovered reports whether the client of op has repeated it until it succeeded. Only calls without arguments, such as
-// the question who leads, may lie in between.
+// hasRecovered reports whether the client of op has repeated it until it succeeded. A proposal that is answered with another
+// value has not. Only calls without arguments, such as the question who leads, may lie in between.
 func (e *ending) hasRecovered(op *engine.Op) bool {
 	for _, next := range e.w.History().Ops()[op.ReturnIndex():] {
 		isRepeat := recap.IsSameCall(recap.CallOf(next), recap.CallOf(op))
 		if isRepeat && next.Outcome == engine.OK {
-			return !slices.Contains(e.failed, next)
+			return !slices.Contains(e.failed, next) && whatif.TraceWrite(e.end, next).Status != progress.Lost
 		}
 		if args, _ := engine.SplitVia(next.Args); next.Client == op.Client && !isRepeat && len(args) > 0 {
 			break
