@@ -252,6 +252,12 @@ func baselineClaims() []claim {
 				return nameRequest(o.w, op) == nameRequest(o.w, read) && areSame(strings.Fields(op.Value), splitList(m[1]))
 			})
 		}},
+		{without + `it could have been lost too\.`, func(o *oracle, _ []string) bool {
+			other := *o
+			other.w = o.replayWith(nil, true).State()
+			value := regexp.MustCompile(`(\w+) was acknowledged`).FindStringSubmatch(o.closing.Headline)[1]
+			return !other.isStored(value) && slices.ContainsFunc(other.listOps("", engine.OK), func(op *engine.Op) bool { return findWrittenValue(op) == value })
+		}},
 		{without + `the violation could have happened too\.`, func(o *oracle, _ []string) bool { return o.isHarmed(o.replayWith(nil, true)) }},
 	}
 }

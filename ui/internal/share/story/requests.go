@@ -66,7 +66,9 @@ func (e *ending) describeFailures() string {
 	readsIt := func(read *engine.Op) bool {
 		return op.HappensBefore(read) && slices.Contains(listValuesRead(e.w, read), write.Value) && read.Args[0] == op.Args[0]
 	}
-	switch {
+	switch args, _ := engine.SplitVia(op.Args); {
+	case e.hasRecovered(op) && len(args) == 0: // nothing shows that it was about the same thing
+		sequel = ", but a later one succeeded"
 	case e.hasRecovered(op):
 		sequel = ", and succeeded when retried"
 	case write.Status == progress.Kept && slices.ContainsFunc(e.w.History().Ops(), readsIt):
@@ -162,15 +164,19 @@ func findRequestRow(w *engine.World, client engine.NodeID) engine.Request {
 	return engine.Request{}
 }
 
-// describeConflict returns a sentence about the latest write of a store that has siblings at the end, or "".
-func (e *ending) describeConflict() string {
+// describeConflict returns a sentence about the latest write of a store that has siblings at the end or is lost, or "".
+// It returns the write too if it is lost.
+func (e *ending) describeConflict() (sentence string, lost *engine.Op) {
 	ops := e.w.History().Ops()
 	for i := len(ops) - 1; e.hasHistory && i >= max(0, len(ops)-maxTraced); i-- {
-		if write := whatif.TraceWrite(e.end, ops[i]); write.Siblings != "" {
-			return "Conflict: " + write.Siblings + " are siblings under " + ops[i].Args[0] + "."
+		switch write := whatif.TraceWrite(e.end, ops[i]); {
+		case write.Siblings != "":
+			return "Conflict: " + write.Siblings + " are siblings under " + ops[i].Args[0] + ".", nil
+		case write.Status == progress.Lost && ops[i].Outcome == engine.OK:
+			return "Lost write: " + write.Value + " was acknowledged, but no node holds it.", ops[i]
 		}
 	}
-	return ""
+	return "", nil
 }
 
 // describeWaiting returns a sentence about the requests that a fault holds up, or "".
