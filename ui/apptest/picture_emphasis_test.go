@@ -201,3 +201,9 @@ func TestClosingKeepsTheMessagesInFlight(t *testing.T) {
 	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-leader-crash-saved.synod"
 	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.", "Reply ok to c1")
 }
+
+func TestNarrowestKeyBarOffersToHeal(t *testing.T) {
+	withCluster(t, "paxos", Options{ASCII: true}, func(p *program) {
+		p.resize(60, 24).press("space").runCommands("isolate A1", "isolate A2").press("right").expect("& heal")
+	})
+}
