@@ -42,6 +42,14 @@ func openLecturerTerminal(t *testing.T) *terminal {
 	return openTerminal(t, 100, 30).runCommand(fmt.Sprintf("cd %s; export GOCACHE=%s GOMODCACHE=%s; clear", root, dirs[0], dirs[1]))
 }
 
+// dismissInvitation closes the overlay with the lecture's address, and waits until it is gone. A key that followed
+// Escape too soon would be read together with it, as that key with Alt.
+func (term *terminal) dismissInvitation() *terminal {
+	term.t.Helper()
+	const title = "follow on your own screen"
+	return term.waitForText(title).press("Escape").waitUntilGone(title)
+}
+
 // lossyProxy is a TCP proxy that silently discards all data while cut is set.
 type lossyProxy struct {
 	net.Listener
@@ -132,7 +140,7 @@ func TestStudentsFollowLiveLecture(t *testing.T) {
 	x.press("q").waitForText("ready>")
 	ann.waitForText("the lecture is over")
 	eve.waitForValue(`document.querySelector("#state").textContent`, "The lecture is over")
-	x.runCommand("clear; synod open --last --live "+at).waitForText("follow on your own screen").press("Escape").waitForText("What will it find?").press("2", "Right").waitForText("10 c2 asks")
+	x.runCommand("clear; synod open --last --live "+at).dismissInvitation().waitForText("What will it find?").press("2", "Right").waitForText("10 c2 asks")
 	ann.waitForText("live · step 10 of")
 	bob.waitForText("live · step 10 of")
 	x.press("q").waitForText("ready>")
@@ -156,7 +164,7 @@ func TestPhoneShowsOnlyCountedVotes(t *testing.T) {
 	x := openLecturerTerminal(t)
 	startLecture := func() {
 		x.runCommand("clear; synod open error-is-not-failure@9 --layout presenter --live " + at)
-		x.waitForText("follow on your own screen").press("Escape").waitForText("What will it find?")
+		x.dismissInvitation().waitForText("What will it find?")
 	}
 	startLecture()
 	phone.call("Page.navigate", map[string]any{"url": proxy.URL})
