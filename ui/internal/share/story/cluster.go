@@ -76,7 +76,7 @@ func (e *ending) describeOutage() string {
 	// Clients may have waited longer, such as for the election that follows the repair.
 	text := "The cluster was blocked for at least " + show.Count(int(length/time.Second)) + prose.Plural(periods, " s", " s in all")
 	if slices.ContainsFunc(e.w.History().Ops()[calledBefore:], func(op *engine.Op) bool { return op.Outcome == engine.OK }) {
-		text += ", and then served requests again"
+		text += ", and then served requests"
 	}
 	return text + "."
 }

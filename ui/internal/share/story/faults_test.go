@@ -73,7 +73,7 @@ func TestLastCardStatesABlockageOnce(t *testing.T) {
 func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
 	s := record(t, "quorum", "", "partition dev1 | dev2 | dev3", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
 	page, _ := tell(t, s, "0", Options{})
-	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests again.", "is blocked")
+	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests.", "is blocked")
 
 	_, got := animate(t, s)
 	expectText(t, got, "the network was split several ways for a while", "is blocked")
