@@ -139,3 +139,14 @@ func TestReleasedProgressResumesInARewordedLesson(t *testing.T) {
 		t.Errorf("resumed at point %s, want %s", got, want)
 	}
 }
+
+func TestReleasedProgressResumesAfterAWrongAnswer(t *testing.T) {
+	useReleasedDataFolder(t, "2027-01-02b")
+	p := start(t, 80, 24, Options{}).expect("Continue", "L18 · card 5 of 18").press("enter")
+	if got, want := p.session().Time.Cursor().ID(), "a5"; got != want {
+		t.Errorf("resumed at point %s, want %s", got, want)
+	}
+	if missed, err := ui.ReviewScenes(); err != nil || len(missed) != 1 {
+		t.Errorf("got %d missed questions and the error %v, want 1", len(missed), err)
+	}
+}

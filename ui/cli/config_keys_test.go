@@ -58,6 +58,18 @@ func TestReleasedSettingsKeepTheirMeaning(t *testing.T) {
 	}
 }
 
+func TestReleasedSettingsKeepTheirArrowKeys(t *testing.T) {
+	text, err := os.ReadFile("testdata/settings/2027-01-02b.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, _, err := loadSettings(t, string(text))
+	want := ui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}, "drop": {"d", "f4"}}
+	if err != nil || got.theme != "seminar" || !reflect.DeepEqual(got.keys, want) {
+		t.Errorf("got theme %s, keys %v and error %v, want seminar and %v", got.theme, got.keys, err, want)
+	}
+}
+
 func TestArrowSignsAndPreviousAreResolved(t *testing.T) {
 	for _, c := range []struct {
 		written, warning string

@@ -243,3 +243,13 @@ func TestReleasedHandOutOfAnUnfinishedClassEndsWhereTheClassDid(t *testing.T) {
 		}
 	}
 }
+
+func TestReleasedHandOutKeepsItsSlide(t *testing.T) {
+	c := newClassroom(t)
+	released, err := filepath.Abs("../../presets/testdata/recordings/2027-01-02b/2027-01-02-170530-shown.txt")
+	c.must(err)
+
+	if page, want := c.export(released, "shown.html"), "Why must nodes agree?"; !strings.Contains(page, want) {
+		t.Errorf("the page lacks %q", want)
+	}
+}

@@ -34,6 +34,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2027-01-01", "store-differing-replies-repair-note-saved", "multi-paxos-opening-saved",
 		"20270101-155711.210-lock-in-store")
 	checkReleasedLinks(t, "2027-01-02", abbreviatedInLink, "guided-what-if-saved", "kafka-failover-typed-request-saved")
+	checkReleasedLinks(t, "2027-01-02b", "paxos-five-split-note-saved", "store-stale-read-saved", "lock-in-log-what-if-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
