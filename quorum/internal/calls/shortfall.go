@@ -91,6 +91,11 @@ func HasQuorum(s *model.Settings, w *engine.World, v model.Membership, client en
 	return slices.ContainsFunc(s.Shape.Nodes, func(via engine.NodeID) bool { return CanServe(s, w, v, client, via, op) })
 }
 
+// ListServing returns the nodes through which a client's new request like op can succeed.
+func ListServing(s *model.Settings, w *engine.World, v model.Membership, client engine.NodeID, op model.Operation) []engine.NodeID {
+	return slices.DeleteFunc(slices.Clone(s.Shape.Nodes), func(via engine.NodeID) bool { return !CanServe(s, w, v, client, via, op) })
+}
+
 // CanServe reports whether a client's new request like op can succeed through the node via.
 func CanServe(s *model.Settings, w *engine.World, v model.Membership, client, via engine.NodeID, op model.Operation) bool {
 	if !w.Connected(client, via) {
