@@ -71,7 +71,7 @@ func (s *settings) findObstacle(w *engine.World) (long, short string) {
 	case a.conf.leader == "":
 		long, short = "no member in sync is left to lead", "nobody may lead"
 	case !w.Up(a.conf.leader):
-		long, short = string(a.conf.leader)+", the last leader, is down", string(a.conf.leader)+" is down"
+		long, short = "the leader "+string(a.conf.leader)+" is down", string(a.conf.leader)+" is down"
 	}
 	for _, id := range s.members {
 		m := w.Node(id).(member)
