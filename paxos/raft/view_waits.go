@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/progress"
+	"synod/internal/ranked"
 	"synod/paxos/internal/card"
 	"synod/quorum/sets"
 )
@@ -37,6 +38,15 @@ func (s server) Progress(w *engine.World) progress.Report {
 	hasPanicked := func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }
 	if !slices.ContainsFunc(s.servers, hasPanicked) {
 		leadership.Describe(&r)
+	}
+
+	// Nor does it know that half of the votes may be enough.
+	hasHalf := func(c card.Contender) bool {
+		return (c.Reached & c.Voters).Size() == quorumSize(c.Voters.Size(), false)
+	}
+	if r.LacksQuorum && (!s.voteMajority || !s.commitMajority) && slices.ContainsFunc(leadership.Contenders, hasHalf) {
+		r.Capacity = ranked.New(ranked.Quorum, "No server reaches a majority, but a rule that requires one is off.")
+		r.LacksQuorum, r.IsBlocked, r.CapacityFirst = false, false, true
 	}
 	return r
 }

@@ -36,22 +36,32 @@ type Leadership struct {
 	Members    members.Group // what the sets of the contenders refer to
 	Contenders []Contender
 	Epoch      string // "term" or "ballot"
+	// Irremovable is a leader that cannot commit, and that no timeout will replace. It is usually "".
+	Irremovable engine.NodeID
 }
 
 // Describe fills in r.Capacity, the text that tells the user whether the cluster can serve a new request, and the
 // related fields of r. r.Waits, the elections and commits in progress, must be filled in already.
 func (l Leadership) Describe(r *progress.Report) {
-	// Without a majority, nothing new can commit, but acks in flight may still complete an earlier entry.
-	if !slices.ContainsFunc(l.Contenders, Contender.hasMajority) {
-		r.Capacity = l.describeNoMajority()
-		r.LacksQuorum = true
-		r.IsBlocked = !slices.ContainsFunc(r.Waits, canStillCommit)
-		return
-	}
+	r.IsLeaderOutdated = slices.ContainsFunc(l.Contenders, func(c Contender) bool { return c.Leads && c.hasMajority() && c.IsOutdated })
 
 	viable, whoCanLead := l.findViableLeaders()
-	if viable == nil { // a majority is connected but can elect no one, which only the protocol can explain
-		r.IsImpaired = true
+	switch {
+	case !slices.ContainsFunc(l.Contenders, Contender.hasMajority):
+		r.Capacity, r.Blockage = l.describeNoMajority(), "no quorum"
+	case viable == nil:
+		r.Capacity = ranked.New(ranked.Quorum, "A majority is connected, but none of its servers can be elected.")
+		r.Blockage = "no server can be elected"
+	case l.Irremovable != "":
+		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "Its heartbeats prevent an election.")
+		r.Blockage = "leader " + string(l.Irremovable) + " cannot commit"
+		if r.IsLeaderOutdated {
+			r.Blockage = "leader " + string(l.Irremovable) + " is outdated"
+		}
+	}
+	if r.Blockage != "" { // nothing new can commit, but acks in flight may still complete an earlier entry
+		r.LacksQuorum = true
+		r.IsBlocked = !slices.ContainsFunc(r.Waits, canStillCommit)
 		return
 	}
 

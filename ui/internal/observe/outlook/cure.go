@@ -14,7 +14,7 @@ type Cure struct {
 	Heals     bool // healing all links is one of them
 	Restarts  []engine.HostID
 	NeedsAll  bool // otherwise, any one repair is enough
-	IsPartial bool // the status is not "blocked", as when only writes fail
+	IsPartial bool // the cluster is not blocked, as when only writes fail
 }
 
 // Exists reports whether the cure has any repair.
@@ -55,6 +55,11 @@ func AddCure(w *engine.World, report progress.Report) ranked.Text {
 	return report.Capacity.Add(ranked.Forecast, FindCure(w).describe(w))
 }
 
+// OmitCure returns the sentences about a step that leads to w, without the cure. That suits a step not yet taken.
+func OmitCure(w *engine.World, text ranked.Text) ranked.Text {
+	return text.Without(ranked.New(ranked.Forecast, relabel(w, FindCure(w).describe(w))))
+}
+
 // FindCure returns the cure for a cluster in which some or all new requests cannot succeed. It tries the repairs out, so
 // the result is zero if none helps.
 func FindCure(w *engine.World) Cure {
@@ -89,7 +94,7 @@ func FindCure(w *engine.World) Cure {
 }
 
 func newCure(w *engine.World, repairs []engine.Choice, needsAll bool) Cure {
-	cure := Cure{NeedsAll: needsAll, IsPartial: !hasBlockingStatus(w)}
+	cure := Cure{NeedsAll: needsAll, IsPartial: !IsBlocked(w)}
 	for _, repair := range repairs {
 		if repair.Verb == engine.HealLink {
 			cure.Heals = true
@@ -127,10 +132,6 @@ func applyRepairs(w *engine.World, repairs ...engine.Choice) *engine.World {
 func countSymptoms(w *engine.World) int {
 	report, clients := Of(w), ListClients(w.System())
 	hasNoClient := clients != nil && !slices.ContainsFunc(clients, w.Up)
-	signs := []bool{hasBlockingStatus(w), report.LacksQuorum, report.IsImpaired, hasNoClient}
+	signs := []bool{isBlocked(w, report), report.LacksQuorum, report.IsImpaired, hasNoClient}
 	return len(slices.DeleteFunc(signs, func(isPresent bool) bool { return !isPresent }))
-}
-
-func hasBlockingStatus(w *engine.World) bool {
-	return slices.ContainsFunc(w.Status(), func(item engine.Status) bool { return item.Blocks })
 }
