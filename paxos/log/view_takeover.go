@@ -5,7 +5,9 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/progress"
 	"synod/internal/prose"
+	"synod/internal/ranked"
 	"synod/internal/subject"
 	"synod/paxos/ballot"
 )
@@ -43,6 +45,15 @@ func (s server) Takeover() (slots []subject.OpenSlot) {
 		slots = append(slots, open)
 	}
 	return slots
+}
+
+// RemarkOn implements [progress.RemarkSource]. It says why a leader gives up its ballot.
+func (s server) RemarkOn(step *engine.Step, _ string, _ func() progress.Recollection) ranked.Text {
+	timesOut := step.Choice.Verb == engine.FireTimer && step.Choice.Kind == leadTimer
+	if !timesOut || len(s.proposals) == 0 || s.asContender(step.From).CanCommit() {
+		return nil
+	}
+	return ranked.New(ranked.Risk, "Its Accepts in "+s.tried.String()+" got no majority in time.")
 }
 
 // proposalEntry returns the server's open proposal in a slot, or the zero value.
