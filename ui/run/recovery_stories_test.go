@@ -1,0 +1,97 @@
+package run
+
+import (
+	"slices"
+	"testing"
+
+	"synod/engine"
+	"synod/ui/internal/observe/outlook"
+)
+
+// loseSuccessor leaves the old leader with acceptors that have promised a crashed server, and returns that server.
+func (c cluster) loseSuccessor() engine.NodeID {
+	c.run(30)
+	old := c.leader()
+	c.do("partition " + string(old))
+	for i := 0; i < 600 && len(c.leaders()) == 1; i++ {
+		c.run(0.1)
+	}
+
+	successor := slices.DeleteFunc(c.leaders(), func(id engine.NodeID) bool { return id == old })[0]
+	c.do("crash "+string(successor), "heal")
+	return successor
+}
+
+func TestOutdatedLeaderGivesUpAndSaysWhy(t *testing.T) {
+	for config, reason := range map[string]string{"multi-paxos": "got no majority in time", openingLog: "steps down: ballot"} {
+		c := play(t, config, 3)
+		c.loseSuccessor()
+		if got := outlook.Summarize(c.world()); !got.IsLeaderOutdated || got.IsBlocked {
+			t.Errorf("%s: got %+v, want an outdated leader and no blockage", config, got)
+		}
+		c.run(60)
+		c.wantCaptions("no longer blocked", reason)
+		if got := c.observe(30); got.writes == 0 {
+			t.Errorf("%s: got %+v, want writes", config, got)
+		}
+	}
+}
+
+func TestOutdatedLeaderWithAFixedTimeoutBlocksTheCluster(t *testing.T) {
+	c := play(t, "multi-paxos timeout=60", 3)
+	successor := c.loseSuccessor()
+	c.wantCaptions("still blocked", "its ballot is outdated", "Restart "+string(successor))
+	c.run(60)
+	if got, want := outlook.Summarize(c.world()).Items[0].Text, "leader "+string(c.leader())+" is outdated"; got != want {
+		t.Errorf("got the status %q, want %q", got, want)
+	}
+}
+
+func TestLeaderThatHearsNoVotesMakesWay(t *testing.T) {
+	c := play(t, "multi-paxos hosts=false", 3)
+	c.run(30)
+	c.do("cut "+string(c.leader())+" A1", "cut "+string(c.leader())+" A2")
+	c.run(60)
+	if got := c.observe(60); got.writes == 0 {
+		t.Errorf("got %+v, want writes", got)
+	}
+}
+
+func TestStoreWithTheOpeningSurvivesAnyOneCrash(t *testing.T) {
+	for _, node := range []string{"dev1", "dev2", "dev3", "dev4", "dev5"} {
+		c := play(t, "quorum nodes=5 opening=conflict", 4)
+		c.do("crash " + node)
+		if got := c.observe(120); got.writes < 5 || got.failures != nil {
+			t.Errorf("without %s: got %+v, want writes and no failure", node, got)
+		}
+	}
+}
+
+func TestCaptionsNameTheNodeThatAPutIsForwardedTo(t *testing.T) {
+	c := play(t, "quorum nodes=5", 1)
+	c.do("crash dev2", "call c1 put lunch tea via dev1")
+	c.wantCaptions("via C or D", "puts are forwarded to B, which is down", "A forwards puts to B, which is down", "A put via C or D")
+}
+
+func TestOnlyABlockedClusterHasACure(t *testing.T) {
+	for _, row := range []struct {
+		config    string
+		faults    []string
+		isBlocked bool
+	}{
+		{"kafka", []string{"crash R1"}, false},
+		{"kafka", []string{"crash R2"}, false},
+		{"kafka", []string{"crash R1", "crash R2", "crash R3"}, true},
+		{"multi-paxos candidates=1", []string{"crash S1"}, true},
+		{"raft servers=4", []string{"partition S1 S2"}, true},
+		{"raft servers=4 -vote-majority", []string{"partition S1 S2"}, false},
+	} {
+		c := play(t, row.config, 1)
+		c.do(row.faults...)
+		w := c.world()
+		got := [...]bool{outlook.DescribeAt(c.Time.Cursor()).Blocks, outlook.Summarize(w).IsBlocked, outlook.FindCure(w).Exists()}
+		if slices.Contains(got[:], !row.isBlocked) {
+			t.Errorf("%s, %v: blocked in the caption, the status and the hint = %v, want %v", row.config, row.faults, got, row.isBlocked)
+		}
+	}
+}
