@@ -78,11 +78,31 @@ func (c *cluster) tallyRows(tallies []tally) (rows []engine.Row) {
 // summarize reports which kinds of quorum are out of reach, and what is chosen.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
 	items := card.NoQuorum(w, c.acceptors, c.classicQuorum, "acceptors", slices.Concat(c.coordinators, c.proposers)...)
+	if items == nil && c.awaitsCoordinator(w) {
+		items = []engine.Status{{Text: "no coordinator is up to start a ballot", Short: "no coordinator is up", Blocks: true}}
+	}
 	if items == nil && card.NoQuorum(w, c.acceptors, c.fastQuorum, "acceptors", c.proposers...) != nil {
 		items = append(items, engine.Status{Text: "no fast quorum: only a classic ballot can choose", Short: "no fast quorum", Warn: true})
 	}
 	items = append(items, card.DisjointQuorums(c.classicQuorum, c.classicQuorum)...)
 	return append(items, card.ChosenStatus(w)...)
+}
+
+// awaitsCoordinator reports whether all coordinators are down, and proposers wait whom no retry can help.
+func (c *cluster) awaitsCoordinator(w *engine.World) bool {
+	waiting := c.activeProposers(w)
+	if waiting == nil || slices.ContainsFunc(c.coordinators, w.Up) {
+		return false
+	}
+
+	all := func(*engine.Message) bool { return true }
+	w, _ = w.Drain(all)
+	for _, id := range waiting {
+		if next, _, err := w.Take(engine.Choice{Verb: engine.FireTimer, From: id, Kind: retryTimer}); err == nil {
+			w, _ = next.Drain(all)
+		}
+	}
+	return len(c.activeProposers(w)) == len(waiting)
 }
 
 // Chip shows the ballot.

@@ -13,9 +13,26 @@ import (
 func (s *settings) summarize(w *engine.World) (items []engine.Status) {
 	if long, short := s.findObstacle(w); long != "" {
 		items = append(items, engine.Status{Text: long, Short: short, Blocks: true})
+	} else if s.hasLostClient(w) {
+		items = append(items, engine.Status{Text: "no authority tells clients who leads", Short: "no authority", Risk: true})
 	}
 	items = s.appendDurabilityStatus(items, w)
 	return append(items, s.inSyncItem(w)...)
+}
+
+// hasLostClient reports whether the authority is down while a client needs it to find the leader.
+func (s *settings) hasLostClient(w *engine.World) bool {
+	scanned := 0
+	for op := range w.History().Recent() {
+		if w.Up(s.authority) || scanned == maxScanned {
+			break
+		}
+		if op.Name == opLocate {
+			return op.Outcome != engine.OK
+		}
+		scanned++
+	}
+	return false
 }
 
 // appendDurabilityStatus appends the status items about acknowledged records. If a record has been lost, only that
@@ -38,8 +55,8 @@ func (s *settings) appendDurabilityStatus(items []engine.Status, w *engine.World
 	return items
 }
 
-// maxScannedAcks bounds the search for a lost record, which runs for every frame.
-const maxScannedAcks = 16
+// maxScanned bounds the searches for a lost record and a lost client, which run for every frame.
+const maxScanned = 16
 
 // findLostRecord returns the value of a recently acknowledged record that the leader lacks, or "".
 func findLostRecord(w *engine.World, leader engine.NodeID) string {
@@ -57,7 +74,7 @@ func findLostRecord(w *engine.World, leader engine.NodeID) string {
 		}
 
 		scanned++
-		if scanned == maxScannedAcks {
+		if scanned == maxScanned {
 			break
 		}
 	}

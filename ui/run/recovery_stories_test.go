@@ -95,3 +95,13 @@ func TestOnlyABlockedClusterHasACure(t *testing.T) {
 		}
 	}
 }
+
+// These bursts leave a coordinator or an authority down, which few of the usual seeds do.
+func TestHangWithoutACoordinatorHasACure(t *testing.T) {
+	for config, seed := range map[string]uint64{"fast-paxos": 1010, "write-all": 1010, "hdfs": 1054} {
+		b := startBurst(t, config, seed)
+		b.injectFaults()
+		b.repair(true)
+		b.wantServiceOrCure()
+	}
+}

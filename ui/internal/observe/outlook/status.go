@@ -38,7 +38,7 @@ func Summarize(w *engine.World) Summary {
 
 	report := Of(w)
 	if report.IsBlocked && !hasObstacle {
-		items = slices.Insert(items, 0, engine.Status{Text: cmp.Or(report.Blockage, "no request can finish"), Blocks: true})
+		items = slices.Insert(items, 0, engine.Status{Text: cmp.Or(relabel(w, report.Blockage), "no request can finish"), Blocks: true})
 	}
 	return Summary{items, isBlocked(w, report), report.IsLeaderOutdated}
 }
