@@ -25,6 +25,7 @@ type lookahead struct {
 func (p *Pacer) Outline() moments.Outline {
 	s := p.session
 	outline := s.Moments.Outline(s.Time)
+	outline.Drops = s.Inputs.ListDrops(s.Time.Line())
 	if step, ok := p.findUnansweredQuestion(); ok && !p.ShowsAnswers {
 		outline.Moments = withoutSpoilers(outline.Moments, step)
 	}
@@ -102,6 +103,7 @@ func (p *Pacer) addUnplayedSteps(o *moments.Outline) {
 	p.trackPlayer() // discards an outdated forecast
 	if f := p.lookahead.forecast; f != nil {
 		o.Moments = append(o.Moments, f.After(o.End)...)
+		o.Drops = append(o.Drops, f.Drops...)
 	}
 	o.End += p.session.Player.Left()
 }

@@ -1,6 +1,7 @@
 package moments
 
 import (
+	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/observe/delay"
@@ -9,6 +10,7 @@ import (
 // Forecast finds the key moments in the part of a script that has not been played yet. It plays that
 // part aside, a few steps at a time, and keeps no states.
 type Forecast struct {
+	Drops     []int          // see Outline.Drops
 	entries   []script.Entry // still to be played
 	point     *timeline.Point
 	found     momentList // up to point
@@ -60,6 +62,9 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 	}
 	next.Timing = e.Timing(f.point)
 	f.found = f.found.advanceTo(next)
+	if e.Author == script.You && choice.Verb == engine.DropMsg {
+		f.Drops = append(f.Drops, next.Step)
+	}
 
 	// Let the garbage collector free the earlier states. The first point belongs to the timeline and must stay intact.
 	if f.ownsPoint {

@@ -149,3 +149,32 @@ func TestViolationKeepsItsWordOnACrowdedRow(t *testing.T) {
 		}
 	}
 }
+
+func TestDropsDisplaceNoLabel(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 6))
+	marks := 0
+	for range 100 {
+		o := randomOutline(random, 10)
+		want := o.LayOut(60).Labels
+		for range random.IntN(80) {
+			o.Drops = append(o.Drops, 1+random.IntN(o.End))
+		}
+
+		got, free := o.LayOut(60).Labels, 0
+		for _, l := range got {
+			if l.X < free || l.X+l.Width > 60 {
+				t.Fatalf("label %+v overlaps another or leaves the row", l)
+			}
+			free = l.X + l.Width
+		}
+
+		marks += len(got) - len(want)
+		got = slices.DeleteFunc(got, func(l Label) bool { return l.Text == dropSymbol })
+		if !slices.EqualFunc(got, want, func(a, b Label) bool { return a.Text == b.Text && a.Step == b.Step }) {
+			t.Fatalf("beside the drops, got the labels %v, want %v", got, want)
+		}
+	}
+	if marks == 0 {
+		t.Error("got no mark for any drop")
+	}
+}
