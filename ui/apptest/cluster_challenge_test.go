@@ -14,6 +14,7 @@ import (
 // the number of keys.
 func (p *program) followBanner() (keys int) {
 	p.t.Helper()
+	time.Sleep(time.Second) // an enter right after the number of the challenge would only confirm that
 	for range 300 {
 		status := p.session().Challenge()
 		if status.Verdict != playbook.Open {
@@ -136,7 +137,7 @@ func TestCommonRequestsComeFirst(t *testing.T) {
 func TestEveryLayoutShowsTheChallenge(t *testing.T) {
 	for _, layout := range []string{"presenter", "study"} {
 		withCluster(t, "paxos", Options{Layout: layout}, func(p *program) {
-			p.press("!", "2").expectWrapped("Crash one of the two voters.").expect("crash A1").press("enter").expectTaken("crash A1")
+			p.press("!", "2").expectWrapped("Crash one of the two voters.").expect("crash A1").confirm().expectTaken("crash A1")
 			p.press("enter").waitFor("P2 had to propose pear.")
 		})
 	}

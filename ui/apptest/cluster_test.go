@@ -300,6 +300,10 @@ func TestEveryProtocolRunsUnderRandomKeys(t *testing.T) {
 					p.resize(48+rng.IntN(150), 14+rng.IntN(46))
 				case 1:
 					p.send(tea.MouseClickMsg{X: rng.IntN(p.width()), Y: rng.IntN(p.height()), Button: tea.MouseButton(1 + rng.IntN(3))})
+				case 2:
+					if lines := []string{"kill all", "restart all", "start over", "faster", "save as a", "why"}; !p.m.app.HasDialog() {
+						p.press(":").paste(lines[rng.IntN(len(lines))]).press("enter").confirm()
+					}
 				default:
 					p.press(keys[rng.IntN(len(keys))])
 				}

@@ -75,6 +75,7 @@ func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) Re
 	default:
 		reading.Suggestions = []string{"set " + equivalent.Overrides}
 		reading.Problem = "to change the setting, write " + reading.Suggestions[0]
+		reading.Remedy = reading.Suggestions
 	}
 
 	other := r.readForSession(typed)
@@ -87,7 +88,7 @@ func (r reader) readOtherSetting(typed string, equivalent settingname.Advice) Re
 		args, _ := engine.SplitVia(call.Args())
 		request := spec.Name + " " + strings.Join(args, " ")
 		reading.Problem += "; for the key " + quote(firstWord(call.Key)) + ", write " + request
-		reading.Suggestions = append(reading.Suggestions, request)
+		reading.Suggestions, reading.Remedy = append(reading.Suggestions, request), nil
 	}
 	return reading
 }

@@ -82,6 +82,9 @@ func Tokenize(text string) []string {
 
 const stopWords = " a about an and are at be by can could do does for from has have how i if in is it my of on or should that the there to was were what when where which who why will with would happen happens "
 
+// IsStopWord reports whether a word in lower case is too common to search for.
+func IsStopWord(word string) bool { return strings.Contains(stopWords, " "+word+" ") }
+
 // Keywords returns the distinct words of a query without stop words, unless it has no others.
 func Keywords(query string) []string {
 	var all, keywords []string
@@ -90,7 +93,7 @@ func Keywords(query string) []string {
 			continue
 		}
 		all = append(all, w)
-		if !strings.Contains(stopWords, " "+w+" ") {
+		if !IsStopWord(w) {
 			keywords = append(keywords, w)
 		}
 	}

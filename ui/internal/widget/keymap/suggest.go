@@ -57,6 +57,11 @@ func findSuggestions(all []Command, words []string) []suggestion {
 	return found
 }
 
+// HasWord reports whether a word is in the command's name or among its synonyms. A letter, such as node A, is not.
+func (c *Command) HasWord(word string) bool {
+	return len(word) > 1 && c.rankWholeWords([]string{strings.ToLower(word)}) >= 0
+}
+
 // rankWholeWords returns how well a command has all words, from 0 for the best, or -1. Its name counts more than its
 // synonyms, and a word as it was typed more than its singular or plural: "nodes" are set up, but a "node" crashes.
 func (c *Command) rankWholeWords(words []string) int {

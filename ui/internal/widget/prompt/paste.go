@@ -58,6 +58,7 @@ func Overflow(text string) string { return new(line.Line).Insert(text) }
 // one; any other joins them.
 func (e *Editor) Paste(lines []string) tea.Cmd {
 	s := e.open
+	s.offer = nil
 	if s.Multiline && len(lines) > 1 {
 		return e.startBatch(s, lines)
 	}
