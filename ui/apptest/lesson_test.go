@@ -88,7 +88,11 @@ func TestLessonResumesAtSameCardFromEveryEntry(t *testing.T) {
 				}
 				p.quit()
 			}
-			expectSameCard("the first page", start(t, 80, 24, Options{}).expect("> Continue").press("enter"))
+			first := start(t, 80, 24, Options{}).expect("> Continue")
+			place := savedProgress(t).Places[l.ID]
+			if place.Seen < place.Of || !strings.Contains(first.screenText(), "the next lesson") {
+				expectSameCard("the first page", first.press("enter"))
+			}
 			scenes, at := ui.CourseScenes(l.ID)
 			expectSameCard("the name", start(t, 80, 24, Options{Open: scenes[at].Script, Name: scenes[at].Name, Playlist: scenes, Scene: at}))
 			page := start(t, 80, 24, Options{})

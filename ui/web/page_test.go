@@ -110,7 +110,7 @@ func TestPageMatchesTerminal(t *testing.T) {
 				t.Fatalf("Key(%q) was left to the browser", k.key)
 			}
 			page.Send(msg)
-			if strings.Contains(terminal.Canvas().String(), "q leave") {
+			if strings.Contains(terminal.Canvas().String(), "q quit") {
 				continue // esc has returned to the list, whose key bar on a page has no key for leaving
 			}
 			if differs := screen.firstDifference(terminal.Canvas()); differs != "" {
