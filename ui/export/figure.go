@@ -14,6 +14,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/ui/internal/observe/witness"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
@@ -72,8 +73,11 @@ const (
 
 // SVG writes the figure as an SVG document.
 func (f *Figure) SVG(out io.Writer) error {
-	sys := f.Run.End.State().System()
-	return f.writeScaled(out, explain.TitleWithSystem(sys, f.Run.Script.Head.Title), false)
+	title := f.Run.Script.Head.Title
+	if sys := f.Run.End.State().System(); len(witness.RulesOff(sys)) == 0 { // or else the real system would not behave so
+		title = explain.TitleWithSystem(sys, title)
+	}
+	return f.writeScaled(out, title, false)
 }
 
 // PNG writes the figure as a PNG image with two pixels per SVG unit.
