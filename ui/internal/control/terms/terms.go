@@ -4,12 +4,14 @@ package terms
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"unicode"
 
 	"synod/engine"
+	"synod/internal/styled"
 	"synod/presets"
 	"synod/ui/internal/text/textsearch"
 	"synod/ui/show"
@@ -30,8 +32,11 @@ func (d Definition) String() string { return d.Term + ": " + d.Says }
 func Define(query string, current *engine.Protocol) (definitions []Definition) {
 	var own section
 	if current != nil {
-		own = newSection(show.Words(current, current), "")
+		own = newSection(append(show.Words(current, current), defineStar(current)...), "")
 	}
+	star := cmp.Or(own.byKey["star"].Word, "star mark") // the store's "star" is the * in a vector
+	query = strings.ReplaceAll(ballotName.ReplaceAllString(query, "ballot"), "★", star)
+
 	if d, ok := defineTerm(textsearch.TermKey(query), "", own); ok { // it may contain "in" or "and"
 		return []Definition{d}
 	}
@@ -47,6 +52,19 @@ func Define(query string, current *engine.Protocol) (definitions []Definition) {
 		}
 	}
 	return definitions
+}
+
+// ballotName matches a ballot such as 1.P1.
+var ballotName = regexp.MustCompile(`(?i)\b(?:ballot )?\d+\.[a-z]+\d+\b`)
+
+// defineStar returns the entry for ★, if a protocol marks a kind of fact with it.
+func defineStar(p *engine.Protocol) []show.Meaning {
+	for _, kind := range p.Facts {
+		if kind.Glyph == styled.Star && kind.Done != "" {
+			return []show.Meaning{{Word: "star ★", Says: "Marks what is " + kind.Done + ". You see that as an observer; a node may not know it yet."}}
+		}
+	}
+	return nil
 }
 
 // FindContaining returns a few entries whose name contains a term, such as "version vector" for "vector". Those of the
@@ -73,7 +91,7 @@ func FindContaining(term string, current *engine.Protocol) []Definition {
 	return concepts[:min(len(concepts), maxFound)]
 }
 
-// otherNames maps a textbook's name for a term to the glossary's.
+// otherNames maps a textbook's name for a term to the glossary's. A protocol's own term of that name comes first.
 var otherNames = map[string]string{
 	"ballot number":      "ballot",
 	"proposal number":    "ballot",
@@ -86,6 +104,7 @@ var otherNames = map[string]string{
 	"network partition":  "partition",
 	"linearizability":    "linearizable",
 	"last write wins":    "last writer wins",
+	"lww":                "last writer wins",
 	"decide":             "decided",
 	"concurrent writes":  "concurrent",
 	"virtual node":       "vnode",
@@ -102,7 +121,7 @@ func defineTerm(key, scope string, own section) (Definition, bool) {
 		return Definition{}, false
 	}
 	for name, term := range otherNames {
-		if key == textsearch.TermKey(name) {
+		if m, isOwn := own.byKey[key]; key == textsearch.TermKey(name) && (!isOwn || m.Kind != "") {
 			key = textsearch.TermKey(term)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/engine"
+	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/canvas"
 	"synod/ui/internal/control/terms"
@@ -82,21 +83,28 @@ func sortDistinct(all []show.Meaning) []show.Meaning {
 }
 
 // Match returns the entries whose term matches the query, exact matches first, and separately
-// those that match only in their definition. Among equal matches of the term, the core comes first,
+// those that match only inside a word or in their definition. Among equal matches of the term, the core comes first,
 // and a general meaning before a message or a field with that name.
 func Match(all []show.Meaning, query string) (byTerm, byDefinition []show.Meaning) {
 	var names, partial []show.Meaning
 	words := textsearch.Fields(query)
+	wordStarts := prose.FormatEach(words, func(word string) string { return " " + word })
 	for _, m := range all {
 		switch {
 		case strings.EqualFold(m.Word, query) && m.Kind == "":
 			byTerm = append(byTerm, m)
 		case strings.EqualFold(m.Word, query):
 			names = append(names, m)
-		case textsearch.ContainsAll(m.Word, words) || textsearch.Matches(m.Word, query):
+		case textsearch.ContainsAll(" "+m.Word, wordStarts) || textsearch.Matches(m.Word, query):
 			partial = append(partial, m)
-		case textsearch.Matches(m.Kind+" "+m.Says, query):
+		case textsearch.Matches(m.Kind+" "+m.Says, query) || textsearch.ContainsAll(m.Word, words):
 			byDefinition = append(byDefinition, m)
+		}
+	}
+	if len(byTerm)+len(names)+len(partial) == 0 { // it may be another name for a term
+		if defined := terms.Define(query, nil); len(defined) == 1 && slices.Contains(all, defined[0].Meaning) {
+			byTerm = []show.Meaning{defined[0].Meaning}
+			byDefinition = slices.DeleteFunc(byDefinition, func(m show.Meaning) bool { return m == byTerm[0] })
 		}
 	}
 	return append(terms.PutCoreFirst(append(byTerm, names...)), terms.PutCoreFirst(partial)...), byDefinition

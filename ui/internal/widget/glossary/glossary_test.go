@@ -22,3 +22,19 @@ func TestCoreMeaningComesFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestTermsMatchAtWordStartsAndByOtherNames(t *testing.T) {
+	all := All()
+	byTerm, _ := Match(all, "lock")
+	for _, m := range byTerm {
+		if m.Word == "blocked" || m.Word == "clock" {
+			t.Errorf("lock: got the term %s", m.Word)
+		}
+	}
+
+	for query, want := range map[string]string{"lww": "last writer wins", "★": "star mark ★", "ivelock": "livelock", "bal": "ballot"} {
+		if got := Search(all, query); len(got) == 0 || got[0].Word != want {
+			t.Errorf("%s: got %.30q, want %s first", query, got, want)
+		}
+	}
+}
