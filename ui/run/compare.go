@@ -68,6 +68,11 @@ func (a *comparisonQuestion) evalAt(p *timeline.Point) (question, answer string)
 // Compare returns the first question that the two runs answer differently at left and right.
 // call[i] returns the display name of a value in run i.
 func (sec *Second) Compare(left, right *timeline.Point, call [2]func(string) string) show.Comparison {
+	if sec.Run == nil && right.Step < left.Step && left.State().Protocol().Name != right.State().Protocol().Name {
+		no := show.Answer{Gist: show.Gist{Word: "no"}, Why: "Compare with one of its own scenarios instead."}
+		return show.Comparison{Question: "Can the protocol take these steps?", Answers: [2]show.Answer{{Gist: show.Gist{Word: "yes"}}, no}}
+	}
+
 	var sides [2]show.Side
 	for i, p := range [2]*timeline.Point{left, right} {
 		sides[i] = show.Side{Line: p.Line()[:p.Step+1], Call: call[i]}

@@ -105,37 +105,45 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 		return file
 	}
 
+	adapted := recfile.Adapt(file, listVariants(unchanged, file.Head.Config, protocols, true), protocols)
+	if recordsVariant(adapted) && haveSameSystem(&recording.Head, &adapted.Head) {
+		return adapted
+	}
+
+	// A variant has the steps of one branch: take the one that the recording follows furthest. Earlier releases left
+	// requests open, and adapted no scenario.
+	var best *script.Script
+	most := -1
+	for _, source := range slices.Compact([]*script.Script{adapted, file}) {
+		for _, v := range listVariants(source, recording.Head.Config, protocols, true, false) {
+			if common, _ := recfile.CutCommonSteps(v.Entries, recording.Entries); common > most {
+				best, most = v, common
+			}
+		}
+	}
+	return best
+}
+
+// listVariants returns each branch of a script under cfg, once for each value of finishesRequests; see newVariant.
+func listVariants(file *script.Script, cfg engine.Config, protocols engine.Registry, finishesRequests ...bool) (variants []*script.Script) {
 	original, err := Open(file, protocols)
 	if err != nil {
 		return nil
 	}
-	// A variant has the steps of one branch: take the one that the recording follows furthest.
-	var best *script.Script
-	original.Begin()
-	for most := -1; ; original.Follow() {
+
+	for original.Begin(); ; original.Follow() {
 		next := original.Coming()
 		if next == nil || next.Kind == script.Back {
-			for _, finishesRequests := range []bool{true, false} { // earlier releases left requests open
-				v, err := original.newVariant(recording.Head.Config, protocols, finishesRequests)
-				if err == nil && countCommonSteps(v.Script, recording) > most {
-					best, most = v.Script, countCommonSteps(v.Script, recording)
+			for _, finishes := range finishesRequests {
+				if v, err := original.newVariant(cfg, protocols, finishes); err == nil {
+					variants = append(variants, v.Script)
 				}
 			}
 		}
 		if next == nil {
-			return best
+			return variants
 		}
 	}
-}
-
-// countCommonSteps returns the number of steps with which two scripts begin alike.
-func countCommonSteps(a, b *script.Script) (n int) {
-	isNoStep := func(e script.Entry) bool { return e.Kind != script.Choose }
-	x, y := slices.DeleteFunc(slices.Clone(a.Entries), isNoStep), slices.DeleteFunc(slices.Clone(b.Entries), isNoStep)
-	for n < min(len(x), len(y)) && x[n].Choice == y[n].Choice {
-		n++
-	}
-	return n
 }
 
 // haveSameSystem reports whether two headers describe the same cluster with the same rules.

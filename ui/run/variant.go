@@ -113,7 +113,7 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finis
 		}
 	}
 
-	v.addNarration(variantOpening + v.Change + ".")
+	v.addNarration(variantOpening + cmp.Or(v.Change, "other settings") + ".")
 	v.addMark(s.Time.Start().Name)
 	v.addEntries(notes[s.Time.Start()])
 	v.addTranslation(t, steps, s.Time.Start().State().Protocol())

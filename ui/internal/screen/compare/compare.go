@@ -41,6 +41,9 @@ type Comparison struct {
 	view   pane.Beside
 	viewAt *timeline.Point // the first run's point that view was computed for
 
+	adapted  *timeline.Timeline                // the second run's, if FinishRequests has given it steps; else nil
+	mirrored map[*timeline.Point]timeline.Beat // the results of mirrorOnAdapted
+
 	secondNetwork *network.Network
 	secondPicture canvas.Rect // in the last frame
 
@@ -58,7 +61,7 @@ var _ runview.KeyedMode = (*Comparison)(nil)
 
 // New returns a comparison of the host's run with a second one.
 func New(host Host, second *run.Second) *Comparison {
-	c := &Comparison{host: host, second: second, dismissed: map[*script.Entry]bool{}}
+	c := &Comparison{host: host, second: second, dismissed: map[*script.Entry]bool{}, mirrored: map[*timeline.Point]timeline.Beat{}}
 	c.view.Title = [2]string{host.Run().View.Title, second.Title}
 	return c
 }
@@ -110,9 +113,14 @@ func (c *Comparison) Keys() (own, clicker keymap.Table) {
 	key := func(m move, stepFirst keymap.Handler) keymap.Handler {
 		return func() tea.Cmd { return c.stepBoth(m, stepFirst) }
 	}
+	forward, back := nextMoment, previousMoment
+	if c.adapted != nil { // the scenario is read step by step, as beside its mirror
+		forward, back = nextStep, previousStep
+	}
+
 	own = keymap.Table{
-		keymap.New(keymap.Run, "forward", "right l", "Step both runs forward", key(nextMoment, c.host.Forward)).InFooter(5).ChangesRun(),
-		keymap.New(keymap.Run, "back", "left h", "Step both runs back", key(previousMoment, c.host.Back)).InFooter(4),
+		keymap.New(keymap.Run, "forward", "right l", "Step both runs forward", key(forward, c.host.Forward)).InFooter(5).ChangesRun(),
+		keymap.New(keymap.Run, "back", "left h", "Step both runs back", key(back, c.host.Back)).InFooter(4),
 		keymap.New(keymap.Run, "inside", "+ =", "A single step in both runs", key(nextStep, c.host.Forward)).ChangesRun(),
 		keymap.New(keymap.View, "beside", "B", "Close the second run", c.host.CloseMode),
 		keymap.New(keymap.View, "fog", "f", "Enter or leave the local view", c.toggleFog),

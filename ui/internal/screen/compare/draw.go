@@ -55,6 +55,9 @@ func (c *Comparison) placeSecond(beat timeline.Beat) *timeline.Beat {
 		p, c.view.Moment, c.view.Moments = c.pinned.Right, c.pinned.Moment, c.pinned.Moments
 	case moment < 0:
 		c.view.Moments = 0
+		if c.adapted != nil {
+			beat = c.mirrorOnAdapted(beat.Left)
+		}
 		return &beat
 	}
 	beat.Right, beat.Still, beat.Missed = p, false, nil
@@ -435,7 +438,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 // fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.
 func (c *Comparison) fitTitle(i, w int) string {
 	view := c.view
-	if canvas.Width(view.SideTitle(i)) > w && c.second.Run == nil && c.validAt == nil {
+	if canvas.Width(view.SideTitle(i)) > w && (c.second.Run == nil || c.adapted != nil) && c.validAt == nil {
 		view.Title = [2]string{cmp.Or(show.Alterations(view.View[0].World.System()), view.Title[0]), cmp.Or(c.second.Words, view.Title[1])}
 	}
 	return view.SideTitle(i)

@@ -184,7 +184,7 @@ func (c *Comparison) stepSecondAlone(by int) bool {
 	beat := *c.second.Pairs.At(point)
 	from, beyond := slices.Index(steps, beat.Right), c.view.Over+by
 	_, moment := c.locateSecond()
-	if steps == nil || moment >= 0 || c.viewAt != point || beyond < 0 || from+beyond >= len(steps) {
+	if steps == nil || c.adapted != nil || moment >= 0 || c.viewAt != point || beyond < 0 || from+beyond >= len(steps) {
 		return false
 	}
 	c.view.Over, beat.Right = beyond, steps[from+beyond]
@@ -199,7 +199,7 @@ func (c *Comparison) endsWithPendingRequest() bool {
 	first := c.host.Run()
 	secondState := c.view.Beat.Right.State()
 
-	hasOwnSteps := c.second.Run != nil
+	hasOwnSteps := c.second.Run != nil && c.adapted == nil
 	isFromModelChecker := c.validAt != nil
 	isFromPresenter := c.pinned != nil
 	if hasOwnSteps || isFromModelChecker || isFromPresenter {

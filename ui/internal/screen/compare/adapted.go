@@ -1,0 +1,61 @@
+package compare
+
+import (
+	"synod/engine"
+	"synod/engine/script"
+	"synod/engine/timeline"
+	"synod/ui/internal/control/adapt"
+)
+
+// FinishRequests gives the second run steps of its own, if it repeats a built-in scenario under other settings and
+// would leave requests open that those steps finish.
+func (c *Comparison) FinishRequests(protocols engine.Registry) {
+	scenario, second := c.host.Run().Script, c.second
+	changed, _, err := scenario.Under(second.Words, protocols)
+	if err != nil || second.Run != nil || !scenario.BuiltIn {
+		return
+	}
+
+	own := playWhole(scenario, c.host.Run().Time.Start().State()).Cursor()
+	other := playWhole(adapt.Scenario(scenario, changed, protocols), c.secondStart())
+	mirrored := timeline.Shadow(own.Line()[0], c.secondStart()).At(own).Right
+	if countFinished(other.Cursor()) > countFinished(mirrored) {
+		second.Title = "same requests, " + second.Words
+		second.Mine, second.Run = own.Line(), other.Line()
+		second.Moments = timeline.Moments(second.Mine, second.Run)
+		c.adapted, c.view.Title[1] = other, second.Title
+	}
+}
+
+func playWhole(s *script.Script, start *engine.World) *timeline.Timeline {
+	player := script.NewPlayer(s, start)
+	for player.Upcoming() != nil {
+		player.Next()
+	}
+	return player.Timeline()
+}
+
+func countFinished(p *timeline.Point) int {
+	return p.State().History().Len() - len(p.State().History().AllPending())
+}
+
+// mirrorOnAdapted returns the counterpart of p in the adapted run, which repeats the steps that leave the script.
+func (c *Comparison) mirrorOnAdapted(p *timeline.Point) timeline.Beat {
+	beat, isKnown := c.mirrored[p]
+	if isKnown {
+		return beat
+	}
+
+	beat = timeline.Beat{Left: p, First: c.second.Pairs.At(p).First}
+	beat.Right, _ = c.second.Place(p)
+	if beat.Right == nil {
+		c.adapted.Jump(c.mirrorOnAdapted(p.Parent).Right)
+		choice, err := c.adapted.Cursor().State().Match(p.Parent.State(), p.Choice)
+		if err == nil {
+			_, err = c.adapted.Take(choice)
+		}
+		beat.Right, beat.Missed, beat.Still = c.adapted.Cursor(), err, err != nil
+	}
+	c.mirrored[p] = beat
+	return beat
+}
