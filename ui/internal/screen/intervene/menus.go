@@ -22,7 +22,7 @@ func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 	}
 	items = slices.Concat(items, s.timeoutItems(host), s.requestItems(host))
 	items = append(items, s.withKeyOf("isolate", offerIsolation(w, host)))
-	return append(items, s.partitionItems()...)
+	return append(items, s.partitionItems(host)...)
 }
 
 // MessageMenu returns the context menu of the message that c delivers.
@@ -49,12 +49,15 @@ func (s Situation) MessageMenu(c engine.Choice) []Offer {
 // LinkMenu returns the context menu of the link between two hosts.
 func (s Situation) LinkMenu(a, b engine.HostID) []Offer {
 	link := s.withKeyOf("cut/heal", offerLink(s.Run.View.World, a, b))
-	return append([]Offer{link}, s.partitionItems()...)
+	return append([]Offer{link}, s.partitionItems(a)...)
 }
 
-// partitionItems returns the items that split and heal the whole network.
-func (s Situation) partitionItems() []Offer {
+// partitionItems returns the items that split and heal the whole network. The picker starts on the given host.
+func (s Situation) partitionItems(host engine.HostID) []Offer {
 	items := []Offer{{Text: "partition…", Action: s.Partition()}}
+	if p, ok := items[0].Action.(*Picker); ok && p.Multiple { // it picks hosts, not a message
+		p.Cursor = max(0, slices.Index(pickableHosts(s.Run.View.World.System(), withClients), host))
+	}
 	if heal, isPossible := s.Heal().(Step); isPossible {
 		items = append(items, Offer{Text: "heal all", Key: s.firstKey("heal"), Action: heal})
 	}
