@@ -12,7 +12,7 @@ var (
 	// pastedFlag matches a flag whose hyphens a word processor has turned into a dash.
 	pastedFlag = regexp.MustCompile(`^-?[‐‑‒–—―−][-‐‑‒–—―−]?([a-z][a-z-]*)(=.*)?$`)
 	// assignments matches one or more settings such as N=5, separated by spaces or commas.
-	assignments = regexp.MustCompile(`^(?:[\w-]+=[\w.:+-]+[, ]*)+$`)
+	assignments = regexp.MustCompile(`^(?:\w[\w-]*=[\w.:+-]+[, ]*)+$`)
 )
 
 // normalizeArgs repairs a command line that was pasted or left unquoted: it restores the hyphens of

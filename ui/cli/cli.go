@@ -42,6 +42,7 @@ type app struct {
 	parameters   []*toolFlag   // the parameters of the protocol that synod play runs
 	bounds       []string      // the search bounds among --with
 	goOn         bool          // --go-on
+	adaptsSteps  bool          // a user steps through the run, so --with may translate its steps
 	allowDamaged bool          // load a damaged recording up to the damage
 	isResuming   bool          // the script of the recording that is being loaded is still to be found
 	lastWarning  string        // the last warning, which the screen repeats

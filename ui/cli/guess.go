@@ -60,7 +60,7 @@ func adviseOnExtraWords(cmd *cobra.Command, args []string) string {
 	if len(args) < 2 || !strings.Contains(cmd.Use, "FILE") {
 		return ""
 	}
-	if cmd.Name() != "play" && cmd.Name() != "open" {
+	if cmd.Name() != "play" && cmd.Name() != "open" && cmd.Name() != "present" {
 		return suggestName(cmd.Name(), args)
 	}
 

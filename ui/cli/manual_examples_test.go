@@ -67,7 +67,7 @@ var (
 // fileMarkers has a text that every file with the extension contains. A site's folder has no extension.
 var fileMarkers = map[string]string{
 	"": "<!doctype html>", ".html": "<!doctype html>", ".gif": "GIF89a", ".svg": "<svg", ".md": "# ", ".xml": "<quiz>",
-	".tex": `\documentclass`, ".synod": "\nprotocol: ", ".run": "\nprotocol: ",
+	".tex": `\documentclass`, ".synod": "\nprotocol: ", ".run": "\nprotocol: ", ".png": "PNG", ".cast": `"version"`,
 }
 
 // example is a line of a shell block, with the results that the page states for it.
@@ -136,11 +136,14 @@ func TestEveryExampleInTheManualStatesItsResult(t *testing.T) {
 	}
 }
 
+// recordRun is a shell command that leaves a recording.
+const recordRun = "printf '\\n\\nquit\\n' | command synod open first-steps --plain >/dev/null\n"
+
 // shellScript returns the page's commands as one script, except for those that open the screen, and
 // the output that the page states for them. The script saves the actual output for stated[N] as printed.N.
 func (p manualPage) shellScript() (script string, stated []string) {
 	if strings.Contains(p.text, " --last") { // the reader has recorded a run
-		script = "printf '\\n\\nquit\\n' | command synod open first-steps --plain >/dev/null\n"
+		script = recordRun
 	}
 	save := func(output, want string) {
 		if want != "" {

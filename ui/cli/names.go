@@ -48,7 +48,7 @@ func resolveName(name string) meaning {
 	}
 
 	// A file such as a program called etcd is no rival for a word that has its own meaning.
-	if (m.cluster != "" || startWords[lower] != nil) && m.Kind == runname.File && !holdsRun(m.Name) {
+	if (m.cluster != "" || startWords[lower] != "") && m.Kind == runname.File && !holdsRun(m.Name) {
 		m.Target = runname.Target{Name: name}
 	}
 	return m

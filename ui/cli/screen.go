@@ -175,6 +175,8 @@ func (a *app) openCommand() *cobra.Command {
 			return err
 		}
 
+		a.applyParameterFlags()
+		a.adaptsSteps = isTerminal(a.out) && (isTerminal(a.in) || (a.hasScreen() && !a.screen.plain))
 		if last {
 			return a.continueLast(cmd.Flags().Changed("layout"))
 		}
@@ -192,6 +194,40 @@ func (a *app) openCommand() *cobra.Command {
 	a.addWithFlag(cmd)
 	a.addLabelsFlag(cmd)
 	a.addScreenFlags(cmd)
+	return cmd
+}
+
+// startItemCommand turns cmd into the command for an item of the start screen. On a terminal it opens that item's
+// list, unless the command line is about one run.
+func (a *app) startItemCommand(name string, cmd *cobra.Command) *cobra.Command {
+	t, run := findHelpTopic(name), cmd.RunE
+	cmd.Use = name + strings.TrimPrefix(cmd.Use, cmd.Name())
+	cmd.Short, cmd.Long, cmd.Example = t.short, t.long, t.example
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		needsRun := slices.ContainsFunc([]string{"last", "plain", "with", "beside", "labels"}, cmd.Flags().Changed)
+		if len(a.screen.live.extractAddress(args)) > 0 || needsRun || !a.hasScreen() || (a.screen.plain && name == "replay") {
+			return run(cmd, args)
+		}
+		if err := checkSpeed(a.screen.speed); err != nil {
+			return err
+		}
+		a.screen.startItem = name
+		return a.runDefault()
+	}
+	return cmd
+}
+
+// presentCommand returns synod open, with the presenter's layout as the default.
+func (a *app) presentCommand() *cobra.Command {
+	cmd := a.openCommand()
+	open, layout := cmd.RunE, cmd.Flag("layout")
+	layout.DefValue = "presenter"
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if !layout.Changed {
+			a.screen.layout, layout.Changed = layout.DefValue, true
+		}
+		return open(cmd, args)
+	}
 	return cmd
 }
 

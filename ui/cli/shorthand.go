@@ -17,13 +17,7 @@ import (
 
 // startWords maps the items of the start screen to the commands that replace them if an
 // argument follows, or if there is no terminal.
-var startWords = map[string][]string{
-	"learn":   {"course"},
-	"decide":  {"decide"},
-	"browse":  {"list"},
-	"replay":  {"replay"},
-	"present": {"open", "--layout=presenter"},
-}
+var startWords = map[string]string{"learn": "learn", "decide": "decide", "browse": "list", "replay": "replay", "present": "present"}
 
 // expandShorthand rewrites a short command line to the full form that cobra parses. For example, "synod raft"
 // becomes "synod play raft", and "synod run.synod" becomes "synod open run.synod".
@@ -78,10 +72,16 @@ func (a *app) expandShorthand(root *cobra.Command, args []string) []string {
 		}
 		return []string{"protocol", name}
 
-	case word == "replay" && len(rest) == 0 && canOpenStartScreen:
-		// "replay" alone opens the start screen's list of recordings.
-		a.screen.startItem = word
-		return rest
+	case (word == "present" || word == "learn") && resolveName(word).isSpeltOut():
+		// A script with that name comes first.
+
+	case word == "open", word == "present":
+		// They start a cluster as play does.
+		cmd, _, _ := root.Find([]string{word})
+		for _, i := range findPositionalArgs(cmd, rest) {
+			a.addParameterFlags(cmd, resolveName(rest[i]).protocol)
+		}
+		return slices.Insert(rest, 0, word)
 
 	case isCommand(word):
 		return args
@@ -159,7 +159,7 @@ func (a *app) expandName(root, play *cobra.Command, word string, rest []string, 
 		a.screen.startItem = lower
 		return rest, true
 	}
-	return slices.Concat(command, rest), true
+	return slices.Insert(rest, 0, command), true
 }
 
 // findPositionalArgs returns the indexes of the arguments before "--" that are neither flags nor their values.
@@ -220,12 +220,18 @@ func (a *app) addParameterFlags(play *cobra.Command, p *engine.Protocol) {
 		if sizes := sizeFlags(p); sizes != nil && countsNodes(unknownFlag(err)) {
 			return usageErrorf("%s; the size of a %s cluster is set with %s", err, p.Name, prose.ListWith(sizes, "or"))
 		}
+		if off := offFlag.FindStringSubmatch(strings.Join(a.args, " ")); unknownFlag(err) == "off" && off != nil {
+			return usageErrorf("%s; to switch the rule off, write --with -%s", err, off[1])
+		}
 		if advice, ok := settingname.Find(p.Name, unknownFlag(err), ""); ok {
 			return usageErrorf("%s; %s", err, advice.Text)
 		}
 		return suggestFlag(cmd, err, p.Params)
 	})
 }
+
+// offFlag matches the model checker's flag for a rule.
+var offFlag = regexp.MustCompile(`--off[ =](\w\S*)`)
 
 // countsNodes reports whether a name is what some protocol calls its nodes.
 func countsNodes(name string) bool {

@@ -54,11 +54,12 @@ func (a *app) shrinkCommand() *cobra.Command {
 // shrinkRun removes the steps that are not needed to make the expression keep true, and writes the
 // result. An empty keep means that the run must still violate its property.
 func (a *app) shrinkRun(ss *searchStart, keep string, to *outputFile, sf *searchFlags) error {
-	if id := ss.violatedProperty(); keep == "" && id != "" {
+	isViolated := func(t engine.Tally) bool { return t.Broken != "" }
+	if id := ss.violatedProperty(); keep == "" && slices.ContainsFunc(ss.at.Score, isViolated) {
 		keep = `broken("` + id + `")`
 	}
 	if keep == "" {
-		return usageErrorf(`missing condition; add for example --keep "chosen() == 'pear'"`)
+		return usageErrorf(`the run violates no invariant, so there is nothing to keep; add for example --keep "chosen() == 'pear'"`)
 	}
 	condition, err := script.Compile(keep, ss.initial.System())
 	if err != nil {

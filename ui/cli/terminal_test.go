@@ -65,9 +65,15 @@ func startInTerminal(t *testing.T, line ...string) *pseudoTerminal {
 // startArgsInTerminal is startInTerminal for arguments that may have spaces.
 func startArgsInTerminal(t *testing.T, env, args []string) *pseudoTerminal {
 	t.Helper()
+	return startCommandInTerminal(t, synodProcess(t, args...), env)
+}
+
+// startCommandInTerminal is startInTerminal for any command, such as a shell.
+func startCommandInTerminal(t *testing.T, cmd *exec.Cmd, env []string) *pseudoTerminal {
+	t.Helper()
 	defaults := strings.Fields("TERM=xterm-256color COLORTERM=truecolor LC_ALL=C.UTF-8 COLORFGBG= NO_COLOR= CLICOLOR= TMUX= STY= RUNEWIDTH_EASTASIAN= SYNOD_ASCII= SYNOD_THEME=")
 
-	p := &pseudoTerminal{t: t, cmd: synodProcess(t, args...)}
+	p := &pseudoTerminal{t: t, cmd: cmd}
 	p.cmd.Env = append(append(p.cmd.Env, defaults...), env...)
 	p.must(os.WriteFile(filepath.Join(p.cmd.Dir, "chinese.synod"), []byte(chineseRun), 0o600))
 
@@ -81,7 +87,9 @@ func startArgsInTerminal(t *testing.T, env, args []string) *pseudoTerminal {
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // without a controlling terminal, which its exit could revoke
 	p.must(p.cmd.Start())
 	t.Cleanup(func() {
-		_ = p.cmd.Process.Kill()
+		if p.cmd.ProcessState == nil {
+			_ = syscall.Kill(-p.cmd.Process.Pid, syscall.SIGKILL) // a shell's children too
+		}
 		_ = p.cmd.Wait()
 		_, _ = p.tty.Close(), p.master.Close()
 	})
