@@ -4,12 +4,13 @@ package site
 
 import _ "embed" // for go:embed
 
+// Package main embeds all of ui. The underscore keeps it from embedding these files a second time.
 var (
-	//go:embed released/synod.wasm.gz
+	//go:embed _released/synod.wasm.gz
 	wasm []byte
-	//go:embed released/course.wasm.gz
+	//go:embed _released/course.wasm.gz
 	course []byte
-	//go:embed released/wasm_exec.js
+	//go:embed _released/wasm_exec.js
 	runner string
 )
 

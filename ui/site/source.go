@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -16,8 +17,8 @@ var Carried fs.FS
 // sourceParts lists the files and directories that another module needs to build against synod.
 var sourceParts = []string{"go.mod", "go.sum", "LICENSE", "main.go", "main_js.go", "source.go", "source_gen.go", "docs", "engine", "internal", "paxos", "presets", "quorum", "ui"}
 
-// releasedWebApp is the folder into which a release builds its web app. That is not source.
-const releasedWebApp = "ui/site/released"
+// sourceExtensions lists the kinds of files in those directories. A checkout may also hold binaries and profiles.
+var sourceExtensions = []string{".c", ".css", ".gif", ".go", ".html", ".js", ".md", ".svg", ".synod", ".txt", ".vim", ".yaml", ".zip"}
 
 // SourceIn returns synod's source in dir. If dir is empty, it returns the embedded source, or else
 // the checkout that this program was built from.
@@ -37,7 +38,7 @@ func SourceIn(dir string) (fs.FS, error) {
 	return os.DirFS(dir), nil
 }
 
-// CopySource copies source, without tests and hidden files, to dir, which must not exist.
+// CopySource copies source, without tests, hidden files and build products, to dir, which must not exist.
 func CopySource(dir string, source fs.FS) error {
 	if _, err := os.Lstat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return &fs.PathError{Op: "write", Path: dir, Err: fs.ErrExist}
@@ -49,9 +50,9 @@ func CopySource(dir string, source fs.FS) error {
 				return nil // not every release has them
 			case err != nil:
 				return err
-			case d.IsDir() && (d.Name() == "testdata" || name == releasedWebApp):
+			case d.IsDir() && isIgnoredByGo(d.Name()):
 				return fs.SkipDir
-			case d.IsDir() || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(path.Base(name), "."):
+			case d.IsDir() || !isSourceFile(name):
 				return nil
 			}
 			return copyFile(filepath.Join(dir, filepath.FromSlash(name)), source, name)
@@ -61,6 +62,18 @@ func CopySource(dir string, source fs.FS) error {
 		}
 	}
 	return nil
+}
+
+// isIgnoredByGo reports whether the go command skips a file or directory with this base name.
+func isIgnoredByGo(base string) bool {
+	return base == "testdata" || strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_")
+}
+
+func isSourceFile(name string) bool {
+	if isIgnoredByGo(path.Base(name)) || strings.HasSuffix(name, "_test.go") {
+		return false
+	}
+	return slices.Contains(sourceParts, name) || slices.Contains(sourceExtensions, path.Ext(name))
 }
 
 func copyFile(to string, source fs.FS, name string) error {
