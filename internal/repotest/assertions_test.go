@@ -2,7 +2,6 @@ package repotest
 
 import (
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"path"
 	"regexp"
@@ -28,10 +27,7 @@ func TestForbiddenTextCanAppear(t *testing.T) {
 	walk(t, func(name string, text []byte) {
 		switch ext := path.Ext(name); {
 		case ext == ".go":
-			file, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
-			}
+			file := parseFile(t, name, text)
 			forbidden = append(forbidden, splitLiterals(file, &known)...)
 		case slices.Contains(textFiles, ext) && !strings.Contains(name, "testdata/"):
 			known.Write(text)
@@ -51,13 +47,13 @@ func TestForbiddenTextCanAppear(t *testing.T) {
 	}
 }
 
-// splitLiterals returns the strings that a file passes to forbidders, and writes its other strings to others.
+// splitLiterals returns the strings that a file forbids, and writes its other strings to others.
 func splitLiterals(file *ast.File, others *strings.Builder) (forbidden []*ast.BasicLit) {
 	isForbidden := map[ast.Expr]bool{}
 	for node := range ast.Preorder(file) {
-		if call, ok := node.(*ast.CallExpr); ok && slices.Contains(forbidders, calleeName(call)) {
-			for _, arg := range call.Args {
-				isForbidden[arg] = true
+		if call, ok := node.(*ast.CallExpr); ok {
+			for _, text := range findForbiddenTexts(call) {
+				isForbidden[text] = true
 			}
 		}
 
@@ -71,6 +67,25 @@ func splitLiterals(file *ast.File, others *strings.Builder) (forbidden []*ast.Ba
 		}
 	}
 	return forbidden
+}
+
+// findForbiddenTexts returns the arguments of a forbidder, or the last column of a table that is passed to
+// checkExamples in package claims.
+func findForbiddenTexts(call *ast.CallExpr) (texts []ast.Expr) {
+	name := calleeName(call)
+	if slices.Contains(forbidders, name) {
+		return call.Args
+	}
+	if name != "checkExamples" {
+		return nil
+	}
+
+	for node := range ast.Preorder(call) {
+		if row, ok := node.(*ast.CompositeLit); ok && row.Type == nil && len(row.Elts) > 0 {
+			texts = append(texts, row.Elts[len(row.Elts)-1])
+		}
+	}
+	return texts
 }
 
 func calleeName(call *ast.CallExpr) string {

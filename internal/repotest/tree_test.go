@@ -49,14 +49,25 @@ func sources(t *testing.T) []source {
 		if !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
 			return
 		}
-		f, err := parser.ParseFile(fset, name, text, parser.ParseComments)
-		if err != nil {
-			t.Fatal(err)
-		}
-		out = append(out, source{name, path.Dir(name), f, text})
+		out = append(out, source{name, path.Dir(name), parseFile(t, name, text), text})
 	})
 	parsedSources = out
 	return out
+}
+
+// parsedFiles caches the results of parseFile by name.
+var parsedFiles = map[string]*ast.File{}
+
+func parseFile(t *testing.T, name string, text []byte) *ast.File {
+	t.Helper()
+	if parsedFiles[name] == nil {
+		f, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		parsedFiles[name] = f
+	}
+	return parsedFiles[name]
 }
 
 // walk calls visit for every file of the module.
