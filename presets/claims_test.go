@@ -87,7 +87,7 @@ func TestAnswersAreMarkedAsProved(t *testing.T) {
 	scenarios, _ := filepath.Glob("scenarios/*/*.synod")
 	lessons, _ := filepath.Glob("course/*.synod")
 	worlds, limits := 0, explore.Options{MaxStates: testenv.Pick(8_000, 1_000_000)} // larger proofs need SYNOD_LONG
-	for _, file := range testenv.Sample(t, append(scenarios, lessons...), 10) {
+	for _, file := range testenv.Sample(t, append(scenarios, lessons...), 30) {
 		source, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -19,7 +19,7 @@ import (
 // A counterexample from a random run is reported at once, and is kept if the search for the
 // shortest one is cancelled.
 func TestRandomCounterexampleIsReportedEarly(t *testing.T) {
-	for _, name := range []string{"last-in-sync", "serial-reads-disagree", "votes-ignored"} {
+	for _, name := range testenv.Sample(t, []string{"last-in-sync", "serial-reads-disagree", "votes-ignored"}, 3) {
 		w := startWithFaults(t, name, 3, 1)
 		ctx, cancel := context.WithCancel(context.Background())
 		defer cancel()

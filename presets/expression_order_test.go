@@ -86,7 +86,7 @@ func TestSearchSeesEveryValueOfEachFunction(t *testing.T) {
 	}
 	for _, audit := range expressionAudits {
 		w := audit.setup.World(t, findProtocol(audit.protocol))
-		for _, source := range audit.expressions {
+		for _, source := range testenv.Sample(t, audit.expressions, 4) {
 			x, err := script.Compile(source, w.System())
 			if err != nil {
 				t.Fatal(source, err)

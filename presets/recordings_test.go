@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -56,7 +57,7 @@ func TestRecordingsOfReleasesPlay(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no recordings (%v)", err)
 	}
-	for _, file := range files {
+	for _, file := range testenv.Sample(t, files, 7) {
 		notices := playReleasedFile(t, file)
 		name := strings.TrimPrefix(filepath.ToSlash(file), "testdata/recordings/")
 		switch rule := correctedRecordings[name]; {
@@ -70,6 +71,7 @@ func TestRecordingsOfReleasesPlay(t *testing.T) {
 
 // A recording of an exercise holds the solution and the par of its release.
 func TestReleasedSolutionsKeepTheirGrade(t *testing.T) {
+	testenv.NeedLong(t, "it grades the solutions of every release")
 	files, _ := filepath.Glob("testdata/recordings/*/L*.synod")
 	graded := 0
 	for _, file := range files {

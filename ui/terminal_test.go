@@ -5,6 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/terminal"
 )
@@ -13,7 +14,7 @@ import (
 func TestChosenASCIILooksLikeTheOption(t *testing.T) {
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	for _, name := range []string{"", "basic-paxos", "stale-read", "sloppy-quorum"} {
-		for _, layout := range []string{"network", "presenter"} {
+		for _, layout := range testenv.Sample(t, []string{"network", "presenter"}, 2) {
 			open := func(ascii bool) *Model {
 				o := Options{ASCII: ascii, NoRecord: true, Layout: layout}
 				if preset, ok := presets.Find(name); ok {

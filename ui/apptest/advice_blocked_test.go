@@ -40,7 +40,8 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 }
 
 func TestHintedKeyAndEnterEndABlockage(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct{ config, faults string }{
+	testenv.NeedLong(t, "it draws many frames")
+	for _, c := range []struct{ config, faults string }{
 		{"paxos", "call P1 propose tea; crash A2; crash A3"},
 		{"paxos", "crash A3; partition A1 P1; call P1 propose tea"},
 		{"paxos acceptors=5", "call P1 propose tea; crash A2; crash A3; crash A4; crash A5"},
@@ -50,7 +51,7 @@ func TestHintedKeyAndEnterEndABlockage(t *testing.T) {
 		{"quorum", "crash c1; partition c2; crash B; crash C"},
 		{"multi-paxos", "crash S2; crash S3"},
 		{"multi-paxos", "crash S3; partition S1"},
-	}, 3) {
+	} {
 		experiment(t, c.config, ui.Simulation{Seed: 1, Clients: !strings.Contains(c.faults, "call")}, func(p *program) {
 			p.playFromStart(c.faults).press("space").wait(5 * time.Second)
 			for range 3 {

@@ -95,12 +95,13 @@ func (p *program) isServed(request string) bool {
 }
 
 func TestAdviceCuresSeededOutages(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	configs := []string{
 		"quorum r=1 w=3", "quorum nodes=5", "paxos", "quorum", "quorum r=3 w=1", "quorum nodes=6 r=1 w=3", "paxos acceptors=5", "riak", "cassandra",
 	}
 	offered := 0
-	for _, config := range testenv.PickRows(t, configs[:3], configs) {
-		for seed := range uint64(testenv.Pick(3, 40)) {
+	for _, config := range configs {
+		for seed := range uint64(40) {
 			experiment(t, config, ui.Simulation{Seed: 1}, func(p *program) {
 				random, hosts := rand.New(rand.NewPCG(seed, uint64(len(config)))), slices.Clone(p.world().System().Hosts())
 				random.Shuffle(len(hosts), func(i, j int) { hosts[i], hosts[j] = hosts[j], hosts[i] })

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
 func TestLesserViolationStillLeadsToTheHarm(t *testing.T) {
+	testenv.NeedLong(t, "it runs searches")
 	experiment(t, "paxos opening=round", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 		p.press("space").advanceUntil("idle cluster", p.session().Idle)
 		p.press("y").pressUntil("up", "Without check-promise").press("enter")
@@ -29,6 +31,7 @@ func TestCheckNamesTheStepOfTheUsersOwnHarm(t *testing.T) {
 }
 
 func TestCheckOpensAtNoUnrelatedRequest(t *testing.T) {
+	testenv.NeedLong(t, "it runs searches")
 	experiment(t, "quorum -tombstones", ui.Simulation{Seed: 683}, func(p *program) {
 		p.playFromStart("call c1 put hat red via A").advanceUntil("idle cluster", p.session().Idle)
 		for _, line := range []string{

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -49,6 +50,7 @@ func TestLongNoteLeavesThePresenterItsPicture(t *testing.T) {
 }
 
 func TestTakeoverCountsTheVotesBeyondItsWindow(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	const unlearned = "call c1 put x fig via S1; deliver c1>S1; deliver all accept; deliver all accepted; deliver S1>c1; drop all decide; "
 	steps := "fire S1 lead; deliver all prepare; deliver all promise; " + strings.Repeat(unlearned, 5) +
 		"crash S1; fire S2 lead; deliver S2>A3 prepare; deliver A3>S2 promise"

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -42,6 +43,7 @@ func TestOnePressCoversARoundOfSuspicions(t *testing.T) {
 }
 
 func TestTimeThatMerelyPassesCostsNoPress(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	experiment(t, "cassandra", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 		p.press("space").runCommands("crash dev2")
 		forward := []int{p.step()}

@@ -30,7 +30,8 @@ func (p *program) row(y int) string {
 func (p *program) timelineRow() string { return p.row(p.height() - 6) }
 
 func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
-	for seed := range testenv.Pick[uint64](1, 3) {
+	testenv.NeedLong(t, "it draws many frames")
+	for seed := range uint64(3) {
 		withHoldingCluster(t, "paxos", Options{Play: &ui.Simulation{Seed: seed + 1, Clients: true}}, func(p *program) {
 			shown := map[string]time.Duration{}
 			for range 400 {
@@ -51,6 +52,7 @@ func TestWatchingPaxosOnceShowsWhyAValueLost(t *testing.T) {
 const stillFrame = 200 * time.Millisecond
 
 func TestHoldsChangeNeitherTimeNorRecording(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	var recordings [2]string
 	for i, noHold := range []bool{false, true} {
 		withHoldingCluster(t, "raft servers=3", Options{NoHold: noHold}, func(p *program) {
@@ -141,6 +143,7 @@ func recordCrashes(t *testing.T) (recording *script.Script, crashes []int) {
 }
 
 func TestAnyCrashOfAReplayIsOneClickAway(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	recording, crashes := recordCrashes(t)
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 80, 24, Options{Open: recording, NoRecord: true, Layout: "network"}).wait(time.Second)

@@ -28,6 +28,7 @@ func TestClientsThatAreCutOffGetAVerdict(t *testing.T) {
 }
 
 func TestClientSaysThatItWaitsForAnothersRetries(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	const waits = "while c1 retries"
 	experiment(t, "quorum nodes=6 stand-in=hint", ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 		p.playFromStart("partition A D c1").expectNot(waits)

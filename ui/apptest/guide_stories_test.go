@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 )
@@ -173,6 +174,7 @@ func TestStoryWhatOneNodeCannotKnow(t *testing.T) {
 }
 
 func TestStoryFindAndCompareCounterexample(t *testing.T) {
+	testenv.NeedLong(t, "it runs searches")
 	p := openPreset(t, 120, 40, "promise-lost").stepTo(3)
 	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter steps through it").press("enter").expect("steps through the run that the model checker found")
 	p.repeat(13, "right").expect("✗ agreement violated").compareWith("+persist-promise")

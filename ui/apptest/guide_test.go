@@ -63,6 +63,7 @@ func TestGuideFirstLectureGoesOnAfterACrash(t *testing.T) {
 
 // docs/guide/lecture.md, the "what if" of "Your first lecture", in a written scenario
 func TestGuideLecturerReturnsFromAWhatIf(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	synctest.Test(t, func(t *testing.T) {
 		p := openPresetWith(t, 80, 24, presets.All()[0].Name, Options{Layout: "presenter"}).press("pgdown", "pgdown")
 		p.press("x", "2", "space").waitFor("✗ down").waitFor("★ chosen")

@@ -101,6 +101,7 @@ func (a *attendee) expectInSync() *attendee {
 }
 
 func TestEarlyAndLateAttendeesSeePresentersState(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	first, _ := presets.Find("chosen-but-unknown")
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name})
 	p.expect("http://192.0.2.1:8080", "Only this machine").press("esc")

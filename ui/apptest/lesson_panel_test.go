@@ -41,7 +41,8 @@ func TestLessonsPictureIsCloseAboveItsPanel(t *testing.T) {
 }
 
 func TestAnswerDoesNotMoveItsQuestion(t *testing.T) {
-	for _, lesson := range testenv.Sample(t, presets.Course(), 3) {
+	testenv.NeedLong(t, "it goes through a lesson")
+	for _, lesson := range presets.Course() {
 		for _, size := range [][2]int{{80, 24}, {120, 35}} {
 			p := openLesson(t, size[0], size[1], lesson.ID, Options{NoRecord: true})
 			for r := p.reader(); r.Card().Kind != run.YourTurn && r.Card().Kind != run.Closing && p.reader() == r; p.completeCard() {

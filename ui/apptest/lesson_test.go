@@ -462,6 +462,7 @@ func (p *program) expectWholeCard() {
 }
 
 func TestOthersRecordingLeavesOwnPlaceUnchanged(t *testing.T) {
+	testenv.NeedLong(t, "it goes through a lesson")
 	mine := openLesson(t, 80, 24, "L4", Options{}).press("enter", "enter", "enter")
 	card := mine.cardText()
 	mine.quit()
@@ -495,6 +496,7 @@ func TestOthersRecordingLeavesOwnPlaceUnchanged(t *testing.T) {
 }
 
 func TestChoicesNameWhatDistinguishesThem(t *testing.T) {
+	testenv.NeedLong(t, "it goes through a lesson")
 	p := openLesson(t, 80, 24, "L14", Options{NoRecord: true})
 	for p.reader().Card().Kind != run.YourTurn {
 		p.completeCard()

@@ -37,7 +37,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				m := newMonkey(t, protocol, uint64(i))
-				for range testenv.Pick(50, 200) {
+				for range testenv.Pick(25, 200) {
 					m.act()
 					m.expectValidFrame()
 					m.expectNextIsWhatForwardTakes()

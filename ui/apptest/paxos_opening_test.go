@@ -67,7 +67,8 @@ func TestSetupFormTurnsThePaxosOpeningIntoADuel(t *testing.T) {
 }
 
 func TestSearchAnswersAlikeWithAndWithoutThePaxosOpening(t *testing.T) {
-	for _, rule := range testenv.PickRows(t, []string{"-adopt-highest-vote"}, []string{"", "-adopt-highest-vote", "-persist-vote", "-retry", "quorum1=1"}) {
+	testenv.NeedLong(t, "it runs searches")
+	for _, rule := range []string{"", "-adopt-highest-vote", "-persist-vote", "-retry", "quorum1=1"} {
 		var frames [2][]string
 		for i, config := range []string{"paxos", openingPaxos} {
 			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).press("space").pressAndWait("w")

@@ -91,9 +91,10 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 }
 
 func TestPresenterLayoutHasNoCutTextAt80Columns(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	cutText := regexp.MustCompile(`… \d+ (more|line)`)
 	openPreset(t, 80, 24, "stale-read").stepTo(11).press("P").expect("a stale read: c2 reads soup").expectNot("…")
-	for _, preset := range testenv.Sample(t, paxosAndStoreScenarios(), 90) {
+	for _, preset := range paxosAndStoreScenarios() {
 		p := openPreset(t, 80, 24, preset.Name).press("P")
 		for n := 0; n < 400 && p.m.app.Overlay() == nil && p.session().Coming() != nil; n++ {
 			p.advanceScript()

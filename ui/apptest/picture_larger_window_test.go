@@ -87,22 +87,19 @@ func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
 
 // The windows have each way of sharing the screen: the picture alone, a strip, and boxes above it or beside it.
 func TestLargerWindowCutsNoMore(t *testing.T) {
-	windows := testenv.PickRows(t,
-		[][2]int{{80, 24}, {200, 60}},
-		[][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}})
-	vocabularies := testenv.PickRows(t,
-		[]vocabulary{{fig: "watermelon", pear: "strawberries"}},
-		[]vocabulary{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
-			{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}})
+	testenv.NeedLong(t, "it draws many frames")
+	windows := [][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}}
+	vocabularies := []vocabulary{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
+		{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}}
 	ring := wordRun{"ring", "protocol: quorum\nparams: nodes=5 n=3\n", siblingSteps, storeNames + "  dev4: D\n  dev5: E\n"}
 
 	// A log keeps its side pane, even if that cuts a word.
 	runs := slices.DeleteFunc(append(slices.Clone(wordRuns), ring), func(r wordRun) bool { return r.name == "log" })
-	for _, r := range testenv.PickRows(t, []wordRun{ring}, runs) {
+	for _, r := range runs {
 		lines := r.listSteps(t)
 		for _, v := range vocabularies {
 			v.lunch = defaultWords.lunch
-			for _, isTyped := range testenv.PickRows(t, []bool{true}, []bool{false, true}) {
+			for _, isTyped := range []bool{false, true} {
 				var played []windowFrames
 				for _, size := range windows {
 					frames := r.playInWindow(t, v, lines, isTyped, size[0], size[1])

@@ -207,6 +207,7 @@ func TestBadgeStaysInPlace(t *testing.T) {
 
 // In this run, all three acceptors refuse P1 while P2 is collecting its promises.
 func TestRefusalDoesNotReturnOnceItIsGone(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	refusal := regexp.MustCompile(`Prepare 1\.P1 ✗|✗ 1\.P1 < 1\.P2`)
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, "paxos", Options{Motion: true, Play: &ui.Simulation{Seed: 5, Clients: true}}))

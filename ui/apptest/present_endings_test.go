@@ -151,6 +151,7 @@ func TestBothEndingsShowSiblingsIfAllRequestsSucceed(t *testing.T) {
 }
 
 func TestEachEndingShowsItsOwnRequests(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	lecture := recordTwoEndings(t, "quorum", "call c1 put tea green via dev1", 14, [2][]string{
 		{"crash dev1", "call c2 put tea black via dev2", "call c2 get tea via dev2", "call c2 put tea oolong via dev2"},
 		{"crash dev3"},
@@ -162,6 +163,7 @@ func TestEachEndingShowsItsOwnRequests(t *testing.T) {
 }
 
 func TestEndingDoesNotCountTheBallotsOfTheOther(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 20, [2][]string{
 		{"crash A1"},
 		{"crash A2; crash A3"},

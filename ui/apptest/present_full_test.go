@@ -4,13 +4,15 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 )
 
 // Only the two classes trade words and large letters for rows.
 func TestOtherLecturesKeepTheStepsOwnWordsAndLargeLetters(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	const large = "▀"
-	for name, wants := range sampleCases(t, map[string][][]string{
+	for name, wants := range map[string][][]string{
 		"classic-figures": {
 			{"A1 does not promise 2 to Old.", "2 is not higher"},
 			{"A duel", "A1 does not accept Va in 2.", large},
@@ -21,7 +23,7 @@ func TestOtherLecturesKeepTheStepsOwnWordsAndLargeLetters(t *testing.T) {
 			{"none reports a vote. So it is free to propose pear.", "It does not."},
 			{"Now P1 has heard about both votes", large},
 		},
-	}, 4) {
+	} {
 		list, _ := presets.FindPlaylist(name)
 		frames := present(t, 80, 24, entriesOf(t, list)...).framesToEnd(t)
 		for _, want := range wants {

@@ -69,8 +69,9 @@ func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 }
 
 func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	keys := strings.Fields("pgdown pgdown pgdown pgdown x 2 pgdown pgdown pgup pgdown home pgdown pgdown pgdown pgdown pgdown pgdown pgdown pgdown")
-	for _, pause := range testenv.PickRows(t, []time.Duration{300 * time.Millisecond}, []time.Duration{0, 300 * time.Millisecond, 3 * time.Second}) {
+	for _, pause := range []time.Duration{0, 300 * time.Millisecond, 3 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			moving, cutting := startBuiltInLecture(t, true), startBuiltInLecture(t, false)
 			for _, key := range keys {
@@ -100,6 +101,7 @@ func TestWhatIfStopsAtTheReasonForItsOutcome(t *testing.T) {
 }
 
 func TestAudienceFollowsTheStepsBetweenStops(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	synctest.Test(t, func(t *testing.T) {
 		basic, _ := presets.Find("basic-paxos")
 		p := startLecture(t, Options{Open: basic.Script, Name: "basic-paxos", Layout: "presenter", Motion: true})

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/file/playlist"
 )
 
 func TestSecondClassExplainsItsTermsAndAnswersItsQuestions(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	frames := startForLecture(t).click("Present").press("3").framesToEnd(t)
 	if len(frames) > 95 {
 		t.Errorf("presses = %d, want at most 95", len(frames))
@@ -75,6 +77,7 @@ func TestScenesOfTheSecondClassShowTheirPoints(t *testing.T) {
 }
 
 func TestFirstClassExplainsTheLostWriteAndTheCoordinatorsCard(t *testing.T) {
+	testenv.NeedLong(t, "it gives a lecture")
 	frames := startFirstClass(t).framesToEnd(t)
 	for _, want := range []string{"sent last can lose", "A is one machine"} {
 		isShown := func(frame string) bool {

@@ -214,6 +214,7 @@ func TestEveryExerciseCanBeSolvedInPanes(t *testing.T) {
 }
 
 func TestTrialAfterExercisePrecedesRecap(t *testing.T) {
+	testenv.NeedLong(t, "it goes through a lesson")
 	p := openLessonInPanes(t, 120, 40, "L3", Options{NoRecord: true}).press(")").solveExercise("L3").expect("solved", "one more thing to try").press("enter")
 	search, err := p.session().Try(p.session().Trial(), presets.Protocols())
 	if err != nil {
@@ -227,6 +228,7 @@ func TestTrialAfterExercisePrecedesRecap(t *testing.T) {
 }
 
 func TestLessonSaysWhatItWaitsFor(t *testing.T) {
+	testenv.NeedLong(t, "it goes through a lesson")
 	p := openLessonInPanes(t, 80, 24, "L1", Options{NoRecord: true}).pressUntil("right", "A question is open").expect(") skips it")
 	p.press(")").expect("Your turn", "\"Par\" is the")
 	p.press("x", "1").expect("does not allow restart N1. ← goes back to step 2")
@@ -250,7 +252,8 @@ func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {
 
 // The reason is shown in full both on a card that asks a missed question and in the presenter layout.
 func TestRightAnswerShowsItsWholeReason(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 30) {
+	testenv.NeedLong(t, "it goes through a lesson")
+	for _, l := range presets.Course() {
 		for _, scene := range l.Scenes {
 			for i := range scene.Script.Entries {
 				e := &scene.Script.Entries[i]

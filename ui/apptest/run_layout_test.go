@@ -102,7 +102,7 @@ func measureStepBytes(t *testing.T, name string, steps int) (bytes []int) {
 // Slow links and recordings need small updates: few steps may send over 4 KB, and none a whole screen.
 func TestStepSendsLittleOutput(t *testing.T) {
 	var all []int
-	for _, name := range testenv.Sample(t, presets.Names(), 40) {
+	for _, name := range testenv.Sample(t, presets.Names(), 80) {
 		all = append(all, measureStepBytes(t, name, 20)...)
 	}
 	sum, many := 0, 0
@@ -154,7 +154,7 @@ func TestAllHostsFitAt80By24(t *testing.T) {
 }
 
 func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
-	for _, w := range []int{64, 70, 80} {
+	for _, w := range testenv.Sample(t, []int{64, 70, 80}, 3) {
 		p := openPresetWith(t, w, 24, "lock-herd", Options{Layout: "presenter"}).press("F")
 		for p.session().Player.Upcoming() != nil {
 			for line := range strings.Lines(p.press("right").screenText()) {

@@ -18,7 +18,8 @@ func listSmallWindows(t *testing.T) [][2]int {
 func unwrapNotes(text string) string { return joinWords(strings.ReplaceAll(text, "┃", "")) }
 
 func TestSmallWindowShowsEveryNote(t *testing.T) {
-	for _, name := range testenv.PickRows(t, []string{"first-steps"}, []string{"first-steps", "stale-read", "chosen-but-unknown", "sloppy-quorum", "log-basic"}) {
+	testenv.NeedLong(t, "it draws many frames")
+	for _, name := range []string{"first-steps", "stale-read", "chosen-but-unknown", "sloppy-quorum", "log-basic"} {
 		for _, size := range listSmallWindows(t) {
 			p := openPreset(t, size[0], size[1], name)
 			entries := p.session().Script.Entries

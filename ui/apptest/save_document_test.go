@@ -158,6 +158,7 @@ func TestAllOutputsLastAsLongAsEditorSays(t *testing.T) {
 }
 
 func TestViewerSeesNoControls(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	withEditor(t, func(p *program) {
 		p.press("g", "right", "n").submit("Watch S1.")
 		s, err := p.session().Snapshot()

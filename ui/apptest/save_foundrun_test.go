@@ -28,6 +28,7 @@ func expectRecordings(t *testing.T, want int) string {
 }
 
 func TestLookingAtAFoundRunRecordsNothing(t *testing.T) {
+	testenv.NeedLong(t, "it runs searches")
 	p := openFoundRun(t).repeat(3, "right").press("left", "G", "g").playUntilPaused().press("esc")
 	p.quit()
 	if last := expectRecordings(t, 1); !strings.Contains(last, "crash A3") {
@@ -66,7 +67,8 @@ func TestFoundRunThatWasLeftRanksBehindTheUsersOwn(t *testing.T) {
 }
 
 func TestForwardKeyStopsAtTheEndOfAFailingRun(t *testing.T) {
-	for _, exit := range testenv.Sample(t, []string{"esc", "home"}, 2) {
+	testenv.NeedLong(t, "it runs searches")
+	for _, exit := range []string{"esc", "home"} {
 		p := openFoundRun(t).repeat(25, "right").expect("agreement violated", "The end.")
 		p.press(exit).expectNot("agreement violated")
 	}

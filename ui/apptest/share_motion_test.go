@@ -83,8 +83,9 @@ func measureStills(film *export.Film) (length, still time.Duration) {
 }
 
 func TestReplayStandsStillForAtMostTwoFifthsOfItsLength(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	films := map[string]*export.Film{"improvised": filmRun(t, improvisedRun(t), 80, 24, false)}
-	for seed := range uint64(testenv.Pick(0, 5)) {
+	for seed := range uint64(5) {
 		for _, protocol := range []string{"paxos", "quorum"} {
 			films[fmt.Sprint(protocol, ", seed ", seed+1)] = filmRun(t, recordSeed(t, protocol, seed+1), 120, 40, false)
 		}
@@ -105,7 +106,7 @@ func TestGIFRestsOnItsLastFrame(t *testing.T) {
 	withoutPauses := *s
 	withoutPauses.Head.NoPauses = true
 
-	for name, c := range map[string]struct {
+	for name, c := range sampleCases(t, map[string]struct {
 		options Options
 		rests   bool
 	}{
@@ -113,7 +114,7 @@ func TestGIFRestsOnItsLastFrame(t *testing.T) {
 		"--no-hold":     {Options{Open: s, Speed: 1, NoHold: true}, false},
 		"--speed":       {Options{Open: s, Speed: 2}, false},
 		"pauses: false": {Options{Open: &withoutPauses, Speed: 1}, false},
-	} {
+	}, 2) {
 		c.options.Motion, c.options.Image = true, true
 		film, err := ui.Film(c.options, 80, 24, export.Stretch{First: 7, Last: 8})
 		if err != nil {

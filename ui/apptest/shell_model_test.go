@@ -10,7 +10,7 @@ import (
 
 func TestVisitAndAddressRoundTrip(t *testing.T) {
 	p := start(t, 120, 40, Options{NoRecord: true})
-	for _, address := range []string{"first-steps", "first-steps@3", "L01-one-voter@2", "chosen-but-unknown@11"} {
+	for _, address := range testenv.Sample(t, []string{"first-steps", "first-steps@3", "L01-one-voter@2", "chosen-but-unknown@11"}, 2) {
 		if err := p.m.Visit(address); err != nil || p.m.Address() != address {
 			t.Errorf("%s leads to %s, %v", address, p.m.Address(), err)
 		}

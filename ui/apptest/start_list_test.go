@@ -47,8 +47,9 @@ func TestStartScreenSearchOpensAThingToTry(t *testing.T) {
 }
 
 func TestListShowsWholeTitleInSmallestWindow(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	p := start(t, layout.MinStudyW, layout.MinStudyH, Options{NoRecord: true})
-	for _, s := range testenv.Sample(t, catalog.Presets(), 12) {
+	for _, s := range catalog.Presets() {
 		p.m.app.ShowList(s.Name)
 		p.press("down", "up").expect("─ "+s.Script.Head.Title+" ", catalog.ScenarioCommand(s.Name))
 	}

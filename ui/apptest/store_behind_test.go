@@ -39,6 +39,7 @@ func TestReplicaLooksBehindUntilItIsRepaired(t *testing.T) {
 }
 
 func TestBehindDisplacesNoOtherWord(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
 		p.press("space").runCommands("call c1 put hat red via A", "call c2 put hat blue via B", untilQuiet)
 		p.runCommands("crash C", "call c1 get hat via A", untilQuiet, "call c1 put hat green via A", untilQuiet, "restart C")
@@ -60,14 +61,15 @@ func TestBehindNamesItsKeyAmongSeveral(t *testing.T) {
 }
 
 func TestReplicaWithAConcurrentVersionIsNotCalledBehind(t *testing.T) {
-	for _, row := range testenv.Sample(t, []struct{ config, missedWrite, want string }{
+	testenv.NeedLong(t, "it draws many frames")
+	for _, row := range []struct{ config, missedWrite, want string }{
 		{"quorum", "put hat blue", "lacks blue"},
 		{"quorum n=5 r=3 w=3", "put hat lavender", "lacks lavender"},
 		{"quorum versions=vectors", "put hat blue", "lacks blue"},
 		{"quorum", "put hat ultramarine-blue", "lacks a write"},
 		{"quorum", "put hat red", "lacks a write"}, // C shows a red of its own
 		{"quorum", "delete hat", "lacks a write"},
-	}, 3) {
+	} {
 		experiment(t, row.config, ui.Simulation{Seed: 1}, func(p *program) {
 			p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C")
 			p.runCommands("call c2 "+row.missedWrite+" via B", untilQuiet, "restart C").expect(row.want).expectBehind(0)

@@ -50,6 +50,7 @@ func TestQuestionDoesNotChangeTheLayoutOfAStore(t *testing.T) {
 }
 
 func TestBuiltInStoreKeepsOneLayout(t *testing.T) {
+	testenv.NeedLong(t, "it draws many frames")
 	var names []string
 	for _, preset := range presets.Cards() {
 		if preset.Script.Head.Protocol == "quorum" {
@@ -57,8 +58,8 @@ func TestBuiltInStoreKeepsOneLayout(t *testing.T) {
 		}
 	}
 
-	for _, name := range append(testenv.Sample(t, names, 100), "five-split-store") {
-		for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {100, 30}}, 2) {
+	for _, name := range append(names, "five-split-store") {
+		for _, size := range [][2]int{{80, 24}, {100, 30}} {
 			p := openPreset(t, size[0], size[1], name)
 			if nodes := len(p.session().Time.Start().State().System().Hosts()); nodes < 5 {
 				continue

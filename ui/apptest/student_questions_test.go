@@ -100,6 +100,7 @@ func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
 }
 
 func TestHintStaysInTheKeyBarOfAnExercise(t *testing.T) {
+	testenv.NeedLong(t, "it goes through a lesson")
 	p := openLesson(t, 80, 24, "L5", Options{NoRecord: true})
 	for p.reader().Card().Kind != run.YourTurn {
 		p.completeCard()

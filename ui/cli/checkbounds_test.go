@@ -101,7 +101,7 @@ func TestBoundsAndCallsRestrictTheTestCases(t *testing.T) {
 		// The put and the get are decided within these limits, but the case that deletes is not.
 		{"store --off tombstones --in-order --crashes 0 --with fire=false --depth 14", exitUnfinished},
 	}
-	for _, row := range testenv.PickRows(t, rows[:3], rows) {
+	for _, row := range testenv.PickRows(t, rows[:1], rows) {
 		if doc, status := checkFirst(t, row.arguments); status != row.status {
 			t.Errorf("%s: got %q and status %d, want status %d", row.arguments, doc.Text, status, row.status)
 		}
@@ -125,6 +125,7 @@ func TestNoSaysWhatWasTried(t *testing.T) {
 }
 
 func TestCostCoversAllSearches(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
 	const question = "paxos --with acceptors=1"
 	if doc, _ := checkFirst(t, question); doc.Searches < 2 || doc.TotalWorlds <= doc.Worlds {
 		t.Errorf("got %d states in %d searches, want more than the verdict's %d", doc.TotalWorlds, doc.Searches, doc.Worlds)

@@ -61,12 +61,13 @@ func TestCheckFailsEveryPinnedRecordingWithAViolation(t *testing.T) {
 }
 
 func TestCheckFailsEveryRandomRunWithAViolation(t *testing.T) {
+	testenv.NeedLong(t, "it records and checks random runs")
 	clusters := []string{
 		"store --with -tombstones", "store --with -persist-before-ack", "store --with -compare-versions", "store --with -unknown-is-not-failed",
 		"paxos --with -persist-promise", "paxos --with -quorum-of-votes", "paxos --with -persist-tried", "paxos --with -check-promise",
 	}
 	violated := 0
-	for seed := range testenv.Pick(8, 64) {
+	for seed := range 64 {
 		cluster, random := clusters[seed%len(clusters)], rand.New(rand.NewPCG(uint64(seed), 1))
 		node := map[bool]string{true: "A", false: "dev"}[strings.HasPrefix(cluster, "paxos")]
 		input := "loss 20\n"
@@ -86,7 +87,7 @@ func TestCheckFailsEveryRandomRunWithAViolation(t *testing.T) {
 			violated++
 		}
 	}
-	if want := testenv.Pick(2, 12); violated < want {
+	if want := 12; violated < want {
 		t.Errorf("got %d runs with a violation, want at least %d", violated, want)
 	}
 }

@@ -68,8 +68,13 @@ func TestScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
+	var quick []string // short scripts that between them use many commands
+	for name := range strings.FieldsSeq("check class config export-endings fmt json link quorum run several solve staleness walk") {
+		quick = append(quick, filepath.Join("testdata/script", name+".txtar"))
+	}
 	testscript.Run(t, testscript.Params{
-		Files:               testenv.Sample(t, files, 5),
+		Files:               testenv.PickRows(t, quick, files),
 		RequireExplicitExec: true,
 		UpdateScripts:       *update,
 		Condition: func(cond string) (bool, error) {

@@ -15,6 +15,7 @@ import (
 
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/cards"
 	"synod/ui/internal/share/clip"
@@ -166,7 +167,7 @@ func viewLink(t *testing.T, out []byte) (v exported) {
 // Every format either shows a kind of content or says that it does not, and never both.
 func TestExportsKeepContentOrSaySo(t *testing.T) {
 	recording, length := annotatedRecording(t)
-	for _, format := range append(clip.FormatNames(), linkFormat) {
+	for _, format := range testenv.Sample(t, append(clip.FormatNames(), linkFormat), 3) {
 		t.Run(format, func(t *testing.T) {
 			v, warnings := viewExport(t, recording, format)
 			var total time.Duration

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"synod/internal/testenv"
 	"synod/ui/internal/share/clip"
 	"testing"
 )
@@ -64,8 +65,7 @@ func TestExportsEscapeUserText(t *testing.T) {
 	if err := os.WriteFile(file, []byte(markupScript), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for i := range clip.Formats {
-		fm := &clip.Formats[i]
+	for _, fm := range testenv.Sample(t, clip.Formats, 6) {
 		for _, steps := range []string{"", "here"} {
 			args := []string{"export", file, "-f", fm.Name}
 			if steps != "" {

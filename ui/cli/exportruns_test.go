@@ -7,9 +7,12 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"synod/internal/testenv"
 )
 
 func TestPageOfEachClassIsSmallEnoughToMail(t *testing.T) {
+	testenv.NeedLong(t, "it exports two whole classes")
 	for _, class := range []string{"first-class", "second-class"} {
 		page, err := synodProcess(t, "export", class, "--format", "html").Output()
 		if err != nil || len(page) >= 300_000 {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/adrg/xdg"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/internal/share/clip"
 )
@@ -122,6 +123,7 @@ func TestFigureNamesDelayAndDiagramDrawsIt(t *testing.T) {
 const experimentHead = "synod: 1\nprotocol: paxos\nmenu: {crashes: any}\n---\n"
 
 func TestWrittenDelayIsInEveryListingOfSteps(t *testing.T) {
+	testenv.NeedLong(t, "it exports each run in every format")
 	const start = experimentHead + "call P1 propose pear\ndeliver P1>A1\ndelay P1>A2 prepare\n"
 	for body, kinds := range map[string][]*fault.Kind{
 		"":                                       {fault.Delay},

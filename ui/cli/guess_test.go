@@ -16,6 +16,7 @@ func expectAdvice(t *testing.T, line, want string) {
 }
 
 func TestSpokenNamesLeadToWhatTheyName(t *testing.T) {
+	testenv.NeedLong(t, "it runs a command for each name")
 	useEmptyHome(t)
 	for line, want := range map[string]string{
 		"Promise Lost":         "synod open promise-lost",

@@ -108,6 +108,7 @@ func TestTeachingDayLosesNothing(t *testing.T) {
 }
 
 func TestResumedSceneIsHandedOutOnce(t *testing.T) {
+	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)
 	c.start("nodes", "present", "first-class").send(")l:crash A1\rq").readThrough(".html")
 	c.must(os.Remove(filepath.Join(c.data, "synod", "playlist"))) // a lecture under Present leaves none
@@ -120,6 +121,7 @@ func TestResumedSceneIsHandedOutOnce(t *testing.T) {
 }
 
 func TestTwoLecturesInOneProcessAreBothHandedOut(t *testing.T) {
+	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)
 	p := c.start("nodes", "present", "first-class")
 	p.send(")l:crash A1\ri").readThrough("Present")
@@ -152,12 +154,14 @@ func TestLongestPlaylistCanBeHandedOut(t *testing.T) {
 }
 
 func TestStepAndBesideApplyToAPlaylistsFirstRun(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
 	c := newClassroom(t)
 	c.start("step 3", "open", "first-class@3")
 	c.start("One round", "open", "first-class", "--beside", "five-split").readThrough("both runs")
 }
 
 func TestReleasedHandOutGivesTheSamePageFromAnyFolder(t *testing.T) {
+	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)
 	released, err := filepath.Abs("../../presets/testdata/recordings/2026-12-31c")
 	c.must(err)
@@ -193,6 +197,7 @@ func TestReleasedHandOutOfTheSecondClassKeepsItsScenes(t *testing.T) {
 }
 
 func TestLastReturnsToTheSlide(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
 	c := newClassroom(t)
 	list := filepath.Join(t.TempDir(), "monday.txt")
 	write := func(text string) { c.must(os.WriteFile(list, []byte("# Monday\n"+text), 0o600)) }
@@ -232,6 +237,7 @@ func TestLastReturnsToTheSlide(t *testing.T) {
 }
 
 func TestReleasedHandOutOfAnUnfinishedClassEndsWhereTheClassDid(t *testing.T) {
+	testenv.NeedLong(t, "it hands out a class")
 	c := newClassroom(t)
 	released, err := filepath.Abs("../../presets/testdata/recordings/2027-01-02")
 	c.must(err)

@@ -18,6 +18,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"synod/docs"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/config"
 	"synod/ui/manual"
@@ -162,6 +163,7 @@ func TestReadmesAnimationLastsAtMostThirtySeconds(t *testing.T) {
 
 // The site's manual includes the references that the pages leave to commands.
 func TestSitesManualIncludesCommandOutput(t *testing.T) {
+	testenv.NeedLong(t, "it builds the pages of a site")
 	want := map[string]string{
 		"commands.html": "run a live cluster", "settings.html": "Step forward", "views.html": "STATE GRID",
 		"scenarios.html": "a YAML header, a line ---", "differences.html": "Apache ZooKeeper (protocol: zab",

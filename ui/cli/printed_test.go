@@ -28,7 +28,7 @@ func useEmptyHome(t *testing.T) {
 func TestBrowsesCommandsOpenTheirScenarios(t *testing.T) {
 	a := &app{}
 	root := a.rootCommand()
-	for _, name := range presets.Names() {
+	for _, name := range testenv.Sample(t, presets.Names(), 10) {
 		command := catalog.ScenarioCommand(name)
 		if got := a.expandShorthand(root, strings.Fields(command)[1:]); !slices.Equal(got, []string{"open", name}) {
 			t.Errorf("%s means %q, want open %s", command, got, name)
@@ -60,7 +60,7 @@ func TestSuggestedCommandsDoWhatTheySay(t *testing.T) {
 		{"glossary kafka", "list kafka", "synod open in-sync-all"},
 		{"list naive-quorum", "open naive-quorum", "expect"},
 	}
-	for _, row := range testenv.Sample(t, rows, 6) {
+	for _, row := range testenv.Sample(t, rows, 12) {
 		if _, hint := runMain(strings.Fields(row[0])...); !strings.Contains(hint, "synod "+row[1]) {
 			t.Errorf("synod %s printed\n%s\nwant it to name synod %s", row[0], hint, row[1])
 		}
@@ -178,6 +178,7 @@ func TestOnlyASettingThatStandsAloneGetsItsFlag(t *testing.T) {
 }
 
 func TestSuggestedCheckHasItsStringsInSingleQuotes(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
 	_, got := runMain("check", "basic-paxos", "--with", "calls=none", "--goal", `chosen() == "pear"`)
 	if want := `--goal "chosen() == 'pear'"`; !strings.Contains(got, want) {
 		t.Errorf("got\n%s\nwant a command with %s", got, want)

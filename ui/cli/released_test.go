@@ -179,7 +179,7 @@ func TestReleasedSeededPipesGiveTheSameRun(t *testing.T) {
 		pipes = append(pipes, readLines(t, file)...)
 	}
 
-	for _, line := range pipes {
+	for _, line := range testenv.Sample(t, pipes, 7) {
 		fields := strings.Split(line, " | ")
 		args, input, want := fields[0], strings.ReplaceAll(fields[1], "; ", "\n")+"\n", fields[2]
 

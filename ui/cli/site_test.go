@@ -215,6 +215,7 @@ func TestSitePagesAreValidAndSelfContained(t *testing.T) {
 }
 
 func TestSitePagesHonourAPlaylistsComparisons(t *testing.T) {
+	testenv.NeedLong(t, "it builds the pages of a site")
 	list := filepath.Join(t.TempDir(), "monday.txt")
 	if err := os.WriteFile(list, []byte("promise-lost\npromise-lost --beside +persist-promise\nraft-old-entry --beside paxos-old-entry\npromise-lost\n"), 0o600); err != nil {
 		t.Fatal(err)

@@ -193,13 +193,13 @@ func symbolsOf(frame string) string {
 }
 
 func TestMeasuredWidthChoosesSymbols(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(t, []struct {
 		row, cells int
 		want       string
 	}{
 		{1, 2, "Unicode"}, {1, 4, "ASCII and Chinese"}, {1, 3, "ASCII"}, {1, 70, "ASCII"},
 		{9, 2, "Unicode"}, {9, 4, "ASCII and Chinese"}, {9, 5, "ASCII"},
-	} {
+	}, 3) {
 		cells, want := c.cells, c.want
 		p := startInTerminal(t, waitsForWidth, "open chinese.synod@1")
 		if got, want := p.readThrough(ansi.EraseLineRight), "\r─·"+askPosition+"\r"+ansi.EraseLineRight; !strings.HasSuffix(got, want) || strings.Contains(got, "1049h") {
@@ -244,7 +244,7 @@ func TestSilentTerminalIsPaintedUntilItAnswers(t *testing.T) {
 }
 
 func TestKnownBackgroundIsNotPainted(t *testing.T) {
-	for _, line := range []string{"COLORFGBG=0;15 open", "TERM=linux open", "STY=1.pts-0 open", "NO_COLOR=1 open", "open --theme mono"} {
+	for _, line := range testenv.Sample(t, []string{"COLORFGBG=0;15 open", "TERM=linux open", "STY=1.pts-0 open", "NO_COLOR=1 open", "open --theme mono"}, 3) {
 		p := startInTerminal(t, backgroundTimeoutVariable+"=1ns", line, "chinese.synod@1")
 		p.redraw()
 		if frame := p.redraw(); strings.Contains(frame, paintedCell) || strings.Contains(frame, ";40m") {
@@ -265,14 +265,14 @@ func TestGNUScreenGetsNoPanel(t *testing.T) {
 }
 
 func TestBackgroundIsPaintedForAThemeOrAnUnnumberedColour(t *testing.T) {
-	for _, line := range []string{"COLORFGBG=default;default open", "COLORFGBG=0;default open", "STY=1.pts-0 open --theme dark"} {
+	for _, line := range testenv.Sample(t, []string{"COLORFGBG=default;default open", "COLORFGBG=0;default open", "STY=1.pts-0 open --theme dark"}, 3) {
 		startInTerminal(t, line, "chinese.synod@1").waitUntilPainted(true)
 	}
 }
 
 func TestSiteAndPlayablePageAnnounceTheirBuild(t *testing.T) {
 	// Without Go, the build fails at once. Its notice must have come first.
-	for _, line := range []string{"site -o public", "export chinese.synod --play -o run.html"} {
+	for _, line := range testenv.Sample(t, []string{"site -o public", "export chinese.synod --play -o run.html"}, 2) {
 		startInTerminal(t, "PATH=", line).readThrough("Building the web app")
 	}
 }
@@ -298,6 +298,7 @@ func TestKeysTypedAheadAreKept(t *testing.T) {
 }
 
 func TestSettingSkipsTheMeasurement(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
 	for line, want := range map[string]string{
 		"open --ascii":        "ASCII",
 		"open --ascii=false":  "Unicode",
@@ -337,6 +338,7 @@ func TestPlainModeAsksNothingAndKeepsChinese(t *testing.T) {
 }
 
 func TestMeasuredWidthAffectsNoExport(t *testing.T) {
+	testenv.NeedLong(t, "it starts several programs in terminals")
 	exports := []string{"screen to a.svg", "picture to b.svg", "screen to c.txt", "picture to d.txt", "diagram to e.mmd"}
 	export := func(cells int) (files []string) {
 		p := startInTerminal(t, waitsForWidth, "open chinese.synod@2").answer(askPosition, positionAfter(cells))

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"synod/internal/testenv"
 )
 
 const pinnedRecordings = "../../presets/testdata/recordings/2026-12-29b/"
@@ -31,6 +33,7 @@ func TestRewoundRecordingHasOneVerdict(t *testing.T) {
 }
 
 func TestHealthyRecordingPasses(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
 	recording := recordPipe(t, "store --seed 1", "put lunch soup\nrun\nget lunch\nrun\nback 9\n")
 	for _, args := range []string{"check -", "walk - --runs 1"} {
 		var out bytes.Buffer

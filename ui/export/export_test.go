@@ -184,7 +184,7 @@ func TestPictureIsDeterministic(t *testing.T) {
 }
 
 func TestEveryPresetCanBeExported(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 20) {
+	for _, p := range testenv.Sample(t, presets.All(), 40) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -252,7 +252,7 @@ func TestDefaultFigureIsASlideWithItsArgument(t *testing.T) {
 }
 
 func TestNamedKeyStepsExist(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 4) {
+	for _, p := range testenv.Sample(t, presets.All(), 12) {
 		if p.Script.Head.Figure == "" {
 			continue
 		}

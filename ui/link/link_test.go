@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/link"
 )
@@ -24,7 +25,7 @@ func stepLines(s *script.Script) (all []string) {
 
 // Every scenario fits in a link, and decodes to the same steps and configuration.
 func TestEveryScenarioRoundTrips(t *testing.T) {
-	for _, p := range presets.All() {
+	for _, p := range testenv.Sample(t, presets.All(), 8) {
 		l, err := link.Of(p.Script)
 		if err != nil {
 			t.Errorf("%s: %v", p.Name, err)

@@ -16,7 +16,7 @@ import (
 // At each step of a scenario, every pane draws at the usual sizes and shows the cursor or the
 // step's description.
 func TestPresets(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 16) {
+	for _, p := range testenv.Sample(t, presets.All(), 96) {
 		t.Run(p.Name, func(t *testing.T) {
 			w, err := p.Script.World(presets.Protocols())
 			if err != nil {

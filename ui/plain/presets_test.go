@@ -33,7 +33,7 @@ func countQuestionMarks(t *testing.T, r *plain.Run, o plain.Options) int {
 // This finds rules without a sentence, templates with a missing argument, facts without a template,
 // and characters without an ASCII fallback.
 func TestEveryStepHasAWellFormedSentence(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 5) {
+	for _, p := range testenv.Sample(t, presets.All(), 15) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui/canvas"
 	"synod/ui/glyph"
 	"synod/ui/raster"
@@ -92,7 +93,7 @@ func TestUICharactersHaveGlyphs(t *testing.T) {
 func TestCharactersDiffer(t *testing.T) {
 	texts := append(glyph.Has(), "a", "b", "é", "世", "界", "\ue000", "👍🏽")
 	seen := map[string]string{}
-	for _, text := range texts {
+	for _, text := range testenv.Sample(t, texts, 4) {
 		p, _ := drawPicture(t, 4, 3, 1, func(c *canvas.Canvas) { c.Text(1, 1, text, canvas.Plain) })
 		w := max(1, canvas.Width(text))
 		inside := image.Rect(glyph.W, glyph.H, (1+w)*glyph.W, 2*glyph.H)

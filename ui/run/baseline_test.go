@@ -58,7 +58,7 @@ func countViolations(p *timeline.Point) (n int) {
 func TestVariantsFinishRequestsAndKeepViolations(t *testing.T) {
 	var unfinished, harmless []string
 	variants := 0
-	for _, p := range samplePresets(t, 12) {
+	for _, p := range samplePresets(t, 36) {
 		if lesson := p.Script.Head.Lesson; lesson.ID != "" || lesson.Goal != "" {
 			continue
 		}

@@ -107,7 +107,7 @@ func wantVerdict(t *testing.T, status playbook.Status) {
 func TestHintsLeadToTheVerdictAtAnyPace(t *testing.T) {
 	paces := []time.Duration{100 * time.Millisecond, 2 * time.Second, 20 * time.Second}
 	forEachChallenge(t, func(t *testing.T, protocol string, challenge *playbook.Challenge) {
-		for seed := range testenv.Pick(3, 30) {
+		for seed := range testenv.Pick(1, 30) {
 			status, moves := setUp(t, protocol, challenge, uint64(seed+1)).followHints(paces[seed%len(paces)])
 			wantVerdict(t, status)
 			if moves < 1 || moves > 4 {
@@ -147,7 +147,7 @@ func TestSteadyClusterTakesTheChallengesThatItOffers(t *testing.T) {
 		if challenge.Offer == "" {
 			return
 		}
-		for seed := range testenv.Pick[uint64](2, 20) {
+		for seed := range testenv.Pick[uint64](1, 20) {
 			c := play(t, protocol+" "+challenge.With, seed+1)
 			if task, ok := c.Offer(challenge); ok {
 				t.Fatalf("a new cluster offers %q, want nothing yet", task)

@@ -103,6 +103,7 @@ mark begin
 // A cancelled search must not report a partial result, because it is not repeated at the same
 // point.
 func TestCancelledCoachGivesNoPartialResult(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
 	msg, rests := strayAndCancel(t, -1)
 	if !strings.HasPrefix(msg, "Out of reach since step 3, because no order") {
 		t.Fatalf("OutOfReach = %q, want it to name step 3", msg)

@@ -27,7 +27,7 @@ func openExercise(t *testing.T, l presets.Lesson) *Reader {
 // that offers choices.
 func TestRandomPlayMeetsNoDeadEnd(t *testing.T) {
 	const steps = 12
-	for _, l := range testenv.Sample(t, presets.Course(), 13) {
+	for _, l := range testenv.Sample(t, presets.Course(), 26) {
 		t.Run(l.ID, func(t *testing.T) {
 			r, rng := openExercise(t, l), rand.New(rand.NewPCG(5, 5))
 			for range steps {
@@ -79,6 +79,7 @@ func TestRefusedMembershipChangeIsExplained(t *testing.T) {
 
 // The controller's timers and the heartbeats make the states of this exercise infinite too.
 func TestLostInSyncExerciseIsExplained(t *testing.T) {
+	testenv.NeedLong(t, "it runs several searches")
 	l, _ := presets.FindLesson("L18")
 	for mistake, want := range map[string]string{
 		"fire c1 timeout":         "because c1 has stopped waiting",

@@ -15,7 +15,7 @@ func TestRequestsSucceedWithoutFaults(t *testing.T) {
 			continue
 		}
 		returned, succeeded := 0, 0
-		for seed := range testenv.Pick[uint64](2, 10) {
+		for seed := range testenv.Pick[uint64](1, 10) {
 			c := play(t, config, seed+1)
 			c.run(60)
 			for op := range c.world().History().Recent() {

@@ -157,7 +157,7 @@ var variants = []string{
 
 // forEachCluster runs a test on every protocol and, in a long run, on every variant and more seeds.
 func forEachCluster(t *testing.T, test func(t *testing.T, name string, c cluster)) {
-	for _, config := range slices.Concat(builtinProtocols(), testenv.Sample(t, variants, 8)) {
+	for _, config := range slices.Concat(testenv.Sample(t, builtinProtocols(), 3), testenv.Sample(t, variants, 16)) {
 		t.Run(config, func(t *testing.T) {
 			for seed := range testenv.Pick[uint64](1, 3) {
 				name, _, _ := strings.Cut(config, " ")
@@ -366,7 +366,7 @@ func TestClusterRecoversFromRandomFaults(t *testing.T) {
 }
 
 func TestPartitionedLeaderIsReplacedAndRejoins(t *testing.T) {
-	for _, config := range []string{"raft", "multi-paxos", "zab", "pmmc", "write-all"} {
+	for _, config := range testenv.Sample(t, []string{"raft", "multi-paxos", "zab", "pmmc", "write-all"}, 3) {
 		c := play(t, config, 1)
 		c.wantProgress(3, 120)
 		c.do("partition " + string(c.world().System().HostOf(c.leader())))

@@ -74,7 +74,7 @@ func (s *student) checkBlocked(at string) {
 
 // Onward leads through every lesson, and never skips anything that the student has to do.
 func TestOnwardLeadsThroughLesson(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 3) {
+	for _, l := range testenv.Sample(t, presets.Course(), 9) {
 		t.Run(l.ID, func(t *testing.T) {
 			r, err := run.NewReader(l, 0, openPreset)
 			if err != nil {

@@ -216,7 +216,7 @@ func TestClusterRecoversFromEachOutage(t *testing.T) {
 // Faults pile up at random. While they last, the captions say truly whether the cluster is blocked. Once the user
 // has repaired them all, it works as before.
 func TestSystemRecoversFromRandomFaults(t *testing.T) {
-	for _, system := range testenv.Sample(t, playbook.Systems(), 4) {
+	for _, system := range testenv.Sample(t, playbook.Systems(), 8) {
 		for seed := range testenv.Pick[uint64](1, 3) {
 			t.Run(fmt.Sprintf("%s/%d", system.Name, seed), func(t *testing.T) {
 				c := play(t, system.Name, seed+1)

@@ -46,7 +46,7 @@ func resumeSession(t *testing.T, old *Session, name string) *Session {
 }
 
 func TestResumeKeepsRemainingScript(t *testing.T) {
-	for _, p := range samplePresets(t, 36) {
+	for _, p := range samplePresets(t, 72) {
 		s := beginRecorded(t, p.Script, p.Name)
 		for step := 1; s.Coming() != nil; step++ {
 			goesBack := s.Coming().Kind == script.Back

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
@@ -43,7 +44,7 @@ var fileSyntax = regexp.MustCompile(`^[a-z]|[▸>{=]|dev\d|c\d\.\d`)
 // The steps that play by themselves are those of the solution, so they never cost the student par.
 func TestDecisionsOfSolutionReachGoalInPar(t *testing.T) {
 	wantDecisions := map[string]int{"L1": 4, "L3": 6, "L12": 3, "L14": 2, "L15": 2}
-	for _, l := range presets.Course() {
+	for _, l := range testenv.Sample(t, presets.Course(), 4) {
 		r, head, decisions := openExercise(t, l.ID), l.Exercise().Head.Lesson, 0
 		for ; r.Card().Kind == run.YourTurn && r.Run.Took() < head.Par; decisions++ {
 			w := r.Run.Time.Cursor().World

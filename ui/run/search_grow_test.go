@@ -30,7 +30,7 @@ func (c cluster) askSmallest(budget int) *ask.Case {
 }
 
 func TestSmallestQuestionNeedsTheCentralRule(t *testing.T) {
-	for _, settings := range []string{"paxos -adopt-highest-vote", "quorum r=1 w=1", "multi-paxos -adopt-highest-vote", "raft servers=3 -up-to-date"} {
+	for _, settings := range testenv.Sample(t, []string{"paxos -adopt-highest-vote", "quorum r=1 w=1", "multi-paxos -adopt-highest-vote", "raft servers=3 -up-to-date"}, 2) {
 		asked := play(t, settings, 1).askSmallest(checkplan.StateBudget)
 		if asked.Report.Broken == nil || asked.Menu.Crashes != 0 {
 			t.Errorf("%s: got %q with %d crashes, want a counterexample to the first question", settings, ask.Say(asked.Report, asked.World, asked.About).Short, asked.Menu.Crashes)
@@ -113,6 +113,7 @@ func TestCheckWritesAgainIfFinishedWriteIsEverywhere(t *testing.T) {
 }
 
 func TestVerdictSaysWhatWasTried(t *testing.T) {
+	testenv.NeedLong(t, "it runs a search for each setting")
 	const tried = "Searched from step 0, with put(lunch, pear), get(lunch). No run tested 'failed means failed'."
 	for settings, want := range map[string]string{
 		"quorum nodes=4": tried,
@@ -131,6 +132,7 @@ func TestVerdictSaysWhatWasTried(t *testing.T) {
 }
 
 func TestScenarioCheckFindsWhatARuleProtects(t *testing.T) {
+	testenv.NeedLong(t, "it runs a large search")
 	c := openText(t, "synod: 1\nprotocol: paxos\noff: [quorum-of-votes]\nparams: {proposers: 2}\nabout: AGREE\nmenu:\n  calls: [P1 propose pear, P2 propose fig]\n---\n")
 	if answer, _ := c.answerSafetyCheck(); !strings.Contains(answer.Short, "learners agree") || !c.OffersWalk() {
 		t.Errorf("got %q %q, want a counterexample to 'learners agree'", answer.Question, answer.Short)

@@ -139,7 +139,7 @@ func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 		{"paxos -retry -prepare-first", "What goes wrong without prepare-first?"},
 		{"paxos -prepare-first -retry", "What goes wrong without retry?"},
 		{"quorum r=1 w=1 -hints-are-no-replicas", "(stand-in=hint)"}, // its own stale reads are not the rule's fault
-	}, 3) {
+	}, 10) {
 		if answer, _ := play(t, row[0], 1).finishRequest().answerSafetyCheck(); !strings.Contains(answer.Statement, row[1]) {
 			t.Errorf("%s: got %q, want %q", row[0], answer.Statement, row[1])
 		}
@@ -147,7 +147,8 @@ func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 }
 
 func TestStoreWithTheSettingThatARuleNeedsGetsItsOwnRun(t *testing.T) {
-	for _, settings := range testenv.Sample(t, []string{"spares=1", "nodes=5", "nodes=5 spares=1"}, 1) {
+	testenv.NeedLong(t, "it runs several searches")
+	for _, settings := range []string{"spares=1", "nodes=5", "nodes=5 spares=1"} {
 		answer, _ := play(t, "quorum -transfer-first "+settings, 1).answerSafetyCheck()
 		if want := "from the beginning violates 'no stale read'"; !strings.Contains(answer.Short, want) {
 			t.Errorf("%s: got %q, want %q", settings, answer.Short, want)
@@ -156,7 +157,8 @@ func TestStoreWithTheSettingThatARuleNeedsGetsItsOwnRun(t *testing.T) {
 }
 
 func TestRunWithoutTombstonesEndsWithTheDelete(t *testing.T) {
-	for _, step := range testenv.PickRows(t, []int{41}, []int{20, 35, 40, 41}) {
+	testenv.NeedLong(t, "it runs several searches")
+	for _, step := range []int{20, 35, 40, 41} {
 		c := play(t, "quorum -tombstones", 1)
 		c.runToStep(step)
 		answer, _ := c.answerSafetyCheck()

@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/run"
 )
 
 func TestTwoSuggestedPutsDifferInValueAndCoordinator(t *testing.T) {
-	for seed := range uint64(6) {
+	for seed := range testenv.Pick[uint64](1, 6) {
 		for steps := 0; steps < 40; steps += 3 {
 			s, err := run.Play("quorum", "", seed+1, presets.Protocols())
 			if err != nil {

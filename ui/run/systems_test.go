@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/playbook"
 )
@@ -34,7 +35,7 @@ func TestSystemsKeepTheirDefaultsAndShowTheirUse(t *testing.T) {
 		"hdfs":      {"c1 append", "c2 read", "!c2 append"},
 		"gfs":       {"c1 append", "c2 append"},
 	}
-	for _, system := range playbook.Systems() {
+	for _, system := range testenv.Sample(t, playbook.Systems(), 3) {
 		c := play(t, system.Name, 1)
 		c.run(60)
 		for _, use := range uses[system.Name] {

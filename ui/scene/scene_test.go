@@ -73,7 +73,7 @@ func TestLayoutFitsEveryScreen(t *testing.T) {
 	pictures, high, counted, folded := 0, 0, 0, 0
 	var sizes [scene.Least + 1]int
 	for _, r := range sampleRuns(t) {
-		for _, wh := range screens {
+		for _, wh := range testenv.Sample(t, screens, 3) {
 			w, h := wh[0], wh[1]-reservedLines
 			on := scene.Settle(cells.Ruler, w, r.all, func(int) int { return h })
 			from := map[string]int{}

@@ -28,7 +28,7 @@ func TestDisplayedChoicesParseBack(t *testing.T) {
 			if ev.Entry.Kind != script.Choose {
 				continue
 			}
-			for _, name := range w.System().Protocol().LabelNames() {
+			for _, name := range testenv.Sample(t, w.System().Protocol().LabelNames(), 3) {
 				at, err := engine.Relabel(name, ev.Point.World)
 				if err != nil {
 					t.Fatal(err)

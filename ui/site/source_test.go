@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"synod/internal/testenv"
 )
 
 func TestCopyOfTheSourceHasNoBuildProducts(t *testing.T) {
@@ -37,6 +39,7 @@ func TestCopyOfTheSourceHasNoBuildProducts(t *testing.T) {
 }
 
 func TestCopyOfTheSourceHasEveryFileThatAPackageEmbeds(t *testing.T) {
+	testenv.NeedLong(t, "it lists all packages")
 	const format = `{{if ne .Name "main"}}{{range .EmbedFiles}}{{$.ImportPath}}/{{.}} {{end}}{{end}}`
 	listed, err := exec.Command("go", "list", "-find", "-f", format, "../../...").Output()
 	names := strings.Fields(string(listed))

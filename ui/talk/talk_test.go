@@ -28,7 +28,7 @@ func transcript(t *testing.T, name string, lines ...string) string {
 
 // Every scenario can be played, and prints only lines of plain text.
 func TestEveryScenarioPlays(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 6) {
+	for _, p := range testenv.Sample(t, presets.All(), 24) {
 		lines := make([]string, 120)
 		for i := range lines {
 			if i%10 == 9 {

@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/internal/testenv"
 	"synod/quorum"
 	"synod/quorum/internal/evidence"
 	"synod/quorum/internal/message"
@@ -117,7 +118,7 @@ func TestVectorsOrderVersionsAsTheirWritersSawThem(t *testing.T) {
 		{"versions=latest", true, false}, {"versions=latest", true, true},
 		{"truncate=2", true, false}, {"truncate=1", true, true},
 	} {
-		for seed := range uint64(8) {
+		for seed := range testenv.Pick[uint64](2, 8) {
 			w := enginetest.Setup{Settings: row.params + " clients=3"}.World(t, quorum.Protocol())
 			random := rand.New(rand.NewPCG(seed, 1))
 			c := newCausalHistories(row.faults, row.deletes)

@@ -61,7 +61,7 @@ func TestPaxosSwitchesBreakWhatTheirRulesSay(t *testing.T) {
 			}
 		}
 	}
-	for _, id := range testenv.Sample(t, protocol.Switches(), 3) {
+	for _, id := range testenv.Sample(t, protocol.Switches(), 9) {
 		rule := protocol.Rules[slices.IndexFunc(protocol.Rules, func(r engine.Rule) bool { return r.ID == id })]
 		args := slices.Concat([]string{"check", "basic-paxos", "--off", id, "--timeout", "1h"}, flags[id])
 		if steps := stepCount.FindString(rule.Breaks); steps != "" {

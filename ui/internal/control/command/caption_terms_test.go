@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/control/command"
 )
 
@@ -35,7 +36,7 @@ func TestTermsOfTheCaptionsAreDefined(t *testing.T) {
 		}
 
 		s := openState(t, c.state)
-		for entry := range strings.SplitSeq(strings.ToLower(c.terms), ",") {
+		for _, entry := range testenv.Sample(t, strings.Split(strings.ToLower(c.terms), ","), 6) {
 			term, want, ok := strings.Cut(strings.TrimSpace(entry), "=")
 			if !ok {
 				want = term

@@ -14,7 +14,7 @@ func TestQuestionAboutATermIsAnsweredAsInBrowse(t *testing.T) {
 	for _, state := range []string{"P1", "S1"} {
 		s := openState(t, state)
 		p := s.Time.Cursor().World.System().Protocol()
-		for _, m := range testenv.Sample(t, append(show.General(), show.Words(p, p)...), 25) {
+		for _, m := range testenv.Sample(t, append(show.General(), show.Words(p, p)...), 50) {
 			for _, question := range []string{"what is " + m.Word, "define " + m.Word} {
 				want := terms.Define(question, nil)
 				if m.Kind == "field" || len(want) != 1 {

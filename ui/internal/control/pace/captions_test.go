@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/observe/outlook"
@@ -38,7 +39,7 @@ func recordCrash(t *testing.T, protocol, host string, seed uint64) *run.Session 
 func TestShortClipKeepsEssentialCaptions(t *testing.T) {
 	essential, seen := regexp.MustCompile(`crashes|must propose|is chosen|concurrent`), map[string]bool{}
 	for protocol, host := range map[string]string{"paxos": "A3", "quorum": "C"} {
-		for seed := range uint64(6) {
+		for seed := range testenv.Pick[uint64](3, 6) {
 			steps := scheduleOf(t, recordCrash(t, protocol, host, seed), script.Head{Speed: float64(1 + seed%3), NoPauses: true}).Steps()
 			shown := map[int]time.Duration{}
 			for _, st := range steps {
@@ -72,6 +73,7 @@ func TestIdleTimeIsCut(t *testing.T) {
 }
 
 func TestRunningTakeoverKeepsItsReason(t *testing.T) {
+	testenv.NeedLong(t, "it needs many runs to meet ten takeovers")
 	takeovers := 0
 	for _, seed := range []uint64{1, 3, 4, 8, 14, 15, 38, 47} {
 		s, err := run.Play("multi-paxos", "servers="+strconv.Itoa(3+2*int(seed%2)), seed, presets.Protocols())

@@ -20,7 +20,7 @@ import (
 func forEachStartCluster(t *testing.T, test func(t *testing.T, start func() *run.Session)) {
 	for _, protocol := range []string{"paxos", "quorum", "multi-paxos", "raft"} {
 		t.Run(protocol, func(t *testing.T) {
-			for seed := range uint64(testenv.Pick(2, 10)) {
+			for seed := range uint64(testenv.Pick(1, 10)) {
 				test(t, func() *run.Session {
 					s, err := run.Play(protocol, "", seed+1, presets.Protocols())
 					if err != nil {

@@ -76,7 +76,7 @@ func checkSchedule(t *testing.T, steps []*pace.Step) {
 }
 
 func TestEveryScenarioCanBeReadAndClickedThrough(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 12) {
+	for _, p := range testenv.Sample(t, presets.All(), 36) {
 		t.Run(p.Name, func(t *testing.T) {
 			steps := lectureOf(t, p.Script).Steps()
 			checkSchedule(t, steps)
@@ -184,7 +184,7 @@ func describeStops(steps []*pace.Step) (stops []string) {
 }
 
 func TestFaultAndItsUndoChangeNoStop(t *testing.T) {
-	for seed := range uint64(testenv.Pick(4, 60)) {
+	for seed := range uint64(testenv.Pick(1, 60)) {
 		recording := walk(t, seed, true)
 		steps := lectureOf(t, recording).Steps()
 		checkSchedule(t, steps)

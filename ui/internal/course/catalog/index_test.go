@@ -6,12 +6,14 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 )
 
 // The thresholds lie a little below the measured results, since any change to a narration moves the ranks.
 func TestLearnersQuestionsFindAFittingEntry(t *testing.T) {
+	testenv.NeedLong(t, "it searches for many questions")
 	for file, want := range map[string]int{"tuning": 39, "held-out": 14, "held-out-2": 15} {
 		t.Run(file, func(t *testing.T) {
 			text, err := os.ReadFile("testdata/" + file + ".txt")

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/course/catalog"
 )
@@ -29,7 +30,7 @@ func TestRuleIsFoundByItsDescription(t *testing.T) {
 
 func TestEveryRuleIsFoundByItsName(t *testing.T) {
 	for _, p := range presets.Protocols() {
-		for _, id := range p.Switches() {
+		for _, id := range testenv.Sample(t, p.Switches(), 8) {
 			if rule, _ := catalog.FindRule(id); rule.ID != id {
 				t.Errorf("%s of %s: got %+v, want that rule", id, p.Name, rule)
 			}

@@ -33,7 +33,7 @@ func decide(t *testing.T, d *Decision, option int) {
 }
 
 func forEachVariation(t *testing.T, test func(t *testing.T, d *Decision)) {
-	for _, role := range Roles {
+	for _, role := range testenv.Sample(t, Roles, 2) {
 		for i, s := range role.situations {
 			t.Run(role.Name+"/"+s.name, func(t *testing.T) {
 				for seed := range uint64(testenv.Pick(1, 6)) {
@@ -166,7 +166,7 @@ func optionOf(d *Decision, prefix string) int {
 func TestNoRuleOfPositionBeatsChance(t *testing.T) {
 	const margin = 0.12
 	value := regexp.MustCompile(`apple|fig|kiwi|pear|plum`)
-	for _, role := range Roles {
+	for _, role := range testenv.Sample(t, Roles, 2) {
 		hits, chance, total := map[string]float64{}, 0.0, 0.0
 		for seed := range uint64(testenv.Pick(15, 60)) {
 			forEachDecision(t, role, seed, func(d *Decision) {

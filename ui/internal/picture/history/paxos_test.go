@@ -9,6 +9,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
 	"synod/internal/chart"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/scene"
 	"synod/ui/scene/cells"
@@ -105,7 +106,7 @@ func TestBallotsAgreeWithRandomRuns(t *testing.T) {
 			setups = append(setups, enginetest.Setup{Menu: faults, Off: rule.ID})
 		}
 	}
-	for _, s := range setups {
+	for _, s := range testenv.Sample(t, setups, 3) {
 		s.Calls = "P1 propose pear, P2 propose apple, P1 propose plum"
 		wasProvedSafe := false
 		forRandomRuns(t, "paxos", s, 70, func(line []*timeline.Point) {

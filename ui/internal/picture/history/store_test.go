@@ -9,6 +9,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
 	"synod/internal/chart"
+	"synod/internal/testenv"
 	"synod/ui/show"
 )
 
@@ -81,11 +82,11 @@ func TestTimestampsShowTheLostWrite(t *testing.T) {
 
 func TestOperationsAndVersionsAgreeWithRandomRuns(t *testing.T) {
 	menu := engine.Menu{Crashes: 1, Drops: 2, Dups: 1, Losses: []string{engine.Volatile, "disk"}, AnyVia: true}
-	for _, s := range []enginetest.Setup{
+	for _, s := range testenv.Sample(t, []enginetest.Setup{
 		{}, {Settings: "r=1 w=1"}, {Settings: "versions=vectors truncate=1"}, {Settings: "versions=lww r=1"}, {Settings: "versions=latest"},
 		{Settings: "versions=clients"}, {Settings: "nodes=5 stand-in=fallback", Start: "dev1 suspects dev2"}, {Settings: "stand-in=hint ask=enough digests=true repair=before"},
 		{Start: "dev1 holds lunch fig {dev1:1}"}, {Off: "tombstones"}, {Off: "compare-versions persist-before-ack"},
-	} {
+	}, 2) {
 		s.Menu, s.Calls = menu, "c1 put lunch soup, c2 put lunch rice, c1 get lunch, c2 get lunch, c1 delete lunch"
 		forRandomRuns(t, "quorum", s, 90, func(line []*timeline.Point) {
 			at := last(line)

@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/ui/scene"
 	"synod/ui/scene/cells"
 )
@@ -117,7 +118,7 @@ func TestBallotFailsOnlyWhenItCannotGetItsQuorum(t *testing.T) {
 
 func TestStripOfRandomRunsFitsAndNeverChoosesAFailedBallot(t *testing.T) {
 	faults := engine.Menu{Crashes: 2, Drops: 2, Dups: 1, Cuts: 1, Bounds: []engine.Bound{{Limit: "ballots", N: 3}}}
-	for _, s := range []enginetest.Setup{{}, {Network: engine.SentSet}, {Off: "persist-promise"}, {Off: "prepare-first"}, {Settings: "hosts=true"}} {
+	for _, s := range testenv.Sample(t, []enginetest.Setup{{}, {Network: engine.SentSet}, {Off: "persist-promise"}, {Off: "prepare-first"}, {Settings: "hosts=true"}}, 3) {
 		s.Menu, s.Calls = faults, "P1 propose pear, P2 propose pomegranate, P1 propose plum"
 		var failed []string
 		forRandomRuns(t, "paxos", s, 70, func(line []*timeline.Point) {

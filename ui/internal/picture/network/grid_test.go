@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/picture/network"
 )
@@ -81,7 +82,7 @@ func findColumns(pic *network.Picture) map[string]int {
 // TestGridIsSteady pins, for 150 steps with a crash and a restart, at how many steps a column moves, and how many messages
 // are only counted. A lower count is welcome. Before accepting a higher one, look at the frames.
 func TestGridIsSteady(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(t, []struct {
 		protocol, servers string
 		moves, undrawn    int
 	}{
@@ -89,7 +90,7 @@ func TestGridIsSteady(t *testing.T) {
 		{"multi-paxos", "5", 1, 362},
 		{"raft", "3", 2, 29},
 		{"raft", "5", 2, 105},
-	} {
+	}, 2) {
 		p := presets.Protocols().Find(c.protocol)
 		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))
 
@@ -129,7 +130,7 @@ func TestLogsAreDrawnInAWindowOfAnySize(t *testing.T) {
 		"the only client below a wall": play(t, fiveServersHeader, "partition S1 S2"),
 		"a takeover":                   play(t, multiPaxosHeader, rivalVotes...),
 	} {
-		for width := 1; width <= 110; width += 3 {
+		for width := 1; width <= 110; width += testenv.Pick(15, 3) {
 			for height := 1; height <= 24; height++ {
 				if overlap := findOverlap(r.net.Layout(r.view(), width, height)); overlap != "" {
 					t.Fatalf("%s at %d×%d: %s", name, width, height, overlap)

@@ -274,7 +274,7 @@ func TestEverySplitOfAStoreIsDrawnTruly(t *testing.T) {
 			sets = append(sets, members)
 		}
 
-		for _, members := range testenv.Sample(t, sets, 13) {
+		for _, members := range testenv.Sample(t, sets, 39) {
 			side := slices.DeleteFunc(slices.Clone(hosts), func(h string) bool { return members>>slices.Index(hosts, h)&1 == 0 })
 			replicas := members &^ (1 << nodes)
 			areClientsTogether, isFirstWithTop := replicas == members, replicas&(replicas+1) == 0
@@ -340,6 +340,7 @@ func findBorrowedWire(pic *network.Picture, w *engine.World) string {
 }
 
 func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
+	testenv.NeedLong(t, "it draws every frame of long runs")
 	settings := []string{"n: 5, r: 3, w: 3", "n: 5, r: 3, w: 3, versions: lww, stand-in: hint", "stand-in: fallback, ring: riak"}
 	faults := [][]string{
 		{"partition dev1 dev2 c1", "heal"}, {"crash dev2", "restart dev2"}, {"partition dev2 dev4", "heal"},
@@ -348,7 +349,7 @@ func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
 
 	handoffs := 0
 	for i, params := range settings {
-		for _, fault := range testenv.PickRows(t, faults[2*i:2*i+1], faults) {
+		for _, fault := range faults {
 			header := "protocol: quorum\nparams: {nodes: 5, " + params + "}\nmenu: {crashes: any, cuts: any, drops: any}"
 			c := startCluster(t, presets.Protocols().Find("quorum"), play(t, header).last.World.System().Config())
 			first := map[string]*network.Picture{} // by size and by the rows of the walls
@@ -359,7 +360,7 @@ func TestRunningStoreWithFaultsIsDrawnTruly(t *testing.T) {
 				c.advance(900 * time.Millisecond)
 
 				for _, v := range c.listViews() {
-					for _, size := range testenv.Pick(storePictures[frame%3:frame%3+1], storePictures[:3]) {
+					for _, size := range storePictures[:3] {
 						pic := c.net.Layout(v, size[0], size[1])
 						if !hasReplicaCards(pic) {
 							if defect := findBorrowedWire(pic, v.At.World); defect != "" {

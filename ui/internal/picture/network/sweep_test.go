@@ -39,7 +39,7 @@ func allScenarios() []presets.Preset {
 func TestEveryStepOfEveryScenarioIsDrawnInFull(t *testing.T) {
 	var pictures, hidden [4]int
 	cutNotes := map[string]bool{}
-	for _, scenario := range testenv.Sample(t, allScenarios(), 42) {
+	for _, scenario := range testenv.Sample(t, allScenarios(), 126) {
 		r := playScript(t, scenario.Script)
 		isAbandoned := r.newAbandonedFilter()
 		for i, size := range append(pictureSizes[:3:3], smallestSize) {
@@ -94,7 +94,7 @@ func findUnlabelledNext(pic *network.Picture, next engine.Choice) string {
 
 // Every symbol has an ASCII form, and the animation of a step overprints nothing.
 func TestScenariosInASCIIAndInMotion(t *testing.T) {
-	for _, scenario := range testenv.Sample(t, allScenarios(), 40) {
+	for _, scenario := range testenv.Sample(t, allScenarios(), 120) {
 		r := playScript(t, scenario.Script)
 		for i, p := range r.points {
 			v := &network.View{At: p, ASCII: true, Remaining: float64(i%5) / 5}
@@ -109,7 +109,7 @@ func TestScenariosInASCIIAndInMotion(t *testing.T) {
 
 // Each protocol runs through a crash, a partition and losses, and no card moves or changes its size.
 func TestRunningClustersAreDrawnInFull(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.Protocols(), 8) {
+	for _, p := range testenv.Sample(t, presets.Protocols(), 16) {
 		if !p.Outside {
 			t.Run(p.Name, func(t *testing.T) { runThroughFaults(t, p, p.Play) })
 		}
@@ -201,7 +201,7 @@ func TestLargestClustersFit(t *testing.T) {
 
 // A window that is being resized passes through absurd sizes.
 func TestAnySizeCanBeDrawn(t *testing.T) {
-	for _, header := range []string{"protocol: paxos", "protocol: raft\nparams: {servers: 5}"} {
+	for _, header := range testenv.Sample(t, []string{"protocol: paxos", "protocol: raft\nparams: {servers: 5}"}, 2) {
 		first := map[bool]string{true: "call P1 propose pear", false: "fire S1 election"}[header == "protocol: paxos"]
 		r := play(t, header, first, "partition "+strings.Fields(first)[1])
 		for _, w := range []int{-1, 0, 1, 2, 5, 13, 30, 500} {

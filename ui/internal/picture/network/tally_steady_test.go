@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/subject"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/picture/network"
@@ -113,7 +114,7 @@ func measureSteadiness(net *network.Network, points []*timeline.Point) (s steadi
 }
 
 func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
-	for _, test := range []struct {
+	for _, test := range testenv.Sample(t, []struct {
 		nodes int
 		kind  string
 		want  steadiness
@@ -128,7 +129,7 @@ func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
 		{5, "two keys", steadiness{steps: 192, changes: 1, reads: 5, lacking: 0}},
 		{5, "siblings", steadiness{steps: 241, changes: 23, reads: 5, lacking: 0}},
 		{5, "overlapping", steadiness{steps: 245, changes: 9, reads: 5, lacking: 2}},
-	} {
+	}, 10) {
 		points := playStaleReads(t, test.nodes, test.kind)
 		var worlds []*engine.World
 		for _, p := range points {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/quorum"
 	"synod/ui/internal/picture/network"
 )
@@ -20,7 +21,7 @@ func playSiblings(t *testing.T, params, first, second string) *playedRun {
 }
 
 func TestStoreKeepsSiblingsWhole(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range testenv.Sample(t, []struct {
 		first, second string
 		w, h          int
 	}{
@@ -28,7 +29,7 @@ func TestStoreKeepsSiblingsWhole(t *testing.T) {
 		{"chocolate", "pineapple", 80, 17},
 		{"watermelon", "strawberry", 80, 17},
 		{"blackcurrant", "strawberries", 100, 23},
-	} {
+	}, 2) {
 		playSiblings(t, "nodes=3", c.first, c.second).eachView(func(net *network.Network, v *network.View) {
 			pic := net.Layout(v, c.w, c.h)
 			if cut := findCutTexts(pic); len(cut) > 0 {
@@ -55,7 +56,7 @@ func TestReplicaLeavesOutAnotherKeyRatherThanLetters(t *testing.T) {
 	r := play(t, "protocol: quorum\nnames:\n  dev1: A\n  dev2: B\n  dev3: C",
 		"call c1 put lunch chocolate via A", "call c2 put lunch pineapple via A", settle, "call c2 put dinner chocolate via C", settle)
 	r.eachView(func(net *network.Network, v *network.View) {
-		for w := 80; w <= 100; w++ { // some have room for the names in a vector, but not for its asterisk
+		for w := 80; w <= 100; w += testenv.Pick(5, 1) { // some have room for the names in a vector, but not for its asterisk
 			pic := net.Layout(v, w, 17)
 			if cut := findCutTexts(pic); cut["dev1"]+cut["dev2"]+cut["dev3"] != "" {
 				t.Fatalf("step %d: got %q, want no value cut on a replica:\n%s", v.At.Step, cut, paint(pic, false))

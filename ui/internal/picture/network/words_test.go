@@ -72,7 +72,7 @@ func findCutTexts(pic *network.Picture) map[string]string {
 }
 
 func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
-	for _, acceptors := range testenv.PickRows(t, []int{3, 4, 5}, []int{2, 3, 4, 5}) {
+	for _, acceptors := range testenv.PickRows(t, []int{3}, []int{2, 3, 4, 5}) {
 		for _, word := range []string{"banana", "avocado", "tiramisu", "王小明"} {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
@@ -85,7 +85,7 @@ func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 }
 
 func TestNineLettersStayWholeAt80Columns(t *testing.T) {
-	for _, acceptors := range []int{3, 4, 5} {
+	for _, acceptors := range testenv.Sample(t, []int{3, 4, 5}, 3) {
 		for _, words := range [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}} {
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
@@ -105,7 +105,7 @@ func TestWordCoversThePaddingOfItsCard(t *testing.T) {
 }
 
 func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
-	for _, acceptors := range testenv.PickRows(t, []int{3, 4}, []int{2, 3, 4, 5}) {
+	for _, acceptors := range testenv.PickRows(t, []int{3}, []int{2, 3, 4, 5}) {
 		for _, words := range [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}} {
 			hasAdopted := map[*network.Network]bool{}
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
@@ -146,7 +146,7 @@ func coversCard(pic *network.Picture) bool {
 }
 
 func TestWallCoversNoCard(t *testing.T) {
-	for _, acceptors := range []int{3, 4, 5, 6} {
+	for _, acceptors := range testenv.Sample(t, []int{3, 4, 5, 6}, 4) {
 		for _, word := range []string{"pear", "tomatoes", "blackcurrant"} {
 			for _, side := range []string{"P1 A1", "P1 A1 A2", "P2 A3 L1"} {
 				r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, "partition "+side)
@@ -162,7 +162,7 @@ func TestWallCoversNoCard(t *testing.T) {
 func TestPartitionHasAWallBesideLongValuesAndFramelessCards(t *testing.T) {
 	sides := map[int]string{3: "P1 A1 A2", 4: "P1 A1", 6: "P1 A1 A2 A3"} // by the number of acceptors
 	for acceptors, side := range sides {
-		for _, word := range []string{"pear", "banana", "apricot", "hazelnut", "watermelon"} {
+		for _, word := range testenv.Sample(t, []string{"pear", "banana", "apricot", "hazelnut", "watermelon"}, 5) {
 			r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, "partition "+side)
 			if pic := network.New(r.points[0].World).Layout(r.view(), 80, 17); pic.Walls == nil {
 				t.Errorf("partition %s: got\n%s\nwant a wall", side, paint(pic, false))

@@ -36,7 +36,7 @@ func sweepWithLevels(t *testing.T, stores []string, newChecker func(*engine.Worl
 	t.Helper()
 	s := sweep{steps: 160, request: callWithLevel, newChecker: newChecker}
 	tallies := map[string]*tally{}
-	for i := range cmp.Or(*runs, testenv.Pick(24, 240)) {
+	for i := range cmp.Or(*runs, testenv.Pick(6, 240)) {
 		playWithOutages(t, s, startStore(t, stores[i%len(stores)]), rand.New(rand.NewPCG(*seed, uint64(i+1))), tallies)
 	}
 	reportTallies(t, tallies, claims...)

@@ -31,6 +31,7 @@ type sweep struct {
 	protocol  string
 	steps     int                 // the most steps of a run
 	values    map[string][]string // replaces valuesOf for some parameters; the default is always tried
+	quickRuns int                 // the runs of the quick test, if a claim is too rare for the usual number
 	longRuns  int                 // the runs of the long test, if not the usual number
 	playNames bool                // nodes are displayed as in free play
 	// keepsDefaults leaves all settings and rules alone, for a claim that needs the whole proof.
@@ -56,7 +57,7 @@ func (s sweep) run(t *testing.T) {
 	t.Helper()
 	settings := newPairwise(presets.Protocols().Find(s.protocol), s.values)
 	tallies := map[string]*tally{}
-	count := cmp.Or(*runs, testenv.Pick(40, cmp.Or(s.longRuns, 1000)))
+	count := cmp.Or(*runs, testenv.Pick(cmp.Or(s.quickRuns, 10), cmp.Or(s.longRuns, 1000)))
 	for i := range count {
 		rng := rand.New(rand.NewPCG(*seed, uint64(i+1)))
 		start := settings.draw()

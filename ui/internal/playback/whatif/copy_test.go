@@ -304,7 +304,7 @@ func forEachWalk(t *testing.T, check func(t *testing.T, start string, seed uint6
 		all = testenv.Sample(t, all, 10)
 	}
 
-	for _, start := range walkStarts {
+	for _, start := range testenv.Sample(t, walkStarts, 5) {
 		walks := all
 		if *seeds == 0 && testenv.Long() {
 			walks = slices.Concat(all, rareWalks[start])

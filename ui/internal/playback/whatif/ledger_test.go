@@ -25,7 +25,7 @@ import (
 // forEachExperiment calls check for seeded runs with automatic clients and one to three faults.
 func forEachExperiment(t *testing.T, check func(t *testing.T, c *whatif.Comparison)) {
 	for i, config := range []string{"paxos", "quorum", "quorum r=1 w=1 nodes=5", "raft", "multi-paxos", "quorum r=1 w=1"} {
-		for seed := range cmp.Or(*seeds, testenv.Pick[uint64](3, 20)) {
+		for seed := range cmp.Or(*seeds, testenv.Pick[uint64](1, 20)) {
 			t.Run(fmt.Sprint(config, " ", seed), func(t *testing.T) {
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
 				s := play(t, config, seed)
@@ -287,7 +287,7 @@ func wantNoFoldBesideEmptyRows(t *testing.T, c *whatif.Comparison, w, h int) {
 
 func TestCrashOfABystanderIsNeverBlamed(t *testing.T) {
 	changed := 0
-	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](12, 60)) {
+	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](6, 60)) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		s := play(t, "quorum nodes=5", seed)
 		forward(s, 1+random.IntN(3))

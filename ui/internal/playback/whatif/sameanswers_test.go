@@ -58,7 +58,7 @@ func TestUnchangedOutcomeHasTheSameValue(t *testing.T) {
 		{"quorum versions=lww", "c1 put x fig via dev1", "c2 put x rice via dev1", "c1 get x via dev1"},
 		{"quorum", "c1 put x fig via dev1", "c2 put x rice via dev1", "c1 get x via dev1"},
 	} {
-		for seed := range uint64(testenv.Pick(2, 20)) {
+		for seed := range uint64(testenv.Pick(1, 20)) {
 			s, random := play(t, c.config, seed), rand.New(rand.NewPCG(seed, 3))
 			s.Sim.Clients = false
 			do(t, s, "20s")

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/observe/delay"
 	"synod/ui/internal/playback/whatif"
@@ -195,7 +196,7 @@ func TestDelayedMessageWaitsInEveryProtocolAndNetwork(t *testing.T) {
 		}
 	}
 
-	for _, config := range configs {
+	for _, config := range testenv.Sample(t, configs, 3) {
 		s := play(t, config, 1)
 		s.Sim.Loss = 0.1
 		for len(s.Sim.Frame().Messages) == 0 {

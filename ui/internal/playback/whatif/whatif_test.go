@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/whatif"
 	"synod/ui/run"
@@ -65,7 +66,7 @@ func TestSentenceNamesTheOutcome(t *testing.T) {
 		{"abd", "call W1 write pear; 9s; crash S1; crash S2; call W1 write tea", "W1's write(tea) gets no result"},
 		{"paxos", "call P1 propose pear; 3s; crash P1", "Either way, pear is chosen."},
 	} {
-		for seed := range uint64(5) {
+		for seed := range testenv.Pick[uint64](2, 5) {
 			s := play(t, c.config, seed)
 			s.Sim.Clients = false
 			do(t, s, c.commands)
@@ -91,7 +92,8 @@ func TestRunThatReachesTheBoundIsNotFinished(t *testing.T) {
 
 func TestEveryProtocolComparesRandomFaults(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	for _, p := range presets.Protocols() {
+	protocols := presets.Protocols()
+	for _, p := range testenv.PickRows(t, protocols[:4], protocols) {
 		if p.Outside {
 			continue
 		}

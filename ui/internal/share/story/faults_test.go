@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"synod/internal/testenv"
 )
 
 func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
@@ -71,6 +73,7 @@ func TestLastCardStatesABlockageOnce(t *testing.T) {
 }
 
 func TestRecoveryIsOnTheFirstCardAndInTheClosing(t *testing.T) {
+	testenv.NeedLong(t, "it records and replays a long run")
 	s := record(t, "quorum", "", "partition dev1 | dev2 | dev3", "call c1 put k oak via dev1", "+20s", "heal", "+30s")
 	page, _ := tell(t, s, "0", Options{})
 	expectText(t, fmt.Sprint(page.Cards[0].Text, page.Cards[0].Outcomes), ", and then served requests.", "is blocked")

@@ -39,7 +39,7 @@ func randomOutages(random *rand.Rand, steps int) (body string, undone map[int]in
 }
 
 func TestListShowsNoFaultWithoutItsRepair(t *testing.T) {
-	for seed := range uint64(testenv.Pick(12, 200)) {
+	for seed := range uint64(testenv.Pick(4, 200)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		steps := 8 + random.IntN(20)
 		body, undone := randomOutages(random, steps)

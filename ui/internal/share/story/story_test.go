@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/cards"
 	"synod/ui/internal/cardpage"
@@ -192,6 +193,7 @@ func TestStatusAboveAHistoryKeepsItsWarnings(t *testing.T) {
 }
 
 func TestVerdictOnAPageRefersToNoFaultByItsNumber(t *testing.T) {
+	testenv.NeedLong(t, "it records and replays a long run")
 	page, _ := tell(t, record(t, "quorum", "", "crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"), "0", Options{})
 	for _, c := range []cards.Card{page.Cards[0], page.Cards[len(page.Cards)-1]} {
 		expectText(t, readCard(c), "Cause: B and C crashed.", "Faults 1")

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/quorum/arithmetic"
 	"synod/ui/internal/solve/problem/answer"
 	"synod/ui/internal/solve/textbook/notation"
@@ -162,7 +163,7 @@ func TestRandomVectorsAgreeWithSetInclusion(t *testing.T) {
 
 func TestRandomQuorumsAgreeWithEnumeration(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
-	for range 60 {
+	for range testenv.Pick(15, 60) {
 		weights, total, most := make([]int, 1+r.IntN(6)), 0, 1+2*r.IntN(2)
 		for i := range weights {
 			weights[i] = 1 + r.IntN(most)
@@ -207,7 +208,7 @@ func TestWitnessLimitsTheBatchOnlyWhereItMust(t *testing.T) {
 
 // FuzzSolve checks that whatever can be read can be answered and drawn, with witnesses that replay.
 func FuzzSolve(f *testing.F) {
-	for _, c := range exams {
+	for _, c := range testenv.Sample(f, exams, 8) {
 		f.Add(strings.ReplaceAll(c.problem, "¶", "\n"))
 	}
 	f.Fuzz(func(t *testing.T, input string) {

@@ -131,7 +131,8 @@ func countSharedParts(q *Question, option int) (shared int) {
 
 // Each question is judged alone, since a leak in one is diluted in a whole quiz.
 func TestMostTypicalOptionIsNotTheKey(t *testing.T) {
-	for _, kind := range testenv.PickRows(t, []notation.Kind{notation.Vectors, notation.Clocks}, notation.Kinds()) {
+	testenv.NeedLong(t, "it needs hundreds of questions")
+	for _, kind := range notation.Kinds() {
 		turns := len(generatorsFor(kind))
 		gains := make([]float64, turns)
 		for i, q := range NewSeries(kind, 8675).Take(100 * turns) {
@@ -155,7 +156,7 @@ func TestMostTypicalOptionIsNotTheKey(t *testing.T) {
 // The guesser knows the best value of a feature for each number of options. It picks at random among
 // the options that have that value, or among all if none has.
 func TestGuessingDoesNotBeatChance(t *testing.T) {
-	kinds := testenv.PickRows(t, []notation.Kind{notation.Vectors, notation.Quorum}, notation.Kinds())
+	kinds := testenv.PickRows(t, []notation.Kind{notation.Vectors}, notation.Kinds())
 	for _, kind := range kinds {
 		questions := NewSeries(kind, 11).Take(300)
 		for name, feature := range guessingRules {
@@ -184,7 +185,7 @@ func TestGuessingDoesNotBeatChance(t *testing.T) {
 
 func TestWitnessesOfLegalStatesViolateNothing(t *testing.T) {
 	for _, kind := range []notation.Kind{notation.Paxos, notation.Raft} {
-		for _, q := range NewSeries(kind, 5).Take(testenv.Pick(4, 30)) {
+		for _, q := range NewSeries(kind, 5).Take(testenv.Pick(2, 30)) {
 			report := solve(t, q)
 			if !slices.Contains(report.Witnesses, witness.Occurs) {
 				continue

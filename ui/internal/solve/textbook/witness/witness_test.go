@@ -128,7 +128,7 @@ func TestFigureRunsInItsOwnOrder(t *testing.T) {
 
 func TestTraceOfEveryRandomRunIsPossible(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
-	for i := range testenv.Pick(15, 60) {
+	for i := range testenv.Pick(5, 60) {
 		acceptors := 3 + i%3
 		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors), Menu: engine.Menu{Drops: engine.Any, Dups: 2, Crashes: 2}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
 		w, rows := setup.World(t, paxos.Protocol()), make([]string, acceptors)
@@ -232,7 +232,7 @@ func paxosProblem(w *engine.World, acceptors int) (problem string) {
 
 func TestEveryPaxosStateOfARandomRunCanOccur(t *testing.T) {
 	r := rand.New(rand.NewPCG(6, 6))
-	for i := range testenv.Pick(12, 120) {
+	for i := range testenv.Pick(6, 120) {
 		acceptors := 3 + i%3
 		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors), Menu: engine.Menu{Drops: engine.Any, Crashes: 1}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
 		problem := paxosProblem(walk(t, r, setup.World(t, paxos.Protocol()), 20+r.IntN(60)), acceptors)
@@ -258,6 +258,7 @@ func visit(t *testing.T, w *engine.World, f func(*engine.World)) {
 }
 
 func TestPaxosReachAgreesWithTheModelChecker(t *testing.T) {
+	testenv.NeedLong(t, "it compares every state with a search")
 	reached := map[string]bool{}
 	setup := enginetest.Setup{Settings: "learners=0", Menu: engine.Menu{NoFire: true}, Network: engine.SentSet, Calls: "P1 propose x, P2 propose y"}
 	visit(t, setup.World(t, paxos.Protocol()), func(w *engine.World) { reached[paxosProblem(w, 3)] = true })
