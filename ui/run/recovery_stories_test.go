@@ -105,3 +105,13 @@ func TestHangWithoutACoordinatorHasACure(t *testing.T) {
 		b.wantServiceOrCure()
 	}
 }
+
+func TestMajorityWithoutClientsHasACure(t *testing.T) {
+	for side, wantsHeal := range map[string]bool{"S1 c1 c2": true, "S1 c1": false} {
+		c := play(t, "multi-paxos", 1)
+		c.do("partition " + side)
+		if got := outlook.FindCure(c.world()); got.Heals != wantsHeal {
+			t.Errorf("with %s cut off, got the cure %+v, want a heal = %v", side, got, wantsHeal)
+		}
+	}
+}

@@ -53,7 +53,7 @@ func (l Leadership) Describe(r *progress.Report) {
 		r.Capacity = ranked.New(ranked.Quorum, "A majority is connected, but none of its servers can be elected.")
 		r.Blockage = "no server can be elected"
 	case l.Irremovable != "":
-		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "Its heartbeats prevent an election.")
+		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "It keeps the others from being elected.")
 		r.Blockage = "leader " + string(l.Irremovable) + " cannot commit"
 		if r.IsLeaderOutdated {
 			r.Blockage = "leader " + string(l.Irremovable) + " is outdated"

@@ -131,7 +131,8 @@ func applyRepairs(w *engine.World, repairs ...engine.Choice) *engine.World {
 // countSymptoms returns the number of signs that new requests cannot succeed.
 func countSymptoms(w *engine.World) int {
 	report, clients := Of(w), ListClients(w.System())
-	hasNoClient := clients != nil && !slices.ContainsFunc(clients, w.Up)
+	canBeServed := func(id engine.NodeID) bool { return w.Up(id) && !slices.Contains(report.StrandedNodes, string(id)) }
+	hasNoClient := clients != nil && !slices.ContainsFunc(clients, canBeServed)
 	signs := []bool{isBlocked(w, report), report.LacksQuorum, report.IsImpaired, hasNoClient}
 	return len(slices.DeleteFunc(signs, func(isPresent bool) bool { return !isPresent }))
 }
