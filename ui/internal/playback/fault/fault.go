@@ -32,7 +32,7 @@ var (
 	Heal    = &Kind{Step: engine.HealLink, Noun: "heal", Verb: "heal", Past: "healed", Mark: "healed", Key: "&"}
 )
 
-// Assumption has the words for an assume step. It is not among Kinds, since a comparison has it on both sides.
+// Assumption has the words for an assume step. It is not among Kinds, since undo skips it.
 var Assumption = &Kind{Step: engine.Assume, Verb: "assume", Past: "assumed"}
 
 // Kinds lists all kinds. A timeout is a fault only if it comes early.

@@ -41,6 +41,15 @@ func IsFault(c engine.Choice, isTimed bool) bool {
 	}
 }
 
+// isWipe reports whether c assumes that a node has lost its disk. A comparison takes that for a fault. Undo skips it, like
+// any assumption.
+func isWipe(c engine.Choice) bool { return c.Verb == engine.Assume && c.Key == engine.Wiped }
+
+// isComparedFault reports whether a comparison leaves the user's step to p out of its baseline.
+func isComparedFault(p *timeline.Point) bool {
+	return IsFault(p.Choice, p.Timing.Timed()) || isWipe(p.Choice)
+}
+
 func isRepair(c engine.Choice) bool { return fault.Of(c.Verb).IsRepair() }
 
 // userStepsSinceWhatIfStart returns the steps on a line in which the user has had a part, in order. If what-ifs start on the
@@ -163,6 +172,12 @@ func (i Intervention) afterStep(p *timeline.Point) Intervention {
 	case IsFault(c, p.Timing.Timed()):
 		next.Fault = p
 		next.FaultCount++
+	case isWipe(c):
+		next = i
+		next.FaultCount++
+		if !i.IsDelay() { // undo needs the point of a delay
+			next.Fault = p
+		}
 	default: // an ordinary step that the user has picked is not an intervention
 		return i
 	}
@@ -199,7 +214,7 @@ func Describe(w *engine.World, c engine.Choice) string {
 		return "the loss of " + nameNode(w, c.From) + "'s " + c.Kind
 	case c.Late():
 		return "a late message from " + nameNode(w, c.From) + " to " + nameNode(w, c.To)
-	case c.Verb == engine.Assume && c.Key == engine.Wiped:
+	case isWipe(c):
 		return "the loss of " + nameNode(w, c.From) + "'s disk"
 	case c.Verb == engine.Assume:
 		return "the state “" + show.OnScreen(w.System(), string(c.From)+" "+c.Key) + "”"

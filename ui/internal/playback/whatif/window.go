@@ -70,7 +70,7 @@ func (a *Account) listDisturbances(line []*timeline.Point) []*timeline.Point {
 // follows a delay, starts a what-if, or changes how random durations are drawn.
 func (a *Account) isDisturbance(p *timeline.Point) bool {
 	record := a.steps[p]
-	isFault := record.author == User && IsFault(p.Choice, p.Timing.Timed())
+	isFault := record.author == User && isComparedFault(p)
 	changesDraws := p.Timing.Keyed != p.Parent.Timing.Keyed && !sim.IsDeferredKey(p.Timing.Keyed)
 	return isFault || record.userDelays != nil || record.startedWhatIf != nil || changesDraws
 }
