@@ -223,14 +223,14 @@ func (s *Session) isSuggestedByChallenge(fault engine.Choice) bool {
 // CompareWithoutFaults compares the run with the one that has none of the user's recent faults. It returns
 // nil if no fault of the user leads to the cursor.
 func (s *Session) CompareWithoutFaults() *whatif.Comparison {
-	last := s.LastIntervention()
-	if last.Fault == nil {
+	lastFault := s.LastIntervention().Compared()
+	if lastFault == nil {
 		return nil
 	}
 
 	// In a reopened recording, what the user did after the fault belongs to the experiment, even if it has
 	// not been replayed yet.
-	s.playAhead(last.Fault.Step + whatif.MaxRequestSteps)
+	s.playAhead(lastFault.Step + whatif.MaxRequestSteps)
 	return s.Inputs.Compare(s.Sim, s.Time)
 }
 

@@ -22,6 +22,16 @@ type Intervention struct {
 	Delay          engine.Choice   // if it is a delay, the delivery that waits
 	StepAfterDelay *timeline.Point // and the first step after it, if there is one
 	FaultCount     int             // how many faults lead to the point, without their repairs
+
+	wipe *timeline.Point // the last one, or nil; see isWipe
+}
+
+// Compared returns the point that a comparison is about: the last fault or wipe, or nil.
+func (i Intervention) Compared() *timeline.Point {
+	if i.wipe != nil && (i.Fault == nil || i.wipe.Step > i.Fault.Step) {
+		return i.wipe
+	}
+	return i.Fault
 }
 
 // IsDelay reports whether the intervention has delayed a message. i.Delay is then that message's delivery, and otherwise zero.
@@ -98,7 +108,7 @@ func (i Intervention) appliedAt() *timeline.Point {
 // followedBy returns a new intervention for the user's choice c, which comes after i. The point of the latest
 // fault and the number of faults describe the whole run so far, so they carry over.
 func (i Intervention) followedBy(c engine.Choice) Intervention {
-	return Intervention{Noun: Noun(c), Fault: i.Fault, FaultCount: i.FaultCount}
+	return Intervention{Noun: Noun(c), Fault: i.Fault, FaultCount: i.FaultCount, wipe: i.wipe}
 }
 
 // lastApplied returns the user's last intervention up to the cursor: a fault, a repair, a request that has been
@@ -174,10 +184,7 @@ func (i Intervention) afterStep(p *timeline.Point) Intervention {
 		next.FaultCount++
 	case isWipe(c):
 		next = i
-		next.FaultCount++
-		if !i.IsDelay() { // undo needs the point of a delay
-			next.Fault = p
-		}
+		next.wipe = p
 	default: // an ordinary step that the user has picked is not an intervention
 		return i
 	}
@@ -266,7 +273,7 @@ func (i Intervention) CompareHint() string {
 	switch {
 	case lastFaultAt == nil:
 		return ""
-	case i.FaultCount > 1:
+	case i.FaultCount > 1 || i.wipe != nil:
 		return "compare with the run without your faults"
 	case undoesTheFault:
 		return "compare with the run without it"
