@@ -16,6 +16,7 @@ import (
 	"synod/ui/internal/screen"
 	"synod/ui/internal/share/clip"
 	"synod/ui/internal/terminal"
+	"synod/ui/internal/text/signs"
 	"synod/ui/plain"
 	"synod/ui/show"
 	"synod/ui/table"
@@ -160,9 +161,9 @@ func (a *app) sanitize(s string) string {
 	s = show.Clean(s)
 	switch {
 	case a.keepsWideCharacters():
-		return terminal.ASCIIAndWide.Restrict(s)
+		return terminal.ASCIIAndWide.Restrict(signs.Spell(s))
 	case a.ascii:
-		return canvas.ASCII(s)
+		return canvas.ASCII(signs.Spell(s))
 	}
 	return s
 }

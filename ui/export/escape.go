@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/text/signs"
 	"synod/ui/show"
 )
 
@@ -50,7 +51,7 @@ func (p markdownEscaper) escapeHeading(s string) string {
 func (p markdownEscaper) codeSpan(s string) string {
 	s = show.Clean(s)
 	if p.ascii {
-		s = canvas.ASCII(s)
+		s = canvas.ASCII(signs.Spell(s))
 	}
 	fence := "`"
 	for strings.Contains(s, fence) {
@@ -73,7 +74,7 @@ var (
 // escapeInline escapes inline markup in text that contains no URL.
 func (p markdownEscaper) escapeInline(s string) string {
 	if p.ascii {
-		s = canvas.ASCII(s)
+		s = canvas.ASCII(signs.Spell(s))
 	}
 	s = tagStart.ReplaceAllString(entityStart.ReplaceAllString(inlineEscaper.Replace(s), "&amp;$1"), "&lt;$1")
 	if mathSpan.MatchString(s) {

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/canvas"
+	"synod/ui/internal/text/signs"
 	"synod/ui/show"
 	"synod/ui/table"
 )
@@ -76,7 +77,7 @@ func (d *docWriter) drawText(t engine.Text) {
 				blank = true
 				continue
 			}
-			switch n := canvas.Width(word); {
+			switch n := canvas.Width(signs.Spell(word)); {
 			case blank && x > 0 && x+1+n > w:
 				x, d.y = 0, d.y+1
 			case blank && x > 0:
@@ -284,7 +285,7 @@ func Print(doc engine.Doc, width int, ascii bool) string {
 		case engine.Table:
 			text.WriteString(printTable(b.Head, b.Rows, width, ascii))
 		default:
-			c := canvas.New(width, blockHeight(b, width), canvas.Mono(), ascii)
+			c := canvas.New(width, blockHeight(b, width, ascii), canvas.Mono(), ascii)
 			Document(c, engine.Doc{b}, &View{})
 			text.WriteString(c.String())
 		}
@@ -297,6 +298,9 @@ func printTable(head []string, rows [][]engine.Span, width int, ascii bool) stri
 	texts := make([][]string, len(rows))
 	for i, row := range rows {
 		for _, cell := range row {
+			if ascii {
+				cell.Text = signs.Spell(cell.Text)
+			}
 			texts[i] = append(texts[i], show.Clean(cell.Text))
 		}
 	}
@@ -308,8 +312,8 @@ func printTable(head []string, rows [][]engine.Span, width int, ascii bool) stri
 }
 
 // blockHeight returns the number of lines that a block needs.
-func blockHeight(b engine.Block, width int) int {
-	p := docWriter{sheet{c: canvas.New(width, 0, canvas.Mono(), false)}}
+func blockHeight(b engine.Block, width int, ascii bool) int {
+	p := docWriter{sheet{c: canvas.New(width, 0, canvas.Mono(), ascii)}}
 	p.drawBlock(b)
 	return p.y
 }

@@ -109,7 +109,10 @@ func (p *palette) drawColoured(c *canvas.Canvas, x, y, maxWidth int, text string
 			hue = st
 		}
 		x = drawClipped(c, x, y, end, word, hue)
-		if rest != "" && x < end {
+		if after, isUnequal := strings.CutPrefix(rest, "≠ "); isUnequal { // on its own, the sign would pass for a mark
+			x = drawClipped(c, x, y, end, " ≠ ", st)
+			rest = after
+		} else if rest != "" && x < end {
 			c.Put(x, y, " ", st)
 			x++
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/ui/canvas"
+	"synod/ui/internal/text/signs"
 )
 
 func TestEnvironmentChoosesSymbols(t *testing.T) {
@@ -55,9 +56,11 @@ func TestWriterJoinsSplitCharacters(t *testing.T) {
 
 func FuzzRestrictedFrameEqualsASCIICanvas(f *testing.F) {
 	f.Add("╭─ P1 · 苹果 e\u0301 1\ufe0f\u20e3 ★")
+	f.Add("≠ 2 ≤ 2 ≠ 3")
 	f.Fuzz(func(t *testing.T, text string) {
 		draw := func(ascii bool) string {
 			c := canvas.New(40, 1, canvas.Dark(), ascii)
+			signs.SpellOn(c, true)
 			c.Text(0, 0, text, canvas.Select)
 			return c.Encode()
 		}

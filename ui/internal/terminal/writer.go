@@ -3,6 +3,8 @@ package terminal
 import (
 	"io"
 	"unicode/utf8"
+
+	"synod/ui/internal/text/signs"
 )
 
 // Writer returns a writer that restricts text to s, and passes it to out.
@@ -23,7 +25,7 @@ func (w *restrictedWriter) Write(p []byte) (int, error) {
 	}
 	w.partial = text[end:]
 
-	if _, err := io.WriteString(w.out, w.symbols.Restrict(text[:end])); err != nil {
+	if _, err := io.WriteString(w.out, w.symbols.Restrict(signs.Spell(text[:end]))); err != nil {
 		return 0, err
 	}
 	return len(p), nil

@@ -10,6 +10,7 @@ import (
 	"synod/ui/canvas"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/text/signs"
 )
 
 // Options say how a page is laid out.
@@ -64,8 +65,8 @@ var looks = [...]struct {
 	broken:   {"!", "!", styled.Danger | styled.Subject, " goes wrong"},
 }
 
-// operators spells out the symbols whose usual fallback of one character would change the meaning of the code.
-var operators = strings.NewReplacer("←", ":=", "≥", ">=", "≤", "<=", "≠", "!=")
+// spellOperators spells out the symbols whose usual fallback of one character would change the meaning of the code.
+func spellOperators(code string) string { return signs.Spell(strings.ReplaceAll(code, "←", ":=")) }
 
 // emptyPageText replaces a page without rows.
 const emptyPageText = "This protocol has no pseudocode, and no rule that can be switched off. The rules that a step applies appear here."
@@ -160,7 +161,7 @@ type rowLayout struct {
 
 func (l *rowLayout) spell(text string) string {
 	if l.ASCII {
-		return operators.Replace(text)
+		return spellOperators(text)
 	}
 	return text
 }
@@ -360,5 +361,5 @@ func (r *row) quote() string {
 	if r.value != "" {
 		text += " (" + r.value + ")"
 	}
-	return operators.Replace(text) + "."
+	return spellOperators(text) + "."
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/internal/prose"
+	"synod/ui/internal/text/signs"
 )
 
 // Wrap breaks s into lines of at most w cells, at spaces where possible. A newline ends a
@@ -31,18 +32,24 @@ func wrapWords(out []string, s string, w int) []string {
 }
 
 // Fitting returns how many bytes of s go on a line of w cells: up to the last space that fits, or
-// part of a word that is longer than the line. A vector counts as one word.
+// part of a word that is longer than the line. A vector counts as one word, and so does "a ≠ b". A sign
+// of comparison gets the room that it needs in ASCII.
 func Fitting(s string, w int) int {
 	blank, cells := 0, 0
 	for i, r := range s {
-		if r == ' ' && !prose.InVector(s, i) {
+		if r == ' ' && !prose.InVector(s, i) && !strings.HasPrefix(s[i:], " ≠ ") && !strings.HasSuffix(s[:i], " ≠") {
 			blank = i
 		}
-		if r < 0x80 {
+
+		switch {
+		case r < 0x80:
 			cells++
-		} else {
+		case strings.ContainsRune(signs.All, r):
+			cells += len("<=")
+		default:
 			cells += Cells(string(r))
 		}
+
 		switch {
 		case cells <= w || i == 0 || r == ' ':
 		case blank > 0:
