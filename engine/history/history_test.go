@@ -123,11 +123,11 @@ func TestReadYourWritesAndMonotonicReads(t *testing.T) {
 		lines         []string
 	}{
 		{"own write", "held", "not exercised", []string{"c1 put x a", "c1 ok", "c1 get x a", "c1 ok"}},
-		{"own write gone", "c1.2 get x → nothing, though c1 had its put acknowledged before: c1.1 put x a", "not exercised",
+		{"own write gone", "c1's get of x returned nothing after its own put of a had succeeded", "not exercised",
 			[]string{"c1 put x a", "c1 ok", "c1 get x nothing", "c1 ok"}},
-		{"own write undone by an older one", "c1.3 get x → a, though c1 had its put acknowledged before: c1.2 put x b", "not exercised",
+		{"own write undone by an older one", "c1's get of x returned a after its own put of b had succeeded", "not exercised",
 			[]string{"c1 put x a", "c1 ok", "c1 put x b", "c1 ok", "c1 get x a", "c1 ok"}},
-		{"own delete undone", "c1.3 get x → a, though c1 had its delete acknowledged before: c1.2 delete x", "not exercised",
+		{"own delete undone", "c1's get of x returned a after its own delete had succeeded", "not exercised",
 			[]string{"c1 put x a", "c1 ok", "c1 delete x -", "c1 ok", "c1 get x a", "c1 ok"}},
 		{"another's newer write", "held", "not exercised", []string{"c1 put x a", "c1 ok", "c2 put x b", "c2 ok", "c1 get x b", "c1 ok"}},
 		{"another's concurrent write", "held", "not exercised", []string{"c2 put x b", "c1 put x a", "c1 ok", "c2 ok", "c1 get x b", "c1 ok"}},

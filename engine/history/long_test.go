@@ -243,7 +243,11 @@ func TestStaleReadIsFoundAtTheEndOfALongHistory(t *testing.T) {
 	lines := store{lost: 10}.generate(rand.New(rand.NewSource(1)), "nothing", 1000)
 	lines = append(lines, "c3 put x never", "c1 put x old", "c1 ok", "c1 put x new", "c1 ok", "c1 get x new", "c1 ok", "c1 get x old", "c1 ok")
 	for _, p := range []engine.Property{history.LIN(history.KeyValue), history.REGULAR(history.KeyValue), history.RYW(history.KeyValue), history.MR(history.KeyValue)} {
-		if got, _ := playHistory(t, p, lines...); !strings.Contains(got, "get x → old") || !strings.Contains(got, "new") || len(got) > 200 {
+		read := "get x → old"
+		if p.ID == "RYW" {
+			read = "get of x returned old"
+		}
+		if got, _ := playHistory(t, p, lines...); !strings.Contains(got, read) || !strings.Contains(got, "new") || len(got) > 200 {
 			t.Errorf("%s: got %s, want a short violation that names the read of old, and new", p.ID, got)
 		}
 	}

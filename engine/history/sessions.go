@@ -48,11 +48,23 @@ func checkReadYourWrites(ops []checkedOp, get *checkedOp) engine.Verdict {
 			continue
 		}
 		if missesWrite(ops, get, own) {
-			return engine.Breaks(get.formatAccess() + ", though " + string(get.Client) + " had its " + own.Name + " acknowledged before: " + own.formatAccess())
+			return engine.Breaks(describeMissedOwnWrite(get, own))
 		}
 		verdict = engine.Holds()
 	}
 	return verdict
+}
+
+// describeMissedOwnWrite returns "c1's get of lunch returned soup after its own put of pasta had succeeded".
+func describeMissedOwnWrite(get, own *checkedOp) string {
+	read, write := get.Name, own.Name
+	if get.Key != "" {
+		read += " of " + get.Key
+	}
+	if own.Wrote != nothing {
+		write += " of " + own.Wrote
+	}
+	return string(get.Client) + "'s " + read + " returned " + get.formatRead() + " after its own " + write + " had succeeded"
 }
 
 // MonotonicReads checks the read that has just returned against the same client's earlier reads.

@@ -107,7 +107,7 @@ func TestBuiltInStepDescriptions(t *testing.T) {
 		{"cut S1>c\nheal S1>c", "The link from S1 to c is healed.", "The other direction is unchanged."},
 		{"cut S1 c\nheal", "All links are healed.", "Messages get through again."},
 		{"partition S1", "The network is partitioned into S1 | c.", "No message gets from one group to another"},
-		{"call a put pear\nclock S1 +2", "The clock of S1 advances to 2.", "a's later timer may fire now."},
+		{"call a put pear\nclock S1 +2", "The clock of S1 advances by 2 ticks, to 2.", "a's later timer may fire now."},
 		{"wait 1", "All clocks advance by 1 tick.", ""},
 	} {
 		s, _ := playChoices(t, toyProtocol(), row.run)
