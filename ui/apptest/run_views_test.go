@@ -110,8 +110,8 @@ func TestHistoryListsOperationsAndResponses(t *testing.T) {
 	for _, o := range []Options{{}, {Layout: "presenter"}} {
 		p := openPresetWith(t, 120, 40, "stale-read", o).press("I").expect("No client has sent a request yet.")
 		p.press("right").expect("1– ", "c1's put(lunch, soup) is pending").repeat(10, "right")
-		p.expect("1–3 ", "c1's put(lunch, soup) returns soup", "6–8 ", "9–11 ", "c2's get(lunch) via C returns soup")
-		p.press("left").expect("c2's get(lunch) via C is pending").press("I").expect(" B ").expectNot("c1's put(lunch, soup) returns soup")
+		p.expect("1–3 ", "c1's put(lunch, soup) returns ok", "6–8 ", "9–11 ", "c2's get(lunch) via C returns soup")
+		p.press("left").expect("c2's get(lunch) via C is pending").press("I").expect(" B ").expectNot("c1's put(lunch, soup) returns ok")
 	}
 }
 

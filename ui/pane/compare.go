@@ -11,6 +11,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/canvas"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/show"
 )
 
@@ -250,7 +251,7 @@ func Differing(d *timeline.Difference, left, right *engine.World, names [2]strin
 		}
 		for _, op := range d.Ops[i] {
 			if op.Outcome != engine.Pending {
-				out = append(out, names[i]+": "+show.Outcome(w.Protocol(), op))
+				out = append(out, names[i]+": "+show.Outcome(w.Protocol(), outlook.AsOnCard(w, op)))
 			}
 		}
 	}

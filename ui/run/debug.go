@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/playback/action"
 	"synod/ui/internal/playback/debugger"
 	"synod/ui/show"
@@ -123,21 +124,21 @@ func (s *Session) findPause(p *timeline.Point) action.Result {
 // pauseReason returns the text of findPause.
 func (s *Session) pauseReason(p *timeline.Point) string { return s.findPause(p).Text }
 
-// NodeNext advances to the next step in which node id takes part, playing on past the known run if
-// necessary.
+// NodeNext advances to the next step in which the host of node id takes part, playing on past the
+// known run if necessary.
 func (s *Session) NodeNext(id engine.NodeID) string {
 	return s.runUntil(func(p *timeline.Point) string {
-		if debugger.MatchNode(p, id) != "" {
+		if debugger.InvolvesHostOf(p, id) {
 			return s.nodeName(id) + " takes part"
 		}
 		return ""
 	})
 }
 
-// NodeBefore goes back to the previous step in which node id took part.
+// NodeBefore goes back to the previous step in which the host of node id took part.
 func (s *Session) NodeBefore(id engine.NodeID) string {
 	for p := s.Time.Cursor().Parent; p != nil; p = p.Parent {
-		if debugger.MatchNode(p, id) != "" {
+		if debugger.InvolvesHostOf(p, id) {
 			s.Seek(p.Step)
 			return ""
 		}
@@ -146,5 +147,5 @@ func (s *Session) NodeBefore(id engine.NodeID) string {
 }
 
 func (s *Session) nodeName(id engine.NodeID) string {
-	return s.Time.Cursor().World.System().Protocol().NodeName(id)
+	return outlook.Name(s.Time.Cursor().World.System(), id)
 }

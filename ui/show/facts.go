@@ -112,22 +112,12 @@ func Outcome(p *engine.Protocol, op *engine.Op) string {
 
 // describeOutcome is Outcome as the client's card in w has it: a write usually returns just "ok".
 func describeOutcome(w *engine.World, op *engine.Op) string {
-	shown := *op
-	if op.Outcome == engine.OK && op.Value != "" {
-		shown.Value = declaredRequest(w, op.Client).Response(op)
-	}
+	shown := outlook.AsOnCard(w, op)
 
 	// After a retry, "via" would credit a server that has not answered.
 	args, via := engine.SplitVia(op.Args)
 	if client, retries := w.Node(op.Client).(subject.Retrier); retries && op.Outcome == engine.OK && client.LastServer() != via {
 		shown.Args = args
 	}
-	return nameHosts(w, Outcome(w.Protocol(), &shown))
-}
-
-// declaredRequest returns how a client's card shows its responses.
-func declaredRequest(w *engine.World, client engine.NodeID) (request engine.Request) {
-	defer func() { _ = recover() }() // a Card that panics declares nothing
-	card, _ := w.Card(client)
-	return card.Request()
+	return nameHosts(w, Outcome(w.Protocol(), shown))
 }

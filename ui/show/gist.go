@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/progress"
+	"synod/ui/internal/observe/outlook"
 )
 
 // Gist is the main point of a step: the one thing to highlight, or to show in large letters in a
@@ -258,7 +259,7 @@ func (f *gistFinder) findShownResponse() (Gist, bool) {
 	g, found := f.findResponse()
 	for _, op := range endedOps(f.Step.From, f.now) {
 		if op.Client == g.Node && op.Outcome == engine.OK && op.Value != "" {
-			g.Word = declaredRequest(f.now, op.Client).Response(op)
+			g.Word = outlook.DeclaredRequest(f.now, op.Client).Response(op)
 			if client, ok := f.now.Node(op.Client).(progress.ConditionalClient); ok && client.HasFailedCondition(op) {
 				g.Word = "failed" // its details are too long for large letters
 			}

@@ -6,6 +6,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/show"
 )
 
@@ -30,7 +31,7 @@ func listDiffering(d *timeline.Difference, worlds [2]*engine.World) (rows []diff
 		row := differingRow{label: "⇒", style: canvas.Plain.Bold()}
 		for i, ops := range d.Ops {
 			if k < len(ops) && ops[k].Outcome != engine.Pending {
-				row.texts[i] = show.Outcome(protocols[i], ops[k])
+				row.texts[i] = show.Outcome(protocols[i], outlook.AsOnCard(worlds[i], ops[k]))
 			}
 		}
 		if row.texts != [2]string{} {
