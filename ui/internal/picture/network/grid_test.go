@@ -86,10 +86,10 @@ func TestGridIsSteady(t *testing.T) {
 		protocol, servers string
 		moves, undrawn    int
 	}{
-		{"multi-paxos", "3", 3, 209},
-		{"multi-paxos", "5", 1, 362},
-		{"raft", "3", 2, 29},
-		{"raft", "5", 2, 105},
+		{"multi-paxos", "3", 3, 0},
+		{"multi-paxos", "5", 1, 0},
+		{"raft", "3", 2, 0},
+		{"raft", "5", 2, 29},
 	}, 2) {
 		p := presets.Protocols().Find(c.protocol)
 		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))

@@ -3,6 +3,7 @@ package network
 import (
 	"slices"
 
+	"synod/engine"
 	"synod/internal/prose"
 )
 
@@ -13,7 +14,7 @@ func (ml *messageLayer) addTotal() {
 		return
 	}
 
-	if !ml.placeTotal(describeTotal(undrawn, ml.isJustSent)) && ml.shape != rowShape {
+	if !ml.placeTotal(ml.describeTotal(undrawn)) && ml.shape != rowShape {
 		ml.addDots(ml.newDrafts(undrawn)) // a very small window has no room for the note
 		return
 	}
@@ -23,13 +24,22 @@ func (ml *messageLayer) addTotal() {
 }
 
 // describeTotal returns the wordings of the total, longest first.
-func describeTotal(undrawn []message, isJustSent func(*message) bool) []string {
+func (ml *messageLayer) describeTotal(undrawn []message) []string {
 	age := "older"
-	if slices.ContainsFunc(undrawn, func(m message) bool { return isJustSent(&m) }) {
+	if slices.ContainsFunc(undrawn, ml.isRecent) {
 		age = "other"
 	}
 	count := prose.Count(len(undrawn), age+" message", age+" messages")
 	return []string{count + " in flight", count, "+" + prose.Count(len(undrawn), "msg", "msgs")}
+}
+
+// isRecent reports whether a message is from the last step, or no older than one that is drawn. One that a script has
+// abandoned belongs to an earlier exchange in any case.
+func (ml *messageLayer) isRecent(m message) bool {
+	isAbandoned := !ml.isSimulated() && ml.Abandoned != nil && ml.Abandoned(m.Message)
+	isAsOld := func(drawn engine.Envelope) bool { return drawn.Sent <= m.Sent }
+	hasOneAsOld := func(c Chip) bool { return slices.ContainsFunc(c.Messages, isAsOld) }
+	return ml.isJustSent(&m) || (!isAbandoned && slices.ContainsFunc(ml.pic.Chips, hasOneAsOld))
 }
 
 // placeTotal writes one of the wordings near the bottom left corner, and reports whether there was room. It covers a
