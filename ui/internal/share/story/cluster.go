@@ -26,8 +26,7 @@ func (e *ending) describeShortfall() string {
 	}
 
 	why, hit := report.Capacity, slices.Concat(e.failed, e.w.History().AllPending())
-	isWrite := func(op *engine.Op) bool { return slices.Contains(findRequestRow(e.w, op.Client).Writes, op.Name) }
-	if report.ReadShortfall != nil && len(hit) > 0 && !slices.ContainsFunc(hit, isWrite) {
+	if report.ReadShortfall != nil && len(hit) > 0 && !slices.ContainsFunc(hit, e.isWrite) {
 		why = report.ReadShortfall
 	}
 	return outlook.Relabel(e.w, why.AtLeast(ranked.Reason)).Without(ranked.New(ranked.Reason, e.Headline)).String()

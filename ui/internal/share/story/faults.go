@@ -87,8 +87,20 @@ func (e *ending) joinFaults(faults []whatif.Fault) string {
 	return strings.Join(append(clauses, dropped...), "; ")
 }
 
+// nameFirstFault returns a noun such as "crash". The choice of a delay is a delivery, which has none.
+func (e *ending) nameFirstFault() string {
+	return cmp.Or(whatif.Noun(e.faults[0].Choice), fault.Delay.Noun)
+}
+
 // nameBaseline returns the start of a sentence about the run without the faults.
 func (e *ending) nameBaseline() string {
-	noun := cmp.Or(whatif.Noun(e.faults[0].Choice), fault.Delay.Noun) // a delay's choice is a delivery
-	return prose.Plural(len(e.faults), "Without the "+noun, "Without any of the faults")
+	return prose.Plural(len(e.faults), "Without the "+e.nameFirstFault(), "Without any of the faults")
+}
+
+// describeNoChange returns a sentence if the comparison with the run without any of the faults finds no difference, or "".
+func (e *ending) describeNoChange() string {
+	if s := e.session; e.recording.Baseline() == nil || !s.Inputs.Compare(s.Sim, s.Time).ProvesNoChange() {
+		return ""
+	}
+	return "The " + prose.Plural(len(e.faults), e.nameFirstFault(), "faults") + " did not change the outcome."
 }

@@ -258,6 +258,16 @@ func baselineClaims() []claim {
 			value := regexp.MustCompile(`(\w+) was acknowledged`).FindStringSubmatch(o.closing.Headline)[1]
 			return !other.isStored(value) && slices.ContainsFunc(other.listOps("", engine.OK), func(op *engine.Op) bool { return findWrittenValue(op) == value })
 		}},
+		{`The \w+ did not change the outcome\.`, func(o *oracle, _ []string) bool {
+			other := o.replayWith(nil, true).State()
+			differs := func(op *engine.Op) bool {
+				same := findCounterpart(other, op)
+				return same == nil || same.Outcome != engine.OK || same.Value != op.Value
+			}
+			hasSameAnswers := len(o.listFailures()) == 0 && !slices.ContainsFunc(o.listOps("", engine.OK), differs)
+			verdict := o.session.Inputs.Compare(o.session.Sim, o.session.Time).Headline
+			return hasSameAnswers && strings.Contains(verdict, "did not change the outcome.")
+		}},
 		{without + `the violation could have happened too\.`, func(o *oracle, _ []string) bool { return o.isHarmed(o.replayWith(nil, true)) }},
 	}
 }

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -33,9 +34,10 @@ func listFailed(w *engine.World) []*engine.Op {
 	})
 }
 
-func nameFailure(op *engine.Op) string {
+// nameFailure returns a predicate for op as one of the failures. An unknown outcome may be a timeout or an error.
+func (e *ending) nameFailure(op *engine.Op) string {
 	if op.Outcome == engine.Unknown {
-		return "got no answer"
+		return prose.Plural(len(e.failed), "was", "were") + " not acknowledged"
 	}
 	return "failed"
 }
@@ -56,36 +58,57 @@ func (e *ending) describeFailures() string {
 		return ""
 	}
 	if len(e.failed) > 1 {
-		kinds := slices.Compact(slices.Sorted(slices.Values(prose.FormatEach(e.failed, nameFailure))))
+		kinds := slices.Compact(slices.Sorted(slices.Values(prose.FormatEach(e.failed, e.nameFailure))))
 		ended := e.w.History().Last().ReturnIndex()
 		return show.Count(len(e.failed)) + " of " + show.Count(ended) + " requests " + strings.Join(kinds, " or ") + "."
 	}
 
 	op, sequel := e.failed[0], ""
 	write := whatif.TraceWrite(e.end, op)
-	readsIt := func(read *engine.Op) bool {
-		return op.HappensBefore(read) && slices.Contains(listValuesRead(e.w, read), write.Value) && read.Args[0] == op.Args[0]
-	}
 	switch args, _ := engine.SplitVia(op.Args); {
-	case e.hasRecovered(op) && len(args) == 0: // nothing shows that it was about the same thing
+	case e.findRetry(op) != nil && len(args) == 0: // nothing shows that it was about the same thing
 		sequel = ", but a later one succeeded"
-	case e.hasRecovered(op):
+	case e.findRetry(op) != nil:
 		sequel = ", and succeeded when retried"
-	case write.Status == progress.Kept && slices.ContainsFunc(e.w.History().Ops(), readsIt):
+	case write.Status == progress.Kept && e.findReadAfter(op, write.Value) != nil:
 		sequel = ", but a later read returned " + write.Value
 	case write.Status == progress.Kept:
 		sequel = ", but " + write.Value + " " + write.Predicate
 	case write.Status == progress.Lost:
 		sequel = ", and " + write.Value + " " + write.Predicate
 	}
-	return nameRequest(e.w, op) + " " + nameFailure(op) + sequel + "."
+	return nameRequest(e.w, op) + " " + e.nameFailure(op) + sequel + "."
 }
 
-// explainFailures finds the cause of the failures, and says how a single one came about.
-func (e *ending) explainFailures() {
-	if len(e.failed) == 1 {
-		e.addReasons(firstSentence(whatif.ExplainFailure(e.end, e.failed[0])), whatif.TraceWrite(e.end, e.failed[0]).Why)
+// findReadAfter returns the first read of op's key that follows op and returns a value, or any for "". It may be nil.
+func (e *ending) findReadAfter(op *engine.Op, value string) *engine.Op {
+	for _, read := range e.w.History().Ops() {
+		values := listValuesRead(e.w, read)
+		if values != nil && op.HappensBefore(read) && keyOf(read) == keyOf(op) && (value == "" || slices.Contains(values, value)) {
+			return read
+		}
 	}
+	return nil
+}
+
+// keyOf returns the key of a request to a store, which is its first argument, or "".
+func keyOf(op *engine.Op) string { return cmp.Or(op.Args...) }
+
+// explainFirstFailure returns how the first failure came about. It is "" if that is unknown, or would echo the cause.
+func (e *ending) explainFirstFailure() string {
+	why := firstSentence(whatif.ExplainFailure(e.end, e.failed[0]))
+	isEcho := slices.ContainsFunc(e.cause, func(i int) bool {
+		subject, predicate := e.faults[i].Clause(e.line[:e.faults[i].Before.Step+1]) // without its repair
+		return strings.HasPrefix(why, subject+" "+predicate)
+	})
+	if why == "" || isEcho {
+		return ""
+	}
+	return prose.Plural(len(e.failed), why, "First failure: "+why)
+}
+
+// findCauseOfFailures sets e.cause if one fault is proven to cause the failures.
+func (e *ending) findCauseOfFailures() {
 	if baseline := e.recording.Baseline(); baseline == nil || len(listFailed(baseline.State())) > 0 {
 		return
 	}
@@ -101,22 +124,25 @@ func (e *ending) explainFailures() {
 	}
 }
 
-// hasRecovered reports whether the client of op has repeated it until it succeeded. A proposal that is answered with another
-// value has not. Only calls without arguments, such as the question who leads, may lie in between.
-func (e *ending) hasRecovered(op *engine.Op) bool {
+// findRetry returns the repetition of op with which its client has succeeded, or nil. A proposal that is answered with
+// another value has not. Only calls without arguments, such as the question who leads, may lie in between.
+func (e *ending) findRetry(op *engine.Op) *engine.Op {
 	for _, next := range e.w.History().Ops()[op.ReturnIndex():] {
 		isRepeat := recap.IsSameCall(recap.CallOf(next), recap.CallOf(op))
 		if isRepeat && next.Outcome == engine.OK {
-			return !slices.Contains(e.failed, next) && whatif.TraceWrite(e.end, next).Status != progress.Lost
+			if slices.Contains(e.failed, next) || whatif.TraceWrite(e.end, next).Status == progress.Lost {
+				break
+			}
+			return next
 		}
 		if args, _ := engine.SplitVia(next.Args); next.Client == op.Client && !isRepeat && len(args) > 0 {
 			break
 		}
 	}
-	return false
+	return nil
 }
 
-// describeEffects returns a sentence about the writes to a log that took effect without an answer, or "". If some write
+// describeEffects returns a sentence about the writes to a log that took effect unacknowledged, or "". If some write
 // cannot be traced, a count would mislead, so there is none.
 func (e *ending) describeEffects() string {
 	inDoubt := slices.DeleteFunc(slices.Clone(e.failed), func(op *engine.Op) bool { return op.Outcome != engine.Unknown })
@@ -136,7 +162,7 @@ func (e *ending) describeEffects() string {
 	if values == nil {
 		return ""
 	}
-	return prose.Count(len(values), "write", "writes") + " without an answer took effect" + listNames(values) + "."
+	return prose.Count(len(values), "unacknowledged write", "unacknowledged writes") + " took effect" + listNames(values) + "."
 }
 
 // listNames returns the end of a sentence that has counted some things: all of their names, or none if they are many.
@@ -156,6 +182,10 @@ func listValuesRead(w *engine.World, op *engine.Op) []string {
 	return strings.Fields(op.Value)
 }
 
+func (e *ending) isWrite(op *engine.Op) bool {
+	return slices.Contains(findRequestRow(e.w, op.Client).Writes, op.Name)
+}
+
 // findRequestRow returns what the card of a store's client declares about its operations. It is zero in other protocols.
 func findRequestRow(w *engine.World, client engine.NodeID) engine.Request {
 	if node, hasCard := w.Node(client).(engine.CardNode); hasCard && history.Exists(w.System()) {
@@ -165,13 +195,13 @@ func findRequestRow(w *engine.World, client engine.NodeID) engine.Request {
 }
 
 // describeConflict returns a sentence about the latest write of a store that has siblings at the end or is lost, or "".
-// It returns the write too if it is lost.
-func (e *ending) describeConflict() (sentence string, lost *engine.Op) {
+// It returns that write too.
+func (e *ending) describeConflict() (sentence string, op *engine.Op) {
 	ops := e.w.History().Ops()
 	for i := len(ops) - 1; e.hasHistory && i >= max(0, len(ops)-maxTraced); i-- {
 		switch write := whatif.TraceWrite(e.end, ops[i]); {
 		case write.Siblings != "":
-			return "Conflict: " + write.Siblings + " are siblings under " + ops[i].Args[0] + ".", nil
+			return "Conflict: " + write.Siblings + " are siblings under " + ops[i].Args[0] + ".", ops[i]
 		case write.Status == progress.Lost && ops[i].Outcome == engine.OK:
 			return "Lost write: " + write.Value + " was acknowledged, but no node holds it.", ops[i]
 		}
