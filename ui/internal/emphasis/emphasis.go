@@ -46,6 +46,21 @@ func DrawPanel(c *canvas.Canvas) {
 	})
 }
 
+// RemoveBrokenPanel takes the panel out of c if a box has covered a part of it, since the rest would look like patches.
+func RemoveBrokenPanel(c *canvas.Canvas) {
+	isWhole := true
+	restyle(c, func(s canvas.Style) canvas.Style {
+		if s.IsReverse() {
+			return s
+		}
+		isWhole = isWhole && s.IsShaded()
+		return s &^ canvas.Plain.Shade()
+	})
+	if isWhole {
+		DrawPanel(c)
+	}
+}
+
 // FillTints makes the tints in c solid, for a picture in which no part recedes.
 func FillTints(c *canvas.Canvas) {
 	restyle(c, func(s canvas.Style) canvas.Style {
@@ -60,10 +75,11 @@ func restyle(c *canvas.Canvas, change func(canvas.Style) canvas.Style) {
 	left, top := c.Origin()
 	w, h := c.Size()
 	for y := range h {
-		for x := range w {
+		for x := 0; x < w; x++ {
 			text, style := c.Cell(left+x, top+y)
 			if _, isNarrow := c.Patch(left+x, top+y, text, change(style)); !isNarrow {
 				c.Aim(c.At(left+x, top+y)).Text(x, y, text, change(style))
+				x += max(0, canvas.Width(text)-1) // its second half has changed too
 			}
 		}
 	}
