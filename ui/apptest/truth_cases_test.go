@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -24,6 +25,18 @@ func TestDropBringsNoOldRefusalBack(t *testing.T) {
 func TestSequenceLabelOverprintsNoRefusal(t *testing.T) {
 	p := openFile(t, 160, 45, "testdata/overprint.synod", Options{At: "20", Layout: "network"})
 	p.press("tab").expect("(Prepare 1.S1)").expectNot(" romised")
+}
+
+func TestCountOfMessagesOverprintsNoPartOfAWord(t *testing.T) {
+	p := startPausedCluster(t, "paxos acceptors=7", ui.Simulation{Seed: 1})
+	p.runCommands("call P1 propose pear", "call P2 propose fig", "fire P1 retry", "fire P2 retry", "fire P1 retry").press("tab", "tab")
+
+	halfWord := regexp.MustCompile(`(\d\.P?|\(\d?) … \d+ more`)
+	for w := 80; w < 86; w++ {
+		if got := halfWord.FindString(p.resize(w, 24).expect(" more").screenText()); got != "" {
+			t.Errorf("%d columns: got %q, want whole words", w, got)
+		}
+	}
 }
 
 func TestPromiseQuorumEndsWithItsBallot(t *testing.T) {
