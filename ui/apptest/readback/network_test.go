@@ -44,6 +44,12 @@ func (f *frame) findRegions() (cards, labels []region) {
 
 		text := f.textIn(strip.Rectangle)
 		above := slices.IndexFunc(cards, func(c region) bool { return c.Target == strip.Target && c.Overlaps(strip.Sub(image.Pt(0, 1))) })
+		if above < 0 && findFirst(text, `NODE`) != f.nameOf(engine.NodeID(strip.Host)) { // a label has split the card's first row
+			if last := len(cards) - 1; last >= 0 && cards[last].Target == strip.Target && cards[last].Min.Y == strip.Min.Y {
+				above = last
+			}
+		}
+
 		startsRole := strings.Contains(text, " as ") // "A as coordinator" may touch A's own card
 		isNameOnRing := strip.Dx() <= len(" A ")
 		if above >= 0 && !startsRole {
@@ -75,7 +81,7 @@ func (f *frame) checkNetwork() {
 func (f *frame) checkCard(card region) {
 	name, text := f.nameOf(engine.NodeID(card.Host)), f.textIn(card.Rectangle)
 	f.check("card name", findFirst(text, `NODE`) == name, text)
-	f.check("card down", has(text, `╳|╌╮|✗ down|✗NODE`) != f.isUp(name), text)
+	f.check("card down", has(text, `╳|╌╮|as \w+ ╌|✗ down|✗NODE`) != f.isUp(name), text)
 
 	hasCutLink := slices.ContainsFunc(f.Cuts(), func(cut [2]engine.HostID) bool { return cut[0] == card.Host })
 	f.checkIf("card cut off", text, `✂`, hasCutLink)

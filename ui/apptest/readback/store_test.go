@@ -60,9 +60,14 @@ func (t *truth) recordOf(value string) string {
 }
 
 // countedReplies returns the replies to a request that have arrived before a fallback was asked in their senders' place.
+// A digest does not count once its sender has been asked for the value.
 func (t *truth) countedReplies(op *engine.Op) messages {
 	requests := t.sent.of(op.ID, requestKinds...)
 	return t.arrived.of(op.ID, replyKinds...).where(func(reply message) bool {
+		if reply.Kind == "digestreply" && requests.of(op.ID, "get").to(reply.from) != nil {
+			return false
+		}
+
 		place := cmp.Or(findFirst(reply.Text, `for dev\d`), "for "+string(reply.From))
 		fallbacks := requests.where(func(m message) bool { return m.step <= reply.step && strings.Contains(m.Text, place) })
 		return fallbacks == nil || fallbacks.to(reply.from) != nil
@@ -237,10 +242,11 @@ func (t *truth) objectToCells(c column, op *engine.Op) string {
 		}
 		isAboutRepair := has(cell, `repair|hand`)
 		hasHandoff := op.Name == "put" && t.arrived.of(op.Args[0], "handoff").to(name) != nil
+		isOwnHint := has(cell, `for NODE`) && t.arrived.of(op.ID, "client-put").to(name) != nil // of the coordinator
 		showsCopy := has(cell, `VALUE|nothing|too late|after the get`)
 
 		switch {
-		case showsCopy && replies == nil && !hasHandoff, !showsCopy && replies != nil:
+		case showsCopy && replies == nil && !hasHandoff && !isOwnHint, !showsCopy && replies != nil:
 			return "whether " + name + " has replied"
 		case op.Name == "get" && replies != nil && !slices.ContainsFunc(replies, hasSameValues):
 			return "the reply of " + name
