@@ -28,7 +28,7 @@ func TestSequenceLabelOverprintsNoRefusal(t *testing.T) {
 }
 
 func TestCountOfMessagesOverprintsNoPartOfAWord(t *testing.T) {
-	p := startPausedCluster(t, "paxos acceptors=7", ui.Simulation{Seed: 1})
+	p := startPausedCluster(t, "paxos acceptors=8", ui.Simulation{Seed: 1})
 	p.runCommands("call P1 propose pear", "call P2 propose fig", "fire P1 retry", "fire P2 retry", "fire P1 retry").press("tab", "tab")
 
 	halfWord := regexp.MustCompile(`(\d\.P?|\(\d?) … \d+ more`)
