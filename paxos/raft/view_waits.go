@@ -14,7 +14,7 @@ import (
 // Progress implements [progress.Source]: candidates wait for votes, and leaders for their last entry to
 // reach a majority.
 func (s server) Progress(w *engine.World) progress.Report {
-	r := progress.Report{Subject: "election or commit"}
+	r := progress.Report{Subject: "current election or commit"}
 	leadership := card.Leadership{World: w, Members: s.servers, Epoch: "term"}
 	for _, id := range s.servers {
 		if !isRunning(w, id) {
@@ -61,6 +61,7 @@ func (s server) asContender(w *engine.World) card.Contender {
 		ID: s.id, Voters: s.config, Reached: reached, Leads: s.role == leader,
 		IsOutdated:  slices.ContainsFunc(s.servers.List(reached&s.config), hasLaterTerm),
 		IsElectable: campaigns && s.hasQuorum(supporters),
+		IsBarred:    !campaigns && s.hasQuorum(supporters),
 	}
 }
 

@@ -23,6 +23,8 @@ type Contender struct {
 	IsOutdated bool
 	// IsElectable is set if it may campaign, and a majority would then support it.
 	IsElectable bool
+	// IsBarred is set if a majority would support it, but it may not campaign.
+	IsBarred bool
 }
 
 func (c Contender) hasMajority() bool { return 2*(c.Reached&c.Voters).Size() > c.Voters.Size() }
@@ -50,8 +52,7 @@ func (l Leadership) Describe(r *progress.Report) {
 	case !slices.ContainsFunc(l.Contenders, Contender.hasMajority):
 		r.Capacity, r.Blockage = l.describeNoMajority(), "no quorum"
 	case viable == nil:
-		r.Capacity = ranked.New(ranked.Quorum, "A majority is connected, but none of its servers can be elected.")
-		r.Blockage = "no server can be elected"
+		r.Capacity, r.Blockage = ranked.New(ranked.Quorum, l.describeNoCandidate()), "no server can be elected"
 	case l.Irremovable != "":
 		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "It keeps the others from being elected.")
 		r.Blockage = "leader " + string(l.Irremovable) + " cannot commit"
@@ -105,6 +106,20 @@ func (l Leadership) describeNoMajority() ranked.Text {
 		return ranked.Join(ranked.New(ranked.Quorum, "No server reaches a majority."), lack.Explain())
 	}
 	return lack.Explain()
+}
+
+// describeNoCandidate says why a connected majority can elect no leader.
+func (l Leadership) describeNoCandidate() string {
+	var barred []string
+	for _, c := range l.Contenders {
+		if c.IsBarred {
+			barred = append(barred, Name(l.World, c.ID))
+		}
+	}
+	if barred == nil {
+		return "A majority is connected, but none of its servers can be elected."
+	}
+	return prose.ListWith(barred, "or") + " could win an election, but may not campaign in this cluster."
 }
 
 // findViableLeaders returns the leader that can commit, or else the servers that could be elected, with a
