@@ -70,7 +70,7 @@ func TestStoreWithTheOpeningSurvivesAnyOneCrash(t *testing.T) {
 func TestCaptionsNameTheNodeThatAPutIsForwardedTo(t *testing.T) {
 	c := play(t, "quorum nodes=5", 1)
 	c.do("crash dev2", "call c1 put lunch tea via dev1")
-	c.wantCaptions("via C or D", "puts are forwarded to B, which is down", "A forwards puts to B, which is down", "A put via C or D")
+	c.wantCaptions("via C or D", "A and E forward puts to B, which is down", "A forwards puts to B, which is down", "A put via C or D")
 }
 
 func TestOnlyABlockedClusterHasACure(t *testing.T) {
@@ -114,4 +114,10 @@ func TestMajorityWithoutClientsHasACure(t *testing.T) {
 			t.Errorf("with %s cut off, got the cure %+v, want a heal = %v", side, got, wantsHeal)
 		}
 	}
+}
+
+func TestCaptionSaysWhyAMajorityElectsNoLeader(t *testing.T) {
+	c := play(t, "multi-paxos candidates=1", 1)
+	c.do("crash S1")
+	c.wantCaptions("blocked", "S2 or S3 could win an election, but may not campaign", "Restart S1")
 }

@@ -93,7 +93,7 @@ func TestStoreExamplesOnARing(t *testing.T) {
 	const speculates = "nodes=5 ask=enough speculate=true"
 	four, five, sloppy := setup{Settings: "nodes=4"}, setup{Settings: "nodes=5"}, setup{Settings: "nodes=5 stand-in=fallback"}
 	checkExamples(t, "quorum", []example{
-		{"a put is forwarded to a crashed node", four, "crash dev2", "of lunch can reach a quorum via dev3 or dev4. dev1 can serve only reads: puts are forwarded to dev2, which is down.", ""},
+		{"a put is forwarded to a crashed node", four, "crash dev2", "of lunch can reach a quorum via dev3 or dev4. dev1 forwards puts to dev2, which is down.", ""},
 		{"only a forwarding node is reachable", four, "crash dev2; cut c1 dev3; cut c1 dev4; partition c2", "dev1 forwards puts to dev2, which is down", ""},
 		{"a forwarded put is lost", four, "call c1 put lunch a via dev1; deliver c1>dev1; crash dev2", "via dev1: dev1 forwards puts to dev2, which is down", ""},
 		{"a forwarded put succeeds", four, "call c1 put lunch a via dev1; deliver", "Its coordinator, dev2, answered once it had the acks that the write needs. dev1 had only", ""},
