@@ -130,7 +130,7 @@ func (s *Session) checkQueued(call engine.Choice) error {
 		return err
 	}
 	if reason := findRefusal(w, call); reason != "" {
-		return errors.New(reason)
+		return errors.New(w.System().Protocol().Named(reason))
 	}
 	return nil
 }

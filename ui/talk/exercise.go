@@ -107,5 +107,5 @@ func (r *repl) printHint() {
 		r.printf("%s", run.MsgNoHints)
 		return
 	}
-	r.printf("%s", hints[len(hints)-1])
+	r.printf("%s", stripBraces(hints[len(hints)-1]))
 }

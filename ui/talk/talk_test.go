@@ -136,3 +136,10 @@ func TestCompareReadsOutTheLedger(t *testing.T) {
 		}
 	}
 }
+
+func TestHintNamesCommandsWithoutBraces(t *testing.T) {
+	got := transcript(t, "L15-stand-ins-exercise", "", "call c1 get tea via dev4", "hint")
+	if strings.Contains(got, "{") || !strings.Contains(got, "back returns to step") {
+		t.Errorf("got\n%s\nwant a hint that names the command back", got)
+	}
+}

@@ -1,9 +1,18 @@
 package network
 
-// addHeadings adds the names of the columns.
+import "slices"
+
+// addHeadings adds the names of the columns, unless a lesson hides all the cards below one.
 func (f *frame) addHeadings() {
+	isShown := func(h *host) bool { return !f.hidden.has(string(h.id)) }
 	for _, heading := range f.plan.headings {
-		f.addMark(Mark{Text: heading})
+		isOfHiddenGroup := slices.ContainsFunc(f.groups, func(g *group) bool {
+			card, x := f.plan.slots[g.hosts[0].index], heading.X+1 // it may stick out by a cell
+			return f.plan.shape == columnShape && card.X <= x && x < card.X+card.W && !slices.ContainsFunc(g.hosts, isShown)
+		})
+		if !isOfHiddenGroup {
+			f.addMark(Mark{Text: heading})
+		}
 	}
 }
 

@@ -1,0 +1,29 @@
+package apptest
+
+import (
+	"testing"
+
+	"synod/ui"
+)
+
+func TestHiddenColumnHasNoHeading(t *testing.T) {
+	openLesson(t, 80, 24, "L5", Options{}).expect("PROPOSERS", "ACCEPTORS").expectNot("LEARNER")
+}
+
+func TestQueuedRequestIsRefusedWithDisplayNames(t *testing.T) {
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 put lunch tea").press(":").submit("call c1 get lunch via Z").expectWrapped("one of A, B, C")
+	})
+}
+
+func TestKeptEditsDoNotHideAChangedSetting(t *testing.T) {
+	useTempDataFolder(t)
+	p := start(t, 120, 40, Options{}).press("enter", "right", "_", "n").submit("Mine.").press("esc")
+	p.press(":").submit("set acceptors=5").press("enter").expectWrapped("acceptors is now 5").expectWrapped("Your edits are kept")
+}
+
+func TestComparisonDoesNotDoubtAcknowledgedRecords(t *testing.T) {
+	experiment(t, "gfs", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 append tea" + thenSettle + "crash CS3").press("B").expect("the node knows of no commit")
+	})
+}
