@@ -147,7 +147,7 @@ var decideOnce = []string{"paxos", "naive-paxos", "fast-paxos", "two-phase-commi
 // variants are configurations with other timers, clocks, networks or workloads than the defaults.
 var variants = []string{
 	"paxos backoff=random", "fast-paxos wait=true", "pmmc clients=2",
-	"multi-paxos timeout=4", "multi-paxos reads=lease", "multi-paxos hosts=false servers=5", openingLog,
+	"multi-paxos timeout=4", "multi-paxos reads=lease", "multi-paxos hosts=false servers=5", silentOpeningLog, openingLog,
 	"raft pre-vote=true check-quorum=true", "raft reads=lease check-quorum=true", "raft machine=keys ttl=5", "raft machine=queue",
 	"raft network=fifo servers=3", "raft network=set servers=3", "raft forward=true",
 	"zab tree=true clients=2", "zab begin=looking", "journal begin=standby",

@@ -121,6 +121,7 @@ var minimums = map[string]struct{ quick, long int }{
 	"quorum history get":        {20, 1000},
 	"quorum history put":        {30, 1000},
 	"quorum holders":            {0, 20},
+	"quorum label all siblings": {30, 1500},
 	"quorum label cut":          {0, 10},
 	"quorum label direction":    {30, 2000},
 	"quorum label exists":       {80, 4000},

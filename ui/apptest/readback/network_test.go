@@ -118,12 +118,16 @@ func (f *frame) checkLabel(label region, cards []region) {
 	}
 
 	f.checkWords("label", text, candidates.from(from).to(to))
+	if f.run.protocol == "quorum" && !has(text, `siblings|\+\d|…`) {
+		isWhole := func(m message) bool { return has(m.Text, `VALUE`) && isSubset(valuesIn(m.Text), valuesIn(text)) }
+		f.checkIf("label all siblings", text, `VALUE`, slices.ContainsFunc(candidates.from(from).to(to), isWhole))
+	}
 	f.checkEach("label sender", text, `(NODE)'s`, func(m []string) bool { return m[1] == from })
 	f.checkEach("label receiver", text, `to((?:,? NODE)+)`, func(m []string) bool { return strings.Contains(m[1], to) })
 	f.checkIf("label cut", text, `✂`, f.isCut(from, to))
 
 	namesBothEnds := has(text, `NODE's .* to NODE`) // then it is not on its own link
-	if has(text, `[◀◂]`) {
+	if has(text, `[◀◂]`) && !namesBothEnds {
 		f.checkEnds(label, cards, to, from)
 	} else if has(text, `[▶▸]`) && !namesBothEnds {
 		f.checkEnds(label, cards, from, to)

@@ -57,6 +57,7 @@ func TestClusterPassesNoStopUnderAnEarlierCaption(t *testing.T) {
 
 		held, _ := pacer.Holding()
 		for _, m := range s.Moments.Line(s.Time.Cursor()) {
+			m = s.Moments.At(s.Time.Line()[m.Stop]) // as it was shown; stragglers may have joined it since
 			isOver := m.Stop < s.Time.Cursor().Step && (held == nil || held.First != m.First)
 			if want := min(m.Hold(), moments.ReadingTime(m.Headline)); isOver && shown[m.First] < want-frame {
 				t.Errorf("seed %d: %q is held for %v, want at least %v", s.Sim.Seed, m.Headline, shown[m.First], want)

@@ -83,7 +83,7 @@ func listRequests(end *timeline.Point) (requests []*engine.Op) {
 }
 
 func TestBaselineAnswersAsTheUntouchedClusterDoes(t *testing.T) {
-	for _, config := range []string{"quorum opening=conflict", "multi-paxos opening=log resend=overdue announce=true"} {
+	for _, config := range []string{"quorum opening=conflict", "multi-paxos opening=log resend=overdue announce=true nacks=true"} {
 		compared := 0
 		forEachEarlyFault(t, config, testenv.Pick(61, 3), func(name string, baseline, untouched *timeline.Point) {
 			gots, wants := listRequests(baseline), listRequests(untouched)
