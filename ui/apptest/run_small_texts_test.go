@@ -27,3 +27,15 @@ func TestComparisonDoesNotDoubtAcknowledgedRecords(t *testing.T) {
 		p.playFromStart("call c1 append tea" + thenSettle + "crash CS3").press("B").expect("the node knows of no commit")
 	})
 }
+
+func TestLostErrorReplyIsNotTheReasonForAFailure(t *testing.T) {
+	experiment(t, "quorum", ui.Simulation{Seed: 1}, func(p *program) {
+		p.playFromStart("call c1 get lunch via A; deliver c1>A; partition A").press("B").expectWrapped("A gives up on c1's get")
+	})
+}
+
+func TestPromptGuessesNoMarkAndNamesNoEmptyRange(t *testing.T) {
+	for line, want := range map[string]string{"dark mode": "Did you mean", "back 3": "no earlier one"} {
+		withIdleCluster(t, "paxos", line, func(p *program) { p.expectWrapped(want).expectNot("Read as") })
+	}
+}

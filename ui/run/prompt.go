@@ -251,6 +251,8 @@ func (s *Session) cmdBack(e script.Entry) (msg, problem string) {
 	case p != nil:
 		s.Jump(p)
 		return "", ""
+	case e.Text == "" && s.Time.Cursor().Step == 0:
+		return "", "this is step 0; there is no earlier one"
 	case e.Text == "":
 		return "", fmt.Sprintf("this is step %d; expected a number from 1 to %[1]d", s.Time.Cursor().Step)
 	}
