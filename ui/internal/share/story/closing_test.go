@@ -73,7 +73,7 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
 		{"quorum", outage + "; call c1 get door via dev1", "c1's get(door) is still waiting.", "fail"},
 		{"quorum", outage + "; call c1 get door via dev1", ". Only A is up", "Restart"},
-		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) was not acknowledged. Cause: B crashed.", "If the run"},
+		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no answer. Cause: B crashed.", "If the run"},
 		{"paxos", "+60s; crash A1", " is chosen. Fault: A1 crashed.", "Without"},
 		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "Without any of the faults, oak could have been chosen.", "Cause"},
 	}, 3) {

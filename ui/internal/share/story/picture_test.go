@@ -58,3 +58,26 @@ func TestTwoSentencesDoNotReadAsADecimal(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+// closeStore returns the closing of a store without automatic clients, in which the user has typed some lines.
+func closeStore(t *testing.T, lines string) *Closing {
+	s := startClusterFor(t, "quorum", 3, 0)
+	disturb(t, s, "clients off; "+lines)
+	closeAndCheck(t, s)
+
+	_, closing, _ := Animate(replayOf(t, recordingOf(t, s)), true)
+	return closing
+}
+
+const missedWrite = "crash dev3; call c1 put door red via dev1; 8s; call c1 get door via dev1; 8s; restart dev3; crash dev1"
+
+func TestHistoryReachesTheUsersLastRequest(t *testing.T) {
+	c := closeStore(t, missedWrite+"; call c2 get door via dev3; 15s")
+	expectText(t, c.Text()+paintHistory(c), "repaired", "up to step")
+}
+
+func TestRewoundHistoryMarksTheNodesThatAreDownAtTheEnd(t *testing.T) {
+	c := closeStore(t, missedWrite+"; call c2 put cake lemon via dev3; 15s")
+	expectText(t, c.Text(), "up to step", "cake")
+	expectText(t, paintHistory(c), "A▼", "C▼")
+}

@@ -34,12 +34,20 @@ func listFailed(w *engine.World) []*engine.Op {
 	})
 }
 
-// nameFailure returns a predicate for op as one of the failures. An unknown outcome may be a timeout or an error.
-func (e *ending) nameFailure(op *engine.Op) string {
-	if op.Outcome == engine.Unknown {
-		return prose.Plural(len(e.failed), "was", "were") + " not acknowledged"
+// nameFailures returns a predicate that is true of all the failures. An error that leaves the outcome unknown is an answer.
+func (e *ending) nameFailures() string {
+	var failed, unknown string
+	for _, op := range e.failed {
+		switch {
+		case op.Outcome != engine.Unknown:
+			failed = "failed"
+		case e.findResponse(op).Choice.Verb == engine.DeliverMsg:
+			unknown = prose.Plural(len(e.failed), "was", "were") + " not acknowledged"
+		default:
+			unknown = cmp.Or(unknown, "got no answer")
+		}
 	}
-	return "failed"
+	return strings.Join(removeEmpty([]string{failed, unknown}), " or ")
 }
 
 // findCounterpart returns the same request as op in w, which is of another run. It returns nil if there is none, or if op is nil.
@@ -58,9 +66,8 @@ func (e *ending) describeFailures() string {
 		return ""
 	}
 	if len(e.failed) > 1 {
-		kinds := slices.Compact(slices.Sorted(slices.Values(prose.FormatEach(e.failed, e.nameFailure))))
 		ended := e.w.History().Last().ReturnIndex()
-		return show.Count(len(e.failed)) + " of " + show.Count(ended) + " requests " + strings.Join(kinds, " or ") + "."
+		return show.Count(len(e.failed)) + " of " + show.Count(ended) + " requests " + e.nameFailures() + "."
 	}
 
 	op, sequel := e.failed[0], ""
@@ -77,7 +84,7 @@ func (e *ending) describeFailures() string {
 	case write.Status == progress.Lost:
 		sequel = ", and " + write.Value + " " + write.Predicate
 	}
-	return nameRequest(e.w, op) + " " + e.nameFailure(op) + sequel + "."
+	return nameRequest(e.w, op) + " " + e.nameFailures() + sequel + "."
 }
 
 // findReadAfter returns the first read of op's key that follows op and returns a value, or any for "". It may be nil.
@@ -95,11 +102,12 @@ func (e *ending) findReadAfter(op *engine.Op, value string) *engine.Op {
 func keyOf(op *engine.Op) string { return cmp.Or(op.Args...) }
 
 // explainFirstFailure returns how the first failure came about. It is "" if that is unknown, or would echo the cause.
+// That a client's own crash ends its request is no echo.
 func (e *ending) explainFirstFailure() string {
 	why := firstSentence(whatif.ExplainFailure(e.end, e.failed[0]))
 	isEcho := slices.ContainsFunc(e.cause, func(i int) bool {
 		subject, predicate := e.faults[i].Clause(e.line[:e.faults[i].Before.Step+1]) // without its repair
-		return strings.HasPrefix(why, subject+" "+predicate)
+		return e.faults[i].Choice.From != e.failed[0].Client && strings.HasPrefix(why, subject+" "+predicate)
 	})
 	if why == "" || isEcho {
 		return ""
