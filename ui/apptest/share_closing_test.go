@@ -159,3 +159,22 @@ until leader() == "S2"
 		}
 	})
 }
+
+func TestClosingLabelsAPendingEntryBeforeAHeartbeat(t *testing.T) {
+	p := openFile(t, 80, 24, "testdata/etcd-pending-delete.synod", Options{NoRecord: true, Replay: true})
+	p.pressAndWait("G").expect("The recording ends here.", "MsgApp delete").expectNot("heartbeat prev")
+}
+
+func TestClosingKeepsNoLaneForAnEarlierRival(t *testing.T) {
+	p := openFile(t, 80, 24, "testdata/raft-two-takeovers.synod", Options{NoRecord: true, Replay: true})
+	for range 180 { // by then, S5 is a rival of the leader, and has the second lane
+		p.pressAndWait("right")
+	}
+	p.expect("step 180")
+	p.pressAndWait("G").expect("The recording ends here.", "━┃▏no-op")
+}
+
+func TestClosingOfALogCitesNoBareRefusal(t *testing.T) {
+	p := openFile(t, 80, 24, "testdata/raft-two-takeovers.synod", Options{NoRecord: true, Replay: true})
+	p.pressAndWait("G").expect("4 of 10 requests", "The leader changed twice").expectNot("refuses")
+}
