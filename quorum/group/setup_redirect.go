@@ -18,7 +18,7 @@ func (c client) ListTargets(w *engine.World, _ engine.Choice) []engine.NodeID {
 }
 
 // Revise implements [subject.Reviser]. If a request has timed out at a former leader that the client still takes for
-// the leader, it names the way out.
+// the leader, it names the way out. The client's local view has the same text, so it must not name the successor.
 func (client) Revise(s *engine.Step, why engine.Why) engine.Why {
 	const adviceArg = 3 // see onTimeout
 	if why.Rule != "append-unknown" && why.Rule != "read-failed" {
@@ -29,7 +29,7 @@ func (client) Revise(s *engine.Step, why engine.Why) engine.Why {
 	leader := s.From.Node(c.authority).(authority).conf.leader
 	if c.pending.via == c.conf.leader && leader != "" && leader != c.conf.leader {
 		why.Args = slices.Clone(why.Args)
-		why.Args[adviceArg] = ". " + string(leader) + " has taken over, which " + string(c.id) + " finds out with the request locate"
+		why.Args[adviceArg] = ". If " + string(c.pending.via) + " has been replaced, " + string(c.id) + " finds out with the request locate"
 	}
 	return why
 }
