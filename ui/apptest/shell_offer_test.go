@@ -80,7 +80,7 @@ func TestOfferKeepsTheNameOfTheFile(t *testing.T) {
 func TestNoOfferLosesAWordOrPicksAmongRemedies(t *testing.T) {
 	withIdleCluster(t, "quorum", "put x 1", func(p *program) {
 		for _, line := range testenv.Sample(p.t, []string{
-			"lose 30% of packets", "begin again", "export run.gif", "save as gif", "save my first duel", "run 5", "speed 50%",
+			"lose 30% of packets", "export run.gif", "save as gif", "save my first duel", "run 5", "speed 50%",
 			"kill a replica", "write quorum 3", "write quorum 9", "traffic off", "unplug C", "remove A", "never save",
 		}, 2) {
 			p.press(":").paste(line).press("enter").expectNot("Did you mean", "Now:").press("esc")

@@ -24,9 +24,8 @@ func Suggest(all []Command, queries [][]string, isPossible func(action string) b
 		}
 	}
 
-	best = slices.DeleteFunc(best, func(s suggestion) bool { return !isPossible(s.Action) })
-	for _, s := range best[:min(len(best), maxSuggested)] {
-		if s.rank == best[0].rank {
+	for _, s := range best {
+		if s.rank == best[0].rank && isPossible(s.Action) && len(commands) < maxSuggested {
 			commands = append(commands, s.Command)
 		}
 	}
