@@ -55,8 +55,8 @@ func (s *Session) BareLines(x string) []string { return s.debug.CompleteExpressi
 const maxRunSteps = script.MostUntil
 
 // runUntil takes steps until found describes a match or there is another reason to pause. It
-// returns why it stopped.
-func (s *Session) runUntil(found func(*timeline.Point) string) string {
+// returns why it stopped, which is notFound after maxRunSteps.
+func (s *Session) runUntil(notFound string, found func(*timeline.Point) string) string {
 	from := s.Time.Cursor()
 	for n := 1; n <= maxRunSteps; n++ {
 		if n > 1 && (s.Pose() || s.Question() != nil) {
@@ -80,7 +80,7 @@ func (s *Session) runUntil(found func(*timeline.Point) string) string {
 			return result.Text
 		}
 	}
-	return fmt.Sprintf(msgRunMost, maxRunSteps)
+	return notFound
 }
 
 // cmdUntil runs on, first with the script and then with the first available choices, until an
@@ -98,7 +98,7 @@ func (s *Session) cmdUntil(text string) (msg, problem string) {
 	} else if holds {
 		return "It is already true here: " + text, ""
 	}
-	msg = s.runUntil(func(p *timeline.Point) string {
+	msg = s.runUntil(fmt.Sprintf(msgRunMost, maxRunSteps), func(p *timeline.Point) string {
 		if holds, err := x.HoldsAt(p); err == nil && holds {
 			return text + " holds here"
 		}
@@ -127,7 +127,7 @@ func (s *Session) pauseReason(p *timeline.Point) string { return s.findPause(p).
 // NodeNext advances to the next step in which the host of node id takes part, playing on past the
 // known run if necessary.
 func (s *Session) NodeNext(id engine.NodeID) string {
-	return s.runUntil(func(p *timeline.Point) string {
+	return s.runUntil(fmt.Sprintf(msgNodeIdle, s.nodeName(id), maxRunSteps), func(p *timeline.Point) string {
 		if debugger.InvolvesHostOf(p, id) {
 			return s.nodeName(id) + " takes part"
 		}
