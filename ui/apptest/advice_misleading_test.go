@@ -38,7 +38,7 @@ func TestNoOfferMistakesTheRequest(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
 		for _, line := range testenv.Sample(p.t, []string{
 			"find restart", "find drop", "find partition", "find duplicate", "last crash",
-			"save and exit", "save now", "save screenshot", "record stop", "record off",
+			"save and exit", "save now", "save screenshot", "record stop", "record off", "save step 3", "please crash the first node",
 		}, 2) {
 			if text := p.press(":").paste(line).press("enter").screenText(); strings.Contains(text, "Did you mean") {
 				p.t.Errorf("%s: got an offer, want none:\n%s", line, text)
@@ -53,7 +53,7 @@ func TestAdviceFitsTheWholeLine(t *testing.T) {
 		for line, want := range sampleCases(t, map[string]string{
 			"go twice as fast": "‘Faster’", "too fast": "no command 'too'", "reset speed": "‘Slower’", "begin again": "‘Start over’",
 			"stop dropping messages": "Press % for", "lose 30% of packets": "Press % for", "drop 20% of messages": "Press % for",
-			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the first crash": "‘Next key moment’",
+			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the next crash": "‘Next key moment’",
 		}, 2) {
 			if text := p.press(":").paste(line).press("enter").screenText(); !strings.Contains(joinWords(text), want) {
 				p.t.Errorf("%s: want %q in\n%s", line, want, text)
@@ -71,6 +71,8 @@ func TestNextStepOfACrashedNodeIsNotAwaited(t *testing.T) {
 	withIdleCluster(t, "hdfs", "crash DN1", func(p *program) {
 		p.press("}").expect("DN1 is down, and takes no step").expectCursorAt(1)
 	})
+	p := openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{}).press("G").runCommands("crash R2")
+	p.press("}").expect("R2 is down, and takes no step")
 }
 
 func TestRequestHintNamesNoMemberOfAnotherSystem(t *testing.T) {
