@@ -39,3 +39,7 @@ func TestPromptGuessesNoMarkAndNamesNoEmptyRange(t *testing.T) {
 		withIdleCluster(t, "paxos", line, func(p *program) { p.expectWrapped(want).expectNot("Read as") })
 	}
 }
+
+func TestGetIsNotTakenForTheReadOfAnotherMachine(t *testing.T) {
+	withIdleCluster(t, "etcd", "get x", func(p *program) { p.expect("get(x)").expectNot("the form is") })
+}
