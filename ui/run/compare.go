@@ -141,7 +141,7 @@ func (s *Session) Beside(words string, protocols engine.Registry) (*Second, erro
 		return s.Abreast(linked, "link", protocols)
 	}
 	if !IsChange(words) {
-		return nil, errors.New("'" + words + "' is not a branch, a scenario or a change; expected one such as b, first-steps, or " + HintChange)
+		return nil, errors.New("'" + words + "' is not a branch, a scenario or a change; expected one such as b, first-steps, or " + hintChange)
 	}
 	return s.mirrorWithChange(words, protocols)
 }

@@ -82,3 +82,8 @@ const (
 	// Deprecated: Use MsgCycle.
 	MsgRound = "The loop begins again, as it can for ever."
 )
+
+// HintChange lists the changes that a comparison accepts.
+//
+// Deprecated: It offers protocol=NAME, although one protocol can rarely take the steps of another.
+const HintChange = hintChange + ", protocol=NAME"

@@ -102,5 +102,5 @@ const (
 	MsgNoRows          = "Nothing can happen here."
 	MsgNoHints         = "There is no exercise here, so there is no hint."
 	MsgLastScene       = "This is the last in the list."
-	HintChange         = "-RULE switches it off, +RULE on, NAME=VALUE, network=set"
+	hintChange         = "-RULE switches it off, +RULE on, NAME=VALUE, network=set"
 )
