@@ -35,12 +35,13 @@ func (s server) preventsElection(w *engine.World) bool {
 	return hasCandidate && !slices.ContainsFunc(w.Flight(), bringsNews)
 }
 
-// canReplace reports whether the server does not follow a leader's heartbeats, and reaches a majority without the
-// acceptors at which that leader keeps renewing its lease.
+// canReplace reports whether the server is not held back by a leader's heartbeats, and reaches a majority without
+// the acceptors at which that leader keeps renewing its lease.
 func (s server) canReplace(w *engine.World, leader server) bool {
 	sys := w.System()
 	hearsLeader := func(id engine.NodeID) bool { return !w.Cut(sys.HostOf(leader.id), sys.HostOf(id)) }
-	if hearsLeader(s.id) && !leader.tried.Less(ballot.Higher(s.tried, s.seen)) {
+	followsLeader := hearsLeader(s.id) && !leader.tried.Less(ballot.Higher(s.tried, s.seen))
+	if followsLeader && !s.mayTimeOutBeforeHeartbeat(w, leader) {
 		return false
 	}
 
@@ -51,4 +52,21 @@ func (s server) canReplace(w *engine.World, leader server) bool {
 		}
 	}
 	return isMajority(free, s.votersFor(s.firstUnknown()))
+}
+
+// mayTimeOutBeforeHeartbeat reports whether the server's fixed timeout may expire before a leader's next heartbeat
+// arrives, as it can just after a partition has healed.
+func (s server) mayTimeOutBeforeHeartbeat(w *engine.World, leader server) bool {
+	maxLatency := s.c.timeout / 4 // see clockTick
+	return s.c.timeout > 0 && s.ticksUntil(w, leadTimer) <= leader.ticksUntil(w, heartbeatTimer)+maxLatency
+}
+
+// ticksUntil returns the time until an armed timer of the server is due.
+func (s server) ticksUntil(w *engine.World, timer string) int64 {
+	for _, t := range w.Timers(s.id) {
+		if t.Name == timer {
+			return t.At - w.Clock(w.System().HostOf(s.id))
+		}
+	}
+	return 0
 }

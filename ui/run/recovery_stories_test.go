@@ -121,3 +121,13 @@ func TestCaptionSaysWhyAMajorityElectsNoLeader(t *testing.T) {
 	c.do("crash S1")
 	c.wantCaptions("blocked", "S2 or S3 could win an election, but may not campaign", "Restart S1")
 }
+
+// In these bursts, the network heals just before a follower of the outdated leader times out.
+func TestFollowerAboutToTimeOutIsNotBlocked(t *testing.T) {
+	for _, seed := range []uint64{5145, 5205} {
+		b := startBurst(t, "multi-paxos timeout=60", seed)
+		b.injectFaults()
+		b.repair(true)
+		b.wantServiceOrCure()
+	}
+}
