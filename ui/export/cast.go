@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"synod/ui/canvas"
 )
 
@@ -57,7 +59,8 @@ type castTheme struct {
 }
 
 func (c *castWriter) writeHeader(f *Film, version int) {
-	theme := castTheme{hexColour(f.Theme.Ink(canvas.Plain)), hexColour(f.Theme.Ground()), xtermPalette}
+	ground := color.RGBAModel.Convert(paintedGround(f.Theme)).(color.RGBA)
+	theme := castTheme{hexColour(f.Theme.Ink(canvas.Plain)), hexColour(ground), xtermPalette}
 	// Players and converters shorten long pauses unless the recording sets its own limit. Viewers
 	// need these pauses to read.
 	idle := int(f.Rest/time.Second) + 1
@@ -115,6 +118,7 @@ const (
 // ansiPainter computes the terminal output that turns one screen into the next.
 type ansiPainter struct {
 	theme *canvas.Theme
+	base  string // selects the theme's own text and background colours
 	codes map[canvas.Style]string
 	out   strings.Builder
 	pen   string
@@ -122,7 +126,19 @@ type ansiPainter struct {
 }
 
 func newANSIPainter(t *canvas.Theme) *ansiPainter {
-	return &ansiPainter{theme: t, codes: map[canvas.Style]string{}}
+	p := &ansiPainter{theme: t, codes: map[canvas.Style]string{}}
+
+	// A player in a terminal ignores the header's theme, and colours are readable only on the background they were made for.
+	hasColours := t.Ink(canvas.Danger) != t.Ink(canvas.Plain)
+	if hasColours {
+		p.base = ansi.Style{}.ForegroundColor(ansi.Convert256(t.Ink(canvas.Plain))).BackgroundColor(paintedGround(t)).String()
+	}
+	return p
+}
+
+// paintedGround returns the background of a cast: the theme's, in the 256 colours that every player has.
+func paintedGround(t *canvas.Theme) ansi.IndexedColor {
+	return ansi.Convert256(t.Ground())
 }
 
 // maxRewrite is the largest gap of unchanged cells that is cheaper to rewrite than to skip with a
@@ -136,10 +152,7 @@ func (p *ansiPainter) paint(before, now *canvas.Shot) string {
 	if before == nil {
 		p.out.WriteString(initSequence)
 		p.pen = ""
-		before = &canvas.Shot{Cells: make([]canvas.Glyph, len(now.Cells))}
-		for i := range before.Cells {
-			before.Cells[i] = canvas.Glyph{Text: " ", Width: 1}
-		}
+		before = &canvas.Shot{Cells: make([]canvas.Glyph, len(now.Cells))} // so blank cells are painted too
 	}
 	p.y = -1
 	for y := range now.H {
@@ -181,7 +194,7 @@ func (p *ansiPainter) moveTo(x, y int, row []canvas.Glyph) {
 func (p *ansiPainter) writeGlyph(g *canvas.Glyph) int {
 	code, ok := p.codes[g.Style]
 	if !ok {
-		code = p.theme.SGR(g.Style)
+		code = p.base + p.theme.SGR(g.Style)
 		p.codes[g.Style] = code
 	}
 	if code != p.pen {

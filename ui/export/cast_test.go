@@ -66,7 +66,7 @@ func (ft *fakeTerminal) consumeEscape(s string) string {
 	case kind == 'm' && body == "":
 		ft.pen = ""
 	case kind == 'm':
-		ft.pen = s[:end]
+		ft.pen += s[:end]
 	case kind == 'H' && body == "":
 		ft.x, ft.y = 0, 0
 	case kind == 'H':
@@ -84,13 +84,14 @@ func (ft *fakeTerminal) consumeEscape(s string) string {
 	return s[end:]
 }
 
-// requireFrame fails the test unless the terminal shows f.
+// requireFrame fails the test unless the terminal shows f, with no cell in the terminal's own colours.
 func (ft *fakeTerminal) requireFrame(f *export.Frame, theme *canvas.Theme) {
 	ft.t.Helper()
+	const greyOnBlack = "\x1b[38;5;254;48;5;234m"
 	for i := range f.Cells {
 		g, want := &f.Cells[i], ""
 		if g.Width > 0 {
-			want = theme.SGR(g.Style) + g.Text
+			want = greyOnBlack + theme.SGR(g.Style) + g.Text
 		}
 		if ft.cells[i] != want {
 			ft.t.Fatalf("step %d: cell %d,%d = %q, want %q", f.Step, i%ft.w, i/ft.w, ft.cells[i], want)
