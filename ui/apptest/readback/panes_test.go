@@ -130,7 +130,7 @@ func (f *frame) checkSequenceRow(line string, step int, lifelines map[string]int
 		arrowhead = `⊘`
 	}
 
-	const refusal = `(<|promised) (BALLOT|\d+)`
+	const refusal = `(<|promised|log term) (BALLOT|\d+)` // the receiver's numbers
 	f.check("sequence arrow", has(around(m.From), `^.[├┤]`) && has(around(m.To), arrowhead), line, m.Line())
 	f.checkWords("sequence", remove(line, refusal), f.newMessages(step, m))
 }

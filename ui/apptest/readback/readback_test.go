@@ -43,22 +43,31 @@ const (
 
 func TestNoFrameContradictsTheRun(t *testing.T) {
 	runs := cmp.Or(*runCount, testenv.Pick(quickRuns, longRuns))
-	claims := &tally{t: t, counts: map[string]int{}, isReported: map[string]bool{}}
+	claims := newTally(t)
 	for i := range runs {
-		r := startRun(t, *firstSeed+i)
-		for input := 1; input <= inputsPerRun; input++ {
-			r.act()
-			checkFrame(r, claims)
-			if input%inputsPerTour == 0 {
-				checkOtherViews(r, claims)
-			}
-		}
+		checkRun(startRun(t, *firstSeed+i), claims)
 	}
 
 	for _, kind := range slices.Sorted(maps.Keys(claims.counts)) {
 		t.Logf("%7d %s", claims.counts[kind], kind)
 	}
 	claims.checkMinimums(runs)
+}
+
+// In this run, a long label beside a replica would reach the wire that leaves the other coordinator.
+func TestLongLabelKeepsOffTheOtherCoordinatorsWire(t *testing.T) {
+	testenv.NeedLong(t, "it reads a whole run")
+	checkRun(startRun(t, 9490), newTally(t))
+}
+
+func checkRun(r *faultyRun, claims *tally) {
+	for input := 1; input <= inputsPerRun; input++ {
+		r.act()
+		checkFrame(r, claims)
+		if input%inputsPerTour == 0 {
+			checkOtherViews(r, claims)
+		}
+	}
 }
 
 func checkOtherViews(r *faultyRun, claims *tally) {
@@ -89,6 +98,10 @@ type tally struct {
 	t          *testing.T
 	counts     map[string]int
 	isReported map[string]bool // by kind and seed; a false claim usually stays for many frames
+}
+
+func newTally(t *testing.T) *tally {
+	return &tally{t: t, counts: map[string]int{}, isReported: map[string]bool{}}
 }
 
 // add records a claim about the frame that r shows. evidence is printed if it is false.
