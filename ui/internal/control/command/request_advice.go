@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/prose"
 )
 
 // This file finds what the user may mean by a request whose arguments do not fit, such as "write 5 to x on B". Each
@@ -47,10 +48,39 @@ var (
 )
 
 // grammarWords belong to a sentence about a request, and are never made a key or a part of a value.
-var grammarWords = strings.Fields(`a an the all another new different other something and or then but not again twice too also now please instead
+var grammarWords = strings.Fields(`a an the it this that all another new different other something and or then but not again twice too also now please instead
 	to in into on at as is equals of by for from via with without under after before key value ballot round quorum node replica server client`)
 
 const oneWordEach = ", with one word of letters or digits for each argument"
+
+// checkOperation refuses a request whose operation has an obstacle. After "call", the session gives the reason.
+func (r reader) checkOperation(typed string, reading Reading) Reading {
+	_, spec := r.parseCall(reading.Line)
+	if spec == nil || isCall(typed) || r.isAcceptedCall(reading.Line) || r.findObstacle(spec) == "" {
+		return reading
+	}
+
+	// In etcd, "put x" lacks a value, and is no write to the resource.
+	if meant := r.findMeantOperation(typed); meant != nil && slices.Contains(strings.Fields(typed), meant.Name) {
+		return r.refuseArguments(typed, meant)
+	}
+	return r.refuseOperation(spec)
+}
+
+// refuseOperation returns the refusal of an operation with an obstacle. This cluster's requests replace the protocol's
+// remedy if that is an impossible setting, or if the user only wants to read or write.
+func (r reader) refuseOperation(spec *engine.CallSpec) Reading {
+	problem := r.findObstacle(spec)
+	reason, remedy, _ := strings.Cut(problem, "; ")
+	setting, isSetting := r.findSetting(strings.TrimPrefix(remedy, "set "), true)
+	isImpossible := isSetting && CheckSetting(setting, r.sys) != nil
+	isBasic := slices.Contains([]string{"put", "get", "read", "write"}, spec.Name)
+
+	if forms := r.listRequestForms(maxForms); forms != nil && (isImpossible || isBasic) {
+		problem = reason + "; try " + prose.ListWith(forms, "or")
+	}
+	return Reading{Problem: problem}
+}
 
 // refuseArguments returns the refusal of a request whose arguments do not fit its operation.
 func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
@@ -71,6 +101,14 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 	r.depth = max(r.depth, maxDepth-1) // a suggestion that fails is not rewritten
 	if refusal, ok := r.suggest(problem, [][]string{lines}); ok {
 		return refusal
+	}
+	if r.entrance == Pipe && len(lines) == 1 { // see guessOrCall
+		if refusal, ok := r.suggest("cannot read "+quote(typed), [][]string{{"call " + lines[0]}, r.expand("call {node} " + lines[0])}); ok {
+			return refusal
+		}
+	}
+	if r.findObstacle(spec) != "" {
+		return r.refuseOperation(spec)
 	}
 
 	problem = "the form is " + formatRequest(spec)
