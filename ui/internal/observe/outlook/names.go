@@ -24,6 +24,15 @@ func Name(sys *engine.System, id engine.NodeID) string {
 	return sys.Protocol().NodeName(engine.NodeID(host))
 }
 
+// NamePart is like Name, but tells a node from the others on its host, as in "S1's acceptor".
+func NamePart(sys *engine.System, id engine.NodeID) string {
+	name := Name(sys, id)
+	if name == sys.Protocol().NodeName(id) {
+		return name
+	}
+	return name + "'s " + sys.Role(id).Label()
+}
+
 // HostWords finds the nodes in text that are displayed under the name of their host. For each, it returns a
 // replacement of the node's ID by that name, for use with engine.Reword.
 func HostWords(sys *engine.System, text string) (replacements []engine.OwnWord) {
