@@ -56,14 +56,14 @@ const maxRunSteps = script.MostUntil
 
 // runUntil takes steps until found describes a match or there is another reason to pause. It
 // returns why it stopped, which is notFound after maxRunSteps.
-func (s *Session) runUntil(notFound string, found func(*timeline.Point) string) string {
+func (s *Session) runUntil(faultModel engine.Menu, notFound string, found func(*timeline.Point) string) string {
 	from := s.Time.Cursor()
 	for n := 1; n <= maxRunSteps; n++ {
 		if n > 1 && (s.Pose() || s.Question() != nil) {
 			return MsgAsk
 		}
 		before := s.Time.Cursor()
-		result, ok := s.stepOnce(from)
+		result, ok := s.stepOnce(from, faultModel)
 		at := s.Time.Cursor()
 		why := found(at)
 		switch {
@@ -98,7 +98,7 @@ func (s *Session) cmdUntil(text string) (msg, problem string) {
 	} else if holds {
 		return "It is already true here: " + text, ""
 	}
-	msg = s.runUntil(fmt.Sprintf(msgRunMost, maxRunSteps), func(p *timeline.Point) string {
+	msg = s.runUntil(s.Menu(), fmt.Sprintf(msgRunMost, maxRunSteps), func(p *timeline.Point) string {
 		if holds, err := x.HoldsAt(p); err == nil && holds {
 			return text + " holds here"
 		}
@@ -125,11 +125,24 @@ func (s *Session) findPause(p *timeline.Point) action.Result {
 func (s *Session) pauseReason(p *timeline.Point) string { return s.findPause(p).Text }
 
 // NodeNext advances to the next step in which the host of node id takes part, playing on past the
-// known run if necessary.
+// known run if necessary. It repairs no fault by itself.
 func (s *Session) NodeNext(id engine.NodeID) string {
-	return s.runUntil(fmt.Sprintf(msgNodeIdle, s.nodeName(id), maxRunSteps), func(p *timeline.Point) string {
-		if debugger.InvolvesHostOf(p, id) {
-			return s.nodeName(id) + " takes part"
+	name := s.nodeName(id)
+	staysDown := func() bool { return !s.Time.Cursor().State().Up(id) && !s.IsReplaying() && s.Time.Next() == nil }
+	if staysDown() {
+		return fmt.Sprintf(msgNodeStaysDown, name)
+	}
+
+	menu := s.Menu()
+	menu.NoRepair = true
+	return s.runUntil(menu, fmt.Sprintf(msgNodeIdle, name, maxRunSteps), func(p *timeline.Point) string {
+		switch isInvolved := debugger.InvolvesHostOf(p, id); {
+		case isInvolved && p.Choice.Verb == engine.DropMsg:
+			return "a message to " + name + " is lost"
+		case isInvolved:
+			return name + " takes part"
+		case staysDown():
+			return name + " stays down"
 		}
 		return ""
 	})

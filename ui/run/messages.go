@@ -61,6 +61,7 @@ const (
 	msgWalking         = "{forward} steps through the run that the model checker found."
 	msgUntilWhat       = "until what? For example: until chosen() != \"\""
 	msgRunMost         = "It is still not true after %d steps; repeat the command to go on."
+	msgNodeStaysDown   = "%s is down, and takes no step until you restart it."
 	msgNodeIdle        = "%s has taken no part in the last %d steps."
 	noteYourTurn       = "Your turn: %s%s. {hint} gives a hint."
 	noteShown          = "The script took this step, so it does not count. {script} goes back to where your turn begins."
