@@ -1,0 +1,13 @@
+package apptest
+
+import (
+	"testing"
+	"time"
+)
+
+func TestTypedRequestOfABusyClientLeavesTheClusterRunning(t *testing.T) {
+	withCluster(t, "quorum", manualClients(), func(p *program) {
+		p.runCommands("c1 put a tea", "c1 get a").expect("It sends your request next.").expectNot("paused")
+		p.wait(20 * time.Second).expectTaken("call c1 get")
+	})
+}
