@@ -43,3 +43,7 @@ func TestPromptGuessesNoMarkAndNamesNoEmptyRange(t *testing.T) {
 func TestGetIsNotTakenForTheReadOfAnotherMachine(t *testing.T) {
 	withIdleCluster(t, "etcd", "get x", func(p *program) { p.expect("get(x)").expectNot("the form is") })
 }
+
+func TestGlossaryListsWhatEachTermMeans(t *testing.T) {
+	withIdleCluster(t, "paxos", "propose tea", func(p *program) { p.press("E").expect("role: Finds out what is chosen") })
+}

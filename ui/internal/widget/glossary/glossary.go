@@ -158,7 +158,11 @@ func (b *browser) Draw(host overlay.Host, c *canvas.Canvas) {
 	keymap.DrawHints(inside, buttonX, []keymap.Hint{closeButton})
 	b.DrawRows(inside.In(canvas.Rect{Y: 1, W: w, H: rows}), func(row *canvas.Canvas, m *show.Meaning, style canvas.Style) {
 		row.TextMax(2, 0, termWidth-1, m.Word, style)
-		row.TextMax(2+termWidth, 0, w-3-termWidth, cmp.Or(m.Kind, m.Says), canvas.Plain)
+		summary := m.Says
+		if m.Kind != "" {
+			summary = m.Kind + ": " + summary
+		}
+		row.TextMax(2+termWidth, 0, w-3-termWidth, summary, canvas.Plain)
 	})
 	inside.HLine(0, 1+rows, w, "─", canvas.Frame)
 	inside.Text(1, 1+rows, fmt.Sprintf(" %d of %d ", len(b.Matches), len(b.All)), canvas.Frame)
