@@ -264,6 +264,16 @@ func TestGNUScreenGetsNoPanel(t *testing.T) {
 	}
 }
 
+func TestGNUScreenGetsOnlyTheColoursThatItDeclares(t *testing.T) {
+	for term, want := range map[string]bool{"screen": false, "screen.xterm-256color": true} {
+		p := startInTerminal(t, backgroundTimeoutVariable+"=1ns", "STY=1.pts-0 COLORTERM= TERM="+term, "open chinese.synod@1")
+		p.redraw()
+		if frame := p.redraw(); strings.Contains(frame, "38;5;") != want {
+			t.Errorf("%s: 256 colours are used = %v, want %v: %q", term, !want, want, frame)
+		}
+	}
+}
+
 func TestBackgroundIsPaintedForAThemeOrAnUnnumberedColour(t *testing.T) {
 	for _, line := range testenv.Sample(t, []string{"COLORFGBG=default;default open", "COLORFGBG=0;default open", "STY=1.pts-0 open --theme dark"}, 3) {
 		startInTerminal(t, line, "chinese.synod@1").waitUntilPainted(true)

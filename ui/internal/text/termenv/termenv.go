@@ -32,6 +32,12 @@ func IsLinuxConsole() bool { return os.Getenv("TERM") == "linux" }
 // erases cells without their colour.
 func IsGNUScreen() bool { return os.Getenv("STY") != "" }
 
+// MayReduceColours reports whether the terminal is GNU screen without 256 colours. It accepts those all the same, but
+// turns pink and orange into the red of a crash.
+func MayReduceColours() bool {
+	return IsGNUScreen() && !strings.Contains(os.Getenv("TERM"), "256color")
+}
+
 // KeepsOwnBackground reports whether to leave the background unpainted even if the terminal does not report it. Either
 // the environment tells its colour, or the terminal cannot paint it.
 func KeepsOwnBackground() bool {
