@@ -32,6 +32,14 @@ func (e *ending) describeShortfall() string {
 	return outlook.Relabel(e.w, why.AtLeast(ranked.Reason)).Without(ranked.New(ranked.Reason, e.Headline)).String()
 }
 
+// describeCapacity returns who can get a quorum despite the faults, or "" if that is about another key than the picture.
+func (e *ending) describeCapacity() string {
+	if key := outlook.Of(e.w).ServedKey; key != "" && e.Picture != nil && e.Picture.Chart().Key != key {
+		return ""
+	}
+	return firstSentence(whatif.DescribeCapacity(e.w))
+}
+
 // isInDanger reports whether an open or a new request may be blocked, although none is known to be.
 func (e *ending) isInDanger() bool {
 	isOfWaitingClient := func(cut [2]engine.HostID) bool {
