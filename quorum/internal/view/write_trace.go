@@ -84,7 +84,8 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 			purged++
 		}
 		if t.isIn(held) && len(held.Siblings) > 1 && !held.Tombstone() {
-			withSiblings, siblings = withSiblings+1, wording.ListWords(held.Live())
+			withSiblings++
+			siblings = prose.List(prose.FormatEach(strings.Fields(held.Values()), wording.NameValue))
 		}
 	}
 
@@ -120,6 +121,8 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 		return write
 	case t.isReplaced || kept == len(reached) || purged > 0:
 		return describeReach(w, t, countArrivals(t, reached, steps), n)
+	case isStored && kept == 0:
+		return progress.NewWrite(progress.Kept, value, "only in a hint")
 	case isStored:
 		return newCountedWrite(value, "left on", "is left on", kept, n)
 	case isInFlight:
