@@ -85,6 +85,7 @@ type part struct {
 	step      int
 	readAt    int            // the last step at which it answered a get that was not decided yet
 	object    version.Object // what it held after a put, or what it replied to a get
+	seat      string         // the name of the seat that object is from; a node may also be a fallback for others
 	standsFor engine.NodeID  // the replica for which it is a fallback or keeps a hint, or ""
 	later     string         // what happened to its copy afterwards, such as forgottenLater; may be empty
 	isHeard   bool           // a response from it has reached the coordinator
@@ -151,6 +152,10 @@ func (h *storeHistory) After(s *engine.Step, next *engine.World) chart.Observer 
 	}
 	after.recordHints(s)
 	after.recordQuorums(s)
+	if s.Choice.Verb == engine.DeliverMsg {
+		after.recordRepairs(s.Taken)
+	}
+	after.recordRepairs(s.Local...)
 	after.recordServices(s, next)
 	after.recordDataLosses(s, next)
 	after.recordSurvivals(s, next)
@@ -333,7 +338,7 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 		return
 	}
 	serve := func(o version.Object, seat string) {
-		h.advance(h.recordIDOf(m), m.To, part{stage: served, step: h.step, object: o, standsFor: model.SeatOwner(seat)})
+		h.advance(h.recordIDOf(m), m.To, part{stage: served, step: h.step, object: o, seat: seat, standsFor: model.SeatOwner(seat)})
 	}
 	asBefore := replicaOf(before.Node(m.To))
 	switch body := m.Body.(type) {
@@ -347,8 +352,6 @@ func (h *storeHistory) recordDelivery(m *engine.Message, before, after *engine.W
 	case message.GetDigest:
 		serve(asBefore.ReadObject(body.ObjectKey, body.Seat), body.Seat)
 		h.recordRead(body.ID, m.To)
-	case message.RepairPut:
-		h.setLater(body.ID, m.To, repairedLater)
 	case message.Handoff:
 		h.recordHandoff(m, body, after)
 	}
@@ -471,8 +474,34 @@ func (h *storeHistory) recordQuorums(s *engine.Step) {
 		}
 
 		r.replies, r.decidedAt = formed.Responses.ResolveDigests(formed.Object), h.step
-		for _, x := range formed.Counted.ResolveDigests(formed.Object) {
-			r.parts[h.index(x.From)].object = x.Object
+		h.recordCountedReplies(r)
+	}
+}
+
+// recordCountedReplies sets what each member of a read quorum has replied. If a node has several seats, a further
+// reply shows only if it adds a version.
+func (h *storeHistory) recordCountedReplies(r *requestRecord) {
+	hasReplied := map[engine.NodeID]bool{}
+	for _, x := range r.quorum.Counted.ResolveDigests(r.quorum.Object) {
+		p := &r.parts[h.index(x.From)]
+		if hasReplied[x.From] {
+			x.Object = h.Merge(p.object, x.Object)
+			if x.Object.Digest() == p.object.Digest() {
+				continue
+			}
+		}
+
+		hasReplied[x.From] = true
+		p.object, p.seat, p.standsFor = x.Object, x.Seat, model.SeatOwner(x.Seat)
+	}
+}
+
+// recordRepairs marks the replies that read repairs have replaced. A repair of another seat of the node does not count.
+func (h *storeHistory) recordRepairs(delivered ...*engine.Message) {
+	for _, m := range delivered {
+		repair, isRepair := m.Body.(message.RepairPut)
+		if r := h.find(m.Key); isRepair && r != nil && r.parts[h.index(m.To)].seat == repair.Seat {
+			h.setLater(r.id, m.To, repairedLater)
 		}
 	}
 }
