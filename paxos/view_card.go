@@ -92,3 +92,6 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	}
 	return items
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (acceptor) VotesInMajorities() {}

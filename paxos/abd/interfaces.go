@@ -3,13 +3,15 @@ package abd
 import (
 	"synod/engine"
 	"synod/internal/checkplan"
+	"synod/internal/subject"
 )
 
 // The optional interfaces that this package implements. docs/contributing/recipes.md says what each adds.
 var (
-	_ checkplan.Source = client{}
-	_ engine.CardNode  = client{}
-	_ engine.Renamer   = client{}
+	_ subject.MajorityVoter = server{}
+	_ checkplan.Source      = client{}
+	_ engine.CardNode       = client{}
+	_ engine.Renamer        = client{}
 
 	_ engine.CardNode = server{}
 

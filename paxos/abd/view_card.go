@@ -88,3 +88,6 @@ func (m Update) Chip() engine.Chip { return stampedChip("", m.To) }
 
 // Chip leaves out the operation's ID.
 func (Ack) Chip() engine.Chip { return engine.Chip{} }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (server) VotesInMajorities() {}

@@ -65,3 +65,6 @@ func (m Collect) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot.
 func (m Collected) Chip() engine.Chip { return card.Chip(m.N, "") }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (acceptor) VotesInMajorities() {}

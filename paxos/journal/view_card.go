@@ -218,3 +218,6 @@ func (m startLogSegment) Chip() engine.Chip {
 func (m journalEdits) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"tx" + formatRange(m.first, m.first+m.n-1)}, Tint: epochTint(m.epoch)}
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (journalnode) VotesInMajorities() {}

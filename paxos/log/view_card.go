@@ -277,3 +277,9 @@ func (m Forget) Chip() engine.Chip {
 func (m Snapshot) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"up to " + strconv.Itoa(m.UpTo)}}
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (server) VotesInMajorities() {}
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (acceptor) VotesInMajorities() {}

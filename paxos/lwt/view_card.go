@@ -122,3 +122,6 @@ func (replica) Vocabulary(labels string) subject.Vocabulary {
 		"commit": "Commit", "committed": "Committed", "read": "Read", "row": "Row", "write": "Mutation", "written": "Ack",
 	}}
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (replica) VotesInMajorities() {}

@@ -98,3 +98,6 @@ func (m p2b) Chip() engine.Chip {
 	chip.Denied = m.adopted != m.asked
 	return chip
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (acceptor) VotesInMajorities() {}

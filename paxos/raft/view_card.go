@@ -372,3 +372,6 @@ func (m clientReply) Chip() engine.Chip {
 	}
 	return engine.Chip{Name: "reply", Details: []string{describeResult(m.value)}}
 }
+
+// VotesInMajorities implements [subject.MajorityVoter].
+func (server) VotesInMajorities() {}

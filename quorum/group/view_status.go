@@ -49,7 +49,9 @@ func (s *settings) appendDurabilityStatus(items []engine.Status, w *engine.World
 	if hasLostRedundancy && acceptsSingleCopy {
 		items = append(items, engine.Status{Text: "only " + s.formatSet(decided.inSync) + " is in sync", Risk: true})
 	}
-	if n := w.Facts().Count(factAcked); n > 0 {
+
+	// A pipeline's picture stars what the tail has acknowledged, which a count of the replies to clients would contradict.
+	if n := w.Facts().Count(factAcked); n > 0 && !s.chain {
 		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
 	}
 	return items

@@ -48,7 +48,7 @@ func newComparedPainter(points []*timeline.Point, portrait []gridSize) *networkP
 
 // comparedTitle returns the title of a compared run, with the rules that are off at a point of it.
 func comparedTitle(title string, at *timeline.Point) string {
-	if altered := show.Alterations(at.State().System()); altered != "" {
+	if altered := network.DescribeDepartures(at.State().System()); altered != "" {
 		title += " (" + altered + ")"
 	}
 	return show.Clean(title)

@@ -109,7 +109,7 @@ func (p *networkPainter) describe(v *network.View) string {
 
 // summarize returns the items of the status line.
 func (p *networkPainter) summarize(v *network.View) (items []Remark) {
-	for _, item := range p.net.Status(v) {
+	for _, item := range p.net.Summary(v) {
 		tone := map[network.Style]string{network.Good: toneGood, network.Warning: toneWarning}[item.Long[0].Style.Role()]
 		items = append(items, Remark{item.Long.String(), tone})
 	}

@@ -16,6 +16,7 @@ import (
 	"synod/internal/prose"
 	"synod/ui/internal/observe/witness"
 	"synod/ui/internal/picture/exhibit"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/plain"
 	"synod/ui/raster"
@@ -139,9 +140,9 @@ func padToSlide(page *column) *column {
 func (f *Figure) describeAlteredRules() string {
 	switch {
 	case f.Time != nil && len(f.Time.Moments) > 0:
-		return show.Alterations(f.Time.Moments[0].Point.State().System())
+		return network.DescribeDepartures(f.Time.Moments[0].Point.State().System())
 	case f.Time == nil && f.Grid && !f.isComparison():
-		return show.Alterations(f.Panels[0].At.State().System())
+		return network.DescribeDepartures(f.Panels[0].At.State().System())
 	}
 	return ""
 }

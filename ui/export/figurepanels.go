@@ -154,7 +154,7 @@ func (f *Figure) drawCaption(p *Panel, width int, ink *vector.Ink) drawing {
 		}
 	}
 	if p.namesAlteredRules() {
-		c.addText(show.Alterations(p.At.State().System()), ink.Bad, boldType)
+		c.addText(network.DescribeDepartures(p.At.State().System()), ink.Bad, boldType)
 	}
 
 	if c.height > 0 {
@@ -268,7 +268,7 @@ func (f *Figure) drawNetworks(panels []*Panel, ink *vector.Ink, _ *legend) (draw
 		}
 	}
 	for i, pic := range pictures {
-		drawings = append(drawings, drawNetwork(pic, net.Status(f.networkView(panels[i])), ink))
+		drawings = append(drawings, drawNetwork(pic, net.Summary(f.networkView(panels[i])), ink))
 	}
 	return drawings
 }

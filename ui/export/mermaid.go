@@ -13,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/canvas"
+	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/internal/playback/fault"
 	"synod/ui/plain"
@@ -63,7 +64,7 @@ func (d Diagram) Mermaid(out io.Writer) error {
 	for i, n := range m.sys.Nodes() {
 		fmt.Fprintf(m, "  participant n%d as %s\n", i, m.escapeText(m.sys.Protocol().NodeName(n.ID)+" · "+m.sys.Role(n.ID).Label()))
 	}
-	if altered := show.Alterations(m.sys); altered != "" {
+	if altered := network.DescribeDepartures(m.sys); altered != "" {
 		m.writeNote([]string{altered})
 	}
 	line := r.Line()

@@ -1,0 +1,34 @@
+package network_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestMajorityIsMentionedOnlyWhereItCounts(t *testing.T) {
+	for _, c := range []struct {
+		header, steps string
+		want          bool
+	}{
+		{"protocol: paxos", "partition A3", true},
+		{"protocol: multi-paxos", "partition S3", true},
+		{"protocol: write-all", "partition R1\nfire auth lost-R1\ndeliver auth>R2", false},
+		{"protocol: two-phase-commit\nparams: {databases: 3}", "partition D3", false},
+	} {
+		r := play(t, c.header, c.steps)
+		if got := statusText(r.net, r.view()); strings.Contains(got, "still a majority") != c.want {
+			t.Errorf("%s: got %q, want a majority: %v", c.header, got, c.want)
+		}
+	}
+}
+
+func TestAcknowledgedRecordsAreNotCountedAboveMoreStars(t *testing.T) {
+	const header = "protocol: write-all\nlabels: hdfs\nparams: {replication: chain}"
+	const toTail = "\ndeliver c1>R1\ndeliver R1>R2\ndeliver R2>R3\ndeliver R3>R2\n"
+	r := play(t, header, "call c1 append tea"+toTail+"deliver R2>R1\ndeliver R1>c1\ncall c1 append fig"+toTail)
+
+	wantText(t, paint(r.net.Layout(r.view(), 120, 28), false).String(), "fig ★")
+	if got := statusText(r.net, r.view()); strings.Contains(got, "★ 1") {
+		t.Errorf("got %q, want no count that is below the two stars", got)
+	}
+}
