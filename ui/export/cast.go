@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"synod/ui/canvas"
 )
 
@@ -59,8 +57,8 @@ type castTheme struct {
 }
 
 func (c *castWriter) writeHeader(f *Film, version int) {
-	ground := color.RGBAModel.Convert(paintedGround(f.Theme)).(color.RGBA)
-	theme := castTheme{hexColour(f.Theme.Ink(canvas.Plain)), hexColour(ground), xtermPalette}
+	_, background := baseColours(f.Theme)
+	theme := castTheme{hexColour(f.Theme.Ink(canvas.Plain)), background, xtermPalette}
 	// Players and converters shorten long pauses unless the recording sets its own limit. Viewers
 	// need these pauses to read.
 	idle := int(f.Rest/time.Second) + 1
@@ -131,14 +129,18 @@ func newANSIPainter(t *canvas.Theme) *ansiPainter {
 	// A player in a terminal ignores the header's theme, and colours are readable only on the background they were made for.
 	hasColours := t.Ink(canvas.Danger) != t.Ink(canvas.Plain)
 	if hasColours {
-		p.base = ansi.Style{}.ForegroundColor(ansi.Convert256(t.Ink(canvas.Plain))).BackgroundColor(paintedGround(t)).String()
+		p.base, _ = baseColours(t)
 	}
 	return p
 }
 
-// paintedGround returns the background of a cast: the theme's, in the 256 colours that every player has.
-func paintedGround(t *canvas.Theme) ansi.IndexedColor {
-	return ansi.Convert256(t.Ground())
+// baseColours returns the sequence that selects a cast's text and background colours, and that background. They are
+// the theme's, in the 256 colours that every player has.
+func baseColours(t *canvas.Theme) (code, background string) {
+	if t.IsLight() {
+		return "\x1b[38;5;234;48;5;231m", "#ffffff"
+	}
+	return "\x1b[38;5;254;48;5;234m", "#1c1c1c"
 }
 
 // maxRewrite is the largest gap of unchanged cells that is cheaper to rewrite than to skip with a
