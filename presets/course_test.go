@@ -19,7 +19,7 @@ import (
 // Every course file is in canonical form, belongs to a lesson, and plays to its end without an
 // error.
 func TestCourseFilesAreCanonicalAndPlay(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 3) {
+	for _, l := range testenv.Sample(t, allLessons(), 3) {
 		for _, p := range l.Scenes {
 			if got := p.Script.Print(); got != string(p.Source) {
 				t.Errorf("%s is not in canonical form: synod fmt --write", p.Name)
@@ -53,7 +53,7 @@ func lessonFilePrefix(id string) string {
 // Each lesson has an aim, questions with at least three answers (exactly one right) and an
 // explanation, and an exercise with hints, a solution, a recap and sources.
 func TestLessonsAreComplete(t *testing.T) {
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		if l.Aim() == "" {
 			t.Errorf("%s has no aim", l.ID)
 		}
@@ -77,7 +77,7 @@ func TestLessonsAreComplete(t *testing.T) {
 // An exercise is solved neither at its start nor by the narrated run. Its solution reaches the goal
 // in par steps, and no shorter run does.
 func TestParIsTheShortestSolution(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 16) {
+	for _, l := range testenv.Sample(t, allLessons(), 16) {
 		t.Run(l.ID, func(t *testing.T) {
 			s := l.Exercise()
 			x, err := s.Exercise(presets.Protocols())
@@ -166,7 +166,7 @@ func TestEarlierHomeworkStillCounts(t *testing.T) {
 
 // Always taking the first offered step solves no exercise except the first, which teaches stepping.
 func TestFirstOfferedStepsSolveNoExercise(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course()[1:], 4) {
+	for _, l := range testenv.Sample(t, allLessons()[1:], 4) {
 		x, err := l.Exercise().Exercise(presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

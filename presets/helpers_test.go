@@ -22,7 +22,7 @@ var allPresets = sync.OnceValue(presets.All)
 // result.
 var allScenarioFiles = sync.OnceValue(func() []presets.Preset {
 	all := slices.Clone(allPresets())
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		all = append(all, l.Scenes...)
 	}
 	return all
@@ -146,3 +146,6 @@ func firstViolation(w *engine.World, run []engine.Choice, property string) (int,
 	}
 	return -1, nil
 }
+
+// allLessons returns the course, parsed once. Callers must not modify the result.
+var allLessons = sync.OnceValue(presets.Course)

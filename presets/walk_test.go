@@ -33,7 +33,7 @@ const (
 //
 //synod:release
 func TestRandomWalksOverAllPresets(t *testing.T) {
-	all := presets.All()
+	all := allPresets()
 	if len(all) == 0 {
 		t.Fatal("there are no presets")
 	}

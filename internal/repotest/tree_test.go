@@ -14,8 +14,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"unicode/utf8"
+
+	_ "synod/internal/testenv" // collects garbage less often
 )
 
 const module = "synod"
@@ -73,6 +76,23 @@ func parseFile(t *testing.T, name string, text []byte) *ast.File {
 // walk calls visit for every file of the module.
 func walk(t *testing.T, visit func(name string, text []byte)) {
 	t.Helper()
+	files, err := readModule()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		visit(f.name, f.text)
+	}
+}
+
+type moduleFile struct {
+	name string
+	text []byte
+}
+
+// readModule returns every file of the module, read once.
+var readModule = sync.OnceValues(func() ([]moduleFile, error) {
+	var files []moduleFile
 	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -87,15 +107,11 @@ func walk(t *testing.T, visit func(name string, text []byte)) {
 			return nil
 		}
 		text, err := os.ReadFile(name)
-		if err == nil {
-			visit(filepath.ToSlash(name), text)
-		}
+		files = append(files, moduleFile{filepath.ToSlash(name), text})
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+	return files, err
+})
 
 // isModule reports whether dir is the root of a module.
 func isModule(dir string) bool {
@@ -108,8 +124,11 @@ func within(p string, paths []string) bool {
 	return slices.ContainsFunc(paths, func(q string) bool { return p == q || strings.HasPrefix(p, q+"/") })
 }
 
-// machinePath matches paths that exist on one machine only.
-var machinePath = regexp.MustCompile(`(^|[\s"'(=])/(home|root|Users|mnt|work)/\w`)
+// machinePath matches paths that exist on one machine only. Its second half, machineFolder, is much faster to find.
+var (
+	machineFolder = regexp.MustCompile(`/(home|root|Users|mnt|work)/\w`)
+	machinePath   = regexp.MustCompile(`(^|[\s"'(=])` + machineFolder.String())
+)
 
 func TestNothingNamesAMachine(t *testing.T) {
 	here, err := filepath.Abs(".")
@@ -121,7 +140,7 @@ func TestNothingNamesAMachine(t *testing.T) {
 			return
 		}
 		for i, line := range strings.Split(string(text), "\n") {
-			if (strings.Contains(line, "/") && machinePath.MatchString(line)) || strings.Contains(line, here) {
+			if (machineFolder.MatchString(line) && machinePath.MatchString(line)) || strings.Contains(line, here) {
 				t.Errorf("%s:%d names a path of one machine: %s", name, i+1, strings.TrimSpace(line))
 			}
 		}

@@ -5,6 +5,7 @@ package testenv
 import (
 	"flag"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"testing"
 )
@@ -57,6 +58,16 @@ func Sample[T any](t testing.TB, items []T, n int) []T {
 		sample = append(sample, items[i])
 	}
 	return PickRows(t, sample, items)
+}
+
+// UseOneThread runs the rest of a test on one thread, unless SYNOD_LONG is set. It suits a test that starts many
+// small searches with a memory limit: each begins with a garbage collection, which costs more on several threads.
+// The test must not be parallel.
+func UseOneThread(t testing.TB) {
+	if !Long() {
+		threads := runtime.GOMAXPROCS(1)
+		t.Cleanup(func() { runtime.GOMAXPROCS(threads) })
+	}
 }
 
 // Tests allocate much and retain little, so collecting garbage less often saves much of their time.

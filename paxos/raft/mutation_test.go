@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"synod/engine"
@@ -120,9 +121,12 @@ func mutateSample(sample sampleStep, set *mutationSet) (outcome string, resetsTi
 	return describeOutcome(s, &fx), resetsTimer
 }
 
+// sharedProtocol is Protocol with its rules parsed once.
+var sharedProtocol = sync.OnceValue(Protocol)
+
 func mustCompile(t *testing.T, lines ...engine.Mutation) *mutationSet {
 	t.Helper()
-	set, err := enginetest.Setup{}.World(t, Protocol()).Node("S1").(server).compileMutations(lines)
+	set, err := enginetest.Setup{}.World(t, sharedProtocol()).Node("S1").(server).compileMutations(lines)
 	if err != nil {
 		t.Fatal(err)
 	}

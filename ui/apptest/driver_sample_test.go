@@ -31,3 +31,9 @@ func sampleCases[V any](t testing.TB, cases map[string]V, n int) map[string]V {
 	}
 	return sample
 }
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)
+
+// allLessons returns the course, parsed once. Callers must not modify the result.
+var allLessons = sync.OnceValue(presets.Course)

@@ -24,7 +24,7 @@ import (
 
 // Enter never skips something that the user has to do, and no card is truncated.
 func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
-	for i, l := range testenv.Sample(t, presets.Course(), 30) {
+	for i, l := range testenv.Sample(t, allLessons(), 30) {
 		size := [][2]int{{80, 24}, {100, 30}, {120, 40}, {48, 40}}[testenv.Pick(3-i%4, i/4%4)]
 		t.Run(l.ID, func(t *testing.T) {
 			p := openLesson(t, size[0], size[1], l.ID, Options{NoRecord: true})
@@ -57,7 +57,7 @@ func TestEveryLessonCanBeCompletedCardByCard(t *testing.T) {
 func TestLessonResumesAtSameCardFromEveryEntry(t *testing.T) {
 	testenv.NeedLong(t, "it plays every lesson")
 	rng := rand.New(rand.NewPCG(3, 9))
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		t.Run(l.ID, func(t *testing.T) {
 			useTempDataFolder(t)
 			p := openLesson(t, 80, 24, l.ID, Options{})
@@ -359,7 +359,7 @@ func TestCourseIntroducesTermsBeforeUsingThem(t *testing.T) {
 		"learner": "L5", "quorum": "L3", "phase": "L3", "disk": "L5", "memory": "L5",
 		"ballot": "L3", "proposer": "L3", "acceptor": "L3", "promise": "L3", "prepare": "L3", "majority": "L1", "leader": "L9", "log": "L10", "replica": "L12",
 	}
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		for _, scene := range l.Scenes {
 			for i := range scene.Script.Entries {
 				e := &scene.Script.Entries[i]
@@ -512,7 +512,7 @@ func TestChoicesNameWhatDistinguishesThem(t *testing.T) {
 func TestLastHintNamesTheKey(t *testing.T) {
 	testenv.NeedLong(t, "it solves each exercise by its hints")
 	press := regexp.MustCompile(`Press\s+(\d)\.`)
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		t.Run(l.ID, func(t *testing.T) {
 			p := openLesson(t, 80, 24, l.ID, Options{NoRecord: true})
 			for p.reader().Card().Kind != run.YourTurn {

@@ -107,7 +107,7 @@ func TestPresenterLayoutHasNoCutTextAt80Columns(t *testing.T) {
 }
 
 func paxosAndStoreScenarios() []presets.Preset {
-	return slices.DeleteFunc(slices.Clone(presets.All()), func(p presets.Preset) bool {
+	return slices.DeleteFunc(slices.Clone(allPresets()), func(p presets.Preset) bool {
 		return p.Script.Head.Protocol != "paxos" && p.Script.Head.Protocol != "quorum"
 	})
 }

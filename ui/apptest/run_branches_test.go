@@ -52,7 +52,7 @@ func TestPrunedBranchIsNotSuggestedForComparison(t *testing.T) {
 }
 
 func TestScriptBranchCannotBePruned(t *testing.T) {
-	for _, set := range presets.All() {
+	for _, set := range allPresets() {
 		backs := 0
 		for _, e := range set.Script.Entries {
 			if e.Kind == script.Back {

@@ -128,7 +128,7 @@ func TestLessonNarrationFitsSmallWindow(t *testing.T) {
 	plain := func(text string) string {
 		return strings.Join(strings.Fields(strings.ReplaceAll(text, "│", " ")), " ")
 	}
-	for _, l := range testenv.Sample(t, presets.Course(), 30) {
+	for _, l := range testenv.Sample(t, allLessons(), 30) {
 		for k, scene := range l.Scenes {
 			p := openLessonInPanes(t, 80, 24, l.ID, Options{NoRecord: true})
 			for range k {
@@ -202,7 +202,7 @@ func TestExerciseReportsForbiddenStep(t *testing.T) {
 }
 
 func TestEveryExerciseCanBeSolvedInPanes(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 30) {
+	for _, l := range testenv.Sample(t, allLessons(), 30) {
 		p := openLessonInPanes(t, 80, 24, l.ID, Options{NoRecord: true})
 		for i := 0; l.Scenes[i].Script != l.Exercise(); i++ {
 			p.press(")")
@@ -253,7 +253,7 @@ func TestFoundRunReturnsToLessonFromEveryMode(t *testing.T) {
 // The reason is shown in full both on a card that asks a missed question and in the presenter layout.
 func TestRightAnswerShowsItsWholeReason(t *testing.T) {
 	testenv.NeedLong(t, "it goes through a lesson")
-	for _, l := range presets.Course() {
+	for _, l := range allLessons() {
 		for _, scene := range l.Scenes {
 			for i := range scene.Script.Entries {
 				e := &scene.Script.Entries[i]

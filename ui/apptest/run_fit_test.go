@@ -146,7 +146,7 @@ func TestEveryScenarioFits(t *testing.T) {
 		layout string
 	}
 	var cases []testCase
-	for i, preset := range presets.All() {
+	for i, preset := range allPresets() {
 		for j, size := range sweepSizes {
 			cases = append(cases, testCase{preset, size, ui.Layouts[(i+j)%len(ui.Layouts)]})
 		}

@@ -20,7 +20,7 @@ import (
 // placeholder box.
 func TestScenarioScreensHaveNoMissingGlyphs(t *testing.T) {
 	known := map[string]bool{"水": true} // one scenario uses 水 as a value
-	for _, p := range testenv.Sample(t, presets.All(), 200) {
+	for _, p := range testenv.Sample(t, allPresets(), 200) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"synod/internal/testenv"
-	"synod/presets"
 )
 
 func TestVisitAndAddressRoundTrip(t *testing.T) {
@@ -42,7 +41,7 @@ func TestResumeRestoresRunAndBranches(t *testing.T) {
 }
 
 func TestResumeRestoresExercise(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 30) {
+	for _, l := range testenv.Sample(t, allLessons(), 30) {
 		preset := l.Scenes[len(l.Scenes)-1]
 		t.Run(preset.Name, func(t *testing.T) {
 			useTempDataFolder(t)

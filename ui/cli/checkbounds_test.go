@@ -38,6 +38,8 @@ func listSwitchQuestions() (questions []string) {
 
 //synod:release
 func TestLargerSearchKeepsEveryCounterexample(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	for _, question := range testenv.PickRows(t, []string{"quorum --off count-replicas"}, listSwitchQuestions()) {
 		if doc, _ := checkFirst(t, question); doc.Answer != "yes" {
 			continue
@@ -60,6 +62,8 @@ func TestLargerSearchKeepsEveryCounterexample(t *testing.T) {
 
 //synod:release
 func TestCounterexamplesRespectTheBounds(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	for _, question := range testenv.PickRows(t, []string{"paxos --off persist-tried"}, listSwitchQuestions()) {
 		forbidden := map[string]string{ // by flags, a pattern for the steps
 			"--crashes 0":         `crash `,

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -184,7 +185,7 @@ func TestPictureIsDeterministic(t *testing.T) {
 }
 
 func TestEveryPresetCanBeExported(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 40) {
+	for _, p := range testenv.Sample(t, allPresets(), 40) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -272,3 +273,6 @@ func TestMarkdownEscapesUserText(t *testing.T) {
 		}
 	}
 }
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)

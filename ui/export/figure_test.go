@@ -189,7 +189,7 @@ func TestFigureAsPNGHasTwiceTheSizeOfItsSVG(t *testing.T) {
 }
 
 func TestEveryScenarioHasTimeDiagram(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 20) {
+	for _, p := range testenv.Sample(t, allPresets(), 20) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -252,7 +252,7 @@ func TestDefaultFigureIsASlideWithItsArgument(t *testing.T) {
 }
 
 func TestNamedKeyStepsExist(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.All(), 12) {
+	for _, p := range testenv.Sample(t, allPresets(), 12) {
 		if p.Script.Head.Figure == "" {
 			continue
 		}

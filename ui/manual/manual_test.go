@@ -6,9 +6,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"synod/docs"
+	_ "synod/internal/testenv" // collects garbage less often
 	"synod/ui/manual"
 )
 
@@ -16,7 +18,7 @@ import (
 // origin.
 func TestLinksResolve(t *testing.T) {
 	pages := map[string]string{}
-	for _, p := range manual.Pages(nil) {
+	for _, p := range allPages() {
 		pages[p.Name] = p.HTML
 	}
 	if len(pages) != len(docs.Pages)+2 {
@@ -62,7 +64,7 @@ func TestReleasedLinksResolve(t *testing.T) {
 		t.Fatal(err)
 	}
 	pages := map[string]string{}
-	for _, p := range manual.Pages(nil) {
+	for _, p := range allPages() {
 		pages[p.Name] = p.HTML
 	}
 	for _, link := range strings.Fields(string(links)) {
@@ -86,3 +88,6 @@ func TestOnlyOfferedScenariosAreLinked(t *testing.T) {
 		t.Error("no page links to first-steps")
 	}
 }
+
+// allPages returns the manual, rendered once.
+var allPages = sync.OnceValue(func() []manual.Page { return manual.Pages(nil) })

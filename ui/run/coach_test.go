@@ -24,7 +24,7 @@ func TestCoachIsCorrectAfterDetour(t *testing.T) {
 	if os.Getenv("SYNOD_LONG") == "all" { // takes many minutes
 		detours = 200
 	}
-	for i, l := range presets.Course() {
+	for i, l := range allLessons() {
 		x := l.Exercise()
 		if i%share != 0 || len(x.Head.Lesson.Needs) == 0 {
 			continue

@@ -27,7 +27,7 @@ func openExercise(t *testing.T, l presets.Lesson) *Reader {
 // that offers choices.
 func TestRandomPlayMeetsNoDeadEnd(t *testing.T) {
 	const steps = 12
-	for _, l := range testenv.Sample(t, presets.Course(), 26) {
+	for _, l := range testenv.Sample(t, allLessons(), 26) {
 		t.Run(l.ID, func(t *testing.T) {
 			r, rng := openExercise(t, l), rand.New(rand.NewPCG(5, 5))
 			for range steps {

@@ -96,7 +96,7 @@ func TestResumeAppliesOverridesAgain(t *testing.T) {
 
 func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 	checked := 0
-	for _, p := range testenv.Sample(t, presets.All()[:12], 4) {
+	for _, p := range testenv.Sample(t, allPresets()[:12], 4) {
 		old := beginRecorded(t, p.Script, p.Name)
 		rules := old.Time.Start().World.System().Protocol().Switches()
 		if len(rules) == 0 {

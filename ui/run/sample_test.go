@@ -19,3 +19,9 @@ func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
 }
 
 var presetNames = sync.OnceValue(presets.Names)
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)
+
+// allLessons returns the course, parsed once. Callers must not modify the result.
+var allLessons = sync.OnceValue(presets.Course)

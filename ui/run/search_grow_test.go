@@ -39,6 +39,8 @@ func TestSmallestQuestionNeedsTheCentralRule(t *testing.T) {
 }
 
 func TestSmallestQuestionFinishesAtRandomMoments(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	const twoSeconds = checkplan.StateBudget / 5
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, protocol := range []string{"paxos", "quorum"} {
@@ -61,6 +63,8 @@ func TestUnfinishedQuestionSaysWhatWasTried(t *testing.T) {
 }
 
 func TestSecondCheckSearchesOnWithoutABudget(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	c := play(t, "paxos quorum1=1", 1)
 	search, _ := c.CanBreak()
 	c.Asked.cancel() // stands for a budget that is spent

@@ -116,6 +116,8 @@ func (c cluster) expectRuleIsNeeded(rule string) {
 
 //synod:release
 func TestEverySwitchLeadsToAFailingRun(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	clusters := []string{"paxos -retry", "paxos -persist-promise"}
 	if testenv.Long() {
 		clusters = listSwitchesOfListings(t)
@@ -128,6 +130,8 @@ func TestEverySwitchLeadsToAFailingRun(t *testing.T) {
 }
 
 func TestAnswerSaysWhereARuleMatters(t *testing.T) {
+	testenv.UseOneThread(t)
+
 	for _, row := range testenv.Sample(t, [][2]string{
 		{"quorum -unknown-is-not-failed", "from here violates 'failed means failed'"},
 		{"paxos -prepare-first", "Your run already shows it. Step 7 violates 'agreement'"},

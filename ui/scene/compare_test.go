@@ -25,7 +25,7 @@ func TestCompareIsSymmetric(t *testing.T) {
 		}
 	}
 	asked := 0
-	for _, p := range presets.All() {
+	for _, p := range allPresets() {
 		twin, is := presets.Find(p.Script.Head.Twin)
 		if !is {
 			continue

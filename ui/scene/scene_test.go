@@ -2,6 +2,8 @@ package scene_test
 
 import (
 	"fmt"
+	"slices"
+	"sync"
 
 	"strings"
 	"testing"
@@ -57,8 +59,8 @@ func play(t testing.TB, name string, s *script.Script) *playedRun {
 
 // sampleRuns plays a sample of the scenarios and lessons, or all of them with SYNOD_LONG=1.
 func sampleRuns(t testing.TB) (out []*playedRun) {
-	all := presets.All()
-	for _, l := range presets.Course() {
+	all := slices.Clone(allPresets())
+	for _, l := range allLessons() {
 		all = append(all, l.Scenes...)
 	}
 	for _, p := range testenv.Sample(t, all, 16) {
@@ -253,3 +255,9 @@ func TestEntryWithoutACommandIsCalledANoOp(t *testing.T) {
 		}
 	}
 }
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)
+
+// allLessons returns the course, parsed once. Callers must not modify the result.
+var allLessons = sync.OnceValue(presets.Course)

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"synod/engine"
@@ -39,7 +40,7 @@ func TestEveryStepHasAGist(t *testing.T) {
 	testenv.NeedLong(t, "it plays every scenario")
 	names := [show.GistKinds]string{"only clocks", "breaks a promise", "settles a value", "takes a value away", "answers a client", "refuses a request", "a crash, a cut, a loss", "a milestone", "moves a wall", "writes", "counts", "a call", "anything else"}
 	var count [show.GistKinds]int
-	for _, p := range presets.All() {
+	for _, p := range allPresets() {
 		for _, at := range playScript(t, p.Script)[1:] {
 			g := show.GistOf(at)
 			count[g.Kind]++
@@ -98,7 +99,7 @@ func TestGistOfKnownSteps(t *testing.T) {
 // the ID of a request.
 func TestLogProtocolsNarrateWithoutNotation(t *testing.T) {
 	notation := regexp.MustCompile(`@\d|\b[ck]\d\.\d`)
-	for _, p := range testenv.Sample(t, presets.All(), 6) {
+	for _, p := range testenv.Sample(t, allPresets(), 6) {
 		if !slices.Contains([]string{"raft", "multi-paxos", "pmmc", "zab", "journal"}, p.Script.Head.Protocol) {
 			continue
 		}
@@ -112,3 +113,6 @@ func TestLogProtocolsNarrateWithoutNotation(t *testing.T) {
 		}
 	}
 }
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)

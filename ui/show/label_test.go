@@ -14,7 +14,7 @@ import (
 // Every displayed choice, with any labels and also in ASCII, parses back to the same choice.
 func TestDisplayedChoicesParseBack(t *testing.T) {
 	runs := map[string]int{}
-	for _, p := range presets.All() {
+	for _, p := range allPresets() {
 		runs[p.Script.Head.Protocol]++
 		if runs[p.Script.Head.Protocol] > testenv.Pick(1, 3) {
 			continue

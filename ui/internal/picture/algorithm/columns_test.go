@@ -23,7 +23,7 @@ func shownLines(t *testing.T, page *Page, o Options) (positions []int) {
 
 func TestLeastHeightShowsAsManyLinesAsTheSmallWindow(t *testing.T) {
 	lacksCode := func(p presets.Preset) bool { return settings[p.Script.Head.Protocol] == nil }
-	for _, preset := range testenv.Sample(t, slices.DeleteFunc(slices.Clone(presets.All()), lacksCode), 40) {
+	for _, preset := range testenv.Sample(t, slices.DeleteFunc(slices.Clone(allPresets()), lacksCode), 40) {
 		points := playScenario(t, preset.Script)
 		listing := Of(points[0].State().System())
 		for _, at := range points {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -29,8 +30,8 @@ var smallestSize = [2]int{48, 10}
 var internalName = regexp.MustCompile(`\b[a-zA-Z]{1,2}\d\.\d+\b|-@\d`)
 
 func allScenarios() []presets.Preset {
-	all := presets.All()
-	for _, lesson := range presets.Course() {
+	all := slices.Clone(allPresets())
+	for _, lesson := range allLessons() {
 		all = append(all, lesson.Scenes...)
 	}
 	return all
@@ -275,3 +276,9 @@ func TestFrameCostDoesNotGrow(t *testing.T) {
 		})
 	}
 }
+
+// allPresets returns every scenario, parsed once. Callers must not modify the result.
+var allPresets = sync.OnceValue(presets.All)
+
+// allLessons returns the course, parsed once. Callers must not modify the result.
+var allLessons = sync.OnceValue(presets.Course)

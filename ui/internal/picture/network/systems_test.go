@@ -88,9 +88,9 @@ var foreignTerms = map[string]string{
 var ruleIDPattern = regexp.MustCompile(`[Rr]ules? (off: )?[a-z-]+(, [a-z]+-[a-z-]+)*`)
 
 func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
-	perSystem := testenv.Pick(1, len(presets.All()))
+	perSystem := testenv.Pick(1, len(allPresets()))
 	played := map[string]int{}
-	for _, scenario := range presets.All() {
+	for _, scenario := range allPresets() {
 		system := scenario.Script.Head.Protocol + " " + scenario.Script.Head.Config.Labels
 		if foreignTerms[system] == "" || played[system] == perSystem {
 			continue
