@@ -20,7 +20,7 @@ import (
 // The model checker proves the claims that accompany each scenario's narration.
 func TestNarrationIsTrue(t *testing.T) {
 	worlds, limits := 0, explore.Options{MaxStates: testenv.Pick(2_000, 200_000)} // larger proofs need SYNOD_LONG
-	for _, p := range testenv.Sample(t, allScenarioFiles(), 15) {
+	for _, p := range testenv.Sample(t, allScenarioFiles(), 30) {
 		proofs, err := proof.Narration(context.Background(), p.Script, presets.Protocols(), limits)
 		if err != nil {
 			t.Errorf("%s: %v", p.Name, err)

@@ -57,7 +57,7 @@ func TestCardsMatchFullHeaders(t *testing.T) {
 // Each scenario parses, is in canonical form, has the header fields that a list shows, and plays to
 // its end without an error.
 func TestPresetsAreCanonicalAndPlay(t *testing.T) {
-	for _, name := range testenv.Sample(t, presets.Names(), 6) {
+	for _, name := range testenv.Sample(t, presets.Names(), 12) {
 		t.Run(name, func(t *testing.T) {
 			preset, _ := presets.Find(name)
 			source, err := os.ReadFile(filepath.Join("scenarios", preset.Script.Head.Protocol, name+".synod"))

@@ -14,7 +14,7 @@ import (
 
 // The built-in protocols pass the conformance check that applies to user-written ones.
 func TestProtocolsPassConformanceCheck(t *testing.T) {
-	for _, p := range testenv.Sample(t, presets.Protocols(), 12) {
+	for _, p := range testenv.Sample(t, presets.Protocols(), 18) {
 		if p.Outside {
 			continue // it needs external programs, which its own tests provide
 		}

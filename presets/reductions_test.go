@@ -47,7 +47,7 @@ func TestReductionsKeepVerdicts(t *testing.T) {
 			mixes = append(mixes, mix)
 		}
 	}
-	for _, c := range testenv.Sample(t, reductionCases, 3) {
+	for _, c := range testenv.Sample(t, reductionCases, 6) {
 		setup := enginetest.Setup{Settings: c.settings, Off: c.off, Network: c.network, Menu: c.menu, Calls: pearOrApple}
 		if strings.Contains(c.settings, "proposers=1") {
 			setup.Calls = "P1 propose pear"
@@ -220,7 +220,7 @@ func TestSlowReductionFindsFaultGoals(t *testing.T) {
 // A property marked AtRest must not depend on messages in flight or cut links, because the search
 // checks it only once for states that differ only in those.
 func TestAtRestPropertiesIgnoreNetwork(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 5) {
+	for _, p := range testenv.Sample(t, allPresets(), 15) {
 		w := searchStart(t, p).On(engine.Bag)
 		menu := w.System().Config().Menu
 		menu.Crashes = 1

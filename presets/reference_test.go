@@ -97,7 +97,7 @@ const (
 // scenario, and first violate or reach the scenario's main property at the same depth.
 func TestScenariosMatchReferenceSearch(t *testing.T) {
 	whole := 0
-	for _, p := range testenv.Sample(t, allPresets(), 30) {
+	for _, p := range testenv.Sample(t, allPresets(), 60) {
 		if compareWithReference(t, p.Name, searchStart(t, p), smallStates*testenv.Pick(1, 4)) {
 			whole++
 		}

@@ -84,7 +84,7 @@ func TestSymmetryKeepsCounterexampleLength(t *testing.T) {
 // successors up to renaming. This checks the first states of each scenario.
 func TestSymmetricNodesBehaveAlike(t *testing.T) {
 	tried := 0
-	for _, p := range testenv.Sample(t, allPresets(), 8) {
+	for _, p := range testenv.Sample(t, allPresets(), 24) {
 		w := searchStart(t, p)
 		if w.System().Renamings() == nil {
 			continue

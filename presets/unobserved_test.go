@@ -37,7 +37,7 @@ func compareWithFullSearch(t *testing.T, name string, w *engine.World, property 
 }
 
 func TestReducedSearchOfEachScenarioAgreesWithFull(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 36) {
+	for _, p := range testenv.Sample(t, allPresets(), 72) {
 		compareWithFullSearch(t, p.Name, searchStart(t, p), "", 4_000)
 	}
 }
@@ -55,7 +55,7 @@ func TestReducedSearchWithEachRuleOffAgreesWithFull(t *testing.T) {
 			}
 		}
 	}
-	for _, v := range testenv.Sample(t, variants, 36) {
+	for _, v := range testenv.Sample(t, variants, 72) {
 		p, _ := presets.Find(v.scenario)
 		p.Script.Head.Config.Off, p.Script.Head.Check.Crashes = []string{v.off}, 1
 		if _, err := p.Script.World(presets.Protocols()); err == nil {

@@ -44,7 +44,7 @@ func randomRuns(t *testing.T) enginetest.Said {
 		{"n=1 w=1 r=1 versions=vectors", "NO-STALE-AFTER-ACK RYW LIN"},
 	} {
 		w := faultyWorld(t, row.params, row.promised)
-		score := enginetest.Random{Runs: testenv.Pick(4, 60), Steps: 150, Again: 4, Look: 50}.Play(t, w, uint64(seed)+firstSeed, rules)
+		score := enginetest.Random{Runs: testenv.Pick(2, 60), Steps: 150, Again: 4, Look: 50}.Play(t, w, uint64(seed)+firstSeed, rules)
 		for i, p := range w.System().Properties() {
 			// A short sample of runs may leave a property untested.
 			if state := score[i].State(); state == engine.Broken || (state != engine.Held && testenv.Long()) {

@@ -4,9 +4,11 @@ package testenv
 
 import (
 	"flag"
+	"maps"
 	"os"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"testing"
 )
 
@@ -46,6 +48,12 @@ func PickRows[T any](t testing.TB, quick, all []T) []T {
 // name, so that different sweeps cover different items. A sample of a non-empty list is never empty.
 func Sample[T any](t testing.TB, items []T, n int) []T {
 	t.Helper()
+	return PickRows(t, EveryNth(t, items, n), items)
+}
+
+// EveryNth returns the quick rows of Sample, even with SYNOD_LONG or -run. A test whose quick form has seeds
+// of its own uses it to include them in the long form.
+func EveryNth[T any](t testing.TB, items []T, n int) []T {
 	if len(items) == 0 {
 		return items
 	}
@@ -57,7 +65,17 @@ func Sample[T any](t testing.TB, items []T, n int) []T {
 	for i := offset % min(n, len(items)); i < len(items); i += n {
 		sample = append(sample, items[i])
 	}
-	return PickRows(t, sample, items)
+	return sample
+}
+
+// SampleMap is Sample for a table of named cases.
+func SampleMap[V any](t testing.TB, cases map[string]V, n int) map[string]V {
+	t.Helper()
+	sample := map[string]V{}
+	for _, name := range Sample(t, slices.Sorted(maps.Keys(cases)), n) {
+		sample[name] = cases[name]
+	}
+	return sample
 }
 
 // UseOneThread runs the rest of a test on one thread, unless SYNOD_LONG is set. It suits a test that starts many

@@ -56,7 +56,7 @@ func checkRandomRuns(t *testing.T) enginetest.Said {
 		{Settings: "fencing=kill namenodes=3", Promised: coreProperties + " NO-STALE-AFTER-ACK"},
 	} {
 		s.Menu, s.Calls = engine.Menu{Crashes: 4, Cuts: 1, Drops: 3, Dups: 3}, mixedCalls
-		enginetest.Random{Runs: testenv.Pick(5, 25), Steps: 250, Again: 12, Look: testenv.Pick(10, 1)}.Hold(t, journal.Protocol(), s, seed, rules)
+		enginetest.Random{Runs: testenv.Pick(3, 25), Steps: 250, Again: 12, Look: testenv.Pick(10, 1)}.Hold(t, journal.Protocol(), s, seed, rules)
 	}
 	return rules
 }

@@ -84,7 +84,7 @@ func playSetups(t *testing.T, longRuns int, calls string, rules enginetest.Said,
 	for seed, c := range cases {
 		s := c.setup
 		s.Network, s.Menu, s.Calls = engine.Fifo, engine.Menu{Crashes: 4, Cuts: 1}, calls
-		enginetest.Random{Runs: testenv.Pick(c.quickRuns, longRuns), Steps: 300, Again: 12, Look: 1}.Hold(t, Protocol(), s, seed, rules)
+		enginetest.Random{Runs: testenv.Pick(c.quickRuns, longRuns), Steps: 300, Again: 12, Look: testenv.Pick(10, 1)}.Hold(t, Protocol(), s, seed, rules)
 	}
 }
 

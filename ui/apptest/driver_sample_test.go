@@ -1,8 +1,6 @@
 package apptest
 
 import (
-	"maps"
-	"slices"
 	"sync"
 	"testing"
 
@@ -22,14 +20,10 @@ func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
 
 var presetNames = sync.OnceValue(presets.Names)
 
-// sampleCases is testenv.Sample for a table of named cases.
+// sampleCases is short for testenv.SampleMap.
 func sampleCases[V any](t testing.TB, cases map[string]V, n int) map[string]V {
 	t.Helper()
-	sample := map[string]V{}
-	for _, name := range testenv.Sample(t, slices.Sorted(maps.Keys(cases)), n) {
-		sample[name] = cases[name]
-	}
-	return sample
+	return testenv.SampleMap(t, cases, n)
 }
 
 // allPresets returns every scenario, parsed once. Callers must not modify the result.

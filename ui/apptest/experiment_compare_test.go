@@ -77,7 +77,7 @@ func TestCompareBranchesShowsWhereTheyDiverge(t *testing.T) {
 // Two protocols that meet the same faults move from one fault to the next, whichever leads.
 func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
 	for _, names := range testenv.Sample(t, [][2]string{{"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}}, 4) {
-		for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {100, 30}, {120, 40}, {160, 45}}, 2) {
+		for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {100, 30}, {120, 40}, {160, 45}}, 4) {
 			p := openPresetWith(t, size[0], size[1], names[0], Options{Layout: "presenter"}).compareWith(names[1])
 			if size[0] > 100 {
 				p.pressUntil("+", "ready for: crash S1")
@@ -138,7 +138,7 @@ func TestScenarioDoesNotDifferFromItself(t *testing.T) {
 }
 
 func TestEveryTwinCanBeCompared(t *testing.T) {
-	for _, p := range samplePresets(t, 24) {
+	for _, p := range samplePresets(t, 48) {
 		twin := p.Script.Head.Twin
 		if twin == "" {
 			continue

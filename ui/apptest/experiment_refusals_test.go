@@ -21,7 +21,7 @@ func TestAcceptorsRefuseBallotsAndNotValues(t *testing.T) {
 }
 
 func TestRefusalThatPutsTheQuorumOutOfReachSaysSo(t *testing.T) {
-	for _, config := range []string{"paxos acceptors=5", "paxos acceptors=5 nacks=true"} {
+	for _, config := range testenv.Sample(t, []string{"paxos acceptors=5", "paxos acceptors=5 nacks=true"}, 2) {
 		withIdleCluster(t, config, overtaken+"deliver P1>A4 accept", func(p *program) {
 			p.expectNot("cannot get").runCommands("deliver P2>A3", "deliver P1>A3 accept").expectWrapped("P1 cannot get its quorum now")
 		})

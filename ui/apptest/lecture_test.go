@@ -356,7 +356,7 @@ func TestInvitationTextIsWholeAtEverySize(t *testing.T) {
 }
 
 func TestOpenQuestionIsNotSpoiledForAttendees(t *testing.T) {
-	for _, preset := range samplePresets(t, 50) {
+	for _, preset := range samplePresets(t, 100) {
 		p := startLecture(t, Options{Open: preset.Script, Name: preset.Name, Layout: "presenter"})
 		p.press("esc")
 		ann := p.join("ann")

@@ -1,6 +1,10 @@
 package apptest
 
-import "testing"
+import (
+	"testing"
+
+	"synod/internal/testenv"
+)
 
 func TestLongValueLeavesALogItsSidePane(t *testing.T) {
 	for _, c := range []struct{ config, request string }{
@@ -18,7 +22,7 @@ func TestLongValueLeavesALogItsSidePane(t *testing.T) {
 }
 
 func TestLearnersLinkHasAValueWholeOrNotAtAll(t *testing.T) {
-	for _, value := range []string{"lychee", "tiramisu"} {
+	for _, value := range testenv.Sample(t, []string{"lychee", "tiramisu"}, 2) {
 		p := start(t, 120, 35, clusterOptions(t, "paxos", manualClients())).press("space").runCommands("call P1 propose " + value)
 		for range 16 {
 			p.press("right").expectNot(value[:3]+"…", value[:5]+"…")

@@ -133,7 +133,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 
 func TestNoScenarioOpensWithCutText(t *testing.T) {
 	cutText := regexp.MustCompile(`[\pL\pN\pP]…|more · z`) // an ellipsis on its own folds a log
-	for _, preset := range samplePresets(t, 40) {
+	for _, preset := range samplePresets(t, 80) {
 		p := openPresetWith(t, 80, 24, preset.Name, Options{Layout: "network"})
 		if screen := p.screenText(); cutText.MatchString(screen) {
 			t.Errorf("%s opens with cut text:\n%s", preset.Name, screen)

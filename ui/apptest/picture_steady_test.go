@@ -127,7 +127,7 @@ func (p *program) findWrongTraffic(isAbandoned func(*engine.Message) bool) strin
 }
 
 func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
-	for _, scenario := range samplePresets(t, 120) {
+	for _, scenario := range samplePresets(t, 240) {
 		p := openPreset(t, 80, 24, scenario.Name)
 		isAbandoned := newAbandonedFilter(scenario.Script, p.session().Time.Start().World)
 		badge := p.locateBadgeWhilePlaying()

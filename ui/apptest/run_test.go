@@ -12,6 +12,7 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
 )
@@ -249,7 +250,7 @@ func TestUntilStopsWhereExpressionHolds(t *testing.T) {
 }
 
 func TestWatchedExpressionsAreShown(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
+	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
 		p := openSample(t, size[0], size[1])
 		p.press(":").submit("watch flight()").expect("= flight() = 0").expectNot("= 0 *")
 		p.press("right").expect("= flight() = 3 *").press("right").expect("= flight() = 3")

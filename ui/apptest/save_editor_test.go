@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"synod/internal/testenv"
 	"synod/ui"
 	"synod/ui/link"
 	"synod/ui/run"
@@ -35,6 +36,7 @@ func readFile(t *testing.T, name string) string {
 }
 
 func TestEditorTrimsAnnotatesAndExports(t *testing.T) {
+	testenv.NeedLong(t, "it exports five formats")
 	withEditor(t, func(p *program) {
 		p.press("g", "down", "down", "s", "n").submit("First remark.").expect("First remark.")
 		p.press("down", "n").submit("Second remark.").press("c").submit("The end")

@@ -341,7 +341,7 @@ func TestSavingKeepsEveryLineAndWhatWasOnTheScreen(t *testing.T) {
 		strings.Replace(commentedRecording, "P1>A2 prepare", "P1>A2 accept", 1),
 		strings.Replace(commentedScenario, "A1>P1 promise", "A1>P1 accepted", 1),
 	}
-	for seed := range testenv.Pick(2, 240) {
+	for seed := range testenv.Pick(1, 240) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			random := rand.New(rand.NewPCG(uint64(seed), 1))

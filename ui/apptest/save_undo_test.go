@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/share/clip"
@@ -91,6 +92,7 @@ func TestWorkOnUndoneBranchKeepsIt(t *testing.T) {
 }
 
 func TestSavedLectureReplaysTheWhatIfThatWasKept(t *testing.T) {
+	testenv.NeedLong(t, "it plays two what-ifs and a replay")
 	t.Chdir(t.TempDir())
 	entry := builtInEntry(t, "present-quorum-1")
 	p := start(t, 80, 24, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter", NoRecord: true})

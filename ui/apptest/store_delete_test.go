@@ -43,7 +43,7 @@ func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 		// After the purge, the new put has the same value and the same dot as the deleted one.
 		{"quorum reap=time", soupIsDeleted + "step 9; crash C; call c2 put lunch soup via B" + thenSettle + "restart C",
 			"C lacks a write of lunch: soup.", "soup reached"},
-	}, 4) {
+	}, 5) {
 		t.Run(c.config, func(t *testing.T) {
 			experiment(t, c.config, ui.Simulation{Seed: 1}, func(p *program) {
 				p.playFromStart(c.commands).expectWrapped(c.caption).press("B").expectWrapped(c.comparison)
@@ -53,7 +53,7 @@ func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 }
 
 func TestDeletedValueThatIsBackRemovesTheCheckMark(t *testing.T) {
-	for _, config := range []string{"cassandra nodes=3 reap=time stand-in=none", "riak reap=time stand-in=none"} {
+	for _, config := range testenv.Sample(t, []string{"cassandra nodes=3 reap=time stand-in=none", "riak reap=time stand-in=none"}, 2) {
 		experiment(t, config, ui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(cMissesIt + "step 9; " + soupIsRead)
 			p.expectWrapped("A deleted value is back: c2 reads soup").expectWrapped("have purged the tombstone.").expectNot("✓", "violat")

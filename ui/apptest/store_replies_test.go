@@ -33,7 +33,7 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 		{"", rivals, "dog [0 1 0] are concurrent, so both are kept. To resolve these siblings"},
 		{"", cat + "call c2 put pet eel via C; " + untilQuiet + "; call c1 get pet via B; " + untilQuiet + "; " + dog, "B's counter is higher, and none is lower."},
 		{"versions=vectors", rivals, "dog [0 1 0] are concurrent, so both are kept."},
-	}, 4) {
+	}, 8) {
 		withIdleCluster(t, "quorum "+test.config, test.writes+"call c1 get pet via A", func(p *program) {
 			screen := p.pressUntil("right", "The get finds").screenText()
 			if !strings.Contains(strings.Join(strings.Fields(screen), " "), test.want) {

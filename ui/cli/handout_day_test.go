@@ -79,6 +79,7 @@ func (c classroom) expectCrashes(page, want string) {
 }
 
 func TestTeachingDayLosesNothing(t *testing.T) {
+	testenv.NeedLong(t, "it presents a lecture four times")
 	c := newClassroom(t)
 	folder := filepath.Join(t.TempDir(), "Week #3")
 	list := filepath.Join(folder, "monday.txt")

@@ -17,7 +17,7 @@ import (
 // Every lesson's handout fits the page width and has each answer at the end and not earlier. Its
 // exercise file can be graded and has no solution.
 func TestEveryLessonHasAHandout(t *testing.T) {
-	for _, l := range testenv.Sample(t, presets.Course(), 7) {
+	for _, l := range testenv.Sample(t, presets.Course(), 14) {
 		var out, errs bytes.Buffer
 		if status := Main([]string{"handout", l.ID}, strings.NewReader(""), &out, &errs); status != exitOK {
 			t.Fatalf("%s: %s", l.ID, &errs)

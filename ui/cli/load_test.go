@@ -159,7 +159,7 @@ func TestLargePlaylistIsToldItsLimit(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	for _, command := range []string{"run", "open", "notes"} {
+	for _, command := range testenv.Sample(t, []string{"run", "open", "notes"}, 3) {
 		if status, got := runMain(command, list); status == 0 || !strings.Contains(got, "at most 256 KB") {
 			t.Errorf("%s: got status %d and %q, want a failure that names the limit", command, status, got)
 		}

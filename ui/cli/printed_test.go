@@ -93,7 +93,7 @@ func TestProtocolPageNamesTheCheckForItsStepCounts(t *testing.T) {
 	if len(checks) == 0 {
 		t.Fatal("no rule states a number of steps")
 	}
-	for _, c := range testenv.Sample(t, checks, 3) {
+	for _, c := range testenv.Sample(t, checks, 6) {
 		if _, got := runMain(c[1:]...); !strings.Contains(got, "YES, counterexample in "+c[0]) {
 			t.Errorf("%q: got\n%s\nwant a counterexample in %s", c[1:], got, c[0])
 		}

@@ -126,7 +126,7 @@ func drainTerminal(t *testing.T, screen *os.File) (hangUp func()) {
 func TestSignalExitsWithCompleteRecording(t *testing.T) {
 	resetSignalsInChildren(t)
 	for _, plain := range []bool{false, true} {
-		for _, s := range testenv.Sample(t, []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, 0}, 2) {
+		for _, s := range testenv.Sample(t, []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP, 0}, 4) {
 			args, key := []string{"open", "basic-paxos"}, "\x1b[C"
 			if plain {
 				args, key = append(args, "--plain"), "\r"

@@ -189,7 +189,7 @@ func TestFigureAsPNGHasTwiceTheSizeOfItsSVG(t *testing.T) {
 }
 
 func TestEveryScenarioHasTimeDiagram(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 20) {
+	for _, p := range testenv.Sample(t, allPresets(), 40) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

@@ -59,7 +59,7 @@ func TestMermaidShiVizITFAndJSONOutput(t *testing.T) {
 // Each host's own clock counts its events from 1, no entry of a clock decreases, and no clock is
 // ahead of the host that it counts.
 func TestShiVizVectorClocksAreValid(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 30) {
+	for _, p := range testenv.Sample(t, allPresets(), 60) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)
@@ -149,7 +149,7 @@ func checkVectorClocks(t *testing.T, name, log string) {
 // A trace has one more state than there are steps, and every state has exactly the declared
 // variables.
 func TestITFStatesAreComplete(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 30) {
+	for _, p := range testenv.Sample(t, allPresets(), 60) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

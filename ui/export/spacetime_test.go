@@ -63,7 +63,7 @@ func findOverlaps(picture string) (all []string) {
 
 // No label overlaps another, and no arrow runs through one, whether time runs down or to the right.
 func TestDiagramLabelsDoNotOverlap(t *testing.T) {
-	for _, p := range testenv.Sample(t, allPresets(), 40) {
+	for _, p := range testenv.Sample(t, allPresets(), 80) {
 		r, err := plain.Play(p.Script, presets.Protocols())
 		if err != nil {
 			t.Fatal(err)

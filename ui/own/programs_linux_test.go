@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -18,6 +20,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/maelstrom"
 	"synod/engine/maelstrom/maelstromtest"
+	"synod/internal/testenv"
 )
 
 // The test binary doubles as the programs under test.
@@ -125,10 +128,13 @@ func TestComputingIsNotSilence(t *testing.T) {
 	computeLimit = 3 * spinThreshold
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("PATH", t.TempDir())
-	for work, want := range map[time.Duration]error{
+	outcomes := map[time.Duration]error{
 		2 * spinThreshold: nil,
 		time.Hour:         maelstrom.Undecided("n0 was still computing when its time ran out"),
-	} {
+	}
+	durations := slices.Sorted(maps.Keys(outcomes))
+	for _, work := range testenv.PickRows(t, durations[:1], durations) {
+		want := outcomes[work]
 		warning := ""
 		p, err := New([]string{os.Args[0], "program", "computes", work.String()}, "", func(line string) { warning = line })
 		if err != nil {

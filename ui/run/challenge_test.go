@@ -123,7 +123,7 @@ func TestContrastComesOutAsItsTextSaysAtAnyPace(t *testing.T) {
 		if challenge.Contrast == nil {
 			return
 		}
-		for seed := range testenv.Pick(6, 60) {
+		for seed := range testenv.Pick(2, 60) {
 			c := setUp(t, protocol, challenge, uint64(seed+1))
 			c.followHints(paces[seed%len(paces)])
 			second, err := c.Beside(challenge.Contrast.With, presets.Protocols())
@@ -228,7 +228,7 @@ func TestModelCheckerRefutesImpossibleChallenges(t *testing.T) {
 }
 
 func TestDuelGoesOnUntilTheUserEndsIt(t *testing.T) {
-	for seed := range testenv.Pick[uint64](2, 20) {
+	for seed := range testenv.Pick[uint64](1, 20) {
 		c := setUp(t, "paxos", findChallenge(t, "paxos", "duel"), seed+1)
 		c.do("call P1 propose pear", "call P2 propose fig")
 		c.run(300)

@@ -139,7 +139,7 @@ func forEachStory(t *testing.T, system string, test func(t *testing.T, s story))
 }
 
 func TestModelsTellTheStories(t *testing.T) {
-	for _, system := range []string{"etcd", "zookeeper"} {
+	for _, system := range testenv.Sample(t, []string{"etcd", "zookeeper"}, 2) {
 		t.Run(system, func(t *testing.T) {
 			forEachStory(t, system, func(t *testing.T, s story) {
 				for seed := range testenv.Pick[uint64](1, 3) {

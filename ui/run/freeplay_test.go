@@ -467,7 +467,7 @@ func TestAutoplayKeepsFaultsAndIssuesNoRequests(t *testing.T) {
 }
 
 func TestEveryScenarioRunsOn(t *testing.T) {
-	for _, p := range samplePresets(t, 24) {
+	for _, p := range samplePresets(t, 48) {
 		c := openScript(t, p.Script)
 		c.PlayTo(AtEnd)
 		c.Seek(c.Time.Cursor().Step / 2)

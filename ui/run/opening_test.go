@@ -23,7 +23,7 @@ func findOverlap(c cluster) *timeline.Point {
 }
 
 func TestOpeningHasOneConflict(t *testing.T) {
-	for _, settings := range []string{"", "nodes=5", "n=5 r=3 w=3", "n=4 r=3 w=3", "clients=3", "versions=lww"} {
+	for _, settings := range testenv.Sample(t, []string{"", "nodes=5", "n=5 r=3 w=3", "n=4 r=3 w=3", "clients=3", "versions=lww"}, 3) {
 		c := play(t, openingStore+" "+settings, 3)
 		c.Advance(2 * time.Minute)
 		overlaps := 0
@@ -39,7 +39,7 @@ func TestOpeningHasOneConflict(t *testing.T) {
 }
 
 func TestOpeningLeavesADisturbedStoreAlone(t *testing.T) {
-	for _, input := range []string{"crash C", "partition C", "call c2 put hat red"} {
+	for _, input := range testenv.Sample(t, []string{"crash C", "partition C", "call c2 put hat red"}, 3) {
 		c := play(t, openingStore, 1)
 		c.Advance(3 * time.Second)
 		c.Say(input)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/testenv"
 	"synod/ui/internal/observe/outlook"
 )
 
@@ -58,7 +59,7 @@ func TestLeaderThatHearsNoVotesMakesWay(t *testing.T) {
 }
 
 func TestStoreWithTheOpeningSurvivesAnyOneCrash(t *testing.T) {
-	for _, node := range []string{"dev1", "dev2", "dev3", "dev4", "dev5"} {
+	for _, node := range testenv.Sample(t, []string{"dev1", "dev2", "dev3", "dev4", "dev5"}, 5) {
 		c := play(t, "quorum nodes=5 opening=conflict", 4)
 		c.do("crash " + node)
 		if got := c.observe(120); got.writes < 5 || got.failures != nil {

@@ -46,7 +46,7 @@ func resumeSession(t *testing.T, old *Session, name string) *Session {
 }
 
 func TestResumeKeepsRemainingScript(t *testing.T) {
-	for _, p := range samplePresets(t, 72) {
+	for _, p := range samplePresets(t, 144) {
 		s := beginRecorded(t, p.Script, p.Name)
 		for step := 1; s.Coming() != nil; step++ {
 			goesBack := s.Coming().Kind == script.Back
@@ -96,7 +96,7 @@ func TestResumeAppliesOverridesAgain(t *testing.T) {
 
 func TestResumeKeepsRemainingStepsOfVariant(t *testing.T) {
 	checked := 0
-	for _, p := range testenv.Sample(t, allPresets()[:12], 4) {
+	for _, p := range testenv.Sample(t, allPresets()[:12], 12) {
 		old := beginRecorded(t, p.Script, p.Name)
 		rules := old.Time.Start().World.System().Protocol().Switches()
 		if len(rules) == 0 {

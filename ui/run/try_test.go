@@ -40,7 +40,7 @@ func TestVerdictOfEachTryItCard(t *testing.T) {
 		"L25": "leader completeness is violated after 2 steps",
 		"L26": "linearizable is violated after 2 steps",
 	}
-	for _, l := range testenv.Sample(t, presets.Course(), 10) {
+	for _, l := range testenv.Sample(t, presets.Course(), 20) {
 		r, err := run.NewReader(l, 0, openPreset)
 		if err != nil {
 			t.Fatal(err)

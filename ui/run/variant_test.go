@@ -11,7 +11,7 @@ import (
 
 // Replaying a run under its own configuration reproduces it exactly.
 func TestUnchangedVariantIsTheSameRun(t *testing.T) {
-	for _, preset := range samplePresets(t, 12) {
+	for _, preset := range samplePresets(t, 36) {
 		s := beginSession(t, preset.Script)
 		for range 15 {
 			s.Forward()

@@ -99,7 +99,7 @@ func TestGistOfKnownSteps(t *testing.T) {
 // the ID of a request.
 func TestLogProtocolsNarrateWithoutNotation(t *testing.T) {
 	notation := regexp.MustCompile(`@\d|\b[ck]\d\.\d`)
-	for _, p := range testenv.Sample(t, allPresets(), 6) {
+	for _, p := range testenv.Sample(t, allPresets(), 12) {
 		if !slices.Contains([]string{"raft", "multi-paxos", "pmmc", "zab", "journal"}, p.Script.Head.Protocol) {
 			continue
 		}

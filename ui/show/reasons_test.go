@@ -32,10 +32,16 @@ func checkRuleConditions(t *testing.T, multiple, idle int) {
 			t.Parallel()
 			rc := &reasonChecker{t: t, Reasons: enginetest.Reasons{Tell: appliedRules, Idle: idle}}
 			files := slices.DeleteFunc(slices.Clone(all), func(f presets.Preset) bool { return f.Script.Head.Protocol != p.Name })
+			const quickWalks, stride = 2, 12
 			walks := 3 + 30/max(1, len(files)) // more walks per file if there are few files
-			walks = testenv.Pick(2, multiple*walks)
-			for _, f := range testenv.Sample(t, files, 12) {
+			walks = testenv.Pick(quickWalks, multiple*walks)
+			for _, f := range testenv.Sample(t, files, stride) {
 				rc.checkScript(f, walks)
+			}
+			if testenv.Long() && multiple == 1 { // the number of walks is part of their seed
+				for _, f := range testenv.EveryNth(t, files, stride) {
+					rc.checkScript(f, quickWalks)
+				}
 			}
 			rc.Report(t)
 			t.Log(rc.Steps, "steps")
@@ -87,7 +93,9 @@ func (rc *reasonChecker) checkScript(p presets.Preset, walks int) {
 		lines = append(lines, line)
 	}
 	rc.checkRuns(p.Name, w, w, lines, walks)
-	for i, rule := range w.System().Protocol().Switches() {
+	switches := w.System().Protocol().Switches()
+	for _, rule := range testenv.Sample(rc.t, switches, 7) {
+		i := slices.Index(switches, rule)
 		if toggled := toggleRule(w, rule); toggled != nil {
 			rc.checkRuns(p.Name+", "+rule+" switched", w, toggled, lines, (walks+i%3)/3)
 		}

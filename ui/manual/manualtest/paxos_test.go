@@ -44,7 +44,7 @@ func TestPaxosPageCommandsGiveTheirVerdicts(t *testing.T) {
 	if len(commands) < 5 {
 		t.Fatalf("got %d commands, want one for each question", len(commands))
 	}
-	for _, m := range testenv.Sample(t, commands, 2) {
+	for _, m := range testenv.Sample(t, commands, 6) {
 		expectVerdict(t, submatches(quotedWord, m[1]), m[2])
 	}
 }

@@ -32,7 +32,7 @@ func TestRulesGiveTheLengthsThatCheckPrints(t *testing.T) {
 			counts = append(counts, found...)
 		}
 	}
-	for _, m := range testenv.Sample(t, counts, 4) {
+	for _, m := range testenv.Sample(t, counts, 10) {
 		expectVerdict(t, []string{"check", m[2], "--timeout", "1h"}, "YES, counterexample "+m[1])
 	}
 }

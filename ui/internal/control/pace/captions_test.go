@@ -39,7 +39,7 @@ func recordCrash(t *testing.T, protocol, host string, seed uint64) *run.Session 
 func TestShortClipKeepsEssentialCaptions(t *testing.T) {
 	essential, seen := regexp.MustCompile(`crashes|must propose|is chosen|concurrent`), map[string]bool{}
 	for protocol, host := range map[string]string{"paxos": "A3", "quorum": "C"} {
-		for seed := range testenv.Pick[uint64](3, 6) {
+		for seed := range testenv.Pick[uint64](1, 6) {
 			steps := scheduleOf(t, recordCrash(t, protocol, host, seed), script.Head{Speed: float64(1 + seed%3), NoPauses: true}).Steps()
 			shown := map[int]time.Duration{}
 			for _, st := range steps {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"synod/engine/script"
+	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/control/rehearsal"
@@ -63,7 +64,7 @@ func TestNarrationOfAGuidedScenarioIsNoNote(t *testing.T) {
 		}
 	}
 
-	for _, name := range names {
+	for _, name := range testenv.Sample(t, names, 4) {
 		guided := rehearsal.FindScript(name)
 		recording := recordWhatIf(t, guided, name)
 		expectOwnNotes(t, recording, "After.", "Before.")

@@ -163,7 +163,7 @@ func (c *checker) checkRaftLine(s *engine.Step, r *row) {
 func TestMarkedLinesAreTrueInRaftScenarios(t *testing.T) {
 	isOther := func(p presets.Preset) bool { return p.Script.Head.Protocol != "raft" }
 	outside := parseProtocol(t, "raft").listRulesOutside()
-	for _, preset := range testenv.Sample(t, slices.DeleteFunc(slices.Clone(allPresets()), isOther), 8) {
+	for _, preset := range testenv.Sample(t, slices.DeleteFunc(slices.Clone(allPresets()), isOther), 16) {
 		points := playScenario(t, preset.Script)
 		start := points[0].Line()[0].State()
 		c := &checker{t: t, with: preset.Name, listing: Of(start.System()), outside: outside, isMarked: map[int]bool{}}

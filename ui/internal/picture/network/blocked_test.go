@@ -116,11 +116,15 @@ func TestMessageOnACutLinkNeverSeemsToGetThrough(t *testing.T) {
 			t.Run(protocol+"/"+size, func(t *testing.T) {
 				start := startSizedCluster(t, protocol, size)
 				faults := listCuts(start.line.Cursor().World.System().HostNames())
-				for i, fault := range testenv.Sample(t, faults, 13) {
-					c := startSizedCluster(t, protocol, size)
-					c.net = start.net // its arrangements are cached
-					c.advance(time.Duration(2+i%9) * 1100 * time.Millisecond)
-					c.checkCut(fault)
+				sample := testenv.EveryNth(t, faults, 13)
+				// The moment of a fault depends on its position in the list.
+				for _, list := range testenv.PickRows(t, [][]string{sample[:1]}, [][]string{sample, faults}) {
+					for i, fault := range list {
+						c := startSizedCluster(t, protocol, size)
+						c.net = start.net // its arrangements are cached
+						c.advance(time.Duration(2+i%9) * 1100 * time.Millisecond)
+						c.checkCut(fault)
+					}
 				}
 			})
 		}

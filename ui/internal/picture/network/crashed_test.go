@@ -39,7 +39,7 @@ func TestProposalsOfACrashedLeaderStayInThePicture(t *testing.T) {
 	for _, protocol := range []string{"multi-paxos", "raft"} {
 		for _, size := range testenv.Sample(t, []string{"3", "5"}, 2) {
 			t.Run(protocol+"/"+size, func(t *testing.T) {
-				for _, moment := range testenv.Sample(t, moments, 4) {
+				for _, moment := range testenv.Sample(t, moments, 8) {
 					c := startSizedCluster(t, protocol, size)
 					c.advance(moment)
 					for len(listProposals(c.line.Cursor().World)) == 0 {

@@ -90,7 +90,7 @@ func TestGridIsSteady(t *testing.T) {
 		{"multi-paxos", "5", 1, 0},
 		{"raft", "3", 2, 0},
 		{"raft", "5", 2, 29},
-	}, 2) {
+	}, 4) {
 		p := presets.Protocols().Find(c.protocol)
 		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))
 

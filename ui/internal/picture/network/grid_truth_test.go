@@ -77,7 +77,7 @@ func pickDuelStep(t *testing.T, w *engine.World, servers int, random *rand.Rand)
 
 func TestMajorityOfCellsInOneBallotIsMarkedAsChosen(t *testing.T) {
 	seen := 0
-	for seed := range testenv.Pick[uint64](60, 500) {
+	for seed := range testenv.Pick[uint64](30, 500) {
 		servers, random := 3+2*int(seed%3/2), rand.New(rand.NewPCG(seed, 0))
 		header := "protocol: multi-paxos\nparams: {servers: " + strconv.Itoa(servers) + ", candidates: " + strconv.Itoa(servers) + "}"
 		r := play(t, header+"\nstart: [A1 voted 1 1.S1 c9.1 put x pear, S1 tried 1.S1]")

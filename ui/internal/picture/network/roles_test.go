@@ -274,7 +274,7 @@ func TestEverySplitOfAStoreIsDrawnTruly(t *testing.T) {
 			sets = append(sets, members)
 		}
 
-		for _, members := range testenv.Sample(t, sets, 39) {
+		for _, members := range testenv.Sample(t, sets, 78) {
 			side := slices.DeleteFunc(slices.Clone(hosts), func(h string) bool { return members>>slices.Index(hosts, h)&1 == 0 })
 			replicas := members &^ (1 << nodes)
 			areClientsTogether, isFirstWithTop := replicas == members, replicas&(replicas+1) == 0

@@ -109,7 +109,7 @@ func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
 				t.Errorf("%s, rule %s: got %q in: %s", scenario.Name, id, term, text)
 			}
 		}
-		for _, p := range testenv.Sample(t, r.points, 4) {
+		for _, p := range testenv.Sample(t, r.points, 12) {
 			v := &network.View{At: p}
 			account := show.Tell(p)
 			moment, _ := explain.MomentAt(p)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/internal/testenv"
 	"synod/ui/internal/picture/network"
 )
 
@@ -83,7 +84,7 @@ func TestVerdictIsPastOnceAWriteOvertakesTheRead(t *testing.T) {
 		"an earlier put arrives":   slices.Concat(exchange("c1", "put pet lynx", 2), get, []string{"deliver dev2>dev1 put"}),
 		"a put during the read":    slices.Concat(get[:3], exchange("c1", "put pet lynx", 1), get[3:]),
 	} {
-		for _, params := range []string{"", "nodes: 4, n: 4, r: 2, w: 2", "nodes: 5, n: 5, r: 2, w: 2"} {
+		for _, params := range testenv.Sample(t, []string{"", "nodes: 4, n: 4, r: 2, w: 2", "nodes: 5, n: 5, r: 2, w: 2"}, 3) {
 			t.Run(name+" "+params, func(t *testing.T) {
 				draw := func(steps []string) string {
 					r := playAll(t, triangleHeader(params), missA("c1", "put pet dog"), steps)

@@ -136,7 +136,7 @@ func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
 			worlds = append(worlds, p.State())
 		}
 
-		for mode, net := range map[string]*network.Network{"free play": network.New(worlds[0]), "script": network.New(worlds...)} {
+		for mode, net := range testenv.SampleMap(t, map[string]*network.Network{"free play": network.New(worlds[0]), "script": network.New(worlds...)}, 2) {
 			if got := measureSteadiness(net, points); got != test.want {
 				t.Errorf("%d nodes, %s, %s: got %+v, want %+v", test.nodes, test.kind, mode, got, test.want)
 			}

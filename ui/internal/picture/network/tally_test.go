@@ -180,7 +180,7 @@ func TestSplitOfAFilledStoreKeepsItsWall(t *testing.T) {
 	}{
 		{"dev1 c1", []int{5, 3, 4}, true}, {"dev1 dev2 c1", []int{3, 4, 5}, true}, {"dev1 dev2 dev3 c1", []int{4, 5}, true},
 		{"dev4 dev5", []int{1, 2, 3}, true}, {"dev3", []int{5, 1, 2}, true}, {"dev2 dev4", []int{1, 3, 5}, false},
-	}, 2) {
+	}, 6) {
 		for _, store := range stores {
 			via := split.readers[0]
 			during := slices.Concat([]string{"partition " + split.side}, exchange("c2", "put pet eel", via),

@@ -29,7 +29,7 @@ func TestStoreKeepsSiblingsWhole(t *testing.T) {
 		{"chocolate", "pineapple", 80, 17},
 		{"watermelon", "strawberry", 80, 17},
 		{"blackcurrant", "strawberries", 100, 23},
-	}, 2) {
+	}, 4) {
 		playSiblings(t, "nodes=3", c.first, c.second).eachView(func(net *network.Network, v *network.View) {
 			pic := net.Layout(v, c.w, c.h)
 			if cut := findCutTexts(pic); len(cut) > 0 {

@@ -73,7 +73,7 @@ func findCutTexts(pic *network.Picture) map[string]string {
 
 func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 	for _, acceptors := range testenv.PickRows(t, []int{3}, []int{2, 3, 4, 5}) {
-		for _, word := range []string{"banana", "avocado", "tiramisu", "王小明"} {
+		for _, word := range testenv.Sample(t, []string{"banana", "avocado", "tiramisu", "王小明"}, 4) {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
 				if cut := findCutTexts(pic); len(cut) > 0 {
@@ -86,7 +86,7 @@ func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 
 func TestNineLettersStayWholeAt80Columns(t *testing.T) {
 	for _, acceptors := range testenv.Sample(t, []int{3, 4, 5}, 3) {
-		for _, words := range [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}} {
+		for _, words := range testenv.Sample(t, [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}}, 2) {
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
 				cut := findCutTexts(pic)
@@ -106,7 +106,7 @@ func TestWordCoversThePaddingOfItsCard(t *testing.T) {
 
 func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
 	for _, acceptors := range testenv.PickRows(t, []int{3}, []int{2, 3, 4, 5}) {
-		for _, words := range [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}} {
+		for _, words := range testenv.Sample(t, [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}}, 3) {
 			hasAdopted := map[*network.Network]bool{}
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
 				screen := paint(net.Layout(v, 80, 17), false).String()
@@ -147,7 +147,7 @@ func coversCard(pic *network.Picture) bool {
 
 func TestWallCoversNoCard(t *testing.T) {
 	for _, acceptors := range testenv.Sample(t, []int{3, 4, 5, 6}, 4) {
-		for _, word := range []string{"pear", "tomatoes", "blackcurrant"} {
+		for _, word := range testenv.Sample(t, []string{"pear", "tomatoes", "blackcurrant"}, 3) {
 			for _, side := range []string{"P1 A1", "P1 A1 A2", "P2 A3 L1"} {
 				r := play(t, fmt.Sprint("protocol: paxos\nparams: acceptors=", acceptors), "call P1 propose "+word, "partition "+side)
 				pic := r.net.Layout(r.view(), 80, 17)

@@ -287,7 +287,7 @@ func wantNoFoldBesideEmptyRows(t *testing.T, c *whatif.Comparison, w, h int) {
 
 func TestCrashOfABystanderIsNeverBlamed(t *testing.T) {
 	changed := 0
-	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](6, 60)) {
+	for seed := range cmp.Or(*seeds, testenv.Pick[uint64](3, 60)) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		s := play(t, "quorum nodes=5", seed)
 		forward(s, 1+random.IntN(3))

@@ -113,7 +113,7 @@ func TestRecordingWithItsFaultsIsTheBaselineOfANewOne(t *testing.T) {
 }
 
 func TestWhatIfGoesOnAfterResuming(t *testing.T) {
-	for _, fault := range []string{"crash A3", "delay P1>A1"} {
+	for _, fault := range testenv.Sample(t, []string{"crash A3", "delay P1>A1"}, 2) {
 		for _, steps := range []int{0, 4} {
 			s := openScenario(t, "promise-lost", "1")
 			do(t, s, fault)

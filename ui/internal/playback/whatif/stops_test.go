@@ -54,7 +54,7 @@ func savedStops(t *testing.T, s *run.Session, after int) (stops []string) {
 func TestWhatIfStopsWhereItWouldIfItWereSaved(t *testing.T) {
 	compared := map[string]int{}
 	for i, start := range walkStarts {
-		for seed := range uint64(testenv.Pick(2, 60)) {
+		for seed := range uint64(testenv.Pick(1, 60)) {
 			s, source := beginWalk(t, start, seed)
 			if source == nil { // a running cluster has no script, but its recording has
 				s.Advance(12 * time.Second)

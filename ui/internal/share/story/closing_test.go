@@ -76,7 +76,7 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no answer. Cause: B crashed.", "If the run"},
 		{"paxos", "+60s; crash A1", " is chosen. Fault: A1 crashed.", "Without"},
 		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "Without any of the faults, oak could have been chosen.", "Cause"},
-	}, 3) {
+	}, 8) {
 		_, got := animate(t, record(t, c.protocol, "", strings.Split(c.lines, "; ")...))
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: got the closing %q, want %q in it", c.lines, got, c.want)

@@ -35,7 +35,7 @@ func TestStoreClosesOnTheRequestsThatMetTheFault(t *testing.T) {
 		{"a later read", failure + otherKey + read + routine + otherKey, []string{"put red", "cut off", "→ red"}},
 		{"a waiting request", "clients off; " + put + "; drop c1>dev1; call c2 put cake lemon via dev1; 5s", []string{"put red", "waits"}},
 		{"siblings", "clients off; " + put + "; call c2 put door blue via dev2; 8s; crash dev3" + otherKey, []string{"red", "blue"}},
-	}, 2) {
+	}, 7) {
 		t.Run(c.name, func(t *testing.T) {
 			s := startClusterFor(t, "quorum", 3, 0)
 			disturb(t, s, c.lines)
