@@ -36,7 +36,9 @@ func (f *Film) Cast(out io.Writer, version int) error {
 		c.now += frame.Hold
 		before = &frame.Shot
 	}
-	c.writeEvent(castOutput, resetSequence) // a final event, so that players hold the last frame too
+
+	// A final event makes players hold the last frame too. It leaves the shell's prompt below the picture.
+	c.writeEvent(castOutput, fmt.Sprintf("\x1b[%d;1H", f.H+1)+resetSequence)
 	return c.out.Flush()
 }
 

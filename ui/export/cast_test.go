@@ -180,8 +180,8 @@ func TestCastPlaysEveryFrame(t *testing.T) {
 			screen.requireFrame(frame, film.Theme)
 			clock += frame.Hold
 		}
-		if last := events[len(events)-1]; at != len(events)-1 || !strings.HasSuffix(last[2].(string), "\x1b[?25h") {
-			t.Errorf("version %d: last event = %v, want one that shows the cursor", version, last)
+		if last := events[len(events)-1]; at != len(events)-1 || last[2] != "\x1b[8;1H\x1b[m\x1b[?25h" {
+			t.Errorf("version %d: last event = %v, want one that shows the cursor below the picture", version, last)
 		}
 		if header["version"] != float64(version) || header["title"] != "Scribbles" {
 			t.Errorf("header = %v, want version %d and the title", header, version)

@@ -51,7 +51,7 @@ func isCast(text []byte) bool {
 	painted := slices.IndexFunc(all, func(l string) bool { return strings.Contains(l, `, "o", "`) })
 	return painted > 0 && strings.HasPrefix(all[0], `{"version":`) && strings.Contains(all[0], `"theme":{"fg":"#`) &&
 		strings.HasPrefix(all[painted], `[0.000, "o", "\u001b[?25l\u001b[m\u001b[H\u001b[2J`) &&
-		strings.HasSuffix(all[len(all)-1], `, "o", "\u001b[m\u001b[?25h"]`)
+		strings.HasSuffix(all[len(all)-1], `\u001b[m\u001b[?25h"]`)
 }
 
 // isPNG reports whether text is an unmodified figure, or a PNG with synod's palette and no chunks added
