@@ -54,3 +54,11 @@ func TestKnowledgeSearchNamesANodeByItsCard(t *testing.T) {
 		p.press("K").expect("what S1's acceptor").expectNot("what A1")
 	})
 }
+
+func TestNegatedRequestIsNotTakenForATypo(t *testing.T) {
+	withIdleCluster(t, "quorum", "clients off", func(p *program) {
+		for _, line := range []string{"undelete a", "c1 undelete a", "Unput a b"} {
+			p.press(":").paste(line).press("enter").expectCursorAt(0).expectNot("Did you mean").press("esc")
+		}
+	})
+}

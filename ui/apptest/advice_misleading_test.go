@@ -54,6 +54,7 @@ func TestAdviceFitsTheWholeLine(t *testing.T) {
 			"go twice as fast": "‘Faster’", "too fast": "no command 'too'", "reset speed": "‘Slower’", "begin again": "‘Start over’",
 			"stop dropping messages": "Press % for", "lose 30% of packets": "Press % for", "drop 20% of messages": "Press % for",
 			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the next crash": "‘Next key moment’",
+			"jump to the first crash": "key moment’",
 		}, 2) {
 			if text := p.press(":").paste(line).press("enter").screenText(); !strings.Contains(joinWords(text), want) {
 				p.t.Errorf("%s: want %q in\n%s", line, want, text)
