@@ -16,7 +16,7 @@ import (
 // late duplicate of a sent message, or each of the scenario's start lines.
 func TestRunsContinueAfterAssumptions(t *testing.T) {
 	seen := map[string]bool{}
-	for _, p := range testenv.Sample(t, allPresets(), 12) {
+	for _, p := range testenv.Sample(t, allPresets(), 3) { // the long form picks other scenarios of each kind
 		start := p.Script.Head.Config.Start
 		kind := p.Script.Head.Protocol + strings.Join(strings.Fields(strings.Join(start, " "))[:min(2, len(start))], " ")
 		if seen[kind] {

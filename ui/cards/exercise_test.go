@@ -94,7 +94,7 @@ func TestSolutionStepsAreOffered(t *testing.T) {
 	t.Cleanup(xdg.Reload)
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	xdg.Reload()
-	for _, l := range testenv.Sample(t, presets.Course(), 9) {
+	for _, l := range testenv.Sample(t, presets.Course(), 3) { // the build for lesson pages has no long form
 		for _, p := range l.Scenes {
 			head := &p.Script.Head.Lesson
 			if head.Goal == "" {

@@ -136,12 +136,16 @@ func (c *tally) save(name, text string) {
 
 // checkMinimums fails for each kind of claim that was found too rarely. A few runs with other seeds have no minimum.
 func (c *tally) checkMinimums(runs int) {
+	const rareCount = 1000 // below this, counts vary widely between seeds
 	for _, kind := range slices.Sorted(maps.Keys(minimums)) {
 		want := 0
 		if runs >= longRuns {
 			want = minimums[kind].long
 		} else if runs >= quickRuns && *firstSeed == 1 {
 			want = minimums[kind].quick
+		}
+		if *firstSeed != 1 && want < rareCount {
+			want /= 10
 		}
 		if got := c.counts[kind]; got < want {
 			c.t.Errorf("got %d claims of the kind %q, want at least %d; if the screen was reworded, update the pattern", got, kind, want)

@@ -242,7 +242,11 @@ func (t *truth) objectToCells(c column, op *engine.Op) string {
 		}
 		isAboutRepair := has(cell, `repair|hand`)
 		hasHandoff := op.Name == "put" && t.arrived.of(op.Args[0], "handoff").to(name) != nil
-		isOwnHint := has(cell, `for NODE`) && t.arrived.of(op.ID, "client-put").to(name) != nil // of the coordinator
+		isItsHint := func(f engine.Fact) bool {
+			return f.Kind == "hinted" && f.Node == idOf(name) && f.Key == op.Args[0] && isSubset(valuesIn(cell), valuesIn(f.Value))
+		}
+		isCoordinator := t.arrived.of(op.ID, "client-put").to(name) != nil
+		isOwnHint := has(cell, `for NODE`) && isCoordinator && slices.ContainsFunc(t.facts, isItsHint)
 		showsCopy := has(cell, `VALUE|nothing|too late|after the get`)
 
 		switch {
