@@ -35,30 +35,39 @@ func (s server) preventsElection(w *engine.World) bool {
 	return hasCandidate && !slices.ContainsFunc(w.Flight(), bringsNews)
 }
 
-// canReplace reports whether the server is not held back by a leader's heartbeats, and reaches a majority without
-// the acceptors at which that leader keeps renewing its lease.
+// canReplace reports whether the server does not follow a leader's heartbeats, and could be elected despite its lease.
 func (s server) canReplace(w *engine.World, leader server) bool {
-	sys := w.System()
-	hearsLeader := func(id engine.NodeID) bool { return !w.Cut(sys.HostOf(leader.id), sys.HostOf(id)) }
-	followsLeader := hearsLeader(s.id) && !leader.tried.Less(ballot.Higher(s.tried, s.seen))
-	if followsLeader && !s.mayTimeOutBeforeHeartbeat(w, leader) {
-		return false
-	}
+	followsLeader := leader.isHeardBy(w, s.id) && !leader.tried.Less(ballot.Higher(s.tried, s.seen))
+	return !followsLeader && s.reachesUnleasedMajority(w, leader)
+}
 
+func (s server) isHeardBy(w *engine.World, id engine.NodeID) bool {
+	return !w.Cut(w.System().HostOf(s.id), w.System().HostOf(id))
+}
+
+// reachesUnleasedMajority reports whether the server reaches a majority without the acceptors at which a leader keeps
+// renewing its lease.
+func (s server) reachesUnleasedMajority(w *engine.World, leader server) bool {
 	free := s.c.acceptors.Linked(w, s.id)
 	for _, id := range s.c.acceptors {
-		if s.c.leases && s.c.leaseBinds && hearsLeader(id) && w.Node(id).(acceptor).promised == leader.tried {
+		if s.c.leases && s.c.leaseBinds && leader.isHeardBy(w, id) && w.Node(id).(acceptor).promised == leader.tried {
 			free &^= s.c.acceptors.Bit(id)
 		}
 	}
 	return isMajority(free, s.votersFor(s.firstUnknown()))
 }
 
-// mayTimeOutBeforeHeartbeat reports whether the server's fixed timeout may expire before a leader's next heartbeat
-// arrives, as it can just after a partition has healed.
-func (s server) mayTimeOutBeforeHeartbeat(w *engine.World, leader server) bool {
+// racesWithTimeout reports whether the fixed timeout of a possible successor may expire before the leader's next
+// heartbeat arrives, as it can just after a partition has healed.
+func (s server) racesWithTimeout(w *engine.World) bool {
 	maxLatency := s.c.timeout / 4 // see clockTick
-	return s.c.timeout > 0 && s.ticksUntil(w, leadTimer) <= leader.ticksUntil(w, heartbeatTimer)+maxLatency
+	latestArrival := s.ticksUntil(w, heartbeatTimer) + maxLatency
+
+	return slices.ContainsFunc(s.c.servers.Others(s.id), func(id engine.NodeID) bool {
+		rival := w.Node(id).(server)
+		canWin := w.Up(id) && rival.asContender(w).IsElectable && rival.reachesUnleasedMajority(w, s)
+		return canWin && rival.ticksUntil(w, leadTimer) <= latestArrival
+	})
 }
 
 // ticksUntil returns the time until an armed timer of the server is due.

@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"synod/engine"
@@ -129,6 +130,10 @@ func TestFollowerAboutToTimeOutIsNotBlocked(t *testing.T) {
 		b := startBurst(t, "multi-paxos timeout=60", seed)
 		b.injectFaults()
 		b.repair(true)
+		caption := outlook.DescribeAt(b.Time.Cursor()).Sentences.String()
+		if strings.Contains(caption, "blocked") || strings.Contains(caption, "quorum again") || !strings.Contains(caption, "may come too late to prevent an election") {
+			t.Errorf("seed %d: got %q, want it to leave the outcome open", seed, caption)
+		}
 		b.wantServiceOrCure()
 	}
 }

@@ -40,6 +40,8 @@ type Leadership struct {
 	Epoch      string // "term" or "ballot"
 	// Irremovable is a leader that cannot commit, and that no timeout will replace. It is usually "".
 	Irremovable engine.NodeID
+	// IsRace is set if a follower of that leader may yet time out, before its next heartbeat arrives.
+	IsRace bool
 }
 
 // Describe fills in r.Capacity, the text that tells the user whether the cluster can serve a new request, and the
@@ -53,6 +55,10 @@ func (l Leadership) Describe(r *progress.Report) {
 		r.Capacity, r.Blockage = l.describeNoMajority(), "no quorum"
 	case viable == nil:
 		r.Capacity, r.Blockage = ranked.New(ranked.Quorum, l.describeNoCandidate()), "no server can be elected"
+	case l.IsRace: // neither blocked nor free
+		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "Its next heartbeat may come too late to prevent an election.")
+		r.LacksQuorum, r.CapacityFirst = true, true
+		return
 	case l.Irremovable != "":
 		r.Capacity = ranked.New(ranked.Quorum, l.describeStaleLeaders()...).Add(ranked.Reason, "It keeps the others from being elected.")
 		r.Blockage = "leader " + string(l.Irremovable) + " cannot commit"
