@@ -94,4 +94,4 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() {}
+func (a acceptor) VotesInMajorities() bool { return card.AreMajorities(a.c.quorum1, a.c.quorum2) }

@@ -90,4 +90,4 @@ func (m Update) Chip() engine.Chip { return stampedChip("", m.To) }
 func (Ack) Chip() engine.Chip { return engine.Chip{} }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (server) VotesInMajorities() {}
+func (s server) VotesInMajorities() bool { return card.AreMajorities(s.c.readQuorum, s.c.writeQuorum) }

@@ -67,4 +67,4 @@ func (m Collect) Chip() engine.Chip { return card.Chip(m.N, "") }
 func (m Collected) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() {}
+func (a acceptor) VotesInMajorities() bool { return card.AreMajorities(a.c.quorum) }

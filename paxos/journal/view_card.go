@@ -220,4 +220,4 @@ func (m journalEdits) Chip() engine.Chip {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (journalnode) VotesInMajorities() {}
+func (journalnode) VotesInMajorities() bool { return true }

@@ -279,7 +279,7 @@ func (m Snapshot) Chip() engine.Chip {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (server) VotesInMajorities() {}
+func (server) VotesInMajorities() bool { return true }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() {}
+func (acceptor) VotesInMajorities() bool { return true }

@@ -124,4 +124,4 @@ func (replica) Vocabulary(labels string) subject.Vocabulary {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (replica) VotesInMajorities() {}
+func (r replica) VotesInMajorities() bool { return card.AreMajorities(r.c.quorum) }

@@ -100,4 +100,4 @@ func (m p2b) Chip() engine.Chip {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() {}
+func (acceptor) VotesInMajorities() bool { return true }

@@ -374,4 +374,4 @@ func (m clientReply) Chip() engine.Chip {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (server) VotesInMajorities() {}
+func (server) VotesInMajorities() bool { return true }

@@ -191,4 +191,4 @@ func (m clientReply) Chip() engine.Chip {
 }
 
 // VotesInMajorities implements [subject.MajorityVoter].
-func (peer) VotesInMajorities() {}
+func (peer) VotesInMajorities() bool { return true }

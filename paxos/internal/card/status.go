@@ -83,3 +83,13 @@ func DisjointQuorums(first, second sets.System) []engine.Status {
 	}
 	return []engine.Status{{Text: "quorums need not overlap: a chosen value may be missed", Short: "quorums need not overlap", Risk: true}}
 }
+
+// AreMajorities reports whether all the quorum systems are the default one, of majorities.
+func AreMajorities(systems ...sets.System) bool {
+	for _, s := range systems {
+		if s.String() != "majority" {
+			return false
+		}
+	}
+	return true
+}
