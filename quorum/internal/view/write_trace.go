@@ -85,7 +85,7 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 		}
 		if t.isIn(held) && len(held.Siblings) > 1 && !held.Tombstone() {
 			withSiblings++
-			siblings = prose.List(prose.FormatEach(strings.Fields(held.Values()), wording.NameValue))
+			siblings = listSiblings(held)
 		}
 	}
 
@@ -129,6 +129,15 @@ func (r Replica) findFate(w *engine.World, t tracedWrite, steps iter.Seq[*engine
 		return progress.NewWrite(progress.Undecided, value, "only in flight")
 	}
 	return progress.NewWrite(progress.Lost, value, "lost")
+}
+
+// listSiblings returns a phrase such as "fig and the tombstone". Several tombstones count as one.
+func listSiblings(o version.Object) string {
+	names := o.Each()
+	if len(names) < len(o.Siblings) {
+		names = append(names, wording.NameValue(version.Deleted))
+	}
+	return prose.List(names)
 }
 
 // hasReached reports whether a write has ever reached a replica.

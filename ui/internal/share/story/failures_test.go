@@ -9,8 +9,9 @@ func TestClosingSaysWhyARefusalNeverArrived(t *testing.T) {
 }
 
 func TestClosingCountsATombstoneAmongTheSiblings(t *testing.T) {
-	s := startClusterFor(t, "quorum", 1, 0)
-	disturb(t, s, "clients off; call c1 put lunch tea via dev1; 8s; crash dev3; call c1 delete lunch via dev1; call c2 put lunch dal via dev2; 8s")
+	s := startClusterFor(t, "quorum clients=3", 1, 0)
+	disturb(t, s, "clients off; call c1 put lunch tea via dev1; 8s; crash dev3")
+	disturb(t, s, "call c1 delete lunch via dev1; call c2 put lunch dal via dev2; call c3 delete lunch via dev2; 8s")
 	expectText(t, closeAndCheck(t, s), "dal and the tombstone are siblings", "dal are")
 }
 
