@@ -47,3 +47,15 @@ func TestGetIsNotTakenForTheReadOfAnotherMachine(t *testing.T) {
 func TestGlossaryListsWhatEachTermMeans(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) { p.press("E").expect("role: Finds out what is chosen") })
 }
+
+func TestNextStepOfAnIdleNodeTicksNoClock(t *testing.T) {
+	p := openPreset(t, 80, 24, "basic-paxos").repeat(3, "right").runCommands("crash A2").pressAndWait("G")
+	p.press("}", "}", "}").expect("No message or timer is pending")
+}
+
+func TestDefaultsOfARealSystemNeedNoReminder(t *testing.T) {
+	p := openFile(t, 200, 60, "testdata/kafka-crash.synod", Options{Layout: "network"})
+	for range 4 {
+		p.press("right").expectNot("With a rule off")
+	}
+}

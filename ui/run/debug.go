@@ -135,6 +135,7 @@ func (s *Session) NodeNext(id engine.NodeID) string {
 
 	menu := s.Menu()
 	menu.NoRepair = true
+	menu.Ticks = 0 // or one clock would tick for ever in an idle cluster
 	return s.runUntil(menu, fmt.Sprintf(msgNodeIdle, name, maxRunSteps), func(p *timeline.Point) string {
 		switch isInvolved := debugger.InvolvesHostOf(p, id); {
 		case isInvolved && p.Choice.Verb == engine.DropMsg:
