@@ -183,11 +183,13 @@ func readExport(t *testing.T, c *clip.Clip, format *clip.Format) string {
 }
 
 func TestOwnLectureArrivesInEveryFormat(t *testing.T) {
-	for _, protocol := range testenv.Sample(t, []string{"paxos", "quorum"}, 2) {
+	testenv.NeedLong(t, "it exports every format")
+
+	for _, protocol := range []string{"paxos", "quorum"} {
 		lecture, _ := improviseLecture(t, protocol)
 		for i := range clip.Formats {
 			format := &clip.Formats[i]
-			if format.Holds == 0 || (format.Animated && !testenv.Pick(format.Name == "gif", true)) {
+			if format.Holds == 0 {
 				continue
 			}
 

@@ -130,14 +130,16 @@ func measureExports(t *testing.T) map[string]time.Duration {
 }
 
 func TestAllOutputsLastAsLongAsEditorSays(t *testing.T) {
-	for name, c := range sampleCases(t, map[string]struct {
+	testenv.NeedLong(t, "it exports several formats")
+
+	for name, c := range map[string]struct {
 		file string
 		keys []string
 	}{
 		"a trimmed recording":       {recordCluster(t, "paxos", 6*time.Second).Print(), []string{"right", "s", "G", "left", "e", "g", "right"}},
 		"a fast one without pauses": {recordCluster(t, "quorum", 6*time.Second).Print(), []string{">", ">", "p"}},
 		"a scenario that goes back": {handWritten, []string{">", ">", ">", ">"}},
-	}, 3) {
+	} {
 		t.Run(name, func(t *testing.T) {
 			withOwnFile(t, c.file, func(p *program) {
 				p.press("_").press(c.keys...).press("t").submit("我的演讲").press("n").submit("第一步：提议者发送准备消息。")

@@ -116,6 +116,8 @@ func TestClosingHasItsArgumentAndInALargeWindowTheCluster(t *testing.T) {
 }
 
 func TestReplayOfALogClosesOnItsCluster(t *testing.T) {
+	testenv.NeedLong(t, "it records and replays whole runs")
+
 	const recording = `synod: 1
 protocol: raft
 params: servers=3
@@ -152,7 +154,7 @@ until leader() == "S2"
 			}
 		}
 
-		for seed := range uint64(testenv.Pick(1, 30)) {
+		for seed := range uint64(30) {
 			m := &monkey{openOwnFile(p.t, Options{Replay: true}), rand.New(rand.NewPCG(seed, 6))}
 			m.press("G").expect(closing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
 			m.press("G").expectValidFrame()

@@ -42,6 +42,8 @@ func TestPreviewArrivesLaterAndStopsBeforeTheAnswer(t *testing.T) {
 }
 
 func TestStartScreenSearchOpensAThingToTry(t *testing.T) {
+	testenv.NeedLong(t, "it searches the whole catalogue at each key")
+
 	p := startScreen(t, 80, 24, Options{NoRecord: true}).press("/").submit("deposed leader uncommitted entry")
 	p.expect("> Try: A deposed leader").press("enter").expect("Raft", "free play")
 }

@@ -93,11 +93,11 @@ func TestCheckFailsEveryRandomRunWithAViolation(t *testing.T) {
 }
 
 func TestRecordingIsCheckedForWhatItHasViolated(t *testing.T) {
-	for _, row := range testenv.Sample(t, []struct{ flags, answer, property string }{
+	for _, row := range []struct{ flags, answer, property string }{
 		{"", "yes", "NO-RESURRECT"},
 		{"--property NO-STALE-AFTER-ACK", "no", "NO-STALE-AFTER-ACK"},
 		{"--at 1", "no", "NO-STALE-AFTER-ACK"},
-	}, 3) {
+	} {
 		_, out := runMain(append([]string{"check", latestRecordings + "store-delete-comes-back.synod", "--json"}, strings.Fields(row.flags)...)...)
 		var got Checked
 		if err := json.Unmarshal([]byte(out), &got); err != nil || got.Answer != row.answer || got.Property != row.property {

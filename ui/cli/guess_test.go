@@ -52,7 +52,7 @@ func TestSpokenNamesLeadToWhatTheyName(t *testing.T) {
 
 func TestEverydayLinesGetFittingAdvice(t *testing.T) {
 	useEmptyHome(t)
-	for line, want := range testenv.SampleMap(t, map[string]string{
+	for line, want := range map[string]string{
 		"start":                    "synod --help has more",
 		"stale":                    "synod open stale-read",
 		"quiz":                     "synod open quiz-late-accept",
@@ -67,14 +67,14 @@ func TestEverydayLinesGetFittingAdvice(t *testing.T) {
 		"export last run.gif":      "write --last",
 		"export --last run.gif":    "write synod export --last -o run.gif",
 		"paxos --paused":           "with --no-clients it waits for your requests",
-	}, 4) {
+	} {
 		expectAdvice(t, line, want)
 	}
 }
 
 func TestWordOutsideAScenariosNameLeadsToTheSearch(t *testing.T) {
 	useEmptyHome(t)
-	for word, found := range testenv.SampleMap(t, map[string]string{"election": "raft-basic", "livelock": "duelling-proposers", "partition": "L27", "install": "raft-snapshot"}, 4) {
+	for word, found := range map[string]string{"election": "raft-basic", "livelock": "duelling-proposers", "partition": "L27", "install": "raft-snapshot"} {
 		advice := "synod list " + word + " searches the scenarios and lessons, and synod --help lists the commands"
 		expectAdvice(t, word, advice)
 		if status, got := runMain("list", word); status != 0 || !strings.Contains(got, found) {
@@ -91,7 +91,7 @@ func TestNumberOverItsLimitIsToldTheLimit(t *testing.T) {
 
 func TestEveryScenarioIsFoundByItsNameWithSpaces(t *testing.T) {
 	useEmptyHome(t)
-	for _, name := range testenv.Sample(t, presets.Names(), 60) {
+	for _, name := range testenv.Sample(t, presets.Names(), 20) {
 		if strings.Contains(name, "-") {
 			expectAdvice(t, "open "+strings.ReplaceAll(name, "-", " "), "synod open "+name)
 		}

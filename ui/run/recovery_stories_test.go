@@ -100,6 +100,8 @@ func TestOnlyABlockedClusterHasACure(t *testing.T) {
 
 // These bursts leave a coordinator or an authority down, which few of the usual seeds do.
 func TestHangWithoutACoordinatorHasACure(t *testing.T) {
+	testenv.NeedLong(t, "it waits out three hangs")
+
 	for config, seed := range map[string]uint64{"fast-paxos": 1010, "write-all": 1010, "hdfs": 1054} {
 		b := startBurst(t, config, seed)
 		b.injectFaults()

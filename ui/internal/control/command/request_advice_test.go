@@ -62,6 +62,8 @@ func followAdvice(t *testing.T, cluster, line string, e command.Entrance) int {
 }
 
 func TestAdviceOnARequestWorksInEveryCluster(t *testing.T) {
+	testenv.NeedLong(t, "it types every request in every cluster")
+
 	var clusters []string
 	for _, p := range presets.Protocols() {
 		if !p.Outside {
@@ -72,7 +74,7 @@ func TestAdviceOnARequestWorksInEveryCluster(t *testing.T) {
 		clusters = append(clusters, system.Name)
 	}
 
-	for _, cluster := range testenv.PickRows(t, []string{"etcd"}, clusters) {
+	for _, cluster := range clusters {
 		sys := openCluster(t, cluster).Time.Cursor().World.System()
 		client := outlook.ListClients(sys)[0]
 		words := []string{"put", "get", "read", "write", "raed"}
@@ -82,7 +84,7 @@ func TestAdviceOnARequestWorksInEveryCluster(t *testing.T) {
 		slices.Sort(words)
 
 		advised := followAdvice(t, cluster, "xyzzy", command.Screen) + followAdvice(t, cluster, "xyzzy now", command.Requests)
-		for _, word := range testenv.PickRows(t, []string{"read"}, slices.Compact(words)) {
+		for _, word := range slices.Compact(words) {
 			for _, line := range []string{word, string(client) + " " + word + " z", word + " x to 5"} {
 				advised += followAdvice(t, cluster, line, command.Screen)
 			}

@@ -189,9 +189,11 @@ func TestArrangementThatCutsNoWordIsKept(t *testing.T) {
 }
 
 func TestLargerPictureCutsNoMore(t *testing.T) {
+	testenv.NeedLong(t, "it draws at many sizes")
+
 	sizes := [][2]int{{80, 17}, {84, 17}, {90, 17}, {96, 23}, {100, 23}, {106, 26}, {116, 26}, {130, 36}}
-	for _, acceptors := range testenv.PickRows(t, []int{5}, []int{3, 4, 5}) {
-		for _, word := range testenv.PickRows(t, []string{"strawberry"}, []string{"chocolate", "strawberry", "blackcurrant", "uncharacteristically"}) {
+	for _, acceptors := range []int{3, 4, 5} {
+		for _, word := range []string{"chocolate", "strawberry", "blackcurrant", "uncharacteristically"} {
 			playAdoption(t, acceptors, word).eachView(func(net *network.Network, v *network.View) {
 				var smaller map[string]string
 				for i, size := range sizes {

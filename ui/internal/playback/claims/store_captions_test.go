@@ -43,6 +43,8 @@ func sweepWithLevels(t *testing.T, stores []string, newChecker func(*engine.Worl
 }
 
 func TestNoCaptionPromisesAnOverlapThatTheLastWriteLacked(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps four stores")
+
 	stores := []string{"r=2 w=2", "r=1 w=3", "stand-in=hint", likeCassandra + "nodes=5"}
 	sweepWithLevels(t, stores, func(start *engine.World) func(*frame) {
 		var lastCall []string
@@ -73,6 +75,8 @@ var (
 )
 
 func TestCoordinatorTellsItsWriteBeforeItsHints(t *testing.T) {
+	testenv.NeedLong(t, "it sweeps six stores")
+
 	stores := []string{
 		likeCassandra + "nodes=5", likeCassandra + "window=1", "stand-in=hint",
 		"nodes=5 stand-in=fallback", "nodes=4 stand-in=fallback ring=riak partitions=8", "nodes=5 stand-in=fallback ring=riak",
