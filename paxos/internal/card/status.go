@@ -84,10 +84,10 @@ func DisjointQuorums(first, second sets.System) []engine.Status {
 	return []engine.Status{{Text: "quorums need not overlap: a chosen value may be missed", Short: "quorums need not overlap", Risk: true}}
 }
 
-// AreMajorities reports whether all the quorum systems are the default one, of majorities.
+// AreMajorities reports whether the quorums of each system are exactly its majorities.
 func AreMajorities(systems ...sets.System) bool {
 	for _, s := range systems {
-		if s.String() != "majority" {
+		if least, bySize := s.Least(); !bySize || least != s.Nodes()/2+1 {
 			return false
 		}
 	}

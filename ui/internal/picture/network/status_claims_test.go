@@ -12,6 +12,7 @@ func TestMajorityIsMentionedOnlyWhereItCounts(t *testing.T) {
 	}{
 		{"protocol: paxos", "partition A3", true},
 		{"protocol: paxos\nparams: {acceptors: 5, quorum1: 4, quorum2: 2}", "partition A3", false},
+		{"protocol: paxos\nparams: {quorum1: 2, quorum2: 2}", "partition A3", true},
 		{"protocol: multi-paxos", "partition S3", true},
 		{"protocol: write-all", "partition R1\nfire auth lost-R1\ndeliver auth>R2", false},
 		{"protocol: two-phase-commit\nparams: {databases: 3}", "partition D3", false},
