@@ -59,3 +59,9 @@ func TestDefaultsOfARealSystemNeedNoReminder(t *testing.T) {
 		p.press("right").expectNot("With a rule off")
 	}
 }
+
+func TestReminderIsAboutTheUsersOwnRule(t *testing.T) {
+	withIdleCluster(t, "kafka -clean-election", "call c1 append tea", func(p *program) {
+		p.resize(200, 60).pressUntil("right", "With a rule off").expectNot("With a rule off: Records are acknowledged")
+	})
+}

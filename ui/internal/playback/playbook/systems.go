@@ -57,9 +57,14 @@ func systemOf(sys *engine.System) *System {
 
 // HasDefaultRules reports whether a cluster is a real system, and has only those rules off that the system has.
 func HasDefaultRules(sys *engine.System) bool {
+	isDeparture := func(rule string) bool { return !IsOffByDefault(sys, rule) }
+	return systemOf(sys) != nil && !slices.ContainsFunc(sys.Config().Off, isDeparture)
+}
+
+// IsOffByDefault reports whether a cluster is a real system that has a rule off unless it is configured otherwise.
+func IsOffByDefault(sys *engine.System, rule string) bool {
 	s := systemOf(sys)
-	isDeparture := func(rule string) bool { return !slices.Contains(strings.Fields(s.Overrides()), "-"+rule) }
-	return s != nil && !slices.ContainsFunc(sys.Config().Off, isDeparture)
+	return s != nil && slices.Contains(strings.Fields(s.Overrides()), "-"+rule)
 }
 
 // CompareWithDefaults returns the defaults of the real system whose labels a cluster uses, starting with those
