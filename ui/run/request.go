@@ -12,7 +12,10 @@ import (
 	"synod/internal/callqueue"
 )
 
-const msgQueued = "%s is still waiting for a response. It sends your request next."
+const (
+	msgQueued       = "%s is still waiting for a response. It sends your request next."
+	msgQueuedBehind = "%s is still waiting for a response. Your request joins its queue."
+)
 
 // Request is an operation that the user can have a node call.
 type Request struct {
@@ -116,11 +119,16 @@ func (s *Session) queueRequest(call engine.Choice) (msg string, err error) {
 		return "", err
 	}
 
+	format := msgQueued
+	if slices.ContainsFunc(s.Queued(), func(earlier engine.Choice) bool { return earlier.From == call.From }) {
+		format = msgQueuedBehind
+	}
+
 	s.addInputs(false, s.withLatencyKey(queueLine(call)))
 	s.refresh()
 
 	clientName := s.Time.Cursor().World.Protocol().NodeName(call.From)
-	return fmt.Sprintf(msgQueued, clientName), nil
+	return fmt.Sprintf(format, clientName), nil
 }
 
 // checkQueued returns an error if a client would refuse a call even if it were idle.
