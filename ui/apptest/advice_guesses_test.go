@@ -1,7 +1,6 @@
 package apptest
 
 import (
-	"strings"
 	"testing"
 )
 
@@ -24,10 +23,7 @@ func TestPromptNamesNoKeyForAnotherPurpose(t *testing.T) {
 			"write it to demo.synod": "no command 'write'",
 			"load demo.synod":        "no command 'load'",
 		}, 3) {
-			if text := p.press(":").paste(line).press("enter").screenText(); !strings.Contains(joinWords(text), want) {
-				p.t.Errorf("%s: want %q in\n%s", line, want, text)
-			}
-			p.press("esc")
+			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})
 }

@@ -56,10 +56,7 @@ func TestAdviceFitsTheWholeLine(t *testing.T) {
 			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the next crash": "‘Next key moment’",
 			"jump to the first crash": "key moment’",
 		}, 2) {
-			if text := p.press(":").paste(line).press("enter").screenText(); !strings.Contains(joinWords(text), want) {
-				p.t.Errorf("%s: want %q in\n%s", line, want, text)
-			}
-			p.press("esc")
+			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})
 }
