@@ -70,6 +70,26 @@ func TestReleasedSettingsKeepTheirArrowKeys(t *testing.T) {
 	}
 }
 
+func TestReleasedSettingsKeepTheirMovedKeysAndHue(t *testing.T) {
+	text, err := os.ReadFile("testdata/settings/2027-01-03.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, _, err := loadSettings(t, string(text))
+	want := ui.Keys{"faster": {"]"}, "branch after": {"f8"}, "script": {"end"}, "end": {"G"}}
+	if err != nil || got.theme != "lab" || !reflect.DeepEqual(got.keys, want) {
+		t.Errorf("got theme %s, keys %v and error %v, want lab and %v", got.theme, got.keys, err, want)
+	}
+
+	lab, err := canvas.Named("dark").With("good", "46")
+	if err == nil {
+		lab, err = lab.With("hue3", "#00ffff")
+	}
+	if err != nil || !reflect.DeepEqual(got.userTheme, lab) {
+		t.Errorf("got another theme and the error %v, want dark with its own green and third hue", err)
+	}
+}
+
 func TestArrowSignsAndPreviousAreResolved(t *testing.T) {
 	for _, c := range []struct {
 		written, warning string

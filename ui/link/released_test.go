@@ -35,6 +35,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"20270101-155711.210-lock-in-store")
 	checkReleasedLinks(t, "2027-01-02", abbreviatedInLink, "guided-what-if-saved", "kafka-failover-typed-request-saved")
 	checkReleasedLinks(t, "2027-01-02b", "paxos-five-split-note-saved", "store-stale-read-saved", "lock-in-log-what-if-saved")
+	checkReleasedLinks(t, "2027-01-03", "multi-paxos-nacks-saved", "basic-paxos-adapted-what-if-saved", "paxos-drop-offer-note-saved")
 }
 
 // checkReleasedLinks compares a release's links with the recordings that it exported them from.
