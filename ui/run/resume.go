@@ -59,15 +59,6 @@ func hasEntry(s *script.Script, e *script.Entry) bool {
 	return slices.ContainsFunc(s.Entries, func(other script.Entry) bool { return other.Kind == e.Kind && other.Text == e.Text })
 }
 
-// overridesOf returns the overrides that script.Script.Under has applied to file, according to the title
-// of a recording, or "".
-func overridesOf(recording, file *script.Script) string {
-	if words, ok := strings.CutPrefix(recording.Head.Title, strings.TrimPrefix(file.Head.Title+script.OverridesInTitle, ", ")); ok {
-		return words
-	}
-	return ""
-}
-
 // The first narration of a Variant starts with variantOpening. These are part of the file format, not
 // screen text: they are all that marks a stored recording as a variant.
 const (
@@ -87,12 +78,13 @@ func recordsVariant(recording *script.Script) bool {
 
 // wasChangedFrom reports whether a recording is of file with changed settings.
 func wasChangedFrom(recording, file *script.Script) bool {
-	return overridesOf(recording, file) != "" || (recordsVariant(recording) && recording.Head.Title == file.Head.Title)
+	isOfFile := recording.Head.Title == file.Head.Title || recfile.IsOfBuiltIn(recording, file)
+	return recfile.OverridesOf(recording, file) != "" || (recordsVariant(recording) && isOfFile)
 }
 
 // reapplyChanges returns a script as it was played in a recording with changed settings, or nil.
 func reapplyChanges(recording, unchanged *script.Script, protocols engine.Registry) *script.Script {
-	file, _, err := unchanged.Under(overridesOf(recording, unchanged), protocols)
+	file, _, err := unchanged.Under(recfile.OverridesOf(recording, unchanged), protocols)
 	if err != nil {
 		return nil
 	}

@@ -41,7 +41,33 @@ func FindScenario(recording *script.Script) *script.Script {
 // HasOverrides reports whether a recording followed its built-in scenario under other settings, which its title lists.
 func HasOverrides(recording *script.Script) bool {
 	scenario := FindScenario(recording)
-	return scenario != nil && strings.HasPrefix(recording.Head.Title, scenario.Head.Title+script.OverridesInTitle)
+	return scenario != nil && OverridesOf(recording, scenario) != ""
+}
+
+// OverridesOf returns the overrides that script.Script.Under has applied to source, or "". They end the title of a
+// recording, whose beginning may differ from that of a built-in scenario, because scenarios get new titles.
+func OverridesOf(recording, source *script.Script) string {
+	title := recording.Head.Title
+	if words, ok := strings.CutPrefix(title, strings.TrimPrefix(source.Head.Title+script.OverridesInTitle, ", ")); ok {
+		return words
+	}
+
+	i := strings.LastIndex(title, script.OverridesInTitle)
+	if i < 0 || !IsOfBuiltIn(recording, source) {
+		return ""
+	}
+	words := title[i+len(script.OverridesInTitle):]
+	if _, _, err := source.Under(words, presets.Protocols()); err != nil {
+		return "" // they are ordinary words of the title
+	}
+	return words
+}
+
+// IsOfBuiltIn reports whether source, which was found by a recording's "from" or by its name, is the built-in scenario
+// that it followed. A change of settings during a run leaves no "from", but the group tells it from a user's file.
+func IsOfBuiltIn(recording, source *script.Script) bool {
+	isOfSameGroup := source.Head.Group != "" && source.Head.Group == recording.Head.Group
+	return source.BuiltIn && (FindScenario(recording) != nil || isOfSameGroup)
 }
 
 // IsOfOtherEdition reports whether the built-in scenario that a recording followed has changed in any way since.
