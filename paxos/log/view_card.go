@@ -43,8 +43,8 @@ func describeResult(cmd command, result string) string {
 	return result
 }
 
-// Card shows the server's role, its progress towards a majority and the commands that it knows to
-// be chosen.
+// Card shows the server's role, its progress towards a majority, whom it asks if not all vote, and the commands that
+// it knows to be chosen.
 func (s server) Card() engine.Card {
 	c := engine.Card{State: "follower", Width: 27, Lines: 2}
 	switch s.phase {
@@ -60,6 +60,13 @@ func (s server) Card() engine.Card {
 	}
 	if s.lease.until > 0 {
 		c.Rows = append(c.Rows, card.Ranked(2, card.Text("lease", "lease", "until "+strconv.FormatInt(s.lease.until, 10))))
+	}
+	if voters := s.votersFor(s.firstUnknown()); s.phase != following && voters.Size() < len(s.c.acceptors) {
+		names := s.c.acceptors
+		if s.c.shareHosts {
+			names = s.c.servers
+		}
+		c.Rows = append(c.Rows, engine.Row{Label: "voters", Text: strings.Join(names.Words(voters), " "), Rank: card.SecondaryRank})
 	}
 	if !s.c.executeInOrder { // the state then does not follow from the log
 		c.Rows = append(c.Rows, card.Text("state", "state", s.state.String()))
@@ -98,7 +105,12 @@ func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 		return shown
 	}
 
-	switch own := w.Node(c.acceptors[c.servers.Index(id)]).(acceptor); {
+	own := w.Node(c.acceptors[c.servers.Index(id)]).(acceptor)
+	if s.snapshotSlot > 0 && max(s.log.Last(), own.votes.Last()) <= s.snapshotSlot+1 { // a longer log needs the room
+		shown.Rows = append(shown.Rows, card.Ranked(card.SecondaryRank, card.Text("snapshot", "snapshot", "up to "+strconv.Itoa(s.snapshotSlot))))
+	}
+
+	switch {
 	case s.phase == following:
 		shown.Rows = append(shown.Rows, s.describeGaps(own)...)
 	case s.phase == preparing && s.tried.Less(own.promised):
@@ -208,6 +220,9 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 // Chip shows the command.
 func (m Request) Chip() engine.Chip {
 	words := parseCommand(m.Command).words
+	if words[0] == opConfig { // it lists acceptors, whose cards may have their servers' names
+		words = words[:1]
+	}
 	return engine.Chip{Name: words[0], Details: []string{strings.Join(words[1:], " ")}}
 }
 
