@@ -48,7 +48,7 @@ func TestStoryLostPromiseBreaksAgreement(t *testing.T) {
 	}
 	p.expect("✗ ‘promises only rise’ violated", "A2 crashes and forgets that it promised 2.P2.")
 	p.runCommands(`until broken("PROMISE-MONO")`).expect("It is already true here").runCommands(`until broken("AGREE")`)
-	p.expect("Ask P2 what it promised", "A question is open").press("2").expect("· right").runCommands(`until broken("AGREE")`).expect("Pear is chosen in 1.P1")
+	p.expect("Ask P2 what it promised", "A question is open").press("2").expect("· right").runCommands(`until broken("AGREE")`).expect("A2 accepts pear in 1.P1")
 	p.runCommands(`until broken("AGREE")`).expect(`Stopped: broken("AGREE") holds here`, "✗ agreement violated")
 	for p.session().Time.Next() != nil || p.session().AtScript() {
 		p.press("right")
