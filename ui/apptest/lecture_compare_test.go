@@ -12,6 +12,7 @@ import (
 	"synod/presets"
 	"synod/ui"
 	"synod/ui/cards"
+	"synod/ui/internal/quiz"
 	"synod/ui/internal/screen/broadcast"
 	"synod/ui/live"
 	"synod/ui/run"
@@ -93,7 +94,7 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 		p.t.Errorf("while %q is open, the feeds lack it or contain its solution", q.Text)
 	}
 	for i, f := range followers {
-		f.expect(q.Answers[i].Text).press(strconv.Itoa(i + 1))
+		f.expect(q.Answers[i].Text).press(strconv.Itoa(quiz.PlaceOf(q, i+1)))
 		f.receive().expect("You answered")
 	}
 	p.m.Update(broadcast.AudienceMsg{})

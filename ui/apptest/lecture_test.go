@@ -16,6 +16,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/internal/quiz"
 	"synod/ui/internal/screen/broadcast"
 	"synod/ui/live"
 )
@@ -214,7 +215,7 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 					t.Errorf("%s: the card lacks the answer %q", name, a.Text)
 				}
 			}
-			right := 1 + slices.IndexFunc(q.Answers, func(a script.Answer) bool { return a.Right })
+			right := 1 + slices.IndexFunc(quiz.Options(q), func(a script.Answer) bool { return a.Right })
 			p.press(strconv.Itoa(right))
 			cards, _, _ = p.cards.From("")
 			if !strings.Contains(string(cards), `"right":true`) {

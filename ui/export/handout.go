@@ -14,6 +14,7 @@ import (
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/playback/explain"
+	"synod/ui/internal/quiz"
 	"synod/ui/plain"
 	"synod/ui/show"
 )
@@ -296,7 +297,7 @@ func (h *handoutWriter) writeQuestion(e *script.Entry) *deferredAnswer {
 	h.questions = append(h.questions, q)
 	h.writeParagraph("", fmt.Sprintf("**Question %d.** %s", len(h.questions), h.escapeText(e.Text)))
 	h.writeLine("")
-	for i, a := range e.Answers {
+	for i, a := range quiz.Options(e) {
 		h.writeParagraph("- "+optionLetter(i)+") ", h.escapeText(a.Text))
 	}
 	h.writeLine("")
@@ -310,7 +311,7 @@ func optionLetter(i int) string { return string(rune('a' + i)) }
 func (h *handoutWriter) writeAnswers() {
 	for n, q := range h.questions {
 		var right []string
-		for i, a := range q.entry.Answers {
+		for i, a := range quiz.Options(q.entry) {
 			if a.Right {
 				right = append(right, optionLetter(i)+") "+h.escapeText(a.Text))
 			}

@@ -13,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/ui/canvas"
 	"synod/ui/internal/file/playlist"
+	"synod/ui/internal/quiz"
 	"synod/ui/show"
 )
 
@@ -199,7 +200,7 @@ func entryRemarks(e *script.Entry) []remark {
 // questionRemarks returns a question with its answers, solution and explanations.
 func questionRemarks(e *script.Entry) []remark {
 	out := splitRemarks("?", e.Text, 0, canvas.Plain.Bold())
-	for i, a := range e.Answers {
+	for i, a := range quiz.Options(e) {
 		r := remark{mark: strconv.Itoa(i+1) + ")", text: show.Clean(a.Text), indent: 2}
 		if a.Right {
 			r.text, r.ink = r.text+"  ✓ "+show.Say("right"), canvas.Good.Bold()

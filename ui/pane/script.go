@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/styled"
 	"synod/ui/canvas"
+	"synod/ui/internal/quiz"
 	"synod/ui/show"
 )
 
@@ -177,10 +178,10 @@ func boldQuoteLines(text string, w int) []line {
 func questionLines(v *View, e *script.Entry, w int) []line {
 	out := wrapLine(line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold()}, w, false)
 	if given := cmp.Or(v.Answers[e], v.Tried[e]); given > 0 && e.Answers[given-1].Because != "" {
-		for i, l := range answerLines(v, e) {
+		for place, l := range answerLines(v, e) {
 			out = append(out, wrapLine(l, w, false)...)
-			if i == given-1 {
-				out = append(out, wrapLine(line{x: 3, text: cleanParagraphs(e.Answers[i].Because)}, w, true)...)
+			if quiz.NumberAt(e, place+1) == given {
+				out = append(out, wrapLine(line{x: 3, text: cleanParagraphs(e.Answers[given-1].Because)}, w, true)...)
 			}
 		}
 		return out
@@ -196,12 +197,13 @@ func questionLines(v *View, e *script.Entry, w int) []line {
 	return append(out, explanationLines(v, e, w)...)
 }
 
-// answerLines returns one unwrapped line per answer, with its verdict once answered and the
+// answerLines returns one unwrapped line per answer, in display order, with its verdict once answered and the
 // audience's votes.
 func answerLines(v *View, e *script.Entry) (out []line) {
 	given := v.Answers[e]
-	for i, a := range e.Answers {
-		l := line{mark: strconv.Itoa(i+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text)}
+	for place, i := range quiz.Order(e) {
+		a := &e.Answers[i]
+		l := line{mark: strconv.Itoa(place+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text)}
 		if given == 0 {
 			l.answer = i + 1
 		}
@@ -224,8 +226,8 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 // verdictLines returns the answers that matter once a question is answered: the given one, the right one, and any that
 // the audience has voted on.
 func verdictLines(v *View, e *script.Entry) (shown []line) {
-	for i, l := range answerLines(v, e) {
-		if e.Answers[i].Right || v.Answers[e] == i+1 || v.Counts[e] != nil {
+	for place, l := range answerLines(v, e) {
+		if n := quiz.NumberAt(e, place+1); e.Answers[n-1].Right || v.Answers[e] == n || v.Counts[e] != nil {
 			shown = append(shown, l)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/quiz"
 	"synod/ui/show"
 )
 
@@ -91,12 +92,12 @@ func (s *Session) execScriptLine(line string) (msg, problem string) {
 	return "", s.addRemark(e)
 }
 
-// cmdAnswer answers the open question with its nth answer, counting from 1.
+// cmdAnswer answers the open question with the nth answer on the screen, counting from 1.
 func (s *Session) cmdAnswer(n int) (msg, problem string) {
 	if s.Question() == nil {
 		return "", msgNoQuestion
 	}
-	return s.Answer(n), ""
+	return s.Answer(quiz.NumberAt(s.Question(), n)), ""
 }
 
 // cmdChoose takes a step that the user has typed. The call of a busy client is queued instead.

@@ -36,26 +36,27 @@
 		}
 		renderCard()
 	}
-	/** @param {boolean} isOpen */
-	const describeVote = isOpen => {
-		if (myAnswer) return `You answered ${myAnswer}. The presenter will reveal the solution.`
+	/** @param {boolean} isOpen @param {number[]} order */
+	const describeVote = (isOpen, order) => {
+		if (myAnswer) return `You answered ${order.indexOf(myAnswer - 1) + 1}. The presenter will reveal the solution.`
 		if (!isOpen) return "Voting is closed."
 		if (unconfirmed[current.ask] === "sending") return "Sending your answer…"
 		if (unconfirmed[current.ask] === "lost") return "Your answer was not confirmed. Pick it again."
 		return "Pick an answer. The presenter will reveal the solution."
 	}
 
-	const renderQuestion = ({ text, answers, because, counts, given }, isOpen) => {
+	// order has the indexes of the answers as the projector lists them. A vote has an answer's own number.
+	const renderQuestion = ({ text, answers, because, counts, given, order = [...answers.keys()] }, isOpen) => {
 		addElement("p", text, "task")
-		answers.forEach((a, i) => {
-			const n = i + 1, sign = given ? a.right ? "✓ " : n === myAnswer ? "✗ " : "" : n === myAnswer ? "→ " : ""
-			const button = addElement("button", `${sign}${n}. ${a.text}` + (counts ? ` (${counts[i]})` : ""), given && a.right ? "right" : given && n === myAnswer ? "wrong" : "")
+		order.forEach((i, place) => {
+			const a = answers[i], n = i + 1, sign = given ? a.right ? "✓ " : n === myAnswer ? "✗ " : "" : n === myAnswer ? "→ " : ""
+			const button = addElement("button", `${sign}${place + 1}. ${a.text}` + (counts ? ` (${counts[i]})` : ""), given && a.right ? "right" : given && n === myAnswer ? "wrong" : "")
 			if (isOpen && !myAnswer && unconfirmed[current.ask] !== "sending") button.onclick = () => vote(n)
 			else button.setAttribute("aria-disabled", "true")
 			if (given && (a.right || n === myAnswer) && a.because) addElement("p", a.because, "because")
 		})
 		if (given && because) addElement("p", because, "because")
-		if (!given) addElement("p", describeVote(isOpen))
+		if (!given) addElement("p", describeVote(isOpen, order))
 	}
 	// renderSide shows one run of a comparison: its title, its answer, its step with the narration, and
 	// its picture.

@@ -6,12 +6,14 @@ import (
 	"slices"
 	"strings"
 
+	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/ui/cards"
 	"synod/ui/internal/cardpage"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/picture/exhibit"
 	"synod/ui/internal/picture/network/svg"
+	"synod/ui/internal/quiz"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/live"
 	"synod/ui/show"
@@ -29,6 +31,7 @@ func (l *Lecture) publishCard(r *runview.Run, projected *exhibit.Exhibit, pair *
 		l.cardMaker = cards.Show(r.Session)
 	}
 	card := l.buildCard(r, projected, pair)
+	card.Order = orderAnswers(&card.Card)
 
 	l.lastCard = live.Event{
 		Run:  cmp.Or(r.Name, "run"),
@@ -47,31 +50,47 @@ func encodeCard(card any) json.RawMessage {
 	return encoded
 }
 
-// buildCard returns the content of the audience's pages, to be encoded as JSON: a cards.Card for one run, or a
-// cards.Compared for two. It starts from the script's card, which has the poll, and puts in the text and pictures
-// that are on the projector. projected is nil if the presenter's screen supplies none.
-func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) any {
+// audienceCard is the content of the audience's pages. Only a comparison has sides.
+type audienceCard struct {
+	cards.Card
+	Sides *[2]cards.Side `json:"sides,omitempty"`
+	Order []int          `json:"order,omitempty"` // of the answers on the projector; votes use their order in the card
+}
+
+// orderAnswers returns the display order of a card's answers.
+func orderAnswers(card *cards.Card) []int {
+	q := script.Entry{Text: card.Text}
+	for _, a := range card.Answers {
+		q.Answers = append(q.Answers, script.Answer{Text: a.Text})
+	}
+	return quiz.Order(&q)
+}
+
+// buildCard returns the audience's card for one run, or for two. It starts from the script's card, which has the poll,
+// and puts in the text and pictures that are on the projector. projected is nil if the presenter's screen supplies none.
+func (l *Lecture) buildCard(r *runview.Run, projected *exhibit.Exhibit, pair *runview.Pairing) audienceCard {
 	if slide, isSlide := playlist.SlideOf(r.Script); isSlide {
-		return cards.Card{Kind: cardpage.Slide, Title: show.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, show.Clean)}
+		return audienceCard{Card: cards.Card{Kind: cardpage.Slide, Title: show.Clean(slide.Title), Says: prose.FormatEach(slide.Paragraphs, show.Clean)}}
 	}
 
 	scriptCard := l.cardMaker.Card(r.Session, l.counts)
 	if projected == nil {
-		return scriptCard
+		return audienceCard{Card: scriptCard}
 	}
 
 	portrait, landscape := choosePictureSizes(scriptCard, r, projected)
 	card := withProjectorText(scriptCard, projected)
 	isComparison := len(projected.Panels) > 1
 	if isComparison {
-		return l.buildComparedCard(card, r, projected, pair, portrait)
+		compared := l.buildComparedCard(card, r, projected, pair, portrait)
+		return audienceCard{Card: compared.Card, Sides: &compared.Sides}
 	}
 
 	// The card's main picture is for an upright phone. A second version is for a phone that is held sideways.
 	panel := &projected.Panels[0]
 	setPicture(&card, panel, portrait)
 	card.Landscape = renderPanel(panel, landscape)
-	return card
+	return audienceCard{Card: card}
 }
 
 // choosePictureSizes returns the sizes of the projector's picture on an upright and on a wide phone. A network

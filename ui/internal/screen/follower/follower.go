@@ -14,6 +14,7 @@ import (
 
 	"synod/engine/script"
 	"synod/ui/cards"
+	"synod/ui/internal/quiz"
 	"synod/ui/internal/screen/runview"
 	"synod/ui/live"
 	"synod/ui/show"
@@ -280,7 +281,7 @@ func (f *Follower) VoteStatus() string {
 
 	switch v := f.voteOn(i); {
 	case v.answer > 0:
-		return fmt.Sprintf(noteVoted, v.answer)
+		return fmt.Sprintf(noteVoted, quiz.PlaceOf(f.mirror.Question(), v.answer))
 	case f.lecture.Ask == 0:
 		return noteClosed
 	case v.isSending:
