@@ -25,7 +25,8 @@ func LinkKind(scenario string) *made.Kind {
 }
 
 // Link returns the URL fragment that carries the trimmed part of r, with the comparison in contents,
-// and says what did not fit. A recording with text opens where it begins.
+// and says what did not fit. The fragment names the step at which that part begins, because a page opens a link
+// without one at its end.
 func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err error) {
 	c, err := Of(r)
 	if err != nil {
@@ -60,10 +61,7 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 	if c.cutEndings != "" {
 		parts = append(parts, c.cutEndings)
 	}
-	if h := &c.Run.Script.Head; h.Encoding > 0 && (has&^lost&text != 0 || h.Begin > 0) {
-		fragment += "@" + strconv.Itoa(c.Stretch.First)
-	}
-	return fragment, strings.Join(parts, "; "), err
+	return fragment + "@" + strconv.Itoa(c.Stretch.First), strings.Join(parts, "; "), err
 }
 
 // encodeLink returns a link, and the part of the content that a recipient will not find in it.
