@@ -40,6 +40,7 @@ func (a *app) PlayRole(name string) tea.Cmd {
 		return a.Notify(show.Clean(err.Error()))
 	}
 
+	round.InBrowser = a.options.inBrowser()
 	back := a.prepareReturnFromRound(role)
 	decisions := rolescreen.New(a, &a.env, round, a.options.hasTouch(), back)
 

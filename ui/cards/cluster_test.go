@@ -35,10 +35,11 @@ func resumeDemo(t *testing.T, frame int) *Cluster {
 func TestProgramContinuesDemoFromItsFrame(t *testing.T) {
 	stepped := resumeDemo(t, 0)
 	for range 77 {
+		stepped.Frame(false) // as while it is recorded
 		stepped.Advance(frameInterval)
 	}
-	if got, want := resumeDemo(t, 77).Frame(true), stepped.Frame(true); !slices.Equal(got.Shapes, want.Shapes) {
-		t.Errorf("resumed at %s, want %s", got.Description, want.Description)
+	if got, want := resumeDemo(t, 77).Frame(true), stepped.Frame(true); !slices.Equal(got.Shapes, want.Shapes) || !slices.Equal(got.Notes, want.Notes) {
+		t.Errorf("resumed at %s %v, want %s %v", got.Description, got.Notes, want.Description, want.Notes)
 	}
 }
 
@@ -51,7 +52,7 @@ func TestIdleDemoStartsAgainUntilTheUserTakesItOver(t *testing.T) {
 		}
 
 		first := c.session
-		for range time.Minute / frameInterval {
+		for range 2 * time.Minute / frameInterval {
 			c.Advance(frameInterval)
 		}
 		if got := c.session != first; got != want {
@@ -256,5 +257,33 @@ func TestFirstElectionHasOneCandidate(t *testing.T) {
 		if elections != 1 {
 			t.Errorf("seed %d: got %d elections, want 1", seed, elections)
 		}
+	}
+}
+
+func TestDemoDropsANoteThatIsNoLongerTrue(t *testing.T) {
+	c := resumeDemo(t, 0)
+	c.Act("host", "A1")
+	c.Act("host", "A2")
+	c.Advance(time.Second)
+	c.Act("host", "A2")
+	stale := c.notes
+
+	for range time.Minute / frameInterval {
+		c.Advance(frameInterval)
+		if c.session.Idle() {
+			break
+		}
+	}
+	f := c.Frame(false)
+	if !strings.Contains(fmt.Sprint(f.Status), "chosen") || slices.ContainsFunc(f.Notes, func(r Remark) bool { return slices.Contains(stale, r) }) {
+		t.Errorf("got the status %v with the notes %v, want a chosen value, and none of %v", f.Status, f.Notes, stale)
+	}
+}
+
+func TestRealSystemStaysItselfWhenItStartsAgain(t *testing.T) {
+	c := startWithCaptions(t, "cassandra")
+	c.Act("opening", "")
+	if got := c.session.Script.Head.Config.Labels; got != "cassandra" || c.Frame(false).Quorums != nil {
+		t.Errorf("got the labels %q and the sizes %v, want Cassandra's labels and no sizes", got, c.Frame(false).Quorums)
 	}
 }

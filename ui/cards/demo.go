@@ -2,8 +2,8 @@ package cards
 
 import "time"
 
-// The demo is the cluster that the site opens on. Its first run is recorded, to be shown while the program loads. Paxos
-// comes to an end, so the demo then starts again, with the next seed.
+// The demo is the cluster that the site opens on: the opening of Paxos, with its captions. Its first run is recorded, to be
+// shown while the program loads. Paxos comes to an end, so the demo then starts again, with the next seed.
 const (
 	demoProtocol = "paxos"
 	demoSeed     = 1
@@ -44,12 +44,16 @@ func RecordDemo() (*Demo, error) {
 
 // ResumeDemo returns the cluster of the demo as it is in the given frame, counting from 0.
 func ResumeDemo(frame int) (*Cluster, error) {
-	c, err := StartCluster(demoProtocol, demoSeed)
-	if err == nil {
-		c.Advance(demoWarmUp + time.Duration(frame)*frameInterval)
-		c.isDemo = true
+	c := &Cluster{running: true, speed: 1, holds: true, opens: true, isDemo: true}
+	if err := c.start(demoProtocol, "", demoSeed); err != nil {
+		return nil, err
 	}
-	return c, err
+
+	c.Advance(demoWarmUp)
+	for range frame { // one by one, because a hold ends an advance early
+		c.Advance(frameInterval)
+	}
+	return c, nil
 }
 
 // restartIdleDemo notes that some time has passed, and starts the demo again once it has rested.

@@ -18,6 +18,9 @@ import (
 	"synod/ui"
 )
 
+// siteOutput is what synod site has printed for buildSite.
+var siteOutput string
+
 // buildSite runs synod site once for all tests and returns the folder.
 var buildSite = sync.OnceValues(func() (string, error) {
 	dir := filepath.Join(filepath.Dir(program), "site")
@@ -25,6 +28,7 @@ var buildSite = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		err = fmt.Errorf("%w: %s", err, out)
 	}
+	siteOutput = string(out)
 	return dir, err
 })
 
@@ -367,7 +371,7 @@ func withoutRecordingMark(status string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(status, " ● rec"), " ·")
 }
 
-// On a phone, the list of lessons leads to a round, and its buttons to a mistake and back.
+// On a phone, the list of lessons leads to a round, and its buttons to a mistake, back, and on to the next lesson.
 func TestAppRoundWorksByTouch(t *testing.T) {
 	r := newPhone(t)
 	r.open("lessons.html")
@@ -384,6 +388,8 @@ func TestAppRoundWorksByTouch(t *testing.T) {
 	r.tapText("Take back")
 	r.waitForText("You see only")
 	r.tapText("Leave")
-	r.waitUntilShown("You see only", false)
+	r.waitForText("what to remember")
+	r.tapText("Continue")
+	r.waitForValue("location.pathname", "/lesson/L27.html")
 	r.checkClean()
 }

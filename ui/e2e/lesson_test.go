@@ -116,6 +116,7 @@ func (lp *lessonPage) solveExercise(p presets.Preset) {
 	}
 	here.GoTo(run.AtEnd)
 	for i := 0; here.Card().Kind == run.YourTurn; i++ {
+		lp.checkChoiceIsInReach()
 		w := here.Run.Time.Cursor().World
 		c, _ := w.Resolve(p.Script.Head.Lesson.Solution[here.Run.Took()])
 		all := scene.Ordered(w, here.Choices(false))

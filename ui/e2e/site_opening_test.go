@@ -14,3 +14,20 @@ func TestPlayPageBeginsWithOneRoundOfPaxos(t *testing.T) {
 	r.checkCaptionIsWhole()
 	r.checkClean()
 }
+
+// The recording has the captions, and the program goes on with them.
+func TestFrontPageNarratesTheOpening(t *testing.T) {
+	r := newPhone(t)
+	release := r.withholdProgram()
+	r.open("")
+	r.waitForCardText("P1 wants pear")
+	r.checkCaptionIsWhole()
+
+	release()
+	r.waitForValue(`document.querySelector("#card").innerText.includes("Loading")`, "false")
+	r.tapElement(`document.querySelector('[data-host="A3"]')`)
+	r.waitForCardText("A3 crashes")
+	r.waitForValue(`document.querySelector("#card").innerText.includes("A3 crashes")`, "false")
+	r.checkCaptionIsWhole()
+	r.checkClean()
+}

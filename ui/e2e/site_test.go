@@ -163,7 +163,7 @@ func TestPlayPageExplainsSiblings(t *testing.T) {
 	r.checkClean()
 }
 
-// A scenario is found through its family and through the search, and stepped through to its end.
+// A scenario is found under Start here and through the search, and stepped through to its end.
 func TestScenarioIsFoundAndSteppedByTouch(t *testing.T) {
 	r := newPhone(t)
 	r.withholdProgram() // scenarios do not need it
@@ -175,7 +175,7 @@ func TestScenarioIsFoundAndSteppedByTouch(t *testing.T) {
 	r.waitForValue(`["rmq-mirrors-ignore", "first-steps"].map(name => [...document.querySelectorAll("[href$='/" + name + ".html']")].some(a => a.checkVisibility()))`, "true,false")
 
 	r.open("scenarios.html")
-	r.tapElement(`document.querySelector("summary")`)
+	r.waitForValue(`[...document.querySelectorAll("details[open] h2")].map(e => e.textContent) + "," + document.querySelector("details").open`, "Start here,true")
 	r.tapElement(`document.querySelector(".list a")`)
 	r.waitForStatus("step 0 of")
 	r.eval(`(animate => Element.prototype.animate = function (...all) { globalThis.travelled = true; return animate.apply(this, all) })(Element.prototype.animate)`)
@@ -207,7 +207,7 @@ func TestReducedMotionKeepsPicturesStill(t *testing.T) {
 	}
 }
 
-// A link to a counterexample shows progress, and then the violation at its last step.
+// A link that names no step, like those of earlier releases, shows progress, and then its last step.
 func TestCounterexampleLinkOpensAtItsEnd(t *testing.T) {
 	r := newPhone(t)
 	release := r.withholdProgram()
@@ -273,15 +273,67 @@ func TestOldAddressesLeadToPages(t *testing.T) {
 	}
 }
 
-func TestPlayPageSaysWhatItDoesNotOffer(t *testing.T) {
+func TestPlayPageTakesTheNamesOfTheCommandLine(t *testing.T) {
 	const notice = `document.querySelector("#notice").innerText`
 	r := newPhone(t)
-	r.open("play.html#cassandra")
+	r.open("play.html#paxoz")
 	r.waitForValue(`document.querySelector("#again").disabled`, "false")
-	r.waitForValue(notice+`.includes("does not offer “cassandra”")`, "true")
+	r.waitForValue(notice+`.includes("does not offer “paxoz”")`, "true")
 
-	r.eval(`location.hash = "quorum"`)
-	r.waitForValue(`document.querySelector("#protocol").value + `+notice, "quorum")
+	for _, c := range [][2]string{{"quorum", "quorum"}, {"Raft", "raft"}, {"store", "quorum"}, {"cassandra", "cassandra"}} {
+		r.eval(fmt.Sprintf("location.hash = %q", c[0]))
+		r.waitForValue(`document.querySelector("#protocol").value + `+notice, c[1])
+	}
+	r.checkClean()
+}
+
+func TestPlayKeysMoveTheRunAndNeverReplaceIt(t *testing.T) {
+	const state = `document.querySelector("#protocol").value + " " + document.querySelector("#pause").textContent + " " + document.querySelector("#status .step")?.textContent`
+	r := &lessonPage{newAppPage(t)}
+	r.reduceMotion() // so that the cluster starts paused
+	r.open("play.html#quorum")
+	r.waitForValue(state, "quorum Run step 0")
+
+	for _, control := range []string{"#protocol", "#quorums select", "#again"} {
+		r.eval(fmt.Sprintf("document.querySelector(%q).focus()", control))
+		r.pressKeys("ArrowRight", "ArrowRight", "ArrowRight", "ArrowLeft")
+		r.waitForValue(state, "quorum Run step 2")
+		r.pressKeys("ArrowLeft", "ArrowLeft")
+	}
+
+	r.pressKeys(" ")
+	r.waitForValue(`document.querySelector("#pause").textContent`, "Pause")
+	r.pressKeys("ArrowRight")
+	before := r.eval(state)
+
+	// The browser changes a list only for a key that comes with its code.
+	const downCode = 40
+	r.eval(`document.querySelector("#protocol").focus()`)
+	r.call("Input.dispatchKeyEvent", map[string]any{"type": "rawKeyDown", "key": "ArrowDown", "windowsVirtualKeyCode": downCode})
+	r.waitForValue(state, before)
+	r.checkClean()
+}
+
+func TestScenarioPageSetsOldMessagesAside(t *testing.T) {
+	r := newPhone(t)
+	r.open("scenario/promise-lost.html#end")
+	r.waitForValue(`/\d+ older messages/.test(document.querySelector("#picture").textContent) && document.querySelectorAll("[data-path]").length < 6`, "true")
+}
+
+func TestExportedLinkOpensAtItsStart(t *testing.T) {
+	r := newPhone(t)
+	file := filepath.Join(r.downloads, "mine.synod")
+	if err := os.WriteFile(file, []byte("synod: 1\nprotocol: paxos\n---\ncrash A1\ncrash A2\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	address, err := exec.Command(program, "export", file, "--format", "link", "--site", r.server).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	r.call("Page.navigate", map[string]any{"url": strings.TrimSpace(string(address))})
+	r.waitForStatus("step 0 of 2")
+	r.checkClean()
 }
 
 func TestManualGivesTheSizesOfThePrograms(t *testing.T) {

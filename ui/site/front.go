@@ -10,6 +10,7 @@ import (
 	"synod/internal/prose"
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/internal/playback/playbook"
 	"synod/ui/show"
 )
 
@@ -35,7 +36,7 @@ func (b *builder) writeFrontPage(out io.Writer) error {
 		ways += wayIn(scenarioIndexPage, "Browse", prose.Count(n, "scenario", "scenarios"), "Narrated runs to step through: how protocols work, and how they fail.")
 	}
 	head := fmt.Sprintf("<script src=\"%sstart.js\" data-routes='%s'></script>\n", assetFolder, strings.NewReplacer("&", "&amp;", "'", "&#39;").Replace(string(text)))
-	return b.writeClusterPage(out, page{title: "Paxos, Raft and quorums, one message at a time", body: "front.html", head: head, parts: map[string]string{"ways": ways}})
+	return b.writeClusterPage(out, page{title: "Paxos, Raft and quorums, one message at a time", body: "front.html", head: head, parts: map[string]string{"ways": ways, "sequels": b.listSequels()}})
 }
 
 // wayIn returns one of the front page's large links.
@@ -44,11 +45,22 @@ func wayIn(address, name, label, about string) string {
 }
 
 func (b *builder) writePlayPage(out io.Writer) error {
+	aliases := map[string]string{}
+	for _, l := range playbook.Listings() {
+		aliases[l.Protocol] = strings.Join(l.Aliases, " ")
+	}
+
 	var options strings.Builder
+	addOption := func(name, title string) {
+		fmt.Fprintf(&options, "<option value=\"%s\" data-aliases=\"%s\">%s</option>\n", html.EscapeString(name), aliases[name], html.EscapeString(show.Clean(title)))
+	}
 	for _, p := range presets.Protocols() {
 		if !p.Outside {
-			fmt.Fprintf(&options, "<option value=\"%s\">%s</option>\n", html.EscapeString(p.Name), html.EscapeString(show.Clean(p.Title)))
+			addOption(p.Name, p.Title)
 		}
+	}
+	for _, system := range playbook.Systems() {
+		addOption(system.Name, system.Title)
 	}
 	return b.writeClusterPage(out, page{title: "Play", body: "play.html", parts: map[string]string{"protocols": options.String()}})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -60,17 +61,38 @@ func (b *builder) writeLessonIndex(out io.Writer) error {
 			fmt.Fprintf(&list, "<li><a href=\"lesson/%s.html\" data-lesson=\"%[1]s\"><b>%s</b><small>%s</small></a></li>\n",
 				l.ID, html.EscapeString(lessonHeading(&l)), html.EscapeString(show.Clean(l.Scenes[0].Script.Head.Summary)))
 			if role := roleplay.Find(tracks.CoreRoleAfter(l.ID)); role != nil && len(b.settings.Scenes) == 0 {
-				fmt.Fprintf(&list, "<li><a href=\"all.html#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n", role.Address(), role.Title, role.Summary)
+				fmt.Fprintf(&list, "<li><a href=\"all.html?then=%s#%s\"><b>Decide: %s</b><small>%s</small></a></li>\n", tracks.After(l.ID), role.Address(), role.Title, role.Summary)
 			}
 		}
 		list.WriteString("</ul>\n")
 	}
-	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"start.js", "search.js"}, parts: map[string]string{"lessons": list.String()}})
+	return b.writePage(out, page{title: "Lessons", body: "lessons.html", scripts: []string{"start.js", "search.js"}, parts: map[string]string{"lessons": list.String(), "sequels": b.listSequels()}})
 }
 
 // lessonsIn returns the site's lessons that are in a track.
 func (b *builder) lessonsIn(track tracks.Track) []presets.Lesson {
 	return slices.DeleteFunc(slices.Clone(b.lessons), func(l presets.Lesson) bool { return !slices.Contains(track.Lessons, l.ID) })
+}
+
+// findSequel returns the site's next lesson in the track of the given one, or nil.
+func (b *builder) findSequel(id string) *presets.Lesson {
+	track, _ := tracks.Of(id)
+	lessons := b.lessonsIn(track)
+	if next := 1 + slices.IndexFunc(lessons, func(o presets.Lesson) bool { return o.ID == id }); next < len(lessons) {
+		return &lessons[next]
+	}
+	return nil
+}
+
+// listSequels returns each lesson's sequel as an HTML attribute in the form of a query, such as "L1=L2&amp;L2=L3".
+func (b *builder) listSequels() string {
+	sequels := url.Values{}
+	for _, l := range b.lessons {
+		if next := b.findSequel(l.ID); next != nil {
+			sequels.Set(l.ID, next.ID)
+		}
+	}
+	return html.EscapeString(sequels.Encode())
 }
 
 // writeLesson writes the page of b.lessons[i], which embeds the whole lesson.
@@ -81,10 +103,8 @@ func (b *builder) writeLesson(out io.Writer, i int) error {
 		return err
 	}
 	t.Next, t.Then = "../"+lessonIndexPage, "All lessons"
-	track, _ := tracks.Of(l.ID)
-	lessons := b.lessonsIn(track)
-	if next := 1 + slices.IndexFunc(lessons, func(o presets.Lesson) bool { return o.ID == l.ID }); next < len(lessons) {
-		t.Next, t.Then = lessons[next].ID+".html", lessonHeading(&lessons[next])
+	if next := b.findSequel(l.ID); next != nil {
+		t.Next, t.Then = next.ID+".html", lessonHeading(next)
 	}
 	return b.writePage(out, page{title: lessonHeading(&l), root: "../", body: "lesson.html", scripts: []string{"program.js", "lesson.js"}, data: t, parts: firstCardParts(t)})
 }
@@ -95,6 +115,6 @@ func firstCardParts(t *cards.Lesson) map[string]string {
 	return map[string]string{
 		"picture": staticPicture(cards.Drawing{Picture: first.Picture, Wide: first.Wide, High: first.High}, t.Shapes, first.Description),
 		"text":    html.EscapeString(first.Text), "at": html.EscapeString(first.At), "cards": fmt.Sprint(len(t.Cards)),
-		"role": tracks.RoleAfter(t.ID),
+		"role": tracks.RoleAfter(t.ID), "core role": tracks.CoreRoleAfter(t.ID),
 	}
 }

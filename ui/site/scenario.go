@@ -13,6 +13,7 @@ import (
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/cards"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/share/clip"
 	"synod/ui/link"
 	"synod/ui/made"
@@ -86,25 +87,35 @@ func (b *builder) scenarioFiles() []File {
 	return files
 }
 
-// writeScenarioIndex writes the list of scenarios by family.
+// writeScenarioIndex writes the list of scenarios by family. The whole list begins with the introductions, unfolded.
 func (b *builder) writeScenarioIndex(out io.Writer) error {
 	var families []string
 	lists := map[string]string{}
-	for _, s := range b.scenarios {
-		if lists[s.family()] == "" {
-			families = append(families, s.family())
+	add := func(family string, s *scenario) {
+		if lists[family] == "" {
+			families = append(families, family)
 		}
-		lists[s.family()] += fmt.Sprintf("<li><a href=\"scenario/%s\"><b>%s</b> <small>%s</small></a></li>\n",
+		lists[family] += fmt.Sprintf("<li><a href=\"scenario/%s\"><b>%s</b> <small>%s</small></a></li>\n",
 			html.EscapeString(s.address()), html.EscapeString(s.title()), html.EscapeString(show.Clean(s.head.Summary)))
 	}
+	for _, listed := range catalog.BrowseOrder() {
+		if listed.Topic == catalog.StartTopic && len(b.settings.Scenes) == 0 {
+			add(listed.Topic, &scenario{name: listed.Name, head: &listed.Script.Head})
+		}
+	}
+	firstID := 1 - len(families) // the introductions do not shift the addresses of the families
+	for _, s := range b.scenarios {
+		add(s.family(), &s)
+	}
+
 	var sections strings.Builder
 	for i, family := range families {
 		open := ""
-		if len(families) == 1 || len(b.scenarios) <= maxUnfolded {
+		if family == catalog.StartTopic || len(families) == 1 || len(b.scenarios) <= maxUnfolded {
 			open = " open"
 		}
 		fmt.Fprintf(&sections, "<details id=\"family%d\"%s><summary><h2>%s</h2> <span>%d</span></summary>\n<ul class=\"list\">\n%s</ul></details>\n",
-			i+1, open, html.EscapeString(family), strings.Count(lists[family], "\n"), lists[family])
+			firstID+i, open, html.EscapeString(family), strings.Count(lists[family], "\n"), lists[family])
 	}
 	return b.writePage(out, page{title: "Scenarios", body: "scenarios.html", scripts: []string{"search.js"}, parts: map[string]string{"families": sections.String()}})
 }

@@ -93,9 +93,6 @@ func writeAppPage(out io.Writer, p *Program, s Settings, inline bool) error {
 	t.Least[0], t.Least[1] = ui.LeastSize(s.Layout)
 	font, bold, origin, program, manual := fontFile, boldFile, "'self'", "", ` <a href="manual/index.html">The manual</a>`
 	t.Lessons = len(siteLessons(s)) > 0
-	if s.Live == "" {
-		manual += `<br><a href="index.html">The front page, which needs no download</a>`
-	}
 	if inline {
 		font, bold, origin, t.Program = fontDataURL(dejavusansmono.TTF), fontDataURL(dejavusansmonobold.TTF), "data:", ""
 		manual = ""
@@ -210,5 +207,9 @@ func writeFollowPage(out io.Writer, s Settings) error {
 	if err != nil {
 		return err
 	}
-	return fillTemplate(out, followTemplate, map[string]string{"title": html.EscapeString(s.Title), "program": appPage, "settings": string(settings)})
+	home := `<a class="up" href="index.html">synod</a>`
+	if s.Live != "" { // this page is the index
+		home = ""
+	}
+	return fillTemplate(out, followTemplate, map[string]string{"title": html.EscapeString(s.Title), "program": appPage, "home": home, "settings": string(settings)})
 }

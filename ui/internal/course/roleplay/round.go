@@ -74,6 +74,8 @@ type Round struct {
 	Role    *Role
 	Current *Decision
 
+	InBrowser bool // the user has no command line
+
 	protocols engine.Registry
 	random    *rand.Rand
 	queue     []*situation // after Current
@@ -176,7 +178,11 @@ func (r *Round) Result() []string {
 		result = append(result, missed...)
 	}
 	if r.hasTooManyMistakes() {
-		result = append(result, fmt.Sprintf("Lesson %[1]s explains these rules. Open it with: synod course %[1]s", r.Role.lesson))
+		advice := fmt.Sprintf("Lesson %s explains these rules.", r.Role.lesson)
+		if !r.InBrowser {
+			advice += " Open it with: synod course " + r.Role.lesson
+		}
+		result = append(result, advice)
 	}
 	return result
 }
