@@ -87,8 +87,8 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	items = append(items, card.DisjointQuorums(c.quorum1, c.quorum2)...)
 	items = append(items, card.ChosenStatus(w)...)
 	items = append(items, c.describeWaits(w)...)
-	if !lacksQuorum && c.quorum1.String() == c.quorum2.String() {
-		items = append(items, card.QuorumSize(c.quorum1, "acceptors")...)
+	if !lacksQuorum {
+		items = append(items, card.QuorumSizes("promises", c.quorum1, "votes", c.quorum2)...)
 	}
 	return items
 }

@@ -85,7 +85,8 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 		items = append(items, engine.Status{Text: "no fast quorum: only a classic ballot can choose", Short: "no fast quorum", Warn: true})
 	}
 	items = append(items, card.DisjointQuorums(c.classicQuorum, c.classicQuorum)...)
-	return append(items, card.ChosenStatus(w)...)
+	items = append(items, card.ChosenStatus(w)...)
+	return append(items, card.QuorumSizes("fast", c.fastQuorum, "classic", c.classicQuorum)...)
 }
 
 // awaitsCoordinator reports whether all coordinators are down, and proposers wait whom no retry can help.

@@ -59,14 +59,21 @@ func describeShortfall(have sets.Set, size int, q sets.System, plural, state str
 	return []engine.Status{item}
 }
 
-// QuorumSize returns the item "quorum: 2 of 3 acceptors", or nil if size alone does not make a quorum.
-func QuorumSize(q sets.System, plural string) []engine.Status {
-	least, bySize := q.Least()
-	if !bySize {
+// QuorumSizes returns the item "quorum: 2 of 3 acceptors" or, if the two kinds of quorum differ, one that names both,
+// such as "promises 4, votes 2 of 5". It returns nil if size alone does not make a quorum.
+func QuorumSizes(firstName string, first sets.System, secondName string, second sets.System) []engine.Status {
+	firstSize, firstBySize := first.Least()
+	secondSize, secondBySize := second.Least()
+	if !firstBySize || !secondBySize {
 		return nil
 	}
-	short := fmt.Sprintf("quorum: %d of %d", least, q.Nodes())
-	return []engine.Status{{Text: short + " " + plural, Short: short}}
+
+	if firstSize != secondSize {
+		sizes := fmt.Sprintf("%s %d, %s %d of %d", firstName, firstSize, secondName, secondSize, first.Nodes())
+		return []engine.Status{{Text: "quorums: " + sizes, Short: sizes}}
+	}
+	short := fmt.Sprintf("quorum: %d of %d", firstSize, first.Nodes())
+	return []engine.Status{{Text: short + " acceptors", Short: short}}
 }
 
 // DisjointQuorums returns the standing condition that a quorum of the first phase can miss one of the
