@@ -32,6 +32,9 @@ var expectedValues = map[string]string{
 	"float64": "a number, such as 2 or 0.5", "duration": "a time with its unit, such as 2s or 500ms",
 }
 
+// recordingAdvice answers a request to record a run.
+const recordingAdvice = "every run is recorded, and synod replay lists them"
+
 // negation begins a flag that switches something off.
 const negation = "no-"
 
@@ -50,7 +53,7 @@ func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
 
 	switch meant := findMeantFlag(name, flags); {
 	case isOnByDefault && name == "record":
-		return usageErrorf("%s; every run is recorded, and synod replay lists them", err)
+		return usageErrorf("%s; %s", err, recordingAdvice)
 	case isOnByDefault:
 		return usageErrorf("%s; that is the default, so leave it out", err)
 	case cmd.Name() == "export" && slices.Contains(outputExtensions, name): // such as --gif
@@ -59,6 +62,8 @@ func suggestFlag(cmd *cobra.Command, err error, params []engine.Param) error {
 		return usageErrorf("%s; space pauses a cluster, and with --no-clients it waits for your requests", err)
 	case meant != "":
 		return usageErrorf("%s; expected '--%s'? (see %s --help)", err, meant, cmd.CommandPath())
+	case slices.Contains([]string{"kill", "crash", "drop", "partition"}, name):
+		return usageErrorf("%s; to inject a fault, pipe it into a cluster, as in: echo crash A1 | synod play paxos", err)
 	}
 	return usageErrorf("%s (%s --help lists the flags)", err, cmd.CommandPath())
 }
