@@ -198,9 +198,12 @@ func (b *Beside) stepLines(w int) (out []line) {
 // describeIdleSecond returns why the second run did not follow the first run's last step, or "" if
 // it did.
 func (b *Beside) describeIdleSecond() string {
-	switch {
+	second, receiver := b.View[1].World, b.View[0].Point.Choice.To
+	switch waiting := second.History().Pending(receiver); {
+	case b.Beat.Missed != nil && waiting != nil && second.System().Role(receiver).Client: // its answer has not been sent
+		return "Nothing yet: " + strings.TrimSuffix(show.Outcome(second.Protocol(), outlook.AsOnCard(second, waiting)), ".") + "."
 	case b.Beat.Missed != nil:
-		return "Nothing: " + show.OnScreenIn(b.View[1].World, refusalReason(b.Beat.Missed)) + "."
+		return "Nothing: " + show.OnScreenIn(second, refusalReason(b.Beat.Missed)) + "."
 	case b.Over > 0 || !b.Beat.Still:
 		return ""
 	case b.Beat.Ended:
