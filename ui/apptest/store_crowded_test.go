@@ -56,7 +56,7 @@ func TestLocalViewOfFiveNodesShowsBothHalvesOfAnExchange(t *testing.T) {
 	openPreset(t, 80, 24, "five-split-store").stepTo(9).press("f").expect("said ack").expectNot("more field")
 
 	withIdleCluster(t, "quorum n=5 r=3 w=3", "call c1 put bird plover via A; "+untilQuiet, func(p *program) {
-		p.press("left", "f").expect("said ack", "was told put plo").expectNot("more field")
+		p.press("left", "f").expect("said ack", "was sent put plo").expectNot("more field")
 	})
 }
 
@@ -78,7 +78,7 @@ func TestCoordinatorNamesTheClientThatItHasNotHeardFrom(t *testing.T) {
 }
 
 func TestLocalViewKeepsTheDirectionOfAClientsExchange(t *testing.T) {
-	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was told 2 siblings")
+	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was sent 2 siblings")
 }
 
 func TestServerAboveAWallKeepsItsTimer(t *testing.T) {

@@ -303,7 +303,7 @@ func (s *sheet) formatFacts(id engine.NodeID, limit int) (out []string) {
 			if s.v.isFresh(f) {
 				mark = " *"
 			}
-			out = append(out, show.Fact(s.p, f)+mark)
+			out = append(out, show.OnScreenIn(s.v.World, show.Fact(s.p, f))+mark)
 			if len(out) >= limit {
 				return out
 			}

@@ -44,7 +44,7 @@ type sequenceView struct {
 
 func newSequenceView(v *View) *sequenceView {
 	s := &sequenceView{v: v, sys: v.World.System(), hues: newPalette(v.World.System()), line: v.Timeline.Line()}
-	if v.Focus == OnLog {
+	if v.Focus != OnCluster { // there, the offset is that of a node's state
 		s.shift = v.Scroll
 	}
 	s.Diagram = cells.Diagram{

@@ -142,7 +142,7 @@ func (s *Session) cmdWhy(line string) (msg, problem string) {
 	w := s.Time.Cursor().World
 	if line == "" {
 		if missing := w.Stuck(); len(missing) > 0 {
-			return "What blocks progress: " + strings.Join(missing, "; ") + ".", ""
+			return "What blocks progress: " + show.OnScreenIn(w, strings.Join(missing, "; ")) + ".", ""
 		}
 		return msgNotStuck, ""
 	}

@@ -163,22 +163,10 @@ func nameHosts(w *engine.World, text string) string {
 	return text
 }
 
-// messageName names a message in a sentence, as its chip does: "Accept 1.P1 pear".
-func messageName(sys *engine.System, m *engine.Message) (name string) {
-	p := sys.Protocol()
-	name = formatLabel(p, m.Kind, m.Key, m.Text)
-	defer func() { _ = recover() }() // a Chip that panics leaves that name
-	body, declared := m.Body.(engine.ChipBody)
-	kind := p.Kind(m.Kind)
-	if !declared || kind == nil {
-		return name
+// messageName names a message in a sentence, as its chip does if it has one.
+func messageName(sys *engine.System, m *engine.Message) string {
+	if label := outlook.LabelMessage(sys, m); label != "" {
+		return label
 	}
-	chip := body.Chip()
-	words := []string{outlook.NameKind(sys, m.Kind, chip.Name)}
-	words = append(words, chip.Details[:min(1, len(chip.Details))]...)
-	words = append(words, chip.Payload[:min(1, len(chip.Payload))]...)
-	for _, v := range chip.Versions {
-		words = append(words, v.Value)
-	}
-	return strings.Join(strings.Fields(strings.Join(words, " ")), " ")
+	return formatLabel(sys.Protocol(), m.Kind, m.Key, m.Text)
 }

@@ -170,7 +170,7 @@ func TestLocalViewShowsOnlyWhatTheNodeKnows(t *testing.T) {
 	v := r.view()
 	v.Eyes = &scene.Eyes{Node: "P1", Sight: timeline.NewEye("P1").At(r.last)}
 	screen := r.screen(v) + strings.Join(r.net.Describe(v), "\n")
-	wantText(t, screen, "●○ 1 of 2", "said Promise 1.P1", "was told Prepare 1.P1")
+	wantText(t, screen, "●○ 1 of 2", "said Promise 1.P1", "was sent Prepare 1.P1")
 	wantNoText(t, screen, "promised", "down", "cut", "▶", "In flight")
 }
 
