@@ -21,6 +21,7 @@ const (
 var states = map[string]string{
 	"P0": "paxos", "P1": proposal, "P2": proposal + "; crash A3; cut P1 A2", "delayed": proposal + "; delay P1>A3",
 	"S0": "quorum", "S1": write, "S2": write + "; crash C; cut A B",
+	"puts": "quorum; call c1 put hat oak via A; call c2 put hat elm via A; deliver c1>A; deliver c2>A",
 	"raft": "raft; cut S1 S2", "journal": "journal",
 	"log": `multi-paxos; fire S1 lead; until leader() == "S1"; call c1 put x pear; deliver c1>S1`,
 }
@@ -164,5 +165,30 @@ func TestPipeWarnsWherePromptsRefuse(t *testing.T) {
 				t.Errorf("%s in entrance %d: got %s, want it not executed", line, prompt, got.Line)
 			}
 		}
+	}
+}
+
+func TestPromptKnowsTheWordsOfTheScreen(t *testing.T) {
+	for _, row := range [][3]string{
+		{"S1", "drop A>C put 1", "does drop A>C put c1.1"},
+		{"S1", "delay a>c put 1 [1 0 0]", "does delay A>C put c1.1"},
+		{"S1", "drop A>C put 2", "refused no put 2 from A to C"},
+		{"puts", "drop A>C put elm", "does drop A>C put c2.1"},
+		{"puts", "drop A>C put oak", "refused write drop A>C put c1.1 or drop A>C put c2.1"},
+		{"puts", "delay A>C", "refused write delay A>C put c1.1 or delay A>C put c2.1"},
+		{"S1", "kill the coordinator", "refused write crash A"},
+		{"S0", "set versions=timestamps", "setting versions=timestamps"},
+		{"P0", "set timeout=30", "refused set backoff=aimd"},
+		{"log", "drop the accept", "refused drop S1>S2 accept"},
+	} {
+		checkLine(t, row[0], row[1], command.Screen, row[2])
+	}
+}
+
+func TestPipeDoesNotGuess(t *testing.T) {
+	checkLine(t, "S0", "undelete a", command.Pipe, "refused cannot read")
+	checkLine(t, "S1", "drop A>C put 1", command.Pipe, "refused no put 1 from A to C")
+	if got := command.Read("show ballots", openState(t, "P0"), command.Pipe); !strings.Contains(got.Warning, "grid") {
+		t.Errorf("show ballots: got %+v, want a warning that names grid", got)
 	}
 }

@@ -122,9 +122,11 @@ func (r reader) findOtherSetting(typed string) (equivalent settingname.Advice, o
 
 	words := settingSeparator.Split(rest, -1)
 	name, value := strings.ToLower(strings.Join(words[:len(words)-1], " ")), words[len(words)-1]
-	switch p := r.findParam(name); {
+	switch p, backoff := r.findParam(name), r.findParam("backoff"); {
 	case p != nil && p.Kind == engine.Int && slices.Contains(countWords, strings.ToLower(value)):
 		return settingname.Advice{Text: "the setting " + name + " takes a number"}, true
+	case p == nil && word == "set" && name == "timeout" && backoff != nil && slices.Contains(backoff.Choices, "aimd"):
+		return settingname.Advice{Text: missingSettings[name] + "; with set backoff=aimd, a proposer waits longer after each failure"}, true
 	case p == nil && word == "set" && missingSettings[name] != "":
 		return settingname.Advice{Text: missingSettings[name]}, true
 	}
