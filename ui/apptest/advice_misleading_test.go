@@ -9,7 +9,7 @@ import (
 	"synod/internal/testenv"
 )
 
-func TestNameOfAReplayTakesOnlySpareRoom(t *testing.T) {
+func TestNameOfAReplayTakesNoRoomFromTheStatus(t *testing.T) {
 	src, err := os.ReadFile("testdata/paxos-drop.synod")
 	if err != nil {
 		t.Fatal(err)
@@ -26,10 +26,9 @@ func TestNameOfAReplayTakesOnlySpareRoom(t *testing.T) {
 	if !strings.Contains(plain, "Paxos") || strings.Contains(plain, "single") {
 		t.Errorf("got %q, want only the protocol's name", plain)
 	}
-	for _, name := range []string{"z", strings.Repeat("z", 70)} {
-		got := heading(name)
-		if got == plain || joinWords(strings.NewReplacer("z", "", "…", "").Replace(got)) != plain {
-			t.Errorf("got %q, want the name and all of %q", got, plain)
+	for name, title := range map[string]string{"z": "Paxos · z", strings.Repeat("z", 70): strings.Repeat("z", 13) + "…"} {
+		if got, want := heading(name), strings.Replace(plain, "Paxos", title, 1); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -132,7 +132,7 @@ func TestWhyExplainsBlockedChoice(t *testing.T) {
 	p.press(":").submit("why drop 2").expect("expected sender>receiver").press("esc")
 	p.press(":").submit("why delivr P2>A1").expect("column 5: unknown keyword 'delivr'")
 	p.press("esc", ":").submit("crash A1")
-	p.press(":").submit("why").expect("What blocks progress: ")
+	p.press(":").submit("why").expect("switch a line off").expectNot("What blocks progress") // P1's votes can still arrive
 }
 
 func TestWhyNamesPromisedBallot(t *testing.T) {

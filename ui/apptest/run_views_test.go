@@ -14,7 +14,7 @@ func TestViewKeysToggle(t *testing.T) {
 	p.press("v").expect("> Sequence").press("v").expect("ACCEPTORS")
 	p.press("L").expect("> Log", "A1 promises 1.P1").press("L").expect("ACCEPTORS")
 	p.press("p").expect("ballot 1.P1").press("p").expect("Rounds without a decision").press("p").expect("Quorum arithmetic").press("esc").expect("ACCEPTORS")
-	p.press("?", "left").expect("Glossary", " more ─").press(slices.Repeat([]string{"down"}, 60)...).expect("Quit at once").expectNot(" more ─").press("esc").expect("ACCEPTORS")
+	p.press("?", "right").expect("Run or pause", " more ─").press(slices.Repeat([]string{"down"}, 60)...).expect("Type a command").expectNot(" more ─").press("esc").expect("ACCEPTORS")
 }
 
 // A letter within a word is not a mark.

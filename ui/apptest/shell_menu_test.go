@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/widget/keymap"
 )
 
 var selectedMenuRow = regexp.MustCompile(`│ *▸ [^│]*`)
@@ -52,7 +53,12 @@ func TestMenuRunsEveryAction(t *testing.T) {
 	for _, c := range testenv.Sample(t, openSample(t, 80, 24).keys().Commands(), 30) {
 		p := openSample(t, 80, 24).press("right", "right")
 		p.m.View()
-		if slices.Contains(append(p.m.app.RunScreen.MenuState().Hidden, "help", "commands"), c.Action) {
+		state := p.m.app.RunScreen.MenuState()
+		if slices.Contains(append(state.Hidden, "help", "commands"), c.Action) {
+			continue
+		}
+		if slices.Contains(state.Unlisted, c.Action) {
+			p.press("?", "/").paste(c.Name).expect(" " + c.Name).press("enter").expectNot("enter do it").expectValidFrame()
 			continue
 		}
 		p.selectInMenu(c.Key + " " + c.Name).expect(c.Name).press("enter").expectNot("enter do it").expectValidFrame()
@@ -133,4 +139,26 @@ func TestEscapeReturnsFromEveryViewAndMode(t *testing.T) {
 			t.Errorf("after %s and esc got\n%s\nwant\n%s", key, got, want)
 		}
 	}
+}
+
+func TestDefaultClusterListsAtMost60Entries(t *testing.T) {
+	for _, protocol := range []string{"paxos", "quorum", "multi-paxos", "raft"} {
+		p := start(t, 80, 24, clusterOptions(t, protocol, Options{}))
+		state := p.m.app.RunScreen.MenuState()
+		listed := slices.DeleteFunc(p.keys().Commands(), func(c keymap.Command) bool {
+			return slices.Contains(state.Hidden, c.Action) || slices.Contains(state.Unlisted, c.Action)
+		})
+		if len(listed) > 60 {
+			t.Errorf("%s lists %d entries, want at most 60", protocol, len(listed))
+		}
+	}
+}
+
+func TestMenuSearchFindsUnlistedEntries(t *testing.T) {
+	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{}))
+	p.press("?").click("Faults").expect("Cut or heal one link").expectNot("– Cut or heal")
+	p.click("Check").expect("Model-check from here").expectNot("Check liveness")
+	p.press("/").paste("liveness").expect("Check liveness")
+	p.press("esc", "?").click("View").expectNot("Diagram: rotate", " more ")
+	p.press("esc", "v", "?").click("View").pressUntil("down", "Diagram: rotate")
 }

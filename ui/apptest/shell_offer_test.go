@@ -41,7 +41,7 @@ func TestEnterTakesTheOffer(t *testing.T) {
 		"p2 proposes apple": {"‘p2 propose apple’", "Prepare 1.P2"},
 		"speed up":          {"‘Faster’", "speed 2×"},
 		"stop the clients":  {"‘clients off’", "Now: clients off"},
-		"start over":        {"‘Start over’", "step 0"},
+		"start again":       {"‘Start over’", "step 0"},
 		"slow down":         {"‘Slower’", "speed 0.5×"},
 		"continue":          {"‘run’", "space pause"},
 		"split the network": {"‘Partition the network…’", "1 A1"},

@@ -153,7 +153,7 @@ func (s *Screen) Scroll(at tea.Mouse, by int) {
 		s.moveSelectedLine(by)
 	case under == nodePane, s.plan.local:
 		s.run.CycleNode(by)
-	case under == panelView, under == s.plan.mainView && s.run.View.Focus == pane.OnLog:
+	case under == panelView, under == s.plan.mainView && (s.run.View.Focus == pane.OnLog || s.scrollsDiagram()):
 		s.selection().scroll(by)
 	default:
 		s.run.MoveChoice(by)
