@@ -2,6 +2,7 @@ package pmmc
 
 import (
 	"fmt"
+	"slices"
 
 	"synod/engine"
 	"synod/paxos/ballot"
@@ -76,4 +77,34 @@ func (c *cluster) diagnosePreemption(w *engine.World) []string {
 		}
 	}
 	return out
+}
+
+// findMissedBallot returns a ballot in which nothing more can be chosen, and the acceptors that have lost its p1a and
+// are needed for a majority. They refuse every p2a, and no leader scouts while that ballot's leader is active. The set
+// is empty if some leader can make progress.
+func (c *cluster) findMissedBallot(w *engine.World) (b ballot.Ballot, missed sets.Set) {
+	for _, id := range c.leaders {
+		l, linked := w.Node(id).(leader), c.acceptors.Linked(w, id)
+		s := w.Node(scoutOf(id)).(scout)
+		isScouting := s.b != ballot.Ballot{} && !s.exited
+		staysPassive := !l.active && !isScouting && suspendsScout(w, id, scoutTimer)
+		if !w.Up(id) || !c.quorum.Has(linked) || staysPassive {
+			continue
+		}
+
+		b, missed = l.ballot, 0
+		isPreempted := false
+		for _, a := range c.acceptors.List(linked) {
+			adopted := w.Node(a).(acceptor).ballot
+			isP1a := func(e engine.Envelope) bool { return e.To == a && e.Body == engine.Body(p1a{b}) }
+			isPreempted = isPreempted || b.Less(adopted)
+			if !c.acceptance.MayVote(adopted, b) && !slices.ContainsFunc(w.Flight(), isP1a) {
+				missed |= c.acceptors.Bit(a)
+			}
+		}
+		if !l.active || isPreempted || !c.sameBallot || c.quorum.Has(linked&^missed) {
+			return b, 0
+		}
+	}
+	return b, missed
 }

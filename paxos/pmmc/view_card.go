@@ -58,9 +58,15 @@ func (a acceptor) Card() engine.Card {
 	return engine.Card{Width: 16, Rows: []engine.Row{card.Ballot("ballot", "ballot_num", a.ballot), {Label: "log", Value: log}}}
 }
 
-// summarize reports a missing majority, and how many slots are chosen.
+// summarize reports a missing majority, a ballot that cannot get one, and how many slots are chosen.
 func (c *cluster) summarize(w *engine.World) []engine.Status {
-	return append(card.NoQuorum(w, c.acceptors, c.quorum, "acceptors", c.leaders...), card.SlotsStatus(w)...)
+	obstacles := card.NoQuorum(w, c.acceptors, c.quorum, "acceptors", c.leaders...)
+	if b, missed := c.findMissedBallot(w); missed != 0 {
+		short := c.acceptors.Names(missed) + " never adopted " + b.String()
+		text := "no quorum: " + short + " (crash and restart " + string(b.By) + " to scout again)"
+		obstacles = append(obstacles, engine.Status{Text: text, Short: short, Blocks: true})
+	}
+	return append(obstacles, card.SlotsStatus(w)...)
 }
 
 func slotPayload(slot int, op string) []string {
