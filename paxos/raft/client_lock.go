@@ -2,6 +2,7 @@ package raft
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -37,6 +38,16 @@ func (c client) onLockReply(value string, fx *engine.Effects) client {
 
 // isInLine reports whether the client has created its key for a lock, and waits for its turn.
 func (c client) isInLine() bool { return c.pending.name == opLock && c.pending.followUps > 0 }
+
+// WaitsInLine implements [progress.LockClient].
+func (c client) WaitsInLine(w *engine.World) bool {
+	isAsking := c.isInLine() || (c.pending.name == opLock && c.isRequestAlive(w))
+	return isAsking && slices.ContainsFunc(c.clients, func(id engine.NodeID) bool {
+		holder := w.Node(id).(client)
+		reachesLeader := func(via engine.NodeID) bool { return holder.leaderBehind(w, via) != "" }
+		return holder.locked && holder.key == lockKey(lockPrefix(c.pending.args), holder.lease) && slices.ContainsFunc(c.servers, reachesLeader)
+	})
+}
 
 // isWatching reports whether the outstanding request is a watch. Watches and checks of the key alternate.
 func (c client) isWatching() bool { return c.pending.followUps%2 == 1 }

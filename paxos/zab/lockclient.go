@@ -214,6 +214,14 @@ func (c lockClient) onExistsReply(value string, fx *engine.Effects) lockClient {
 	return c
 }
 
+// WaitsInLine implements [progress.LockClient].
+func (c lockClient) WaitsInLine(w *engine.World) bool {
+	return c.step == stepWait && slices.ContainsFunc(c.clients, func(id engine.NodeID) bool {
+		holder := w.Node(id).(lockClient)
+		return holder.locked && holder.lockPath == c.lockPath && w.Connected(id, holder.via)
+	})
+}
+
 // onWatchEvent lists the children again: a deletion does not imply that it is this client's turn.
 func (c lockClient) onWatchEvent(from engine.NodeID, m watchEvent, fx *engine.Effects) lockClient {
 	if c.step != stepWait || m.path != c.watchedPath {

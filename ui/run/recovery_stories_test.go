@@ -69,6 +69,41 @@ func TestStoreWithTheOpeningSurvivesAnyOneCrash(t *testing.T) {
 	}
 }
 
+func TestStoreWithTheOpeningSurvivesAnyOneReplicaThatIsCutOff(t *testing.T) {
+	for _, node := range testenv.Sample(t, []string{"dev1", "dev2", "dev3", "dev4", "dev5"}, 5) {
+		c := play(t, "quorum nodes=5 opening=conflict", 4)
+		c.do("partition " + node)
+		if got := c.observe(120); got.writes < 5 || got.failures != nil {
+			t.Errorf("with %s cut off: got %+v, want writes and no failure", node, got)
+		}
+	}
+}
+
+func TestPMMCSaysWhenAnAcceptorHasMissedTheBallot(t *testing.T) {
+	for _, cure := range [][]string{{"restart A2"}, {"crash L1", "restart L1"}} {
+		c := play(t, "pmmc", 1)
+		c.do("partition A3")
+		c.run(15)
+		c.do("crash A3", "heal", "restart A3")
+		if outlook.IsBlocked(c.world()) {
+			t.Errorf("got the status %v with A1 and A2 up, want no obstacle", c.world().Status())
+		}
+
+		c.do("crash A2")
+		if got := c.world().Status()[0]; !got.Blocks || !strings.Contains(got.Text, "A3 never adopted 1.L1") {
+			t.Errorf("got the status %+v, want an obstacle about A3", got)
+		}
+		if got := outlook.FindCure(c.world()).ListRestarts(c.world().System()); got != "A2" {
+			t.Errorf("got the cure %q, want the restart of A2", got)
+		}
+
+		c.do(cure...)
+		if got := c.observe(60); got.writes == 0 || outlook.IsBlocked(c.world()) {
+			t.Errorf("after %s: got %+v and the status %v, want writes", cure, got, c.world().Status())
+		}
+	}
+}
+
 func TestCaptionsNameTheNodeThatAPutIsForwardedTo(t *testing.T) {
 	c := play(t, "quorum nodes=5", 1)
 	c.do("crash dev2", "call c1 put lunch tea via dev1")

@@ -61,7 +61,7 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 		return false
 	}
 	next.Timing = e.Timing(f.point)
-	f.found = f.found.advanceTo(next)
+	f.found = f.found.advanceTo(next, "")
 	if e.Author == script.You && choice.Verb == engine.DropMsg {
 		f.Drops = append(f.Drops, next.Step)
 	}
@@ -77,7 +77,7 @@ func (f *Forecast) applyEntry(e *script.Entry) bool {
 
 // Add extends a forecast without entries by a step that was taken elsewhere, and returns the latest key moment.
 func (f *Forecast) Add(next *timeline.Point) *Moment {
-	f.found = f.found.advanceTo(next)
+	f.found = f.found.advanceTo(next, "")
 	return f.found.latest
 }
 

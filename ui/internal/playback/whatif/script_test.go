@@ -66,7 +66,7 @@ func TestScriptIsTheBaseline(t *testing.T) {
 
 	s = openScenario(t, "stale-read", "5")
 	do(t, s, "crash C")
-	wantVerdict(t, s, whatif.Changed, "Only without your crash: a stale read")
+	wantVerdict(t, s, whatif.Changed, "c2's get(lunch) returns soup", "In both runs: a stale read", "sends c2's get(lunch) to B instead")
 }
 
 func TestUsersCrashOutlastsAScriptedRestart(t *testing.T) {

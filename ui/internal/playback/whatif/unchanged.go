@@ -1,5 +1,11 @@
 package whatif
 
+// MayProveNoChange reports whether a comparison of r, which may be nil, could cover all of its faults and its end. A
+// caller asks this first, because comparing a long run is slow.
+func (r *Recording) MayProveNoChange() bool {
+	return r != nil && !r.experiment.window.isTruncated && r.Baseline() != nil
+}
+
 // ProvesNoChange reports whether c, which may be nil, covers the user's run to its end, and finds the same answers and
 // the same data without the faults.
 func (c *Comparison) ProvesNoChange() bool {

@@ -99,7 +99,7 @@ func (e *ending) nameBaseline() string {
 
 // describeNoChange returns a sentence if the comparison with the run without any of the faults finds no difference, or "".
 func (e *ending) describeNoChange() string {
-	if s := e.session; e.recording.Baseline() == nil || !s.Inputs.Compare(s.Sim, s.Time).ProvesNoChange() {
+	if s := e.session; !e.recording.MayProveNoChange() || !s.Inputs.Compare(s.Sim, s.Time).ProvesNoChange() {
 		return ""
 	}
 	return "The " + prose.Plural(len(e.faults), e.nameFirstFault(), "faults") + " did not change the outcome."
