@@ -179,7 +179,8 @@ func Rejoin(kept *script.Script, at store.Place, open func(presets.Preset) (*Ses
 	}
 	l, ok := presets.FindLesson(p.Script.Head.Lesson.ID)
 	current, recorded := &p.Script.Head, &kept.Head
-	other := current.Protocol != recorded.Protocol || current.Config.Labels != recorded.Config.Labels || !slices.Equal(current.Config.Off, recorded.Config.Off) ||
+	hasOtherLabels := recorded.Config.Labels != "" && recorded.Config.Labels != current.Config.Labels // a lesson may gain labels
+	other := current.Protocol != recorded.Protocol || hasOtherLabels || !slices.Equal(current.Config.Off, recorded.Config.Off) ||
 		!slices.Equal(current.Config.Mutations, recorded.Config.Mutations)
 	if !ok || other || (digest == p.Digest() && !reflect.DeepEqual(current.Config.Settings, recorded.Config.Settings)) {
 		return nil, "", false // its rules or settings were changed
