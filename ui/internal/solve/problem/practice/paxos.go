@@ -79,6 +79,7 @@ func askForced(r *rand.Rand, variant int) *Question {
 	const free = "any value"
 	st, options := playPaxos(r, false), append(slices.Clone(paxosValues), free)
 	quorum := randomQuorum(r, st)
+	st.Asked = quorum
 	right := append(st.Forced(quorum), free)[0]
 	frequent, highest := valueOfMost(st, quorum, 2), lastVote(st).Value
 	trap := highest

@@ -81,6 +81,9 @@ func (a Acceptor) canJoin(b Ballot) bool { return !a.HasPromise || b <= a.Promis
 type State struct {
 	Acceptors []Acceptor
 	Numbering
+
+	// Asked is the quorum whose promises the problem gives to the next proposer, if it names one.
+	Asked sets.Set
 }
 
 // Majority returns the size of a quorum.

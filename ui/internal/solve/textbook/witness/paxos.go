@@ -292,6 +292,9 @@ func (r *paxosRecorder) chapters() (chapters []chapter) {
 	}
 	for _, o := range r.state.Outcomes() {
 		c, forced, quorum := chapter{name: Free, title: "The next proposer is free to choose"}, "", o.Quorums[0]
+		if slices.Contains(o.Quorums, r.state.Asked) {
+			quorum = r.state.Asked
+		}
 		if len(o.Values) > 0 {
 			forced = o.Values[0]
 			c = chapter{name: NextRun(forced), title: "The next proposer must propose " + forced}
