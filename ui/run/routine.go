@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/ui/show"
 )
 
 // This file has the routine steps of an exercise: deliveries that a Reader takes for the student. They are
@@ -67,7 +68,8 @@ func (s *Session) countRoutineSteps() (n int) {
 }
 
 // RoutineSteps returns the routine cards that lead to the current one. A front end plays them on the
-// way to it. In an exercise, they begin with the student's last step.
+// way to it. In an exercise, they begin with the student's last step, and only those that are worth a pause have a
+// text.
 func (r *Reader) RoutineSteps() (cards []Card) {
 	row, at := r.Row(), r.At()
 	if c := row[at]; c.Kind != YourTurn && c.Kind != Reached {
@@ -76,8 +78,24 @@ func (r *Reader) RoutineSteps() (cards []Card) {
 	staged, decision := row[max(0, at-1)], r.Run.decisionBehind(row[at].Point)
 	for p := row[at].Point; p != decision; {
 		p = p.Parent
-		cards = append(cards, Card{Kind: YourTurn, Routine: true, Point: p, Text: didWithRefusal(p), Diagram: staged.Diagram, Grid: staged.Grid, History: staged.History, Hidden: staged.Hidden})
+		cards = append(cards, Card{Kind: YourTurn, Routine: true, Point: p, Diagram: staged.Diagram, Grid: staged.Grid, History: staged.History, Hidden: staged.Hidden})
 	}
 	slices.Reverse(cards)
+	r.Run.captionNews(cards)
 	return cards
+}
+
+// captionNews gives a text to the refusals among some routine steps, and to the first other step that shows something
+// new. A sentence for every step would either vanish unread or keep the student waiting.
+func (s *Session) captionNews(steps []Card) {
+	hasNews := false
+	for i := range steps {
+		p := steps[i].Point
+		m := s.Moments.At(p)
+		isNews := m != nil && m.IsStop() && !m.HasPrecedent()
+		if (isNews && !hasNews) || show.Refusal(p.Explain()) != "" {
+			steps[i].Text = didWithRefusal(p)
+			hasNews = true
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package talk
 
 import (
+	"cmp"
 	"os"
 	"strings"
 
@@ -148,7 +149,7 @@ func (r *repl) printRoutineSteps(lastPrintedStep int) {
 	for _, routine := range r.reader.RoutineSteps() {
 		isAlreadyPrinted := routine.Kind == run.YourTurn && routine.Point.Step <= lastPrintedStep
 		if !isAlreadyPrinted {
-			r.printf("%s", routine.Text)
+			r.printf("%s", cmp.Or(routine.Text, run.Did(routine.Point)))
 		}
 	}
 }
