@@ -1,12 +1,14 @@
 package run_test
 
 import (
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/playback/explain"
@@ -94,5 +96,29 @@ func TestDeadEndInRoutineStepGoesBackToDecision(t *testing.T) {
 	}
 	if err := r.Back(); err != nil || r.Run.Took() != 1 {
 		t.Errorf("after Back got %d steps and error %v, want 1", r.Run.Took(), err)
+	}
+}
+
+// The goal of this exercise names epoch 2, so a solution in a later epoch would be refused.
+func TestOfferedStepsOfLesson18StayInItsTwoEpochs(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range testenv.Pick(5, 100) {
+		r := openExercise(t, "L18")
+		for r.Card().Kind == run.YourTurn && r.Run.Took() < 15 {
+			offered := append(r.Choices(false), r.Choices(true)...)
+			if len(offered) == 0 {
+				break
+			}
+			r.Take(offered[random.IntN(len(offered))])
+		}
+
+		at := r.Run.Time.Cursor()
+		withinLimit, err := script.Compile(`field("controller", "config") < "3"`, at.World.System())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if holds, err := withinLimit.HoldsAt(at); err != nil || !holds {
+			t.Fatalf("got a third epoch after %d steps (error %v), want at most two", r.Run.Took(), err)
+		}
 	}
 }

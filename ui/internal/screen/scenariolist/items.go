@@ -49,6 +49,7 @@ type item struct {
 const (
 	titleParagraph = iota
 	summaryParagraph
+	lengthParagraph
 )
 
 // listItems returns everything that the list can open: the scenarios and lessons, or the scenes offered in their
@@ -112,6 +113,7 @@ func describeLesson(id string, progress store.Progress, protocols engine.Registr
 	lesson, _ := presets.FindLesson(id)
 	paragraphs := describeScript(lesson.Scenes[0].Script, protocols)
 	paragraphs[summaryParagraph] = show.Clean(lesson.Aim())
+	paragraphs = slices.Delete(paragraphs, lengthParagraph, lengthParagraph+1) // a lesson has cards, not steps
 
 	if best, isDone := progress.Lessons[id]; isDone {
 		paragraphs = append(paragraphs, catalog.DescribeBestRun(best.Steps, lesson.Exercise().Head.Lesson.Par))
