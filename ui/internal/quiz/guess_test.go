@@ -173,6 +173,10 @@ func TestGuesserDoesLittleBetterThanChance(t *testing.T) {
 		questions []question
 		exempt    []string
 	}{
+		// A lesson shuffles its options for each student.
+		{"core lessons", listLessonQuestions(true), []string{"first", "second", "last"}},
+		{"other lessons", listLessonQuestions(false), []string{"first", "second", "last"}},
+
 		// A scenario's options keep their truth, because pipes and JSON refer to them by number.
 		{"classes", listScenarioQuestions(true), []string{"No"}},
 		{"scenarios", listScenarioQuestions(false), []string{"No"}},
