@@ -66,11 +66,23 @@ func (s server) describeSurvival(w *engine.World) progress.Fate {
 
 // describeLag says which chosen slots the server has not learned, or returns "".
 func (s server) describeLag(w *engine.World) string {
-	missing := slices.DeleteFunc(listChosenSlots(w), s.hasLearned)
-	if len(missing) == 0 {
+	lag := s.FindLag(w)
+	if lag.Positions == "" {
 		return ""
 	}
-	return fmt.Sprintf("%s has not learned what is chosen in %s, and has to catch up.", card.Name(w, s.id), listSlots(missing))
+	return fmt.Sprintf("%s has not learned what is chosen in %s, and has to catch up.", card.Name(w, s.id), lag.Positions)
+}
+
+// FindLag implements [progress.LagSource].
+func (s server) FindLag(w *engine.World) progress.Lag {
+	missing := slices.DeleteFunc(listChosenSlots(w), s.hasLearned)
+	if len(missing) == 0 || !card.IsGuaranteed(w, oneValue) {
+		return progress.Lag{}
+	}
+	return progress.Lag{Positions: listSlots(missing), IsOver: func(later *engine.World) bool {
+		now := later.Node(s.id).(server)
+		return !slices.ContainsFunc(missing, func(slot int) bool { return !now.hasLearned(slot) })
+	}}
 }
 
 func (s server) hasLearned(slot int) bool {

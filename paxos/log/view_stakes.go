@@ -1,6 +1,7 @@
 package log
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 
@@ -11,10 +12,10 @@ import (
 )
 
 // DescribeStake implements [progress.StakeSource]. When a slot is chosen, it names another command that has a vote there.
-// It also explains why a server follows a leader that its card seems to rule out.
+// It also explains why a server follows a leader that its card seems to rule out, and why one executes several slots.
 func (s server) DescribeStake(before, after *engine.World) string {
 	if after.Facts().Count(factChosen) == before.Facts().Count(factChosen) {
-		return s.c.describeOutdatedHeartbeat(before, after)
+		return cmp.Or(s.c.describeOutdatedHeartbeat(before, after), s.c.describeBacklog(before, after))
 	}
 	if after.System().Lacks(oneValue) || card.HasLeftModel(after) {
 		return ""
@@ -41,6 +42,23 @@ func (c *cluster) describeOutdatedHeartbeat(before, after *engine.World) string 
 		}
 		if countMessages(after, isFollowed) < countMessages(before, isFollowed) {
 			return fmt.Sprintf("%s has promised %s, but in this model a server does not see its own acceptor's promise.", id, promised)
+		}
+	}
+	return ""
+}
+
+// describeBacklog returns a sentence if a follower has just filled a gap and executed the slots behind it, and else "".
+func (c *cluster) describeBacklog(before, after *engine.World) string {
+	if !c.executeInOrder || after.Facts().Count(factApplied) < before.Facts().Count(factApplied)+2 {
+		return ""
+	}
+
+	for _, id := range c.servers {
+		was, now := before.Node(id).(server), after.Node(id).(server)
+		gap := was.applied + 1
+		if now.phase == following && now.applied > gap && was.hasLearned(gap+1) && now.snapshotSlot < gap {
+			conjunction := prose.Plural(now.applied-gap, "and", "to")
+			return fmt.Sprintf("%s executes slots %d %s %d, since slot %d is no longer missing.", id, gap, conjunction, now.applied, gap)
 		}
 	}
 	return ""
