@@ -248,7 +248,8 @@ func (m requestVote) Chip() engine.Chip {
 	term := "term " + itoa(m.term)
 	chip := engine.Chip{Name: "RequestVote", Short: "vote?", Payload: []string{term}, Tint: engine.Tint{Round: m.term, By: m.candidate}}
 	if m.lastLog.index > 0 {
-		chip.Payload = []string{term + ", last " + itoa(m.lastLog.index) + " (t" + itoa(m.lastLog.term) + ")", term}
+		last := "last " + itoa(m.lastLog.index) + " (t" + itoa(m.lastLog.term) + ")"
+		chip.Payload = []string{term + ", " + last, "t" + itoa(m.term) + " " + last, term} // the second leaves room for the sender
 	}
 	if m.preVote {
 		chip.Name, chip.Short = "PreVote", "pre?"

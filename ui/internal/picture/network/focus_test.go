@@ -66,8 +66,8 @@ func TestOnlyTheLastStepsLinkIsBrightAmongFiveAcceptors(t *testing.T) {
 func TestOtherExchangesAreCountedUntilSelectedOrThereIsRoom(t *testing.T) {
 	r := play(t, fiveServersHeader, "fire S2 election", "fire S3 election")
 	small := paint(r.net.Layout(r.view(), 80, 17), false).String()
-	wantText(t, small, "4 older messages", "─ RequestVote term 1 ▶")
-	wantNoText(t, small, "S2's", "S3's") // the only line is S3's
+	wantText(t, small, "4 older messages", "S3's RequestVote term 1 ▶")
+	wantNoText(t, small, "S2's") // the only line is S3's
 	wantText(t, r.screen(r.view()), "S2's RequestVote", "S3's RequestVote")
 
 	v := r.view()

@@ -160,3 +160,13 @@ func TestNewRequestClearsTheQuorumsOfTheLastOne(t *testing.T) {
 		t.Errorf("got the first put's quorum during the second:\n%s", got)
 	}
 }
+
+func TestRequestsNameTheirSenderOnlyAmongRivals(t *testing.T) {
+	const header = fiveServersHeader + "\nstart: [S2 log a@1, S3 log a@1, S2 term 1, S3 term 1]"
+	wantNoText(t, play(t, header, "fire S3 election").rowsScreen(), "S3's")
+	wantText(t, play(t, header, "fire S2 election", "fire S3 election").rowsScreen(), "S3's vote? t2 last 1 (t1)")
+
+	// S2 is still a candidate, although none of its requests is in flight.
+	r := play(t, header, "fire S2 election", "drop S2>S1", "drop S2>S3", "drop S2>S4", "drop S2>S5", "fire S3 election")
+	wantText(t, r.rowsScreen(), "S3's vote?")
+}
