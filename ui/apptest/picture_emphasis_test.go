@@ -199,7 +199,7 @@ func TestClientsTimerStaysOnItsLine(t *testing.T) {
 
 func TestClosingKeepsTheMessagesInFlight(t *testing.T) {
 	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-leader-crash-saved.synod"
-	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.", "Reply ok to c1")
+	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.", "◀ Accepted slot 9")
 }
 
 func TestNarrowestKeyBarOffersToHeal(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"synod/internal/prose"
@@ -163,8 +164,10 @@ until leader() == "S2"
 }
 
 func TestClosingLabelsAPendingEntryBeforeAHeartbeat(t *testing.T) {
-	p := openFile(t, 80, 24, "testdata/etcd-pending-delete.synod", Options{NoRecord: true, Replay: true})
-	p.pressAndWait("G").expect("The recording ends here.", "MsgApp delete").expectNot("heartbeat prev")
+	synctest.Test(t, func(t *testing.T) { // or a slow machine would split the jump
+		p := openFile(t, 80, 24, "testdata/etcd-pending-delete.synod", Options{NoRecord: true, Replay: true})
+		p.pressAndWait("G").expect("The recording ends here.", "MsgApp delete").expectNot("heartbeat prev")
+	})
 }
 
 func TestClosingKeepsNoLaneForAnEarlierRival(t *testing.T) {
