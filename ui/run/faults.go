@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/ui/internal/observe/outlook"
 )
 
 const msgOpensSandbox = "The scenario does not include this fault, so this is free play now. {script} returns to the script."
@@ -21,10 +22,11 @@ func (s *Session) Inject(c engine.Choice) string {
 	fault, _ := w.Resolve(c) // fills in omitted details, which cannot fail for a legal choice
 
 	faultModel := s.Menu()
+	mayCrashClients := s.Timed() && outlook.FindStakes(w) != nil // otherwise they are outside the system, even in the sandbox
 	switch {
 	case s.isAllowedByModel(&faultModel, fault):
 		return s.Choose(fault)
-	case s.RestrictsFaults(), crashesClient(w.System(), fault): // clients are outside the system, even in the sandbox
+	case s.RestrictsFaults(), crashesClient(w.System(), fault) && !mayCrashClients:
 		return s.explainDenial(fault, &faultModel)
 	}
 	return s.takeFaultOutsideModel(fault)
@@ -71,8 +73,8 @@ func (s *Session) RestrictsFaults() bool {
 	return (l.ID != "" || l.Goal != "") && !s.Free && !s.Timed()
 }
 
-// CanCrash reports whether a host may be crashed. One that runs only clients may not, as clients are outside the
-// system.
+// CanCrash reports whether a host may be crashed in any run. One that runs only clients may not, as clients are
+// outside the system, unless they can hold locks or messages.
 func CanCrash(sys *engine.System, host engine.HostID) bool { return runsServer(sys, host) }
 
 // runsServer reports whether a host has a node that is not a client.

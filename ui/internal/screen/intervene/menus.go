@@ -11,7 +11,7 @@ import (
 func (s Situation) NodeMenu(node engine.NodeID) (items []Offer) {
 	w := s.Run.View.World
 	host := w.System().HostOf(node)
-	if run.CanCrash(w.System(), host) {
+	if run.CanCrash(w.System(), host) || s.canCrashClients() {
 		items = append(items, s.withKeyOf("crash/restart", offerToggle(w, host)))
 	}
 	if w.HostUp(host) {

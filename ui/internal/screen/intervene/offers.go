@@ -9,8 +9,10 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/ui/internal/observe/delay"
+	"synod/ui/internal/observe/outlook"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/fault"
+	"synod/ui/run"
 	"synod/ui/show"
 )
 
@@ -33,6 +35,10 @@ func previewOffer(w *engine.World, delayed delay.Set, o Offer) string {
 		return show.Capital(show.Clean(err.Error())) + "."
 	}
 	consequence, _ := show.ConsequenceWithDelays(w, step.World(), step.Choice, string(delayed))
+	host, stakes := engine.HostID(step.Choice.From), outlook.FindStakes(w)
+	if step.Choice.Verb == engine.CrashHost && stakes != nil && !run.CanCrash(w.System(), host) {
+		consequence = cmp.Or(show.Clean(strings.TrimSpace(stakes[string(host)])), hostName(w, host)+" holds no lock or message now.")
+	}
 	sentence := show.Step(step)
 	return "If you " + o.Text + ": " + cmp.Or(consequence, show.Clean(sentence.Did+" "+sentence.Why))
 }

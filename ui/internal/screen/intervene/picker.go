@@ -40,17 +40,18 @@ func pickableHosts(sys *engine.System, withClients bool) []engine.HostID {
 	return hosts
 }
 
-// newHostPicker returns a picker of hosts, with its cursor on a live leader if there is one. The
-// caller sets its Offers.
+// newHostPicker returns a picker of hosts, with its cursor on a live leader, or on a live replica of the ring's key,
+// if there is one. The caller sets its Offers.
 func newHostPicker(w *engine.World, question string, hosts []engine.HostID) *Picker {
 	p, keys := &Picker{}, map[engine.HostID]string{}
 	p.Question = question
+	ring := w.HashRing()
 	for i, h := range slices.Backward(hosts) {
 		option := overlay.Option{Label: hostName(w, h)}
 		keys[h] = overlay.OptionKey(i)
 		if !w.HostUp(h) {
 			option = overlay.Option{Label: option.Label + " (down)", Style: canvas.Danger}
-		} else if leads(w, h) {
+		} else if leads(w, h) || (ring != nil && slices.Contains(ring.Replicas, engine.NodeID(h))) {
 			p.Cursor = i
 		}
 		p.Options = slices.Insert(p.Options, 0, option)
