@@ -4,6 +4,7 @@ import (
 	"synod/engine"
 	"synod/engine/history"
 	"synod/engine/maelstrom"
+	"synod/internal/conflict"
 	"synod/paxos"
 	"synod/paxos/abd"
 	"synod/paxos/caspaxos"
@@ -23,6 +24,12 @@ import (
 	naivequorum "synod/quorum/naive"
 )
 
+// readWithoutResends is [history.LastRecord] for clients that resend. The first attempt stands for the write.
+func readWithoutResends(op *engine.Op) (history.Access, bool) {
+	access, isAccess := history.LastRecord(op)
+	return access, isAccess && !(access.Write && op.Detail == conflict.Resent)
+}
+
 func builtinProtocols() engine.Registry {
 	return engine.Registry{
 		paxos.Protocol(),
@@ -36,7 +43,7 @@ func builtinProtocols() engine.Registry {
 		twophase.Protocol(),
 		withProperties(quorum.Protocol(), history.Guarantees(history.KeyValue)...),
 		withProperties(naivequorum.Protocol(), history.Guarantees(history.KeyValue)...),
-		withProperties(group.Protocol(), history.Guarantees(history.LastRecord)...),
+		withProperties(group.Protocol(), history.Guarantees(readWithoutResends)...),
 		withProperties(raft.Protocol(), history.Guarantees(history.Any(history.LastRecord, history.KeyValue))...),
 		journal.Protocol(),
 		withProperties(zab.Protocol(), history.Guarantees(history.Register)...),

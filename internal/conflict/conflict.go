@@ -5,6 +5,9 @@ package conflict
 
 import "synod/internal/prose"
 
+// Resent is the engine.Op.Detail of a write that repeats one with an unknown outcome. The two count as one.
+const Resent = "resent"
+
 // Op is an operation that a verdict cites.
 type Op struct {
 	ID        string // as in the history, even if the client has a display name

@@ -16,6 +16,14 @@ func (m member) chainOrder() []engine.NodeID {
 	return append(head, m.idsOf(m.conf.inSync&^m.setOf(m.conf.leader))...)
 }
 
+// formatInOrder is formatSet for display. It lists the members of a chain from head to tail.
+func (s *settings) formatInOrder(head engine.NodeID, inSync set) string {
+	if others := inSync &^ s.setOf(head); s.chain && others != inSync && others != 0 {
+		return string(head) + " " + s.formatSet(others)
+	}
+	return s.formatSet(inSync)
+}
+
 // neighbor returns the member at the given distance toward the tail, or "" if there is none.
 func (m member) neighbor(distance int) engine.NodeID {
 	order := m.chainOrder()

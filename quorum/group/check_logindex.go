@@ -12,7 +12,7 @@ import (
 type logIndex struct {
 	text         persistent.Text             // the records, each preceded by a space
 	prefixes     []logPrefix                 // the i-th ends with the record at offset i
-	firstOffsets persistent.Map[string, int] // by value; an entry may be left over from a truncated suffix
+	firstOffsets persistent.Map[string, int] // by identity; an entry may be left over from a truncated suffix
 }
 
 // logPrefix summarizes the first records of a log.
@@ -20,7 +20,7 @@ type logPrefix struct {
 	textLength int
 	digest     uint64 // equal prefixes have equal digests; others collide as rarely as fingerprints
 	highest    record // the first record with the highest epoch
-	repeated   string // the first value that occurs twice, or ""
+	repeated   string // the value of the first record that occurs twice, or ""
 }
 
 // prefix returns the summary of the first n records.
@@ -43,14 +43,20 @@ func (x logIndex) update(log entries, keep int) logIndex {
 		if r.epoch > p.highest.epoch {
 			p.highest = r
 		}
-		if first, found := x.firstOffsets.Lookup(r.value); !found || first >= offset || log[first].value != r.value {
-			x.firstOffsets = x.firstOffsets.Set(r.value, offset)
+		if _, found := x.find(log[:offset], r.identity()); !found {
+			x.firstOffsets = x.firstOffsets.Set(r.identity(), offset)
 		} else if r != padding && p.repeated == "" {
 			p.repeated = r.value
 		}
 		x.text, x.prefixes = x.text.Append(word), persistent.Append(x.prefixes, p)
 	}
 	return x
+}
+
+// find returns the first offset of the record with an identity in log, which x must cover.
+func (x logIndex) find(log entries, identity string) (offset int, found bool) {
+	offset, found = x.firstOffsets.Lookup(identity)
+	return offset, found && offset < len(log) && log[offset].identity() == identity
 }
 
 // withLog replaces the log. The log changes only through withLog, which keeps the index up to date.

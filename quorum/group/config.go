@@ -1,6 +1,7 @@
 package group
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -52,7 +53,15 @@ func (c config) appendTo(b []byte) []byte {
 type record struct {
 	value string
 	epoch int
+	// origin is, in a steady group, the client and sequence number of the request that first sent the record: c1.2.
+	origin string
 }
+
+// identity returns what the copies of a record share, even if the client has resent it in another epoch.
+func (r record) identity() string { return cmp.Or(r.origin, r.value) }
+
+// matches reports whether r is the record that a fact names. Facts omit the origin.
+func (r record) matches(fact record) bool { return r.value == fact.value && r.epoch == fact.epoch }
 
 func (r record) String() string {
 	if r.epoch == 0 {
@@ -64,7 +73,7 @@ func (r record) String() string {
 func parseRecord(word string) record {
 	value, epoch, _ := strings.Cut(word, "@")
 	n, _ := strconv.Atoi(epoch)
-	return record{value, n}
+	return record{value: value, epoch: n}
 }
 
 // entries is a log. Its length is the log end offset.
@@ -81,6 +90,9 @@ func (es entries) appendTo(b []byte) []byte {
 	b = engine.AppendInt(b, int64(len(es)))
 	for _, r := range es {
 		b = engine.AppendInt(engine.AppendString(b, r.value), int64(r.epoch))
+		if r.origin != "" {
+			b = engine.AppendString(b, r.origin)
+		}
 	}
 	return b
 }

@@ -18,6 +18,9 @@
 // failed write is either retransmitted, or reported to the client and left in place. Stale
 // replicas either catch up or are deleted.
 //
+// In a steady group, a client resends a record whose fate is unknown. The leader recognizes it by
+// its origin, except with in-place writes, which append it again.
+//
 // The model differs from those systems in these ways:
 //
 //   - There is one log, and it is never copied in parts.

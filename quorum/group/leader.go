@@ -23,7 +23,7 @@ func (m member) becomeLeader(before config, fx *engine.Effects) member {
 	m.pending = carriedOver
 	m.logEnds[m.indexOf(m.id)] = len(m.log)
 	m.aligned = true // its log matches the leader's by definition
-	fx.Why("lead", m.conf.number(), m.log.String(), m.formatSet(m.conf.inSync), strconv.Itoa(m.conf.epoch))
+	fx.Why("lead", m.conf.number(), m.log.String(), m.formatInOrder(m.id, m.conf.inSync), strconv.Itoa(m.conf.epoch))
 	fx.Fact(factLeads, strconv.Itoa(m.conf.epoch), m.log.String())
 
 	if m.lease > 0 {

@@ -21,7 +21,7 @@ func (c client) ListTargets(w *engine.World, _ engine.Choice) []engine.NodeID {
 // the leader, it names the way out. The client's local view has the same text, so it must not name the successor.
 func (client) Revise(s *engine.Step, why engine.Why) engine.Why {
 	const adviceArg = 3 // see onTimeout
-	if why.Rule != "append-unknown" && why.Rule != "read-failed" {
+	if why.Rule != "append-unknown" && why.Rule != "append-kept" && why.Rule != "read-failed" {
 		return why
 	}
 

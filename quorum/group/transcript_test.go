@@ -1,6 +1,7 @@
 package group
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -27,6 +28,17 @@ c1 append e
 c1 read via R2
 c1 append f via R2
 c1 append g via R3`
+
+// repeatedCalls are resends in a steady group, whenever the earlier call has timed out.
+const repeatedCalls = `c1 append a
+c1 append a
+c1 locate
+c1 append a via R2
+c1 append b
+c1 locate
+c1 append b
+c1 append a via R3
+c1 append b via R1`
 
 var (
 	faults   = engine.Menu{Crashes: engine.Any, Drops: engine.Any, Dups: engine.Any, Cuts: engine.Any, Ticks: engine.Any}
@@ -70,8 +82,11 @@ func randomRuns(t *testing.T) enginetest.Said {
 		{Menu: faults, Settings: mirrored + "autoheal", Promised: "ONE-LEADER-PER-EPOCH SOME-ACKED"},
 		{Menu: faults, Settings: mirrored + "ignore", Promised: "ONE-LEADER-PER-EPOCH SOME-ACKED"},
 		{Menu: faults, Settings: inPlace, Off: "refuse-old-epoch", Promised: "SOME-ACKED"},
+		{Menu: faults, Settings: "steady=true", Calls: repeatedCalls, Promised: promised + " ONCE"},
+		{Menu: faults, Settings: inChain + " steady=true members=4 copies=3", Calls: repeatedCalls, Promised: promised + " ONCE"},
+		{Menu: faults, Settings: inPlace + " steady=true", Calls: repeatedCalls, Promised: inPlacePromised},
 	} {
-		s.Calls = someCalls
+		s.Calls = cmp.Or(s.Calls, someCalls)
 		w := s.World(t, Protocol())
 		score := enginetest.Random{Runs: testenv.Pick(4, 25), Steps: 200, Again: 4, Look: testenv.Pick(10, 1)}.Play(t, w, uint64(seed), rules)
 		for i, p := range w.System().Properties() {

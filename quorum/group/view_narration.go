@@ -132,7 +132,7 @@ func (m member) explainNewInSync(before set, fx *engine.Effects) {
 		cause = prose.List(m.idsOf(dropped)) + prose.Plural(dropped.Size(), " was", " were") + " too slow, or unreachable. "
 	}
 	effect := "From now on, " + m.describeCommitRule(m.id, m.conf.inSync)
-	fx.Why("config-leader", m.conf.number(), m.formatSet(m.conf.inSync), cause+effect)
+	fx.Why("config-leader", m.conf.number(), m.formatInOrder(m.id, m.conf.inSync), cause+effect)
 }
 
 // describeCommitRule returns a clause on how a leader with the given in-sync set treats a new record.
@@ -155,11 +155,11 @@ func (m member) explainAck(w pendingAppend, fx *engine.Effects) {
 
 	acked := m.log[w.offset]
 	inSync := m.effectiveISR()
-	reason := "Every member in sync (" + m.formatSet(inSync) + ") has stored it. That is required because any of them may take over"
+	reason := "Every member in sync (" + m.formatInOrder(m.id, inSync) + ") has stored it. That is required because any of them may take over"
 	if inSync.Size() == 1 {
 		reason = string(m.id) + " counts no other member as in sync, so it waits for no second copy"
 	}
-	fx.Why("acknowledge", w.id, acked.String(), strconv.Itoa(w.offset), m.formatSet(inSync), clientOf(w.id), acked.value, reason)
+	fx.Why("acknowledge", w.id, acked.String(), strconv.Itoa(w.offset), m.formatInOrder(m.id, inSync), clientOf(w.id), acked.value, reason)
 }
 
 // explainLag narrates that the leader asks to remove a slow follower, which would leave the given members in sync.
@@ -191,9 +191,9 @@ func (m member) explainOldEpoch(from engine.NodeID, kind string, epoch int, fx *
 	fx.Because(subject.Rewording{"refuse-old-epoch"})
 }
 
-// RemarkOn implements [progress.RemarkSource]. A record has no request ID, so ONCE cannot tell a retry from a second send.
-func (member) RemarkOn(_ *engine.Step, rule string, _ func() progress.Recollection) ranked.Text {
-	if rule != "ONCE" {
+// RemarkOn implements [progress.RemarkSource]. Without origins, ONCE cannot tell a retry from a second send.
+func (m member) RemarkOn(_ *engine.Step, rule string, _ func() progress.Recollection) ranked.Text {
+	if rule != "ONCE" || m.isSteady {
 		return nil
 	}
 	return ranked.New(ranked.Risk, "The check counts a repeated value as a retry, even if it was sent twice on purpose.")

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/internal/persistent"
 )
 
 // summarize returns the items of the status line: why no append can complete, how safe the acknowledged records
@@ -51,10 +52,20 @@ func (s *settings) appendDurabilityStatus(items []engine.Status, w *engine.World
 	}
 
 	// A pipeline's picture stars what the tail has acknowledged, which a count of the replies to clients would contradict.
-	if n := w.Facts().Count(factAcked); n > 0 && !s.chain {
-		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: true})
+	if n := distinctAcks.Over(w.Facts()).Len(); n > 0 && !s.chain {
+		leader, _ := s.newestLeader(w)
+		countsAllCommitted := n >= leader.committed // a star means "committed", which a record can be without a reply
+		items = append(items, engine.Status{Text: strconv.Itoa(n) + " acknowledged", Short: strconv.Itoa(n) + " acked", Good: countsAllCommitted})
 	}
 	return items
+}
+
+// distinctAcks collects the acknowledged records. One that is resent may be acknowledged twice.
+var distinctAcks = &engine.FactFold[persistent.Map[string, bool]]{
+	Kind: factAcked,
+	Add: func(seen persistent.Map[string, bool], f engine.Fact) persistent.Map[string, bool] {
+		return seen.Set(f.Key+" "+f.Value, true)
+	},
 }
 
 // maxScanned bounds the searches for a lost record and a lost client, which run for every frame.
@@ -71,7 +82,7 @@ func findLostRecord(w *engine.World, leader engine.NodeID) string {
 	for f := range w.Facts().Of(factAcked) {
 		offset, _ := strconv.Atoi(f.Key)
 		acked := parseRecord(f.Value)
-		if offset >= len(log) || log[offset] != acked {
+		if offset >= len(log) || !log[offset].matches(acked) {
 			return acked.value
 		}
 

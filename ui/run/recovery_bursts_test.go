@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -31,7 +32,7 @@ var neverRecover = map[string]string{
 // listBurstClusters returns the clusters of the start screen and some variants, each with and without its opening.
 func listBurstClusters(t *testing.T) (all []string) {
 	configs := append(builtinProtocols(), "paxos acceptors=5", "quorum nodes=5", "raft servers=5", "multi-paxos servers=5",
-		"multi-paxos hosts=false", "multi-paxos timeout=60", "multi-paxos reads=lease", "multi-paxos candidates=2")
+		"multi-paxos hosts=false", "multi-paxos timeout=60", "multi-paxos reads=lease", "multi-paxos candidates=2", "kafka +flush-before-ack")
 	for _, system := range playbook.Systems() {
 		configs = append(configs, system.Name)
 	}
@@ -49,7 +50,7 @@ func listBurstClusters(t *testing.T) (all []string) {
 }
 
 // After a burst of faults, the network heals. Either every client is served, or the status says why not, and the
-// cure works.
+// cure works. No acknowledged record is lost.
 func TestClusterRecoversOrSaysWhyNot(t *testing.T) {
 	seeds := *burstSeeds
 	if seeds == 0 {
@@ -64,6 +65,7 @@ func TestClusterRecoversOrSaysWhyNot(t *testing.T) {
 					b.injectFaults()
 					b.repair(leavesMinorityDown)
 					b.wantServiceOrCure()
+					b.wantAcknowledgedRecords()
 				}
 			}
 		})
@@ -277,6 +279,30 @@ func (b *burst) wantServiceOrCure() {
 	}
 	if !b.awaitService() {
 		b.fail("the cure does not work")
+	}
+}
+
+// wantAcknowledgedRecords checks that a primary-backup group still has each record at the offset that its client was
+// given. A group that acknowledges from memory, as Kafka does by default, may lose records.
+func (b *burst) wantAcknowledgedRecords() {
+	sys := b.world().System()
+	if sys.Protocol().Name != "write-all" || !sys.Config().On("flush-before-ack") {
+		return
+	}
+
+	authority := engine.NodeID(sys.Config().Word("authority-name"))
+	for member := range strings.FieldsSeq(b.field(authority, "in-sync")) {
+		log := b.listRecords(engine.NodeID(member))
+		for _, op := range b.world().History().Ops() {
+			if op.Name != "append" || op.Outcome != engine.OK {
+				continue
+			}
+			offset, err := strconv.Atoi(strings.TrimPrefix(op.Value, "at "))
+			if err != nil || offset >= len(log) || log[offset] != op.Args[0] {
+				b.fail(fmt.Sprintf("%s has %v, want %s %s", member, log, op.Args[0], op.Value))
+				return
+			}
+		}
 	}
 }
 

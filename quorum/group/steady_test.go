@@ -1,0 +1,88 @@
+package group
+
+import (
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/engine/enginetest"
+	"synod/engine/timeline"
+)
+
+// playSteady takes steps in a steady group, and returns the last state and the properties that they have violated.
+// Any member may be elected, which keeps the stories short.
+func playSteady(t *testing.T, settings, steps string) (w *engine.World, violated []string) {
+	t.Helper()
+	w = enginetest.Setup{Settings: "steady=true " + settings, Off: "clean-election", Network: engine.Bag}.World(t, Protocol())
+	run := timeline.New(w)
+	for _, choice := range enginetest.Choices(t, steps) {
+		if _, err := run.Take(choice); err != nil {
+			t.Fatalf("%s: %v", choice.Line(), err)
+		}
+	}
+	for i, p := range w.System().Properties() {
+		if run.Cursor().Score[i].State() == engine.Broken {
+			violated = append(violated, p.ID)
+		}
+	}
+	return run.Cursor().World, violated
+}
+
+func TestRecordIsKnownByClientAndSequenceNumber(t *testing.T) {
+	const (
+		appendA      = "call c1 append a\ndeliver c1>R1\ndeliver R1>c1\n"
+		losesRequest = "call c1 append a\ndrop c1>R1\nfire c1 timeout\n"
+		losesAck     = "call c1 append a\ndeliver c1>R1\ndrop R1>c1\nfire c1 timeout\n"
+		overtaken    = "call c1 append a via R2\nfire c1 timeout\ncall c1 append a\ndeliver c1>R1\n" +
+			"fire R2 fetch\ndeliver R2>R1\ndeliver R1>R2\nfire auth lost-R1\ndeliver auth>R2\ndeliver c1>R2\n"
+	)
+	for _, c := range []struct{ name, settings, steps, log, violated, status string }{
+		{"the same value twice", "members=1", appendA + appendA, "a@1 a@1", "", "2 acknowledged"},
+		{"the second is lost and resent", "members=1", appendA + losesRequest + appendA, "a@1 a@1", "", "2 acknowledged"},
+		{"the ack is lost", "members=1", losesAck + appendA, "a@1", "", "1 acknowledged"},
+		{"the ack is lost twice", "members=1", losesAck + losesAck + appendA + appendA, "a@1 a@1", "", "2 acknowledged"},
+		{"another client has the value", "members=1 clients=2", "call c2 append a\ndeliver c2>R1\n" + losesRequest + appendA, "a@1 a@1", "", "2 acknowledged"},
+		{"the original arrives last", "members=2", overtaken, "a@1", "", "1 acknowledged"},
+		{"GFS appends again", "members=1 replication=push on-failure=report", losesAck + appendA, "a@1 a@1", "ONCE", "2 acknowledged"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w, violated := playSteady(t, c.settings, c.steps)
+			leader, _ := w.Node("R1").(member).newestLeader(w)
+			if got := leader.log.String(); got != c.log {
+				t.Errorf("got the log %s, want %s", got, c.log)
+			}
+			if got := strings.Join(violated, " "); got != c.violated {
+				t.Errorf("got the violations %q, want %q", got, c.violated)
+			}
+			if items := leader.appendDurabilityStatus(nil, w); items[len(items)-1].Text != c.status {
+				t.Errorf("got the status %v, want %s", items, c.status)
+			}
+		})
+	}
+}
+
+// R1 acknowledges a in epoch 3. R2 has led epoch 2 without it, which is no loss.
+func TestLateAcknowledgementBindsOnlyLaterLeaders(t *testing.T) {
+	const steps = `call c1 append a
+deliver c1>R1
+fire auth lost-R1
+deliver auth>R2
+fire R1 reconnect
+deliver R1>auth
+fire auth lost-R2
+deliver auth>R1 config 3.0
+fire c1 timeout
+call c1 append a
+deliver c1>R1`
+	w, violated := playSteady(t, "members=2", steps)
+	if w.Facts().Count(factAcked) != 1 || violated != nil {
+		t.Errorf("got %d acknowledgements and the violations %v, want one and none", w.Facts().Count(factAcked), violated)
+	}
+}
+
+func TestChainIsListedFromItsHead(t *testing.T) {
+	s := &settings{chain: true, members: numberedIDs("DN", 4)}
+	if got := s.formatInOrder("DN2", s.allMembers()&^s.setOf("DN3")); got != "DN2 DN1 DN4" {
+		t.Errorf("got %s, want DN2 DN1 DN4", got)
+	}
+}

@@ -1,0 +1,107 @@
+package run
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/internal/testenv"
+	"synod/ui/internal/observe/outlook"
+	"synod/ui/show"
+)
+
+// listRecords returns the values in a member's log.
+func (c cluster) listRecords(member engine.NodeID) (values []string) {
+	for record := range strings.FieldsSeq(c.field(member, "log")) {
+		value, _, _ := strings.Cut(record, "@")
+		values = append(values, value)
+	}
+	return values
+}
+
+func TestSteadyFileSystemRestsWhileIdle(t *testing.T) {
+	c := quiet(t, "hdfs steady=true")
+	c.do("call c1 append tea")
+	c.run(10)
+	before := c.Time.Cursor().Step
+	if c.run(60); c.Time.Cursor().Step != before {
+		t.Errorf("got %d steps in an idle minute, want none", c.Time.Cursor().Step-before)
+	}
+}
+
+func TestCutOffMasterKeepsGoodCopies(t *testing.T) {
+	for config, master := range map[string]string{"hdfs steady=true": "NN", "gfs steady=true": "master"} {
+		c := play(t, config, 1)
+		c.run(10)
+		c.do("partition " + master)
+		c.run(30)
+		c.do("heal")
+		c.wantProgress(5, 60)
+		if got := c.field(engine.NodeID(master), "in-sync"); len(strings.Fields(got)) != 3 || c.world().Facts().Count("fenced") > 0 {
+			t.Errorf("%s: got the copies %s and %d stale ones, want three and none", config, got, c.world().Facts().Count("fenced"))
+		}
+	}
+}
+
+func TestPipelineDropsOnlyTheDatanodeBehindABrokenLink(t *testing.T) {
+	for _, test := range []struct{ config, cut, caption, pipeline string }{
+		{"hdfs steady=true", "DN2 DN3", "DN1 waits for DN3 until a timeout", "DN1 DN2 DN4"},
+		{"hdfs steady=true", "DN1 DN3", "so it can commit", "DN1 DN2 DN3"},
+		{"hdfs", "DN2 DN3", "DN1 waits for DN3, because a link of the pipeline is cut.", "DN1 DN2 DN3"},
+	} {
+		c := play(t, test.config, 4)
+		c.run(10)
+		c.do("cut " + test.cut)
+		if got := outlook.DescribeAt(c.Time.Cursor()).Text; !strings.Contains(got, test.caption) {
+			t.Errorf("%s, cut %s: got the caption %q, want %q in it", test.config, test.cut, got, test.caption)
+		}
+		c.run(30)
+		if got := c.field("NN", "in-sync"); got != test.pipeline {
+			t.Errorf("%s, cut %s: got the pipeline %s, want %s", test.config, test.cut, got, test.pipeline)
+		}
+	}
+}
+
+func TestSteadyGFSReadsWithoutALease(t *testing.T) {
+	c := quiet(t, "gfs steady=true")
+	c.do("crash master")
+	c.run(20)
+	c.do("call c2 read")
+	c.wantProgress(1, 5)
+}
+
+func TestFailoverLeavesNoHoleInTheLog(t *testing.T) {
+	for _, system := range []string{"hdfs", "kafka", "gfs"} {
+		for seed := range testenv.Pick[uint64](1, 20) {
+			c := play(t, system+" steady=true", seed+1)
+			c.run(10)
+			c.do("crash " + string(c.leader()))
+			c.run(60)
+
+			log := c.listRecords(c.leader())
+			for _, op := range c.world().History().Ops() {
+				if op.Name == "append" && op.Outcome == engine.Unknown && !slices.Contains(log, op.Args[0]) {
+					t.Errorf("%s, seed %d: got the log %v, want %s in it", system, seed+1, log, op.Args[0])
+				}
+			}
+			if distinct := slices.Compact(slices.Sorted(slices.Values(log))); len(distinct) < len(log) && system != "gfs" {
+				t.Errorf("%s, seed %d: got the log %v, want no duplicate", system, seed+1, log)
+			}
+		}
+	}
+}
+
+// The first attempt has stored tea before fig, so a read that ends with fig is not stale.
+func TestReadAfterARecognisedResendIsNotStale(t *testing.T) {
+	c := quiet(t, "kafka steady=true")
+	c.do("call c1 append tea", "fire c1 timeout")
+	for _, call := range []string{"c2 append fig", "c1 append tea", "c1 read", "c2 read"} {
+		c.run(10)
+		c.do("call " + call)
+	}
+	c.run(10)
+	if log := c.listRecords("R1"); !slices.Equal(log, []string{"tea", "fig"}) || show.Violations(c.Time.Cursor()) != nil {
+		t.Errorf("got the log %v and the violations %v, want tea, fig and none", log, show.Violations(c.Time.Cursor()))
+	}
+}
