@@ -33,6 +33,7 @@ func TestRandomInputInFreePlay(t *testing.T) {
 	protocols = append(protocols, "quorum opening=conflict", "quorum nodes=5 n=5 r=3 w=3", "paxos"+unseeded, "quorum n=4 r=2 w=3 stand-in=hint")
 	protocols = append(protocols, "multi-paxos"+unseeded)
 	protocols = append(protocols, "quorum r=3 w=1", "quorum n=5 r=4 w=1 versions=vectors") // their replies often differ
+	protocols = append(protocols, "hdfs"+unseeded, "gfs"+unseeded, "kafka"+unseeded)
 	for i, protocol := range testenv.PickRows(t, protocols[:2], protocols) {
 		t.Run(protocol, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -25,7 +25,8 @@ func TestSteadyFileSystemRestsWhileIdle(t *testing.T) {
 	c.do("call c1 append tea")
 	c.run(10)
 	before := c.Time.Cursor().Step
-	if c.run(60); c.Time.Cursor().Step != before {
+	c.run(60)
+	if c.Time.Cursor().Step != before {
 		t.Errorf("got %d steps in an idle minute, want none", c.Time.Cursor().Step-before)
 	}
 }

@@ -1,0 +1,85 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+
+	"synod/engine"
+	"synod/ui"
+)
+
+// pauseSystem opens a cluster at 80×24, and pauses it at its start.
+func pauseSystem(t *testing.T, config string, hasClients bool) *program {
+	return start(t, 80, 24, clusterOptions(t, config, Options{Play: &ui.Simulation{Seed: 3, Clients: hasClients}})).press("space", "g")
+}
+
+func TestFileSystemShowsItsFileAndCopies(t *testing.T) {
+	for system, name := range map[string]string{"hdfs": "DN", "gfs": "CS"} {
+		p := pauseSystem(t, system+" steady=true", false)
+		p.runCommands("call c1 append plum", "step 12", "call c1 append kiwi", "step 14")
+		p.expect("plum · kiwi", "as read from "+name+"1", name+"1 · "+name+"2 · "+name+"3 · a write waits for all, not for a majority")
+		p.runCommands("crash "+name+"1").expect(name+"1 is down", "as read from "+name+"2")
+		p.runCommands("crash "+name+"2", "crash "+name+"3").expect("cannot be read", "no copy is up").expectNot("1 more")
+	}
+}
+
+func TestHintLeadsToWhereASystemUsesMajorities(t *testing.T) {
+	for system, want := range sampleCases(t, map[string][2]string{
+		"hdfs":  {"JournalNodes", "journal"},
+		"gfs":   {"Chubby", "multi-paxos"},
+		"kafka": {"controllers vote", "raft"},
+	}, 3) {
+		withCluster(t, system+" steady=true", Options{Play: &ui.Simulation{Seed: 3, Clients: true}}, func(p *program) {
+			p.resize(80, 24).runCommands("step 130").press("space")
+			p.waitFor(want[0]).expectOffer(want[0], "! see how").press("!", "enter")
+			if got := p.world().Protocol().Name; got != want[1] {
+				t.Errorf("%s: got the protocol %s, want %s", system, got, want[1])
+			}
+		})
+	}
+}
+
+func TestClientThatHoldsSomethingCanBeCrashed(t *testing.T) {
+	for _, c := range []struct{ system, holds, preview string }{
+		{"zookeeper", "held by  c", "session expires"},
+		{"etcd", " holds door", "lease expires"},
+		{"rabbitmq", "held by c", "is requeued"},
+	} {
+		p := pauseSystem(t, c.system, true)
+		for i := 0; i < 300 && !strings.Contains(p.screenText(), c.holds); i++ {
+			p.press("right")
+		}
+		before, after, _ := strings.Cut(p.expect(c.holds).screenText(), c.holds)
+		digit := after[0]
+		if c.system == "etcd" {
+			digit = before[len(before)-1]
+		}
+		holder := engine.NodeID("c" + string(digit))
+
+		p.rightClick(p.locateNode(holder)).expect("crash " + string(holder)).press("esc", "esc", "x")
+		for i := 0; i < 6 && !strings.Contains(p.screenText(), "If you crash "+string(holder)); i++ {
+			p.press("down")
+		}
+		p.expectWrapped(c.preview).press("enter")
+		if p.world().Up(holder) {
+			t.Errorf("%s: %s is still up:\n%s", c.system, holder, p.screenText())
+		}
+	}
+}
+
+func TestServersKeepTheirNumbersBeforeTheClients(t *testing.T) {
+	pauseSystem(t, "etcd", true).press("x", "2").expectTaken("crash S2")
+	pauseSystem(t, "hdfs steady=true", true).press("x", "6").expectNot("crash c1", "c1 crashes")
+}
+
+func TestPickerStartsOnAReplicaOfTheKey(t *testing.T) {
+	p := pauseSystem(t, "riak", true).runCommands("step 3")
+	replicas := p.world().HashRing().Replicas
+	p.press("x", "enter")
+	for _, id := range replicas {
+		if !p.world().Up(id) {
+			return
+		}
+	}
+	t.Errorf("got all of %v up, want one crashed", replicas)
+}
