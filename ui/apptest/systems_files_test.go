@@ -56,7 +56,7 @@ func TestClientThatHoldsSomethingCanBeCrashed(t *testing.T) {
 		}
 		holder := engine.NodeID("c" + string(digit))
 
-		p.rightClick(p.locateNode(holder)).expect("crash " + string(holder)).press("esc", "esc", "x")
+		p.rightClick(p.locateNode(holder)).expect("crash "+string(holder)).press("esc", "esc", "x")
 		for i := 0; i < 6 && !strings.Contains(p.screenText(), "If you crash "+string(holder)); i++ {
 			p.press("down")
 		}

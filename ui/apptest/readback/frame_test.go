@@ -103,7 +103,7 @@ var (
 		"VALUE", `\b(?:`+strings.Join(values, "|")+`)\b`,
 		"KEY", `(?:`+strings.Join(keys, "|")+`)`,
 		"BALLOT", `\d+\.[PS]\d`,
-		"NODE", `\b(?:[APSLc]\d|[A-F])\b`,
+		"NODE", `\b(?:(?:[APSLRcp]|DN|CS)\d|[A-F]|NN|master|controller)\b`,
 	)
 )
 

@@ -15,7 +15,11 @@ func (t *truth) leads(name string) bool {
 // decidedEntries returns the chosen or committed entry of each slot.
 func (t *truth) decidedEntries() map[string]string {
 	entries := map[string]string{}
-	for _, f := range slices.Concat(t.factsOf("chosen", ""), t.factsOf("committed", "")) {
+	facts := slices.Concat(t.factsOf("chosen", ""), t.factsOf("committed", ""))
+	if t.Protocol().Name == "zab" {
+		facts = t.factsOf("delivered", "")
+	}
+	for _, f := range facts {
 		entries[f.Key] = f.Value
 	}
 	return entries

@@ -93,6 +93,8 @@ func (f *frame) checkCard(card region) {
 	switch {
 	case isClient(name):
 		f.checkClient(name, text)
+	case f.run.isLogSystem():
+		f.checkSystemCard(name, text, card.Rectangle)
 	case f.run.protocol == "paxos":
 		f.checkPaxosCard(name, text)
 	case f.run.protocol == "quorum":
@@ -169,7 +171,7 @@ func (f *frame) checkWords(part, label string, candidates messages) {
 	f.check(part+" exists", candidates != nil, label)
 
 	for _, word := range findAll(label, `\w+`) {
-		if pattern := engineWords[word]; pattern != "" {
+		if pattern := engineWords[word]; pattern != "" && !f.run.isLogSystem() { // those have words of their own
 			f.check(part+" kind", has(actual, `\b(`+pattern+`)\b`), label, actual)
 		}
 	}
@@ -194,8 +196,13 @@ func (f *frame) checkClient(name, text string) {
 	f.checkIf("client request", call, `VALUE`, isSubset(valuesIn(call), latest.Args))
 	f.checkIf("client waits", text, `waiting`, latest.Outcome == engine.Pending)
 	if isAnswered {
-		f.check("client outcome", has(answer, `unknown|failed`) != (latest.Outcome == engine.OK), text)
-		f.checkIf("client answer", answer, `VALUE`, isSubset(valuesIn(answer), valuesIn(latest.Value)))
+		result := latest.Value
+		if f.run.protocol == "write-all" { // the value of a read is only its last record
+			result += " " + latest.Detail
+		}
+		f.check("client outcome", has(answer, `unknown|failed|session expired`) != (latest.Outcome == engine.OK), text)
+		answer = remove(answer, `received VALUE`) // a consumer's delivery, which answers no request
+		f.checkIf("client answer", answer, `VALUE`, isSubset(valuesIn(answer), valuesIn(result)))
 	}
 
 	f.checkEach("client context", text, `(?:(KEY)|context) \[([^]…]*)\]`, func(m []string) bool {

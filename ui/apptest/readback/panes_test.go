@@ -97,7 +97,7 @@ func (f *frame) checkSequence() {
 		line := string(f.rows[y][pane.Min.X:pane.Max.X])
 		if len(lifelines) == 0 && has(line, `^( +NODE)+ *$`) {
 			for _, name := range f.locateAll(`NODE`, y, pane.Min.X, pane.Max.X) {
-				lifelines[name.text] = name.x - pane.Min.X
+				lifelines[name.text] = name.x + (len(name.text)-1)/2 - pane.Min.X // a name is centred
 			}
 		}
 

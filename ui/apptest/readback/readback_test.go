@@ -48,9 +48,7 @@ func TestNoFrameContradictsTheRun(t *testing.T) {
 		checkRun(startRun(t, *firstSeed+i), claims)
 	}
 
-	for _, kind := range slices.Sorted(maps.Keys(claims.counts)) {
-		t.Logf("%7d %s", claims.counts[kind], kind)
-	}
+	claims.log()
 	claims.checkMinimums(runs)
 }
 
@@ -84,6 +82,7 @@ func checkFrame(r *faultyRun, claims *tally) {
 	claims.counts["frames"]++
 
 	f.checkStatus()
+	f.checkBox()
 	f.checkNetwork()
 	f.checkHistory()
 	f.checkSequence()
@@ -106,7 +105,11 @@ func newTally(t *testing.T) *tally {
 
 // add records a claim about the frame that r shows. evidence is printed if it is false.
 func (c *tally) add(r *faultyRun, kind string, isTrue bool, evidence []string) {
-	kind = r.protocol + " " + kind
+	if r.isLogSystem() {
+		kind = r.cluster + " " + kind
+	} else {
+		kind = r.protocol + " " + kind
+	}
 	c.counts[kind]++
 	if isTrue {
 		return
@@ -123,6 +126,12 @@ func (c *tally) add(r *faultyRun, kind string, isTrue bool, evidence []string) {
 	c.t.Error(report)
 	c.save(name+".txt", report)
 	c.save(name+".synod", r.shell.CurrentRun().Record.Text())
+}
+
+func (c *tally) log() {
+	for _, kind := range slices.Sorted(maps.Keys(c.counts)) {
+		c.t.Logf("%7d %s", c.counts[kind], kind)
+	}
 }
 
 func (c *tally) save(name, text string) {

@@ -45,10 +45,15 @@ type faultyRun struct {
 	explained         map[*timeline.Point]*engine.Step
 }
 
-// startRun starts the cluster of a seed as synod play does, but without automatic clients.
+// startRun starts the cluster of a seed.
 func startRun(t *testing.T, seed int) *faultyRun {
 	round, index := (seed-1)/len(clusters), (seed-1)%len(clusters)
-	name, overrides, _ := strings.Cut(clusters[index], " ")
+	return startCluster(t, clusters[index], windows[(round+index)%len(windows)], seed)
+}
+
+// startCluster starts a cluster as synod play does, but without automatic clients.
+func startCluster(t *testing.T, cluster string, window tea.WindowSizeMsg, seed int) *faultyRun {
+	name, overrides, _ := strings.Cut(cluster, " ")
 	session, err := run.Play(name, overrides, 0, presets.Protocols())
 	if err != nil {
 		t.Fatal(err)
@@ -66,13 +71,13 @@ func startRun(t *testing.T, seed int) *faultyRun {
 		t.Fatal(err)
 	}
 	model.Init()
-	model.Update(windows[(round+index)%len(windows)])
+	model.Update(window)
 	model.Update(tea.KeyPressMsg{Code: ' ', Text: " "})
 
 	return &faultyRun{
 		model:     model,
 		shell:     probe.ShellOf(model),
-		cluster:   clusters[index],
+		cluster:   cluster,
 		protocol:  session.Script.Head.Protocol,
 		seed:      seed,
 		random:    rand.New(rand.NewPCG(uint64(seed), 7)),
@@ -143,6 +148,10 @@ func (r *faultyRun) pickPartition(hosts []engine.HostID) string {
 
 // pickRequest returns a request of an idle client, or "".
 func (r *faultyRun) pickRequest() string {
+	if r.isLogSystem() {
+		return r.pickSystemRequest()
+	}
+
 	client := "c" + strconv.Itoa(1+r.random.IntN(2))
 	switch r.protocol {
 	case "paxos":

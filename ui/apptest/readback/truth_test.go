@@ -118,7 +118,9 @@ func (t *truth) nameOf(id engine.NodeID) string {
 	return host
 }
 
-func isClient(name string) bool { return name[0] == 'c' }
+func isClient(name string) bool { return has(name, `^c\d$`) }
+
+func isServerHost(host engine.HostID) bool { return !isClient(string(host)) }
 
 // fields returns the fields of all the nodes on a host.
 func (t *truth) fields(name string) (fields []engine.Field) {
