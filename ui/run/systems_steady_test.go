@@ -106,3 +106,13 @@ func TestReadAfterARecognisedResendIsNotStale(t *testing.T) {
 		t.Errorf("got the log %v and the violations %v, want tea, fig and none", log, show.Violations(c.Time.Cursor()))
 	}
 }
+
+func TestComparisonSaysThatAResendSucceeds(t *testing.T) {
+	c := play(t, "hdfs steady=true", 1)
+	c.run(12)
+	c.do("crash DN1")
+	c.run(40)
+	if got, want := c.CompareWithoutFaults().Headline, "gets no result, and succeeds when retried"; !strings.Contains(got, want) {
+		t.Errorf("got the headline %q, want %q in it", got, want)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/conflict"
 	"synod/internal/prose"
 )
 
@@ -24,10 +25,11 @@ type Requests []Request
 
 // ListRequests returns the requests of w. A call is a retry if it repeats one of the same client that has failed, through
 // whichever server. Only auxiliary calls may lie in between, such as the question who leads. A call without a result
-// may have taken effect, so repeating it is a new request.
+// may have taken effect, so repeating it is a new request, unless the protocol reports a resend.
 func ListRequests(w *engine.World) (requests Requests) {
 	failed := map[engine.NodeID][]int{} // by client, the indexes of the requests that it may yet retry
-	for _, op := range w.History().Ops() {
+	ops := w.History().Ops()
+	for n, op := range ops {
 		isRepeated := func(i int) bool { return IsSameCall(CallOf(requests[i][0]), CallOf(op)) }
 		candidates, index := failed[op.Client], len(requests)
 		if at := slices.IndexFunc(candidates, isRepeated); at >= 0 {
@@ -41,7 +43,10 @@ func ListRequests(w *engine.World) (requests Requests) {
 		if !isAuxiliary(w.System(), op) {
 			candidates = nil
 		}
-		if op.Outcome == engine.Failed {
+		isResend := func(later *engine.Op) bool {
+			return later.Detail == conflict.Resent && IsSameCall(CallOf(later), CallOf(op))
+		}
+		if op.Outcome == engine.Failed || (op.Outcome == engine.Unknown && slices.ContainsFunc(ops[n:], isResend)) {
 			candidates = append(candidates, index)
 		}
 		failed[op.Client] = candidates
