@@ -177,10 +177,6 @@ func TestGuesserDoesLittleBetterThanChance(t *testing.T) {
 		{"core lessons", listLessonQuestions(true), []string{"first", "second", "last"}},
 		{"other lessons", listLessonQuestions(false), []string{"first", "second", "last"}},
 
-		// Each student gets a lesson's options in another order.
-		{"core", listLessonQuestions(true), []string{"first", "second", "last"}},
-		{"other lessons", listLessonQuestions(false), []string{"first", "second", "last"}},
-
 		// A scenario's options keep their truth, because pipes and JSON refer to them by number.
 		{"classes", listScenarioQuestions(true), []string{"No"}},
 		{"scenarios", listScenarioQuestions(false), []string{"No"}},
