@@ -60,7 +60,7 @@ func TestDenialNamesItsCandidate(t *testing.T) {
 }
 
 func TestCommitGivesTheTermAsAReason(t *testing.T) {
-	startPausedCluster(t, "raft servers=3", ui.Simulation{Seed: 1}).pressUntil("right", "later leader").expect("from this term")
+	startPausedCluster(t, "raft servers=3", ui.Simulation{Seed: 1}).pressUntil("right", "later leader").expect("in its term")
 }
 
 func TestWriteLostToAClockGivesBothTimestamps(t *testing.T) {
