@@ -74,7 +74,7 @@ func TestVariantsFinishRequestsAndKeepViolations(t *testing.T) {
 			if err != nil || v.Change == "" {
 				continue
 			}
-			inOrder, _ := s.newVariant(cfg, presets.Protocols(), false)
+			inOrder, _ := s.newVariant(cfg, presets.Protocols(), onlyOriginalSteps)
 
 			variants++
 			end := endOfVariant(t, v)

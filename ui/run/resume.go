@@ -17,6 +17,12 @@ import (
 // its settings, before or during the run, are applied again. It returns nil if the script differs
 // in more than that and its prose, or cannot take the recorded steps.
 func SourceOf(recording, file *script.Script, name string, protocols engine.Registry) *script.Script {
+	if file != nil && file.BuiltIn && recordsVariant(file) { // a playlist has adapted it, perhaps otherwise than at the time
+		if p, ok := presets.Find(strings.TrimSuffix(file.File, ".synod")); ok {
+			file = p.Script
+		}
+	}
+
 	from, digest := recfile.OriginOf(recording)
 	if _, isGuided := playbook.FindGuided(from); digest != "" && !isGuided { // only the caller can supply a guided one
 		p, ok := presets.Find(from)
@@ -97,27 +103,49 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 		return file
 	}
 
-	adapted := recfile.Adapt(file, listVariants(unchanged, file.Head.Config, protocols, true), protocols)
-	if recordsVariant(adapted) && haveSameSystem(&recording.Head, &adapted.Head) {
-		return adapted
+	var adapted []*script.Script
+	for _, mode := range []translationMode{withShadows, withScheduler} {
+		adapted = append(adapted, recfile.Adapt(file, listVariants(unchanged, file.Head.Config, protocols, mode), protocols))
+	}
+	if recordsVariant(adapted[0]) && haveSameSystem(&recording.Head, &adapted[0].Head) {
+		return findFollowed(adapted, recording, protocols)
 	}
 
-	// A variant has the steps of one branch: take the one that the recording follows furthest. Earlier releases left
-	// requests open, and adapted no scenario.
-	var best *script.Script
-	most := -1
-	for _, source := range slices.Compact([]*script.Script{adapted, file}) {
-		for _, v := range listVariants(source, recording.Head.Config, protocols, true, false) {
-			if common, _ := recfile.CutCommonSteps(v.Entries, recording.Entries); common > most {
-				best, most = v, common
-			}
-		}
+	// A variant has the steps of one branch. The earliest releases adapted no scenario.
+	var variants []*script.Script
+	for _, source := range slices.Compact(append(adapted, file)) {
+		variants = append(variants, listVariants(source, recording.Head.Config, protocols, withShadows, withScheduler, onlyOriginalSteps)...)
 	}
-	return best
+	return findFollowed(variants, recording, protocols)
 }
 
-// listVariants returns each branch of a script under cfg, once for each value of finishesRequests; see newVariant.
-func listVariants(file *script.Script, cfg engine.Config, protocols engine.Registry, finishesRequests ...bool) (variants []*script.Script) {
+// findFollowed returns the first of the scripts that a recording follows furthest, or nil if there is none.
+func findFollowed(scripts []*script.Script, recording *script.Script, protocols engine.Registry) *script.Script {
+	if len(scripts) == 0 {
+		return nil
+	}
+
+	countFollowed := func(s *script.Script) (steps int) {
+		if trial, err := Open(s, protocols); err == nil {
+			trial.Begin()
+			trial.Retake(recording)
+			steps = len(slices.DeleteFunc(trial.events, func(event script.Event) bool { return !event.Entry.Moves() }))
+		}
+		return steps
+	}
+	return slices.MaxFunc(scripts, func(a, b *script.Script) int {
+		withA, _ := recfile.CutCommonSteps(a.Entries, recording.Entries)
+		withB, _ := recfile.CutCommonSteps(b.Entries, recording.Entries)
+		shared, _ := recfile.CutCommonSteps(a.Entries, b.Entries)
+		if withA != withB || shared == max(a.Choices(), b.Choices()) {
+			return withA - withB
+		}
+		return countFollowed(a) - countFollowed(b) // the user may have returned from a detour, which only a replay tells
+	})
+}
+
+// listVariants returns each branch of a script under cfg, once for each mode.
+func listVariants(file *script.Script, cfg engine.Config, protocols engine.Registry, modes ...translationMode) (variants []*script.Script) {
 	original, err := Open(file, protocols)
 	if err != nil {
 		return nil
@@ -126,8 +154,8 @@ func listVariants(file *script.Script, cfg engine.Config, protocols engine.Regis
 	for original.Begin(); ; original.Follow() {
 		next := original.Coming()
 		if next == nil || next.Kind == script.Back {
-			for _, finishes := range finishesRequests {
-				if v, err := original.newVariant(cfg, protocols, finishes); err == nil {
+			for _, mode := range modes {
+				if v, err := original.newVariant(cfg, protocols, mode); err == nil {
 					variants = append(variants, v.Script)
 				}
 			}

@@ -72,11 +72,11 @@ func (s *Session) Reconfigured(cfg engine.Config, protocols engine.Registry) (sc
 
 // Under returns the run under configuration cfg. It fails if cfg is invalid.
 func (s *Session) Under(cfg engine.Config, protocols engine.Registry) (*Variant, error) {
-	return s.newVariant(cfg, protocols, true)
+	return s.newVariant(cfg, protocols, withShadows)
 }
 
-// newVariant implements Under. Without finishesRequests, it keeps to the script's steps even if requests stay open.
-func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finishesRequests bool) (*Variant, error) {
+// newVariant implements Under, with a choice of translation.
+func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, mode translationMode) (*Variant, error) {
 	sc, change, err := s.Reconfigured(cfg, protocols)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, finis
 	// Only the user's notes are copied. An author's were checked only for the old configuration.
 	notes := s.ownAnnotations()
 	steps := s.baselineSteps(end, rest, notes)
-	t, err := s.translateBaseline(steps, start, finishesRequests)
+	t, err := s.translateBaseline(steps, start, mode)
 	if err != nil {
 		return nil, err
 	}

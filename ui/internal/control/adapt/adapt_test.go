@@ -1,6 +1,8 @@
 package adapt
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +11,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/run"
+	"synod/ui/show"
 )
 
 // adaptPreset returns a scenario with overrides, before and after adapting it. Both are nil if those do not apply.
@@ -97,5 +100,92 @@ func expectResumes(t *testing.T, name string, s *script.Script) {
 	}
 	if got := run.SourceOf(recording, nil, name, presets.Protocols()); got == nil || got.Print() != s.Print() {
 		t.Errorf("%s: the recording goes on with another script", s.Head.Title)
+	}
+}
+
+// summarizeEndings returns what each ending of a Paxos script has chosen, learned and violated, and its last note.
+func summarizeEndings(t *testing.T, s *script.Script) (results, lastNotes []string) {
+	t.Helper()
+	session, err := run.Open(s, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for session.Begin(); ; session.Follow() {
+		if next := session.Coming(); next != nil && next.Kind != script.Back {
+			continue
+		}
+
+		end, note := session.Time.Cursor(), ""
+		var found []string
+		for _, kind := range []string{"chosen", "learnt"} {
+			for f := range end.State().Facts().Of(kind) {
+				found = append(found, fmt.Sprint(kind, " ", f.Node, " ", f.Value))
+			}
+		}
+		for _, i := range show.Violations(end) {
+			found = append(found, "violates "+end.State().System().Properties()[i].ID)
+		}
+		if says := session.Says(); len(says) > 0 {
+			note = says[len(says)-1].Text
+		}
+
+		slices.Sort(found)
+		results, lastNotes = append(results, strings.Join(slices.Compact(found), ", ")), append(lastNotes, note)
+		if session.Coming() == nil {
+			return results, lastNotes
+		}
+	}
+}
+
+func TestPaxosScenarioKeepsItsOutcomeWithFiveAcceptors(t *testing.T) {
+	var differing []string
+	count, violations := 0, 0
+	for _, name := range testenv.PickRows(t, []string{"one-round", "promise-lost", "basic-paxos"}, presets.Names()) {
+		p, _ := presets.Find(name)
+		if p.Script.Head.Protocol != "paxos" || p.Script.Head.Lesson.ID != "" {
+			continue
+		}
+		w, _ := p.Script.World(presets.Protocols())
+		_, adapted := adaptPreset(name, "acceptors=5")
+		if adapted == nil || w.System().Config().Int("acceptors") >= 5 {
+			continue
+		}
+
+		count++
+		want, _ := summarizeEndings(t, p.Script)
+		got, notes := summarizeEndings(t, adapted)
+		isViolated := strings.Contains(strings.Join(want, ""), "violates")
+		if isViolated {
+			violations++
+		}
+		if slices.Equal(got, want) {
+			continue
+		}
+
+		differing = append(differing, name)
+		if said := strings.Join(notes, " "); isViolated || !(strings.Contains(said, "ends differently") || strings.Contains(said, "ends without")) {
+			t.Errorf("%s: got %q with the notes %q, want %q", name, got, notes, want)
+		}
+	}
+
+	t.Logf("of %d scenarios, %d with a violation, these end otherwise: %q", count, violations, differing)
+	if count == 0 || len(differing) > count/17 {
+		t.Errorf("got another outcome in %q, want at most 2 of 35", differing)
+	}
+}
+
+func TestLastNoteSaysHowAScenarioEndsOtherwise(t *testing.T) {
+	for _, c := range []struct{ name, with, want string }{
+		{"promise-lost", "+persist-promise", "This run ends differently. In the original, ‘agreement’ is violated. Here, that does not happen."},
+		{"stale-read", "r=3", "In the original, ‘no stale read’ is violated."},
+		{"raft-snapshot-conflict", "servers=5", "is committed. Here, that does not happen."}, // none of its lines fails
+		{"one-round", "acceptors=5", ""},
+	} {
+		_, adapted := adaptPreset(c.name, c.with)
+		_, notes := summarizeEndings(t, adapted)
+		if got := notes[len(notes)-1]; !strings.Contains(got, c.want) || (c.want == "" && got != "") {
+			t.Errorf("%s: got the last note %q, want %q", c.name, got, c.want)
+		}
 	}
 }

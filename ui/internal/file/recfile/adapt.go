@@ -8,11 +8,17 @@ import (
 )
 
 // Adapt returns changed, a scenario under other settings, as a script that plays to its end. That is changed itself
-// if nothing in it fails. variants has the translation of each branch, which begins by naming the change. The author's
-// lines stay for as long as they hold and the translation takes the same steps.
+// if nothing in it fails and it ends alike. variants has the translation of each branch, which begins by naming the
+// change, and ends with narration if it ends differently. The author's lines stay for as long as they hold and the
+// translation takes the same steps.
 func Adapt(changed *script.Script, variants []*script.Script, protocols engine.Registry) *script.Script {
 	events, branch, fails := playToFailure(changed, protocols)
-	if !fails || branch >= len(variants) {
+	if branch >= len(variants) {
+		return changed
+	}
+	translated := variants[branch].Entries[1:]
+	endsDifferently := len(translated) > 0 && translated[len(translated)-1].Kind == script.Narrate
+	if !fails && !endsDifferently {
 		return changed
 	}
 

@@ -1,0 +1,78 @@
+package run
+
+import (
+	"slices"
+
+	"synod/engine"
+	"synod/engine/timeline"
+	"synod/internal/styled"
+	"synod/ui/internal/observe/outlook"
+	"synod/ui/show"
+)
+
+// runResult is something that a run has brought about, as a clause. Its key leaves out what depends on the order of
+// messages, such as a ballot.
+type runResult struct{ key, clause string }
+
+// listResults returns the violations of the run to end, its answered requests, and its decisions with the nodes that
+// have learned them. It leaves out what a node that the other state lacks has learned.
+func listResults(end *timeline.Point, other *engine.World) (byKind [3][]runResult) {
+	w, line := end.State(), end.Line()
+	for _, i := range show.Violations(end) {
+		property := &w.System().Properties()[i]
+		byKind[0] = append(byKind[0], runResult{property.ID, "‘" + property.Name + "’ is violated"})
+	}
+	for _, answer := range show.Outcomes(line[0].State(), w) {
+		byKind[1] = append(byKind[1], runResult{answer, answer})
+	}
+
+	for _, p := range line[1:] {
+		for _, m := range show.Milestones(p.Explain()) {
+			switch f, kind := m.Fact, w.Protocol().Fact(m.Fact.Kind); {
+			case outlook.IsDecision(kind):
+				byKind[2] = append(byKind[2], runResult{f.Value, describeDecision(m, kind)})
+			case kind.Glyph == styled.Check && other.Node(f.Node) != nil:
+				byKind[2] = append(byKind[2], runResult{string(f.Node) + " " + f.Value, m.Text})
+			}
+		}
+	}
+	return byKind
+}
+
+// describeDecision returns a clause such as "pear is chosen".
+func describeDecision(m show.Milestone, kind *engine.FactKind) string {
+	switch {
+	case m.Fact.Value == "":
+		return m.Text
+	case kind.FormatValue != nil:
+		return kind.FormatValue(m.Fact.Value) + " is " + kind.Done
+	}
+	return m.Fact.Value + " is " + kind.Done
+}
+
+// describeOtherEnding returns the most important way in which a translated run ends otherwise than the original, or "".
+func describeOtherEnding(original, translated *timeline.Point) string {
+	const opening = "This run ends differently. "
+	there, here := listResults(original, translated.State()), listResults(translated, original.State())
+	for kind := range there {
+		switch lost, gained := findUnmatched(there[kind], here[kind]), findUnmatched(here[kind], there[kind]); {
+		case lost != "" && gained != "":
+			return opening + "In the original, " + lost + ". Here, " + gained + "."
+		case lost != "":
+			return opening + "In the original, " + lost + ". Here, that does not happen."
+		case gained != "":
+			return opening + "Here, " + gained + ". In the original, that does not happen."
+		}
+	}
+	return ""
+}
+
+// findUnmatched returns the clause of the first result that others lacks, or "".
+func findUnmatched(results, others []runResult) string {
+	for _, r := range results {
+		if !slices.ContainsFunc(others, func(other runResult) bool { return other.key == r.key }) {
+			return show.Clean(r.clause)
+		}
+	}
+	return ""
+}
