@@ -9,6 +9,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
+	"synod/ui/internal/control/adapt"
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/playback/explain"
@@ -66,6 +67,7 @@ func (sc *Scenario) Compare(words string, other *script.Script) error {
 	if err != nil {
 		return err
 	}
+	adapt.FinishRequests(sc.session, second, presets.Protocols())
 
 	var firstPoints, secondPoints []*timeline.Point
 	for _, c := range sc.cards {

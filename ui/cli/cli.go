@@ -43,7 +43,7 @@ type app struct {
 	parameters   []*toolFlag   // the parameters of the protocol that synod play runs
 	bounds       []string      // the search bounds among --with
 	goOn         bool          // --go-on
-	adaptsSteps  bool          // a user steps through the run, so --with may translate its steps
+	adaptsSteps  bool          // the run is shown to a user or handed out, so --with may translate its steps
 	allowDamaged bool          // load a damaged recording up to the damage
 	isResuming   bool          // the script of the recording that is being loaded is still to be found
 	lastWarning  string        // the last warning, which the screen repeats
@@ -67,7 +67,8 @@ func Main(args []string, in io.Reader, out, errs io.Writer) int {
 	a := &app{args: normalizeArgs(args), in: in, out: out, errs: errs}
 	a.watchAddressSpace()
 	root := a.rootCommand()
-	root.SetArgs(a.expandShorthand(root, a.args))
+	args = a.expandShorthand(root, a.args)
+	root.SetArgs(args)
 	began := time.Now()
 	err := a.reportUnsavedRuns(a.recoverPanic(root.Execute))
 	if err == nil {
@@ -83,7 +84,11 @@ func Main(args []string, in io.Reader, out, errs io.Writer) int {
 	if status := silentExit(0); errors.As(err, &status) {
 		return int(status)
 	}
+	cmd, _, _ := root.Find(args)
 	for _, line := range errorLines(err) {
+		if cmd.Flags().Lookup("go-on") == nil { // the player does not know the command
+			line = strings.TrimSuffix(line, "; --go-on skips it")
+		}
 		a.warnf("%s", line)
 	}
 	if u := (usageError{}); errors.As(err, &u) {

@@ -8,6 +8,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/styled"
+	"synod/ui/internal/control/adapt"
 	"synod/ui/internal/playback/explain"
 	"synod/ui/run"
 	"synod/ui/scene"
@@ -32,6 +33,8 @@ func (f *Figure) Compare(words string, other *script.Script, protocols engine.Re
 	if err != nil {
 		return err
 	}
+	adapt.FinishRequests(session, second, protocols)
+
 	if f.isDefault { // two runs differ most at their ends
 		f.Panels = []Panel{{At: f.Run.End}}
 	}

@@ -2,41 +2,14 @@ package compare
 
 import (
 	"synod/engine"
-	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/control/adapt"
 )
 
-// FinishRequests gives the second run steps of its own, if it repeats a built-in scenario under other settings and
-// would leave requests open that those steps finish.
+// FinishRequests gives the second run steps of its own, if adapt.FinishRequests does.
 func (c *Comparison) FinishRequests(protocols engine.Registry) {
-	scenario, second := c.host.Run().Script, c.second
-	changed, _, err := scenario.Under(second.Words, protocols)
-	if err != nil || second.Run != nil || !scenario.BuiltIn {
-		return
-	}
-
-	own := playWhole(scenario, c.host.Run().Time.Start().State()).Cursor()
-	other := playWhole(adapt.Scenario(scenario, changed, protocols), c.secondStart())
-	mirrored := timeline.Shadow(own.Line()[0], c.secondStart()).At(own).Right
-	if countFinished(other.Cursor()) > countFinished(mirrored) {
-		second.Title = "same requests, " + second.Words
-		second.Mine, second.Run = own.Line(), other.Line()
-		second.Moments = timeline.Moments(second.Mine, second.Run)
-		c.adapted, c.view.Title[1] = other, second.Title
-	}
-}
-
-func playWhole(s *script.Script, start *engine.World) *timeline.Timeline {
-	player := script.NewPlayer(s, start)
-	for player.Upcoming() != nil {
-		player.Next()
-	}
-	return player.Timeline()
-}
-
-func countFinished(p *timeline.Point) int {
-	return p.State().History().Len() - len(p.State().History().AllPending())
+	c.adapted = adapt.FinishRequests(c.host.Run().Session, c.second, protocols)
+	c.view.Title[1] = c.second.Title
 }
 
 // mirrorOnAdapted returns the counterpart of p in the adapted run, which repeats the steps that leave the script.
