@@ -85,12 +85,15 @@ func paginateCaption(v *View, w, h int) [][]line {
 		p := paginator{w, h, slices.Clone(start.full), slices.Clone(start.page)}
 		reason := kept.Without(content.blockage)
 		paragraph := line{text: v.formatReason(reason)}
-		if endsWithLongHeadline && p.runOn(paragraph) {
-			return append(p.full, p.page)
+		hasRunOn := endsWithLongHeadline && p.runOn(paragraph)
+		if !hasRunOn {
+			p.addParagraph(v.formatBlockage(kept.Without(reason)))
+			p.addParagraph(paragraph)
 		}
 
-		p.addParagraph(v.formatBlockage(kept.Without(reason)))
-		p.addParagraph(paragraph)
+		for _, title := range content.blocks[chapterBlock].lines {
+			p.addParagraph(title)
+		}
 		return append(p.full, p.page)
 	}
 

@@ -1,8 +1,10 @@
 package pane
 
 import (
+	"slices"
 	"strings"
 
+	"synod/engine/script"
 	"synod/internal/ranked"
 	"synod/ui/canvas"
 	"synod/ui/show"
@@ -158,6 +160,7 @@ const (
 	outcomeBlock
 	blockageBlock
 	reasonBlock
+	chapterBlock // the title of the next chapter, below a generated caption
 	blockCount
 )
 
@@ -173,11 +176,11 @@ type whatContent struct {
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
 // restates the step. The explanation of an answer is high, because the user has just read what
 // precedes it.
-var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock, blockageBlock, narrationBlock, reasonBlock}
+var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock, blockageBlock, narrationBlock, chapterBlock, reasonBlock}
 
 // lessonPriority is the order in a lesson, whose narration matters more than the step's
 // description.
-var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock, outcomeBlock, blockageBlock, reasonBlock}
+var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock, outcomeBlock, blockageBlock, chapterBlock, reasonBlock}
 
 // longStep is the number of lines beyond which the description of a step yields to the narration
 // and the picture.
@@ -282,6 +285,10 @@ func (wc *whatContent) fillShortCaption(v *View, w int) {
 		wc.blocks[narrationBlock].lines = nil // drops the note, and keeps the question
 		wc.fillStep(v, w)
 	case !v.hasNote():
+		isOtherText := func(e *script.Entry) bool { return e.Kind != script.Chapter }
+		if !slices.ContainsFunc(v.Script, isOtherText) { // the step comes before the next chapter
+			wc.blocks[chapterBlock], wc.blocks[narrationBlock] = wc.blocks[narrationBlock], block{}
+		}
 		wc.fillStep(v, w)
 	}
 }
