@@ -28,6 +28,7 @@ import (
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/pane"
 	"synod/ui/run"
+	"synod/ui/show"
 	"synod/ui/store"
 )
 
@@ -212,7 +213,8 @@ func keyMsg(name string) tea.KeyPressMsg {
 	return tea.KeyPressMsg{Code: []rune(name)[0], Text: name}
 }
 
-// press presses keys. It repeats "right" while that only turns the pages of a text; "l" does not.
+// press presses keys. It repeats "right" while that only turns the pages of a text, or shows an answer other than by
+// uncovering the step's outcome; "l" does not.
 func (p *program) press(keys ...string) *program {
 	page := func() int {
 		if r := p.m.app.RunScreen.Run(); r != nil {
@@ -222,9 +224,14 @@ func (p *program) press(keys ...string) *program {
 	}
 	for _, k := range keys {
 		for again := true; again; {
-			before := page()
+			before, r := page(), p.m.app.RunScreen.Run()
+			var question *script.Entry
+			if k == "right" && r != nil && !(r.Withholds() && show.Climax(r.Time.Cursor())) {
+				question = r.Question()
+			}
+
 			p.send(keyMsg(k))
-			again = k == "right" && page() > before
+			again = k == "right" && (page() > before || (question != nil && r.Answers[question] != 0))
 		}
 	}
 	return p

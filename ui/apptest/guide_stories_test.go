@@ -23,7 +23,7 @@ func TestStoryFirstFiveMinutes(t *testing.T) {
 		}
 		p.press("enter")
 	}
-	p.expect("agreement ✓", "The script ends here. space lets the cluster run on")
+	p.pressUntil("l", "The end.").press("l").expect("agreement ✓", "The run ends here. space lets the cluster run on")
 	p.press("left", "left", "left").press("s").expect("Free play").press("d", "d").expect("You dropped")
 	p.press("x", "3").expect("A3 crashes").press("home").expect("Back at the script")
 	p.press("q").expect("synod first-steps")

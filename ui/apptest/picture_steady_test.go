@@ -141,6 +141,7 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 
 			step, end := p.session().Time.Cursor().Step, p.session().Time.Branches()
 			if p.session().Question() != nil {
+				p.readPages() // the question may have a page of its own
 				before := p.locateCards()
 				after := p.press(p.answerKey()).locateCards()
 				isSameText := p.session().Question() == nil && p.session().Time.Cursor().Step == step

@@ -177,7 +177,7 @@ func TestSmallWindowShowsAllAnswers(t *testing.T) {
 	for range 18 {
 		p.press("right")
 	}
-	p.expect("step 18 of", "What does c1 know", "1) it is done", "2) it failed", "3) nothing: it may take effect")
+	p.pressUntil("l", "What does c1 know").expect("step 18 of", "What does c1 know", "1) it is done", "2) it failed", "3) nothing: it may take effect")
 	p.expect("A  ", "B  ", "C  ", "D  ", "E  ", "c1", "c2")
 }
 

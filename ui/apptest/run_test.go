@@ -93,8 +93,8 @@ func TestGuidedScriptOffersOneChoice(t *testing.T) {
 	p.press("enter").expect("Now you can lose a message").expectNot("P2 calls").press("d", "d")
 	p.expect("You dropped P1's Prepare", "what-if").press("home").expectNot("P2 calls")
 	p.press("s").expect("Free play", "P2 calls propose(apple)").press("s").expectNot("P2 calls")
-	p.press("enter").expect("step 2", "The script goes back here").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
-	p.press("enter").expect("The script ends here").expect("P2 calls propose(apple)")
+	p.press("enter").expect("step 2", "→ rewind").press("enter").expect("And again.", "step 1").expectNot("Now you can lose")
+	p.press("enter").expect("The end.").expect("P2 calls propose(apple)")
 }
 
 func TestCrashTargetsSelectedNodeOrSaysWhyNot(t *testing.T) {
@@ -116,10 +116,7 @@ func TestLostQuorumIsReported(t *testing.T) {
 
 func TestWaitingForATimerIsAChoice(t *testing.T) {
 	p := openPresetWith(t, 200, 60, "fixed-pause", Options{Layout: "study"}).press("right").expect("time passes")
-	for range 40 {
-		p.press("right")
-	}
-	p.expect("Four ballots, and no decision")
+	p.stepTo(29).expect("Four ballots, and no decision")
 	p.press(":").submit("wait 10").expect("All clocks advance by 10 ticks", "may fire now", "P1's retry timer fires")
 }
 

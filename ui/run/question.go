@@ -22,7 +22,7 @@ func (s *Session) AsksLater() bool { return s.Later() != nil }
 // Later returns the unanswered question at the cursor if it is deferred, and otherwise nil. A deferred question
 // is hidden until the user has seen the step's decision or violation.
 func (s *Session) Later() *script.Entry {
-	q := show.Question(s.notes[s.Time.Cursor()], s.Answers)
+	q := show.Question(s.notesAtCursor(), s.Answers)
 	if q == nil || !s.isDeferred(q) {
 		return nil
 	}

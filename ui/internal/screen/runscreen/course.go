@@ -117,6 +117,9 @@ func (c *course) answerQuestion(n int) tea.Cmd {
 	r := c.run
 	question := r.Question()
 	status := r.Answer(n)
+	if r.Question() != question {
+		r.View.Page = 0 // the answer replaces the text
+	}
 	switch {
 	case r.Question() != nil:
 	case question != nil && r.Trial() == nil && r.Ended():
@@ -129,7 +132,7 @@ func (c *course) answerQuestion(n int) tea.Cmd {
 		status += suffixToSearch
 	case c.screen.isSceneOver() && c.hasNextSceneInLesson():
 		status += suffixToExercise
-	case r.AtScript():
+	case r.AtScript(), c.isReadingAlone(&c.screen.viewChoices) && (!c.isSceneOver() || c.screen.countPages() > 1):
 		status += suffixForward
 	}
 	return c.Notify(strings.TrimSpace(status))

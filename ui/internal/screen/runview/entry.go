@@ -56,6 +56,9 @@ func (r *Run) Announce(player *pace.Player) {
 		announced = announcement{r.Time.Cursor(), step}
 	}
 	if announced != r.announced {
+		if announced.at != nil && r.IsRereading() { // playing has gone on to the next pass
+			r.Moments.ToReread = r.Moments.ToReread[1:]
+		}
 		r.announced, r.View.Page = announced, 0
 		r.Turn++
 	}

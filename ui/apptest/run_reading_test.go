@@ -1,0 +1,122 @@
+package apptest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine/script"
+	"synod/internal/prose"
+	"synod/internal/testenv"
+	"synod/ui/show"
+)
+
+// squeezeText removes what wrapping adds to a text.
+var squeezeText = strings.NewReplacer(" ", "", "\n", "", "│", "", "┃", "").Replace
+
+// readToEnd presses → until the screen says that the scenario has ended, and returns the text below each picture.
+func (p *program) readToEnd() (texts []string) {
+	p.t.Helper()
+	for range 1000 {
+		screen := p.screenText()
+		_, below, _ := strings.Cut(screen, "█")
+		rows := strings.Split(strings.TrimSuffix(below, "\n"), "\n")
+		if len(rows) < 3 {
+			p.t.Fatalf("got no timeline on the screen:\n%s", screen)
+		}
+
+		texts = append(texts, squeezeText(strings.Join(rows[1:len(rows)-2], "")))
+		if strings.Contains(screen, "The end.") {
+			return texts
+		}
+		if strings.Contains(screen, "goes to the start.") {
+			p.t.Fatalf("got a message before the end:\n%s", screen)
+		}
+		p.press("l")
+	}
+	p.t.Fatalf("got no end:\n%s", p.screenText())
+	return nil
+}
+
+// expectAllText checks that texts has each sentence of the script's notes, questions and explanations, in order.
+func (p *program) expectAllText(texts []string) {
+	p.t.Helper()
+	rest := strings.Join(texts, "")
+	for _, e := range p.session().Script.Entries {
+		if e.Kind != script.Narrate && e.Kind != script.Ask {
+			continue
+		}
+
+		for paragraph := range strings.SplitSeq(e.Text+"\n"+e.Reason(), "\n") {
+			for sentence, others := "", show.Clean(paragraph); others != ""; {
+				sentence, others = prose.CutSentence(others)
+				_, after, isShown := strings.Cut(rest, squeezeText(sentence))
+				if !isShown {
+					p.t.Fatalf("line %d: %q is not shown in its turn", e.Line, sentence)
+				}
+				rest = after
+			}
+		}
+	}
+}
+
+func TestForwardAloneShowsEveryTextOfAScenarioTwice(t *testing.T) {
+	for _, name := range testenv.PickRows(t, []string{"half-accepted", "naive-paxos"}, presetNames()) {
+		t.Run(name, func(t *testing.T) {
+			p := openPreset(t, 80, 24, name)
+			p.expectAllText(p.readToEnd())
+			p.expectAllText(p.press("g").readToEnd())
+			p.press("l").expect("ends here.")
+		})
+	}
+}
+
+func TestScenarioKeepsItsOrderAfterItIsPlayedAhead(t *testing.T) {
+	for _, keys := range [][]string{{"G", "G", "g"}, {"_", "esc"}, {`"`, "esc"}, append(slices.Repeat([]string{"l"}, 19), "g")} {
+		p := openPreset(t, 80, 24, "half-accepted").press(keys...)
+		p.expectAllText(p.readToEnd())
+	}
+}
+
+func TestEndKeyPassesOverEarlierEndings(t *testing.T) {
+	openPreset(t, 80, 24, "half-accepted").press("G", "G", "g", "G").expect("The end.", "Pear is chosen")
+}
+
+func TestAnswerBeginsOnItsFirstPage(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "naive-paxos", Options{At: "9"}).pressUntil("l", "show the answer")
+	p.answerQuestion(false).expect("Not quite.", "· right")
+}
+
+func TestEnterLeavesTheLastPagesInSight(t *testing.T) {
+	openPresetWith(t, 80, 24, "naive-paxos", Options{At: "9"}).press("enter").expect("read on").expectNot("ends here")
+}
+
+func TestQuestionGetsItsOwnPageRatherThanThePicturesRows(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "quiz-late-accept", Options{At: "20"})
+	p.expect("╭ A5 ", "read on").expectNot("How many servers")
+	p.pressUntil("l", "How many servers").expect("╭ A5 ")
+	openPresetWith(t, 120, 35, "quiz-late-accept", Options{At: "20"}).expect("╭ A5 ", "How many servers")
+}
+
+func TestPlayingLeavesTheLastPagesInSight(t *testing.T) {
+	openPresetWith(t, 80, 24, "naive-paxos", Options{At: "9"}).playUntilPaused().expect("read on").expectNot("ends here")
+}
+
+func TestStatusOmitsOnlyTheMarksOfABuiltInScenario(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "first-steps", Options{At: "1"}).expectNot("· asked")
+	if status := p.press("right").runCommands("mark mine").row(0); !strings.Contains(status, "mine") {
+		t.Errorf("got the status %q, want the user's mark", status)
+	}
+}
+
+func TestNextChapterFollowsTheCaption(t *testing.T) {
+	s, err := script.Parse("", []byte("synod: 1\nprotocol: paxos\n---\ncrash A1\n== Recovery\nrestart A1\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	read := start(t, 80, 24, Options{Open: s, At: "1", NoRecord: true}).readPages()
+	if _, after, _ := strings.Cut(read, "A1 crashes"); !strings.Contains(after, "Next chapter: Recovery") {
+		t.Errorf("got\n%s\nwant the chapter after the caption", read)
+	}
+}
