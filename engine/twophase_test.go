@@ -5,13 +5,12 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
-	"synod/internal/testenv"
 )
 
 // Independent model checkers agree on these state counts for TwoPhase.
 func TestTwoPhaseCommitHasTheKnownNumberOfStates(t *testing.T) {
 	cases := []struct{ rms, states int }{{3, 288}, {5, 8832}}
-	for _, c := range testenv.PickRows(t, cases[:1], cases) {
+	for _, c := range cases {
 		r := enginetest.Search{}.Run(newWorld(t, enginetest.TwoPhase(c.rms), engine.Config{Network: engine.SentSet}))
 		if r.Worlds != c.states || r.Prints != c.states || !r.Exhausted || r.Broken != "" || len(r.Never) > 0 {
 			t.Errorf("%d resource managers: %v; fingerprints %d, never %v; want %d states", c.rms, r, r.Prints, r.Never, c.states)

@@ -68,13 +68,13 @@ func TestSearchTakesNoBannedStep(t *testing.T) {
 // not merged with its request.
 func TestReductionsRespectBans(t *testing.T) {
 	setup := enginetest.Setup{Settings: "acceptors=3", Off: "adopt-highest-vote", Network: engine.SentSet, Menu: engine.Menu{NoFire: true}, Calls: pearOrApple}
-	for line, breaks := range testenv.SampleMap(t, map[string]bool{
+	for line, breaks := range map[string]bool{
 		"deliver A1>P2":                             true,
 		"deliver *>P2 promise":                      false,
 		"deliver A1>P2; deliver A2>P2":              false,
 		`deliver *>P2 promise while chosen() != ""`: true, // P2 got its promises earlier
 		`deliver *>* accept while chosen() != ""`:   false,
-	}, 2) {
+	} {
 		w := worldWithBans(t, setup, "paxos", line)
 		every := explore.Reductions{Advisory: true, Sinks: true, RPC: true, Symmetry: true}
 		for _, reduce := range testenv.PickRows(t, []explore.Reductions{every}, []explore.Reductions{{}, {Symmetry: true}, {RPC: true}, every}) {

@@ -34,10 +34,10 @@ func perPreset(budget int) int {
 	return budget*testenv.Pick(1, 4)/len(allPresets()) + 1
 }
 
-// runSample runs one row in every n of a table, or all rows with SYNOD_LONG.
-func runSample(t *testing.T, n int, table exploretest.Table) {
+// runNamed runs the rows of a table that testenv.PickNamed finds.
+func runNamed(t *testing.T, names []string, table exploretest.Table) {
 	t.Helper()
-	table.Rows = testenv.Sample(t, table.Rows, n)
+	table.Rows = testenv.PickNamed(t, table.Rows, names...)
 	table.Run(t)
 }
 

@@ -69,7 +69,7 @@ var longRunChecksums = map[string]string{
 
 func TestLongRunsKeepTheirFingerprints(t *testing.T) {
 	pinned := slices.DeleteFunc(slices.Clone(longWorkloads), func(w longWorkload) bool { return longRunChecksums[w.name] == "" })
-	for _, workload := range testenv.Sample(t, pinned, 4) {
+	for _, workload := range pinned {
 		want := longRunChecksums[workload.name]
 		var got []string
 		for _, run := range []func(*longRun){func(r *longRun) { r.runCalm(100) }, func(r *longRun) { r.runFaulty(1500, 1) }} {

@@ -46,7 +46,7 @@ func TestTimeoutsAndCrashesDoNotEndJudging(t *testing.T) {
 // Each run is calm for longer than any check scans, and then goes wrong.
 func TestViolationsAreFoundLateInARun(t *testing.T) {
 	puts := []string{"c1 put k v# via dev1"}
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		workload      longWorkload
 		steps, broken string
 	}{
@@ -81,7 +81,7 @@ func TestViolationsAreFoundLateInARun(t *testing.T) {
 			"NO-STALE-AFTER-ACK"},
 		{longWorkload{protocol: "write-all", calls: []string{"c1 append v#"}, timers: []string{"R2 fetch", "R3 fetch"}},
 			"crash R2 lose=disk", "IN-SYNC-HAS-ALL"},
-	}, 3) {
+	} {
 		r := newLongRun(t, c.workload)
 		r.runCalm(120)
 		calm := r.world.Steps()

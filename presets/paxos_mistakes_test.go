@@ -38,7 +38,7 @@ var duel = enginetest.Setup{Settings: "learners=0", Network: engine.SentSet, Men
 // variants. With five acceptors, each proposer contacts only one majority, to keep the search
 // short.
 func TestPaxosCounterexamplesMatchPublishedLengths(t *testing.T) {
-	runSample(t, 12, exploretest.Table{Protocol: findProtocol("paxos"), Setup: duel, Reduce: explore.Reductions{RPC: true, Symmetry: true, Unobserved: true}, Rows: []exploretest.Row{
+	runNamed(t, []string{"Name:M4 ", "phase 1 that do not meet", "Name:one ballot number"}, exploretest.Table{Protocol: findProtocol("paxos"), Setup: duel, Reduce: explore.Reductions{RPC: true, Symmetry: true, Unobserved: true}, Rows: []exploretest.Row{
 		{Name: "M2", Off: "quorum-of-votes", Property: "LEARN", Length: 4},
 		{Name: "M2", Off: "quorum-of-votes", Property: "LEARN-AGREE", Length: 8},
 		{Name: "M2: each value has one vote", Off: "quorum-of-votes", Property: "AGREE"},
@@ -83,14 +83,14 @@ func TestPaxosCounterexamplesMatchPublishedLengths(t *testing.T) {
 // never decided.
 func TestNaiveVoteDisagreesOrGetsStuck(t *testing.T) {
 	setup := enginetest.Setup{Network: engine.SentSet, Calls: "C1 propose X, C2 propose Y"}
-	runSample(t, 3, exploretest.Table{Protocol: findProtocol("naive-paxos"), Setup: setup, Reduce: rpcAndSymmetry, Rows: []exploretest.Row{
+	exploretest.Table{Protocol: findProtocol("naive-paxos"), Setup: setup, Reduce: rpcAndSymmetry, Rows: []exploretest.Row{
 		{Settings: "nodes=3", Property: "LEARN-AGREE", Length: 8},
 		{Settings: "nodes=3", Property: "LEARN", Length: 4},
 		{Settings: "nodes=5 decide=most", Property: "LEARN-AGREE", Length: 12},
 		{Settings: "nodes=5 decide=most", Property: "LEARN", Length: 8}, // three votes, two of which agree, and no majority
 		{Settings: "nodes=5 decide=most", Property: "AGREE"},            // a node votes once
 		{Settings: "nodes=3 decide=most", Property: "LEARN-AGREE"},
-	}})
+	}}.Run(t)
 	p, _ := presets.Find("naive-vote-stuck")
 	learnt := func(w *engine.World) (bool, error) { return w.Facts().Count("learnt") > 0, nil }
 	w := enginetest.Play(t, searchStart(t, p), "call C1 propose pear\ncall C2 propose apple\ncall C3 propose plum")

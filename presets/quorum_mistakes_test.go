@@ -83,7 +83,7 @@ func TestQuorumCounterexamplesMatchPublishedLengths(t *testing.T) {
 			x.Rows[i].Settings += " repair=none"
 		}
 	}
-	runSample(t, 3, x)
+	runNamed(t, []string{"M16", "M17 ", "M18, write back", "M19 ", "M21 ", "M22", "M23 ", "M24 ", "M26 "}, x)
 }
 
 // countRequests counts the requests in a counterexample as a lecture would: each request whose
@@ -170,7 +170,7 @@ func TestRiakAndCassandraOptions(t *testing.T) {
 			x.Rows[i].Settings += " repair=none"
 		}
 	}
-	runSample(t, 3, x)
+	runNamed(t, []string{"RIAK-2", "RIAK-3 ", "RIAK-7 ", "RIAK-8", "CAS-1 ", "CAS-3 ", "CAS-4"}, x)
 }
 
 // clockAhead lets one clock run one tick ahead.

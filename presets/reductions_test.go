@@ -47,7 +47,7 @@ func TestReductionsKeepVerdicts(t *testing.T) {
 			mixes = append(mixes, mix)
 		}
 	}
-	for _, c := range testenv.Sample(t, reductionCases, 6) {
+	for _, c := range reductionCases {
 		setup := enginetest.Setup{Settings: c.settings, Off: c.off, Network: c.network, Menu: c.menu, Calls: pearOrApple}
 		if strings.Contains(c.settings, "proposers=1") {
 			setup.Calls = "P1 propose pear"
@@ -146,7 +146,7 @@ var rpcCases = []struct {
 }
 
 func TestRPCReductionMatchesReferenceSearch(t *testing.T) {
-	for _, c := range testenv.Sample(t, rpcCases, 8) {
+	for _, c := range rpcCases {
 		w := enginetest.Setup{Settings: c.settings, Network: c.network, Menu: c.menu, Calls: pearOrApple}.World(t, findProtocol("paxos"))
 		if c.oneWay {
 			w = takeStep(w, engine.Choice{Verb: engine.CutLink, From: "A1", To: "P1", N: engine.OneWay})

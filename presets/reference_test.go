@@ -68,7 +68,7 @@ func reachableStates(w *engine.World, depth int, take func(*engine.World, engine
 }
 
 func TestSearchMatchesReferenceSearch(t *testing.T) {
-	for _, c := range testenv.Sample(t, smallCases, 4) {
+	for _, c := range testenv.PickNamed(t, smallCases, "paxos, set", "paxos, cuts") {
 		w := c.setup.World(t, findProtocol(c.protocol))
 		worlds, steps := countStates(w, c.depth)
 		if worlds < 100 {

@@ -74,7 +74,7 @@ func TestReducedSearchOfPaxosVariantsAgreesWithFull(t *testing.T) {
 		menu                 engine.Menu
 		broken, kept         string
 	}
-	for _, v := range testenv.Sample(t, []variant{
+	for _, v := range []variant{
 		{"quorum1=1", "", twoProposers, diskLoss, "AGREE P1a VOTES-SAFE", ""},
 		{"quorum1=1", "persist-promise", twoProposers, crash, "AGREE P1a VOTES-SAFE", ""},
 		{"quorum1=1", "persist-vote", twoProposers, crash, "AGREE VOTES-SAFE", ""},
@@ -85,7 +85,7 @@ func TestReducedSearchOfPaxosVariantsAgreesWithFull(t *testing.T) {
 		{"", "raise-on-accept", twoProposers, noTimers, "", "all"},
 		{"accept=equal answer=always nacks=true", "", twoProposers, noTimers, "", "all"},
 		{"hosts=true", "", twoProposers, crash, "", "all"},
-	}, 3) {
+	} {
 		setup := enginetest.Setup{Settings: "acceptors=2 learners=0 " + v.settings, Off: v.off, Calls: v.calls, Menu: v.menu, Network: engine.SentSet}
 		w := setup.World(t, findProtocol("paxos"))
 		for _, property := range strings.Fields(v.broken + " " + v.kept) {

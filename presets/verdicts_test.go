@@ -181,12 +181,12 @@ func checkLivenessOf(t *testing.T, name, goal string, fairness explore.Fairness)
 // A livelock's cycle must play for many rounds by the addresses of its messages alone, without
 // reaching the goal and without messages piling up.
 func TestLivelocksPlayForManyRounds(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct{ preset, goal string }{
+	for _, c := range []struct{ preset, goal string }{
 		{"duelling-proposers", `chosen() != ""`},
 		{"fixed-pause", `chosen() != ""`},
 		{"raft-basic", `leader() != ""`},
 		{"pmmc-ping-pong", `len(facts("chosen")) > 0`},
-	}, 4) {
+	} {
 		w, r := checkLivenessOf(t, c.preset, c.goal, explore.Fairness{Hasty: true})
 		if !r.Refuted() || r.Course.Loop == 0 || r.Course.Renumbered == "" {
 			t.Fatalf("%s: got %+v, want a cycle with rising numbers", c.preset, r.Course)

@@ -9,7 +9,6 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/timeline"
-	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -42,7 +41,7 @@ var wordScripts = []struct{ protocol, settings, lines string }{
 // A word's spelling must not matter: a run with punctuation or another script in its words equals the
 // run with plain words.
 func TestOperationsAcceptEveryCharacterOfAWord(t *testing.T) {
-	for _, row := range testenv.Sample(t, wordScripts, 3) {
+	for _, row := range wordScripts {
 		start := enginetest.Setup{Settings: row.settings}.World(t, findProtocol(row.protocol))
 		want := playWords(t, start, row.lines, "x")
 		for _, infix := range []string{".", "_", "-", "/", ":", "+", ":0:", "/:+.-_", "é", "水", "कि"} {

@@ -242,7 +242,7 @@ func TestOnlyLatestLosesWritesSilently(t *testing.T) {
 // With W <= N/2, two writes can both succeed although no node has seen both, so no node can order
 // them.
 func TestSmallWriteQuorumsMayBeDisjoint(t *testing.T) {
-	for _, row := range testenv.Sample(t, []struct {
+	for _, row := range []struct {
 		params string
 		apart  bool
 	}{
@@ -250,7 +250,7 @@ func TestSmallWriteQuorumsMayBeDisjoint(t *testing.T) {
 		{"nodes=4 n=4 w=3 r=3", false},
 		{"nodes=4 n=4 w=3 r=3 versions=lww", false},
 		{"nodes=3 n=3 w=1 r=1 versions=lww", true},
-	}, 2) {
+	} {
 		w := newWorld(t, "repair=none "+row.params, nil, "WRITES-MEET", "c1 put k v via dev1", "c2 put k w via dev3")
 		r := enginetest.Search{Property: "WRITES-MEET"}.Run(w)
 		if (r.Broken != "") != row.apart || (!row.apart && r.Held["WRITES-MEET"] == 0) {

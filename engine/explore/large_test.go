@@ -7,7 +7,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
-	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -31,7 +30,7 @@ func TestLargeReductionsKeepVerdictAndLength(t *testing.T) {
 	const stale, putGet = "NO-STALE-AFTER-ACK", "c1 put k a, c2 get k"
 	all := []string{descEchoes, descSettled, descRoutes}
 	quiet, crash, ordered := engine.Menu{NoFire: true}, engine.Menu{NoFire: true, Crashes: 1}, engine.Menu{NoFire: true, InOrder: true}
-	for _, c := range testenv.Sample(t, []storeCase{
+	for _, c := range []storeCase{
 		{"", "", putGet, stale, quiet, all},
 		{"r=1 w=2", "", putGet, stale, quiet, all},
 		{"n=2 nodes=2 r=1", "", putGet, stale, engine.Menu{Crashes: 1}, all},
@@ -47,7 +46,7 @@ func TestLargeReductionsKeepVerdictAndLength(t *testing.T) {
 		{"", "", "c1 put k a, c1 put k b", "ACK-DURABLE", crash, []string{descRoutes}},
 		{"versions=lww", "", "c1 put k a, c1 put k b", "ACK-DURABLE", crash, nil},
 		{"w=1", "", "c1 put k a", "ACK-DURABLE", engine.Menu{Crashes: 1, Losses: []string{"disk"}}, nil},
-	}, 4) {
+	} {
 		w := c.start(t)
 		plain, _ := searchForVerdict(t, w, Options{Property: c.property})
 		o := Options{Property: c.property, Reduce: allReductions}

@@ -4,11 +4,12 @@ package testenv
 
 import (
 	"flag"
-	"maps"
+	"fmt"
 	"os"
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -44,8 +45,29 @@ func PickRows[T any](t testing.TB, quick, all []T) []T {
 	return quick
 }
 
+// PickNamed is PickRows for a table of cases that is too slow to run whole. Its quick rows are those whose text, as
+// %+v formats it, contains one of the names. So a new row never displaces another.
+func PickNamed[T any](t testing.TB, rows []T, names ...string) []T {
+	t.Helper()
+	var quick []T
+	unused := slices.Clone(names)
+	for _, row := range rows {
+		text := fmt.Sprintf("%+v", row)
+		isInRow := func(name string) bool { return strings.Contains(text, name) }
+		if slices.ContainsFunc(names, isInRow) {
+			quick = append(quick, row)
+			unused = slices.DeleteFunc(unused, isInRow)
+		}
+	}
+	if len(unused) > 0 {
+		t.Errorf("no row of the table contains %q", unused)
+	}
+	return PickRows(t, quick, rows)
+}
+
 // Sample is PickRows with one item in every n as the quick rows. The offset depends on the test's
 // name, so that different sweeps cover different items. A sample of a non-empty list is never empty.
+// It suits seeds, sizes and scenarios, but no table of cases: a new item shifts the sample.
 func Sample[T any](t testing.TB, items []T, n int) []T {
 	t.Helper()
 	return PickRows(t, EveryNth(t, items, n), items)
@@ -64,16 +86,6 @@ func EveryNth[T any](t testing.TB, items []T, n int) []T {
 	var sample []T
 	for i := offset % min(n, len(items)); i < len(items); i += n {
 		sample = append(sample, items[i])
-	}
-	return sample
-}
-
-// SampleMap is Sample for a table of named cases.
-func SampleMap[V any](t testing.TB, cases map[string]V, n int) map[string]V {
-	t.Helper()
-	sample := map[string]V{}
-	for _, name := range Sample(t, slices.Sorted(maps.Keys(cases)), n) {
-		sample[name] = cases[name]
 	}
 	return sample
 }

@@ -32,6 +32,27 @@ type loggedTest struct {
 
 func (t *loggedTest) Logf(format string, args ...any) { t.log += fmt.Sprintf(format, args...) }
 
+func (t *loggedTest) Errorf(format string, args ...any) { t.log += fmt.Sprintf(format, args...) }
+
+func TestNewRowDisplacesNoNamedRow(t *testing.T) {
+	type row struct{ name, want string }
+	rows := []row{{"a crash", "blocked"}, {"a cut", "slow"}, {"a drop", "retried"}}
+	for position := range len(rows) + 1 {
+		grown := slices.Insert(slices.Clone(rows), position, row{"a bystander", "no change"})
+		if got := testenv.PickNamed(startedWith(t, "", ""), grown, "a cut", "a drop"); !slices.Equal(got, rows[1:]) {
+			t.Errorf("with a new row at %d: got %v, want %v", position, got, rows[1:])
+		}
+	}
+}
+
+func TestNameOfNoRowFailsTheTest(t *testing.T) {
+	test := startedWith(t, "1", "")
+	testenv.PickNamed(test, []string{"a crash"}, "a crash", "a cut")
+	if want := `no row of the table contains ["a cut"]`; test.log != want {
+		t.Errorf("got the error %q, want %q", test.log, want)
+	}
+}
+
 func TestQuickSampleLogsWhatItLeavesOut(t *testing.T) {
 	quick := startedWith(t, "", "")
 	if got := testenv.Sample(quick, items, 3); len(got) != 2 || got[1] != got[0]+3 {

@@ -137,7 +137,7 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 	exploretest.Table{
 		Protocol: journal.Protocol(), Reduce: explore.Reductions{RPC: true, Advisory: true},
 		Setup: enginetest.Setup{Network: engine.SentSet, Menu: *noFaults},
-		Rows: testenv.Sample(t, []exploretest.Row{
+		Rows: testenv.PickNamed(t, []exploretest.Row{
 			{Settings: "begin=standby", Off: "strict-epoch", Calls: activateBoth, Depth: 10, Property: "ONE-LEADER-PER-EPOCH", Length: 10, Right: 1_236},
 			{Settings: "begin=standby", Off: "persist-promise", Calls: activateBoth, Menu: oneCrash, Depth: 11, Property: "ONE-LEADER-PER-EPOCH", Length: 11, Right: 8_594},
 			{Settings: "begin=standby", Off: "epoch-first", Start: recoveryAccepted, Calls: activateNN2, Property: "AGREE", Length: 10, Right: 2_736},
@@ -154,7 +154,7 @@ func TestEveryRuleIsNeeded(t *testing.T) {
 			{Name: "edits and a recovery", Calls: "NN1 edit, " + activateNN2, Property: "all", Worlds: 458_931},
 			{Name: "a recovery", Settings: "begin=standby", Start: log345, Calls: activateNN2, Menu: oneCrash, Property: "all", Worlds: 51_988},
 			{Name: "a roll", Calls: "NN1 edit, NN1 rollEdits", Menu: &engine.Menu{}, Property: "all", Worlds: 20_979, Never: "SOME-WRITER SOME-DROPPED"},
-		}, 3),
+		}, "persist-promise", "writer-counts", "sync-first", "check-epoch abort-segment"),
 	}.Run(t)
 }
 

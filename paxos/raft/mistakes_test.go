@@ -101,7 +101,7 @@ func runMistakes(t *testing.T, reduce explore.Reductions, rows []exploretest.Row
 }
 
 func TestMistakesInFigure2AreFound(t *testing.T) {
-	runMistakes(t, explore.Reductions{RPC: true}, testenv.Sample(t, []exploretest.Row{
+	runMistakes(t, explore.Reductions{RPC: true}, []exploretest.Row{
 		{Off: "request-term", Settings: "noop=false", Menu: budget(0, 1), Property: "ONE-LEADER-PER-EPOCH", Length: 4, Right: 68},
 		{Off: "leader-yields", Start: emptyLeader, Calls: "c1 append a", Menu: budget(0, 2), Property: "LOG-MATCH", Depth: 4, Length: 4, Right: 158},
 		{Off: "self-vote", Settings: "noop=false", Menu: budget(0, 1), Property: "ONE-LEADER-PER-EPOCH", Length: 4, Right: 68},
@@ -116,7 +116,7 @@ func TestMistakesInFigure2AreFound(t *testing.T) {
 		{Off: "reset-match", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 206},
 		{Off: "commit-majority", Menu: budget(0, 2), Property: "LEADER-COMPLETE", Depth: 4, Length: 4, Right: 206},
 		{Off: "replay-committed", Menu: budget(1, 2), Property: "SMS", Depth: 6, Length: 6, Right: 3_950},
-	}, 3))
+	})
 }
 
 //synod:release

@@ -56,7 +56,7 @@ func TestWrongVariantsAreFound(t *testing.T) {
 // checker's counts must match the reference search's.
 func TestDatabaseStatesMatchTCommit(t *testing.T) {
 	cases := []struct{ n, crashes, worlds int }{{2, 1, 1_186}, {3, 0, 5_516}}
-	for _, c := range testenv.PickRows(t, cases[:1], cases) {
+	for _, c := range testenv.PickNamed(t, cases, "n:2 ") {
 		n, got := c.n, map[string]bool{}
 		w := enginetest.Setup{Settings: fmt.Sprint("databases=", n), Network: engine.SentSet, Menu: engine.Menu{Crashes: c.crashes}, Calls: "C commit"}.World(t, Protocol())
 		r := enginetest.Search{Stop: func(w *engine.World) bool {

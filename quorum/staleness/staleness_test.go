@@ -177,11 +177,11 @@ func TestMatchesReferenceSimulation(t *testing.T) {
 	}
 	disk := mixture(0.38, distuv.Pareto{Xm: 1.05, Alpha: 1.51, Src: source}, distuv.Exponential{Rate: 0.183, Src: source})
 	ssd := mixture(0.9122, distuv.Pareto{Xm: 0.235, Alpha: 10, Src: source}, distuv.Exponential{Rate: 1.66, Src: source})
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		latency string
 		n, r, w int
 		far     float64
-	}{{"lnkd-disk", 3, 1, 1, 0}, {"lnkd-disk", 5, 2, 2, 0}, {"lnkd-disk", 3, 2, 1, 0}, {"wan", 3, 1, 1, 75}, {"wan", 3, 1, 2, 75}}, 3) {
+	}{{"lnkd-disk", 3, 1, 1, 0}, {"lnkd-disk", 5, 2, 2, 0}, {"lnkd-disk", 3, 2, 1, 0}, {"wan", 3, 1, 1, 75}, {"wan", 3, 1, 2, 75}} {
 		current, reads, writes := referenceSimulation(c.n, c.r, c.w, trials, c.far, disk, ssd, times, rng)
 		result := Trial{N: c.n, R: c.r, W: c.w, Legs: mustParse(t, c.latency), Trials: 4 * trials, Seed: 17}.Run(keepGoing)
 		for k, at := range times {
@@ -206,7 +206,7 @@ func TestMatchesReferenceSimulation(t *testing.T) {
 // at 0 and 10 ms, the time to 99.9 % consistency, and the 99.9th percentile latencies. It simulated
 // only 10,000 writes, so its tails are compared within 20 %.
 func TestPublishedFigures(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		latency            string
 		atOnce, later      float64
 		until, read, write float64
@@ -217,7 +217,7 @@ func TestPublishedFigures(t *testing.T) {
 		{"wan", 0.33, 0.33, 113, 3.4, 55.12},
 		{"W = exp(4); ARS = exp(1)", 0.94, 1, 1, 0, 0},
 		{"W = exp(0.1); ARS = exp(1)", 0.41, 0, 65, 0, 0},
-	}, 6) {
+	} {
 		r := Trial{N: 3, R: 1, W: 1, Legs: mustParse(t, c.latency), Trials: 400000, Seed: 1}.Run(keepGoing)
 		until, low, high := r.Within(0.999)
 		for at, want := range map[float64]float64{0: c.atOnce, 10: c.later} {

@@ -23,7 +23,7 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 		{"raft", "crash S1; crash S2; crash S3", "x restart S1, S2 or S3", "x 2"},
 		{"raft", "partition S1 S2 | S3 S4 | S5", "& heal the network", "&"},
 	}
-	for _, c := range testenv.PickRows(t, cases[:2], cases) {
+	for _, c := range cases {
 		experiment(t, c.config, ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 			p.playFromStart(c.faults).press("space")
 			for range testenv.Pick(2, 6) {

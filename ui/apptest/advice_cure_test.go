@@ -138,14 +138,14 @@ func TestAdviceCuresSeededOutages(t *testing.T) {
 }
 
 func TestPartialOutageGetsItsCure(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct{ config, faults, caption, hint string }{
+	for _, c := range []struct{ config, faults, caption, hint string }{
 		{"quorum nodes=5", "crash B; crash C", "Restart B or C.", "x restart B or C"},
 		{"quorum r=1 w=3", "crash B", "Restart B.", "x restart B"},
 		{"quorum r=3 w=1", "partition B", "Heal the network.", "& heal the network"},
 		{"quorum r=1 w=3", "crash A; crash B; crash C; restart A", "Restart B and C.", "x restart B and C"},
 		{"quorum", "crash c1; crash c2", "Restart c1 or c2.", "x restart c1 or c2"},
 		{"paxos", "crash P1; crash P2", "Restart P1 or P2.", "x restart P1 or P2"},
-	}, 2) {
+	} {
 		experiment(t, c.config, ui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(c.faults).expectWrapped(c.caption).expectOffer(c.hint).expectNot("■ blocked")
 			p.press("space").wait(5 * time.Second).expectOffer(c.hint).followCure()

@@ -6,7 +6,7 @@ import (
 
 func TestPromptNamesNoKeyForAnotherPurpose(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea; partition A1", func(p *program) {
-		for line, want := range sampleCases(t, map[string]string{
+		for line, want := range map[string]string{
 			"where was the crash":    "‘Previous key moment’",
 			"when was the partition": "‘Previous key moment’",
 			"stop losing packets":    "Press % for",
@@ -22,7 +22,7 @@ func TestPromptNamesNoKeyForAnotherPurpose(t *testing.T) {
 			"read the value":         "no command 'read'",
 			"write it to demo.synod": "no command 'write'",
 			"load demo.synod":        "no command 'load'",
-		}, 3) {
+		} {
 			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})

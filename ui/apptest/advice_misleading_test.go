@@ -5,8 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"synod/internal/testenv"
 )
 
 func TestNameOfAReplayTakesNoRoomFromTheStatus(t *testing.T) {
@@ -35,10 +33,10 @@ func TestNameOfAReplayTakesNoRoomFromTheStatus(t *testing.T) {
 
 func TestNoOfferMistakesTheRequest(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-		for _, line := range testenv.Sample(p.t, []string{
+		for _, line := range []string{
 			"find restart", "find drop", "find partition", "find duplicate", "last crash",
 			"save and exit", "save now", "save screenshot", "record stop", "record off", "save step 3", "please crash the first node",
-		}, 2) {
+		} {
 			if text := p.press(":").paste(line).press("enter").screenText(); strings.Contains(text, "Did you mean") {
 				p.t.Errorf("%s: got an offer, want none:\n%s", line, text)
 			}
@@ -49,12 +47,12 @@ func TestNoOfferMistakesTheRequest(t *testing.T) {
 
 func TestAdviceFitsTheWholeLine(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-		for line, want := range sampleCases(t, map[string]string{
+		for line, want := range map[string]string{
 			"go twice as fast": "‘Faster’", "too fast": "no command 'too'", "reset speed": "‘Slower’", "begin again": "‘Start over’",
 			"stop dropping messages": "Press % for", "lose 30% of packets": "Press % for", "drop 20% of messages": "Press % for",
 			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the next crash": "‘Next key moment’",
 			"jump to the first crash": "key moment’",
-		}, 2) {
+		} {
 			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})

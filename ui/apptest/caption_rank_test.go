@@ -93,7 +93,7 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		putTea   = `call c1 put lunch tea via A; until outcome("c1.2") == "ok"`
 		prepared = "call P1 propose pear; deliver P1>A1; "
 	)
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		config         string
 		seed           uint64 // 0 for a run without automatic clients
 		commands, want string
@@ -121,7 +121,7 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		{"multi-paxos", 0, `step 8; fire S3 lead; deliver S3>A2; fire S1 heartbeat; ` +
 			`deliver S1>S2`, "a server does not see its own acceptor's promise"},
 		{"multi-paxos", 0, "step 8; fire S3 lead; deliver S3>A1; call c1 put x v via S1; deliver c1>S1", "The proposal is its own"},
-	}, 8) {
+	} {
 		experiment(t, c.config, ui.Simulation{Seed: max(1, c.seed), Clients: c.seed > 0}, func(p *program) {
 			p.press("space", "g").runCommands(strings.Split(c.commands, "; ")...)
 			if got := readCaption(p).pages[0]; !strings.Contains(got, c.want) {

@@ -6,7 +6,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"synod/internal/testenv"
 	"synod/ui/internal/playback/playbook"
 )
 
@@ -32,7 +31,7 @@ func (p *program) followBanner() (keys int) {
 }
 
 func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
-	for _, demo := range testenv.Sample(t, []struct{ keys, title, summary, contrast string }{
+	for _, demo := range []struct{ keys, title, summary, contrast string }{
 		{"enter ! 1", "duel", "A duel is a livelock", ""},
 		{"enter ! 2", "late proposal", "P2 had to propose pear", "Agreement violated"},
 		{"enter ! 6", "forgets its promise", "A2 forgot its promise", "Only fig is chosen"},
@@ -48,7 +47,7 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 		{"right right right enter ! 2", "leader change", "survives a leader change", ""},
 		{"right right right enter ! 3", "finds a gap", "S3 filled the gap with a no-op", ""},
 		{"right right right enter ! 5", "catches up", "S3 has caught up", ""},
-	}, 7) {
+	} {
 		t.Run(demo.title, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				keys := strings.Fields(demo.keys)
@@ -83,10 +82,10 @@ func TestIdleClusterSuggestsAChallenge(t *testing.T) {
 }
 
 func TestSteadyClusterSuggestsEachChallengeInTurn(t *testing.T) {
-	for protocol, tasks := range sampleCases(t, map[string][]string{
+	for protocol, tasks := range map[string][]string{
 		"quorum": {"Can you make two writes conflict?", "How many crashes does it take to stop one?"},
 		"raft":   {"Can you get two leaders at once?", "Can you get a leader that lacks a committed entry?"},
-	}, 3) {
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{}))
 			for _, task := range tasks {

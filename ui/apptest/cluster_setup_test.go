@@ -134,7 +134,7 @@ func TestEverySetupFieldWorks(t *testing.T) {
 }
 
 func TestDuelByHand(t *testing.T) {
-	for acceptors, keyOfP1 := range sampleCases(t, map[string]string{"3": "4", "5": "6"}, 2) {
+	for acceptors, keyOfP1 := range map[string]string{"3": "4", "5": "6"} {
 		withCluster(t, "paxos acceptors="+acceptors, Options{}, func(p *program) {
 			p.press("e").click("off ▸  slow Accepts").press("enter").session().Advance(2 * time.Minute)
 			if facts := p.world().Facts(); facts.Count("chosen") > 0 || facts.Count("free") < 12 {

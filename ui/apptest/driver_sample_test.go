@@ -20,12 +20,6 @@ func samplePresets(t testing.TB, n int) (sample []presets.Preset) {
 
 var presetNames = sync.OnceValue(presets.Names)
 
-// sampleCases is short for testenv.SampleMap.
-func sampleCases[V any](t testing.TB, cases map[string]V, n int) map[string]V {
-	t.Helper()
-	return testenv.SampleMap(t, cases, n)
-}
-
 // allPresets returns every scenario, parsed once. Callers must not modify the result.
 var allPresets = sync.OnceValue(presets.All)
 

@@ -76,7 +76,7 @@ func TestCompareBranchesShowsWhereTheyDiverge(t *testing.T) {
 
 // Two protocols that meet the same faults move from one fault to the next, whichever leads.
 func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
-	for _, names := range testenv.Sample(t, [][2]string{{"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}}, 4) {
+	for _, names := range [][2]string{{"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}} {
 		for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {100, 30}, {120, 40}, {160, 45}}, 4) {
 			p := openPresetWith(t, size[0], size[1], names[0], Options{Layout: "presenter"}).compareWith(names[1])
 			if size[0] > 100 {
@@ -200,7 +200,7 @@ func (p *program) clickThrough() (screens []string) {
 }
 
 func TestClickerNarratesEveryStepOfBothRuns(t *testing.T) {
-	for _, pair := range testenv.Sample(t, [][2]string{{"promise-lost", "+persist-promise"}, {"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}}, 3) {
+	for _, pair := range [][2]string{{"promise-lost", "+persist-promise"}, {"raft-old-entry", "paxos-old-entry"}, {"paxos-old-entry", "raft-old-entry"}} {
 		p := openPresetWith(t, 80, 24, pair[0], Options{Layout: "presenter"}).compareWith(pair[1])
 		screens := p.clickThrough()
 		for _, name := range pair {

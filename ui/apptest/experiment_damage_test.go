@@ -8,10 +8,10 @@ import (
 )
 
 func TestComparisonNamesThePresentDamage(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct{ config, commands, damage string }{
+	for _, c := range []struct{ config, commands, damage string }{
 		{"quorum", "step 20; partition A; step 6; partition B", "With your 2 faults, the cluster is blocked."},
 		{"quorum nodes=6", "step 20; partition A B D c1; step 6; heal; step 10; partition E F", "With your 2 faults, lunch has no quorum."},
-	}, 3) {
+	} {
 		experiment(t, c.config, ui.Simulation{Seed: 1, Clients: true}, func(p *program) {
 			p.playFromStart(c.commands).press("B").expectWrapped(c.damage).expectWrapped("Faults 1 and 2 together are enough")
 		})

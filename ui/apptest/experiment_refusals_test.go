@@ -134,7 +134,7 @@ func TestBlockedClusterGetsItsCuresAsAlternatives(t *testing.T) {
 
 func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 	const three = "crash A; crash B; crash C"
-	for _, c := range testenv.Sample(t, []struct{ config, commands, want string }{
+	for _, c := range []struct{ config, commands, want string }{
 		{"quorum", three, "Restarting A and B would be enough."},
 		{"quorum r=3 w=3", three, "Restart A, B and C."},
 		{"quorum r=3 w=1", three, "Restart A, B and C."},
@@ -142,7 +142,7 @@ func TestStoreWithoutNodesNeedsOnlyAQuorumRestarted(t *testing.T) {
 		{"quorum nodes=4 stand-in=fallback", three + "; crash D", "Restarting A and B would be enough."},
 		{"quorum r=1 w=1", three, "Restart A, B or C."},
 		{"quorum nodes=5", three + "; crash D; crash E", "Restarting B and C would be enough."},
-	}, 3) {
+	} {
 		withIdleCluster(t, c.config, c.commands, func(p *program) { p.resize(160, 45).expectWrapped(c.want) })
 	}
 }

@@ -16,7 +16,7 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 	}
 
 	for _, n := range testenv.Sample(t, presses, 15) {
-		for _, fault := range testenv.Sample(t, [][]string{{"x", "2"}, {"d", "enter"}, {"#", "enter"}}, 3) {
+		for _, fault := range testenv.PickNamed(t, [][]string{{"x", "2"}, {"d", "enter"}, {"#", "enter"}}, "d enter") {
 			p := start(t, 80, 24, Options{First: true, NoRecord: true}).repeat(n, "pgdown")
 			left := p.session().Time.Cursor()
 			if fault[0] != "x" && len(p.world().Flight()) == 0 {

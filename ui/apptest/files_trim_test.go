@@ -58,7 +58,7 @@ func editAndPresent(t *testing.T, edit func(p *program)) string {
 
 func TestTrimmedLectureKeepsItsEndings(t *testing.T) {
 	const first, second, third, tail = "The first ending", "Is the second ending blocked?", "The third ending", "Its tail"
-	for name, c := range sampleCases(t, map[string]struct {
+	for name, c := range map[string]struct {
 		edit       func(p *program)
 		has, lacks []string
 	}{
@@ -81,7 +81,7 @@ func TestTrimmedLectureKeepsItsEndings(t *testing.T) {
 			func(p *program) { p.press("left", "s").expect("The trim leaves out 2 endings") },
 			[]string{third, tail}, []string{first, second},
 		},
-	}, 3) {
+	} {
 		frames := editAndPresent(t, c.edit)
 		for _, text := range c.has {
 			if !strings.Contains(frames, text) {

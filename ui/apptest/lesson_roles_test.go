@@ -45,7 +45,7 @@ func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 
 func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		for protocol, title := range sampleCases(t, map[string]string{"paxos": "Be a proposer", "quorum": "Be a replica"}, 2) {
+		for protocol, title := range map[string]string{"paxos": "Be a proposer", "quorum": "Be a replica"} {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{})).wait(3 * time.Second)
 			before := p.session()
 			p.press("!").click(title).expect("You are ", " decide  q leave")

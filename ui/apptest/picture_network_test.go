@@ -45,10 +45,10 @@ func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
 }
 
 func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
-	for key, want := range sampleCases(t, map[string]string{
+	for key, want := range map[string]string{
 		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
 		"f": "Only what ", "I": "Client operations", "y": "on Prepare(n)", "E": "ballot", "e": "3 ▸  acceptors",
-	}, 4) {
+	} {
 		p := openNetwork(t, 80, 24, "basic-paxos").press("right", "right")
 		before, back := p.screenText(), "esc"
 		if after := p.press(key).expect(want).press(back).screenText(); after != before {

@@ -199,7 +199,7 @@ func TestOnlyTwoEndingsAreContrasted(t *testing.T) {
 		return lecture
 	}
 
-	for _, makeLecture := range testenv.Sample(t, []func(*testing.T) string{whatIf, undo, threeEndings}, 3) {
+	for _, makeLecture := range []func(*testing.T) string{whatIf, undo, threeEndings} {
 		if frames := strings.Join(presentFile(t, makeLecture(t)).listFrames(), "\n"); bothEndings.MatchString(frames) {
 			t.Errorf("got two endings side by side, want none:\n%s", frames)
 		}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"synod/internal/testenv"
 )
 
 // twoBallots chooses oak on A2 and A3. Then P2 asks A1 and A3, and adopts it.
@@ -33,11 +31,11 @@ deliver P2>A3 accept
 
 func TestLostDiskInALectureLeadsToASecondChosenValue(t *testing.T) {
 	bareLabel := regexp.MustCompile(`(^|[^(])P[12][abc]\b|‘P2’`)
-	for _, faults := range testenv.Sample(t, [][]string{
+	for _, faults := range [][]string{
 		{"crash A3 lose=disk"},
 		{"crash A3 lose=disk", "crash L1"},
 		{"crash A3 lose=disk", "crash A2 lose=disk"},
-	}, 2) {
+	} {
 		p := present(t, 80, 24, entryOf(t, "own", twoBallots)).stepTo(7).runCommands(faults...)
 		frames := p.clickThrough()
 		for _, want := range []string{"accepts elm", "a conflicting proposal (P2b)", ": agreement is violated."} {

@@ -46,7 +46,7 @@ func TestPageDownMovesMessagesAndPageUpCuts(t *testing.T) {
 
 func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 	basic, _ := presets.Find("basic-paxos")
-	for name, begin := range sampleCases(t, map[string]func(t *testing.T) *program{
+	for name, begin := range map[string]func(t *testing.T) *program{
 		"a scenario without timing": func(t *testing.T) *program {
 			return start(t, 80, 24, Options{Open: basic.Script, Layout: "presenter", NoRecord: true, Motion: true})
 		},
@@ -54,7 +54,7 @@ func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 			return start(t, 80, 24, clusterOptions(t, "paxos", Options{Layout: "presenter", Motion: true})).press("space")
 		},
 		"a what-if": func(t *testing.T) *program { return startBuiltInLecture(t, true).repeat(9, "pgdown").press("x", "1") },
-	}, 3) {
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, most := begin(t), 0
 			for i := 0; i < 10 && most < 3; i++ {

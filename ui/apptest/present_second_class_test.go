@@ -44,7 +44,7 @@ func TestSecondClassExplainsItsTermsAndAnswersItsQuestions(t *testing.T) {
 }
 
 func TestScenesOfTheSecondClassShowTheirPoints(t *testing.T) {
-	for name, wantFrames := range sampleCases(t, map[string][][]string{
+	for name, wantFrames := range map[string][][]string{
 		"present-paxos-3": {
 			{"Two values are chosen", "(forgot)"},
 			{"━ promise lost", "━ promise kept on disk", "✗ refused", "Only fig is chosen"},
@@ -62,7 +62,7 @@ func TestScenesOfTheSecondClassShowTheirPoints(t *testing.T) {
 			{"gets its result from S1: ok", "Reply ok"},
 			{"cas(door, free, Ann) → ok", "→ failed (kept Ann)", "one owner"},
 		},
-	}, 3) {
+	} {
 		t.Run(name, func(t *testing.T) {
 			frames := present(t, 80, 24, builtInEntry(t, name), slideEntry(t, playlist.Slide{Title: "The end"})).framesToEnd(t)
 			for _, want := range wantFrames {

@@ -10,9 +10,9 @@ import (
 )
 
 func TestNumberAndEnterDoOneThing(t *testing.T) {
-	for _, keys := range sampleCases(t, map[string]string{
+	for _, keys := range map[string]string{
 		"crash": "x 1", "paused": "space x 1", "isolate": "| 1", "drop": "d 2", "delay": "# 1", "deliver": "down 2", "try": "! 2",
-	}, 2) {
+	} {
 		experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
 			want := p.runCommands("propose tea").expect("running").press(strings.Fields(keys)...).screenText()
 			time.Sleep(time.Second / 2)

@@ -145,7 +145,7 @@ func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
 }
 
 func TestAllHostsFitAt80By24(t *testing.T) {
-	for name, steps := range sampleCases(t, map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10}, 3) {
+	for name, steps := range map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10} {
 		p := openPresetWith(t, 80, 24, name, Options{}).repeat(steps, "right").expectNot("(z)")
 		for _, h := range p.session().Time.Cursor().World.System().Hosts() {
 			p.expect(p.session().Time.Cursor().World.Protocol().Named(string(h)))

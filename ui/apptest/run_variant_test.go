@@ -74,7 +74,7 @@ func TestChangePromptCompletesRules(t *testing.T) {
 }
 
 func TestHomeReturnsFromVariant(t *testing.T) {
-	for _, then := range testenv.Sample(t, [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}}, 3) {
+	for _, then := range [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}} {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right")
 		before := p.session().Time.Cursor().World.Fingerprint()
 		p.press("e").submit("acceptors=5").expect("A5", "home script").press(then...).press("e").submit("acceptors=4")

@@ -57,7 +57,7 @@ func listReplay(t *testing.T) (items []string) {
 }
 
 func TestFaultThatIsTakenBackLeavesReplayAsItWas(t *testing.T) {
-	for name, keys := range sampleCases(t, map[string]string{
+	for name, keys := range map[string]string{
 		"undo at the end":  "G d 1 backspace",
 		"undo on the way":  "right right x 1 right backspace",
 		"undo with a trim": "G left x 1 right _ e esc backspace G",
@@ -65,7 +65,7 @@ func TestFaultThatIsTakenBackLeavesReplayAsItWas(t *testing.T) {
 		"a delay":          "right # 1 right right backspace",
 		"removal":          "G left x 1 right X y enter",
 		"two removals":     "G left x 1 right X y enter x 1 right left left x 2 backspace ] X y enter",
-	}, 4) {
+	} {
 		t.Run(name, func(t *testing.T) {
 			withOwnFile(t, twoEndings, func(p *program) {
 				want := listReplay(p.t)

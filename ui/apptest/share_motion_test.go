@@ -106,7 +106,7 @@ func TestGIFRestsOnItsLastFrame(t *testing.T) {
 	withoutPauses := *s
 	withoutPauses.Head.NoPauses = true
 
-	for name, c := range sampleCases(t, map[string]struct {
+	for name, c := range map[string]struct {
 		options Options
 		rests   bool
 	}{
@@ -114,7 +114,7 @@ func TestGIFRestsOnItsLastFrame(t *testing.T) {
 		"--no-hold":     {Options{Open: s, Speed: 1, NoHold: true}, false},
 		"--speed":       {Options{Open: s, Speed: 2}, false},
 		"pauses: false": {Options{Open: &withoutPauses, Speed: 1}, false},
-	}, 2) {
+	} {
 		c.options.Motion, c.options.Image = true, true
 		film, err := ui.Film(c.options, 80, 24, export.Stretch{First: 7, Last: 8})
 		if err != nil {

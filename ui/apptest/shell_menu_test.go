@@ -72,12 +72,12 @@ func TestMenuRunsActionByItsKey(t *testing.T) {
 
 func TestMenuSearchFindsEverydayWords(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos")
-	for query, want := range sampleCases(t, map[string]string{
+	for query, want := range map[string]string{
 		"kill": "Crash", "revive": "Crash", "crsh": "Crash", "kill a node": "Crash", "propose": "request", "write": "request", "read": "request",
 		"speed": "Slower", "lose message": "Drop", "bad network": "Drop", "partition": "Partition", "save": "Save", "quit": "Quit",
 		"undo": "Undo", "trim": "Trim", "note": "a note", "export": "Export",
 		"cut link": "one link", "add server": "request", "why": "algorithm", "bug": "Model-check", "history": "History", "gif": "Export", "fog": "local view", "open prom lost": "promise-lost",
-	}, 5) {
+	} {
 		if got := p.press("?", "/", "down").typeText(query).menuSelection(); !strings.Contains(got, want) {
 			t.Errorf("%q selects %q, want %q", query, got, want)
 		}

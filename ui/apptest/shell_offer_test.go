@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"synod/internal/testenv"
 	"synod/ui"
 )
 
@@ -35,7 +34,7 @@ func (p *program) holdEnter(delay time.Duration) *program {
 }
 
 func TestEnterTakesTheOffer(t *testing.T) {
-	for line, want := range sampleCases(t, map[string][2]string{
+	for line, want := range map[string][2]string{
 		"bring A2 back":     {"‘restart A2’", "A2 up"},
 		"kill A1 and A3":    {"‘crash A1’, then ‘crash A3’", "step 3"},
 		"p2 proposes apple": {"‘p2 propose apple’", "Prepare 1.P2"},
@@ -45,7 +44,7 @@ func TestEnterTakesTheOffer(t *testing.T) {
 		"slow down":         {"‘Slower’", "speed 0.5×"},
 		"continue":          {"‘run’", "space pause"},
 		"split the network": {"‘Partition the network…’", "1 A1"},
-	}, 3) {
+	} {
 		withIdleCluster(t, "paxos", "crash A2; "+line, func(p *program) {
 			p.expect("Did you mean " + want[0]).expectCursorAt(1).confirm().expect(want[1]).expectNot("Did you mean")
 		})
@@ -79,10 +78,10 @@ func TestOfferKeepsTheNameOfTheFile(t *testing.T) {
 
 func TestNoOfferLosesAWordOrPicksAmongRemedies(t *testing.T) {
 	withIdleCluster(t, "quorum", "put x 1", func(p *program) {
-		for _, line := range testenv.Sample(p.t, []string{
+		for _, line := range []string{
 			"lose 30% of packets", "export run.gif", "save as gif", "save my first duel", "run 5", "speed 50%",
 			"kill a replica", "write quorum 3", "write quorum 9", "traffic off", "unplug C", "remove A", "never save",
-		}, 2) {
+		} {
 			p.press(":").paste(line).press("enter").expectNot("Did you mean", "Now:").press("esc")
 		}
 	})

@@ -87,7 +87,7 @@ func TestSetupShowsTheSlowAcceptsOfTheDuel(t *testing.T) {
 }
 
 func TestPictureCanBeLookedUp(t *testing.T) {
-	for _, row := range testenv.Sample(t, [][3]string{
+	for _, row := range [][3]string{
 		{"paxos", "what does the star mean", "Marks what is chosen."},
 		{"multi-paxos", "what is ★", "Marks what is chosen."},
 		{"etcd", "what is ★?", "Marks what is committed."},
@@ -101,7 +101,7 @@ func TestPictureCanBeLookedUp(t *testing.T) {
 		{"quorum", "what is lww", "last writer wins: "},
 		{"quorum", "what does covers mean", "covering vector: "},
 		{"quorum", "what does superseded mean", "superseded version: "},
-	}, 4) {
+	} {
 		t.Run(row[1], func(t *testing.T) {
 			pausedCluster(t, row[0]).press(":").paste(row[1]).press("enter").expectWrapped(row[2])
 		})
@@ -109,9 +109,9 @@ func TestPictureCanBeLookedUp(t *testing.T) {
 }
 
 func TestScenarioBesideOtherSettingsPlaysToItsResult(t *testing.T) {
-	for _, row := range testenv.Sample(t, [][3]string{
+	for _, row := range [][3]string{
 		{"stale-read", "r=3", "A"}, {"basic-paxos", "acceptors=5", "A1"}, {"etcd-old-leader-reads", "+read-index", "S3"},
-	}, 3) {
+	} {
 		p := openPreset(t, 80, 24, row[0]).compareWith(row[1]).press("G").expectNot("Nothing: no", "does not answer")
 		p.runCommands("crash " + row[2])
 
@@ -129,7 +129,7 @@ func TestOtherProtocolThatTakesNoStepsGivesNoAnswer(t *testing.T) {
 
 func TestRandomKeysBesideAnAdaptedScenario(t *testing.T) {
 	rows := [][2]string{{"stale-read", "r=3"}, {"first-steps", "acceptors=5"}, {"sloppy-quorum", "pw=2 pr=2"}}
-	for seed, row := range testenv.Sample(t, rows, 3) {
+	for seed, row := range rows {
 		synctest.Test(t, func(t *testing.T) {
 			m := &monkey{openPreset(t, 80, 24, row[0]).compareWith(row[1]), rand.New(rand.NewPCG(uint64(seed), 1))}
 			keys := []string{"right", "right", "right", "left", "pgdown", "pgup", "G", "g", "z", "x enter", "d enter", "backspace", "home", "P"}

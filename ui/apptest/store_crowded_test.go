@@ -22,7 +22,7 @@ func TestOrdinaryWordCostsAStoreNoPane(t *testing.T) {
 }
 
 func TestThirdClientCostsAStoreNoPane(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		config string
 		w, h   int
 	}{
@@ -30,7 +30,7 @@ func TestThirdClientCostsAStoreNoPane(t *testing.T) {
 		{"quorum nodes=5 clients=3", 110, 34},
 		{"quorum n=5 r=3 w=3 clients=3", 132, 43},
 		{"quorum nodes=5 clients=4", 120, 35},
-	}, 2) {
+	} {
 		experiment(t, c.config, ui.Simulation{Seed: 6}, func(p *program) {
 			p.resize(c.w, c.h).playFromStart("call c3 put lunch tea; "+untilQuiet).expect("History of operations", "→ ok")
 		})
@@ -99,12 +99,12 @@ func TestRoleOfANodeThatIsNoReplicaOutranksItsSuspicions(t *testing.T) {
 }
 
 func TestQueuedRequestIsNotShortenedToItsLevel(t *testing.T) {
-	for request, want := range sampleCases(t, map[string]string{
+	for request, want := range map[string]string{
 		"delete lunch at ONE":     "then: delete lunch",
 		"put dinner ramen at ONE": "then: ramen",
 		"put dinner ramen blind":  "then: ramen",
 		"put at minestrone":       "then: minestrone",
-	}, 2) {
+	} {
 		withIdleCluster(t, "quorum n=5", "call c1 put lunch dumplings at ALL via B; call c1 "+request, func(p *program) { p.expect(want) })
 	}
 }

@@ -28,7 +28,7 @@ func (p *program) playFromStart(commands string) *program {
 
 func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 	const deleteOnC = "call c2 delete lunch via C" + thenSettle
-	for _, c := range testenv.Sample(t, []struct{ config, commands, caption, comparison string }{
+	for _, c := range []struct{ config, commands, caption, comparison string }{
 		{"quorum", cMissesIt + "restart C", "C missed the delete of lunch, and still holds soup. Reads", "the delete reached 2 of 3"},
 		{"quorum reap=time", cMissesIt + "step 9; restart C", "still holds soup. No tombstone is left.", "2 of 3, then purged"},
 		{"quorum reap=time", cMissesIt + "step 9; " + soupIsRead, "A and B have purged the tombstone.", "A and B have purged the tombstone."},
@@ -43,7 +43,7 @@ func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 		// After the purge, the new put has the same value and the same dot as the deleted one.
 		{"quorum reap=time", soupIsDeleted + "step 9; crash C; call c2 put lunch soup via B" + thenSettle + "restart C",
 			"C lacks a write of lunch: soup.", "soup reached"},
-	}, 5) {
+	} {
 		t.Run(c.config, func(t *testing.T) {
 			experiment(t, c.config, ui.Simulation{Seed: 1}, func(p *program) {
 				p.playFromStart(c.commands).expectWrapped(c.caption).press("B").expectWrapped(c.comparison)

@@ -3,13 +3,12 @@ package apptest
 import (
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui"
 )
 
 func TestOutdatedReadHasOneCauseEverywhere(t *testing.T) {
 	const read = `call c2 get lunch via C; deliver c2>C; deliver C>B; deliver B>C; deliver C>c2`
-	for _, c := range testenv.Sample(t, []struct{ config, commands, copies, cause string }{
+	for _, c := range []struct{ config, commands, copies, cause string }{
 		{
 			"quorum", soupIsStored + "call c1 put lunch rice via A; deliver c1>A; drop A>C" + thenSettle + "crash B lose=disk; restart B; " + read,
 			"The read heard from B and C, but rice is on A.", "B had rice, but lost its disk at step",
@@ -21,7 +20,7 @@ func TestOutdatedReadHasOneCauseEverywhere(t *testing.T) {
 				`call c2 get user7 via C; until outcome("c2.1") == "ok"`,
 			"A deleted value is back: c2 reads ann", "D's clock was ahead of B's",
 		},
-	}, 3) {
+	} {
 		t.Run(c.cause, func(t *testing.T) {
 			experiment(t, c.config, ui.Simulation{Seed: 1}, func(p *program) {
 				p.playFromStart(c.commands).expectWrapped(c.copies).expectWrapped(c.cause).expectNot("no stale read ✓")
@@ -105,11 +104,11 @@ func TestStaleReadSaysWhoHasCaughtUp(t *testing.T) {
 	const staleAnswer = "call c1 put hat teal via A; deliver c1>A; drop A>C; drop A>D" + thenSettle +
 		"call c2 get hat via D; deliver c2>D; deliver D>C; deliver C>D; "
 	const lateReplies = "deliver D>A; deliver A>D; deliver D>B; deliver B>D; "
-	for rest, want := range sampleCases(t, map[string]string{
+	for rest, want := range map[string]string{
 		"deliver D>c2":                            "but teal is on A and B. Quorums",
 		lateReplies + "deliver D>c2":              "but teal is on A and B; D caught up afterwards.",
 		lateReplies + "deliver D>C; deliver D>c2": "heard from C and D; C and D caught up afterwards. A and B have teal.",
-	}, 3) {
+	} {
 		experiment(t, "quorum nodes=4 n=4 r=2 w=2", ui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(staleAnswer + rest).expectWrapped(want)
 		})

@@ -18,7 +18,7 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 		dog    = "call c1 put pet dog" + missA
 		rivals = "call c2 put pet cat via A; deliver c2>A; drop A>B; drop A>C; " + untilQuiet + "; " + dog
 	)
-	for _, test := range testenv.Sample(t, []struct{ config, writes, want string }{
+	for _, test := range []struct{ config, writes, want string }{
 		{"", cat + dog, "dog [0 2 0] wins over A's cat [0 1 0]: B:2 > B:1, and no counter is lower."},
 		{"", cat + dog, "R + W > N, so the quorums overlap."},
 		{"", cat + dog, "R = 2, so A does not wait for B."},
@@ -33,7 +33,7 @@ func TestCaptionSaysWhyAReplyWins(t *testing.T) {
 		{"", rivals, "dog [0 1 0] are concurrent, so both are kept. To resolve these siblings"},
 		{"", cat + "call c2 put pet eel via C; " + untilQuiet + "; call c1 get pet via B; " + untilQuiet + "; " + dog, "B's counter is higher, and none is lower."},
 		{"versions=vectors", rivals, "dog [0 1 0] are concurrent, so both are kept."},
-	}, 8) {
+	} {
 		withIdleCluster(t, "quorum "+test.config, test.writes+"call c1 get pet via A", func(p *program) {
 			screen := p.pressUntil("right", "The get finds").screenText()
 			if !strings.Contains(strings.Join(strings.Fields(screen), " "), test.want) {

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTypedRequestsFindTheNewLeaderOfAGroup(t *testing.T) {
-	for system, leader := range sampleCases(t, map[string]string{"kafka": "R1", "hdfs": "DN1", "gfs": "CS1"}, 3) {
+	for system, leader := range map[string]string{"kafka": "R1", "hdfs": "DN1", "gfs": "CS1"} {
 		p := start(t, 80, 24, clusterOptions(t, system, Options{Play: &ui.Simulation{Seed: 3}})).press("space", "g")
 		p.runCommands("call c1 append plum", "step 40", "crash "+leader, "step 300")
 

@@ -24,11 +24,11 @@ func TestFileSystemShowsItsFileAndCopies(t *testing.T) {
 }
 
 func TestHintLeadsToWhereASystemUsesMajorities(t *testing.T) {
-	for system, want := range sampleCases(t, map[string][2]string{
+	for system, want := range map[string][2]string{
 		"hdfs":  {"JournalNodes", "journal"},
 		"gfs":   {"Chubby", "multi-paxos"},
 		"kafka": {"controllers vote", "raft"},
-	}, 3) {
+	} {
 		withCluster(t, system+" steady=true", Options{Play: &ui.Simulation{Seed: 3, Clients: true}}, func(p *program) {
 			p.resize(80, 24).runCommands("step 130").press("space")
 			p.waitFor(want[0]).expectOffer(want[0], "! see how").press("!", "enter")

@@ -105,7 +105,7 @@ func TestBoundsAndCallsRestrictTheTestCases(t *testing.T) {
 		// The put and the get are decided within these limits, but the case that deletes is not.
 		{"store --off tombstones --in-order --crashes 0 --with fire=false --depth 14", exitUnfinished},
 	}
-	for _, row := range testenv.PickRows(t, rows[:1], rows) {
+	for _, row := range rows {
 		if doc, status := checkFirst(t, row.arguments); status != row.status {
 			t.Errorf("%s: got %q and status %d, want status %d", row.arguments, doc.Text, status, row.status)
 		}
@@ -113,12 +113,12 @@ func TestBoundsAndCallsRestrictTheTestCases(t *testing.T) {
 }
 
 func TestNoSaysWhatWasTried(t *testing.T) {
-	for arguments, notes := range testenv.SampleMap(t, map[string][]string{
+	for arguments, notes := range map[string][]string{
 		"basic-paxos --at 1":                       {"Searched from step 1.", "Calls: P2 propose apple."},
 		"paxos --off retry --crashes 0":            {"Searched from step 0.", "The scenario no-retry shows why progress needs retry."},
 		"basic-paxos --off raise-on-accept":        {"lower-vote-overwrites shows why safety needs", "if keep-highest-vote is off too"},
 		"store --off tombstones --call c1_put_k_a": {"Calls: c1 put k a.", "'deleted stays deleted' (NO-RESURRECT)", "deleted-comes-back"},
-	}, 2) {
+	} {
 		doc, _ := checkFirst(t, arguments)
 		for _, want := range notes {
 			if doc.Answer != "no" || !strings.Contains(strings.Join(doc.Notes, " "), want) {

@@ -157,14 +157,14 @@ you delay P1>A1 prepare
 
 func TestRunShowsTheWholeExperiment(t *testing.T) {
 	outputs := listingsOf(t, experiment)
-	for name, texts := range testenv.SampleMap(t, map[string][]string{
+	for name, texts := range map[string][]string{
 		"run -": {
 			"A what-if begins. The script still had 2 steps", "back to 1; the steps since then are undone",
 			"P1 queues propose(fig) as its next request. (by you)", "The last delay is undone.", "Prepare to A1 is delayed. (by you)",
 		},
 		"md":           {"(by you)", "P1 queues propose(fig)", "Prepare to A1 is delayed."},
 		"run - --json": {`"kind": "what-if"`, `"kind": "queue"`, `"author": "you"`, `"hides": "undone"`},
-	}, 2) {
+	} {
 		for _, want := range texts {
 			if !strings.Contains(outputs[name], want) {
 				t.Errorf("%s lacks %q:\n%s", name, want, outputs[name])
@@ -174,10 +174,10 @@ func TestRunShowsTheWholeExperiment(t *testing.T) {
 }
 
 func TestKafkaConsumerResumesAtDivergingOffset(t *testing.T) {
-	for name, row := range testenv.SampleMap(t, map[string]struct{ faults, offset string }{
+	for name, row := range map[string]struct{ faults, offset string }{
 		"empty log":   {"play 4; crash R2; crash R3; play 25; crash R1; restart R2; play 20; play 20; play 20; play 20", "0"},
 		"regrown log": {"play 14; partition R2 R3; play 20; crash c2; crash R1; heal; play 30; play 30; play 30; play 90; restart c2", "[1-9]"},
-	}, 2) {
+	} {
 		recording := recordPipe(t, "kafka --seed 1 --with -clean-election", strings.ReplaceAll(row.faults+"; play 60; ", "; ", "\n"))
 		resumed := regexp.MustCompile(`(?s)diverges at (` + row.offset + `)\b.*?call c2 consume (\S+).*read-ok \S+ \(\w+@[2-9]`).FindStringSubmatch(recording)
 		if resumed == nil || resumed[1] != resumed[2] || strings.Count(recording, "diverges at") != 1 {

@@ -11,8 +11,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"synod/internal/testenv"
 )
 
 func TestInterruptedSearchPrintsPartialResult(t *testing.T) {
@@ -30,7 +28,7 @@ func TestInterruptedSearchPrintsPartialResult(t *testing.T) {
 }
 
 func TestInterruptedToolPrintsPartialResult(t *testing.T) {
-	for _, args := range testenv.Sample(t, [][]string{{"staleness", "--trials", "1000000000"}, {"staleness", "--trials", "1000000000", "--json"}}, 2) {
+	for _, args := range [][]string{{"staleness", "--trials", "1000000000"}, {"staleness", "--trials", "1000000000", "--json"}} {
 		var out, errs bytes.Buffer
 		status := runInterrupted(t, args, &out, &errs)
 		if status != exitInterrupted || (!strings.Contains(out.String(), "Stopped early") && !strings.Contains(out.String(), `"stopped": true`)) {

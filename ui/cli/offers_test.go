@@ -178,7 +178,7 @@ func TestListedFlagsAreAcceptedBeforeAndAfterTheName(t *testing.T) {
 }
 
 func TestCommandLinesDoWhatTheHelpSaysOnATerminal(t *testing.T) {
-	for _, row := range testenv.Sample(t, [][2]string{
+	for _, row := range [][2]string{
 		{"present --help", "synod present first-class"},
 		{"learn --help", "synod learn L1"},
 		{"present", "second-class"},
@@ -193,7 +193,7 @@ func TestCommandLinesDoWhatTheHelpSaysOnATerminal(t *testing.T) {
 		{"check paxos --with acceptors=1 --crashes=0", "they hold"},
 		{"shrink basic-paxos", "violates no invariant"},
 		{"glossary lww", "last writer wins"},
-	}, 7) {
+	} {
 		t.Run(row[0], func(t *testing.T) {
 			t.Parallel()
 			p := startInTerminal(t, row[0])

@@ -60,7 +60,7 @@ func TestSuggestedCommandsDoWhatTheySay(t *testing.T) {
 		{"glossary kafka", "list kafka", "synod open in-sync-all"},
 		{"list naive-quorum", "open naive-quorum", "expect"},
 	}
-	for _, row := range testenv.Sample(t, rows, 12) {
+	for _, row := range rows {
 		if _, hint := runMain(strings.Fields(row[0])...); !strings.Contains(hint, "synod "+row[1]) {
 			t.Errorf("synod %s printed\n%s\nwant it to name synod %s", row[0], hint, row[1])
 		}
@@ -93,7 +93,7 @@ func TestProtocolPageNamesTheCheckForItsStepCounts(t *testing.T) {
 	if len(checks) == 0 {
 		t.Fatal("no rule states a number of steps")
 	}
-	for _, c := range testenv.Sample(t, checks, 6) {
+	for _, c := range checks {
 		if _, got := runMain(c[1:]...); !strings.Contains(got, "YES, counterexample in "+c[0]) {
 			t.Errorf("%q: got\n%s\nwant a counterexample in %s", c[1:], got, c[0])
 		}

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"synod/internal/testenv"
 )
 
 // A search phrase finds its scenario ahead of those that merely contain its words. For a topic
@@ -24,7 +22,7 @@ func TestListFindsScenariosByCommonPhrases(t *testing.T) {
 		"redlock":                      "There is no scenario about 'redlock' yet",
 		"Postgres":                     "There is no scenario about 'postgres' yet",
 	}
-	for _, typed := range testenv.Sample(t, slices.Sorted(maps.Keys(cases)), 4) {
+	for _, typed := range slices.Sorted(maps.Keys(cases)) {
 		want := cases[typed]
 		var out bytes.Buffer
 		err := (&app{out: &out, errs: &out}).listMatches(typed, false)

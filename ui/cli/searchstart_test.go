@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"synod/internal/testenv"
 )
 
 // A search starts at the end of a recording, but at its start if --off changes the rules that it
@@ -35,7 +33,7 @@ func TestSearchStartInARecording(t *testing.T) {
 
 // A goal may refer to state that the reductions omit, so goal searches run without them.
 func TestGoalSearchUsesNoReductions(t *testing.T) {
-	for goal, want := range testenv.SampleMap(t, map[string]int{`learnt("L1") != ""`: exitOK, `learnt("L2") != ""`: exitOK, `learnt("L2") == "pear"`: exitOK}, 3) {
+	for goal, want := range map[string]int{`learnt("L1") != ""`: exitOK, `learnt("L2") != ""`: exitOK, `learnt("L2") == "pear"`: exitOK} {
 		var out, errs bytes.Buffer
 		if status := Main([]string{"check", "chosen-but-unknown", "--crashes", "0", "--goal", goal}, strings.NewReader(""), &out, &errs); status != want {
 			t.Errorf("%s: status = %d, want %d\n%s%s", goal, status, want, &out, &errs)

@@ -193,13 +193,13 @@ func symbolsOf(frame string) string {
 }
 
 func TestMeasuredWidthChoosesSymbols(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		row, cells int
 		want       string
 	}{
 		{1, 2, "Unicode"}, {1, 4, "ASCII and Chinese"}, {1, 3, "ASCII"}, {1, 70, "ASCII"},
 		{9, 2, "Unicode"}, {9, 4, "ASCII and Chinese"}, {9, 5, "ASCII"},
-	}, 4) {
+	} {
 		cells, want := c.cells, c.want
 		p := startInTerminal(t, waitsForWidth, "open chinese.synod@1")
 		if got, want := p.readThrough(ansi.EraseLineRight), "\r─·"+askPosition+"\r"+ansi.EraseLineRight; !strings.HasSuffix(got, want) || strings.Contains(got, "1049h") {
@@ -382,7 +382,7 @@ func TestMeasuredWidthAffectsNoExport(t *testing.T) {
 func TestScreenUsesNoTabsAndRestoresSettings(t *testing.T) {
 	resetSignalsInChildren(t)
 	ways := []any{"q", syscall.SIGTERM, "\x03", syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT}
-	for _, way := range testenv.Sample(t, ways, 6) {
+	for _, way := range ways {
 		p := startInTerminal(t, "open chinese.synod@1")
 		p.redraw()
 		if strings.Contains(p.allOutput(), "\t") || strings.Contains(p.allOutput(), ansi.SetTabEvery8Columns) {

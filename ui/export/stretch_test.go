@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/export"
 	"synod/ui/plain"
@@ -131,7 +130,7 @@ func TestFormerChapterTitlesNameTheSameSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	runs := map[string]*plain.Run{}
-	for _, line := range testenv.Sample(t, strings.Split(strings.TrimSpace(string(text)), "\n")[1:], 12) {
+	for _, line := range strings.Split(strings.TrimSpace(string(text)), "\n")[1:] {
 		fields := strings.Split(line, " | ")
 		name, former, title := fields[0], fields[1], fields[2]
 		if runs[name] == nil {

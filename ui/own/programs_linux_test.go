@@ -20,7 +20,6 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/maelstrom"
 	"synod/engine/maelstrom/maelstromtest"
-	"synod/internal/testenv"
 )
 
 // The test binary doubles as the programs under test.
@@ -133,7 +132,7 @@ func TestComputingIsNotSilence(t *testing.T) {
 		time.Hour:         maelstrom.Undecided("n0 was still computing when its time ran out"),
 	}
 	durations := slices.Sorted(maps.Keys(outcomes))
-	for _, work := range testenv.PickRows(t, durations[:1], durations) {
+	for _, work := range durations {
 		want := outcomes[work]
 		warning := ""
 		p, err := New([]string{os.Args[0], "program", "computes", work.String()}, "", func(line string) { warning = line })

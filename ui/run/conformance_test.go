@@ -131,7 +131,7 @@ func takeStoryStep(d deployment, servers map[string]int, words []string) string 
 
 // forEachStory runs a test for each story about a system.
 func forEachStory(t *testing.T, system string, test func(t *testing.T, s story)) {
-	for _, s := range testenv.Sample(t, stories, 4) {
+	for _, s := range testenv.PickNamed(t, stories, "a write survives its leader", "only a serializable read", "a lock passes on in order", "a lock survives its leader") {
 		if s.only == "" || s.only == system {
 			t.Run(s.name, func(t *testing.T) { test(t, s) })
 		}

@@ -132,7 +132,7 @@ func TestEverySwitchLeadsToAFailingRun(t *testing.T) {
 func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 	testenv.UseOneThread(t)
 
-	for _, row := range testenv.Sample(t, [][2]string{
+	for _, row := range testenv.PickNamed(t, [][2]string{
 		{"quorum -unknown-is-not-failed", "from here violates 'failed means failed'"},
 		{"paxos -prepare-first", "Your run already shows it. Step 7 violates 'agreement'"},
 		{"paxos -unique-ballots", "(answer=or-equal). A run of 14 steps in another cluster"},
@@ -143,7 +143,7 @@ func TestAnswerSaysWhereARuleMatters(t *testing.T) {
 		{"paxos -retry -prepare-first", "What goes wrong without prepare-first?"},
 		{"paxos -prepare-first -retry", "What goes wrong without retry?"},
 		{"quorum r=1 w=1 -hints-are-no-replicas", "(stand-in=hint)"}, // its own stale reads are not the rule's fault
-	}, 10) {
+	}, "paxos -unique-ballots") {
 		if answer, _ := play(t, row[0], 1).finishRequest().answerSafetyCheck(); !strings.Contains(answer.Statement, row[1]) {
 			t.Errorf("%s: got %q, want %q", row[0], answer.Statement, row[1])
 		}

@@ -44,7 +44,7 @@ func TestPaxosPageCommandsGiveTheirVerdicts(t *testing.T) {
 	if len(commands) < 5 {
 		t.Fatalf("got %d commands, want one for each question", len(commands))
 	}
-	for _, m := range testenv.Sample(t, commands, 6) {
+	for _, m := range testenv.PickNamed(t, commands, "acceptors=4 quorum1=2 quorum2=2") {
 		expectVerdict(t, submatches(quotedWord, m[1]), m[2])
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/quorum"
 	"synod/ui/cli"
 )
@@ -43,7 +42,7 @@ func wantStoreVerdict(t *testing.T, violated bool, flags ...string) {
 }
 
 func TestQuorumStorePageAnswersItsQuestions(t *testing.T) {
-	for _, cells := range testenv.Sample(t, readStoreTable(t, "| question | flags | answer |"), 10) {
+	for _, cells := range readStoreTable(t, "| question | flags | answer |") {
 		wantStoreVerdict(t, strings.HasPrefix(cells[2], " Yes"), readFlags(cells[1])...)
 	}
 }
@@ -56,7 +55,7 @@ func TestQuorumStorePageBreaksEverySwitch(t *testing.T) {
 			t.Errorf("the table has no row for %s", id)
 		}
 	}
-	for _, cells := range testenv.Sample(t, rows, 7) {
+	for _, cells := range rows {
 		flags := readFlags(cells[1])
 		wantStoreVerdict(t, true, append(flags, "--off", switchOf(cells))...)
 		wantStoreVerdict(t, false, flags...)

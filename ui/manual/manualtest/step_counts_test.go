@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/presets"
 )
 
@@ -32,7 +31,7 @@ func TestRulesGiveTheLengthsThatCheckPrints(t *testing.T) {
 			counts = append(counts, found...)
 		}
 	}
-	for _, m := range testenv.Sample(t, counts, 10) {
+	for _, m := range counts {
 		expectVerdict(t, []string{"check", m[2], "--timeout", "1h"}, "YES, counterexample "+m[1])
 	}
 }

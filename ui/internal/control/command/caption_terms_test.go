@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui/internal/control/command"
 )
 
@@ -36,7 +35,7 @@ func TestTermsOfTheCaptionsAreDefined(t *testing.T) {
 		}
 
 		s := openState(t, c.state)
-		for _, entry := range testenv.Sample(t, strings.Split(strings.ToLower(c.terms), ","), 6) {
+		for _, entry := range strings.Split(strings.ToLower(c.terms), ",") {
 			term, want, ok := strings.Cut(strings.TrimSpace(entry), "=")
 			if !ok {
 				want = term

@@ -4,13 +4,12 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui/internal/control/command"
 )
 
 func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
 	const lacks = "refused the glossary lacks "
-	for _, c := range testenv.Sample(t, [][3]string{
+	for _, c := range [][3]string{
 		{"S1", "What is a shard?", lacks + "'shard'; "},
 		{"P1", "what are random forests ?", lacks + "'random forests'; "},
 		{"S1", "what is read latency", lacks + "'read latency'; "},
@@ -34,7 +33,7 @@ func TestQuestionAboutAMissingTermSaysSo(t *testing.T) {
 		{"P1", "what is going on", "refused questions are not understood"},
 		{"P1", "what is A1 doing", "refused questions are not understood"},
 		{"P1", "what are ballots and zebras", "refused questions are not understood"},
-	}, 4) {
+	} {
 		for _, e := range []command.Entrance{command.Screen, command.Plain} {
 			if got, _ := enter(openState(t, c[0]), c[1], e); !strings.HasPrefix(got, c[2]) {
 				t.Errorf("%s in entrance %d: got %q, want %q", c[1], e, got, c[2])

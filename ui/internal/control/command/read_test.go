@@ -70,7 +70,7 @@ func TestLinesHaveTheirMeaning(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	for _, row := range testenv.Sample(t, slices.Collect(strings.Lines(string(text))), 8) {
+	for _, row := range slices.Collect(strings.Lines(string(text))) {
 		if strings.HasPrefix(row, "#") {
 			continue
 		}

@@ -96,7 +96,7 @@ func TestAdviceOnARequestWorksInEveryCluster(t *testing.T) {
 }
 
 func TestRefusalNamesTheRequestsOfThisCluster(t *testing.T) {
-	for _, c := range testenv.Sample(t, [][3]string{
+	for _, c := range [][3]string{
 		{"raft", "c1 write z", "; try append VALUE or read"},
 		{"raft", "write", "; try append VALUE or read"},
 		{"raft", "promote S2", "; set members: 3"},
@@ -110,7 +110,7 @@ func TestRefusalNamesTheRequestsOfThisCluster(t *testing.T) {
 		{"paxos", "stop crashing", "; try step"},
 		{"paxos", "stop A9", "there is no host A9"},
 		{"paxos", "undo the crash", "undo alone takes back"},
-	}, 3) {
+	} {
 		if got, _ := enter(openCluster(t, c[0]), c[1], command.Screen); !strings.Contains(got, c[2]) {
 			t.Errorf("%s in %s: got %q, want %q", c[1], c[0], got, c[2])
 		}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"synod/engine/script"
-	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/playback/moments"
@@ -48,7 +47,7 @@ func scheduleOf(t *testing.T, s *run.Session, h script.Head) *pace.Schedule {
 }
 
 func TestEveryCaptionCanBeRead(t *testing.T) {
-	for protocol, host := range testenv.SampleMap(t, map[string]string{"paxos": "A1", "raft": "S1", "quorum": "A"}, 3) {
+	for protocol, host := range map[string]string{"paxos": "A1", "raft": "S1", "quorum": "A"} {
 		s := recordCluster(t, protocol, host)
 		s.Seek(9)
 		s.Say("> A note.")

@@ -65,7 +65,7 @@ var benchmarkedBugs = []string{"raft/longest-log", "raft/commit-all"}
 
 //synod:release
 func TestSearchFindsConsensusBugs(t *testing.T) {
-	for _, program := range testenv.PickRows(t, consensusBugs[:2], consensusBugs) {
+	for _, program := range testenv.PickNamed(t, consensusBugs, "raft/no-log-check", "paxos/first-vote") {
 		t.Run(program, func(t *testing.T) {
 			r, err := Search(t.Context(), inProcess(program), Options{Config: linKV(3), Seed: 1})
 			if err != nil {
@@ -154,7 +154,7 @@ func TestTimerDoesNotOvertakeService(t *testing.T) {
 }
 
 func TestGrade(t *testing.T) {
-	for _, row := range testenv.Sample(t, []struct{ program, workload, settings, breaks string }{
+	for _, row := range []struct{ program, workload, settings, breaks string }{
 		{"echo", "echo", "", ""}, {"ids", "unique-ids", "", ""}, {"same-ids", "unique-ids", "", "UNIQUE"},
 		{"again", "broadcast", "", ""}, {"gossip", "broadcast", "", ""}, {"gossip/deaf", "broadcast", "", "KEPT"}, {"once", "g-set", "", "KEPT"},
 		{"gossip/deaf", "broadcast", "nodes=1", ""}, {"gossip/three", "broadcast", "", ""}, {"tso", "unique-ids", "", ""},
@@ -163,7 +163,7 @@ func TestGrade(t *testing.T) {
 		{"txn", "txn-rw-register", "", ""}, {"txn/piecemeal", "txn-rw-register", "", "TXN"}, {"txn/piecemeal", "txn-rw-register", "isolation=read-uncommitted", ""},
 		{"txn/alone", "txn-rw-register", "", "KEPT"}, {"txn/blind", "txn-rw-register", "", "KEPT"},
 		{"forgetful", "lin-kv", "", "LIN"}, {"raft/no-log-check", "lin-kv", "", "LIN"},
-	}, 3) {
+	} {
 		t.Run(row.program+" "+row.settings, func(t *testing.T) {
 			if row.breaks == "" && row.workload != "echo" {
 				testenv.NeedLong(t, "a correct program goes through the whole search")

@@ -82,7 +82,7 @@ func findColumns(pic *network.Picture) map[string]int {
 // TestGridIsSteady pins, for 150 steps with a crash and a restart, at how many steps a column moves, and how many messages
 // are only counted. A lower count is welcome. Before accepting a higher one, look at the frames.
 func TestGridIsSteady(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		protocol, servers string
 		moves, undrawn    int
 	}{
@@ -90,7 +90,7 @@ func TestGridIsSteady(t *testing.T) {
 		{"multi-paxos", "5", 1, 0},
 		{"raft", "3", 2, 0},
 		{"raft", "5", 2, 29},
-	}, 4) {
+	} {
 		p := presets.Protocols().Find(c.protocol)
 		cluster := startCluster(t, p, withSetting(p.Play, "servers", c.servers))
 

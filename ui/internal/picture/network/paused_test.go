@@ -89,7 +89,7 @@ func findFalseAge(pic *network.Picture) string {
 }
 
 func TestPausedLogsKeepTheirMessages(t *testing.T) {
-	for servers, maxPercent := range testenv.SampleMap(t, map[string]float64{"3": 3, "5": 20}, 2) {
+	for servers, maxPercent := range map[string]float64{"3": 3, "5": 20} {
 		var counted, inFlight int
 		for seed := range uint64(testenv.Pick(1, 8)) {
 			stepThroughLogs(t, servers, 101+seed, func(c *cluster, pic *network.Picture) {

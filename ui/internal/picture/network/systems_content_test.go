@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui/internal/picture/network"
 	"synod/ui/show"
 )
@@ -36,13 +35,13 @@ func TestVoteLeadsItsCaption(t *testing.T) {
 }
 
 func TestPicturesShowTheCauseOfAnAnomaly(t *testing.T) {
-	for scenario, want := range testenv.SampleMap(t, map[string]string{
+	for scenario, want := range map[string]string{
 		"rmq-mirrors-ignore": "rabbit2 lacks acknowledged a1",
 		"etcd-wait-is-over":  "c2 wrongly believes",
 		"lock-paused-holder": "c1 wrongly believes",
 		"gfs-paused-primary": "lease expired",
 		"two-centres":        "centre 2",
-	}, 2) {
+	} {
 		r := playScenario(t, scenario)
 		wantText(t, statusText(r.net, r.view())+paintAllSteps(r), want)
 	}

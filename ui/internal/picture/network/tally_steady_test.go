@@ -114,7 +114,7 @@ func measureSteadiness(net *network.Network, points []*timeline.Point) (s steadi
 }
 
 func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
-	for _, test := range testenv.Sample(t, []struct {
+	for _, test := range testenv.PickNamed(t, []struct {
 		nodes int
 		kind  string
 		want  steadiness
@@ -129,14 +129,14 @@ func TestStoreCardsAreSteadyAndShowTheirComparisons(t *testing.T) {
 		{5, "two keys", steadiness{steps: 192, changes: 1, reads: 5, lacking: 0}},
 		{5, "siblings", steadiness{steps: 241, changes: 23, reads: 5, lacking: 0}},
 		{5, "overlapping", steadiness{steps: 245, changes: 9, reads: 5, lacking: 2}},
-	}, 10) {
+	}, "nodes:5 kind:siblings ") {
 		points := playStaleReads(t, test.nodes, test.kind)
 		var worlds []*engine.World
 		for _, p := range points {
 			worlds = append(worlds, p.State())
 		}
 
-		for mode, net := range testenv.SampleMap(t, map[string]*network.Network{"free play": network.New(worlds[0]), "script": network.New(worlds...)}, 2) {
+		for mode, net := range map[string]*network.Network{"free play": network.New(worlds[0]), "script": network.New(worlds...)} {
 			if got := measureSteadiness(net, points); got != test.want {
 				t.Errorf("%d nodes, %s, %s: got %+v, want %+v", test.nodes, test.kind, mode, got, test.want)
 			}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui/internal/picture/network"
 )
 
@@ -173,14 +172,14 @@ func TestSplitOfAFilledStoreKeepsItsWall(t *testing.T) {
 		slices.Concat(complete("c1 put pet cat via dev1"), complete("c2 put pet dog via dev5")),
 		slices.Concat(complete("c1 put pet cat via dev1"), complete("c2 put hat red via dev5")),
 	}
-	for _, split := range testenv.Sample(t, []struct {
+	for _, split := range []struct {
 		side    string
 		readers []int // the coordinator of c2's get, and those that reply
 		hasWall bool  // in every window
 	}{
 		{"dev1 c1", []int{5, 3, 4}, true}, {"dev1 dev2 c1", []int{3, 4, 5}, true}, {"dev1 dev2 dev3 c1", []int{4, 5}, true},
 		{"dev4 dev5", []int{1, 2, 3}, true}, {"dev3", []int{5, 1, 2}, true}, {"dev2 dev4", []int{1, 3, 5}, false},
-	}, 6) {
+	} {
 		for _, store := range stores {
 			via := split.readers[0]
 			during := slices.Concat([]string{"partition " + split.side}, exchange("c2", "put pet eel", via),
@@ -188,7 +187,7 @@ func TestSplitOfAFilledStoreKeepsItsWall(t *testing.T) {
 				exchange("c2", "get pet", via, split.readers[1:]...))
 			r := playAll(t, replicasHeader(5), store, during)
 
-			for _, size := range testenv.PickRows(t, storePictures[:1], storePictures) {
+			for _, size := range storePictures {
 				hasWall := split.hasWall || r.net.Layout(r.view(), size[0], size[1]).Walls != nil
 				for _, at := range r.points[len(r.points)-len(during):] {
 					pic := r.net.Layout(&network.View{At: at}, size[0], size[1])

@@ -21,7 +21,7 @@ func playSiblings(t *testing.T, params, first, second string) *playedRun {
 }
 
 func TestStoreKeepsSiblingsWhole(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		first, second string
 		w, h          int
 	}{
@@ -29,7 +29,7 @@ func TestStoreKeepsSiblingsWhole(t *testing.T) {
 		{"chocolate", "pineapple", 80, 17},
 		{"watermelon", "strawberry", 80, 17},
 		{"blackcurrant", "strawberries", 100, 23},
-	}, 4) {
+	} {
 		playSiblings(t, "nodes=3", c.first, c.second).eachView(func(net *network.Network, v *network.View) {
 			pic := net.Layout(v, c.w, c.h)
 			if cut := findCutTexts(pic); len(cut) > 0 {

@@ -86,7 +86,7 @@ func TestPaxosKeepsOrdinaryWordsWholeAt80Columns(t *testing.T) {
 
 func TestNineLettersStayWholeAt80Columns(t *testing.T) {
 	for _, acceptors := range testenv.Sample(t, []int{3, 4, 5}, 3) {
-		for _, words := range testenv.Sample(t, [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}}, 2) {
+		for _, words := range [][2]string{{"tomatoes", "raspberry"}, {"chocolate", "pineapple"}} {
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
 				pic := net.Layout(v, 80, 17)
 				cut := findCutTexts(pic)
@@ -106,7 +106,7 @@ func TestWordCoversThePaddingOfItsCard(t *testing.T) {
 
 func TestLongValuesLeaveFieldsTheirNames(t *testing.T) {
 	for _, acceptors := range testenv.PickRows(t, []int{3}, []int{2, 3, 4, 5}) {
-		for _, words := range testenv.Sample(t, [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}}, 3) {
+		for _, words := range testenv.PickNamed(t, [][2]string{{"tomatoes", "macaroni"}, {"watermelon", "pomegranate"}, {"blackcurrant", "strawberrycake"}}, "tomatoes") {
 			hasAdopted := map[*network.Network]bool{}
 			playContest(t, acceptors, words[0], words[1]).eachView(func(net *network.Network, v *network.View) {
 				screen := paint(net.Layout(v, 80, 17), false).String()

@@ -49,7 +49,7 @@ func readAtEnd(t *testing.T, s *run.Session, end *timeline.Point, read string) s
 }
 
 func TestUnchangedOutcomeHasTheSameValue(t *testing.T) {
-	for _, c := range testenv.Sample(t, []struct{ config, first, second, read string }{
+	for _, c := range []struct{ config, first, second, read string }{
 		{"multi-paxos", "c1 put x fig via LEADER", "c2 put x rice via LEADER", "c1 get x via LEADER"},
 		{"raft clients=2", "c1 append fig via LEADER", "c2 append rice via LEADER", "c1 read via LEADER"},
 		{"raft clients=2 machine=keys", "c1 put x fig via LEADER", "c2 put x rice via LEADER", "c1 get x via LEADER"},
@@ -57,7 +57,7 @@ func TestUnchangedOutcomeHasTheSameValue(t *testing.T) {
 		{"write-all clients=2", "c1 append fig via LEADER", "c2 append rice via LEADER", "c1 read via LEADER"},
 		{"quorum versions=lww", "c1 put x fig via dev1", "c2 put x rice via dev1", "c1 get x via dev1"},
 		{"quorum", "c1 put x fig via dev1", "c2 put x rice via dev1", "c1 get x via dev1"},
-	}, 3) {
+	} {
 		for seed := range uint64(testenv.Pick(1, 20)) {
 			s, random := play(t, c.config, seed), rand.New(rand.NewPCG(seed, 3))
 			s.Sim.Clients = false

@@ -67,7 +67,7 @@ func TestIntroductionSaysWhatTheAuthorDid(t *testing.T) {
 
 func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 	const outage = "crash dev2; crash dev3"
-	for _, c := range testenv.Sample(t, []struct{ protocol, lines, want, unwanted string }{
+	for _, c := range []struct{ protocol, lines, want, unwanted string }{
 		{"quorum", outage, "The cluster is blocked. Cause: B and C crashed. Only A is up", "lunch"},
 		{"quorum", "crash dev2", "No request has been made. Fault: B crashed. Reads and writes can reach a quorum", "lunch"},
 		{"quorum", outage + "; call c1 get door via dev1", "R = 2", "W = 2"},
@@ -76,7 +76,7 @@ func TestClosingTellsOnlyOfTheRecordedRun(t *testing.T) {
 		{"quorum", "crash dev2; call c1 put door red via dev2; +30s", "c1's put(door, red) got no answer. Cause: B crashed.", "If the run"},
 		{"paxos", "+60s; crash A1", " is chosen. Fault: A1 crashed.", "Without"},
 		{"paxos", "call P1 propose oak; crash A3; crash P1; +60s", "Without any of the faults, oak could have been chosen.", "Cause"},
-	}, 8) {
+	} {
 		_, got := animate(t, record(t, c.protocol, "", strings.Split(c.lines, "; ")...))
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: got the closing %q, want %q in it", c.lines, got, c.want)

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"synod/engine/script"
-	"synod/internal/testenv"
 	"synod/ui/cards"
 )
 
@@ -105,7 +104,7 @@ func TestEndingNamesAnOpenRequestOnlyIfAFaultHoldsItUp(t *testing.T) {
 	const failure = "you crash dev3\ncall c1 put k oak via dev3\ndrop c1>dev3\nfire c1 timeout\nyou restart dev3\n"
 	const healthy = failure + "call c1 put k elm via dev1" + settle + "call c1 get k via dev1\n"
 	const waiting = "c1's get(k) is still waiting."
-	for rest, want := range testenv.SampleMap(t, map[string]string{
+	for rest, want := range map[string]string{
 		"":                                 "",
 		"you crash dev3\n":                 "",
 		"you drop c1>dev1\n":               waiting,
@@ -114,7 +113,7 @@ func TestEndingNamesAnOpenRequestOnlyIfAFaultHoldsItUp(t *testing.T) {
 		"you delay c1>dev1\n":              waiting,
 
 		"call c2 get k via dev2\nyou drop c1>dev1\n": waiting,
-	}, 3) {
+	} {
 		s := writtenFor(t, "quorum", "", healthy+rest)
 		_, closing := animate(t, s)
 		page, _ := tell(t, s, "0", Options{})

@@ -9,12 +9,12 @@ import (
 )
 
 func TestAssumptionIsNamedWhereverFaultsAre(t *testing.T) {
-	for lines, want := range testenv.SampleMap(t, map[string]string{
+	for lines, want := range map[string]string{
 		"you assume A1 wiped\n":                 "the loss of A1's disk",
 		"you assume A1 wiped\nyou restart A1\n": "the loss of A1's disk",
 		"you assume A3 promised 2.P2\n":         "the state “A3 promised 2.P2”",
 		"you assume A2>P1 promise\n":            "a late message from A2 to P1",
-	}, 2) {
+	} {
 		for _, rest := range []string{"", "until flight() == 0\nyou crash P2\n"} {
 			s := written(t, "", pearIsChosen+lines+rest)
 			expectText(t, replayOf(t, s).Step(0).Announcement.Text, "assumed "+want, "by itself")

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/internal/testenv"
 	"synod/ui/canvas"
 	"synod/ui/scene/cells"
 )
@@ -24,7 +23,7 @@ func TestStoreClosesOnTheRequestsThatMetTheFault(t *testing.T) {
 	const failure = "clients off; partition dev1 c1; " + put + "; 15s; heal"
 	routine := strings.Repeat("; call c2 put door blue via dev1; 8s"+read, 3)
 
-	for _, c := range testenv.Sample(t, []struct {
+	for _, c := range []struct {
 		name, lines string
 		want        []string
 	}{
@@ -35,7 +34,7 @@ func TestStoreClosesOnTheRequestsThatMetTheFault(t *testing.T) {
 		{"a later read", failure + otherKey + read + routine + otherKey, []string{"put red", "cut off", "→ red"}},
 		{"a waiting request", "clients off; " + put + "; drop c1>dev1; call c2 put cake lemon via dev1; 5s", []string{"put red", "waits"}},
 		{"siblings", "clients off; " + put + "; call c2 put door blue via dev2; 8s; crash dev3" + otherKey, []string{"red", "blue"}},
-	}, 7) {
+	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := startClusterFor(t, "quorum", 3, 0)
 			disturb(t, s, c.lines)

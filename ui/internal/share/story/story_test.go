@@ -142,14 +142,14 @@ func TestStoryKeepsTheOtherCardsAndTheirAddresses(t *testing.T) {
 }
 
 func TestLastCardHasTheVerdictOnTheUsersFaults(t *testing.T) {
-	for name, c := range testenv.SampleMap(t, map[string]struct {
+	for name, c := range map[string]struct {
 		lines        []string
 		want, remark string
 	}{
 		"no fault": {[]string{"call c1 put lunch tea", "+10s"}, "✓ No request failed.", ""},
 		"harm":     {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1", "+40s"}, "The cluster is blocked.", "4 of 4 requests failed"},
 		"too soon": {[]string{"crash dev2", "crash dev3", "call c1 put lunch tea via dev1"}, "The cluster is blocked.", "c1's put(lunch, tea) is still waiting."},
-	}, 3) {
+	} {
 		page, _ := tell(t, record(t, "quorum", "", c.lines...), "0", Options{})
 		last := page.Cards[len(page.Cards)-1]
 		if last.Kind != cardpage.Closing || !strings.Contains(last.Text, c.want) {

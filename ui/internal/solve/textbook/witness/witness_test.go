@@ -54,7 +54,7 @@ func replay(t *testing.T, problem string, file witness.File, err error) {
 }
 
 func TestRaftWitnessesReplay(t *testing.T) {
-	for problem, want := range testenv.SampleMap(t, map[string]string{
+	for problem, want := range map[string]string{
 		"S1: 5 6 7\nS2: 5 8\nS3: 5 8":                                      "occurs S2 S3 overwrite",
 		"S0: 3\nS1: 3 3 4\nS2: 3 3 5":                                      "occurs S1 S2 overwrite",
 		"c1: 1\nServer 2: 1 2\n3 (down): 1 2":                              "occurs Server 2",
@@ -67,7 +67,7 @@ func TestRaftWitnessesReplay(t *testing.T) {
 		"S1 (leader, term 7): 1 1 3 3 3 5\nS2: 1 1 6 6 6 6 6\nservers: 5":  "occurs",
 		"S1 (term 4): 1 1 2\nS2 (term 4): 1 1\nS3 (term 4): 1 3\nS4: 1 3":  "S3 S4 overwrite",
 		"S1 (term 4): 1 2 2\nS2 (term 4): 1 2\nS3 (term 4): 1 3\ndown: S3": "occurs S1 overwrite",
-	}, 3) {
+	} {
 		st := read(t, notation.Raft, problem).Raft
 		reach := st.ReachLogs()
 		file, err := witness.Raft(st, reach.Plan, reach.Verdict == verdict.Yes, "")
