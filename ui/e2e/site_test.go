@@ -141,7 +141,7 @@ func TestPlayWorksByTouch(t *testing.T) {
 
 	r.open("play.html#raft")
 	r.waitForValue(`document.querySelector("#protocol").value`, "raft")
-	r.eval(`document.querySelector("#speed").value = 4; document.querySelector("#speed").onchange()`)
+	r.eval(`document.querySelector("#speed").value = 4, document.querySelector("#speed").onchange()`)
 	first := r.leader("")
 	r.tapText("Crash leader")
 	r.waitForValue(fmt.Sprintf(`/%s \([^)]*down\)/.test(%s)`, first, description), "true")
