@@ -8,6 +8,8 @@ import (
 	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/internal/course/catalog"
 	"synod/ui/show"
 )
 
@@ -119,4 +121,19 @@ func TestNextChapterFollowsTheCaption(t *testing.T) {
 	if _, after, _ := strings.Cut(read, "A1 crashes"); !strings.Contains(after, "Next chapter: Recovery") {
 		t.Errorf("got\n%s\nwant the chapter after the caption", read)
 	}
+}
+
+func TestWrappedAnswerHasItsNumberOnce(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "votes-added-up", Options{At: "14"}).pressUntil("l", "Every quorum includes")
+	p.expect("hears about pear ·", " right").expectNot(") right")
+}
+
+func TestComparisonDoesNotDenyTheScriptsOwnViolation(t *testing.T) {
+	guided, _ := catalog.FindScene("present-paxos-3", presets.Protocols())
+	p := start(t, 80, 24, Options{Open: guided.Script, At: "8", NoRecord: true}).press("d", "enter").pressAndWait("B")
+	p.expect("agreement is violated").expectNot("stops before")
+}
+
+func TestKnowledgePromptSuggestsAnExpressionInTheStore(t *testing.T) {
+	openPresetWith(t, 80, 24, "stale-read", Options{At: "3"}).press("K").expect(`cannot know outcome("c1.1")`)
 }

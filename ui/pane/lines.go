@@ -33,6 +33,8 @@ type line struct {
 	ink    canvas.Style // of the text
 	answer int          // the answer that a click gives, from 1; 0: none
 	beside *line        // the next item on the same line
+
+	isNumbered bool // the mark is a number, which no further line repeats
 }
 
 // draw draws the line at row y and returns the x after it.
@@ -71,7 +73,7 @@ func wrapLine(first line, w int, every bool) []line {
 	for _, text := range canvas.Wrap(first.text, w-first.x) {
 		l := first
 		l.text = text
-		if len(out) > 0 && !every {
+		if len(out) > 0 && (!every || l.isNumbered) {
 			l.mark = ""
 		}
 		out = append(out, l)

@@ -203,7 +203,7 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 	given := v.Answers[e]
 	for place, i := range quiz.Order(e) {
 		a := &e.Answers[i]
-		l := line{mark: strconv.Itoa(place+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text)}
+		l := line{mark: strconv.Itoa(place+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text), isNumbered: true}
 		if given == 0 {
 			l.answer = i + 1
 		}
