@@ -215,8 +215,11 @@ func TestOnlyABuiltInScenarioOnATerminalIsAdapted(t *testing.T) {
 	}
 
 	useEmptyHome(t)
-	if got := mustRun(t, strings.Fields("export stale-read --beside r=3 --steps 15 -f txt")...); !strings.Contains(got, "same steps, r=3") {
-		t.Errorf("got the export\n%s\nwant the same steps in both runs", got)
+	if got := mustRun(t, strings.Fields("export stale-read --beside r=3 --steps 15 -f txt")...); !strings.Contains(got, "same requests, r=3") {
+		t.Errorf("got the export\n%s\nwant the second run to finish its requests", got)
+	}
+	if got := mustRun(t, "export", filepath.Join(folder, "own.synod"), "--beside", "r=3", "--steps", "15", "-f", "txt"); !strings.Contains(got, "same steps, r=3") {
+		t.Errorf("got the export\n%s\nwant the same steps in both runs of the user's file", got)
 	}
 	for _, command := range []string{"open", "run"} {
 		if status, got := runMain(command, "stale-read", "--with", "r=3"); status != 1 {

@@ -13,8 +13,8 @@ import (
 	"synod/ui/plain"
 )
 
-// abbreviatedInLink is so long that its link names each message with as few words as identify it.
-const abbreviatedInLink = "multi-paxos-five-split-note-saved"
+// These are so long that their links name each message with as few words as identify it.
+var abbreviatedInLink = []string{"multi-paxos-five-split-note-saved", "multi-paxos-nacks-saved"}
 
 func TestReleasedLinksStillDecode(t *testing.T) {
 	checkReleasedLinks(t, "2026-12-25", "basic-paxos", "raft-figure-8", "concurrent-siblings")
@@ -33,7 +33,7 @@ func TestReleasedLinksStillDecode(t *testing.T) {
 		"20261231-230939.979-one-put-one-get")
 	checkReleasedLinks(t, "2027-01-01", "store-differing-replies-repair-note-saved", "multi-paxos-opening-saved",
 		"20270101-155711.210-lock-in-store")
-	checkReleasedLinks(t, "2027-01-02", abbreviatedInLink, "guided-what-if-saved", "kafka-failover-typed-request-saved")
+	checkReleasedLinks(t, "2027-01-02", "multi-paxos-five-split-note-saved", "guided-what-if-saved", "kafka-failover-typed-request-saved")
 	checkReleasedLinks(t, "2027-01-02b", "paxos-five-split-note-saved", "store-stale-read-saved", "lock-in-log-what-if-saved")
 	checkReleasedLinks(t, "2027-01-03", "multi-paxos-nacks-saved", "basic-paxos-adapted-what-if-saved", "paxos-drop-offer-note-saved")
 }
@@ -59,7 +59,7 @@ func checkReleasedLinks(t *testing.T, release string, recordings ...string) {
 
 		gotSteps, wantSteps := stepLines(got), stepLinesUpToTrim(t, want)
 		hasUndoneSteps := slices.ContainsFunc(want.Entries, func(e script.Entry) bool { return e.Kind == script.Back && e.Hides != 0 })
-		if hasUndoneSteps || name == abbreviatedInLink {
+		if hasUndoneSteps || slices.Contains(abbreviatedInLink, name) {
 			gotSteps, wantSteps = stepLinesToEnd(t, got), stepLinesToEnd(t, want) // a link lacks the undone steps
 		}
 		if !slices.Equal(gotSteps, wantSteps) {
