@@ -231,7 +231,8 @@ func (p *program) press(keys ...string) *program {
 			}
 
 			p.send(keyMsg(k))
-			again = k == "right" && (page() > before || (question != nil && r.Answers[question] != 0))
+			isNumber := len(k) == 1 && '1' <= k[0] && k[0] <= '9' // it first turns to the question's page
+			again = ((k == "right" || isNumber) && page() > before) || (question != nil && r.Answers[question] != 0)
 		}
 	}
 	return p

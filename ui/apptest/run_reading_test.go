@@ -137,3 +137,16 @@ func TestComparisonDoesNotDenyTheScriptsOwnViolation(t *testing.T) {
 func TestKnowledgePromptSuggestsAnExpressionInTheStore(t *testing.T) {
 	openPresetWith(t, 80, 24, "stale-read", Options{At: "3"}).press("K").expect(`cannot know outcome("c1.1")`)
 }
+
+func TestNumberTurnsToAnUnseenQuestionInsteadOfAnsweringIt(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "quiz-late-accept", Options{At: "20"}).expect("read on")
+	p.send(keyMsg("1"))
+	p.expect("How many servers").expectNot("· right", "· wrong")
+	p.press("1").expect("· right")
+}
+
+func TestWhatIfSaysThatItEndsAlthoughMessagesRemain(t *testing.T) {
+	guided, _ := catalog.FindScene("present-paxos-2", presets.Protocols())
+	p := start(t, 80, 24, Options{Open: guided.Script, At: "6", NoRecord: true}).press("d", "1").pressAndWait("G")
+	p.expect("The what-if ends here").press("left").expectNot("ends here")
+}
