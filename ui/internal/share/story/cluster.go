@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"synod/engine"
@@ -131,7 +132,10 @@ func (e *ending) describeDiscarded(entries []*recap.Entry, marksCommit bool) str
 	case len(entries) == 0:
 		return ""
 	case entries[0].WasCommitted:
-		adjective = cmp.Or(outlook.Vocabulary(e.w.System()).Committed, "committed") + " "
+		adjective = "committed "
+		if word := outlook.Vocabulary(e.w.System()).Committed; word != "" && !strings.Contains(word, " ") { // "on all" is no adjective
+			adjective = word + " "
+		}
 	case marksCommit:
 		adjective = "uncommitted "
 	}
