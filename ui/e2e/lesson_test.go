@@ -195,7 +195,7 @@ func TestLessonPagePlaysRoutineSteps(t *testing.T) {
 	r := newPhone(t)
 	r.open("lesson/L24.html#5")
 	r.waitForCardText("S1 applies it and replies")
-	r.eval(`(window.labels = [], new MutationObserver(() => labels.push(document.querySelector("#next").textContent)).observe(document.querySelector("#card"), { childList: true }), true)`)
+	r.eval(`(window.labels = [], new MutationObserver(() => labels.push(document.querySelector("#next").textContent)).observe(document.querySelector("#next"), { childList: true }), true)`)
 	r.tapText("Next")
 	r.waitForCardText("beat timer has expired")
 	r.waitForValue(`location.hash + " " + labels.join()`, "#6 Skip,Skip,Next")

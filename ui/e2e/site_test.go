@@ -175,7 +175,8 @@ func TestScenarioIsFoundAndSteppedByTouch(t *testing.T) {
 	r.waitForValue(`["rmq-mirrors-ignore", "first-steps"].map(name => [...document.querySelectorAll("[href$='/" + name + ".html']")].some(a => a.checkVisibility()))`, "true,false")
 
 	r.open("scenarios.html")
-	r.waitForValue(`[...document.querySelectorAll("details[open] h2")].map(e => e.textContent) + "," + document.querySelector("details").open`, "Start here,true")
+	r.waitForValue(`document.querySelector("summary h2").textContent`, "Start here")
+	r.tapElement(`document.querySelector("summary")`)
 	r.tapElement(`document.querySelector(".list a")`)
 	r.waitForStatus("step 0 of")
 	r.eval(`(animate => Element.prototype.animate = function (...all) { globalThis.travelled = true; return animate.apply(this, all) })(Element.prototype.animate)`)

@@ -87,7 +87,7 @@ func (b *builder) scenarioFiles() []File {
 	return files
 }
 
-// writeScenarioIndex writes the list of scenarios by family. The whole list begins with the introductions, unfolded.
+// writeScenarioIndex writes the list of scenarios by family. The whole list begins with the introductions.
 func (b *builder) writeScenarioIndex(out io.Writer) error {
 	var families []string
 	lists := map[string]string{}
@@ -111,7 +111,7 @@ func (b *builder) writeScenarioIndex(out io.Writer) error {
 	var sections strings.Builder
 	for i, family := range families {
 		open := ""
-		if family == catalog.StartTopic || len(families) == 1 || len(b.scenarios) <= maxUnfolded {
+		if len(families) == 1 || len(b.scenarios) <= maxUnfolded {
 			open = " open"
 		}
 		fmt.Fprintf(&sections, "<details id=\"family%d\"%s><summary><h2>%s</h2> <span>%d</span></summary>\n<ul class=\"list\">\n%s</ul></details>\n",
