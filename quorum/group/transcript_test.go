@@ -29,12 +29,16 @@ c1 read via R2
 c1 append f via R2
 c1 append g via R3`
 
-// repeatedCalls are resends in a steady group, whenever the earlier call has timed out.
+// repeatedCalls are resends in a steady group, whenever the earlier call has timed out. The reads exercise EPOCH-CURRENT.
 const repeatedCalls = `c1 append a
+c1 read
 c1 append a
+c1 append c
 c1 locate
+c1 read
 c1 append a via R2
 c1 append b
+c1 read via R2
 c1 locate
 c1 append b
 c1 append a via R3
@@ -82,7 +86,7 @@ func randomRuns(t *testing.T) enginetest.Said {
 		{Menu: faults, Settings: mirrored + "autoheal", Promised: "ONE-LEADER-PER-EPOCH SOME-ACKED"},
 		{Menu: faults, Settings: mirrored + "ignore", Promised: "ONE-LEADER-PER-EPOCH SOME-ACKED"},
 		{Menu: faults, Settings: inPlace, Off: "refuse-old-epoch", Promised: "SOME-ACKED"},
-		{Menu: faults, Settings: "steady=true", Calls: repeatedCalls, Promised: promised + " ONCE"},
+		{Menu: engine.Menu{Crashes: 2, Drops: 2, Dups: 2}, Settings: "steady=true", Calls: repeatedCalls, Promised: promised + " ONCE"},
 		{Menu: faults, Settings: inChain + " steady=true members=4 copies=3", Calls: repeatedCalls, Promised: promised + " ONCE"},
 		{Menu: faults, Settings: inPlace + " steady=true", Calls: repeatedCalls, Promised: inPlacePromised},
 	} {
