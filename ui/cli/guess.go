@@ -28,7 +28,7 @@ func adviseOnUnknownCommand(root *cobra.Command, args []string) string {
 	if slices.Contains([]string{"scenarios", "examples", "ls"}, first) {
 		return "write synod " + strings.Join(append([]string{"list"}, args[1:]...), " ")
 	}
-	if first == "record" {
+	if first == "record" && len(args) == 1 {
 		return recordingAdvice
 	}
 	if advice := cmp.Or(suggestLesson(args), suggestName("open", args), suggestDefinition(args)); advice != "" {

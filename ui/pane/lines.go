@@ -34,7 +34,7 @@ type line struct {
 	answer int          // the answer that a click gives, from 1; 0: none
 	beside *line        // the next item on the same line
 
-	isNumbered bool // the mark is a number, which no further line repeats
+	hasMarkOnce bool // no further line of the text repeats the mark, as it would a quote's bar
 }
 
 // draw draws the line at row y and returns the x after it.
@@ -73,7 +73,7 @@ func wrapLine(first line, w int, every bool) []line {
 	for _, text := range canvas.Wrap(first.text, w-first.x) {
 		l := first
 		l.text = text
-		if len(out) > 0 && (!every || l.isNumbered) {
+		if len(out) > 0 && (!every || l.hasMarkOnce) {
 			l.mark = ""
 		}
 		out = append(out, l)

@@ -176,7 +176,8 @@ func boldQuoteLines(text string, w int) []line {
 // questionLines renders a question with its numbered answers and, once it is answered, the solution
 // and its reason.
 func questionLines(v *View, e *script.Entry, w int) []line {
-	out := wrapLine(line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold()}, w, false)
+	question := line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold(), hasMarkOnce: true}
+	out := question.wrap(w)
 	if given := cmp.Or(v.Answers[e], v.Tried[e]); given > 0 && e.Answers[given-1].Because != "" {
 		for place, l := range answerLines(v, e) {
 			out = append(out, wrapLine(l, w, false)...)
@@ -203,7 +204,7 @@ func answerLines(v *View, e *script.Entry) (out []line) {
 	given := v.Answers[e]
 	for place, i := range quiz.Order(e) {
 		a := &e.Answers[i]
-		l := line{mark: strconv.Itoa(place+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text), isNumbered: true}
+		l := line{mark: strconv.Itoa(place+1) + ")", style: canvas.Select.Bold(), x: 3, text: show.Clean(a.Text), hasMarkOnce: true}
 		if given == 0 {
 			l.answer = i + 1
 		}
