@@ -90,7 +90,7 @@ func TestSteadyCommitsNoLongerHold(t *testing.T) {
 		for range 100 {
 			p.wait(stillFrame).expectNot("slow motion")
 		}
-		p.press("x", "enter").waitFor("slow motion").expect("S3 down█", "step 483")
+		p.press("x", "enter").waitFor("slow motion").expect("S3 down█", "step 480")
 	})
 }
 

@@ -62,6 +62,9 @@ func (r wordRun) playInWindow(t *testing.T, v vocabulary, lines []string, isType
 			p.runCommands(line)
 		} else {
 			p.press("right")
+			if p.session().Coming() == nil { // the last frame has the notice of the script's end
+				p.press("right")
+			}
 		}
 		frames.places = append(frames.places, p.readPlaces())
 	}

@@ -125,7 +125,15 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 			if q := p.session().Question(); q != nil {
 				entries = []*script.Entry{q}
 			}
-			p.expectOnPages(runview.ScriptLines(entries))
+			var paragraphs []string
+			for _, e := range entries {
+				if p.session().Answers[e] != 0 { // a shown answer replaces the other options, and the text that was read before
+					paragraphs = []string{e.Text, e.Reason()}
+				} else {
+					paragraphs = append(paragraphs, runview.ScriptLines([]*script.Entry{e})...)
+				}
+			}
+			p.expectOnPages(paragraphs)
 			p.press("right")
 		}
 	}
