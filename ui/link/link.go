@@ -97,7 +97,7 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 		entries = recfile.WithoutTiming(entries)
 	}
 
-	out := script.Script{Head: c.reduceHeader(s.Head, include), Entries: withoutFingerprints(entries)}
+	out := script.Script{Head: c.reduceHeader(s.Head, include), Entries: recfile.RepeatEdits(withoutFingerprints(entries))}
 	return out.Print()
 }
 
@@ -190,6 +190,7 @@ func parseRun(text []byte) (*script.Script, error) {
 	s, err := script.Parse("link", text)
 	if s != nil {
 		s.FromLink = true
+		recfile.ApplyEdits(s)
 	}
 	return s, err
 }

@@ -62,6 +62,40 @@ func markAddedParagraphs(note *script.Entry, replaced []script.Entry) {
 	note.Comment = strings.Join(added, "\n")
 }
 
+func hasAddedParagraphs(e script.Entry) bool { return e.Kind == script.Narrate && e.Comment != "" }
+
+// WithOwnNotes returns a copy of s in which the paragraphs that isOwn accepts, and no others, count as added by edits.
+// None does unless s has followed a built-in script, because then all are the user's.
+func WithOwnNotes(s *script.Script, isOwn func(paragraph string) bool) *script.Script {
+	marked := *s
+	marked.Entries = slices.Clone(s.Entries)
+	for i, e := range s.Entries {
+		if e.Kind == script.Narrate {
+			own := slices.DeleteFunc(strings.Split(e.Text, "\n"), func(p string) bool { return s.Head.From == "" || !isOwn(p) })
+			marked.Entries[i].Comment = strings.Join(own, "\n")
+		}
+	}
+	return &marked
+}
+
+// RepeatEdits returns entries with two edits after each note that has added paragraphs: one removes those, and one adds
+// them again. The text stays the same, also for a reader that ignores edits, but ApplyEdits learns whose it is.
+func RepeatEdits(entries []script.Entry) (repeated []script.Entry) {
+	o := newOutline()
+	for _, e := range entries {
+		v := o.current()
+		isFirstText := v == v.at.visits[0] && !slices.ContainsFunc(v.entries, followsNewNote) // or an edit would move it
+		o.add(e)
+		repeated = append(repeated, e)
+
+		if hasAddedParagraphs(e) && isFirstText {
+			others := slices.DeleteFunc(strings.Split(e.Text, "\n"), func(p string) bool { return hasParagraph(e.Comment, p) })
+			repeated = append(repeated, TextEdit(v.at.id(), e.Kind, strings.Join(others, "\n")), TextEdit(v.at.id(), e.Kind, e.Text))
+		}
+	}
+	return repeated
+}
+
 func hasParagraph(text, paragraph string) bool {
 	return slices.Contains(strings.Split(text, "\n"), paragraph)
 }

@@ -108,17 +108,17 @@ func CheckHeader(h script.Head) (script.Head, error) {
 // IsEdit reports whether an entry is an edit, which may be damaged.
 func IsEdit(e script.Entry) bool { return e.Kind == script.Comment && anyEdit.MatchString(e.Text) }
 
-// toTrimComment marks the move that applyEdits adds.
+// toTrimComment marks the move that ApplyEdits adds.
 const toTrimComment = "the branch of the trim"
 
 // IsMoveToTrim reports whether e is the move with which a resolved recording ends on the branch of its
 // trim. The user left the run at the point before it.
 func IsMoveToTrim(e *script.Entry) bool { return e.Kind == script.Back && e.Comment == toTrimComment }
 
-// applyEdits applies the edits of a recording and removes them. An invalid one stays a comment, and gets a warning. The
-// header's trim applies to the line on which a script ends, so the result ends on the trimmed one.
-func applyEdits(s *script.Script) (warnings []string) {
-	if s.Head.Encoding == 0 || !slices.ContainsFunc(s.Entries, IsEdit) {
+// ApplyEdits applies the edits of a recording or a link, and removes them. An invalid one stays a comment, and gets a
+// warning. The header's trim applies to the line on which a script ends, so the result ends on the trimmed one.
+func ApplyEdits(s *script.Script) (warnings []string) {
+	if (s.Head.Encoding == 0 && !s.FromLink) || !slices.ContainsFunc(s.Entries, IsEdit) {
 		return nil
 	}
 
@@ -240,11 +240,10 @@ func ReplaceText[E any](entries []E, replacement E, entryOf func(E) *script.Entr
 		return entryOf(e).Kind == kind || (kind == script.Ask && entryOf(e).Kind == script.Answered)
 	}
 	at := slices.IndexFunc(entries, func(e E) bool {
-		k := entryOf(e).Kind
 		if kind == script.Ask {
 			return isReplaced(e)
 		}
-		return k == kind || k == script.Ask || k == script.Try || k == script.Narrate
+		return entryOf(e).Kind == kind || followsNewNote(*entryOf(e))
 	})
 	if at < 0 {
 		at = len(entries)
@@ -254,4 +253,9 @@ func ReplaceText[E any](entries []E, replacement E, entryOf func(E) *script.Entr
 		return entries
 	}
 	return slices.Insert(entries, at, replacement)
+}
+
+// followsNewNote reports whether narration or a title that an edit sets at the point of e comes before e.
+func followsNewNote(e script.Entry) bool {
+	return e.Kind == script.Ask || e.Kind == script.Try || e.Kind == script.Narrate
 }

@@ -15,10 +15,13 @@ const UnknownOrigin = "?"
 // run has losses or timeouts of the scheduler's, but the link had no room for their times.
 func OfLink(s *script.Script) (_ *script.Script, lacksTiming bool) {
 	followsScript := s.Head.Summary != "" || slices.ContainsFunc(s.Entries, func(e script.Entry) bool {
-		return e.Kind == script.WhatIf || e.Author == script.Scripted
+		return e.Kind == script.WhatIf || e.Author == script.Scripted || hasAddedParagraphs(e)
 	})
 	isGuided := followsScript && BeginsInTime(s)
-	if !slices.ContainsFunc(s.Entries, func(e script.Entry) bool { return e.Author == script.You || (IsTimed(e) && !isGuided) }) {
+	isUsers := func(e script.Entry) bool {
+		return e.Author == script.You || hasAddedParagraphs(e) || (IsTimed(e) && !isGuided)
+	}
+	if !slices.ContainsFunc(s.Entries, isUsers) {
 		return s, false
 	}
 

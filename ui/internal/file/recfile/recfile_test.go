@@ -150,7 +150,7 @@ func FuzzEdits(f *testing.F) {
 		if err != nil {
 			return
 		}
-		applyEdits(s)
+		ApplyEdits(s)
 		EndAt(s, "")
 		if _, err := script.Parse("x", []byte(s.Print())); err != nil {
 			t.Errorf("the edited recording cannot be read: %v", err)

@@ -7,10 +7,12 @@ import (
 
 	"synod/engine/script"
 	"synod/presets"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/file/recfile"
 	"synod/ui/link"
 	"synod/ui/made"
 	"synod/ui/plain"
+	"synod/ui/show"
 )
 
 // LinkFormat is the name and the file extension of the format that exports a run as a URL.
@@ -66,6 +68,9 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 
 // encodeLink returns a link, and the part of the content that a recipient will not find in it.
 func encodeLink(c link.Contents, has Content) (fragment string, lost Content, err error) {
+	own := pace.OwnNotes(c.Run) // the page that opens the link has no scenarios to compare the text with
+	c.Run = recfile.WithOwnNotes(c.Run, func(paragraph string) bool { return own[show.Clean(paragraph)] })
+
 	fragment, err = c.Encode()
 	if err != nil {
 		return "", 0, err
