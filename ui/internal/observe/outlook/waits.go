@@ -200,7 +200,13 @@ func (ch *change) describeReplies(old, attempt *progress.Wait) ranked.Text {
 	case ch.message != nil && len(attempt.Coming) < len(old.Coming): // an earlier drop of the same command may be to blame
 		verb = " cannot "
 	}
-	subject := cmp.Or(attempt.Request, node)
+
+	// Beside a sentence about new requests, the node alone would read as a contradiction. A lost message has no such
+	// sentence, and already says which request is meant.
+	subject := node
+	if ch.message == nil {
+		subject = cmp.Or(attempt.Request, node)
+	}
 	return ranked.New(ranked.Request, subject+verb+goal).Add(ranked.Reason, count).Add(ranked.Forecast, attempt.Otherwise)
 }
 

@@ -32,6 +32,7 @@ func TestFaultSaysWhatItMeansHere(t *testing.T) {
 		{"paxos", "call P1 propose pear; partition P1; heal", "P1 can now get its quorum"},
 		{"paxos", "crash A1; crash A2; restart A1", "no longer blocked. A1 and A3 are up"},
 		{"quorum", written + "drop dev1>dev2", "It needs 1 more ack, and 1 can arrive (dev3). dev2 misses this write"},
+		{"quorum", written + "crash dev3; drop dev1>dev2", ". dev1 can no longer reach its write quorum. It needs 1 more ack, and none can arrive. It will time out, but the write is not undone."},
 		{"quorum", written + "drop dev1>dev2; crash dev3", "none can arrive. It will time out, but the write is not undone"},
 		{"quorum", written + "crash dev1", "c1 can no longer finish its put"},
 		{"quorum", "crash dev3;" + written + "deliver dev1>dev2; deliver dev2>dev1; drop dev1>dev3; restart dev3", "dev3 lacks a write of x"},
