@@ -70,7 +70,7 @@ type reviser struct {
 	log        []string
 	leftScript bool // it has taken a step of its own before the end of the script
 
-	hasRepeatedWhatIf bool // it has begun a what-if of the file again, from another ending
+	repeatedSteps []string // with which it has begun a what-if again, from another ending
 }
 
 func (r *reviser) keyThenText(key, text string) {
@@ -97,8 +97,9 @@ func (r *reviser) act() {
 		r.leftScript = r.leftScript || s.Coming() != nil
 		known, next := slices.Clone(s.Time.Cursor().Children()), s.Time.Next()
 		r.keyThenText(":", r.pick("crash A1", "crash A2", "restart A1", "call P2 propose fig"))
-		at := s.Time.Cursor()
-		r.hasRepeatedWhatIf = r.hasRepeatedWhatIf || (at != next && slices.Contains(known, at))
+		if at := s.Time.Cursor(); at != next && slices.Contains(known, at) {
+			r.repeatedSteps = append(r.repeatedSteps, at.Choice.Line())
+		}
 	case 2:
 		name := r.pick(word, word, "begun")
 		if s.Coming() != nil { // the rest of the script would take the name back
@@ -225,12 +226,16 @@ var (
 	editableLine = regexp.MustCompile(`^([?+-] .*)|^(?:> ?(.*)|== (.*)|(mark \w+).*|(title|begin|end|speed|pauses):.*)$`)
 
 	// The last lines say where the run stands and what is pending there, so each save rewrites them.
-	ownEnding = regexp.MustCompile(`(back [a-z]\d+\r?\n)?((keep|what-if|\| .*|you queue .*|undo queue)\r?\n)*(# the end of the recording\r?\n)?$`)
+	ownEnding = regexp.MustCompile(`(back [a-z]\d+\r?\n)?((keep|what-if|\| .*|you queue .*)\r?\n)*(# the end of the recording\r?\n)?$`)
 )
 
 // findLostLine returns a line or a comment of the old file that the new one lacks, although the user has
 // not edited it.
 func (r *reviser) findLostLine(before, after string) string {
+	for _, step := range r.repeatedSteps { // its what-if follows the ending that was on the screen the second time
+		before = regexp.MustCompile(`(?m)^(\| .*\n)+(you `+regexp.QuoteMeta(step)+`)`).ReplaceAllString(before, "$2")
+	}
+
 	rest := slices.Collect(strings.Lines(after))
 	for line := range strings.Lines(ownEnding.ReplaceAllString(before, "")) {
 		if _, comment, _ := strings.Cut(line, "  # "); !strings.Contains(after, comment) {
@@ -242,9 +247,6 @@ func (r *reviser) findLostLine(before, after string) string {
 		}
 		if strings.HasPrefix(line, "| ") && strings.Contains(after, "\nend: ") {
 			continue // a what-if that is begun again keeps only the steps within the trim
-		}
-		if strings.HasPrefix(line, "| ") && r.hasRepeatedWhatIf {
-			continue // it follows the ending that was on the screen the second time
 		}
 		if bare := strings.TrimPrefix(line, "# "); (bare[0] == ':' || bare != line) && strings.Contains(after, bare) {
 			continue // a claim or a trailing comment follows the line that it belongs to
@@ -360,5 +362,25 @@ func TestSavingKeepsEveryLineAndWhatWasOnTheScreen(t *testing.T) {
 				path = reviseAndReopen(t, path, random)
 			}
 		})
+	}
+}
+
+func TestRepeatingASavedFaultKeepsItsWhatIf(t *testing.T) {
+	t.Chdir(t.TempDir())
+	judgeSecondEnding := func() string {
+		p := openSavedFile(t, "mine.synod")
+		for p.session().Coming() != nil {
+			p.session().Follow()
+		}
+		return p.runCommands("goto b3").session().CompareWithoutFaults().Headline
+	}
+
+	p := openPresetWith(t, 80, 24, "one-round", Options{At: "2", NoRecord: true})
+	p.runCommands("crash A2", "goto 2", "crash A1").pressThrough("r", "ctrl+u").submit("mine")
+	want := judgeSecondEnding()
+
+	openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands("crash A1").pressThrough("r", "enter")
+	if got := judgeSecondEnding(); got != want {
+		t.Errorf("after the same crash was saved again, got %q, want %q", got, want)
 	}
 }
