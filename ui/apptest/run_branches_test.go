@@ -116,10 +116,19 @@ func (p *program) expectOneCurrentBranch() {
 		p.t.Fatalf("got the tree at %q, want it at branch %s:\n%s", row, b.Name, p.screenText())
 	}
 	p.pressThrough("esc")
-	if playsOn := r.Viewed && r.Coming() != nil && last.On(r.Player.At().Line()); at == last || playsOn { // as in any replay
+	if at == last {
 		return
 	}
-	if got := p.pressThrough("G").session().Time.Cursor(); got != last {
+
+	playsOn := r.Viewed && r.Coming() != nil && last.On(r.Player.At().Line()) // as in any replay
+	got := p.pressThrough("G").session().Time.Cursor()
+	if playsOn {
+		if !strings.Contains(p.screenText(), "The recording ends here.") {
+			p.t.Fatalf("G went from %s to %s, want the end of the recording", at.ID(), got.ID())
+		}
+		return
+	}
+	if got != last {
 		p.t.Fatalf("G went from %s to %s, want %s", at.ID(), got.ID(), last.ID())
 	}
 	p.repeat(last.Step-at.Step, "left")

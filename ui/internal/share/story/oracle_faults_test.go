@@ -231,7 +231,7 @@ func (o *oracle) replayWith(faults []*timeline.Point, isRedirected bool) *timeli
 		}
 		if c.Verb == engine.CallOp && isRedirected {
 			c = redirectCall(c, fork.World())
-			if !fork.WouldCall(c) && o.session.Inputs.AuthorOf(p) != whatif.User {
+			if c.Kind == "transitionToActive" && recap.FindLeader(fork.World()) != "" && o.session.Inputs.AuthorOf(p) != whatif.User {
 				continue
 			}
 		}
