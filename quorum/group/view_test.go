@@ -25,6 +25,7 @@ func TestForecastNamesTheRightMembers(t *testing.T) {
 		{"min-in-sync=2", r1IsAlone + "crash R1;restart R1", "R1 has restarted, so the authority will choose the leader again."},
 		{inChain, "crash auth;crash R3;restart R3", "R1 waits for R3, and only the authority can change the in-sync set."},
 		{"members=3", "crash R3;restart R3;crash auth", "R1 waits for R3, and only the authority can change the in-sync set."},
+		{"members=3", "crash R2;partition auth;restart R2", "R1 still acts as the leader, but cannot commit."},
 		{"members=3", "crash R3;restart R3;cut auth R3", "R1 waits for R3 until a timeout shrinks the in-sync set to R1 and R2."},
 		{inChain + " steady=true members=4 copies=3", "fire auth lost-R3;cut R2 R3", "so it can commit. R4 can make a new copy."},
 	} {
