@@ -43,13 +43,29 @@ func (p *runPair) listLongerWaits() (waits []longerWait) {
 		}
 		usual, _ := p.baseline.measureWait(r.key)
 		actual, halfway := p.changed.measureWait(r.key)
-		if extra := actual - usual; extra >= max(minExtraWait, minExtraLatencies*p.changed.Latency) {
-			waits = append(waits, longerWait{&p.requests[i], extra, hasStakeInLock(halfway.State(), r.call.From)})
+		if actual-usual < max(minExtraWait, minExtraLatencies*p.changed.Latency) {
+			continue
+		}
+
+		isForLock := hasStakeInLock(halfway.State(), r.call.From)
+		if !isForLock || !p.hasLostContender(r.key) {
+			waits = append(waits, longerWait{&p.requests[i], actual - usual, isForLock})
 		}
 	}
 
 	slices.SortStableFunc(waits, func(a, b longerWait) int { return cmp.Compare(b.extra, a.extra) })
 	return waits
+}
+
+// hasLostContender reports whether a request of the changed run begins after a crashed client has left the lock's line.
+// The baseline then lacks that client's calls too, so its line is shorter than that of a real run.
+func (p *runPair) hasLostContender(key requestKey) bool {
+	request, _ := p.changed.findRequest(key)
+	w := p.changed.path[max(0, request.step-p.changed.start().Step)].point.State()
+	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool {
+		_, takesLocks := n.Node.(progress.LockClient)
+		return takesLocks && !w.Up(n.ID) && !hasStakeInLock(w, n.ID)
+	})
 }
 
 // measureWait returns how long a request that has ended was open on this side, and the point halfway through.
