@@ -230,3 +230,13 @@ func TestDeliverAllAtThePromptLeavesDelayedMessagesOut(t *testing.T) {
 		t.Errorf("got %s as step %d, want the release to A2 as step 4", at.Choice.Line(), at.Step)
 	}
 }
+
+func TestVariantSaysThatItTakesFurtherSteps(t *testing.T) {
+	preset, _ := presets.Find("promise-lost")
+	for overrides, want := range map[string]bool{"acceptors=5": true, "learners=1": false} {
+		opening := changeSettings(t, beginSession(t, preset.Script), overrides).Script.Entries[0].Text
+		if got := strings.Contains(opening, "further steps"); got != want {
+			t.Errorf("%s: got %q, want further steps to be mentioned: %t", overrides, opening, want)
+		}
+	}
+}

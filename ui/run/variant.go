@@ -113,7 +113,11 @@ func (s *Session) newVariant(cfg engine.Config, protocols engine.Registry, mode 
 		}
 	}
 
-	v.addNarration(variantOpening + cmp.Or(v.Change, "other settings") + ".")
+	opening := variantOpening + cmp.Or(v.Change, "other settings") + "."
+	if len(t.steps) > len(steps) {
+		opening += " It also takes some further steps."
+	}
+	v.addNarration(opening)
 	v.addMark(s.Time.Start().Name)
 	v.addEntries(notes[s.Time.Start()])
 	v.addTranslation(t, steps, s.Time.Start().State().Protocol())
