@@ -224,3 +224,8 @@ func TestPickerCoversNoTargetInThePresenterLayout(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig").pressThrough("P", "d")
 	p.expect("Drop which message?", "1 Prepare", "2 Prepare", "3 Prepare").pressThrough("esc").expect("starts ballot")
 }
+
+// The picture keeps an old message if the narration names its kind, as a mere "records" would.
+func TestLastInSyncDrawsNoRepliesThatNeverArrive(t *testing.T) {
+	openPresetWith(t, 80, 24, "last-in-sync", Options{At: "28"}).expect("older messages").expectNot("empty batch")
+}
