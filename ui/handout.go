@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/playlist"
@@ -73,11 +74,25 @@ func locateCursor(r *runview.Run, recording string) playlist.Cursor {
 		return playlist.Cursor{Recording: recording, Step: playlist.OffScript}
 	}
 
-	rewinds := len(r.Moments.Passes)
+	return playlist.Cursor{Recording: recording, Step: at.Step, Fingerprint: at.World.Fingerprint(), Rewinds: countRewinds(r)}
+}
+
+// countRewinds returns how often the script has gone back before it played the current line.
+func countRewinds(r *runview.Run) (n int) {
 	if pass := r.Moments.RereadPass(r.Time); pass != nil {
-		rewinds = slices.Index(r.Moments.Passes, pass)
+		return slices.Index(r.Moments.Passes, pass)
 	}
-	return playlist.Cursor{Recording: recording, Step: at.Step, Fingerprint: at.World.Fingerprint(), Rewinds: rewinds}
+	if r.Moments.Passes == nil && !r.Player.At().On(r.Time.Line()) { // a recording has no passes
+		return 0
+	}
+
+	entries := r.Player.Script().Entries
+	for i := 0; i < len(entries) && &entries[i] != r.Player.Upcoming(); i++ {
+		if entries[i].Kind == script.Back {
+			n++
+		}
+	}
+	return n
 }
 
 // findLecture returns the lecture that is under way if r plays its current scene, and otherwise nil.

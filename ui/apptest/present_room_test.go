@@ -92,6 +92,17 @@ func TestNotesFollowTheProjectorBackAndForth(t *testing.T) {
 	}
 }
 
+func TestNotesOfARecordedLectureNameTheSecondEndingAtItsFork(t *testing.T) {
+	const recorded = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose pear\ndeliver P1>A1\n> Alpha.\nback 1\nyou crash A3\n> Bravo.\n# the end of the recording\n"
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "endings", recorded)), followNotes(t, entryOf(t, "endings", recorded))
+
+	p.pressUntil("pgdown", "Alpha.").press("pgup")
+	expectNotes("Next: A1 promises")
+	p.pressUntil("pgdown", "Back to step 1")
+	expectNotes("Next: A3 crashes")
+}
+
 func TestNotesStayAtAStepThatGetsANote(t *testing.T) {
 	useTempDataFolder(t)
 	p, expectNotes := giveLecture(t, builtInEntry(t, "one-round")), followNotes(t, builtInEntry(t, "one-round"))
