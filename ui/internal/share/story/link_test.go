@@ -69,3 +69,16 @@ func TestTimelineLeadsToTheFaultsOfEachEnding(t *testing.T) {
 		t.Errorf("got the labels %q, want them to end with %s", got, want)
 	}
 }
+
+func TestCursorOfAPhonesTimelineMovesWithTheSteps(t *testing.T) {
+	page, _ := tell(t, record(t, "raft", "", "20s", "crash S1", "10s", "restart S1", "10s"), "0", Options{})
+	columns := page.Recordings[0].Portrait.Columns
+
+	cardsAt := map[int]int{}
+	for _, column := range columns {
+		cardsAt[column]++
+		if cardsAt[column] > len(columns)/15 {
+			t.Fatalf("got the columns %v, want no more than a fifteenth of the cards in one", columns)
+		}
+	}
+}
