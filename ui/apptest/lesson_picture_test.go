@@ -43,3 +43,7 @@ func TestLesson17ShowsTheWriteThatItAsksAbout(t *testing.T) {
 	p := openCard(t, "L17", "An old message").expect("write pear, token 1 ▶")
 	p.pressThrough("enter").expect("1-3 answer", "write pear, token 1 ▶")
 }
+
+func TestLockExerciseKeepsTheNewHoldersTokenInItsRow(t *testing.T) {
+	openCard(t, "L17", "Destroy c2's work").pressThrough("1").expect("c2  seize(door) → token-2").expectNot("+2 fields")
+}
