@@ -408,3 +408,13 @@ func BenchmarkSkipToFault(b *testing.B) {
 		})
 	}
 }
+
+func TestPausedViewerTurnsThePagesOfALongNote(t *testing.T) {
+	useTempDataFolder(t)
+	a := newAuthor(t, "paxos").stepTo(5)
+	a.toggle("A2")
+	a.stepTo(9).annotate(script.Narrate, strings.Repeat("Two acceptors of three are still enough here. ", 12)+"Fin.")
+
+	p := view(t, a.stepTo(12).text(), Options{}).runCommands("goto 9").expect("→ read on (1 of", "╭ P1 ").expectNot("Fin.")
+	p.press("right", "right").expect("Fin.").expectAtStep(9)
+}
