@@ -84,7 +84,7 @@ func TestNarrationOfAGuidedScenarioIsNoNote(t *testing.T) {
 		}
 		expectOwnNotes(t, recording, "After.", "Before.")
 
-		// A saved copy no longer shows that a note was an edit.
+		// A saved copy no longer shows that a note was an edit, and editions.txt does not list this edition.
 		saved, _, err := recfile.Load("saved", []byte(recording.Print()))
 		if err != nil {
 			t.Fatal(err)
@@ -134,6 +134,14 @@ func TestNotesSurviveARewordedScenario(t *testing.T) {
 		recording.Head.From = name + " 0123456789abcdef"
 		expectOwnNotes(t, recording, want...)
 	}
+}
+
+func TestSavedNoteOnTheScriptSurvivesARewordedScenario(t *testing.T) {
+	saved, _, err := recfile.Read("testdata/released/2027-01-04-stale-read-notes.synod")
+	if err != nil || !recfile.IsOfOtherEdition(saved) {
+		t.Fatalf("got the error %v, want a recording of an earlier edition", err)
+	}
+	expectOwnNotes(t, saved, "Early remark", "Late remark")
 }
 
 func TestNoteIsTheUsersUntilTheRunReturnsToTheScript(t *testing.T) {
