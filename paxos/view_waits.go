@@ -412,7 +412,7 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 		activeFirst := append(c.activeProposers(w), unable...)
 		r.Capacity = c.findShortfall(w, activeFirst[0]).Explain()
 		if len(unable) > 1 && r.IsBlocked {
-			r.Capacity = ranked.Join(ranked.New(ranked.Background, "No proposer can get a quorum."), r.Capacity)
+			r.Capacity = ranked.Join(ranked.New(ranked.Background, "No proposer reaches a quorum."), r.Capacity)
 		}
 		r.LacksQuorum = true
 	case unable != nil:

@@ -101,7 +101,7 @@ func TestSteppingABlockedClusterShowsTheNextStep(t *testing.T) {
 
 func TestPartitionOfAllProposersSaysSo(t *testing.T) {
 	experiment(t, "paxos", ui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("partition A1 A2 A3 | P1 P2").expectWrapped("No proposer can get a quorum.")
+		p.playFromStart("partition A1 A2 A3 | P1 P2").expectWrapped("No proposer reaches a quorum.")
 	})
 }
 

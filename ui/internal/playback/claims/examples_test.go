@@ -69,7 +69,7 @@ func TestPaxosExamples(t *testing.T) {
 	const pear, fig = "call P1 propose pear; deliver", "call P2 propose fig; deliver"
 	const voting = "call P1 propose pear; deliver P1>A1; deliver P1>A2; deliver A1>P1; deliver A2>P1; deliver P1>A1; deliver P1>A2"
 	checkExamples(t, "paxos", []example{
-		{"the waiting proposer is blocked", setup{}, "call P2 propose fig; partition P1 P2 A1", "blocked. No proposer can get a quorum. P2 reaches only A1", "P1 reaches"},
+		{"the waiting proposer is blocked", setup{}, "call P2 propose fig; partition P1 P2 A1", "blocked. No proposer reaches a quorum. P2 reaches only A1", "P1 reaches"},
 		{"one partition", setup{}, "cut P1 A1; partition P1", "partitioned", "Earlier cuts"},
 		{"two partitions", setup{}, "partition P1; partition P2", "Earlier cuts remain. The cluster is blocked.", ""},
 		{"every lost vote", setup{}, voting + "; drop A2>L1; drop A1>L1", "Lost: Accepted from A1 and A2 to L1.", ""},
