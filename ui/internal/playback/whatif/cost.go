@@ -48,7 +48,7 @@ func (p *runPair) listLongerWaits() (waits []longerWait) {
 		}
 
 		isForLock := hasStakeInLock(halfway.State(), r.call.From)
-		if !isForLock || !p.hasLostContender(r.key) {
+		if !isForLock || !p.hasLostContender(r.key, halfway) {
 			waits = append(waits, longerWait{&p.requests[i], actual - usual, isForLock})
 		}
 	}
@@ -59,12 +59,13 @@ func (p *runPair) listLongerWaits() (waits []longerWait) {
 
 // hasLostContender reports whether a request of the changed run begins after a crashed client has left the lock's line.
 // The baseline then lacks that client's calls too, so its line is shorter than that of a real run.
-func (p *runPair) hasLostContender(key requestKey) bool {
+func (p *runPair) hasLostContender(key requestKey, halfway *timeline.Point) bool {
 	request, _ := p.changed.findRequest(key)
 	w := p.changed.path[max(0, request.step-p.changed.start().Step)].point.State()
 	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool {
 		_, takesLocks := n.Node.(progress.LockClient)
-		return takesLocks && !w.Up(n.ID) && !hasStakeInLock(w, n.ID)
+		isInLine := hasStakeInLock(w, n.ID) || hasStakeInLock(halfway.State(), n.ID) // its last request may arrive late
+		return takesLocks && !w.Up(n.ID) && !isInLine
 	})
 }
 

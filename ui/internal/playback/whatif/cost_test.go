@@ -17,6 +17,7 @@ func TestCostlyFaultIsNotCalledHarmless(t *testing.T) {
 	}{
 		{"zookeeper", 1, "23s; crash c3; 40s", whatif.Slower, []string{"every answer is the same, but c1's lock(door) waited 7 s longer.", "until c3's session expires"}},
 		{"zookeeper", 9023, "28s; crash c1; 11s; restart c1; 20s", whatif.Slower, []string{"every answer is the same, but c3's lock(door) waited 7 s longer."}},
+		{"etcd", 122, "19s; crash c2", whatif.Changed, []string{"c1's lock(door) waited 7 s longer."}},
 		{"multi-paxos", 1, "23s; crash S1; 40s", whatif.Slower, []string{"every answer is the same. S2 took over."}},
 		{"multi-paxos", 1, "23s; crash S1; 20s; restart S1; 20s", whatif.Changed, []string{"instead of pea. S2 took over."}},
 		{"kafka", 1, "23s; crash R1; 40s", whatif.Changed, []string{"when retried. R2 took over."}},
