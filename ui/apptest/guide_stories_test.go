@@ -36,7 +36,7 @@ func TestStoryBackoffEndsLivelock(t *testing.T) {
 		p.pressThrough("right")
 	}
 	p.expect("promised 2.P2").expectNot("★ chosen")
-	p.pressThrough("e").submit("backoff=aimd").expect("backoff is now aimd, not none. This is a new run of the same steps", "Left out, since it is not possible here:")
+	p.pressThrough("e").submit("backoff=aimd").expect("backoff is now aimd, not none. This new run follows the old steps", "Left out, since it is not possible here:")
 	p.pressThrough("G").expect("★ apple").pressThrough("shift+tab").expectNot("P1's retry timer").expect("time passes")
 	p.runCommands(`until learnt("L1") != ""`).expect(`learnt("L1") != "" holds here`, "★ apple")
 }

@@ -25,7 +25,7 @@ import (
 func TestEnablingRuleRemovesViolation(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
 	p.expect("✗ agreement", "rule off: persist-promise").pressThrough("e").submit("+persist-promise")
-	p.expect("persist-promise is now on. This is a new run of the same steps.", "agreement ✓").expectNot("rule off:", "✗ agreement")
+	p.expect("persist-promise is now on. This new run follows the old steps.", "agreement ✓").expectNot("rule off:", "✗ agreement")
 	expectRecordingReplays(t, p.session())
 	p.pressThrough("R").expect("Started over", "rule off: persist-promise").repeat(60, "right").expect("✗ agreement")
 }

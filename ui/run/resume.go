@@ -95,9 +95,12 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 		return nil
 	}
 
-	isRecordedNarration := func(e script.Entry) bool { return e.Kind == script.Narrate && hasEntry(recording, &e) }
-	if !slices.ContainsFunc(file.Entries, isRecordedNarration) { // earlier releases kept it under any settings
-		file = recfile.DropOutdatedNarration(unchanged, file, protocols)
+	current := recfile.DropOutdatedNarration(unchanged, file, protocols)
+	isOutdatedButRecorded := func(e script.Entry) bool {
+		return e.Kind == script.Narrate && hasEntry(recording, &e) && !hasEntry(current, &e)
+	}
+	if !slices.ContainsFunc(file.Entries, isOutdatedButRecorded) { // earlier releases kept it under any settings
+		file = current
 	}
 	if !recordsVariant(recording) {
 		return file

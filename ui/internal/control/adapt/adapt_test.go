@@ -187,3 +187,10 @@ func TestLastNoteSaysHowTheEndingDiffers(t *testing.T) {
 		}
 	}
 }
+
+func TestRuleThatIsBackOnIsNotCalledOff(t *testing.T) {
+	_, adapted := adaptPreset("promise-lost", "+persist-promise")
+	if text := adapted.Print(); strings.Contains(text, "switched off here") || !strings.Contains(text, "A1 and A2 have promised") {
+		t.Errorf("got\n%s\nwant the narration, except that about the rule", text)
+	}
+}
