@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -417,4 +418,15 @@ func TestPausedViewerTurnsThePagesOfALongNote(t *testing.T) {
 
 	p := view(t, a.stepTo(12).text(), Options{}).runCommands("goto 9").expect("→ read on (1 of", "╭ P1 ").expectNot("Fin.")
 	p.press("right", "right").expect("Fin.").expectAtStep(9)
+}
+
+func TestPlayingRecordingShowsEveryPageOfALongNote(t *testing.T) {
+	const recording = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose fig\ndeliver P1>A1\n> %s Fin.\ndeliver P1>A2\n"
+	text := fmt.Sprintf(recording, strings.Repeat("Two acceptors of three are still enough here. ", 8))
+	for _, o := range []Options{{Motion: true}, {Motion: true, Replay: true}} {
+		synctest.Test(t, func(t *testing.T) {
+			useTempDataFolder(t)
+			view(t, text, o).press("space").waitFor("Fin.").expectAtStep(2).quit()
+		})
+	}
 }
