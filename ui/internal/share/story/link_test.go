@@ -73,6 +73,11 @@ func TestTimelineLeadsToTheFaultsOfEachEnding(t *testing.T) {
 func TestCursorOfAPhonesTimelineMovesWithTheSteps(t *testing.T) {
 	page, _ := tell(t, record(t, "raft", "", "20s", "crash S1", "10s", "restart S1", "10s"), "0", Options{})
 	columns := page.Recordings[0].Portrait.Columns
+	for _, l := range page.Recordings[0].Portrait.Labels {
+		if columns[l.Card] < l.X || columns[l.Card-1] >= l.X {
+			t.Errorf("got the cursor in columns %v around %q, want it to reach %d there", columns[l.Card-1:l.Card+1], l.Text, l.X)
+		}
+	}
 
 	cardsAt := map[int]int{}
 	for _, column := range columns {

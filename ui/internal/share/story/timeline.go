@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"sort"
 
 	"synod/ui/cards"
 	"synod/ui/internal/cardpage"
@@ -66,7 +67,7 @@ func (st *story) layOutTimeline(outline *moments.Outline, visits []*visit, width
 	t := cardpage.Timeline{Row: track.Of(&row), Columns: make([]int, len(st.page.Cards))}
 	for i, v := range visits {
 		for n := range len(v.cards) + len(v.closing) {
-			t.Columns[v.first+n] = row.Column(i)
+			t.Columns[v.first+n] = placeCursor(&row, i)
 		}
 	}
 
@@ -84,4 +85,18 @@ func (st *story) layOutTimeline(outline *moments.Outline, visits []*visit, width
 		}
 	}
 	return t
+}
+
+// placeCursor returns the cursor's column at a step. It reaches each label at that label's step, and moves evenly
+// from there to the next.
+func placeCursor(row *moments.Row, step int) int {
+	from, to := moments.Label{}, moments.Label{X: row.Width - 1, Step: row.Span}
+	next := sort.Search(len(row.Labels), func(i int) bool { return row.Labels[i].Step > step })
+	if next > 0 {
+		from = row.Labels[next-1]
+	}
+	if next < len(row.Labels) {
+		to = row.Labels[next]
+	}
+	return from.X + (to.X-from.X)*(step-from.Step)/max(1, to.Step-from.Step)
 }
