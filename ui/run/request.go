@@ -25,8 +25,13 @@ type Request struct {
 }
 
 // Requests returns the operations that can be called at the cursor, those of clients first, and those
-// with special arguments last. In simulated time that includes the operations of busy clients.
+// with special arguments last. In simulated time that includes the operations of busy clients. An exercise
+// offers only the calls that it lists.
 func (s *Session) Requests() (requests []Request) {
+	if listed := s.listExerciseRequests(); listed != nil {
+		return listed
+	}
+
 	w := s.Time.Cursor().World
 	sys := w.System()
 	nodes := slices.Clone(sys.Nodes())
@@ -49,6 +54,26 @@ func (s *Session) Requests() (requests []Request) {
 		}
 	}
 	return append(requests, special...)
+}
+
+// listExerciseRequests returns the first possible call of each client and operation in an exercise's menu, or nil.
+func (s *Session) listExerciseRequests() (requests []Request) {
+	if s.Script.Head.Lesson.Goal == "" || !s.RestrictsFaults() {
+		return nil
+	}
+
+	w := s.Time.Cursor().World
+	for _, c := range w.Enabled(&s.Script.Head.Config.Menu, nil) {
+		isListed := slices.ContainsFunc(requests, func(r Request) bool { return r.Choice.From == c.From && r.Choice.Kind == c.Kind })
+		if c.Verb != engine.CallOp || isListed {
+			continue
+		}
+
+		specs := w.System().CallSpecs(c.From)
+		i := slices.IndexFunc(specs, func(spec engine.CallSpec) bool { return spec.Name == c.Kind })
+		requests = append(requests, Request{Choice: c, Spec: &specs[i]})
+	}
+	return requests
 }
 
 // withServerArg returns a call that names a real server, if its operation is about one, as add-member is. That is the
