@@ -36,10 +36,18 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 	}
 	const text = Notes | Chapters | Questions
 	has := c.content(false)&^Branches | contentOfScript(c.Run.Script)&restOfScript
-	contents.Run = c.Run.Script
+
+	// The page that opens the link has no scenarios to compare the text with, so the link says which notes are the user's.
+	own := pace.OwnNotes(c.Run.Script)
+	isOwn := func(paragraph string) bool { return own[show.Clean(paragraph)] }
+	contents.Run = recfile.WithOwnNotes(c.Run.Script, isOwn)
 	fragment, lost, err := encodeLink(contents, has)
 	if err != nil || lost != 0 {
-		contents.Run = recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true})
+		contents.Run = recfile.WithOwnNotes(recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true}), isOwn)
+		fragment, lost, err = encodeLink(contents, has)
+	}
+	if lost&text != 0 && len(own) > 0 && c.Run.Script.Head.From != "" { // the text matters more than its authors
+		contents.Run = recfile.WithOwnNotes(contents.Run, func(string) bool { return false })
 		fragment, lost, err = encodeLink(contents, has)
 	}
 	if err != nil {
@@ -47,7 +55,7 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 	}
 	var parts []string
 	if isOfScenario := matchScenarioText(c.Run.Script); lost&text != 0 && isOfScenario != nil {
-		contents.Run = recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true, Omits: isOfScenario})
+		contents.Run = recfile.WithOwnNotes(recfile.Copy(c.Run.Script, c.Run.Events, recfile.Selection{ShortSteps: true, Omits: isOfScenario}), isOwn)
 		fragment, lost, err = encodeLink(contents, has&contentOfScript(contents.Run))
 		parts = append(parts, "the link has no room for the scenario's own text")
 	}
@@ -68,9 +76,6 @@ func Link(r *plain.Run, contents link.Contents) (fragment, omitted string, err e
 
 // encodeLink returns a link, and the part of the content that a recipient will not find in it.
 func encodeLink(c link.Contents, has Content) (fragment string, lost Content, err error) {
-	own := pace.OwnNotes(c.Run) // the page that opens the link has no scenarios to compare the text with
-	c.Run = recfile.WithOwnNotes(c.Run, func(paragraph string) bool { return own[show.Clean(paragraph)] })
-
 	fragment, err = c.Encode()
 	if err != nil {
 		return "", 0, err

@@ -68,3 +68,17 @@ func TestLinkKeepsTheAuthorOfANoteOnAScenariosScript(t *testing.T) {
 		}
 	}
 }
+
+func TestAuthorsOfNotesGiveWayToTheText(t *testing.T) {
+	s, _, err := recfile.Read("testdata/nearly-full-link.synod")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := plain.Play(s, presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, omitted, err := clip.Link(r, link.Contents{}); err != nil || strings.Contains(omitted, "text") {
+		t.Errorf("got %q and the error %v, want a link with all the text", omitted, err)
+	}
+}
