@@ -99,7 +99,6 @@ const (
 	noteWhatKnown      = "Next: %s. What will an observer learn?"
 	noteNothingNew     = "Nothing new."
 	noteIgnores        = "%s does nothing: it changes no state and sends no message."
-	noteMissing        = "Left out, since it is not possible here: %s."
 	msgShowTwin        = "{fog}: both states side by side."
 	MsgNoRows          = "Nothing can happen here."
 	MsgNoHints         = "There is no exercise here, so there is no hint."

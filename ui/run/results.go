@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/internal/styled"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/internal/observe/outlook"
 	"synod/ui/show"
 )
@@ -91,7 +92,7 @@ func describeDecision(m show.Milestone, kind *engine.FactKind) string {
 
 // describeOtherEnding returns the most important difference between the endings of a translated run and its original, or "".
 func describeOtherEnding(original, translated *timeline.Point) string {
-	const opening = "This run ends differently. "
+	const opening = recfile.OtherEndingOpening
 	there, here := listResults(original, translated.State()), listResults(translated, original.State())
 	sys := original.State().System()
 	hasOtherNodes := len(sys.Nodes()) != len(translated.State().System().Nodes())

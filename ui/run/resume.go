@@ -68,7 +68,7 @@ func hasEntry(s *script.Script, e *script.Entry) bool {
 // The first narration of a Variant starts with variantOpening. These are part of the file format, not
 // screen text: they are all that marks a stored recording as a variant.
 const (
-	variantOpening    = "The same steps, with a change: "
+	variantOpening    = recfile.VariantOpening
 	oldVariantOpening = "Another run of the same schedule: " // as the release of 2026-11-28 wrote it
 )
 

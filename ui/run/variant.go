@@ -156,7 +156,7 @@ func (v *Variant) narrateMissing(missing []string) {
 		if n > maxMissingListed {
 			text += fmt.Sprintf("; and %d more", n-maxMissingListed)
 		}
-		v.addNarration(fmt.Sprintf(noteMissing, text))
+		v.addNarration(recfile.MissingOpening + text + ".")
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/internal/testenv"
 	"synod/presets"
+	"synod/ui/internal/control/adapt"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/control/rehearsal"
 	"synod/ui/internal/file/recfile"
@@ -142,6 +143,15 @@ func TestSavedNoteOnTheScriptSurvivesARewordedScenario(t *testing.T) {
 		t.Fatalf("got the error %v, want a recording of an earlier edition", err)
 	}
 	expectOwnNotes(t, saved, "Early remark", "Late remark")
+}
+
+func TestNarrationOfAChangeIsNoNote(t *testing.T) {
+	scenario, _ := presets.Find("stale-read")
+	changed, _, err := scenario.Script.Under("r=3", presets.Protocols())
+	if err != nil {
+		t.Fatal(err)
+	}
+	expectOwnNotes(t, recordWhatIf(t, adapt.Scenario(scenario.Script, changed, presets.Protocols()), "stale-read"), "After.", "Before.")
 }
 
 func TestNoteIsTheUsersUntilTheRunReturnsToTheScript(t *testing.T) {

@@ -12,6 +12,20 @@ import (
 // NoNarrationNotice replaces the summary of a scenario whose narration is dropped.
 const NoNarrationNotice = "The narration and questions were written for other settings, and are left out."
 
+// The beginnings of the narration that synod adds to a run whose settings have changed. Recordings store it.
+const (
+	VariantOpening     = "The same steps, with a change: "
+	OtherEndingOpening = "This run ends differently. "
+	UnansweredOpening  = "With this change, the run ends without an answer to "
+	MissingOpening     = "Left out, since it is not possible here: "
+)
+
+// IsGenerated reports whether a paragraph is such narration.
+func IsGenerated(paragraph string) bool {
+	openings := []string{VariantOpening, OtherEndingOpening, UnansweredOpening, MissingOpening}
+	return slices.ContainsFunc(openings, func(opening string) bool { return strings.HasPrefix(paragraph, opening) })
+}
+
 // DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
 // has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong. Otherwise
 // it lacks only the narration about a rule that is no longer off.
