@@ -28,8 +28,8 @@ type Request struct {
 // with special arguments last. In simulated time that includes the operations of busy clients. An exercise
 // offers only the calls that it lists.
 func (s *Session) Requests() (requests []Request) {
-	if listed := s.listExerciseRequests(); listed != nil {
-		return listed
+	if s.Script.Head.Lesson.Goal != "" && s.RestrictsFaults() {
+		return s.listExerciseRequests()
 	}
 
 	w := s.Time.Cursor().World
@@ -56,12 +56,8 @@ func (s *Session) Requests() (requests []Request) {
 	return append(requests, special...)
 }
 
-// listExerciseRequests returns the first possible call of each client and operation in an exercise's menu, or nil.
+// listExerciseRequests returns the first possible call of each client and operation in an exercise's menu.
 func (s *Session) listExerciseRequests() (requests []Request) {
-	if s.Script.Head.Lesson.Goal == "" || !s.RestrictsFaults() {
-		return nil
-	}
-
 	w := s.Time.Cursor().World
 	for _, c := range w.Enabled(&s.Script.Head.Config.Menu, nil) {
 		isListed := slices.ContainsFunc(requests, func(r Request) bool { return r.Choice.From == c.From && r.Choice.Kind == c.Kind })
