@@ -422,7 +422,7 @@ func TestPausedViewerTurnsThePagesOfALongNote(t *testing.T) {
 
 func TestPlayingRecordingShowsEveryPageOfALongNote(t *testing.T) {
 	const recording = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose fig\ndeliver P1>A1\n> %s Fin.\ndeliver P1>A2\n"
-	text := fmt.Sprintf(recording, strings.Repeat("Two acceptors of three are still enough here. ", 8))
+	text := fmt.Sprintf(recording, strings.Repeat("Two acceptors of three are still enough here. ", 40))
 	for _, o := range []Options{{Motion: true}, {Motion: true, Replay: true}} {
 		synctest.Test(t, func(t *testing.T) {
 			useTempDataFolder(t)
