@@ -95,12 +95,9 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 		return nil
 	}
 
-	current := recfile.DropOutdatedNarration(unchanged, file, protocols)
-	isOutdatedButRecorded := func(e script.Entry) bool {
-		return e.Kind == script.Narrate && hasEntry(recording, &e) && !hasEntry(current, &e)
-	}
-	if !slices.ContainsFunc(file.Entries, isOutdatedButRecorded) { // earlier releases kept it under any settings
-		file = current
+	isRecordedNarration := func(e script.Entry) bool { return e.Kind == script.Narrate && hasEntry(recording, &e) }
+	if !slices.ContainsFunc(file.Entries, isRecordedNarration) { // earlier releases kept it under any settings
+		file = recfile.DropOutdatedNarration(unchanged, file, protocols)
 	}
 	if !recordsVariant(recording) {
 		return file
@@ -108,7 +105,7 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 
 	var adapted []*script.Script
 	for _, mode := range []translationMode{withShadows, withScheduler} {
-		adapted = append(adapted, recfile.Adapt(file, listVariants(unchanged, file.Head.Config, protocols, mode), protocols))
+		adapted = append(adapted, recfile.Adapt(unchanged, file, listVariants(unchanged, file.Head.Config, protocols, mode), protocols))
 	}
 	if recordsVariant(adapted[0]) && haveSameSystem(&recording.Head, &adapted[0].Head) {
 		return findFollowed(adapted, recording, protocols)

@@ -18,7 +18,7 @@ func adaptInMode(t *testing.T, name, overrides string, mode translationMode) *sc
 		t.Fatal(err)
 	}
 	changed = recfile.DropOutdatedNarration(p.Script, changed, presets.Protocols())
-	return recfile.Adapt(changed, listVariants(p.Script, changed.Head.Config, presets.Protocols(), mode), presets.Protocols())
+	return recfile.Adapt(p.Script, changed, listVariants(p.Script, changed.Head.Config, presets.Protocols(), mode), presets.Protocols())
 }
 
 // The figures are those of the release itself. A lecture resumes with the scene that its playlist has today.

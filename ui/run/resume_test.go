@@ -175,22 +175,3 @@ func TestReleasedRecordingsWithChangedSettingsResume(t *testing.T) {
 		}
 	}
 }
-
-func TestResumeWithARuleBackOnHasOnlyTheRecordedNarration(t *testing.T) {
-	p, _ := presets.Find("promise-lost")
-	narrated, _, err := p.Script.Under("+persist-promise", presets.Protocols())
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, source := range []*script.Script{narrated, recfile.DropOutdatedNarration(p.Script, narrated, presets.Protocols())} {
-		s := beginRecorded(t, source, p.Name)
-		for range 6 {
-			s.Follow()
-		}
-		resumed := resumeSession(t, s, p.Name).Script.Print()
-		if got, want := strings.Contains(resumed, "switched off here"), source == narrated; got != want {
-			t.Errorf("after resuming, the note on the rule is there: %t, want %t", got, want)
-		}
-	}
-}

@@ -24,5 +24,5 @@ func Scenario(original, changed *script.Script, protocols engine.Registry) *scri
 		}
 		variants = append(variants, v.Script)
 	}
-	return recfile.Adapt(changed, variants, protocols)
+	return recfile.Adapt(original, changed, variants, protocols)
 }

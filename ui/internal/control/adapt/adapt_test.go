@@ -188,9 +188,11 @@ func TestLastNoteSaysHowTheEndingDiffers(t *testing.T) {
 	}
 }
 
-func TestRuleThatIsBackOnIsNotCalledOff(t *testing.T) {
-	_, adapted := adaptPreset("promise-lost", "+persist-promise")
-	if text := adapted.Print(); strings.Contains(text, "switched off here") || !strings.Contains(text, "A1 and A2 have promised") {
-		t.Errorf("got\n%s\nwant the narration, except that about the rule", text)
+func TestRuleThatIsBackOnGetsAWarningAboutTheNotes(t *testing.T) {
+	for with, want := range map[string]bool{"+persist-promise": true, "acceptors=5": false} {
+		_, adapted := adaptPreset("promise-lost", with)
+		if opening := adapted.Entries[0].Text; strings.Contains(opening, "with the rule off") != want {
+			t.Errorf("%s: got %q, want a warning: %t", with, opening, want)
+		}
 	}
 }

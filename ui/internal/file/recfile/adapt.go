@@ -7,11 +7,11 @@ import (
 	"synod/engine/script"
 )
 
-// Adapt returns changed, a scenario under other settings, as a script that plays to its end. That is changed itself
+// Adapt returns changed, which is original under other settings, as a script that plays to its end. That is changed itself
 // if nothing in it fails and it ends alike. variants has the translation of each branch, which begins by naming the
 // change, and ends with narration if it ends differently. The author's lines stay for as long as they hold and the
 // translation takes the same steps.
-func Adapt(changed *script.Script, variants []*script.Script, protocols engine.Registry) *script.Script {
+func Adapt(original, changed *script.Script, variants []*script.Script, protocols engine.Registry) *script.Script {
 	events, branch, fails := playToFailure(changed, protocols)
 	if branch >= len(variants) {
 		return changed
@@ -40,6 +40,11 @@ func Adapt(changed *script.Script, variants []*script.Script, protocols engine.R
 	adapted.Entries = []script.Entry{variants[0].Entries[0]}
 	for _, event := range events[:kept] {
 		adapted.Entries = append(adapted.Entries, *event.Entry)
+	}
+
+	hasRuleBackOn := slices.ContainsFunc(original.Head.Config.Off, changed.Head.Config.On)
+	if hasRuleBackOn && len(OfKind(adapted.Entries, script.Narrate)) > 1 {
+		adapted.Entries[0].Text += " The scenario's notes still describe the run with the rule off."
 	}
 
 	isMarkTaken := func(e script.Entry) bool {

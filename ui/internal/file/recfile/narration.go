@@ -27,16 +27,10 @@ func IsGenerated(paragraph string) bool {
 }
 
 // DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
-// has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong. Otherwise
-// it lacks only the narration about a rule that is no longer off.
+// has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong.
 func DropOutdatedNarration(original, changed *script.Script, protocols engine.Registry) *script.Script {
-	if !original.BuiltIn {
+	if !original.BuiltIn || keepsSizes(original, changed.Head.Config.Settings, protocols) {
 		return changed
-	}
-	if keepsSizes(original, changed.Head.Config.Settings, protocols) {
-		return dropNarrationOfRules(changed, slices.DeleteFunc(slices.Clone(original.Head.Config.Off), func(rule string) bool {
-			return !changed.Head.Config.On(rule)
-		}))
 	}
 
 	silent := *changed
@@ -45,19 +39,6 @@ func DropOutdatedNarration(original, changed *script.Script, protocols engine.Re
 		return (IsTextOrGloss(e) && e.Kind != script.Chapter) || IsPrivate(e)
 	})
 	return &silent
-}
-
-// dropNarrationOfRules returns s without the narration that names one of the rules.
-func dropNarrationOfRules(s *script.Script, rules []string) *script.Script {
-	if len(rules) == 0 {
-		return s
-	}
-
-	rest := *s
-	rest.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e script.Entry) bool {
-		return e.Kind == script.Narrate && slices.ContainsFunc(rules, func(rule string) bool { return strings.Contains(e.Text, rule) })
-	})
-	return &rest
 }
 
 // keepsSizes reports whether a script's cluster has as many servers, and the same quorums, with other settings. A protocol
