@@ -430,3 +430,8 @@ func TestPlayingRecordingShowsEveryPageOfALongNote(t *testing.T) {
 		})
 	}
 }
+
+func TestReplayShowsANoteWholeIfItFits(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "raft-figure-8", Options{Replay: true, NoRecord: true})
+	p.press("space", "home").expect("commit-own-term").expectNot("read on")
+}
