@@ -189,8 +189,9 @@ func TestLastNoteSaysHowTheEndingDiffers(t *testing.T) {
 }
 
 func TestRuleThatIsBackOnGetsAWarningAboutTheNotes(t *testing.T) {
-	for with, want := range map[string]bool{"+persist-promise": true, "acceptors=5": false} {
-		_, adapted := adaptPreset("promise-lost", with)
+	for with, want := range map[string]bool{"promise-lost +persist-promise": true, "no-retry +retry": true, "promise-lost acceptors=5": false} {
+		name, overrides, _ := strings.Cut(with, " ")
+		_, adapted := adaptPreset(name, overrides)
 		if opening := adapted.Entries[0].Text; strings.Contains(opening, "with the rule off") != want {
 			t.Errorf("%s: got %q, want a warning: %t", with, opening, want)
 		}

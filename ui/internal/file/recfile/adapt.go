@@ -7,10 +7,10 @@ import (
 	"synod/engine/script"
 )
 
-// Adapt returns changed, which is original under other settings, as a script that plays to its end. That is changed itself
-// if nothing in it fails and it ends alike. variants has the translation of each branch, which begins by naming the
-// change, and ends with narration if it ends differently. The author's lines stay for as long as they hold and the
-// translation takes the same steps.
+// Adapt returns changed, which is original under other settings, as a script that plays to its end. That is changed
+// itself if nothing in it fails, it ends alike and no rule is back on. variants has the translation of each branch, which
+// begins by naming the change, and ends with narration if it ends differently. The author's lines stay for as long as
+// they hold and the translation takes the same steps.
 func Adapt(original, changed *script.Script, variants []*script.Script, protocols engine.Registry) *script.Script {
 	events, branch, fails := playToFailure(changed, protocols)
 	if branch >= len(variants) {
@@ -19,6 +19,11 @@ func Adapt(original, changed *script.Script, variants []*script.Script, protocol
 	translated := variants[branch].Entries[1:]
 	endsDifferently := len(translated) > 0 && translated[len(translated)-1].Kind == script.Narrate
 	if !fails && !endsDifferently {
+		warned := *changed
+		warned.Entries = slices.Concat(variants[0].Entries[:1], changed.Entries)
+		if warnOfRuleBackOn(original, &warned) {
+			return &warned
+		}
 		return changed
 	}
 
@@ -42,10 +47,7 @@ func Adapt(original, changed *script.Script, variants []*script.Script, protocol
 		adapted.Entries = append(adapted.Entries, *event.Entry)
 	}
 
-	hasRuleBackOn := slices.ContainsFunc(original.Head.Config.Off, changed.Head.Config.On)
-	if hasRuleBackOn && len(OfKind(adapted.Entries, script.Narrate)) > 1 {
-		adapted.Entries[0].Text += " The scenario's notes still describe the run with the rule off."
-	}
+	warnOfRuleBackOn(original, &adapted)
 
 	isMarkTaken := func(e script.Entry) bool {
 		return e.Kind == script.Mark && slices.ContainsFunc(OfKind(adapted.Entries, script.Mark), func(m script.Entry) bool { return m.Text == e.Text })
@@ -59,6 +61,16 @@ func Adapt(original, changed *script.Script, variants []*script.Script, protocol
 		line = OfKind(v.Entries, script.Choose)
 	}
 	return &adapted
+}
+
+// warnOfRuleBackOn adds a warning to the opening of a scenario that has kept narration, if the original lacked one of its
+// rules. It reports whether it did.
+func warnOfRuleBackOn(original, adapted *script.Script) bool {
+	isDue := slices.ContainsFunc(original.Head.Config.Off, adapted.Head.Config.On) && len(OfKind(adapted.Entries, script.Narrate)) > 1
+	if isDue {
+		adapted.Entries[0].Text += " The scenario's notes still describe the run with the rule off."
+	}
+	return isDue
 }
 
 // BranchEnds plays a script from its start with a session's methods, and yields at the end of each branch. It takes no
