@@ -152,14 +152,19 @@ func TestOverviewIsLegibleOnAPhone(t *testing.T) {
 			t.Errorf("%s: the letters, and whether the list is in view = %s, want %s", run, got, want)
 		}
 		r.openLink(run)
-		if got := r.eval(problems); got != want && got != "legible, true" {
-			t.Errorf("%s: in a link, the letters, and whether the list is in view = %s, want %s", run, got, want)
+		if got := r.eval(problems); got != "no picture, true" && got != "legible, true" {
+			t.Errorf("%s: in a link, the letters, and whether the list is in view = %s, want no small letters, and the list", run, got)
 		}
 
 		if r.eval(problems) == "no picture, true" { // then Next shows it, and skips no step
 			r.eval(`document.querySelector("#next").click()`)
 			r.waitForValue(`document.querySelector("#picture").checkVisibility() && `+statusText+`.includes("step 0 of")`, "true")
 		}
+	}
+
+	r.openLink("testdata/two-endings.synod")
+	if got := r.eval(problems); got != "legible, true" {
+		t.Errorf("in a link with a short story, the letters, and whether the list is in view = %s, want the picture and the list", got)
 	}
 }
 
