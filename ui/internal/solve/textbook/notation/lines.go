@@ -67,6 +67,9 @@ var (
 )
 
 // compile returns a pattern that is compiled on first use, which keeps the program's start fast.
+// Inlining would copy its closures for each of a hundred patterns, which every visitor of the site downloads.
+//
+//go:noinline
 func compile(pattern string) func() *regexp.Regexp {
 	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
 }
