@@ -74,7 +74,11 @@ func locateCursor(r *runview.Run, recording string) playlist.Cursor {
 		return playlist.Cursor{Recording: recording, Step: playlist.OffScript}
 	}
 
-	return playlist.Cursor{Recording: recording, Step: at.Step, Fingerprint: at.World.Fingerprint(), Rewinds: countRewinds(r)}
+	cursor := playlist.Cursor{Recording: recording, Step: at.Step, Fingerprint: at.World.Fingerprint(), Rewinds: countRewinds(r)}
+	if next := r.NextOfVisit(); next != nil {
+		cursor.Next = next.Point.State().Fingerprint()
+	}
+	return cursor
 }
 
 // countRewinds returns how often the script has gone back before it played the current line.

@@ -103,6 +103,35 @@ func TestNotesOfARecordedLectureNameTheSecondEndingAtItsFork(t *testing.T) {
 	expectNotes("Next: A3 crashes")
 }
 
+func TestPagingBackShowsEachVisitOfAForkWithItsOwnTextAndNotes(t *testing.T) {
+	written := notedEndings + "back 1\n> Echo.\ndeliver P1>A3\n> Foxtrot.\n"
+	recorded := strings.Replace(written, "---\n", "encoding: 10\n---\nyou ", 1) + "# the end of the recording\n"
+	stops := []struct{ text, next string }{
+		{"Alpha.", "A1 promises"}, {"Bravo.", "back"}, {"Charlie.", "A2 promises"}, {"Delta.", "back"}, {"Echo.", "A3 promises"},
+	}
+	for _, text := range []string{written, recorded} {
+		useTempDataFolder(t)
+		p, expectNotes := giveLecture(t, entryOf(t, "endings", text)), followNotes(t, entryOf(t, "endings", text))
+		expect := func(i int) {
+			p.expect(stops[i].text)
+			expectNotes("> " + stops[i].text)
+			expectNotes("Next: " + stops[i].next)
+		}
+
+		p.pressUntil("pgdown", "Foxtrot.")
+		for i := range slices.Backward(stops) {
+			p.press("pgup")
+			expect(i)
+		}
+		p.press("pgup")
+		for i := range stops {
+			p.press("pgdown")
+			expect(i)
+		}
+		p.quit()
+	}
+}
+
 func TestNotesStayAtAStepThatGetsANote(t *testing.T) {
 	useTempDataFolder(t)
 	p, expectNotes := giveLecture(t, builtInEntry(t, "one-round")), followNotes(t, builtInEntry(t, "one-round"))

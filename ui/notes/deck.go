@@ -112,16 +112,21 @@ func (d *deck) findStop(r *script.Script, protocols engine.Registry) (at int, fo
 	return max(0, at), at >= 0
 }
 
-// findCursor returns the stop that a presenter shows. A script that goes back has several with the same step and state,
-// and then the number of rewinds decides. found is false if the run has left the script.
+// findCursor returns the stop that a presenter shows. A script that goes back has several with the same step and state.
+// Then the next move decides, and after that the number of rewinds. found is false if the run has left the script.
 func (d *deck) findCursor(c playlist.Cursor) (at int, found bool) {
+	leadsOn := func(i int) bool { return i+1 < len(d.stops) && d.stops[i+1].fingerprint == c.Next }
+
 	rewinds := 0
 	for i := range d.stops {
 		s := &d.stops[i]
 		if s.back {
 			rewinds++
 		}
-		if s.step == c.Step && s.fingerprint == c.Fingerprint && (!found || rewinds <= c.Rewinds) {
+
+		switch {
+		case s.step != c.Step || s.fingerprint != c.Fingerprint:
+		case !found, leadsOn(i) && !leadsOn(at), leadsOn(i) == leadsOn(at) && rewinds <= c.Rewinds:
 			at, found = i, true
 		}
 	}

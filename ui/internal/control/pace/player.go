@@ -46,6 +46,13 @@ func (p *Player) IsAtLastStep() bool { return p.Schedule.Step(p.at.Step+1) == ni
 // RewindsNext reports whether the next move is a jump.
 func (p *Player) RewindsNext() bool { return !p.IsAtLastStep() && p.Schedule.Step(p.at.Step+1).isJump }
 
+// IsRetold reports whether the schedule comes to the current step's point again, with a text that replaces this step's.
+func (p *Player) IsRetold() bool {
+	return slices.ContainsFunc(p.Schedule.Steps()[p.at.Step+1:], func(later *Step) bool {
+		return later.Point == p.Step().Point && slices.ContainsFunc(later.Text, func(e *script.Entry) bool { return e != later.Announcement })
+	})
+}
+
 // IsAtCursor reports whether the current step shows the session's cursor.
 func (p *Player) IsAtCursor() bool {
 	current := p.Step()

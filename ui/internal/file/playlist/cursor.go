@@ -14,6 +14,7 @@ type Cursor struct {
 	Step        int    `json:"step"`      // or OffScript
 	Fingerprint uint64 `json:"fingerprint"`
 	Rewinds     int    `json:"rewinds"` // how often the script has gone back before it comes here
+	Next        uint64 `json:"next"`    // the fingerprint after the clicker's next move, or 0 if that is unknown
 }
 
 // OffScript is the Step of a Cursor in a cluster that is running without a script.

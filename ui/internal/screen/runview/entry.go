@@ -51,6 +51,7 @@ type announcement struct {
 
 // Announce shows the announcement of a player's step, if it has one, until the cursor moves.
 func (r *Run) Announce(player *pace.Player) {
+	r.NoteVisit(player)
 	announced := announcement{}
 	if step := player.Step(); step.Announcement != nil && player.IsAtCursor() {
 		announced = announcement{r.Time.Cursor(), step}
@@ -71,12 +72,13 @@ func (r *Run) IsAnnouncing() bool { return r.announced.at == r.Time.Cursor() }
 func (r *Run) textAtCursor() []*script.Entry {
 	if r.announced.at != r.Time.Cursor() || r.DeviatesFromScriptAt(r.announced.at) {
 		r.announced = announcement{}
-		return r.Says()
+		return r.textOfVisit()
 	}
 
 	// Without new text, any old note is about the first visit to the point.
+	text := r.textOfVisit()
 	if step := r.announced.step; len(step.Text) == 1 && !r.Asks() {
 		return step.Text
 	}
-	return append([]*script.Entry{r.announced.step.Announcement}, r.Says()...)
+	return append([]*script.Entry{r.announced.step.Announcement}, text...)
 }
