@@ -174,3 +174,11 @@ func TestFollowerAboutToTimeOutIsNotBlocked(t *testing.T) {
 		b.wantServiceOrCure()
 	}
 }
+
+func TestClusterThatNoClientReachesIsNotCalledUnblocked(t *testing.T) {
+	c := play(t, "hdfs steady=true members=3", 936)
+	c.run(13)
+	c.do("partition NN DN1", "crash DN1", "restart DN1")
+	c.wantCaptions("The cluster is blocked", "DN1 restarts", "c1 and c2 are cut off", "DN1 waits for DN2 and DN3")
+	c.wantNoCaptions("no longer blocked")
+}

@@ -130,9 +130,14 @@ func applyRepairs(w *engine.World, repairs ...engine.Choice) *engine.World {
 
 // countSymptoms returns the number of signs that new requests cannot succeed.
 func countSymptoms(w *engine.World) int {
-	report, clients := Of(w), ListClients(w.System())
-	canBeServed := func(id engine.NodeID) bool { return w.Up(id) && !slices.Contains(report.StrandedNodes, string(id)) }
-	hasNoClient := clients != nil && !slices.ContainsFunc(clients, canBeServed)
-	signs := []bool{isBlocked(w, report), report.LacksQuorum, report.IsImpaired, hasNoClient}
+	report := Of(w)
+	signs := []bool{isBlocked(w, report), report.LacksQuorum, report.IsImpaired, servesNoClient(w, report)}
 	return len(slices.DeleteFunc(signs, func(isPresent bool) bool { return !isPresent }))
+}
+
+// servesNoClient reports whether w has clients, and each of them is down or cut off from the working side.
+func servesNoClient(w *engine.World, report progress.Report) bool {
+	clients := ListClients(w.System())
+	canBeServed := func(id engine.NodeID) bool { return w.Up(id) && !slices.Contains(report.StrandedNodes, string(id)) }
+	return clients != nil && !slices.ContainsFunc(clients, canBeServed)
 }
