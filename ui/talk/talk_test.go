@@ -130,6 +130,7 @@ func TestCompareReadsOutTheLedger(t *testing.T) {
 		"No: there is no fault to compare.",
 		"P1's propose(pear), without your crash: returns pear, pear is chosen; with it: no result, pear is ",
 		"Fault 1 is the crash of P1.",
+		"Both runs were played on. Your run stays at step ",
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)

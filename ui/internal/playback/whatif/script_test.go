@@ -59,6 +59,14 @@ func wantVerdict(t *testing.T, s *run.Session, verdict whatif.Verdict, texts ...
 	}
 }
 
+func TestComparisonNamesAScriptedCrashThatTheUserHasForestalled(t *testing.T) {
+	s := openScenario(t, "raft-basic", "a8")
+	s.Crash("S1")
+	if got, want := s.CompareWithoutFaults().Scope, "Without your crash, the script adds the crash of S1."; !strings.Contains(got, want) {
+		t.Errorf("got the caveats %q, want %q in them", got, want)
+	}
+}
+
 func TestScriptIsTheBaseline(t *testing.T) {
 	s := openScenario(t, "promise-lost", "5")
 	s.Crash("P2")
