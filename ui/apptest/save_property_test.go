@@ -366,21 +366,24 @@ func TestSavingKeepsEveryLineAndWhatWasOnTheScreen(t *testing.T) {
 }
 
 func TestRepeatingASavedFaultKeepsItsWhatIf(t *testing.T) {
-	t.Chdir(t.TempDir())
-	judgeSecondEnding := func() string {
-		p := openSavedFile(t, "mine.synod")
-		for p.session().Coming() != nil {
-			p.session().Follow()
+	for _, fault := range [][]string{{"crash A1"}, {"delay P1>A2", "deliver P1>A3"}} {
+		t.Chdir(t.TempDir())
+		judgeSecondEnding := func() string {
+			p := openSavedFile(t, "mine.synod")
+			for p.session().Coming() != nil {
+				p.session().Follow()
+			}
+			c := p.runCommands("goto b3").session().CompareWithoutFaults()
+			return c.Headline + " " + c.Scope
 		}
-		return p.runCommands("goto b3").session().CompareWithoutFaults().Headline
-	}
 
-	p := openPresetWith(t, 80, 24, "one-round", Options{At: "2", NoRecord: true})
-	p.runCommands("crash A2", "goto 2", "crash A1").pressThrough("r", "ctrl+u").submit("mine")
-	want := judgeSecondEnding()
+		p := openPresetWith(t, 80, 24, "one-round", Options{At: "2", NoRecord: true})
+		p.runCommands("crash A2", "goto 2").runCommands(fault...).pressThrough("r", "ctrl+u").submit("mine")
+		want := judgeSecondEnding()
 
-	openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands("crash A1").pressThrough("r", "enter")
-	if got := judgeSecondEnding(); got != want {
-		t.Errorf("after the same crash was saved again, got %q, want %q", got, want)
+		openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands(fault...).pressThrough("r", "enter")
+		if got := judgeSecondEnding(); got != want {
+			t.Errorf("after %q was saved again, got %q, want %q", fault, got, want)
+		}
 	}
 }

@@ -306,14 +306,13 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 	return nil
 }
 
-// keepWhatIfOfFile drops the what-if with which the user has repeated a step of the file. The session may not have
-// played that ending yet, and its what-if would then replace the file's with the steps of another ending.
+// keepWhatIfOfFile drops the what-if and the delays with which the user has repeated a step of the file, so that the
+// step keeps those that it has there. The session may not have played that ending yet, and its what-if would then
+// replace the file's with the steps of another ending.
 func (m *merger) keepWhatIfOfFile(p *timeline.Point) {
 	step := m.steps[p]
-	if len(recfile.OfKind(step.Inputs, script.Delay)) == 0 {
-		step.Inputs = recfile.WithoutKind(step.Inputs, script.WhatIf)
-		m.steps[p] = step
-	}
+	step.Inputs = recfile.OfKind(step.Inputs, script.Queue)
+	m.steps[p] = step
 }
 
 // applyEntry writes the note, comment or other entry of a session's change to the file, at filePoint.
