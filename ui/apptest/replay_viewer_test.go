@@ -17,6 +17,7 @@ import (
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui"
+	"synod/ui/export"
 	"synod/ui/internal/file/document"
 	"synod/ui/run"
 	"synod/ui/store"
@@ -434,4 +435,44 @@ func TestPlayingRecordingShowsEveryPageOfALongNote(t *testing.T) {
 func TestReplayShowsANoteWholeIfItFits(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "raft-figure-8", Options{Replay: true, NoRecord: true})
 	p.press("space", "home").expect("commit-own-term").expectNot("read on")
+}
+
+func TestAnimationShowsEveryPageOfANoteThatIsTallerThanTheScreen(t *testing.T) {
+	const recording = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose fig\ndeliver P1>A1\n> Begin. %s Fin.\ndeliver P1>A2\n"
+	s := entryOf(t, "tall", fmt.Sprintf(recording, strings.Repeat("Two acceptors of three are still enough here. ", 40))).Script
+	film, err := ui.Film(Options{Open: s, Motion: true, Speed: 1}, 80, 24, export.Stretch{Last: s.Choices()})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	shownFor := map[string]time.Duration{"Begin.": 0, "Fin.": 0}
+	for f := range film.Frames {
+		for word := range shownFor {
+			if strings.Contains(frameText(f), word) {
+				shownFor[word] += f.Hold
+			}
+		}
+	}
+	for word, length := range shownFor {
+		if length < 3*time.Second {
+			t.Errorf("the page with %q is shown for %v, want at least 3 s", word, length)
+		}
+	}
+}
+
+// An animation cannot page these notes, and reserves rows for its longest text from the start.
+func TestClosingNotesLeaveTheCardsTheirRowsInAnimations(t *testing.T) {
+	const wantRows = 16
+	for name, step := range map[string]int{"last-in-sync": 38, "overlap-is-no-order": 1} {
+		s := builtInEntry(t, name).Script
+		film, err := ui.Film(Options{Open: s, Motion: true, Speed: 1}, 80, 24, export.Stretch{First: step, Last: step})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for f := range film.Frames {
+			if above, _, _ := strings.Cut(frameText(f), "█"); strings.Count(above, "\n") < wantRows {
+				t.Fatalf("%s: got\n%s\nwant %d rows above the timeline", name, frameText(f), wantRows)
+			}
+		}
+	}
 }

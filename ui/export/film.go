@@ -25,7 +25,7 @@ type Film struct {
 	Theme  *canvas.Theme
 	Auto   bool // no theme was requested, so HTML follows the reader's light or dark preference around the screens
 	ASCII  bool
-	Count  int              // the number of frames
+	Count  int              // the number of frames; a note that is taller than the screen adds one for each further page
 	Rest   time.Duration    // the maximum Hold of any frame
 	Frames iter.Seq[*Frame] // can be iterated repeatedly
 	Fonts  *raster.Fonts    // for characters that the embedded font lacks; may be nil

@@ -53,7 +53,7 @@ func WithProgress(f *export.Film, goOn func(done float64) bool) *export.Film {
 		done := 0
 		for frame := range f.Frames {
 			done++
-			if !goOn(float64(done)/float64(f.Count)) || !yield(frame) {
+			if !goOn(min(1, float64(done)/float64(f.Count))) || !yield(frame) {
 				return
 			}
 		}
