@@ -44,3 +44,11 @@ func TestWrappingKeepsParagraphsColumnsAndCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestDefinitionsFitANarrowTerminal(t *testing.T) {
+	for _, line := range wholeGlossary(60) {
+		if strings.HasPrefix(line, " ") && canvas.Width(line) > 60 {
+			t.Fatalf("got %q, want at most 60 columns", line)
+		}
+	}
+}
