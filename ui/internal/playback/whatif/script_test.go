@@ -62,8 +62,13 @@ func wantVerdict(t *testing.T, s *run.Session, verdict whatif.Verdict, texts ...
 func TestComparisonNamesAScriptedCrashThatTheUserHasForestalled(t *testing.T) {
 	s := openScenario(t, "raft-basic", "a8")
 	s.Crash("S1")
-	if got, want := s.CompareWithoutFaults().Scope, "Without your crash, the script adds the crash of S1."; !strings.Contains(got, want) {
-		t.Errorf("got the caveats %q, want %q in them", got, want)
+	for _, steps := range []int{0, 12} { // the user may have passed that step of the script
+		for range steps {
+			s.Step()
+		}
+		if got, want := s.CompareWithoutFaults().Titles[0], "Without your crash: the script adds the crash of S1"; got != want {
+			t.Errorf("after %d steps, got the title %q, want %q", steps, got, want)
+		}
 	}
 }
 
