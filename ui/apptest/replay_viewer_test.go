@@ -476,3 +476,17 @@ func TestClosingNotesLeaveTheCardsTheirRowsInAnimations(t *testing.T) {
 		}
 	}
 }
+
+func TestAnimationShowsTheLongTextAfterAnAnswer(t *testing.T) {
+	s := builtInEntry(t, "L04-highest-vote").Script
+	film, err := ui.Film(Options{Open: s, Motion: true, Speed: 1}, 80, 24, export.Stretch{First: s.Choices() - 8, Last: len(s.Entries)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for f := range film.Frames {
+		if strings.Contains(frameText(f), "induction") {
+			return
+		}
+	}
+	t.Error("no frame has the lesson's proof")
+}
