@@ -75,8 +75,8 @@ func locateCursor(r *runview.Run, recording string) playlist.Cursor {
 	}
 
 	cursor := playlist.Cursor{Recording: recording, Step: at.Step, Fingerprint: at.World.Fingerprint(), Rewinds: countRewinds(r)}
-	if next := r.NextOfVisit(); next != nil {
-		cursor.Next = next.Point.State().Fingerprint()
+	if schedule, index := r.CurrentVisit(); schedule != nil && schedule.Step(index+1) != nil {
+		cursor.Next, cursor.Rewinds = schedule.Step(index+1).Point.State().Fingerprint(), schedule.CountRewinds(index)
 	}
 	return cursor
 }

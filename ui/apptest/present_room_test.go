@@ -132,6 +132,38 @@ func TestPagingBackShowsEachVisitOfAForkWithItsOwnTextAndNotes(t *testing.T) {
 	}
 }
 
+func TestArrowsShowTheVisitOfAForkThatTheyLeadOnFrom(t *testing.T) {
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "endings", notedEndings)), followNotes(t, entryOf(t, "endings", notedEndings))
+	p.pressUntil("pgdown", "Delta.").press("left").expect("Charlie.").press("pgdown").expect("Delta.")
+	p.press("pgup", "pgup").expect("Bravo.").press("left").expect("Alpha.")
+	expectNotes("> Alpha.", "Next: A1 promises")
+}
+
+func TestEndingsThatShareAStepKeepTheirOwnTextsAndTitles(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\n> Alpha.\ndeliver P1>A1\n> Bravo.\ncrash A2\n" +
+		"back 2\n== Second\n> Charlie.\n? Ready?\n+ Yes\n- No\ndeliver P1>A1\n> Delta.\ncrash A3\n> Echo.\n"
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "shared", text)), followNotes(t, entryOf(t, "shared", text))
+	p.pressUntil("pgdown", "Delta.").expectNot("Bravo.").pressUntil("pgup", "Alpha.")
+	expectNotes("> Alpha.")
+	if above, _, _ := strings.Cut(p.screenText(), "Alpha."); strings.Contains(above, "Second") {
+		t.Errorf("got\n%s\nwant no title of the second ending", p.screenText())
+	}
+}
+
+func TestNotesFollowARecordingWithAnUndo(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou crash A3\nundo 1\nyou crash A2\nyou call P1 propose pear\n> Alpha.\n# the end of the recording\n"
+	for _, key := range []string{"pgdown", "right"} {
+		useTempDataFolder(t)
+		scene := entryOf(t, "undone", text)
+		p := start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name, Layout: "presenter"})
+		p.press(key)
+		followNotes(t, entryOf(t, "undone", text))("Next: P1 starts")
+		p.quit()
+	}
+}
+
 func TestNotesStayAtAStepThatGetsANote(t *testing.T) {
 	useTempDataFolder(t)
 	p, expectNotes := giveLecture(t, builtInEntry(t, "one-round")), followNotes(t, builtInEntry(t, "one-round"))

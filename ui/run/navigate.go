@@ -21,6 +21,10 @@ func (s *Session) Back() string {
 // Jump moves the cursor to any point of the tree. Stepping forward then follows the script if p is on it, and
 // otherwise p's branch.
 func (s *Session) Jump(p *timeline.Point) {
+	if p.Step > s.Time.Cursor().Step {
+		s.recordPresentedMove()
+	}
+
 	changesBranch := !p.On(s.Time.Line())
 	s.Time.Jump(p)
 	if changesBranch {

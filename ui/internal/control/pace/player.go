@@ -53,6 +53,19 @@ func (p *Player) IsRetold() bool {
 	})
 }
 
+// FindVisitOfLine moves the player to the visit to the cursor after which the script goes on as the session's current
+// line does, and reports whether there is one.
+func (p *Player) FindVisitOfLine() bool {
+	at, next := p.session.Time.Cursor(), p.session.Time.Next()
+	for i := 0; next != nil && p.Schedule.Step(i+1) != nil; i++ {
+		if p.toSessionPoint(p.Schedule.Step(i).Point) == at && p.toSessionPoint(p.Schedule.Step(i+1).Point) == next {
+			p.at = Position{Step: i}
+			return true
+		}
+	}
+	return false
+}
+
 // IsAtCursor reports whether the current step shows the session's cursor.
 func (p *Player) IsAtCursor() bool {
 	current := p.Step()

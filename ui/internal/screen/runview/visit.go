@@ -11,19 +11,20 @@ import (
 // visit is one of the times that a script comes to a point. The session keeps only the text of the latest one that it
 // has played, but a player can return to an earlier one.
 type visit struct {
-	at         *timeline.Point
-	step, next *pace.Step // next is nil at the end
-	edits      int        // how many the user had made on arrival
-	isRetold   bool       // a later visit has replaced the text
+	at       *timeline.Point
+	schedule *pace.Schedule
+	index    int  // of the visit's step in the schedule
+	edits    int  // how many the user had made on arrival
+	isRetold bool // a later visit has replaced the text
 }
 
 // NoteVisit remembers on which visit a player has come to the cursor, until the cursor moves.
 func (r *Run) NoteVisit(player *pace.Player) {
-	switch step := player.Step(); {
+	switch step, index := player.Step(), player.Position().Step; {
 	case !player.IsAtCursor():
 		r.visit = visit{}
-	case step != r.visit.step:
-		r.visit = visit{at: r.Time.Cursor(), step: step, next: player.Schedule.Step(player.Position().Step + 1), edits: r.Edits()}
+	case player.Schedule != r.visit.schedule || index != r.visit.index:
+		r.visit = visit{at: r.Time.Cursor(), schedule: player.Schedule, index: index, edits: r.Edits()}
 
 		// Comparing the texts first avoids planning the rest of a long schedule.
 		isOfOtherVisit := func(e *script.Entry) bool {
@@ -33,12 +34,12 @@ func (r *Run) NoteVisit(player *pace.Player) {
 	}
 }
 
-// NextOfVisit returns the step that the player which has come to the cursor shows next, or nil.
-func (r *Run) NextOfVisit() *pace.Step {
+// CurrentVisit returns the schedule along which a player has come to the cursor, or nil, and the index of that step.
+func (r *Run) CurrentVisit() (schedule *pace.Schedule, index int) {
 	if r.visit.at != r.Time.Cursor() {
-		return nil
+		return nil, 0
 	}
-	return r.visit.next
+	return r.visit.schedule, r.visit.index
 }
 
 // textOfVisit returns the script's text for the current visit to the cursor. An earlier visit asks no question again.
@@ -51,5 +52,7 @@ func (r *Run) textOfVisit() []*script.Entry {
 	if !v.isRetold || v.edits != r.Edits() || r.Asks() || r.DeviatesFromScriptAt(v.at) {
 		return r.Says()
 	}
-	return slices.DeleteFunc(slices.Clone(v.step.Text), func(e *script.Entry) bool { return e == v.step.Announcement || e.Kind == script.Ask })
+
+	step := v.schedule.Step(v.index)
+	return slices.DeleteFunc(slices.Clone(step.Text), func(e *script.Entry) bool { return e == step.Announcement || e.Kind == script.Ask })
 }
