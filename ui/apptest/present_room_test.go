@@ -140,16 +140,29 @@ func TestArrowsShowTheVisitOfAForkThatTheyLeadOnFrom(t *testing.T) {
 	expectNotes("> Alpha.", "Next: A1 promises")
 }
 
-func TestEndingsThatShareAStepKeepTheirOwnTextsAndTitles(t *testing.T) {
+func TestEndingsThatShareAStepKeepTheirOwnNotesAndTitles(t *testing.T) {
 	const text = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\n> Alpha.\ndeliver P1>A1\n> Bravo.\ncrash A2\n" +
 		"back 2\n== Second\n> Charlie.\n? Ready?\n+ Yes\n- No\ndeliver P1>A1\n> Delta.\ncrash A3\n> Echo.\n"
 	useTempDataFolder(t)
 	p, expectNotes := giveLecture(t, entryOf(t, "shared", text)), followNotes(t, entryOf(t, "shared", text))
-	p.pressUntil("pgdown", "Delta.").expectNot("Bravo.").pressUntil("pgup", "Alpha.")
+	p.pressUntil("pgdown", "Delta.").pressUntil("pgup", "Alpha.")
 	expectNotes("> Alpha.")
 	if above, _, _ := strings.Cut(p.screenText(), "Alpha."); strings.Contains(above, "Second") {
 		t.Errorf("got\n%s\nwant no title of the second ending", p.screenText())
 	}
+}
+
+func TestEditAtAForkShowsTheNoteThatItWillReplace(t *testing.T) {
+	for _, back := range []string{"pgup", "left"} {
+		p := present(t, 80, 24, entryOf(t, "endings", notedEndings))
+		p.pressUntil("pgdown", "Delta.").press("pgup", "pgup", back).expect("Alpha.")
+		p.press(`"`).expect("Charlie.").expectNot("Alpha.")
+	}
+}
+
+func TestEditAtASharedStepOffersTheNotesOfBothEndings(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\n> Alpha.\ncrash A2\nback 2\ncall P1 propose pear\n> Bravo.\ncrash A3\n"
+	present(t, 80, 24, entryOf(t, "shared", text)).pressUntil("pgdown", "Alpha.").press(`"`).expect("Alpha. ¶ Bravo.")
 }
 
 func TestNotesFollowARecordingWithAnUndo(t *testing.T) {

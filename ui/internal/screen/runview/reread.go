@@ -57,7 +57,9 @@ func (r *Run) PlanToReread() {
 		}
 		r.interruptedPass = &index
 	}
-	r.Moments.ToReread = nil // an edit applies to the latest text
+
+	// An edit applies to the latest text, so the screen must show that.
+	r.Moments.ToReread, r.visit = nil, visit{at: r.Time.Cursor()}
 }
 
 // ResumeReading selects the pass that PlanToReread has noted, unless the user has left it since.

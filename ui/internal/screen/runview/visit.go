@@ -12,10 +12,10 @@ import (
 // has played, but a player can return to an earlier one.
 type visit struct {
 	at       *timeline.Point
-	schedule *pace.Schedule
-	index    int  // of the visit's step in the schedule
-	edits    int  // how many the user had made on arrival
-	isRetold bool // a later visit has replaced the text
+	schedule *pace.Schedule // nil during an edit
+	index    int            // of the visit's step in the schedule
+	edits    int            // how many the user had made on arrival
+	isRetold bool           // a later visit has replaced the text
 }
 
 // NoteVisit remembers on which visit a player has come to the cursor, until the cursor moves.
@@ -34,9 +34,12 @@ func (r *Run) NoteVisit(player *pace.Player) {
 	}
 }
 
+// KnowsVisit reports whether it is settled which visit to the cursor the screen shows.
+func (r *Run) KnowsVisit() bool { return r.visit.at == r.Time.Cursor() }
+
 // CurrentVisit returns the schedule along which a player has come to the cursor, or nil, and the index of that step.
 func (r *Run) CurrentVisit() (schedule *pace.Schedule, index int) {
-	if r.visit.at != r.Time.Cursor() {
+	if !r.KnowsVisit() {
 		return nil, 0
 	}
 	return r.visit.schedule, r.visit.index
@@ -44,7 +47,7 @@ func (r *Run) CurrentVisit() (schedule *pace.Schedule, index int) {
 
 // textOfVisit returns the script's text for the current visit to the cursor. An earlier visit asks no question again.
 func (r *Run) textOfVisit() []*script.Entry {
-	if r.visit.at != r.Time.Cursor() {
+	if !r.KnowsVisit() {
 		r.visit = visit{}
 	}
 
