@@ -160,6 +160,22 @@ func TestEditAtAForkShowsTheNoteThatItWillReplace(t *testing.T) {
 	}
 }
 
+func TestEditAtARewindWithoutANoteShowsTheEarlierNoteThatItWillReplace(t *testing.T) {
+	text := strings.Replace(notedEndings, "> Charlie.\n", "", 1)
+	p := present(t, 80, 24, entryOf(t, "endings", text)).pressUntil("pgdown", "Back to step 1")
+	if got := p.press(`"`).screenText(); strings.Count(got, "Alpha.") != 2 {
+		t.Errorf("got\n%s\nwant the note both on the screen and in the prompt", got)
+	}
+}
+
+func TestNotesKeepTheirEndingAfterACancelledEdit(t *testing.T) {
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "endings", notedEndings)), followNotes(t, entryOf(t, "endings", notedEndings))
+	p.pressUntil("pgdown", "Delta.").pressUntil("pgup", "Alpha.").press(`"`, "esc")
+	expectNotes("Next: A1 promises")
+	p.press("pgdown").expect("Bravo.")
+}
+
 func TestEditAtASharedStepOffersTheNotesOfBothEndings(t *testing.T) {
 	const text = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\n> Alpha.\ncrash A2\nback 2\ncall P1 propose pear\n> Bravo.\ncrash A3\n"
 	present(t, 80, 24, entryOf(t, "shared", text)).pressUntil("pgdown", "Alpha.").press(`"`).expect("Alpha. ¶ Bravo.")

@@ -59,7 +59,11 @@ func (r *Run) PlanToReread() {
 	}
 
 	// An edit applies to the latest text, so the screen must show that.
-	r.Moments.ToReread, r.visit = nil, visit{at: r.Time.Cursor()}
+	r.Moments.ToReread, r.announced = nil, announcement{}
+	if !r.KnowsVisit() {
+		r.visit = visit{at: r.Time.Cursor()}
+	}
+	r.visit.isRetold = false
 }
 
 // ResumeReading selects the pass that PlanToReread has noted, unless the user has left it since.

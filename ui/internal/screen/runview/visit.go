@@ -12,7 +12,7 @@ import (
 // has played, but a player can return to an earlier one.
 type visit struct {
 	at       *timeline.Point
-	schedule *pace.Schedule // nil during an edit
+	schedule *pace.Schedule // nil if only an edit has settled the visit
 	index    int            // of the visit's step in the schedule
 	edits    int            // how many the user had made on arrival
 	isRetold bool           // a later visit has replaced the text
