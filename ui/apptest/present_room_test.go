@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
+	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/ui/canvas"
@@ -174,6 +175,26 @@ func TestNotesKeepTheirEndingAfterACancelledEdit(t *testing.T) {
 	p.pressUntil("pgdown", "Delta.").pressUntil("pgup", "Alpha.").press(`"`, "esc")
 	expectNotes("Next: A1 promises")
 	p.press("pgdown").expect("Bravo.")
+}
+
+func TestPageDownKeepsToItsEndingAfterAnEditAtTheFork(t *testing.T) {
+	p := present(t, 80, 24, entryOf(t, "endings", notedEndings)).pressUntil("pgdown", "Charlie.")
+	p.press(`"`).submit(" More.").press("pgdown").expect("Delta.")
+}
+
+func TestSteppingShowsEveryEndingOfARecordingAfterAnOpeningNote(t *testing.T) {
+	useTempDataFolder(t)
+	a := newAuthor(t, "paxos").stepTo(3)
+	a.toggle("A2")
+	a.stepTo(6).annotate(script.Narrate, "First.")
+	a.Seek(3)
+	a.toggle("A3")
+	a.stepTo(6).annotate(script.Narrate, "Second.")
+
+	for _, layout := range []string{"", "presenter"} {
+		p := view(t, a.text(), Options{Layout: layout}).press(`"`).submit("Welcome.")
+		p.pressUntil("right", "First.").pressUntil("right", "Second.").quit()
+	}
 }
 
 func TestEditAtASharedStepOffersTheNotesOfBothEndings(t *testing.T) {

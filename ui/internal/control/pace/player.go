@@ -53,6 +53,15 @@ func (p *Player) IsRetold() bool {
 	})
 }
 
+// KeepVisitOf moves the player to the step of a player for the same run before an edit, if both show the cursor there.
+// FindCursor could not tell the visits to a fork apart.
+func (p *Player) KeepVisitOf(old *Player) {
+	step := p.Schedule.Step(old.at.Step)
+	if step != nil && old.IsAtCursor() && p.toSessionPoint(step.Point) == p.session.Time.Cursor() {
+		p.at = Position{Step: old.at.Step}
+	}
+}
+
 // FindVisitOfLine moves the player to the visit to the cursor after which the script goes on as the session's current
 // line does, and reports whether there is one.
 func (p *Player) FindVisitOfLine() bool {
