@@ -10,7 +10,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"synod/engine/script"
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/ui/canvas"
@@ -182,19 +181,9 @@ func TestPageDownKeepsToItsEndingAfterAnEditAtTheFork(t *testing.T) {
 	p.press(`"`).submit(" More.").press("pgdown").expect("Delta.")
 }
 
-func TestSteppingShowsEveryEndingOfARecordingAfterAnOpeningNote(t *testing.T) {
-	useTempDataFolder(t)
-	a := newAuthor(t, "paxos").stepTo(3)
-	a.toggle("A2")
-	a.stepTo(6).annotate(script.Narrate, "First.")
-	a.Seek(3)
-	a.toggle("A3")
-	a.stepTo(6).annotate(script.Narrate, "Second.")
-
-	for _, layout := range []string{"", "presenter"} {
-		p := view(t, a.text(), Options{Layout: layout}).press(`"`).submit("Welcome.")
-		p.pressUntil("right", "First.").pressUntil("right", "Second.").quit()
-	}
+func TestRightArrowLeadsFromAnEarlierEndingToTheNext(t *testing.T) {
+	p := present(t, 80, 24, entryOf(t, "endings", notedEndings)).pressUntil("pgdown", "Delta.")
+	p.pressUntil("pgup", "Bravo.").press("right").expect("Charlie.").press("right").expect("Delta.")
 }
 
 func TestEditAtASharedStepOffersTheNotesOfBothEndings(t *testing.T) {

@@ -77,19 +77,6 @@ func (s *shared) selectFirstEnding() {
 	}
 }
 
-// resumeEnding selects the ending of a recording that was to come when an edit played all of them.
-func (s *Screen) resumeEnding() {
-	r, at := s.run, s.editor.playedAheadOf
-	s.editor.playedAheadOf = nil
-	hasChosenBranch := r.PicksBranches || s.editor.isOpen() // the editor trims the current one
-	if at != r.Time.Cursor() || hasChosenBranch || !pace.HasAuthor(r.Script) || !followsScriptNext(r) {
-		return
-	}
-	if player := s.findScriptPlayer(); player != nil {
-		player.GoTo(player.Position().Step)
-	}
-}
-
 // reachableSteps returns the first and the last step that a key can move to. Without a trim, last is math.MaxInt. An
 // end that the cursor has passed is no limit.
 func (s *shared) reachableSteps() (first, last int) {
