@@ -142,6 +142,11 @@ func (a *app) presentScript(s *script.Script, name string) error {
 
 	switch {
 	case a.usesLineMode():
+		isAdapted := a.adaptsSteps && s.BuiltIn // its opening then names the change
+		if notice := a.describeOutdatedNarration(s); notice != "" && !isAdapted {
+			a.warnf("%s", notice)
+		}
+
 		out, ascii := a.lineOutput()
 		options := ui.Options{
 			Open:     s,

@@ -73,3 +73,13 @@ func TestPlaylistEntryOpensAtItsMark(t *testing.T) {
 		t.Errorf("opens at %s, want the mark", got.ID())
 	}
 }
+
+func TestPipedPlainModeWarnsOfOutdatedNarration(t *testing.T) {
+	for args, want := range map[string]bool{"open no-retry --with +retry": true, "play no-retry --with +retry": true, "open no-retry": false} {
+		var out, errs bytes.Buffer
+		status := Main(strings.Fields(args+" --plain --no-record"), strings.NewReader(""), &out, &errs)
+		if got := strings.Contains(errs.String(), "written for the file's own settings"); status != 0 || got != want {
+			t.Errorf("%s: got the status %d and the warnings %q, want 0 and a warning: %t", args, status, &errs, want)
+		}
+	}
+}
