@@ -12,6 +12,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/canvas"
+	"synod/ui/internal/control/pace"
 	"synod/ui/internal/file/playlist"
 	"synod/ui/internal/quiz"
 	"synod/ui/show"
@@ -52,14 +53,14 @@ func (d *deck) lastStepOfBranch(i int) int {
 	return d.stops[i].step
 }
 
-// newDeck plays a script and collects its notes.
+// newDeck plays the part of a script that is presented, and collects its notes.
 func newDeck(s Scene, protocols engine.Registry) (deck, error) {
 	w, err := s.Script.World(protocols)
 	if err != nil {
 		return deck{}, err
 	}
 	d := deck{name: s.Name, title: show.Clean(s.Script.Head.Title), isSlide: playlist.IsSlide(s.Script)}
-	player := script.NewPlayer(s.Script, w)
+	player := script.NewPlayer(pace.Presented(s.Script, w), w)
 	d.firstStep = s.Script.Head.Begin
 	d.sceneNote = splitRemarks("!", s.Note, 0, canvas.Plain.Bold())
 	d.stops = []stop{{fingerprint: w.Fingerprint(), did: d.title, remarks: slices.Clone(d.sceneNote), hasNote: s.Note != ""}}
