@@ -152,14 +152,6 @@ func TestEndingsThatShareAStepKeepTheirOwnNotesAndTitles(t *testing.T) {
 	}
 }
 
-func TestEditAtAForkShowsTheNoteThatItWillReplace(t *testing.T) {
-	for _, back := range []string{"pgup", "left"} {
-		p := present(t, 80, 24, entryOf(t, "endings", notedEndings))
-		p.pressUntil("pgdown", "Delta.").press("pgup", "pgup", back).expect("Alpha.")
-		p.press(`"`).expect("Charlie.").expectNot("Alpha.")
-	}
-}
-
 func TestEditAtARewindWithoutANoteShowsTheEarlierNoteThatItWillReplace(t *testing.T) {
 	text := strings.Replace(notedEndings, "> Charlie.\n", "", 1)
 	p := present(t, 80, 24, entryOf(t, "endings", text)).pressUntil("pgdown", "Back to step 1")
@@ -186,11 +178,6 @@ func TestRightArrowLeadsFromAnEarlierEndingToTheNext(t *testing.T) {
 	p.pressUntil("pgup", "Bravo.").press("right").expect("Charlie.").press("right").expect("Delta.")
 }
 
-func TestEditAtASharedStepOffersTheNotesOfBothEndings(t *testing.T) {
-	const text = "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\n> Alpha.\ncrash A2\nback 2\ncall P1 propose pear\n> Bravo.\ncrash A3\n"
-	present(t, 80, 24, entryOf(t, "shared", text)).pressUntil("pgdown", "Alpha.").press(`"`).expect("Alpha. ¶ Bravo.")
-}
-
 func TestNotesFollowARecordingWithAnUndo(t *testing.T) {
 	const text = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou crash A3\nundo 1\nyou crash A2\nyou call P1 propose pear\n> Alpha.\n# the end of the recording\n"
 	for _, key := range []string{"pgdown", "right"} {
@@ -211,7 +198,7 @@ func TestNotesStayAtAStepThatGetsANote(t *testing.T) {
 }
 
 func TestQuestionCanBeTypedDirectlyAfterANote(t *testing.T) {
-	p := present(t, 80, 24, entryOf(t, "endings", notedEndings)).pressUntil("pgdown", "Alpha.")
+	p := present(t, 80, 24, entryOf(t, "endings", notedEndings)).pressUntil("pgdown", "Bravo.")
 	p.press(`"`).submit("? Is pear chosen? | Yes | +No").expect("Is pear chosen?").expectNot("+No")
 	if q := p.session().Question(); q == nil || len(q.Answers) != 2 {
 		t.Errorf("got the question %v, want one with two answers", q)

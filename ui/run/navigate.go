@@ -87,6 +87,7 @@ func (s *Session) Branch(offset int) (msg string) {
 
 // Visit switches to branch b. The cursor returns to the step at which the user last left b, or else goes to b's tip.
 func (s *Session) Visit(b *timeline.Branch) {
+	s.Moments.ForgetResumed()
 	isAlreadyCurrent := b.Tip().On(s.Time.Line())
 	if isAlreadyCurrent {
 		return

@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/debugger"
+	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/quiz"
 	"synod/ui/show"
 )
@@ -88,6 +89,9 @@ func (s *Session) execScriptLine(line string) (msg, problem string) {
 		return s.cmdBack(e)
 	case script.Answered:
 		return s.cmdAnswer(e.N)
+	}
+	if isAnnotation(&e) && s.Moments.IsRetold(s.Time) {
+		return "", moments.MsgRetold
 	}
 	return "", s.addRemark(e)
 }

@@ -92,7 +92,7 @@ func (s *Session) Led(isAsked, isOutcomeSeen bool) {
 	s.followsPresenter = true
 	s.openedQuestion = nil
 
-	unanswered := show.Question(s.notes[s.Time.Cursor()], s.Answers)
+	unanswered := show.Question(s.notesAtCursor(), s.Answers)
 	if unanswered != nil && isAsked {
 		s.openedQuestion = unanswered
 		s.setOutcomeSeen(unanswered, isOutcomeSeen)

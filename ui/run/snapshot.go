@@ -110,7 +110,7 @@ func (s *Session) finishScriptedSnapshot(tip *timeline.Point) (unplayed, endID s
 // the trim is on another one.
 func (s *Session) replayedBranchEnd() *timeline.Point {
 	if !s.isTrimOnOtherBranch() {
-		return s.visibleLineEnd() // the current branch, without undone steps
+		return s.savedLineEnd() // the current branch, without undone steps
 	}
 	if s.editing.trimAnchor != nil { // a point in the range
 		return s.editing.trimAnchor.Branch.Tip()

@@ -25,7 +25,7 @@ func ApproachStep(s *run.Session, step int) (msg string, done bool) {
 		return "", true
 	}
 
-	if question, ok := s.Moments.FindQuestion(line[at.Step:min(step, len(line))], s.Answers); ok {
+	if question, ok := s.Moments.FindQuestion(line[at.Step:min(step, len(line))], s.Time, s.Answers); ok {
 		s.Seek(question)
 		s.Pose()
 		return fmt.Sprintf(msgStopsAtQuestion, question), true

@@ -83,7 +83,7 @@ func (p *Pacer) findUnansweredQuestion() (step int, ok bool) {
 	if s.Asks() {
 		return at.Step, true
 	}
-	return s.Moments.FindQuestion(s.Time.Line()[at.Step:], s.Answers)
+	return s.Moments.FindQuestion(s.Time.Line()[at.Step:], s.Time, s.Answers)
 }
 
 // withoutSpoilers removes what may give away the answer to a question: the notes from its step on, and the key

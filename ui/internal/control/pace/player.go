@@ -46,13 +46,6 @@ func (p *Player) IsAtLastStep() bool { return p.Schedule.Step(p.at.Step+1) == ni
 // RewindsNext reports whether the next move is a jump.
 func (p *Player) RewindsNext() bool { return !p.IsAtLastStep() && p.Schedule.Step(p.at.Step+1).isJump }
 
-// IsRetold reports whether the schedule comes to the current step's point again, with a text that replaces this step's.
-func (p *Player) IsRetold() bool {
-	return slices.ContainsFunc(p.Schedule.Steps()[p.at.Step+1:], func(later *Step) bool {
-		return later.Point == p.Step().Point && slices.ContainsFunc(later.Text, func(e *script.Entry) bool { return e != later.Announcement })
-	})
-}
-
 // KeepVisitOf moves the player to the step of a player for the same run before an edit, if both show the cursor there.
 // FindCursor could not tell the visits to a fork apart.
 func (p *Player) KeepVisitOf(old *Player) {
@@ -62,17 +55,29 @@ func (p *Player) KeepVisitOf(old *Player) {
 	}
 }
 
-// FindVisitOfLine moves the player to the visit to the cursor after which the script goes on as the session's current
-// line does, and reports whether there is one.
+// FindVisitOfLine moves the player to the visit to the cursor after which the script follows the session's current line
+// furthest, and reports whether there is one that follows it at all.
 func (p *Player) FindVisitOfLine() bool {
-	at, next := p.session.Time.Cursor(), p.session.Time.Next()
-	for i := 0; next != nil && p.Schedule.Step(i+1) != nil; i++ {
-		if p.toSessionPoint(p.Schedule.Step(i).Point) == at && p.toSessionPoint(p.Schedule.Step(i+1).Point) == next {
+	at, line := p.session.Time.Cursor(), p.session.Time.Line()
+	furthest := at.Step
+	for i := 0; at.Step < len(line)-1 && p.Schedule.Step(i) != nil; i++ {
+		if p.toSessionPoint(p.Schedule.Step(i).Point) != at {
+			continue
+		}
+
+		end := p.findPlayedEnd(i)
+		if end == line[len(line)-1] {
 			p.at = Position{Step: i}
 			return true
 		}
+		for !end.On(line) {
+			end = end.Parent
+		}
+		if end.Step > furthest {
+			p.at, furthest = Position{Step: i}, end.Step
+		}
 	}
-	return false
+	return furthest > at.Step
 }
 
 // IsAtCursor reports whether the current step shows the session's cursor.
@@ -204,6 +209,10 @@ func (p *Player) settleQuestions(phase int) {
 // It uses the session's autoplay where it can, because autoplay notices reasons to pause, such as a breakpoint.
 func (p *Player) takeStep() (result action.Result, goesOn bool) {
 	p.at = Position{Step: p.at.Step + 1}
+	if p.Step().isJump {
+		defer p.selectEnding()
+	}
+
 	target := p.Step().Point
 	if !p.canAutoplayTo(p.Step()) {
 		p.jumpTo(target)

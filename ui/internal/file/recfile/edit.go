@@ -216,6 +216,7 @@ func (o *outline) applyTextEdit(point, word, quoted string) error {
 	}
 
 	v := o.byName[point].shownVisit()
+	v.isEdited = true
 	if e.Kind == script.Narrate {
 		markAddedParagraphs(&e, OfKind(v.entries, script.Narrate))
 	}

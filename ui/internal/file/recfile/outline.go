@@ -94,8 +94,9 @@ func (p *point) firstTip() *point {
 
 // visit is a move to a point, followed by the entries up to the next move. The first has no move.
 type visit struct {
-	at      *point
-	entries []script.Entry
+	at       *point
+	entries  []script.Entry
+	isEdited bool // later edits of the point apply here too, even if all text has been deleted
 }
 
 func newOutline() *outline {
@@ -190,7 +191,7 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 // shownVisit returns the visit whose text the screen shows at p: the last that has any, or else the first.
 func (p *point) shownVisit() *visit {
 	for _, v := range slices.Backward(p.visits) {
-		if slices.ContainsFunc(v.entries, func(e script.Entry) bool { return textWords[e.Kind] != "" }) {
+		if v.isEdited || slices.ContainsFunc(v.entries, func(e script.Entry) bool { return textWords[e.Kind] != "" }) {
 			return v
 		}
 	}

@@ -27,21 +27,6 @@ func WithoutHeadings(s *script.Script, p *timeline.Point, entries []*script.Entr
 	return slices.DeleteFunc(slices.Clone(entries), IsChapter)
 }
 
-// Observe follows the events of a script as they are played. It notes the chapters that come after a jump, because
-// each of them heads only the ending that follows it.
-func (x *Index) Observe(event script.Event) {
-	switch e := event.Entry; {
-	case IsChapter(e) && len(event.Point.Children()) > 0:
-		x.endingOf[e] = nil
-	case e.Moves():
-		for chapter, first := range x.endingOf {
-			if first == nil {
-				x.endingOf[chapter] = event.Point
-			}
-		}
-	}
-}
-
 // HeadingAt returns the heading at the cursor of t, which is a run of s.
 func (x *Index) HeadingAt(s *script.Script, t *timeline.Timeline) Heading {
 	at, line := t.Cursor(), t.Line()
@@ -51,7 +36,7 @@ func (x *Index) HeadingAt(s *script.Script, t *timeline.Timeline) Heading {
 		if p.Step > at.Step || (start != nil && p.Step < start.Step) || !p.On(line) {
 			continue
 		}
-		if found := x.listTitles(p, line); found != nil {
+		if found := listTitles(x.TextAt(p, t)); found != nil {
 			start, titles = p, found
 		}
 	}
@@ -62,21 +47,12 @@ func (x *Index) HeadingAt(s *script.Script, t *timeline.Timeline) Heading {
 	return Heading{Title: show.Clean(strings.Join(titles, " · ")), IsNew: start == at}
 }
 
-// listTitles returns the titles of the chapters that begin at a point of line.
-func (x *Index) listTitles(p *timeline.Point, line []*timeline.Point) (titles []string) {
-	var ofEnding []string
-	for _, e := range x.notes[p] {
-		switch first, followsJump := x.endingOf[e]; {
-		case !IsChapter(e):
-		case !followsJump:
+// listTitles returns the titles of the chapters among some entries.
+func listTitles(entries []*script.Entry) (titles []string) {
+	for _, e := range entries {
+		if IsChapter(e) {
 			titles = append(titles, e.Text)
-		case first == nil || first.On(line):
-			ofEnding = append(ofEnding, e.Text)
 		}
-	}
-
-	if ofEnding != nil {
-		return ofEnding
 	}
 	return titles
 }

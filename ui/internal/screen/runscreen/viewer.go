@@ -69,11 +69,15 @@ func (s *shared) findPlayerOfEndings() *pace.Player {
 	return s.findScriptPlayer()
 }
 
-// selectFirstEnding makes a viewer who is at the start step through the endings in their order. One who has picked
-// an ending, or has changed the run, stays on the current one.
-func (s *shared) selectFirstEnding() {
-	if player := s.findPlayerOfEndings(); player != nil && !s.run.PicksBranches && s.run.Edits() == 0 {
-		player.GoTo(0)
+// selectFirstEnding makes a viewer or a presenter who is at the start step through the endings in their order. One who has
+// picked an ending, or has changed the run, stays on the current one.
+func (s *Screen) selectFirstEnding() {
+	r, player := s.run, s.findPlayerOfEndings()
+	if player == nil && r.Coming() == nil && r.Moments.HasForks(r.Time) {
+		player = s.clicker.findLecturePlayer()
+	}
+	if player != nil && !r.PicksBranches && r.Edits() == 0 {
+		r.SelectForReading(func() { player.GoTo(0) })
 	}
 }
 

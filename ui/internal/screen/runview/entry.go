@@ -65,6 +65,9 @@ func (r *Run) Announce(player *pace.Player) {
 	}
 }
 
+// DismissAnnouncement uncovers the text that an announcement may hide.
+func (r *Run) DismissAnnouncement() { r.announced = announcement{} }
+
 // IsAnnouncing reports whether the text at the cursor announces a rewind.
 func (r *Run) IsAnnouncing() bool { return r.announced.at == r.Time.Cursor() }
 
@@ -72,13 +75,12 @@ func (r *Run) IsAnnouncing() bool { return r.announced.at == r.Time.Cursor() }
 func (r *Run) textAtCursor() []*script.Entry {
 	if r.announced.at != r.Time.Cursor() || r.DeviatesFromScriptAt(r.announced.at) {
 		r.announced = announcement{}
-		return r.textOfVisit()
+		return r.Says()
 	}
 
 	// Without new text, any old note is about the first visit to the point.
-	text := r.textOfVisit()
 	if step := r.announced.step; len(step.Text) == 1 && !r.Asks() {
 		return step.Text
 	}
-	return append([]*script.Entry{r.announced.step.Announcement}, text...)
+	return append([]*script.Entry{r.announced.step.Announcement}, r.Says()...)
 }

@@ -1,9 +1,11 @@
 package runview
 
 import (
+	"cmp"
 	"slices"
 
 	"synod/engine/script"
+	"synod/engine/timeline"
 	"synod/ui/internal/control/pace"
 	"synod/ui/internal/playback/moments"
 )
@@ -22,15 +24,19 @@ func (r *Run) RewindsAgain() bool {
 // Reread selects the line of the first of the passes, or the script's latest line if there is none, and goes to a step of it.
 func (r *Run) Reread(passes []*moments.Pass, step int) {
 	r.Moments.ToReread = passes
-	end := r.Player.At()
-	if len(passes) > 0 {
-		end = passes[0].End
-	}
-
-	r.Jump(end)
+	pass := r.findPassToRead()
+	r.Jump(pass.End)
 	r.Time.EndAtCursor()
 	r.Inputs.Follows = len(passes) == 0 // otherwise the script could take over where it has stopped
 	r.Seek(step)
+	r.Moments.SelectPass(pass, r.Time)
+}
+
+func (r *Run) findPassToRead() *moments.Pass {
+	if passes := r.Moments.ToReread; len(passes) > 0 {
+		return passes[0]
+	}
+	return r.Moments.CurrentPass()
 }
 
 // RewindAgain goes from the end of a pass to the start of the next, and announces that as the first reading has.
@@ -40,49 +46,57 @@ func (r *Run) RewindAgain() {
 
 	announced := &script.Entry{Kind: script.Narrate, Text: pace.DescribeRewind(pass.End, pass.BackTo, r.Time.Next())}
 	step := &pace.Step{Announcement: announced, Text: []*script.Entry{announced}}
-	if old, isChanged := pass.Text[pass.BackTo]; isChanged && !slices.Equal(old, r.Says()) { // the author explains it
+	if r.Moments.HasOwnText(r.findPassToRead(), pass.BackTo) { // the author explains it
 		announced.Text = pace.DescribeRewind(pass.End, pass.BackTo, nil)
 		step.Text = append(step.Text, r.Says()...)
 	}
 	r.announced, r.View.Page = announcement{pass.BackTo, step}, 0
 }
 
-// PlanToReread must be called before the script is played ahead of the user, as it is for an edit. ResumeReading then
-// returns to the pass that the user was in.
-func (r *Run) PlanToReread() {
-	if r.interruptedPass == nil {
-		index := len(r.Moments.Passes)
-		if r.IsRereading() {
-			index = slices.Index(r.Moments.Passes, r.Moments.ToReread[0])
-		}
-		r.interruptedPass = &index
-	}
-
-	// An edit applies to the latest text, so the screen must show that.
-	r.Moments.ToReread, r.announced = nil, announcement{}
-	if !r.KnowsVisit() {
-		r.visit = visit{at: r.Time.Cursor()}
-	}
-	r.visit.isRetold = false
-}
-
-// ResumeReading selects the pass that PlanToReread has noted, unless the user has left it since.
-func (r *Run) ResumeReading() {
-	if r.interruptedPass == nil {
+// ResumeReading selects the line of the pass that the user was in before the script was played ahead of them.
+func (r *Run) ResumeReading(pass *moments.Pass) {
+	at := r.Time.Cursor()
+	if pass == r.Moments.CurrentPass() || r.DeviatesFromScriptAt(at) {
 		return
 	}
 
-	passes, at := r.Moments.Passes[*r.interruptedPass:], r.Time.Cursor()
-	r.interruptedPass = nil
-	if len(passes) > 0 && at.On(passes[0].End.Line()) && r.IsLineScripted() {
-		r.Reread(passes, at.Step)
-	}
+	r.SelectForReading(func() {
+		if i := slices.Index(r.Moments.Passes, pass); i >= 0 && r.IsLineScripted() {
+			r.Reread(r.Moments.Passes[i:], at.Step)
+			return
+		}
+
+		end := pass.End.Branch.Tip() // a recording may come back to that branch
+		for !r.IsScripted(end) {
+			end = end.Parent
+		}
+		r.SetLineEnd(end)
+		r.Moments.SelectPass(pass, r.Time)
+	})
 }
+
+// SelectForReading calls a function that selects the line of the ending to be read next. That is not the user's choice, so
+// it does not change where a saved file ends.
+func (r *Run) SelectForReading(selectLine func()) {
+	final := cmp.Or(r.Moments.ReplacedEnd(r.Time), r.LineEnd())
+	selectLine()
+	r.Moments.ResumedEnd, r.Moments.FinalEnd = r.LineEnd(), final
+}
+
+// SetLineEnd selects the line to a point, which must pass through the cursor.
+func (r *Run) SetLineEnd(end *timeline.Point) {
+	step := r.Time.Cursor().Step
+	r.Time.Jump(end)
+	r.Time.EndAtCursor()
+	r.Seek(step)
+}
+
+// LineEnd returns the last point of the current line.
+func (r *Run) LineEnd() *timeline.Point { return r.Time.Line()[len(r.Time.Line())-1] }
 
 // IsLineScripted reports whether the user has added no step to the current line, and has not begun a what-if.
 func (r *Run) IsLineScripted() bool {
-	line := r.Time.Line()
-	return r.IsScripted(line[len(line)-1]) && !r.IsInWhatIf() && !r.Timed()
+	return r.IsScripted(r.LineEnd()) && !r.IsInWhatIf() && !r.Timed()
 }
 
 // ReopenQuestions forgets the answers to the script's questions.

@@ -1,0 +1,201 @@
+package apptest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"synod/engine/script"
+	"synod/internal/testenv"
+)
+
+// retoldEndings has a note at every visit. Each word that belongs to one ending alone starts with its letter: A, B or C.
+// The second and the third ending share their first step.
+const retoldEndings = `call P1 propose pear
+> Trunk1.
+deliver P1>A1
+== Atitle
+> Anote2.
+deliver P1>A2
+> Anote3.
+crash A2
+> Anote4.
+back 2
+== Btitle
+> Bnote2.
+deliver P1>A3
+> Bnote3.
+crash A3
+> Bnote4.
+back 2
+== Ctitle
+> Cnote2.
+deliver P1>A3
+> Cnote3.
+crash A1
+> Cnote4.
+`
+
+var (
+	notesOfEndings = strings.Fields("Trunk1 Anote2 Anote3 Anote4 Bnote2 Bnote3 Bnote4 Cnote2 Cnote3 Cnote4")
+	noteOfEnding   = regexp.MustCompile(`Trunk1|[ABC]note\d`)
+	wordOfEnding   = regexp.MustCompile(`([ABC])(note|title)`)
+)
+
+// filesWithThreeEndings returns retoldEndings as each kind of file that is opened in its own way.
+func filesWithThreeEndings() map[string]string {
+	const header, end = "synod: 1\nprotocol: paxos\n", "# the end of the recording\n"
+	recorded := regexp.MustCompile(`(?m)^(call|crash)`).ReplaceAllString(retoldEndings, "you $1")
+	return map[string]string{
+		"written":  header + "---\n" + retoldEndings,
+		"recorded": header + "encoding: 10\n---\n" + recorded + end,
+		"trimmed":  header + "encoding: 10\nbegin: 1\n---\n" + recorded + end,
+		"undone":   header + "encoding: 10\n---\nyou crash A1\nundo 1\n" + recorded + end,
+	}
+}
+
+// openEndings writes a file in a new folder, and opens it.
+func openEndings(t *testing.T, text, layout string) *program {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("endings.synod", []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s, err := script.Parse("endings.synod", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return start(t, 80, 24, Options{Open: s, Name: "endings", Layout: layout, NoRecord: true})
+}
+
+// expectOneEnding fails if the screen has words of two endings.
+func (p *program) expectOneEnding(context string) {
+	p.t.Helper()
+	words := wordOfEnding.FindAllStringSubmatch(p.screenText(), -1)
+	if slices.ContainsFunc(words, func(word []string) bool { return word[1] != words[0][1] }) {
+		p.t.Fatalf("%s: got the text of two endings:\n%s", context, p.screenText())
+	}
+}
+
+// readOn steps to the last note, and returns the notes on the way, from the one on the screen.
+func (p *program) readOn() (notes []string) {
+	p.t.Helper()
+	for range 2 * len(notesOfEndings) {
+		p.expectOneEnding("stepping")
+		notes = slices.Compact(append(notes, noteOfEnding.FindAllString(p.screenText(), 1)...))
+		if slices.Contains(notes, "Cnote4") {
+			break
+		}
+		p.press("right")
+	}
+	return notes
+}
+
+func TestSteppingShowsEveryEndingAfterAnEdit(t *testing.T) {
+	for kind, text := range filesWithThreeEndings() {
+		for _, layout := range []string{"", "presenter"} {
+			for _, keys := range []string{"", `" esc`, "_ esc", `" esc _ esc`, "_ right left esc"} {
+				p := openEndings(t, text, layout).pressUntil("right", "Trunk1").press(strings.Fields(keys)...)
+				if got := p.readOn(); !slices.Equal(got, notesOfEndings) {
+					t.Errorf("%s, layout %q, after %q: got %v, want %v", kind, layout, keys, got, notesOfEndings)
+				}
+			}
+		}
+	}
+}
+
+func TestNoteBeforeTheForkLeavesTheEndOfTheFileAlone(t *testing.T) {
+	for kind, text := range filesWithThreeEndings() {
+		for _, layout := range []string{"", "presenter"} {
+			p := openEndings(t, text, layout).pressUntil("right", "Trunk1").press(`"`).submit(" More.")
+			copied, err := p.session().Snapshot()
+			if err != nil || !strings.HasSuffix(copied.Print(), "> Cnote4.\n") {
+				t.Errorf("%s, layout %q: got the copy\n%s\nand %v, want it to stop after the last ending", kind, layout, copied.Print(), err)
+			}
+
+			p.pressThrough("r", "enter")
+			saved, _ := os.ReadFile("endings.synod")
+			if want := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1); string(saved) != want {
+				t.Errorf("%s, layout %q: got\n%s\nwant only the note changed", kind, layout, saved)
+			}
+		}
+	}
+}
+
+func TestEditChangesOnlyTheNoteOnTheScreen(t *testing.T) {
+	text := filesWithThreeEndings()["written"]
+	for _, note := range notesOfEndings {
+		want := strings.Replace(text, note+".", note+". More.", 1)
+		p := openEndings(t, text, "").pressUntil("right", note).press(`"`).expect(note)
+		if slices.Contains([]string{"Anote2", "Bnote2", "Bnote3"}, note) { // a later ending retells these steps
+			p.expect("Another ending has its own text here").press("esc", ":").submit("> More.").expect("Another ending")
+			want = text
+			p.press("esc")
+		} else {
+			p.submit(" More.")
+		}
+
+		p.pressThrough("r", "enter")
+		if saved, _ := os.ReadFile("endings.synod"); string(saved) != want {
+			t.Errorf("at %s: got\n%s\nwant\n%s", note, saved, want)
+		}
+	}
+}
+
+func TestRandomKeysKeepTheEndingsApart(t *testing.T) {
+	for kind, text := range filesWithThreeEndings() {
+		for seed := range testenv.Pick(4, 200) {
+			random := rand.New(rand.NewPCG(uint64(seed), 0))
+			layout := []string{"presenter", ""}[seed%2]
+			p, pressed := openEndings(t, text, layout), " "+layout
+			for range random.IntN(30) {
+				keys := []string{"pgdown", "pgdown", "pgdown", "right", "right", "pgup", "pgup", "left", `" esc`}
+				key := keys[random.IntN(len(keys))]
+				if key == "pgdown" && strings.Contains(p.screenText(), "Cnote4") { // a summary would follow
+					key = "pgup"
+				}
+				pressed += " " + key
+				p.press(strings.Fields(key)...).expectOneEnding(kind + ":" + pressed)
+			}
+
+			// Stepping back keeps to an ending, so from the trunk any of them may come first.
+			got := slices.DeleteFunc(p.readOn(), func(note string) bool { return note == "Trunk1" })
+			if !strings.HasSuffix(fmt.Sprint(notesOfEndings), fmt.Sprint(got)[1:]) || len(got) == 0 {
+				t.Errorf("%s:%s: stepping on got %v, want all later notes in order", kind, pressed, got)
+			}
+		}
+	}
+}
+
+func TestRestoredNoteReturnsToItsOwnEnding(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["recorded"], "").pressUntil("right", "Cnote3")
+	p.press("_", "n", "ctrl+u", "enter").expectNot("note3").press("u", "esc").expect("Cnote3")
+
+	copied, err := p.session().Snapshot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := noteOfEnding.FindAllString(copied.Print(), -1); !slices.Equal(got, notesOfEndings) {
+		t.Errorf("got the notes %v in a copy, want %v", got, notesOfEndings)
+	}
+}
+
+func TestNotesLeaveOutWhatTheProjectorSkips(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose pear\n> Alpha.\nyou crash A3\nundo 1\n" +
+		"deliver P1>A1\ndeliver P1>A2\n> Bravo.\nback 2\nyou crash A1\n> Charlie.\nback b3\n# the end of the recording\n"
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "undone", text)), followNotes(t, entryOf(t, "undone", text))
+	p.pressUntil("pgdown", "Alpha.").expect("step 1 of 3")
+	expectNotes("step 1 of 3", "Next: A1 promises")
+	p.pressUntil("pgdown", "Charlie.")
+	expectNotes("> Charlie.", "The script ends here.")
+}
+
+func TestEndingWithoutATitleBorrowsNone(t *testing.T) {
+	text := strings.Replace(filesWithThreeEndings()["written"], "== Ctitle\n> Cnote2.\ndeliver P1>A3\n> Cnote3.\n", "", 1)
+	p := openEndings(t, text, "").pressUntil("right", "Cnote4").expectNot("title")
+	p.press("left").expectNot("title")
+}
