@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -384,6 +385,33 @@ func TestRepeatingASavedFaultKeepsItsWhatIf(t *testing.T) {
 		openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands(fault...).pressThrough("r", "enter")
 		if got := judgeSecondEnding(); got != want {
 			t.Errorf("after %q was saved again, got %q, want %q", fault, got, want)
+		}
+	}
+}
+
+func TestUndoingARepeatedEndingKeepsTheSavedOne(t *testing.T) {
+	for _, added := range [][]string{nil, {"crash A3"}} {
+		t.Chdir(t.TempDir())
+		p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true})
+		p.runCommands("crash A2", "goto 2", "delay P1>A3", "crash A1").pressThrough("r", "ctrl+u").submit("mine")
+		before, _ := os.ReadFile("mine.synod")
+
+		p = openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands("delay P1>A3", "crash A1").runCommands(added...)
+		for range len(added) + 2 {
+			p.press("backspace").expect("Undone")
+		}
+		p.pressThrough("r", "enter")
+
+		s := openSavedFile(t, "mine.synod").session()
+		s.PlayTo(run.AtEnd)
+		var statuses []string
+		for _, b := range s.Time.Branches() {
+			statuses = append(statuses, s.BranchStatus(b))
+		}
+		after, _ := os.ReadFile("mine.synod")
+		want := map[int][]string{0: {"", ""}, 1: {"", "undone from step 4 on"}}[len(added)]
+		if !slices.Equal(statuses, want) || (added == nil && string(after) != string(before)) {
+			t.Errorf("with %v added: got the branches %q, want %q:\n%s", added, statuses, want, after)
 		}
 	}
 }

@@ -22,6 +22,7 @@ type merger struct {
 	fileBranches    recfile.Branches                   // empty if the session has hidden nothing
 	sessionBranches recfile.Branches                   // after all changes
 	steps           map[*timeline.Point]recfile.Change // the author and the inputs of each of the session's steps
+	isUnplayed      map[*timeline.Point]bool           // the file's points that its script has yet to come to in the session
 }
 
 // mergeInto edits f to contain a session's changes: new steps, notes, marks and header values. alreadyMerged is the
@@ -29,6 +30,7 @@ type merger struct {
 // current branch has another name in the file than on the screen.
 func mergeInto(f *file, alreadyMerged, changes recfile.Changes) (*Update, error) {
 	m := newMerger(f, changes.List)
+	m.findUnplayed(alreadyMerged, changes)
 	oldFinalPoint := f.last().point
 	closingComment := m.cutEnding() // new lines must come before it
 
@@ -299,7 +301,8 @@ func (m *merger) apply(c recfile.Change, cameFrom *timeline.Point) error {
 
 	// The user may repeat a step, and a queued request does not alter the steps that follow it.
 	isOldStep := len(m.visits) == visitsBefore
-	if isOldStep && m.isRecording() && c.IsNewInput {
+	isTakenBack := m.isUnplayed[at] && m.sessionBranches.IsHidden(c.At) // see hideSteps
+	if isOldStep && m.isRecording() && c.IsNewInput && !isTakenBack {
 		m.keepWhatIfOfFile(c.At)
 		m.appendStep(at.Parent, c.At)
 	}
@@ -325,8 +328,7 @@ func (m *merger) applyEntry(c recfile.Change, filePoint, previousInSession *time
 	case c.IsEdit:
 		return m.applyEdit(filePoint, c)
 	case recfile.HidesBranch(*c.Entry):
-		m.appendJumpTo(m.findOrAppendPoint(previousInSession))
-		m.addVisit(filePoint, newBlock(*c.Entry))
+		m.hideSteps(m.findOrAppendPoint(previousInSession), filePoint, *c.Entry)
 	case isFromScript(c.Entry), c.Entry.Kind == script.Keep: // these must be replayed in order
 		m.appendEntry(filePoint, c.Entry)
 	default:
@@ -401,45 +403,6 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 func (m *merger) appendEntry(p *timeline.Point, e *script.Entry) {
 	m.appendJumpTo(p)
 	m.last().addEntry(e)
-}
-
-// restoreRedoneSteps handles steps that the user has undone and then taken again. The file still has the "undo"
-// line that hides them, so it gets a "keep" line that makes them visible again. To find those steps, it loads
-// m.fileBranches, which tracks the steps that the file hides.
-func (m *merger) restoreRedoneSteps(changes []recfile.Change) {
-	if m.isHandWritten() {
-		return // only recordings store undos
-	}
-
-	// Nothing can be redone before the first "undo", "remove" or "keep".
-	isStatus := func(c recfile.Change) bool { return c.Entry != nil && recfile.IsBranchStatus(*c.Entry) }
-	first := slices.IndexFunc(changes, isStatus)
-	if first < 0 {
-		return
-	}
-	m.fileBranches = m.file.readBranches()
-
-	// Keeping a step also keeps its ancestors, so going backward needs the fewest lines.
-	kept := script.Entry{Kind: script.Keep}
-	for _, c := range slices.Backward(changes[first:]) {
-		inFile := m.findOrAppendPoint(c.At) // the file has all steps by now
-		isRedone := m.fileBranches.IsHidden(inFile) && !m.sessionBranches.IsHidden(c.At)
-		if isRedone {
-			m.appendEntry(inFile, &kept)
-			m.fileBranches.Add(&kept, inFile)
-		}
-	}
-}
-
-// readBranches goes through all entries of the file, and returns which steps they mark as undone or removed.
-func (f *file) readBranches() (branches recfile.Branches) {
-	for _, v := range f.visits {
-		branches.Add(&v.move.Entry, v.point)
-		for _, b := range v.blocks {
-			branches.Add(&b.Entry, v.point)
-		}
-	}
-	return branches
 }
 
 // mergeMarks updates the file's "mark NAME" lines, so that each marked point has the name that it now has in the

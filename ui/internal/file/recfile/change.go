@@ -12,6 +12,9 @@ type Changes struct {
 	TrimAnchor *timeline.Point // the file must end on a line through it; may be nil
 	End        *timeline.Point // where a recording should end; nil if that is up to its script
 	Pending    []script.Entry  // the inputs at End that no step has followed
+
+	// IsScripted reports whether the session's script has come to a point.
+	IsScripted func(*timeline.Point) bool
 }
 
 // Change is a move to a point, an entry that is added there, or an edit of its note or chapter title.
