@@ -18,7 +18,13 @@ func Presented(played *script.Script, events []script.Event) Selection {
 	}
 
 	// A final jump only says where the user was on saving. A trim needs it, to find its branch.
-	if played.Head.Encoding == 0 || IsTrimmed(&played.Head) {
+	if IsTrimmed(&played.Head) {
+		return selection
+	}
+	if last := events[len(events)-1]; played.Head.Encoding == 0 {
+		if !last.Entry.Moves() && selection.has(last.Point) { // an author may go back in order to conclude
+			selection.end = last.Point
+		}
 		return selection
 	}
 	for _, ev := range slices.Backward(events) {
