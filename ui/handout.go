@@ -84,7 +84,7 @@ func locateCursor(r *runview.Run, recording string) playlist.Cursor {
 // countRewinds returns how often the script has gone back before it played the current line.
 func countRewinds(r *runview.Run) (n int) {
 	if pass := r.Moments.RereadPass(r.Time); pass != nil {
-		return slices.Index(r.Moments.Passes, pass)
+		return pass.Number
 	}
 	if r.Moments.Passes == nil && !r.Player.At().On(r.Time.Line()) { // a recording has no passes
 		return 0

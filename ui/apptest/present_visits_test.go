@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine/script"
 	"synod/internal/testenv"
+	"synod/ui/run"
 )
 
 // retoldEndings has a note at every visit. Each word that belongs to one ending alone starts with its letter: A, B or C.
@@ -53,6 +53,7 @@ func filesWithThreeEndings() map[string]string {
 	return map[string]string{
 		"written":  header + "---\n" + retoldEndings,
 		"recorded": header + "encoding: 10\n---\n" + recorded + end,
+		"scenario": header + "encoding: 10\nfrom: one-round 0\n---\n" + retoldEndings + end,
 		"trimmed":  header + "encoding: 10\nbegin: 1\n---\n" + recorded + end,
 		"undone":   header + "encoding: 10\n---\nyou crash A1\nundo 1\n" + recorded + end,
 	}
@@ -64,7 +65,7 @@ func openEndings(t *testing.T, text, layout string) *program {
 	if err := os.WriteFile("endings.synod", []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s, err := script.Parse("endings.synod", []byte(text))
+	s, err := run.ReadRecording("endings.synod")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +98,7 @@ func (p *program) readOn() (notes []string) {
 func TestSteppingShowsEveryEndingAfterAnEdit(t *testing.T) {
 	for kind, text := range filesWithThreeEndings() {
 		for _, layout := range []string{"", "presenter"} {
-			for _, keys := range []string{"", `" esc`, "_ esc", `" esc _ esc`, "_ right left esc"} {
+			for _, keys := range []string{"", `" esc`, "_ esc", `" esc _ esc`, "_ right left esc", `" esc x 3 backspace`} {
 				p := openEndings(t, text, layout).pressUntil("right", "Trunk1").press(strings.Fields(keys)...)
 				if got := p.readOn(); !slices.Equal(got, notesOfEndings) {
 					t.Errorf("%s, layout %q, after %q: got %v, want %v", kind, layout, keys, got, notesOfEndings)
@@ -116,7 +117,7 @@ func TestNoteBeforeTheForkLeavesTheEndOfTheFileAlone(t *testing.T) {
 				t.Errorf("%s, layout %q: got the copy\n%s\nand %v, want it to stop after the last ending", kind, layout, copied.Print(), err)
 			}
 
-			p.pressThrough("r", "enter")
+			p.pressThrough("r", "enter").expect("Saved endings.synod")
 			saved, _ := os.ReadFile("endings.synod")
 			if want := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1); string(saved) != want {
 				t.Errorf("%s, layout %q: got\n%s\nwant only the note changed", kind, layout, saved)
@@ -125,23 +126,42 @@ func TestNoteBeforeTheForkLeavesTheEndOfTheFileAlone(t *testing.T) {
 	}
 }
 
-func TestEditChangesOnlyTheNoteOnTheScreen(t *testing.T) {
-	text := filesWithThreeEndings()["written"]
-	for _, note := range notesOfEndings {
-		want := strings.Replace(text, note+".", note+". More.", 1)
-		p := openEndings(t, text, "").pressUntil("right", note).press(`"`).expect(note)
-		if slices.Contains([]string{"Anote2", "Bnote2", "Bnote3"}, note) { // a later ending retells these steps
-			p.expect("Another ending has its own text here").press("esc", ":").submit("> More.").expect("Another ending")
-			want = text
-			p.press("esc")
-		} else {
-			p.submit(" More.")
-		}
+// expectSaved fails unless a copy of the run and the file that r saves both have the given notes and titles.
+func (p *program) expectSaved(context string, want []string) {
+	p.t.Helper()
+	copied, err := p.session().Snapshot()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	p.pressThrough("r", "enter")
+	saved, _ := os.ReadFile("endings.synod")
 
-		p.pressThrough("r", "enter")
-		if saved, _ := os.ReadFile("endings.synod"); string(saved) != want {
-			t.Errorf("at %s: got\n%s\nwant\n%s", note, saved, want)
+	for _, text := range []string{copied.Print(), string(saved)} {
+		if got := listTextLines(text); !slices.Equal(got, want) {
+			p.t.Errorf("%s: got %q, want %q", context, got, want)
 		}
+	}
+}
+
+func listTextLines(file string) []string {
+	return regexp.MustCompile(`(?m)^(> |== ).*$`).FindAllString(file, -1)
+}
+
+func TestEditChangesOnlyTheNoteOnTheScreen(t *testing.T) {
+	for _, kind := range []string{"written", "undone"} {
+		text := filesWithThreeEndings()[kind]
+		for _, note := range notesOfEndings {
+			p := openEndings(t, text, "").pressUntil("right", note).press(`"`).submit(" More.").expect(note + ". More.")
+			p.expectSaved(kind+" at "+note, listTextLines(strings.Replace(text, note+".", note+". More.", 1)))
+		}
+	}
+}
+
+func TestNewTitleGoesToTheEndingOnTheScreen(t *testing.T) {
+	text := strings.NewReplacer("== Atitle\n", "", "== Btitle\n", "", "== Ctitle\n", "").Replace(filesWithThreeEndings()["recorded"])
+	for _, note := range []string{"Anote2", "Bnote2", "Cnote2"} {
+		p := openEndings(t, text, "").pressUntil("right", note).press("_", "c").submit("Mine").press("esc")
+		p.expectSaved(note, listTextLines(strings.Replace(text, "> "+note, "== Mine\n> "+note, 1)))
 	}
 }
 
@@ -171,15 +191,10 @@ func TestRandomKeysKeepTheEndingsApart(t *testing.T) {
 }
 
 func TestRestoredNoteReturnsToItsOwnEnding(t *testing.T) {
-	p := openEndings(t, filesWithThreeEndings()["recorded"], "").pressUntil("right", "Cnote3")
-	p.press("_", "n", "ctrl+u", "enter").expectNot("note3").press("u", "esc").expect("Cnote3")
-
-	copied, err := p.session().Snapshot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := noteOfEnding.FindAllString(copied.Print(), -1); !slices.Equal(got, notesOfEndings) {
-		t.Errorf("got the notes %v in a copy, want %v", got, notesOfEndings)
+	text := filesWithThreeEndings()["recorded"]
+	for _, note := range []string{"Bnote3", "Cnote3"} {
+		p := openEndings(t, text, "").pressUntil("right", note).press("_", "n", "ctrl+u", "enter").expectNot("note3")
+		p.press("]", "u", "esc").expect(note).expectSaved(note, listTextLines(text))
 	}
 }
 
@@ -198,4 +213,46 @@ func TestEndingWithoutATitleBorrowsNone(t *testing.T) {
 	text := strings.Replace(filesWithThreeEndings()["written"], "== Ctitle\n> Cnote2.\ndeliver P1>A3\n> Cnote3.\n", "", 1)
 	p := openEndings(t, text, "").pressUntil("right", "Cnote4").expectNot("title")
 	p.press("left").expectNot("title")
+}
+
+func TestEditorStaysOnTheEndingThatComesNext(t *testing.T) {
+	for kind, text := range filesWithThreeEndings() {
+		p := openEndings(t, text, "").pressUntil("right", "Trunk1").press("_", "right").expect("Anote2")
+		p.press("s", "esc").pressThrough("r", "enter")
+		saved, _ := os.ReadFile("endings.synod")
+		header, body, _ := strings.Cut(string(saved), "---\n")
+		if !strings.Contains(header, "begin: 2\n") || !strings.HasSuffix(text, body) {
+			t.Errorf("%s: got\n%s\nwant only a new start", kind, saved)
+		}
+		p.press("_", "right").expect("Anote3")
+	}
+}
+
+func TestLectureClosesOnItsConclusion(t *testing.T) {
+	text := notedEndings + "back 1\n> Echo.\n"
+	useTempDataFolder(t)
+	p, expectNotes := giveLecture(t, entryOf(t, "endings", text)), followNotes(t, entryOf(t, "endings", text))
+	p.pressUntil("pgdown", "Echo.")
+	expectNotes("> Echo.", "The script ends here.")
+	p.press("pgdown").expectNot("On to step")
+}
+
+func TestFaultAtAForkKeepsTheTextOfItsEnding(t *testing.T) {
+	for _, text := range filesWithThreeEndings() {
+		p := openEndings(t, text, "").pressUntil("right", "Cnote4").press("left", "left").expect("Cnote2")
+		p.runCommands("crash A3").press("left").expect("Cnote2").press(`"`).expect("note Cnote2.")
+	}
+}
+
+func TestSearchFindsTheNoteOfTheCurrentEnding(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["written"], "").press("right", `"`, "esc").pressUntil("right", "Bnote2")
+	p.press("/").submit("bnote3").expect("Bnote3.")
+}
+
+func TestNoteKeepsADelayThatIsPending(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["recorded"], "").pressUntil("right", "Trunk1")
+	p.runCommands("delay P1>A2").press(`"`).submit(" More.")
+	if !p.session().Inputs.PendingAt(p.session().Time.Cursor()).LeavesScript {
+		t.Errorf("got\n%s\nwant the Prepare to A2 still delayed", p.screenText())
+	}
 }

@@ -162,7 +162,7 @@ func (s *Session) findRun(name string) []*timeline.Point {
 // Matches reports whether the user's search text, s.Found, occurs in the narration, caption, description, choice
 // or name of p.
 func (s *Session) Matches(p *timeline.Point) bool {
-	for _, note := range s.notes[p] {
+	for _, note := range s.Moments.TextAt(p, s.Time) {
 		if s.containsQuery(note.Text) {
 			return true
 		}

@@ -10,7 +10,6 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/playback/debugger"
-	"synod/ui/internal/playback/moments"
 	"synod/ui/internal/quiz"
 	"synod/ui/show"
 )
@@ -89,9 +88,6 @@ func (s *Session) execScriptLine(line string) (msg, problem string) {
 		return s.cmdBack(e)
 	case script.Answered:
 		return s.cmdAnswer(e.N)
-	}
-	if isAnnotation(&e) && s.Moments.IsRetold(s.Time) {
-		return "", moments.MsgRetold
 	}
 	return "", s.addRemark(e)
 }
@@ -203,7 +199,8 @@ func (s *Session) canAppendAnnotation() bool {
 	// replaces the point's earlier notes.
 	hasJumpedBack := len(at.Children()) > 0
 	wouldReplaceNotes := hasJumpedBack && len(s.notes[at]) > 0
-	return recordingEndsHere && !usesEdits && !wouldReplaceNotes
+	isRetold := s.Moments.VisitAtCursor(s.Time).Pass != nil // only an edit can say which visit is meant
+	return recordingEndsHere && !usesEdits && !wouldReplaceNotes && !isRetold
 }
 
 // cmdExpect evaluates an expression at the cursor, and returns the verdict or what is wrong with the expression. If it

@@ -201,10 +201,22 @@ func (s *Session) rejoinScript() bool {
 	return true
 }
 
+// trackEnding remembers which of the script's endings the user is on, so that a detour keeps its text, and an undo
+// returns to it.
+func (s *Session) trackEnding() {
+	if end := s.lineEnd(); end == s.Player.At() {
+		s.lastEnding = nil
+	} else if s.IsScripted(end) && s.scriptedChild(end) == nil {
+		s.lastEnding = end
+	}
+}
+
 // scriptedLineEnd follows the script's steps from p, and returns the last one that has been played.
 func (s *Session) scriptedLineEnd(p *timeline.Point) *timeline.Point {
-	if p.On(s.Player.At().Line()) && !s.branches().IsHidden(s.Player.At()) {
-		return s.Player.At()
+	for _, end := range []*timeline.Point{s.lastEnding, s.Player.At()} {
+		if end != nil && p.On(end.Line()) && !s.branches().IsHidden(end) {
+			return end
+		}
 	}
 
 	// p is on a branch that the script has left.

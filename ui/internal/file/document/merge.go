@@ -395,7 +395,11 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 		return errEditsDoNotFit
 	}
 
-	shownVisit(withOldText).edited[kind] = splitText(recfile.EditedText(c.Entry))
+	target := shownVisit(withOldText)
+	if listed := listVisitsWithText(m.visitsAt[at]); c.Visit < len(listed) && slices.Contains(withOldText, listed[c.Visit]) {
+		target = listed[c.Visit]
+	}
+	target.edited[kind] = splitText(recfile.EditedText(c.Entry))
 	return nil
 }
 

@@ -90,7 +90,7 @@ func RepeatEdits(entries []script.Entry) (repeated []script.Entry) {
 
 		if hasAddedParagraphs(e) && isFirstText {
 			others := slices.DeleteFunc(strings.Split(e.Text, "\n"), func(p string) bool { return hasParagraph(e.Comment, p) })
-			repeated = append(repeated, TextEdit(v.at.id(), e.Kind, strings.Join(others, "\n")), TextEdit(v.at.id(), e.Kind, e.Text))
+			repeated = append(repeated, TextEdit(v.at.id(), 0, e.Kind, strings.Join(others, "\n")), TextEdit(v.at.id(), 0, e.Kind, e.Text))
 		}
 	}
 	return repeated

@@ -13,7 +13,7 @@ type Changes struct {
 	End        *timeline.Point // where a recording should end; nil if that is up to its script
 	Pending    []script.Entry  // the inputs at End that no step has followed
 
-	// IsScripted reports whether the session's script has come to a point.
+	// IsScripted reports whether the session's script has come to a point. It is nil if List is empty.
 	IsScripted func(*timeline.Point) bool
 }
 
@@ -23,6 +23,7 @@ type Change struct {
 	Entry  *script.Entry // nil for a move; its Line is 0 unless it comes from a script
 	IsEdit bool
 	Before []string // the paragraphs that an edit replaces
+	Visit  int      // the one that has them, from 0; the first visit to the point and those with text count
 
 	// A move that is a step, and not a jump, has these too.
 	IsStep     bool

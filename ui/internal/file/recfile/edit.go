@@ -14,6 +14,7 @@ import (
 // An edit is a comment, which is applied and removed on loading:
 //
 //	# edit a39 note "We kill the leader."
+//	# edit a39 note -1 "In the first ending, it survives."
 //	# edit a39 chapter ""
 //	# edit a39 question "? Who leads next?\n+ S2\n- S3"
 //	# edit trim 37 90 b90
@@ -22,9 +23,10 @@ import (
 //	# edit pauses false
 //
 // It replaces the narration, the chapter title or the question at a point, or a value of the header. A trim names
-// its last point or, if it has no end, its first. Earlier releases named none.
+// its last point or, if it has no end, its first. Earlier releases named none. If several visits to a point have text, an
+// edit applies to the last so far. With -1, it applies to the one before that.
 var (
-	textEdit   = regexp.MustCompile(`^[Ee]dit\s+([a-z]+\d+)\s+(note|chapter|question)\s+(.*)$`)
+	textEdit   = regexp.MustCompile(`^[Ee]dit\s+([a-z]+\d+)\s+(note|chapter|question)\s+(?:-(\d{1,7})\s+)?(.*)$`)
 	trimEdit   = regexp.MustCompile(`^[Ee]dit\s+trim\s+(\d{1,7})\s+(\d{1,7})(?:\s+([a-z]+\d+))?$`)
 	headerEdit = regexp.MustCompile(`^[Ee]dit\s+(title|speed|pauses)\s+(.*)$`)
 
@@ -42,9 +44,14 @@ var (
 // textWords names the kinds of text that can be edited.
 var textWords = map[script.EntryKind]string{script.Narrate: "note", script.Chapter: "chapter", script.Ask: "question"}
 
-// TextEdit returns the edit that sets a kind of text at a point. An empty text deletes it.
-func TextEdit(point string, kind script.EntryKind, text string) script.Entry {
-	return script.Entry{Kind: script.Comment, Text: fmt.Sprintf("edit %s %s %q", point, textWords[kind], text)}
+// TextEdit returns the edit that sets a kind of text at a point, in the visit that so many others with text follow. An
+// empty text deletes it.
+func TextEdit(point string, laterVisits int, kind script.EntryKind, text string) script.Entry {
+	target := point + " " + textWords[kind]
+	if laterVisits > 0 {
+		target += fmt.Sprintf(" -%d", laterVisits)
+	}
+	return script.Entry{Kind: script.Comment, Text: fmt.Sprintf("edit %s %q", target, text)}
 }
 
 // EditedText returns the text that an edit has for an entry. That of a question is its lines in a script.
@@ -147,7 +154,8 @@ func (o *outline) applyEdit(h *script.Head, comment string) error {
 		return o.applyTrimEdit(h, begin, end, m[3])
 	}
 	if m := textEdit.FindStringSubmatch(comment); m != nil {
-		return o.applyTextEdit(m[1], m[2], m[3])
+		laterVisits, _ := strconv.Atoi(m[3]) // 0 if it is missing
+		return o.applyTextEdit(m[1], laterVisits, m[2], m[4])
 	}
 	if m := headerEdit.FindStringSubmatch(comment); m != nil {
 		return applyHeaderEdit(h, m[1], m[2])
@@ -196,7 +204,7 @@ func applyHeaderEdit(h *script.Head, key, value string) (err error) {
 }
 
 // applyTextEdit replaces the note, the chapter title or the question at a point.
-func (o *outline) applyTextEdit(point, word, quoted string) error {
+func (o *outline) applyTextEdit(point string, laterVisits int, word, quoted string) error {
 	if o.byName[point] == nil {
 		return fmt.Errorf("the run so far has no point '%.20s'; expected one such as %s", point, o.current().at.id())
 	}
@@ -215,7 +223,7 @@ func (o *outline) applyTextEdit(point, word, quoted string) error {
 		return err
 	}
 
-	v := o.byName[point].shownVisit()
+	v := o.byName[point].editedVisit(laterVisits)
 	v.isEdited = true
 	if e.Kind == script.Narrate {
 		markAddedParagraphs(&e, OfKind(v.entries, script.Narrate))

@@ -188,12 +188,20 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 	return child
 }
 
-// shownVisit returns the visit whose text the screen shows at p: the last that has any, or else the first.
-func (p *point) shownVisit() *visit {
+// editedVisit returns the visit to p that an edit applies to: the last that has any text, after skipping so many of those,
+// or else the first.
+func (p *point) editedVisit(skip int) *visit {
+	isText := func(e script.Entry) bool {
+		return textWords[e.Kind] != "" || e.Kind == script.Evidence || e.Kind == script.Try
+	}
 	for _, v := range slices.Backward(p.visits) {
-		if v.isEdited || slices.ContainsFunc(v.entries, func(e script.Entry) bool { return textWords[e.Kind] != "" }) {
+		if !v.isEdited && !slices.ContainsFunc(v.entries, isText) {
+			continue
+		}
+		if skip == 0 {
 			return v
 		}
+		skip--
 	}
 	return p.visits[0]
 }

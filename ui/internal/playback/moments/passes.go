@@ -55,16 +55,33 @@ func (x *Index) Observe(event script.Event) {
 // CurrentPass returns the pass that the script is in.
 func (x *Index) CurrentPass() *Pass { return x.played[len(x.played)-1] }
 
+// PassesFrom returns a pass and all later ones that end in a jump.
+func (x *Index) PassesFrom(pass *Pass) []*Pass { return x.played[pass.Number:x.CurrentPass().Number] }
+
 // SelectPass shows the text of a pass for as long as t keeps its line.
 func (x *Index) SelectPass(pass *Pass, t *timeline.Timeline) {
-	x.selected = selection{pass, endOfLine(t)}
+	x.selected = selection{pass, x.findEnding(endOfLine(t))}
 }
 
-// SettleLine must be called when the script has stopped moving the line of t.
-func (x *Index) SettleLine(t *timeline.Timeline) {
+// SettleLine must be called when the line of t may have changed. ending is the end of the script's line that the user was on
+// last. If they have left the script from there, its text stays.
+func (x *Index) SettleLine(t *timeline.Timeline, ending *timeline.Point, isScripted func(*timeline.Point) bool) {
+	x.detourEnd, x.endingLeft = nil, ending
+	if after := t.Line()[lastSharedStep(ending, endOfLine(t))+1:]; len(after) == 0 || !isScripted(after[0]) {
+		x.detourEnd = endOfLine(t)
+	}
+
 	if x.selected.lineEnd == nil {
 		x.SelectPass(x.selected.pass, t)
 	}
+}
+
+// findEnding returns the end of the line whose text the line to lineEnd shows.
+func (x *Index) findEnding(lineEnd *timeline.Point) *timeline.Point {
+	if lineEnd == x.detourEnd {
+		return x.endingLeft
+	}
+	return lineEnd
 }
 
 // SelectText selects a pass that has the given narration and questions at the cursor of t, unless they are shown already.
@@ -140,19 +157,19 @@ func (x *Index) TextAt(p *timeline.Point, t *timeline.Timeline) []*script.Entry 
 }
 
 func (x *Index) textOnLine(p, lineEnd *timeline.Point) []*script.Entry {
-	visits := x.visits[p]
+	visits, lineEnd := x.visits[p], x.findEnding(lineEnd)
 	i := x.findVisit(visits, lineEnd)
 	text := x.textOfVisit(p, i)
 
 	// An ending without text of its own borrows that of another visit, but not the title of that visit's steps.
-	isBorrowed := len(visits) > 1 && p != lineEnd && p != visits[i].pass.End && lastSharedStep(visits[i].pass.End, lineEnd) == p.Step
+	isBorrowed := len(visits) > 1 && p != visits[i].pass.End && lastSharedStep(visits[i].pass.End, lineEnd) == p.Step
 	if isBorrowed && !recfile.HasHeadingsAt(nil, p) { // p has a successor, so no script is needed
 		return slices.DeleteFunc(slices.Clone(text), IsChapter)
 	}
 	return text
 }
 
-// textOfVisit returns the text of visit i to p. That of the latest is in x.notes, where the user can edit it.
+// textOfVisit returns the text of visit i to p. That of the latest is in x.notes.
 func (x *Index) textOfVisit(p *timeline.Point, i int) []*script.Entry {
 	if i < len(x.visits[p])-1 {
 		return x.visits[p][i].text
@@ -170,13 +187,30 @@ func (x *Index) TitlesAtCursor(t *timeline.Timeline) (titles []string) {
 	return titles
 }
 
-// MsgRetold says why the text of a visit that IsRetold cannot be edited: a recorded edit names only the point.
-const MsgRetold = "Another ending has its own text here. Choose another step, or edit the file."
+// ShownVisit is the visit whose text is on the screen, and which an edit changes.
+type ShownVisit struct {
+	Text           []*script.Entry
+	Earlier, Later int   // the numbers of other visits; the first one and those with text count
+	Pass           *Pass // nil if there is no other visit
+}
 
-// IsRetold reports whether a later visit to the cursor of t has other text than the one that is shown.
-func (x *Index) IsRetold(t *timeline.Timeline) bool {
+// VisitAtCursor returns the visit to the cursor of t that its line shows.
+func (x *Index) VisitAtCursor(t *timeline.Timeline) ShownVisit {
 	visits := x.visits[t.Cursor()]
-	return x.findVisit(visits, endOfLine(t)) < len(visits)-1
+	if len(visits) < 2 {
+		return ShownVisit{Text: x.notes[t.Cursor()]}
+	}
+	i := x.findVisit(visits, endOfLine(t))
+	return ShownVisit{Text: x.textOfVisit(t.Cursor(), i), Earlier: i, Later: len(visits) - 1 - i, Pass: visits[i].pass}
+}
+
+// SetText replaces the text of VisitAtCursor.
+func (x *Index) SetText(t *timeline.Timeline, text []*script.Entry) {
+	if shown := x.VisitAtCursor(t); shown.Later > 0 {
+		x.visits[t.Cursor()][shown.Earlier].text = text
+		return
+	}
+	x.notes[t.Cursor()] = text
 }
 
 // HasOwnText reports whether a pass has text of its own at p.
@@ -185,8 +219,10 @@ func (x *Index) HasOwnText(pass *Pass, p *timeline.Point) bool {
 }
 
 // findVisit returns the index of the visit that a line shows: that of the selected pass, or else the one whose pass
-// follows the line furthest. A pass without a step is no other ending, so its text applies to all lines.
+// follows the line furthest. In a tie, the earliest wins, unless it was undone or a later one ends on the line. A pass
+// without a step is no other ending, so its text applies to all lines.
 func (x *Index) findVisit(visits []visit, lineEnd *timeline.Point) (found int) {
+	lineEnd = x.findEnding(lineEnd)
 	selected := x.selected.pass
 	if x.selected.lineEnd != nil && x.selected.lineEnd != lineEnd {
 		selected = nil

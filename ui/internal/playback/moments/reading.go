@@ -21,7 +21,7 @@ func (r *Reading) RereadPass(t *timeline.Timeline) *Pass {
 }
 
 // ReplacedEnd returns FinalEnd if t is on the resumed line, and its cursor has not passed the fork. Otherwise it returns
-// nil. Up to there the user has seen no other ending, so trims, exports and saved files keep to the final one.
+// nil. Up to there the user has seen no other ending, so exports and saved files keep to the final one.
 func (r *Reading) ReplacedEnd(t *timeline.Timeline) *timeline.Point {
 	if r.ResumedEnd != endOfLine(t) || !isAncestor(t.Cursor(), r.FinalEnd) {
 		return nil

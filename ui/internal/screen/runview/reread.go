@@ -2,7 +2,6 @@ package runview
 
 import (
 	"cmp"
-	"slices"
 
 	"synod/engine/script"
 	"synod/engine/timeline"
@@ -55,14 +54,14 @@ func (r *Run) RewindAgain() {
 
 // ResumeReading selects the line of the pass that the user was in before the script was played ahead of them.
 func (r *Run) ResumeReading(pass *moments.Pass) {
-	at := r.Time.Cursor()
-	if pass == r.Moments.CurrentPass() || r.DeviatesFromScriptAt(at) {
+	if pass == r.Moments.CurrentPass() {
 		return
 	}
 
+	at := r.Time.Cursor()
 	r.SelectForReading(func() {
-		if i := slices.Index(r.Moments.Passes, pass); i >= 0 && r.IsLineScripted() {
-			r.Reread(r.Moments.Passes[i:], at.Step)
+		if !r.Viewed { // a viewer's player leads from ending to ending
+			r.Reread(r.Moments.PassesFrom(pass), at.Step)
 			return
 		}
 
@@ -70,7 +69,9 @@ func (r *Run) ResumeReading(pass *moments.Pass) {
 		for !r.IsScripted(end) {
 			end = end.Parent
 		}
-		r.SetLineEnd(end)
+		r.Time.Jump(end)
+		r.Time.EndAtCursor()
+		r.Seek(at.Step)
 		r.Moments.SelectPass(pass, r.Time)
 	})
 }
@@ -81,14 +82,6 @@ func (r *Run) SelectForReading(selectLine func()) {
 	final := cmp.Or(r.Moments.ReplacedEnd(r.Time), r.LineEnd())
 	selectLine()
 	r.Moments.ResumedEnd, r.Moments.FinalEnd = r.LineEnd(), final
-}
-
-// SetLineEnd selects the line to a point, which must pass through the cursor.
-func (r *Run) SetLineEnd(end *timeline.Point) {
-	step := r.Time.Cursor().Step
-	r.Time.Jump(end)
-	r.Time.EndAtCursor()
-	r.Seek(step)
 }
 
 // LineEnd returns the last point of the current line.
