@@ -21,6 +21,7 @@ func (s *Session) Attend(at, end string) (hasSameID bool, err error) {
 		problem := s.playEntry()
 		firstProblem = cmp.Or(firstProblem, problem)
 	}
+	s.refresh() // the last ending's text must not stay selected on another line
 
 	cursor := s.Player.Find(at) // the player uses the recording's IDs
 	if cursor == nil {
