@@ -8,8 +8,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"synod/engine/script"
 	"synod/internal/testenv"
+	"synod/presets"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/run"
 )
 
@@ -153,6 +157,9 @@ func TestEditChangesOnlyTheNoteOnTheScreen(t *testing.T) {
 		for _, note := range notesOfEndings {
 			p := openEndings(t, text, "").pressUntil("right", note).press(`"`).submit(" More.").expect(note + ". More.")
 			p.expectSaved(kind+" at "+note, listTextLines(strings.Replace(text, note+".", note+". More.", 1)))
+
+			p = openEndings(t, text, "").pressUntil("right", note).runCommands("> Mine.")
+			p.expectSaved(kind+" after "+note, listTextLines(strings.Replace(text, note+".", note+".\n> Mine.", 1)))
 		}
 	}
 }
@@ -250,9 +257,79 @@ func TestSearchFindsTheNoteOfTheCurrentEnding(t *testing.T) {
 }
 
 func TestNoteKeepsADelayThatIsPending(t *testing.T) {
-	p := openEndings(t, filesWithThreeEndings()["recorded"], "").pressUntil("right", "Trunk1")
-	p.runCommands("delay P1>A2").press(`"`).submit(" More.")
-	if !p.session().Inputs.PendingAt(p.session().Time.Cursor()).LeavesScript {
-		t.Errorf("got\n%s\nwant the Prepare to A2 still delayed", p.screenText())
+	text := strings.Replace(filesWithThreeEndings()["recorded"], "== Btitle\n", "== Btitle\nwhat-if\nyou delay P1>A2\n", 1)
+	p := openEndings(t, text, "").pressUntil("right", "Anote2").runCommands("delay P1>A3").press(`"`).submit(" More.")
+	p.expect("You delayed P1's Prepare to A3").press("backspace").expect("Anote2. More.")
+}
+
+func TestSteppingStopsAtAConclusion(t *testing.T) {
+	for _, layout := range []string{"", "presenter"} {
+		p := openEndings(t, notedEndings+"back 1\n> Echo.\n", layout).pressUntil("right", "Echo.")
+		p.press("right", "right", "right").expectAtStep(1).expectNot("Delta.")
+	}
+}
+
+func TestPlayingFromAForkKeepsToTheEndingOnTheScreen(t *testing.T) {
+	for _, kind := range []string{"written", "undone"} {
+		for _, keys := range []string{`" esc space`, "_ space"} {
+			p := openEndings(t, filesWithThreeEndings()[kind], "").pressUntil("right", "Bnote3").press("left")
+			p.pressThrough(strings.Fields(keys)...)
+			for n := 0; n < 40 && p.step() == 2; n++ {
+				p.wait(500 * time.Millisecond)
+			}
+			p.expect("Bnote3")
+		}
+	}
+}
+
+func TestRecordingReopensOnTheEndingThatWasEdited(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Anote2").press(`"`).submit(" More.")
+	p.session().Finish()
+	recording, _, err := recfile.Load("recording", []byte(p.session().Record.Whole()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	start(t, 80, 24, Options{Open: recording, Name: "endings", At: run.AtEnd, NoRecord: true}).expect("Anote2. More.")
+}
+
+func TestEditSkipsAFalseStart(t *testing.T) {
+	a := newAuthor(t, "paxos").stepTo(1)
+	a.Seek(0)
+	a.toggle("A3")
+	a.stepTo(6).annotate(script.Narrate, "Real.")
+	view(t, a.text(), Options{}).press(`"`, "esc").pressUntil("right", "Real.")
+}
+
+func TestEditOfAMissingVisitHasNoEffect(t *testing.T) {
+	for _, edit := range []string{`edit a2 note -3 "x"`, `edit a1 note -1 "x"`, `edti a2 note -1 "x"`} {
+		text := strings.Replace(filesWithThreeEndings()["recorded"], "# the end", "# "+edit+"\n# the end", 1)
+		s, warnings, err := recfile.Load("endings.synod", []byte(text))
+		if err != nil || len(warnings) != 1 || !slices.Equal(listTextLines(s.Print()), listTextLines(text)) {
+			t.Errorf("%s: got the warnings %q and the error %v, want one warning and the same notes", edit, warnings, err)
+		}
+	}
+}
+
+func TestFollowerSeesThePresentersEnding(t *testing.T) {
+	scene := entryOf(t, "endings", filesWithThreeEndings()["written"])
+	p := startLecture(t, Options{Open: scene.Script, Name: scene.Name, Layout: "presenter"})
+	p.press("esc").pressUntil("pgdown", "Cnote4").pressUntil("pgup", "Anote2")
+	p.join("ann").expect("Anote2")
+}
+
+func TestContinuedScenarioHasAnEditedNoteOnce(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "first-steps", Options{At: "2", NoRecord: true})
+	p.runCommands("crash A3").press("left", `"`).submit(" More.")
+	want := p.session().Annotation(script.Narrate)
+	p.session().Finish()
+
+	recording, _, err := recfile.Load("recording", []byte(p.session().Record.Whole()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	source := run.SourceOf(recording, nil, "first-steps", presets.Protocols())
+	p = start(t, 80, 24, Options{Open: recording, Source: source, Name: "first-steps", At: run.AtEnd, NoRecord: true})
+	if got := p.session().Annotation(script.Narrate); source == nil || got != want {
+		t.Errorf("got the note %q, want %q", got, want)
 	}
 }

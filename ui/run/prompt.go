@@ -180,7 +180,11 @@ func (s *Session) appendRemark(e *script.Entry) {
 
 	s.Record.ensureFile()
 	s.Record.Move(at)
+	before, visit := len(s.Record.changes), s.Moments.VisitAtCursor(s.Time)
 	s.Record.addEntry(*e)
+	if len(s.Record.changes) > before {
+		s.Record.changes[before].Visit = visit.Earlier + visit.Later // the latest that has been played
+	}
 	s.refresh()
 }
 

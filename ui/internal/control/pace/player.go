@@ -108,14 +108,21 @@ func (p *Player) SkipRead(fraction float64) {
 // FindCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
 // It returns false if the schedule has no such step.
 //
-// A script that rewinds can visit a point several times. The first visit is used, unless the script continues
-// from the cursor. Then the latest visit that the session has played is used.
+// A script that rewinds can visit a point several times. If it continues from the cursor, the latest visit that the session
+// has played is used. At the start it is the first, and elsewhere the one that leads on along the session's line.
 func (p *Player) FindCursor() bool {
 	if p.IsAtCursor() {
 		return true
 	}
 
-	cursor, found := p.session.Time.Cursor(), false
+	s, found := p.session, false
+	cursor := s.Time.Cursor()
+	mayBeRevisited := len(cursor.Children()) > 1 || s.Moments.VisitAtCursor(s.Time).Pass != nil
+	if mayBeRevisited && !s.AtScript() && cursor != p.toSessionPoint(p.Schedule.Step(0).Point) && p.FindVisitOfLine() {
+		p.ending = action.Result{}
+		return true
+	}
+
 	for i := 0; p.Schedule.Step(i) != nil; i++ {
 		point := p.toSessionPoint(p.Schedule.Step(i).Point)
 		if point == cursor {

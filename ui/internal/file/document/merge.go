@@ -332,8 +332,9 @@ func (m *merger) applyEntry(c recfile.Change, filePoint, previousInSession *time
 	case isFromScript(c.Entry), c.Entry.Kind == script.Keep: // these must be replayed in order
 		m.appendEntry(filePoint, c.Entry)
 	default:
-		// A file can visit a point several times. A user's note joins the text that the screen shows there.
-		shownVisit(m.visitsAt[filePoint]).addEntry(c.Entry)
+		// A file can visit a point several times. A user's note joins the text of the visit that they were on.
+		visits := listEditableVisits(m.visitsAt[filePoint])
+		visits[min(c.Visit, len(visits)-1)].addEntry(c.Entry)
 	}
 	return nil
 }
@@ -386,7 +387,8 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 	kind := c.Entry.Kind
 
 	var withOldText []*visit
-	for _, v := range m.visitsAt[at] {
+	visits := listEditableVisits(m.visitsAt[at])
+	for _, v := range visits {
 		if slices.Equal(v.paragraphs(kind), c.Before) {
 			withOldText = append(withOldText, v)
 		}
@@ -395,9 +397,9 @@ func (m *merger) applyEdit(at *timeline.Point, c recfile.Change) error {
 		return errEditsDoNotFit
 	}
 
-	target := shownVisit(withOldText)
-	if listed := listVisitsWithText(m.visitsAt[at]); c.Visit < len(listed) && slices.Contains(withOldText, listed[c.Visit]) {
-		target = listed[c.Visit]
+	target := withOldText[len(withOldText)-1]
+	if c.Visit < len(visits) && slices.Contains(withOldText, visits[c.Visit]) {
+		target = visits[c.Visit]
 	}
 	target.edited[kind] = splitText(recfile.EditedText(c.Entry))
 	return nil

@@ -11,14 +11,8 @@ import (
 // shownKinds are the entries of which the screen shows only those of one visit to a point.
 var shownKinds = []script.EntryKind{script.Narrate, script.Chapter, script.Ask, script.Try, script.Evidence}
 
-// shownVisit returns the last visit that has any text, or else the first.
-func shownVisit(visits []*visit) *visit {
-	listed := listVisitsWithText(visits)
-	return listed[len(listed)-1]
-}
-
-// listVisitsWithText returns the first visit, and the later ones that have or have had text.
-func listVisitsWithText(visits []*visit) []*visit {
+// listEditableVisits returns the first visit, and the later ones that have or have had text, as a recording counts them.
+func listEditableVisits(visits []*visit) []*visit {
 	isShown := func(b *block) bool { return slices.Contains(shownKinds, b.Kind) }
 	return slices.DeleteFunc(slices.Clone(visits), func(v *visit) bool {
 		return v != visits[0] && len(v.edited) == 0 && !slices.ContainsFunc(v.blocks, isShown)

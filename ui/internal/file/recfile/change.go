@@ -23,7 +23,7 @@ type Change struct {
 	Entry  *script.Entry // nil for a move; its Line is 0 unless it comes from a script
 	IsEdit bool
 	Before []string // the paragraphs that an edit replaces
-	Visit  int      // the one that has them, from 0; the first visit to the point and those with text count
+	Visit  int      // which visit to the point gets the user's text; see moments.ShownVisit.Earlier
 
 	// A move that is a step, and not a jump, has these too.
 	IsStep     bool

@@ -36,16 +36,16 @@ var (
 		`^edit\s+(?:title|(?:speed|pauses)\s+\S+$|[a-z]+\d+\s+(?:note|chapter|question))(?:\s|$)`, // the recorder's words, with any value
 		`(?i:^edit\W+(?:trim\s+\d|speed\s+[\d.+-]\S*$|pauses\s+(?:true|false)$))`,
 		`(?i:^edit\W+(?:[a-z]*\d+\s+)?(?:title|note|chapter|question)s?\s*["'“„\x60])`,
-		`^edit\s+[a-z]+\d+\s+(?:\S+\s+)?"`,                 // the kind of text is misspelt or missing
-		`^\S+\s+[a-z]+\d+\s+(?:note|chapter|question)\s+"`, // the first word is misspelt
+		`^edit\s+[a-z]+\d+\s+(?:\S+\s+)?(?:-\d+\s+)?"`,                 // the kind of text is misspelt or missing
+		`^\S+\s+[a-z]+\d+\s+(?:note|chapter|question)\s+(?:-\d+\s+)?"`, // the first word is misspelt
 	}, "|"))
 )
 
 // textWords names the kinds of text that can be edited.
 var textWords = map[script.EntryKind]string{script.Narrate: "note", script.Chapter: "chapter", script.Ask: "question"}
 
-// TextEdit returns the edit that sets a kind of text at a point, in the visit that so many others with text follow. An
-// empty text deletes it.
+// TextEdit returns the edit that sets a kind of text at a point. It applies to the last visit with text, after skipping
+// laterVisits of those. An empty text deletes it.
 func TextEdit(point string, laterVisits int, kind script.EntryKind, text string) script.Entry {
 	target := point + " " + textWords[kind]
 	if laterVisits > 0 {
@@ -223,7 +223,12 @@ func (o *outline) applyTextEdit(point string, laterVisits int, word, quoted stri
 		return err
 	}
 
-	v := o.byName[point].editedVisit(laterVisits)
+	visits := o.byName[point].listEditableVisits()
+	if laterVisits >= len(visits) {
+		return fmt.Errorf("it skips %d visits to %s; expected at most %d", laterVisits, point, len(visits)-1)
+	}
+
+	v := visits[len(visits)-1-laterVisits]
 	v.isEdited = true
 	if e.Kind == script.Narrate {
 		markAddedParagraphs(&e, OfKind(v.entries, script.Narrate))

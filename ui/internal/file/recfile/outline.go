@@ -188,22 +188,15 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 	return child
 }
 
-// editedVisit returns the visit to p that an edit applies to: the last that has any text, after skipping so many of those,
-// or else the first.
-func (p *point) editedVisit(skip int) *visit {
+// listEditableVisits returns the first visit to p, and the later ones that have or have had text. A session and a saved
+// file count the same ones; see moments.ShownVisit.
+func (p *point) listEditableVisits() []*visit {
 	isText := func(e script.Entry) bool {
 		return textWords[e.Kind] != "" || e.Kind == script.Evidence || e.Kind == script.Try
 	}
-	for _, v := range slices.Backward(p.visits) {
-		if !v.isEdited && !slices.ContainsFunc(v.entries, isText) {
-			continue
-		}
-		if skip == 0 {
-			return v
-		}
-		skip--
-	}
-	return p.visits[0]
+	return slices.DeleteFunc(slices.Clone(p.visits), func(v *visit) bool {
+		return v != p.visits[0] && !v.isEdited && !slices.ContainsFunc(v.entries, isText)
+	})
 }
 
 // entries returns the entries of all visits.

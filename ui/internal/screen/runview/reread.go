@@ -54,26 +54,16 @@ func (r *Run) RewindAgain() {
 
 // ResumeReading selects the line of the pass that the user was in before the script was played ahead of them.
 func (r *Run) ResumeReading(pass *moments.Pass) {
-	if pass == r.Moments.CurrentPass() {
-		return
+	if pass != r.Moments.CurrentPass() {
+		r.SelectForReading(func() { r.Reread(r.Moments.PassesFrom(pass), r.Time.Cursor().Step) })
 	}
+}
 
-	at := r.Time.Cursor()
-	r.SelectForReading(func() {
-		if !r.Viewed { // a viewer's player leads from ending to ending
-			r.Reread(r.Moments.PassesFrom(pass), at.Step)
-			return
-		}
-
-		end := pass.End.Branch.Tip() // a recording may come back to that branch
-		for !r.IsScripted(end) {
-			end = end.Parent
-		}
-		r.Time.Jump(end)
-		r.Time.EndAtCursor()
-		r.Seek(at.Step)
-		r.Moments.SelectPass(pass, r.Time)
-	})
+// ResumePlayer is ResumeReading for the player, if any, that was at the cursor.
+func (r *Run) ResumePlayer(player *pace.Player) {
+	if player != nil {
+		r.SelectForReading(func() { player.GoTo(player.Position().Step) })
+	}
 }
 
 // SelectForReading calls a function that selects the line of the ending to be read next. That is not the user's choice, so
