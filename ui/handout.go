@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/course/catalog"
 	"synod/ui/internal/file/playlist"
@@ -82,21 +81,14 @@ func locateCursor(r *runview.Run, recording string) playlist.Cursor {
 }
 
 // countRewinds returns how often the script has gone back before it played the current line.
-func countRewinds(r *runview.Run) (n int) {
+func countRewinds(r *runview.Run) int {
 	if pass := r.Moments.RereadPass(r.Time); pass != nil {
 		return pass.Number
 	}
 	if r.Moments.Passes == nil && !r.Player.At().On(r.Time.Line()) { // a recording has no passes
 		return 0
 	}
-
-	entries := r.Player.Script().Entries
-	for i := 0; i < len(entries) && &entries[i] != r.Player.Upcoming(); i++ {
-		if entries[i].Kind == script.Back {
-			n++
-		}
-	}
-	return n
+	return r.Moments.CurrentPass().Number
 }
 
 // findLecture returns the lecture that is under way if r plays its current scene, and otherwise nil.
