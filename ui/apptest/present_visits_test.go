@@ -263,9 +263,42 @@ func TestNoteKeepsADelayThatIsPending(t *testing.T) {
 }
 
 func TestSteppingStopsAtAConclusion(t *testing.T) {
-	for _, layout := range []string{"", "presenter"} {
-		p := openEndings(t, notedEndings+"back 1\n> Echo.\n", layout).pressUntil("right", "Echo.")
-		p.press("right", "right", "right").expectAtStep(1).expectNot("Delta.")
+	for jump, step := range map[string]int{"back 1": 1, "back 2": 0, "back a2": 2} {
+		for _, layout := range []string{"", "presenter"} {
+			p := openEndings(t, notedEndings+jump+"\n> Echo.\n", layout).pressUntil("right", "Echo.")
+			for range 3 {
+				p.press("right").expectAtStep(step).expectNot("Charlie.")
+			}
+		}
+	}
+}
+
+func TestPlayingOnWhileRereadingKeepsToTheEnding(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Cnote4").press("g", "right", "right", "space")
+	for n := 0; n < 40 && p.step() == 2; n++ {
+		p.wait(500 * time.Millisecond)
+	}
+	p.expect("Anote3")
+}
+
+func TestNoteAddsNoEndingToARecordingWithAWhatIf(t *testing.T) {
+	text, err := os.ReadFile("../../presets/testdata/recordings/2026-12-31c/20261231-230934.575-one-round.synod")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	p := openEndings(t, string(text), "").press("right", "right", `"`).submit("Mine.").hold("right")
+	p.expectAtStep(6).pressThrough("r", "enter")
+	if saved, _ := os.ReadFile("endings.synod"); strings.Count(string(saved), "\nback ") != 1 {
+		t.Errorf("got\n%s\nwant only the jump between the endings", saved)
+	}
+}
+
+func TestSpeakerNoteGoesToTheEndingOnTheScreen(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Bnote2").press(`"`, "esc")
+	p.runCommands("! Mine.").pressThrough("r", "enter")
+	if saved, _ := os.ReadFile("endings.synod"); !strings.Contains(string(saved), "Bnote2.\n! Mine.") {
+		t.Errorf("got\n%s\nwant the speaker's note in the second ending", saved)
 	}
 }
 

@@ -175,15 +175,15 @@ func (s *Session) addRemark(e script.Entry) (problem string) {
 
 // appendRemark shows e after the other text at the cursor, and appends it to the recording.
 func (s *Session) appendRemark(e *script.Entry) {
-	at := s.Time.Cursor()
-	s.notes[at] = append(s.notes[at], e)
+	at, visit := s.Time.Cursor(), s.Moments.VisitAtCursor(s.Time)
+	s.Moments.SetText(s.Time, append(slices.Clip(visit.Text), e))
 
 	s.Record.ensureFile()
 	s.Record.Move(at)
-	before, visit := len(s.Record.changes), s.Moments.VisitAtCursor(s.Time)
+	before := len(s.Record.changes)
 	s.Record.addEntry(*e)
 	if len(s.Record.changes) > before {
-		s.Record.changes[before].Visit = visit.Earlier + visit.Later // the latest that has been played
+		s.Record.changes[before].Visit = visit.Earlier
 	}
 	s.refresh()
 }

@@ -135,6 +135,11 @@ func (s *Session) SnapshotOfLine() (*script.Script, error) {
 		endOnHiddenBranch(snapshot, s.Record.ID(s.lineEnd()))
 	}
 
+	// It also ignores a line that was selected only for reading, but the user may have read on past the fork.
+	if end := s.Moments.ReplacedEnd(s.Time); end != nil && s.isScriptARecording() && !s.Time.Cursor().On(end.Line()) {
+		recfile.EndAt(snapshot, s.Record.ID(s.lineEnd()))
+	}
+
 	// If the trim is on another branch, Snapshot has ended on that branch.
 	if s.isTrimOnOtherBranch() {
 		snapshot.Head.Begin, snapshot.Head.End = s.Trim()

@@ -108,21 +108,18 @@ func (p *Player) SkipRead(fraction float64) {
 // FindCursor moves the player to the step of the schedule that shows the session's cursor, unless it is there.
 // It returns false if the schedule has no such step.
 //
-// A script that rewinds can visit a point several times. If it continues from the cursor, the latest visit that the session
-// has played is used. At the start it is the first, and elsewhere the one that leads on along the session's line.
+// A script that rewinds can visit a point several times. If it has stopped at the cursor, the latest visit that the session
+// has played is used. Otherwise it is the one that FindVisitAtFork finds, or else the first.
 func (p *Player) FindCursor() bool {
 	if p.IsAtCursor() {
 		return true
 	}
 
-	s, found := p.session, false
-	cursor := s.Time.Cursor()
-	mayBeRevisited := len(cursor.Children()) > 1 || s.Moments.VisitAtCursor(s.Time).Pass != nil
-	if mayBeRevisited && !s.AtScript() && cursor != p.toSessionPoint(p.Schedule.Step(0).Point) && p.FindVisitOfLine() {
-		p.ending = action.Result{}
+	if p.FindVisitAtFork() {
 		return true
 	}
 
+	cursor, found := p.session.Time.Cursor(), false
 	for i := 0; p.Schedule.Step(i) != nil; i++ {
 		point := p.toSessionPoint(p.Schedule.Step(i).Point)
 		if point == cursor {
@@ -131,13 +128,32 @@ func (p *Player) FindCursor() bool {
 			found = true
 		}
 
-		keepsFirstVisit := found && !p.session.AtScript()
+		keepsFirstVisit := found && !p.isAtScriptsStop()
 		isNotPlayedYet := point == nil && p.session.Coming() != nil
 		if keepsFirstVisit || isNotPlayedYet {
 			break
 		}
 	}
 	return found
+}
+
+// FindVisitAtFork is FindVisitOfLine for a cursor at which endings part. It does nothing where the script has stopped, and
+// at the start, from which all endings are played.
+func (p *Player) FindVisitAtFork() bool {
+	s, cursor := p.session, p.session.Time.Cursor()
+	mayBeRevisited := len(cursor.Children()) > 1 || s.Moments.VisitAtCursor(s.Time).Pass != nil
+	if !mayBeRevisited || p.isAtScriptsStop() || cursor == p.toSessionPoint(p.Schedule.Step(0).Point) || !p.FindVisitOfLine() {
+		return false
+	}
+	p.ending = action.Result{}
+	return true
+}
+
+// isAtScriptsStop reports whether the session's script goes on from the cursor, or its author has ended it there.
+func (p *Player) isAtScriptsStop() bool {
+	s := p.session
+	isAtAuthorsEnd := s.Script.Head.Encoding == 0 && p.isFinalPointOfScript(s.Time.Cursor())
+	return s.AtScript() || (isAtAuthorsEnd && s.Moments.IsSelected(s.Moments.CurrentPass(), s.Time))
 }
 
 // Rewind moves the player and the session to the start of the schedule.

@@ -63,6 +63,11 @@ func (x *Index) SelectPass(pass *Pass, t *timeline.Timeline) {
 	x.selected = selection{pass, x.findEnding(endOfLine(t))}
 }
 
+// IsSelected reports whether a pass is selected for the line of t.
+func (x *Index) IsSelected(pass *Pass, t *timeline.Timeline) bool {
+	return x.selected == selection{pass, x.findEnding(endOfLine(t))}
+}
+
 // SettleLine must be called when the line of t may have changed. ending is the end of the script's line that the user was on
 // last. If they have left the script from there, its text stays.
 func (x *Index) SettleLine(t *timeline.Timeline, ending *timeline.Point, isScripted func(*timeline.Point) bool) {

@@ -20,10 +20,9 @@ func (r *Reading) RereadPass(t *timeline.Timeline) *Pass {
 	return r.ToReread[0]
 }
 
-// ReplacedEnd returns FinalEnd if t is on the resumed line, and its cursor has not passed the fork. Otherwise it returns
-// nil. Up to there the user has seen no other ending, so exports and saved files keep to the final one.
+// ReplacedEnd returns FinalEnd if t is on the resumed line, and otherwise nil.
 func (r *Reading) ReplacedEnd(t *timeline.Timeline) *timeline.Point {
-	if r.ResumedEnd != endOfLine(t) || !isAncestor(t.Cursor(), r.FinalEnd) {
+	if r.ResumedEnd != endOfLine(t) {
 		return nil
 	}
 	return r.FinalEnd
