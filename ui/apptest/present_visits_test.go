@@ -269,16 +269,22 @@ func TestSteppingStopsAtAConclusion(t *testing.T) {
 			for range 3 {
 				p.press("right").expectAtStep(step).expectNot("Charlie.")
 			}
+			p.press("g").expectNot("Echo.").pressUntil("right", "Delta.").pressUntil("right", "Echo.")
+			if layout != "" {
+				p.pressUntil("pgup", "Alpha.").press("right").expect("Bravo.").pressUntil("right", "Delta.")
+			}
 		}
 	}
 }
 
 func TestPlayingOnWhileRereadingKeepsToTheEnding(t *testing.T) {
-	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Cnote4").press("g", "right", "right", "space")
-	for n := 0; n < 40 && p.step() == 2; n++ {
-		p.wait(500 * time.Millisecond)
+	for _, readUpTo := range []string{"Bnote2", "Cnote4"} {
+		p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", readUpTo).press("g", "right", "right", "space")
+		for n := 0; n < 40 && p.step() == 2; n++ {
+			p.wait(500 * time.Millisecond)
+		}
+		p.expect("Anote3")
 	}
-	p.expect("Anote3")
 }
 
 func TestNoteAddsNoEndingToARecordingWithAWhatIf(t *testing.T) {

@@ -153,7 +153,8 @@ func (p *Player) FindVisitAtFork() bool {
 func (p *Player) isAtScriptsStop() bool {
 	s := p.session
 	isAtAuthorsEnd := s.Script.Head.Encoding == 0 && p.isFinalPointOfScript(s.Time.Cursor())
-	return s.AtScript() || (isAtAuthorsEnd && s.Moments.IsSelected(s.Moments.CurrentPass(), s.Time))
+	goesOn := s.AtScript() && s.Moments.RereadPass(s.Time) == nil
+	return goesOn || (isAtAuthorsEnd && s.Moments.IsSelected(s.Moments.CurrentPass(), s.Time))
 }
 
 // Rewind moves the player and the session to the start of the schedule.

@@ -58,7 +58,7 @@ func (x *Index) CurrentPass() *Pass { return x.played[len(x.played)-1] }
 // PassesFrom returns a pass and all later ones that end in a jump.
 func (x *Index) PassesFrom(pass *Pass) []*Pass { return x.played[pass.Number:x.CurrentPass().Number] }
 
-// SelectPass shows the text of a pass for as long as t keeps its line.
+// SelectPass shows the text of a pass for as long as t keeps its line. With nil, the line alone decides.
 func (x *Index) SelectPass(pass *Pass, t *timeline.Timeline) {
 	x.selected = selection{pass, x.findEnding(endOfLine(t))}
 }
@@ -78,6 +78,8 @@ func (x *Index) SettleLine(t *timeline.Timeline, ending *timeline.Point, isScrip
 
 	if x.selected.lineEnd == nil {
 		x.SelectPass(x.selected.pass, t)
+	} else if !x.IsSelected(x.selected.pass, t) {
+		x.SelectPass(nil, t)
 	}
 }
 

@@ -21,6 +21,13 @@ func (r *Run) NoteVisit(player *pace.Player) {
 	}
 }
 
+// ForgetVisit lets the line alone decide which visits the screen shows, for a user who starts again.
+func (r *Run) ForgetVisit() {
+	r.visit = visit{}
+	r.DismissAnnouncement()
+	r.Moments.SelectPass(nil, r.Time)
+}
+
 // KnowsVisit reports whether it is settled which visit to the cursor the screen shows.
 func (r *Run) KnowsVisit() bool { return r.visit.at == r.Time.Cursor() }
 
