@@ -179,7 +179,7 @@ func TestRandomKeysKeepTheEndingsApart(t *testing.T) {
 			layout := []string{"presenter", ""}[seed%2]
 			p, pressed := openEndings(t, text, layout), " "+layout
 			for range random.IntN(30) {
-				keys := []string{"pgdown", "pgdown", "pgdown", "right", "right", "pgup", "pgup", "left", `" esc`}
+				keys := []string{"pgdown", "pgdown", "pgdown", "right", "right", "pgup", "pgup", "left", `" esc`, "g"}
 				key := keys[random.IntN(len(keys))]
 				if key == "pgdown" && strings.Contains(p.screenText(), "Cnote4") { // a summary would follow
 					key = "pgup"
@@ -370,5 +370,16 @@ func TestContinuedScenarioHasAnEditedNoteOnce(t *testing.T) {
 	p = start(t, 80, 24, Options{Open: recording, Source: source, Name: "first-steps", At: run.AtEnd, NoRecord: true})
 	if got := p.session().Annotation(script.Narrate); source == nil || got != want {
 		t.Errorf("got the note %q, want %q", got, want)
+	}
+}
+
+func TestPresenterStartsAgainWithTheFirstEnding(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\n---\n> Alpha.\ncrash A1\ncrash A2\n> Bravo.\n" +
+		"back 2\n> Charlie.\ncrash A1\n> Delta.\ncrash A3\n> Echo.\n"
+	for _, readUpTo := range []string{"Charlie.", "Delta.", "Echo."} {
+		for _, key := range []string{"pgdown", "right"} {
+			p := openEndings(t, text, "presenter").pressUntil("pgdown", readUpTo).press("g").expect("Alpha.")
+			p.pressUntil(key, "Bravo.").pressUntil(key, "Charlie.").pressUntil(key, "Echo.")
+		}
 	}
 }

@@ -71,7 +71,9 @@ func (r *Run) ResumePlayer(player *pace.Player) {
 func (r *Run) SelectForReading(selectLine func()) {
 	final := cmp.Or(r.Moments.ReplacedEnd(r.Time), r.LineEnd())
 	selectLine()
-	r.Moments.ResumedEnd, r.Moments.FinalEnd = r.LineEnd(), final
+	if r.Coming() == nil { // otherwise the rest of the script decides that
+		r.Moments.ResumedEnd, r.Moments.FinalEnd = r.LineEnd(), final
+	}
 }
 
 // LineEnd returns the last point of the current line.
