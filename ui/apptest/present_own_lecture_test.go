@@ -113,7 +113,11 @@ func TestOwnLectureIsPresentedWithItsChaptersAndWithoutItsFuture(t *testing.T) {
 				t.Errorf("%s: the first timeline has %q: %s", protocol, spoiler, timeline)
 			}
 		}
-		presentFile(t, lecture).click("◆┳").expect("━ The outage ━")
+		markBeforeFork := regexp.MustCompile(`◆─?┳`).FindString(frames[0])
+		if markBeforeFork == "" {
+			t.Fatalf("%s: got\n%s\nwant a chapter's mark before the fork", protocol, frames[0])
+		}
+		presentFile(t, lecture).click(markBeforeFork).expect("━ The outage ━")
 
 		bareStops := presentFile(t, bare).listStops()[1:] // no rule ends the text of the opening slide
 		expectInOrder(t, protocol+" with chapters", strings.Join(presentFile(t, lecture).listStops(), "\n"), bareStops...)
