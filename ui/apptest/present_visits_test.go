@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"synod/engine/script"
@@ -277,13 +278,22 @@ func TestSteppingStopsAtAConclusion(t *testing.T) {
 	}
 }
 
-func TestPlayingOnWhileRereadingKeepsToTheEnding(t *testing.T) {
-	for _, readUpTo := range []string{"Bnote2", "Cnote4"} {
-		p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", readUpTo).press("g", "right", "right", "space")
-		for n := 0; n < 40 && p.step() == 2; n++ {
+// playOneStep presses keys that start playing, and lets time pass on a fake clock until the cursor has moved.
+func (p *program) playOneStep(keys ...string) *program {
+	synctest.Test(p.t, func(*testing.T) {
+		from := p.step()
+		p.pressThrough(keys...)
+		for n := 0; n < 40 && p.step() == from; n++ {
 			p.wait(500 * time.Millisecond)
 		}
-		p.expect("Anote3")
+	})
+	return p
+}
+
+func TestPlayingOnWhileRereadingKeepsToTheEnding(t *testing.T) {
+	for _, readUpTo := range []string{"Bnote2", "Cnote4"} {
+		p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", readUpTo).press("g", "right", "right")
+		p.playOneStep("space").expect("Anote3")
 	}
 }
 
@@ -312,11 +322,7 @@ func TestPlayingFromAForkKeepsToTheEndingOnTheScreen(t *testing.T) {
 	for _, kind := range []string{"written", "undone"} {
 		for _, keys := range []string{`" esc space`, "_ space"} {
 			p := openEndings(t, filesWithThreeEndings()[kind], "").pressUntil("right", "Bnote3").press("left")
-			p.pressThrough(strings.Fields(keys)...)
-			for n := 0; n < 40 && p.step() == 2; n++ {
-				p.wait(500 * time.Millisecond)
-			}
-			p.expect("Bnote3")
+			p.playOneStep(strings.Fields(keys)...).expect("Bnote3")
 		}
 	}
 }
