@@ -80,6 +80,23 @@ func (p *Player) FindVisitOfLine() bool {
 	return furthest > at.Step
 }
 
+// CatchUp moves the player on to the cursor after the session has stepped forward by itself. It reports false, and stays,
+// unless the schedule gets there without a jump, and keeps to the session's line up to its next one.
+func (p *Player) CatchUp() bool {
+	t := p.session.Time
+	for i := p.at.Step + 1; p.Schedule.Step(i) != nil && !p.Schedule.Step(i).isJump; i++ {
+		point := p.toSessionPoint(p.Schedule.Step(i).Point)
+		if point == nil || point.Step > t.Cursor().Step {
+			return false
+		}
+		if point == t.Cursor() && (t.Next() == nil || p.findPlayedEnd(i).On(t.Line())) {
+			p.at = Position{Step: i}
+			return true
+		}
+	}
+	return false
+}
+
 // IsAtCursor reports whether the current step shows the session's cursor.
 func (p *Player) IsAtCursor() bool {
 	current := p.Step()
@@ -157,9 +174,12 @@ func (p *Player) isAtScriptsStop() bool {
 	return goesOn || (isAtAuthorsEnd && s.Moments.IsSelected(s.Moments.CurrentPass(), s.Time))
 }
 
+// Reset moves the player to the start of the schedule, and leaves the session alone.
+func (p *Player) Reset() { p.at, p.ending = Position{}, action.Result{} }
+
 // Rewind moves the player and the session to the start of the schedule.
 func (p *Player) Rewind() {
-	p.at, p.ending = Position{}, action.Result{}
+	p.Reset()
 	if steps := p.Schedule.Steps(); len(steps) > 0 {
 		p.jumpTo(steps[len(steps)-1].Point) // selects the line
 		p.jumpTo(steps[0].Point)

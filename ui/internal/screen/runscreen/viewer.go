@@ -78,6 +78,7 @@ func (s *Screen) selectFirstEnding() {
 	}
 	if player != nil && !r.PicksBranches && r.Edits() == 0 {
 		r.SelectForReading(func() { player.GoTo(0) })
+		r.NoteVisit(player)
 	}
 }
 

@@ -63,6 +63,7 @@ func (r *Run) ResumeReading(pass *moments.Pass) {
 func (r *Run) ResumePlayer(player *pace.Player) {
 	if player != nil {
 		r.SelectForReading(func() { player.GoTo(player.Position().Step) })
+		r.NoteVisit(player)
 	}
 }
 

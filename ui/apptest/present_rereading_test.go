@@ -1,0 +1,85 @@
+package apptest
+
+import (
+	"strings"
+	"testing"
+)
+
+// continuedEnding is a recording whose author has come back to the first ending, and has gone on with it.
+const continuedEnding = `synod: 1
+protocol: paxos
+encoding: 10
+---
+you call P1 propose pear
+> Trunk1.
+deliver P1>A1
+> Anote2.
+back 1
+you crash A1
+> Bnote2.
+back a2
+you crash A2
+> Cnote4.
+# the end of the recording
+`
+
+func TestSteppingShowsTheEndingBetweenTwoPartsOfAnother(t *testing.T) {
+	undone := strings.Replace(continuedEnding, "> Trunk1.\n", "> Trunk1.\nyou crash A3\nundo 1\n", 1)
+	for _, text := range []string{continuedEnding, strings.Replace(undone, "back a2", "back b2", 1)} {
+		for _, layout := range []string{"", "presenter"} {
+			for _, keys := range []string{"", `" esc`, `" x enter`, "_ esc"} {
+				p := openEndings(t, text, layout).pressUntil("right", "Trunk1").press(strings.Fields(keys)...)
+				if got, want := p.readOn(), strings.Fields("Trunk1 Anote2 Bnote2 Cnote4"); !isSubsequence(want, got) {
+					t.Errorf("layout %q, after %q: got %v, want %v in\n%s", layout, keys, got, want, text)
+				}
+				p.press("left", "right").expect("Cnote4")
+			}
+		}
+	}
+}
+
+func isSubsequence(part, whole []string) bool {
+	for _, word := range whole {
+		if len(part) > 0 && part[0] == word {
+			part = part[1:]
+		}
+	}
+	return len(part) == 0
+}
+
+func TestPresenterSeesTheConclusionLastAfterStartingAgain(t *testing.T) {
+	p := openEndings(t, notedEndings+"back a2\n> Echo.\n", "presenter").pressUntil("pgdown", "Echo.").press("g")
+	for _, note := range []string{"Bravo.", "Delta."} {
+		for n := 0; n < 10 && !strings.Contains(p.screenText(), note); n++ {
+			p.press("right").expectNot("Echo.")
+		}
+		p.expect(note)
+	}
+	p.pressUntil("right", "Echo.")
+}
+
+func TestSteppingStopsWhereAScriptEndsAlongAnEarlierLine(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\n---\ncrash A1\ncrash A2\ncrash A3\n> Alpha.\nback 3\n> Bravo.\ncrash A1\ncrash A2\n> Echo.\n"
+	for _, layout := range []string{"presenter", ""} {
+		p := openEndings(t, text, layout)
+		for range 2 {
+			p.pressUntil("right", "Alpha.").pressUntil("right", "Echo.")
+			for range 4 {
+				p.press("right").expectAtStep(2).expect("Echo.")
+			}
+			p.press("g")
+		}
+	}
+}
+
+func TestPageDownPlaysEveryEndingAfterThePresentersDetour(t *testing.T) {
+	const text = "synod: 1\nprotocol: paxos\n---\n> Alpha.\ncrash A1\n> Bravo.\nback 1\n> Charlie.\ncrash A2\n> Delta.\n"
+	for _, detour := range []func(*program){
+		func(p *program) { p.runCommands("crash A3") },
+		func(p *program) { p.press("[", "]") },
+	} {
+		p := openEndings(t, text, "presenter").pressUntil("pgdown", "Delta.")
+		detour(p)
+		p.press("g").expect("Alpha.").pressUntil("pgdown", "Bravo.").pressUntil("pgdown", "Delta.")
+	}
+}
