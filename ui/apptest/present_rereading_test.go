@@ -83,3 +83,20 @@ func TestPageDownPlaysEveryEndingAfterThePresentersDetour(t *testing.T) {
 		p.press("g").expect("Alpha.").pressUntil("pgdown", "Bravo.").pressUntil("pgdown", "Delta.")
 	}
 }
+
+func TestReadingOnAfterANoteLeavesTheEndOfTheFileAlone(t *testing.T) {
+	text := filesWithThreeEndings()["recorded"]
+	edited := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1)
+	for _, key := range []string{"right", "pgdown"} {
+		p := openEndings(t, text, "").pressUntil("right", "Trunk1").press(`"`).submit(" More.")
+		p.pressUntil(key, "Bnote3").pressThrough("r", "enter")
+		if got := readFile(t, "endings.synod"); got != edited {
+			t.Errorf("with %s: got\n%s\nwant only the note changed", key, got)
+		}
+
+		p.runCommands("back a4").pressThrough("r", "enter")
+		if got := readFile(t, "endings.synod"); !strings.Contains(got, "\nback a4\n") {
+			t.Errorf("with %s: got\n%s\nwant it to end where the user has chosen to go", key, got)
+		}
+	}
+}

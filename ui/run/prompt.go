@@ -255,6 +255,9 @@ func (s *Session) backTarget(e script.Entry) *timeline.Point {
 func (s *Session) cmdBack(e script.Entry) (msg, problem string) {
 	switch p := s.backTarget(e); {
 	case p != nil:
+		if !p.On(s.Time.Line()) {
+			s.Moments.ForgetResumed()
+		}
 		s.Jump(p)
 		return "", ""
 	case e.Text == "" && s.Time.Cursor().Step == 0:

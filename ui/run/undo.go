@@ -208,6 +208,7 @@ func (s *Session) trackEnding() {
 		s.lastEnding = nil
 	} else if s.IsScripted(end) && s.scriptedChild(end) == nil {
 		s.lastEnding = end
+		s.Moments.ResumedEnd = end // reading on to another ending is no choice either
 	}
 }
 
