@@ -206,6 +206,8 @@ func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whati
 	}
 	if replaced == p { // it keeps its delays and its what-if
 		inputs = recfile.OfKind(inputs, script.Queue)
+	} else if author == whatif.User || len(withoutFileInputs(inputs)) > 0 {
+		s.noteRepetition(p)
 	}
 	if len(inputs) > 0 || len(s.Inputs.PendingAt(p.Parent).Lines) > 0 {
 		s.Inputs.SetInputs(s.Sim, p.Parent, inputs, false)

@@ -63,7 +63,6 @@ func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 	lines := s.Inputs.PendingAt(s.Time.Cursor()).Lines
 	if stepAfter != nil {
 		lines = s.Inputs.PendingBefore(stepAfter).Lines
-		s.rewindBefore(stepAfter)
 	}
 
 	latest := len(lines) - 1
@@ -73,7 +72,10 @@ func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 
 	s.Record.ensureFile()
 	remaining := slices.Delete(slices.Clone(lines), latest, latest+1) // earlier delays at the same point stay in force
-	return s.resumeAfterUndo(remaining, stepAfter, isFromFile(lines[latest]))
+	if stepAfter != nil {
+		return s.takeBack(stepAfter, remaining, isFromFile(lines[latest]))
+	}
+	return s.resumeAfterUndo(remaining, nil, isFromFile(lines[latest]))
 }
 
 // undoStep takes back the user's step to p, and all steps since. It reports whether the run follows the script again.
@@ -92,8 +94,39 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 		remaining = recfile.AddInput(remaining, e)
 	}
 
-	s.rewindBefore(first)
-	return s.resumeAfterUndo(remaining, first, s.IsScripted(first))
+	return s.takeBack(first, remaining, s.IsScripted(first))
+}
+
+// noteRepetition must be called when the user's step to p has changed the line. If the file has that step in another of its
+// endings, it remembers the ending that the user has come from.
+func (s *Session) noteRepetition(p *timeline.Point) {
+	if s.IsScripted(p) && !s.branches().IsHidden(p) {
+		s.repeated[p] = s.lastEnding
+	}
+}
+
+// takeBack undoes the steps from first on, and goes on as resumeAfterUndo does. If the user has merely repeated a step of
+// the file, that ending stays, and only what they have added to it is undone.
+func (s *Session) takeBack(first *timeline.Point, remaining []script.Entry, wasInFile bool) (isBackOnScript bool) {
+	endingLeft, isRepeated := s.repeated[first]
+	if !isRepeated {
+		s.rewindBefore(first)
+		return s.resumeAfterUndo(remaining, first, wasInFile)
+	}
+	delete(s.repeated, first)
+	s.lastEnding = endingLeft
+
+	line := s.Time.Line()
+	if added := slices.IndexFunc(line, func(p *timeline.Point) bool { return !s.IsScripted(p) }); added >= 0 {
+		s.rewindBefore(line[added])
+	}
+	s.Record.withdrawInputs(first)
+	s.endLineBefore(first)
+
+	if !slices.ContainsFunc(remaining, isUsersDelay) { // the what-if belongs to the other ending
+		remaining = recfile.WithoutKind(remaining, script.WhatIf)
+	}
+	return s.resumeAfterUndo(remaining, first, false)
 }
 
 // dequeue returns the inputs that remove a call from a queue, if it is there.
@@ -116,7 +149,10 @@ func dequeue(queue []whatif.Request, call engine.Choice) (inputs []script.Entry)
 func (s *Session) rewindBefore(first *timeline.Point) {
 	s.Record.ensureFile() // the file is created at the user's first action, which in a reopened run may be this undo
 	s.Record.hide(s.lineEnd(), first.Parent, script.Entry{Hides: script.Undone})
+	s.endLineBefore(first)
+}
 
+func (s *Session) endLineBefore(first *timeline.Point) {
 	s.Time.Jump(first.Parent)
 	s.Time.EndAtCursor()
 	s.Inputs.SetLatencyKey(first.Parent, first.Timing.Keyed) // the undo must not change the random latencies
