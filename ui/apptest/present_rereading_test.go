@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"synod/engine/script"
+	"synod/presets"
+	"synod/ui/internal/file/recfile"
 	"synod/ui/run"
 )
 
@@ -135,5 +138,25 @@ func TestUndoingARepeatedEndingKeepsThePlayedOne(t *testing.T) {
 				t.Errorf("%v: got\n%s\nwant the file unchanged", faults, after)
 			}
 		}
+	}
+}
+
+func TestContinuedScenarioLacksADeletedNote(t *testing.T) {
+	p := openPresetWith(t, 80, 24, "first-steps", Options{At: "2", NoRecord: true})
+	p.runCommands("crash A3").press("left", `"`, "ctrl+u", "enter").runCommands("goto 1")
+	kept := p.session().Annotation(script.Narrate)
+	p.runCommands("goto 2").session().Finish()
+
+	recording, _, err := recfile.Load("recording", []byte(p.session().Record.Whole()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	source := run.SourceOf(recording, nil, "first-steps", presets.Protocols())
+	p = start(t, 80, 24, Options{Open: recording, Source: source, Name: "first-steps", At: run.AtEnd, NoRecord: true})
+	if got := p.expectAtStep(2).session().Annotation(script.Narrate); source == nil || got != "" {
+		t.Errorf("got the note %q, want none", got)
+	}
+	if got := p.runCommands("goto 1").session().Annotation(script.Narrate); got != kept || kept == "" {
+		t.Errorf("at step 1: got the note %q, want %q", got, kept)
 	}
 }
