@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/file/recfile"
@@ -136,6 +137,28 @@ func TestUndoingARepeatedEndingKeepsThePlayedOne(t *testing.T) {
 			}
 			if after, _ := os.ReadFile("mine.synod"); added == nil && string(after) != before {
 				t.Errorf("%v: got\n%s\nwant the file unchanged", faults, after)
+			}
+		}
+	}
+}
+
+func TestRepeatingASavedFaultAddsNoStepToACopy(t *testing.T) {
+	countSteps := func(s *script.Script) int { return len(recfile.OfKind(s.Entries, script.Choose)) }
+	for protocol, fault := range map[string]string{"paxos": "A2", "multi-paxos": "S2", "quorum": "dev2"} {
+		for _, keys := range []string{"", "backspace"} {
+			a := newAuthor(t, protocol).stepTo(6)
+			a.annotate(script.Narrate, "First.")
+			a.Seek(3)
+			a.toggle(engine.NodeID(fault))
+			a.stepTo(6)
+
+			p := view(t, a.text(), Options{}).press(`"`, "esc").runCommands("goto 3", "crash "+fault).press(strings.Fields(keys)...)
+			copied, err := p.session().Snapshot()
+			if err != nil {
+				t.Fatal(err)
+			}
+			if countSteps(copied) != countSteps(p.session().Script) || recfile.HasWhatIf(copied) || recfile.HidesBranches(copied) {
+				t.Errorf("%s, after %q: got\n%s\nwant the two endings as they were", protocol, keys, copied.Print())
 			}
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 
 	"synod/engine/script"
@@ -239,17 +238,6 @@ func (r *Recording) hide(tip, fork *timeline.Point, e script.Entry) {
 	r.noteError(r.out.Add(jump))
 	r.changes = append(r.changes, recfile.Change{At: fork}, recfile.Change{At: fork, Entry: &jump})
 	r.at, r.inputs = fork, nil
-}
-
-// withdrawInputs makes the latest step to p count as no input of the user, so that saving does not repeat it in a file
-// that has it.
-func (r *Recording) withdrawInputs(p *timeline.Point) {
-	for i, c := range slices.Backward(r.changes) {
-		if c.IsStep && c.At == p {
-			r.changes[i].IsNewInput = false
-			return
-		}
-	}
 }
 
 // addEntry records an entry that is not a step, such as narration or a mark.

@@ -97,36 +97,13 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 	return s.takeBack(first, remaining, s.IsScripted(first))
 }
 
-// noteRepetition must be called when the user's step to p has changed the line. If the file has that step in another of its
-// endings, it remembers the ending that the user has come from.
-func (s *Session) noteRepetition(p *timeline.Point) {
-	if s.IsScripted(p) && !s.branches().IsHidden(p) {
-		s.repeated[p] = s.lastEnding
-	}
-}
-
-// takeBack undoes the steps from first on, and goes on as resumeAfterUndo does. If the user has merely repeated a step of
-// the file, that ending stays, and only what they have added to it is undone.
+// takeBack undoes the steps from first on, and goes on as resumeAfterUndo does.
 func (s *Session) takeBack(first *timeline.Point, remaining []script.Entry, wasInFile bool) (isBackOnScript bool) {
-	endingLeft, isRepeated := s.repeated[first]
-	if !isRepeated {
-		s.rewindBefore(first)
-		return s.resumeAfterUndo(remaining, first, wasInFile)
+	if _, isRepeated := s.repeated[first]; isRepeated {
+		return s.undoRepetition(first, remaining)
 	}
-	delete(s.repeated, first)
-	s.lastEnding = endingLeft
-
-	line := s.Time.Line()
-	if added := slices.IndexFunc(line, func(p *timeline.Point) bool { return !s.IsScripted(p) }); added >= 0 {
-		s.rewindBefore(line[added])
-	}
-	s.Record.withdrawInputs(first)
-	s.endLineBefore(first)
-
-	if !slices.ContainsFunc(remaining, isUsersDelay) { // the what-if belongs to the other ending
-		remaining = recfile.WithoutKind(remaining, script.WhatIf)
-	}
-	return s.resumeAfterUndo(remaining, first, false)
+	s.rewindBefore(first)
+	return s.resumeAfterUndo(remaining, first, wasInFile)
 }
 
 // dequeue returns the inputs that remove a call from a queue, if it is there.
