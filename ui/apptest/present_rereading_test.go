@@ -92,6 +92,14 @@ func TestPageDownPlaysEveryEndingAfterThePresentersDetour(t *testing.T) {
 	}
 }
 
+func TestPageDownPlaysEveryEndingOfATrimmedLectureAfterAPick(t *testing.T) {
+	text := strings.Replace(filesWithThreeEndings()["trimmed"], "begin: 1", "begin: 2", 1)
+	for _, picks := range []string{"]", "] ]"} {
+		p := openEndings(t, text, "presenter").press(strings.Fields(picks)...).press("g").expectAtStep(0)
+		p.pressUntil("pgdown", "Anote4").pressUntil("pgdown", "Bnote4").pressUntil("pgdown", "Cnote4")
+	}
+}
+
 func TestReadingOnAfterANoteLeavesTheEndOfTheFileAlone(t *testing.T) {
 	text := filesWithThreeEndings()["recorded"]
 	edited := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1)
