@@ -100,6 +100,11 @@ func TestPageDownPlaysEveryEndingOfATrimmedLectureAfterAPick(t *testing.T) {
 	}
 }
 
+func TestEndingKeepsItsNumberAfterItsLastStep(t *testing.T) {
+	p := openEndings(t, continuedEnding, "presenter").pressUntil("right", "Cnote4").press("esc").expect("ending 2")
+	p.runCommands("deliver P1>A3").expect("ending 2").press("]").expect("Bnote2").expect("ending 1")
+}
+
 func TestReadingOnAfterANoteLeavesTheEndOfTheFileAlone(t *testing.T) {
 	text := filesWithThreeEndings()["recorded"]
 	edited := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1)

@@ -36,6 +36,16 @@ func (x *Index) CurrentPass() *Pass { return x.played[len(x.played)-1] }
 // PassesFrom returns a pass and all later ones that end in a jump.
 func (x *Index) PassesFrom(pass *Pass) []*Pass { return x.played[pass.Number:x.CurrentPass().Number] }
 
+// FindFirstPass returns the first pass that has come to p, or else the current one.
+func (x *Index) FindFirstPass(p *timeline.Point) *Pass {
+	for _, pass := range x.played {
+		if IsAncestor(p, pass.End) {
+			return pass
+		}
+	}
+	return x.CurrentPass()
+}
+
 // SelectPass shows the text of a pass for as long as t keeps its line. With nil, the line alone decides.
 func (x *Index) SelectPass(pass *Pass, t *timeline.Timeline) {
 	x.selected = selection{pass, x.findEnding(endOfLine(t))}

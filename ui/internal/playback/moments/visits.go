@@ -84,11 +84,10 @@ func (x *Index) AddTitles(p *timeline.Point, titles []*script.Entry) {
 
 // addVisit returns the visits to p with that of the current pass last. The first visit is listed even if it has no text.
 func (x *Index) addVisit(visits []visit, p *timeline.Point) []visit {
-	first := slices.IndexFunc(x.played, func(pass *Pass) bool { return IsAncestor(p, pass.End) })
-	if visits == nil && first >= 0 {
-		visits = []visit{{pass: x.played[first]}}
+	if visits == nil {
+		visits = []visit{{pass: x.FindFirstPass(p)}}
 	}
-	if visits == nil || visits[len(visits)-1].pass != x.CurrentPass() {
+	if visits[len(visits)-1].pass != x.CurrentPass() {
 		visits = append(visits, visit{pass: x.CurrentPass()})
 	}
 	return visits

@@ -1,7 +1,9 @@
 package runscreen
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -17,7 +19,7 @@ import (
 )
 
 // An audience sees no undone steps, so the letters of a run's branches would have gaps for it. It is told about
-// endings instead: the ways in which the kept steps end, numbered in the order in which they were made. An improvised
+// endings instead: the ways in which the kept steps end, numbered in the order in which they were completed. An improvised
 // what-if is no ending, and changes no number.
 
 // lastKeptPoint returns the last point of b that is neither undone nor removed, or nil.
@@ -43,6 +45,19 @@ func listEndings(r *runview.Run) (endings []*timeline.Point) {
 	if len(endings) < 2 {
 		return nil
 	}
+
+	// A schedule numbers the script's endings as it comes to their last steps. Those that the user has added follow.
+	isInScript := func(p *timeline.Point) bool { return isInLecture(p) && r.IsScripted(p) }
+	rank := func(end *timeline.Point) int {
+		for !r.IsScripted(end) {
+			end = end.Parent
+		}
+		if slices.ContainsFunc(end.Children(), isInScript) {
+			return math.MaxInt
+		}
+		return r.Moments.FindFirstPass(end).Number
+	}
+	slices.SortStableFunc(endings, func(a, b *timeline.Point) int { return cmp.Compare(rank(a), rank(b)) })
 	return endings
 }
 
