@@ -123,34 +123,32 @@ func TestReadingOnAfterANoteLeavesTheEndOfTheFileAlone(t *testing.T) {
 }
 
 func TestUndoingARepeatedEndingKeepsThePlayedOne(t *testing.T) {
-	for _, faults := range [][]string{{"crash A2"}, {"delay P1>A3", "crash A1"}} {
-		for _, added := range [][]string{nil, {"crash A3"}} {
-			t.Chdir(t.TempDir())
-			p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true})
-			p.runCommands("crash P1", "goto 2").runCommands(faults...).pressThrough("r", "ctrl+u").submit("mine")
-			before := readFile(t, "mine.synod")
+	for _, added := range [][]string{nil, {"crash A3"}} {
+		t.Chdir(t.TempDir())
+		p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true})
+		p.runCommands("crash P1", "goto 2", "crash A2").pressThrough("r", "ctrl+u").submit("mine")
+		before := readFile(t, "mine.synod")
 
-			p = openSavedFile(t, "mine.synod").pressThrough("right", "right", `"`, "esc").runCommands(faults...).runCommands(added...)
-			for range len(faults) + len(added) {
-				p.press("backspace").expect("Undone")
-			}
-			p.expectAtStep(2).press("right").expect("P1 crashes").pressThrough("r", "enter")
+		p = openSavedFile(t, "mine.synod").pressThrough("right", "right", `"`, "esc").runCommands("crash A2").runCommands(added...)
+		for range 1 + len(added) {
+			p.press("backspace").expect("Undone")
+		}
+		p.expectAtStep(2).press("right").expect("P1 crashes").pressThrough("r", "enter")
 
-			reopened := openSavedFile(t, "mine.synod").session()
-			reopened.PlayTo(run.AtEnd)
-			want := map[int][]string{0: {"", ""}, 1: {"", "undone from step 4 on"}}[len(added)]
-			for _, s := range []*run.Session{p.session(), reopened} {
-				var got []string
-				for _, b := range s.Time.Branches() {
-					got = append(got, s.BranchStatus(b))
-				}
-				if !slices.Equal(got, want) {
-					t.Errorf("%v and %v: got the branches %q, want %q", faults, added, got, want)
-				}
+		reopened := openSavedFile(t, "mine.synod").session()
+		reopened.PlayTo(run.AtEnd)
+		want := map[int][]string{0: {"", ""}, 1: {"", "undone from step 4 on"}}[len(added)]
+		for _, s := range []*run.Session{p.session(), reopened} {
+			var got []string
+			for _, b := range s.Time.Branches() {
+				got = append(got, s.BranchStatus(b))
 			}
-			if after, _ := os.ReadFile("mine.synod"); added == nil && string(after) != before {
-				t.Errorf("%v: got\n%s\nwant the file unchanged", faults, after)
+			if !slices.Equal(got, want) {
+				t.Errorf("with %v added: got the branches %q, want %q", added, got, want)
 			}
+		}
+		if after, _ := os.ReadFile("mine.synod"); added == nil && string(after) != before {
+			t.Errorf("got\n%s\nwant the file unchanged", after)
 		}
 	}
 }

@@ -169,8 +169,11 @@ func (s *Session) isNextInScript(c engine.Choice) bool {
 // takeUntimedChoice takes the step c outside simulated time. It returns the violation or the error, if any.
 func (s *Session) takeUntimedChoice(c engine.Choice, author whatif.Author) (msg string) {
 	timing := s.timingOfUntimedStep(c)
-	isIntervention := author == whatif.User && (whatif.IsFault(c, false) || c.Verb == engine.CallOp || s.isRelease(c))
-	if isIntervention && s.isLegal(c) && s.findRepeatedStep(c, timing) == nil {
+	if p := s.findRepeatedStep(c, timing); p != nil && author == whatif.User {
+		return s.goToRepeatedStep(p)
+	}
+
+	if author == whatif.User && (whatif.IsFault(c, false) || c.Verb == engine.CallOp || s.isRelease(c)) && s.isLegal(c) {
 		s.keepRestOfScript(c)
 	}
 
@@ -195,16 +198,6 @@ func (s *Session) isLegal(c engine.Choice) bool {
 // takeStep takes and records a step, without advancing the script. It returns the violation or the error, if any,
 // and reports whether the step was taken.
 func (s *Session) takeStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
-	isUsers := author == whatif.User || s.Inputs.PendingAt(s.Time.Cursor()).LeavesScript
-	if p := s.findRepeatedStep(c, timing); p != nil && isUsers {
-		s.goToRepeatedStep(p)
-		return s.Broke(p), true
-	}
-	return s.applyStep(c, timing, author)
-}
-
-// applyStep is takeStep for a step that is recorded even if it repeats one of the open file.
-func (s *Session) applyStep(c engine.Choice, timing timeline.Timing, author whatif.Author) (msg string, ok bool) {
 	// A reader of the recording would take such a step for the user's. A default step may be a restart, for example.
 	if author == whatif.Scheduler && s.Sim.IsInjected(sim.Event{Choice: c, Timing: timing}) {
 		author = whatif.Script

@@ -58,7 +58,7 @@ func (s *Session) repeatStep(rerun *whatif.Rerun, old *Session, p *timeline.Poin
 		if step.Timing.Timed() {
 			s.Time.EnableEviction() // a run in simulated time can be long
 		}
-		s.applyStep(step.Choice, step.Timing, step.Author)
+		s.takeStep(step.Choice, step.Timing, step.Author)
 	}
 
 	// A queued call that was impossible here, or went to another leader, must not be made later.

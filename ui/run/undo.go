@@ -63,6 +63,7 @@ func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 	lines := s.Inputs.PendingAt(s.Time.Cursor()).Lines
 	if stepAfter != nil {
 		lines = s.Inputs.PendingBefore(stepAfter).Lines
+		s.rewindBefore(stepAfter)
 	}
 
 	latest := len(lines) - 1
@@ -72,10 +73,7 @@ func (s *Session) undoDelay(stepAfter *timeline.Point) bool {
 
 	s.Record.ensureFile()
 	remaining := slices.Delete(slices.Clone(lines), latest, latest+1) // earlier delays at the same point stay in force
-	if stepAfter != nil {
-		return s.takeBack(stepAfter, remaining, isFromFile(lines[latest]))
-	}
-	return s.resumeAfterUndo(remaining, nil, isFromFile(lines[latest]))
+	return s.resumeAfterUndo(remaining, stepAfter, isFromFile(lines[latest]))
 }
 
 // undoStep takes back the user's step to p, and all steps since. It reports whether the run follows the script again.
@@ -87,6 +85,9 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 	if isUsersWait {
 		first = previous
 	}
+	if _, isRepeated := s.repeated[first]; isRepeated {
+		return s.undoRepetition(first)
+	}
 
 	// Messages that were delayed before the step stay delayed, and requests stay queued, except the one that it made.
 	remaining := s.Inputs.PendingBefore(first).Lines
@@ -94,16 +95,8 @@ func (s *Session) undoStep(p *timeline.Point) bool {
 		remaining = recfile.AddInput(remaining, e)
 	}
 
-	return s.takeBack(first, remaining, s.IsScripted(first))
-}
-
-// takeBack undoes the steps from first on, and goes on as resumeAfterUndo does.
-func (s *Session) takeBack(first *timeline.Point, remaining []script.Entry, wasInFile bool) (isBackOnScript bool) {
-	if _, isRepeated := s.repeated[first]; isRepeated {
-		return s.undoRepetition(first, remaining)
-	}
 	s.rewindBefore(first)
-	return s.resumeAfterUndo(remaining, first, wasInFile)
+	return s.resumeAfterUndo(remaining, first, s.IsScripted(first))
 }
 
 // dequeue returns the inputs that remove a call from a queue, if it is there.
