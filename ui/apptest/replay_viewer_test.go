@@ -490,3 +490,25 @@ func TestAnimationShowsTheLongTextAfterAnAnswer(t *testing.T) {
 	}
 	t.Error("no frame has the lesson's proof")
 }
+
+func TestPlayingOnKeepsTheViewersDelayAndUndo(t *testing.T) {
+	a := newAuthor(t, "paxos")
+	crash := a.stepTo(2).toggle("A2")
+	a.stepTo(9)
+
+	for _, isReplay := range []bool{false, true} {
+		for _, key := range []string{"space", "pgdown"} {
+			p := view(t, a.text(), Options{Replay: isReplay}).runCommands("goto 6").press("backspace").expect("Undone")
+			if next := p.expectAtStep(crash - 1).playOneStep(key).session().Time.Cursor(); next.Step >= crash && p.session().IsScripted(next) {
+				t.Errorf("%s after an undo: got the recorded step %s, want the cluster to run on", key, next.Choice.Line())
+			}
+		}
+
+		p := view(t, a.text(), Options{Replay: isReplay}).runCommands("goto 6", fmt.Sprint("goto ", crash))
+		arrival := p.session().Time.Next().Choice
+		p.runCommands("delay " + string(arrival.From) + ">" + string(arrival.To)).playOneStep("space").expect("delayed")
+		if p.session().Time.Cursor().Choice == arrival {
+			t.Errorf("got the step %s, want that message delayed", arrival.Line())
+		}
+	}
+}

@@ -46,7 +46,7 @@ func (s *Screen) noteViewer() {
 // isOnRecording reports whether a viewer is on a recorded step, and has not left the recording there.
 func (s *shared) isOnRecording() bool {
 	r := s.run
-	return r.Viewed && !r.CanGoHome() && !r.DeviatesFromScriptAt(r.Time.Cursor())
+	return r.Viewed && r.IsOnScriptedCourse()
 }
 
 // introduceRecording says what the author has done, if a viewer is paused at the start of a whole recording.
@@ -150,7 +150,7 @@ func (s *Screen) hideNoticeOfEnd() {
 func (s *Screen) pagesByMarkers() bool {
 	r := s.run
 	isWatchingPicture := s.mainView == pictureView && s.mode == nil && !r.Browsing
-	return isWatchingPicture && s.showsRecording() && !r.CanGoHome() && !r.DeviatesFromScriptAt(r.Time.Cursor())
+	return isWatchingPicture && s.showsRecording() && r.IsOnScriptedCourse()
 }
 
 // offersNextMarker reports whether the key bar shows page down.
