@@ -87,6 +87,13 @@ func TestPresenterWhoRestartsAtTheFirstRewindGetsTheFirstEnding(t *testing.T) {
 	}
 }
 
+func TestViewerWhoRestartsAtTheFirstRewindGetsTheFirstEnding(t *testing.T) {
+	p := openEndings(t, filesWithThreeEndings()["recorded"], "").pressUntil("right", "Bnote2").press("g", "pgdown", "right", "right", "pgdown", "g", "g", "pgup")
+	if got := p.readOn(); !slices.Equal(got, notesOfEndings) {
+		t.Errorf("got %v, want %v", got, notesOfEndings)
+	}
+}
+
 func TestPageDownPlaysEveryEndingAfterThePresentersDetour(t *testing.T) {
 	const text = "synod: 1\nprotocol: paxos\n---\n> Alpha.\ncrash A1\n> Bravo.\nback 1\n> Charlie.\ncrash A2\n> Delta.\n"
 	for _, detour := range []func(*program){

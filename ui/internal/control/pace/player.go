@@ -89,10 +89,15 @@ func (p *Player) CatchUp() bool {
 		if point == nil || point.Step > t.Cursor().Step {
 			return false
 		}
-		if point == t.Cursor() && (t.Next() == nil || p.findPlayedEnd(i).On(t.Line())) {
-			p.at = Position{Step: i}
-			return true
+		if point != t.Cursor() || (t.Next() != nil && !p.findPlayedEnd(i).On(t.Line())) {
+			continue
 		}
+
+		p.at = Position{Step: i}
+		if t.Next() == nil { // the script may have cut the line, to go on with a later pass
+			p.selectEnding()
+		}
+		return true
 	}
 	return false
 }
