@@ -512,3 +512,28 @@ func TestPlayingOnKeepsTheViewersDelayAndUndo(t *testing.T) {
 		}
 	}
 }
+
+func TestViewerGoesOnWithoutAnUndoneFault(t *testing.T) {
+	for protocol, node := range map[string]engine.NodeID{"paxos": "A2", "quorum": "dev2", "multi-paxos": "S2"} {
+		a := newAuthor(t, protocol)
+		crash := a.stepTo(4).toggle(node)
+		a.stepTo(9)
+
+		undo := func() *program {
+			return view(t, a.text(), Options{}).runCommands("goto 7").press("backspace").expect("Undone")
+		}
+		stepper, player := undo().press("right"), undo().press("left")
+		synctest.Test(t, func(*testing.T) {
+			player.press("space")
+			for n := 0; n < 120 && player.step() < crash; n++ {
+				player.wait(time.Second / 2)
+			}
+		})
+
+		for _, p := range []*program{stepper, player, undo().press("G", "right")} {
+			if s := p.session(); p.step() < crash || s.IsScripted(s.Time.Cursor()) {
+				t.Errorf("%s: got\n%s\nwant a new step in place of the crash", protocol, p.screenText())
+			}
+		}
+	}
+}

@@ -40,12 +40,12 @@ func (s *Session) isWhatIfOver() bool {
 }
 
 // endsRecording reports whether p is the last step of a viewed recording's trim, or of one of its endings. It is not
-// if the viewer has added a step, a request or a delay there.
+// if the viewer has added a step, a request or a delay there, or has undone the next step.
 func (s *Session) endsRecording(p *timeline.Point) bool {
 	if !s.Viewed || s.Free || p.Parent == nil || !s.endsOnScript(p) {
 		return false
 	}
-	if len(withoutFileInputs(s.Inputs.PendingAt(p).Lines)) > 0 {
+	if p == s.Inputs.FindUndoOn(s.Time.Line()) || len(withoutFileInputs(s.Inputs.PendingAt(p).Lines)) > 0 {
 		return false
 	}
 

@@ -159,6 +159,9 @@ func (s *Session) resumeAfterUndo(remaining []script.Entry, undone *timeline.Poi
 
 	if undone != nil && !hasRecordedScript && s.needsSchedulerAfterUndo(undone) {
 		s.RunOn() // hand the run to the scheduler
+		if wasInFile {
+			s.Inputs.UndoneAt = at
+		}
 	}
 	return hasRecordedScript && !hasDelays && s.hasWhatIfStep()
 }

@@ -1,8 +1,6 @@
 package runview
 
 import (
-	"slices"
-
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/control/pace"
@@ -45,18 +43,11 @@ func (r *Run) DeviatesFromScriptAt(p *timeline.Point) bool {
 	return !r.IsScripted(p) || r.Inputs.PendingAt(p).LeavesScript
 }
 
-// HasLeftScriptHere reports whether the user has turned away from the script's next step without taking another: by
-// delaying a message, or by undoing that step.
-func (r *Run) HasLeftScriptHere() bool {
-	at, next := r.Time.Cursor(), r.Time.Next()
-	runsOnInstead := at == r.Inputs.RunsOnFrom && (next == nil || !r.IsScripted(next))
-	isUndone := func(p *timeline.Point) bool { return r.IsScripted(p) && r.Moments.IsHidden(p) }
-	return (runsOnInstead && slices.ContainsFunc(at.Children(), isUndone)) || r.Inputs.PendingAt(at).LeavesScript
-}
-
-// IsOnScriptedCourse reports whether the cursor is at a step of the script, and the user has not left it there.
+// IsOnScriptedCourse reports whether the cursor is at a step of the script, and the user has not left it there, as by
+// undoing the next step.
 func (r *Run) IsOnScriptedCourse() bool {
-	return !r.CanGoHome() && r.IsScripted(r.Time.Cursor()) && !r.HasLeftScriptHere()
+	at := r.Time.Cursor()
+	return !r.CanGoHome() && !r.DeviatesFromScriptAt(at) && at != r.Inputs.FindUndoOn(r.Time.Line())
 }
 
 // announcement is the text that says that the run has gone back to a point.
