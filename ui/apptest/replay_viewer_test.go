@@ -537,3 +537,20 @@ func TestViewerGoesOnWithoutAnUndoneFault(t *testing.T) {
 		}
 	}
 }
+
+func TestViewerIsNotRemindedOfAnUndoneFault(t *testing.T) {
+	a := newAuthor(t, "paxos")
+	a.stepTo(4).toggle("A2")
+	p := view(t, a.stepTo(9).text(), Options{}).expect("the author crashed A2")
+	p.runCommands("goto 7").press("backspace", "right", "g").expectAtStep(0).expectNot("the author crashed")
+}
+
+func TestEndKeySkipsNoViewerIntoAnUndoneEnding(t *testing.T) {
+	p := view(t, readFile(t, "testdata/four-endings.synod"), Options{})
+	p.press("G", "backspace", "right", "backspace").expect("Undone: the delay")
+
+	// Without the delay, the cluster takes the steps of the first ending.
+	if s := p.press("right", "right", "right", "left", "left", "G").session(); s.Moments.IsHidden(s.Time.Cursor()) {
+		t.Errorf("got\n%s\nwant no undone step", p.screenText())
+	}
+}
