@@ -545,6 +545,17 @@ func TestViewerIsNotRemindedOfAnUndoneFault(t *testing.T) {
 	p.runCommands("goto 7").press("backspace", "right", "g").expectAtStep(0).expectNot("the author crashed")
 }
 
+func TestRecordingDoesNotEndWhereTheViewerHasUndoneAFault(t *testing.T) {
+	a := newAuthor(t, "multi-paxos")
+	crash := a.stepTo(20).toggle("S2")
+	p := view(t, a.stepTo(25).text(), Options{}).press("G", "backspace").expect("Undone")
+	p.press("G").expectAtStep(crash - 1).expectNot("The recording ends here")
+
+	if s := p.press("g", "pgdown", "pgdown").session(); s.Moments.IsHidden(s.Time.Cursor()) {
+		t.Errorf("page down: got\n%s\nwant no undone step", p.screenText())
+	}
+}
+
 func TestEndKeySkipsNoViewerIntoAnUndoneEnding(t *testing.T) {
 	p := view(t, readFile(t, "testdata/four-endings.synod"), Options{})
 	p.press("G", "backspace", "right", "backspace").expect("Undone: the delay")

@@ -55,7 +55,7 @@ func (s *shared) introduceRecording() {
 	if begin, _ := r.Trim(); s.playing || r.Time.Cursor().Step > 0 || begin > 0 || !s.isOnRecording() {
 		return
 	}
-	if player := s.findScriptPlayer(); player != nil && r.Inputs.FindUndoOn(r.Time.Line()) == nil {
+	if player := s.findScriptPlayer(); player != nil {
 		r.Announce(player)
 	}
 }

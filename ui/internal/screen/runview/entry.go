@@ -43,11 +43,10 @@ func (r *Run) DeviatesFromScriptAt(p *timeline.Point) bool {
 	return !r.IsScripted(p) || r.Inputs.PendingAt(p).LeavesScript
 }
 
-// IsOnScriptedCourse reports whether the cursor is at a step of the script, and the user has not left it there, as by
-// undoing the next step.
+// IsOnScriptedCourse reports whether the cursor is at a step of the script, and the user has neither left it there nor
+// undone a later step.
 func (r *Run) IsOnScriptedCourse() bool {
-	at := r.Time.Cursor()
-	return !r.CanGoHome() && !r.DeviatesFromScriptAt(at) && at != r.Inputs.FindUndoOn(r.Time.Line())
+	return !r.CanGoHome() && !r.DeviatesFromScriptAt(r.Time.Cursor()) && r.Inputs.FindUndoOn(r.Time.Line()) == nil
 }
 
 // announcement is the text that says that the run has gone back to a point.
