@@ -565,3 +565,19 @@ func TestEndKeySkipsNoViewerIntoAnUndoneEnding(t *testing.T) {
 		t.Errorf("got\n%s\nwant no undone step", p.screenText())
 	}
 }
+
+// Undoing a fault discards the trim that depends on it. The whole recording is then in reach of the player's keys.
+func TestViewerPlaysTheWholeRecordingAfterAnUndoHasDiscardedItsTrim(t *testing.T) {
+	for _, begin := range []int{3, 9} { // before and after the crash
+		a := newAuthor(t, "multi-paxos")
+		crash := a.stepTo(6).toggle("S2")
+		restart := a.stepTo(17).toggle("S2")
+		a.stepTo(20).SetTrim(begin, 15)
+
+		p := view(t, a.text(), Options{}).press("G", "backspace").expect("Undone").press("home", "home").expectAtStep(0)
+		for _, marker := range []int{crash, restart, 20} {
+			p.press("pgdown").expectAtStep(marker)
+		}
+		p.expect("The recording ends here").press("pgup").expectAtStep(restart)
+	}
+}
