@@ -581,3 +581,19 @@ func TestViewerPlaysTheWholeRecordingAfterAnUndoHasDiscardedItsTrim(t *testing.T
 		p.expect("The recording ends here").press("pgup").expectAtStep(restart)
 	}
 }
+
+func TestHomeReturnsToTheRecordingAfterAnUndoInAnEarlierEnding(t *testing.T) {
+	for _, begin := range []int{0, 2} {
+		for _, keys := range []string{"home", "right right home home"} {
+			a := newAuthor(t, "multi-paxos")
+			crash := a.stepTo(9).toggle("S2")
+			a.stepTo(14).Seek(5)
+			a.toggle("S3")
+			a.stepTo(12).SetTrim(begin, 0)
+
+			p := view(t, a.text(), Options{}).press("G", "g", "pgdown").expectAtStep(crash)
+			p.press("backspace").expect("Undone: the crash of S2").press(strings.Fields(keys)...).expectAtStep(begin)
+			p.press("pgdown").expectAtStep(crash).press("G").expectAtStep(12).expect("The recording ends here")
+		}
+	}
+}
