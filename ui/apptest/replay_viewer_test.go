@@ -597,3 +597,17 @@ func TestHomeReturnsToTheRecordingAfterAnUndoInAnEarlierEnding(t *testing.T) {
 		}
 	}
 }
+
+func TestEndKeyReachesTheLastEndingAfterAnUndoAndHome(t *testing.T) {
+	a := newAuthor(t, "multi-paxos")
+	for _, node := range []engine.NodeID{"S1", "S2", "S3"} {
+		a.stepTo(5).Seek(5)
+		a.toggle(node)
+		a.stepTo(10).annotate(script.Narrate, "Without "+string(node)+".")
+	}
+
+	p := view(t, a.text(), Options{}).press("G", "backspace").expect("Undone: the crash of S3")
+	if got := p.press("home", "G").session().Annotation(script.Narrate); got != "Without S3." {
+		t.Errorf("got the ending with the note %q, want the last one", got)
+	}
+}
