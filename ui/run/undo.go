@@ -16,6 +16,7 @@ const (
 	msgNothingToUndo = "Nothing to undo: no fault or request of yours leads to this step."
 	msgUndone        = "Undone: %s."
 	msgUndoneScript  = "Undone: %s. You are back on the script."
+	suffixTrimGone   = " The trim is discarded."
 )
 
 // LastIntervention returns the user's last fault, repair or request on the way to the cursor. After a crash and a
@@ -31,7 +32,7 @@ func (s *Session) Undo() string {
 	if kind := last.Noun; kind == "" { // otherwise a word such as "drop" or "request"
 		return msgNothingToUndo
 	}
-	defer s.refresh()
+	hadTrim := s.editing.hasTrim()
 
 	var description string
 	var isBackOnScript bool
@@ -50,10 +51,16 @@ func (s *Session) Undo() string {
 		s.addInputs(false, recfile.Cancel(script.Queue))
 	}
 
-	if isBackOnScript {
-		return fmt.Sprintf(msgUndoneScript, show.Clean(description))
+	s.refresh()
+
+	format := msgUndone
+	switch {
+	case hadTrim && !s.editing.hasTrim():
+		format += suffixTrimGone
+	case isBackOnScript:
+		format = msgUndoneScript
 	}
-	return fmt.Sprintf(msgUndone, show.Clean(description))
+	return fmt.Sprintf(format, show.Clean(description))
 }
 
 // undoDelay takes back the user's latest delay of a message, which must exist, and all steps since. stepAfter is the
