@@ -63,7 +63,9 @@ func (s *shared) introduceRecording() {
 // findPlayerOfEndings returns the player at the cursor if a viewer is on a recording that has several endings, all of which
 // the session has played. Stepping alone would then keep to the current one. Otherwise it returns nil.
 func (s *shared) findPlayerOfEndings() *pace.Player {
-	if r := s.run; !s.isOnRecording() || r.Coming() != nil || !r.Moments.HasForks(r.Time) {
+	r := s.run
+	showsUndoneEnding := r.Inputs.UndoneAt == nil && r.Moments.IsHidden(r.Player.At()) // home has restarted the whole file
+	if !s.isOnRecording() || r.Coming() != nil || !(r.Moments.HasForks(r.Time) || showsUndoneEnding) {
 		return nil
 	}
 	return s.findScriptPlayer()
