@@ -67,9 +67,10 @@ func (p *point) hide() {
 	}
 }
 
-// restore keeps the steps that lead to p.
+// restore keeps the steps that lead to p. A new point is not hidden itself, but its ancestors may be.
 func (p *point) restore() {
-	for ; p.isHidden; p = p.parent {
+	p.isHidden = false
+	for p = p.parent; p != nil && p.isHidden; p = p.parent {
 		p.isHidden = false
 	}
 }

@@ -118,6 +118,15 @@ func TestRewoundRecordingEndsAtTipOfItsLine(t *testing.T) {
 	}
 }
 
+func TestNewStepOnAnUndoneBranchLetsTheRecordingEndThere(t *testing.T) {
+	body := crashA1 + "undo 1\nback a1\n" + crashA2 + "undo 1\n"
+	s := resolveText(t, body)
+	EndAt(s, "")
+	if got := bodyOf(s); got != body {
+		t.Errorf("got\n%swant no jump to the undone crash of A2", got)
+	}
+}
+
 func TestOnlyTruncatedLastLineIsDropped(t *testing.T) {
 	for body, want := range map[string]bool{
 		crashA1 + "expect steps() == 9":                  false,
