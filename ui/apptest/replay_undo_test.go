@@ -27,6 +27,15 @@ func TestScreenSaysWhichStepsAreUndone(t *testing.T) {
 	p.press("esc", `"`).submit("Kept.").expect("Kept.").expectNot("undone")
 }
 
+func TestMarkOfUndoneStepsLeavesRoomForTheRuleThatIsOff(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := openPresetWith(t, 80, 24, "no-first-phase", Options{At: "1", NoRecord: true})
+	p.runCommands("crash L1").press("G").pressThrough("r", "ctrl+u").submit("mine")
+
+	p = openSavedFile(t, "mine.synod").press("G", "backspace", "home", "pgdown", "pgdown")
+	p.expect("agreement violated").expect("rule off: prepare-first")
+}
+
 func TestUndoSaysThatItDiscardsTheTrim(t *testing.T) {
 	const notice = "The trim is discarded."
 	a := newAuthor(t, "paxos")
