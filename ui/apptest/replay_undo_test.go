@@ -1,6 +1,10 @@
 package apptest
 
-import "testing"
+import (
+	"fmt"
+	"slices"
+	"testing"
+)
 
 func TestRecordingDoesNotEndBeforeAnUndoneEndingAfterHome(t *testing.T) {
 	a := newAuthor(t, "multi-paxos")
@@ -34,6 +38,55 @@ func TestMarkOfUndoneStepsLeavesRoomForTheRuleThatIsOff(t *testing.T) {
 
 	p = openSavedFile(t, "mine.synod").press("G", "backspace", "home", "pgdown", "pgdown")
 	p.expect("agreement violated").expect("rule off: prepare-first")
+}
+
+func TestUndoneStepsAreMarkedUntilPlayingOnBringsThemBack(t *testing.T) {
+	t.Chdir(t.TempDir())
+	a := newAuthor(t, "paxos")
+	crash := a.stepTo(4).toggle("A2")
+	text := a.stepTo(9).text()
+
+	for presses, isUndone := range []bool{true, false} {
+		p := view(t, text, Options{}).press("pgdown", "backspace", "home", "pgdown").expectAtStep(crash).expect("undone")
+		for range presses {
+			p.press("right").expectNot("undone")
+		}
+
+		name := fmt.Sprint("copy", presses)
+		p.pressThrough("r", "ctrl+u").submit(name)
+		if got := openSavedFile(t, name+".synod").press("G").step(); (got < crash) != isUndone {
+			t.Errorf("after %d more steps: the copy ends at step %d, and the crash is step %d", presses, got, crash)
+		}
+	}
+}
+
+func TestCopyKeepsAnUndoThatWasMadeBeforeTheEndOfTheRecording(t *testing.T) {
+	for _, hasSecondEnding := range []bool{false, true} {
+		for _, ownSteps := range []int{0, 2} {
+			t.Chdir(t.TempDir())
+			a := newAuthor(t, "paxos")
+			crash := a.stepTo(4).toggle("A2")
+			a.stepTo(9)
+			want := crash - 1 + ownSteps
+			if hasSecondEnding {
+				a.Seek(2)
+				a.toggle("A3")
+				a.stepTo(8)
+			}
+			if hasSecondEnding && ownSteps == 0 {
+				want = 8
+			}
+
+			p := view(t, a.text(), Options{}).press("pgdown").expectAtStep(crash).press("backspace")
+			p.press(slices.Repeat([]string{"right"}, ownSteps)...).pressThrough("r", "ctrl+u").submit("copy")
+
+			p = openSavedFile(t, "copy.synod").expectNot("crashed A2")
+			if hasSecondEnding {
+				p.expect("crashed A3")
+			}
+			p.press("G").expectAtStep(want).expectNot("undone")
+		}
+	}
 }
 
 func TestUndoSaysThatItDiscardsTheTrim(t *testing.T) {

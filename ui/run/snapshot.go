@@ -31,6 +31,7 @@ func (s *Session) Snapshot() (*script.Script, error) {
 	if err != nil {
 		return nil, err
 	}
+	recfile.UndoSteps(whole, s.listUndoneInScript()) // the unplayed steps may have brought them back
 	s.repeatPendingInputs(whole, endID)
 
 	// The header gets the trim. An exercise keeps its recorded header.

@@ -126,6 +126,9 @@ func dequeue(queue []whatif.Request, call engine.Choice) (inputs []script.Entry)
 func (s *Session) rewindBefore(first *timeline.Point) {
 	s.Record.ensureFile() // the file is created at the user's first action, which in a reopened run may be this undo
 	s.Record.hide(s.lineEnd(), first.Parent, script.Entry{Hides: script.Undone})
+	if s.IsScripted(first) {
+		s.kept.undoneInScript = append(s.kept.undoneInScript, first)
+	}
 	s.endLineBefore(first)
 }
 

@@ -232,6 +232,27 @@ func EndAt(s *script.Script, id string) {
 	s.Entries = o.entries()
 }
 
+// UndoSteps undoes the steps to the points with the given IDs, where a recording still keeps them. The recording ends
+// where it did, unless that is undone too.
+func UndoSteps(s *script.Script, ids []string) {
+	if len(ids) == 0 {
+		return
+	}
+
+	o := outlineOf(s)
+	end := o.current().at
+	for _, id := range ids {
+		if p := o.byName[id]; p != nil && !p.isHidden {
+			o.add(script.Entry{Kind: script.Back, Text: id})
+			o.add(script.Entry{Kind: script.Back, N: 1, Hides: script.Undone})
+		}
+	}
+	if !end.isHidden && end != o.current().at {
+		o.add(script.Entry{Kind: script.Back, Text: end.id()})
+	}
+	s.Entries = o.entries()
+}
+
 // JudgedPoint returns the point whose properties are the verdict on a played script that stops at last. For a
 // recording, that is the end of its branch, as with EndAt.
 func JudgedPoint(played *script.Script, events []script.Event, last *timeline.Point) *timeline.Point {
