@@ -89,6 +89,21 @@ func TestCopyKeepsAnUndoThatWasMadeBeforeTheEndOfTheRecording(t *testing.T) {
 	}
 }
 
+func TestCopyKeepsTheUndoOfADelayWhoseNextStepWasNotPlayed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	a := newAuthor(t, "paxos")
+	text := view(t, a.stepTo(1).text(), Options{}).runCommands("goto 1", "delay P2>A2", "step 4", "crash A3").session().Record.Text()
+
+	for _, ownSteps := range []int{0, 1} {
+		p := view(t, text, Options{}).press("pgdown").expectAtStep(1).press("backspace").expect("Undone: the delay")
+		name := fmt.Sprint("copy", ownSteps)
+		p.press(slices.Repeat([]string{"right"}, ownSteps)...).pressThrough("r", "ctrl+u").submit(name)
+
+		p = openSavedFile(t, name+".synod").expectNot("crashed A3")
+		p.press("G").expectAtStep(1 + ownSteps).expectNot("delayed")
+	}
+}
+
 func TestUndoSaysThatItDiscardsTheTrim(t *testing.T) {
 	const notice = "The trim is discarded."
 	a := newAuthor(t, "paxos")

@@ -3,6 +3,7 @@ package run
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"synod/engine"
 	"synod/engine/script"
@@ -33,6 +34,10 @@ func (s *Session) Undo() string {
 		return msgNothingToUndo
 	}
 	hadTrim := s.editing.hasTrim()
+	if last.IsDelay() && last.StepAfterDelay == nil {
+		s.playStepAfterRecordedDelay()
+		last = s.LastIntervention()
+	}
 
 	var description string
 	var isBackOnScript bool
@@ -61,6 +66,18 @@ func (s *Session) Undo() string {
 		format = msgUndoneScript
 	}
 	return fmt.Sprintf(format, show.Clean(description))
+}
+
+// playStepAfterRecordedDelay plays the script's next step, if it starts at the cursor, and returns to the cursor. A
+// recording can mark only steps as undone, so without it a saved file would go on with the delay.
+func (s *Session) playStepAfterRecordedDelay() {
+	if !s.AtScript() || s.Coming().Kind != script.Choose {
+		return
+	}
+
+	step := s.Time.Cursor().Step
+	s.PlayTo(strconv.Itoa(step + 1))
+	s.Seek(step)
 }
 
 // undoDelay takes back the user's latest delay of a message, which must exist, and all steps since. stepAfter is the
