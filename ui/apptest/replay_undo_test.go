@@ -114,3 +114,11 @@ func TestUndoSaysThatItDiscardsTheTrim(t *testing.T) {
 	p := view(t, a.text(), Options{}).runCommands("goto 12").press("backspace").expect("Undone: the restart of A2").expectNot(notice)
 	p.press("backspace").expect("Undone: the crash of A2").expect(notice)
 }
+
+func TestIntroductionIsASentenceIfTheAuthorsOnlyDelayWasUndone(t *testing.T) {
+	a := newAuthor(t, "paxos")
+	p := view(t, a.stepTo(1).text(), Options{}).runCommands("goto 1", "delay P2>A2").press("backspace").expect("Undone: the delay")
+	text := p.runCommands("step 3").session().Record.Text()
+
+	view(t, text, Options{}).expect("In this recording, the cluster runs by itself.")
+}
