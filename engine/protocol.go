@@ -75,6 +75,10 @@ type Setup struct {
 	// Card, if set, replaces the Card methods of the nodes, for cards that show what only an observer of
 	// the run knows.
 	Card func(w *World, id NodeID) Card
+	// Display, if set, is a *declare.Display: what captions, pictures and automatic clients know about the protocol
+	// besides its cards. Checks, if set, is a *checkplan.Plan: what the model checker tries by default. Their packages,
+	// engine/declare and engine/declare/checkplan, import this one, which therefore cannot name the types.
+	Display, Checks any
 	// NamedByHost displays each node by the name of its host, unless it has a name of its own.
 	NamedByHost bool
 	Schema      Schema

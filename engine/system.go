@@ -256,6 +256,9 @@ func (sys *System) Notes() []string { return sys.setup.Notes }
 // Gauges returns the protocol's metrics.
 func (sys *System) Gauges() []Gauge { return sys.setup.Gauges }
 
+// Declarations returns Setup.Display and Setup.Checks, for the packages that define their types.
+func (sys *System) Declarations() (display, checks any) { return sys.setup.Display, sys.setup.Checks }
+
 // NodeNames returns the IDs of the nodes.
 func (sys *System) NodeNames() []string {
 	var names []string
