@@ -25,7 +25,7 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 	}
 	for _, c := range cases {
 		experiment(t, c.config, tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-			p.playFromStart(c.faults).pressThrough("space")
+			p.playFromStart(c.faults).press("space")
 			for range testenv.Pick(2, 6) {
 				p.wait(10*time.Second).expectOffer(c.cure, " ! ").expectNot("skip the wait")
 			}
@@ -33,7 +33,7 @@ func TestBlockedClusterKeepsShowingItsCure(t *testing.T) {
 				t.Errorf("%s: got the key to heal %d times, want it once", c.faults, n)
 			}
 
-			p.pressThrough(strings.Fields(c.keys)...).expectNot(c.cure, "■ blocked")
+			p.press(strings.Fields(c.keys)...).expectNot(c.cure, "■ blocked")
 			p.advanceUntil("successful request", p.hasSuccessfulRequest)
 		})
 	}
@@ -53,13 +53,13 @@ func TestHintedKeyAndEnterEndABlockage(t *testing.T) {
 		{"multi-paxos", "crash S3; partition S1"},
 	} {
 		experiment(t, c.config, tui.Simulation{Seed: 1, Clients: !strings.Contains(c.faults, "call")}, func(p *program) {
-			p.playFromStart(c.faults).pressThrough("space").wait(5 * time.Second)
+			p.playFromStart(c.faults).press("space").wait(5 * time.Second)
 			for range 3 {
 				switch text := p.screenText(); {
 				case strings.Contains(text, "& heal the network"), strings.Contains(text, "& heal, and"):
-					p.pressThrough("&")
+					p.press("&")
 				case strings.Contains(text, "x restart"):
-					p.pressThrough("x").expect("enter restart").pressThrough("enter")
+					p.press("x").expect("enter restart").press("enter")
 				}
 				p.wait(time.Second)
 			}
@@ -93,7 +93,7 @@ func TestSteppingABlockedClusterShowsTheNextStep(t *testing.T) {
 		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(lines).expectOffer("x restart")
 			for range 2 {
-				p.pressThrough("right").expect("next: ")
+				p.press("right").expect("next: ")
 			}
 		})
 	}
@@ -116,7 +116,7 @@ func TestClientInTheQueueForALockIsNotBlocked(t *testing.T) {
 
 func TestDropStartsOnAMessageThatCanArrive(t *testing.T) {
 	experiment(t, "paxos acceptors=5", tui.Simulation{Seed: 7, Clients: true}, func(p *program) {
-		p.pressThrough("space", "g").repeat(13, "right").pressThrough("x", "2", "right", "right", "d")
+		p.press("space", "g").repeat(13, "right").press("x", "2", "right", "right", "d")
 		p.expect("1  P1's Accept 1.P1 pear to A1")
 	})
 }

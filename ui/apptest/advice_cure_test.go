@@ -37,9 +37,9 @@ func (p *program) followCure() (isOffered bool) {
 	for range 12 {
 		switch hint, down := p.hintLine(), p.countDown(); {
 		case strings.Contains(hint, "& heal the network"), strings.Contains(hint, "& heal, and"):
-			p.pressThrough("&")
+			p.press("&")
 		case hintedRestart.MatchString(hint):
-			if got := p.pressThrough("x", "enter").countDown(); got != down-1 {
+			if got := p.press("x", "enter").countDown(); got != down-1 {
 				p.t.Fatalf("after the hint %q: got %d nodes down, want %d:\n%s", hint, got, down-1, p.screenText())
 			}
 		default:
@@ -83,7 +83,7 @@ func (p *program) isServed(request string) bool {
 				p.runCommands(line)
 				op := p.world().History().Pending(n.ID)
 				for i := 0; i < 150 && p.world().History().Pending(n.ID) != nil; i++ {
-					p.pressThrough("right")
+					p.press("right")
 				}
 				if slices.ContainsFunc(p.world().History().Ops(), func(o *engine.Op) bool { return op != nil && o.ID == op.ID && o.Outcome == engine.OK }) {
 					return true
@@ -148,7 +148,7 @@ func TestPartialOutageGetsItsCure(t *testing.T) {
 	} {
 		experiment(t, c.config, tui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(c.faults).expectWrapped(c.caption).expectOffer(c.hint).expectNot("■ blocked")
-			p.pressThrough("space").wait(5 * time.Second).expectOffer(c.hint).followCure()
+			p.press("space").wait(5 * time.Second).expectOffer(c.hint).followCure()
 		})
 	}
 }
@@ -157,7 +157,7 @@ func TestPartialOutageLeavesRoomForAnotherCrash(t *testing.T) {
 	const outage = "call c1 put lunch tea via A; crash B"
 	for name, keys := range map[string][]string{"a number": {"x", "1"}, "no hint": {"right", "x", "enter"}} {
 		experiment(t, "quorum r=1 w=3", tui.Simulation{Seed: 1}, func(p *program) {
-			if got := p.playFromStart(outage).expectOffer("x restart B").pressThrough(keys...).countDown(); got != 2 {
+			if got := p.playFromStart(outage).expectOffer("x restart B").press(keys...).countDown(); got != 2 {
 				t.Errorf("with %s: got %d nodes down, want 2:\n%s", name, got, p.screenText())
 			}
 		})

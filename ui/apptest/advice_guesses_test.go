@@ -23,14 +23,14 @@ func TestPromptNamesNoKeyForAnotherPurpose(t *testing.T) {
 			"write it to demo.synod": "no command 'write'",
 			"load demo.synod":        "no command 'load'",
 		} {
-			p.pressThrough(":").paste(line).pressThrough("enter").expectWrapped(want).pressThrough("esc")
+			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})
 }
 
 func TestMenuRanksLooselyRelatedActionsLast(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-		p.pressThrough("ctrl+p").paste("partition")
+		p.press("ctrl+p").paste("partition")
 		_, heal := p.locate("Heal all links")
 		if _, moment := p.locate("key moment"); moment < heal {
 			p.t.Errorf("got key moments before healing, want them after it:\n%s", p.screenText())
@@ -40,21 +40,21 @@ func TestMenuRanksLooselyRelatedActionsLast(t *testing.T) {
 
 func TestOfferSaysThatItHasIgnoredEnter(t *testing.T) {
 	withIdleCluster(t, "paxos", "shut down A1", func(p *program) {
-		p.expectNot("too soon").pressThrough("enter").expectWrapped("too soon").expect("‘crash A1’").expectCursorAt(0)
+		p.expectNot("too soon").press("enter").expectWrapped("too soon").expect("‘crash A1’").expectCursorAt(0)
 		p.confirm().expectTaken("crash A1")
 	})
 }
 
 func TestKnowledgeSearchNamesANodeByItsCard(t *testing.T) {
 	withIdleCluster(t, "multi-paxos", "clients off", func(p *program) {
-		p.pressThrough("K").expect("what S1's acceptor").expectNot("what A1")
+		p.press("K").expect("what S1's acceptor").expectNot("what A1")
 	})
 }
 
 func TestNegatedRequestIsNotTakenForATypo(t *testing.T) {
 	withIdleCluster(t, "quorum", "clients off", func(p *program) {
 		for _, line := range []string{"undelete a", "c1 undelete a", "Unput a b"} {
-			p.pressThrough(":").paste(line).pressThrough("enter").expectCursorAt(0).expectNot("Did you mean").pressThrough("esc")
+			p.press(":").paste(line).press("enter").expectCursorAt(0).expectNot("Did you mean").press("esc")
 		}
 	})
 }

@@ -11,8 +11,8 @@ import (
 func TestLesserViolationStillLeadsToTheHarm(t *testing.T) {
 	testenv.NeedLong(t, "it runs searches")
 	experiment(t, "paxos opening=round", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.pressThrough("space").advanceUntil("idle cluster", p.session().IsIdle)
-		p.pressThrough("y").pressUntil("up", "Without check-promise").pressThrough("enter")
+		p.press("space").advanceUntil("idle cluster", p.session().IsIdle)
+		p.press("y").pressUntil("up", "Without check-promise").press("enter")
 		p.advanceUntil("idle cluster", p.session().IsIdle).expectStatus("✗").expectOffer("two values are chosen", "w check")
 		p.pressAndWait("w").expectWrapped("violates 'agreement'")
 	})
@@ -25,8 +25,8 @@ func TestCheckNamesTheStepOfTheUsersOwnHarm(t *testing.T) {
 		p.advanceUntil("second value", func() bool { return p.world().Facts().Count("chosen") == 2 })
 
 		want := fmt.Sprintf("Your run already shows it. Step %d violates 'agreement'", p.step())
-		p.pressThrough("right", "right").pressAndWait("w").expectWrapped(want)
-		p.pressThrough("enter").expectWrapped("The missing rule first shows in step")
+		p.press("right", "right").pressAndWait("w").expectWrapped(want)
+		p.press("enter").expectWrapped("The missing rule first shows in step")
 	})
 }
 
@@ -40,6 +40,6 @@ func TestCheckOpensAtNoUnrelatedRequest(t *testing.T) {
 		} {
 			p.runCommands(line).advanceUntil("idle cluster", p.session().IsIdle)
 		}
-		p.expectStatus("✗").pressAndWait("w").expectWrapped("A run of").pressThrough("enter").expectNot("delete hat")
+		p.expectStatus("✗").pressAndWait("w").expectWrapped("A run of").press("enter").expectNot("delete hat")
 	})
 }

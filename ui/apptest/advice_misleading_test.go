@@ -19,7 +19,7 @@ func readReplayHeading(t *testing.T, recording, name, key string) string {
 	}
 	p := openFile(t, 80, 24, file, Options{Replay: true, At: "0"})
 	if p.m.app.CurrentRun().Running {
-		p.pressThrough("space")
+		p.press("space")
 	}
 	return joinWords(p.pressAndWait(key).row(0))
 }
@@ -51,10 +51,10 @@ func TestNoOfferMistakesTheRequest(t *testing.T) {
 			"find restart", "find drop", "find partition", "find duplicate", "last crash",
 			"save and exit", "save now", "save screenshot", "record stop", "record off", "save step 3", "please crash the first node",
 		} {
-			if text := p.pressThrough(":").paste(line).pressThrough("enter").screenText(); strings.Contains(text, "Did you mean") {
+			if text := p.press(":").paste(line).press("enter").screenText(); strings.Contains(text, "Did you mean") {
 				p.t.Errorf("%s: got an offer, want none:\n%s", line, text)
 			}
-			p.pressThrough("esc")
+			p.press("esc")
 		}
 	})
 }
@@ -67,32 +67,32 @@ func TestAdviceFitsTheWholeLine(t *testing.T) {
 			"next fault": "its key is '.", "previous fault": "its key is ;.", "jump to the next crash": "‘Next key moment’",
 			"jump to the first crash": "key moment’",
 		} {
-			p.pressThrough(":").paste(line).pressThrough("enter").expectWrapped(want).pressThrough("esc")
+			p.press(":").paste(line).press("enter").expectWrapped(want).press("esc")
 		}
 	})
 }
 
 func TestEditAndSaveDoNotDisplaceTheChoiceOfAStep(t *testing.T) {
-	openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{At: "42"}).pressThrough("right").expect("reaches R2  ↓ another", "r save")
+	openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{At: "42"}).press("right").expect("reaches R2  ↓ another", "r save")
 }
 
 func TestNextStepOfACrashedNodeIsNotAwaited(t *testing.T) {
 	withIdleCluster(t, "hdfs", "crash DN1", func(p *program) {
-		p.pressThrough("}").expect("DN1 is down, and takes no step").expectCursorAt(1)
+		p.press("}").expect("DN1 is down, and takes no step").expectCursorAt(1)
 	})
-	p := openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{}).pressThrough("G").runCommands("crash R2")
-	p.pressThrough("}").expect("R2 is down, and takes no step")
+	p := openFile(t, 80, 24, "testdata/kafka-crash.synod", Options{}).press("G").runCommands("crash R2")
+	p.press("}").expect("R2 is down, and takes no step")
 }
 
 func TestRequestHintNamesNoMemberOfAnotherSystem(t *testing.T) {
 	withIdleCluster(t, "hdfs", "clients off", func(p *program) {
-		p.pressThrough("n", "1").expectWrapped("picks another").expectNot("R2")
+		p.press("n", "1").expectWrapped("picks another").expectNot("R2")
 	})
 }
 
 func TestClientDoesNotKnowWhoHasTakenOver(t *testing.T) {
 	withIdleCluster(t, "kafka", "crash R1; fire controller lost-R1; call c1 read via R1; fire c1 timeout", func(p *program) {
-		p.pressThrough("f").expect("Only what c1 knows").expectWrapped("If R1 has been replaced, c1 finds out")
+		p.press("f").expect("Only what c1 knows").expectWrapped("If R1 has been replaced, c1 finds out")
 	})
 }
 

@@ -137,11 +137,11 @@ func (c *catalogue) addIntervention(p *program, stop tourStop, caption screenCap
 	}
 
 	c.comparisonsLeft--
-	_, comparison, _ := strings.Cut(p.pressThrough("B").screenText(), "\n")
+	_, comparison, _ := strings.Cut(p.press("B").screenText(), "\n")
 	headline, _, _ := strings.Cut(comparison, "\n\n")
 	headline, _, _ = strings.Cut(headline, "\n the same requests") // a full window has no gap before the ledger
 	fmt.Fprintf(&c.faults, "\tB: %s\n", joinWords(strings.ReplaceAll(headline, "▌", "")))
-	p.pressThrough("esc")
+	p.press("esc")
 }
 
 // screenCaption is a caption as the screen shows it, beside its whole text.

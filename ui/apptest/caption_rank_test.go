@@ -123,7 +123,7 @@ func TestCaptionSaysWhatMatters(t *testing.T) {
 		{"multi-paxos nacks=false", 0, "step 8; fire S3 lead; deliver S3>A1; call c1 put x v via S1; deliver c1>S1", "The proposal is its own"},
 	} {
 		experiment(t, c.config, tui.Simulation{Seed: max(1, c.seed), Clients: c.seed > 0}, func(p *program) {
-			p.pressThrough("space", "g").runCommands(strings.Split(c.commands, "; ")...)
+			p.press("space", "g").runCommands(strings.Split(c.commands, "; ")...)
 			if got := readCaption(p).pages[0]; !strings.Contains(got, c.want) {
 				p.t.Errorf("%s; %s: got %q, want %q in it", c.config, c.commands, got, c.want)
 			}
@@ -136,7 +136,7 @@ func TestOverlappingWritesNeverMissEachOther(t *testing.T) {
 	tours := listTours(configs, 1, 4)
 	for _, tr := range testenv.PickRows(t, tours[:1], tours) {
 		experiment(t, tr.config, tui.Simulation{Seed: tr.seed, Clients: true}, func(p *program) {
-			p.pressThrough("space", "g").runCommands("step 120")
+			p.press("space", "g").runCommands("step 120")
 			for _, at := range p.session().Time.Line() {
 				if got := narrate.Tell(at).Consequence; strings.Contains(got, "no node has both") {
 					p.t.Fatalf("%s, step %d: got %q, want no warning", tr, at.Step, got)
@@ -164,7 +164,7 @@ func BenchmarkCutCaption(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	p := (&program{m: m}).resize(80, 24).pressThrough("space", "g").runCommands("step 3", "partition B D")
+	p := (&program{m: m}).resize(80, 24).press("space", "g").runCommands("step 3", "partition B D")
 
 	b.ReportAllocs()
 	for b.Loop() {

@@ -23,16 +23,16 @@ func TestLeaderCrashSaysThatChosenSlotsStay(t *testing.T) {
 func TestRunningTakeoverKeepsTheReportedVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := Options{Play: &tui.Simulation{Seed: 433}, Motion: true}
-		p := startWithHolds(t, 80, 24, clusterOptions(t, "multi-paxos", o)).pressThrough("space", "g")
+		p := startWithHolds(t, 80, 24, clusterOptions(t, "multi-paxos", o)).press("space", "g")
 		p.runCommands("step 6", "call c1 put x pear via S3", "deliver c1>S3", "deliver S3>A1 accept", "crash S3")
 
-		p.pressThrough("space").waitFor("leads with 2.")
+		p.press("space").waitFor("leads with 2.")
 		p.expect("must propose the highest vote in slot 1: 'put x pear'", "proposes the highest vote: x=pear")
 	})
 }
 
 func TestAlgorithmMarksTheLineThatDecidesATakeover(t *testing.T) {
-	p := openPreset(t, 80, 24, "paxos-old-entry").pressThrough("G", "y")
+	p := openPreset(t, 80, 24, "paxos-old-entry").press("G", "y")
 	p.expect("▶10·  if votes were reported: v ← the highest vote  slot 1: put x b (4.S1)")
 }
 
@@ -44,7 +44,7 @@ func TestQuestionAboutATakeoverKeepsItsAnswerOffTheCard(t *testing.T) {
 func TestLongNoteLeavesThePresenterItsPicture(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "gap-and-no-op", Options{Layout: "presenter"})
 	for p.step() < 4 {
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	p.expect("S2 and S3 have promised", "a command that does nothing.", "highest: #135 pear 1.S1, #140 water 1.S1", "no vote reported, so #136 no-op, #137 no-op")
 }

@@ -16,7 +16,7 @@ const splitInHalves = "partition dev1 dev2 dev3 c1"
 func (p *program) pressAndListSteps(key string, n int) []int {
 	steps := []int{p.step()}
 	for range n {
-		steps = append(steps, p.pressThrough(key).step())
+		steps = append(steps, p.press(key).step())
 	}
 	return steps
 }
@@ -24,20 +24,20 @@ func (p *program) pressAndListSteps(key string, n int) []int {
 func TestOnePressCoversARoundOfSuspicions(t *testing.T) {
 	for _, config := range []string{"quorum nodes=6 stand-in=fallback", "quorum nodes=6 stand-in=fallback versions=lww"} {
 		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) {
-			p.pressThrough("space").runCommands(splitInHalves)
+			p.press("space").runCommands(splitInHalves)
 			before := p.step()
-			p.pressThrough("right").expectWrapped("A, B and C suspect D, E and F; D, E and F suspect A, B and C.")
+			p.press("right").expectWrapped("A, B and C suspect D, E and F; D, E and F suspect A, B and C.")
 			if got := p.step() - before; got < 18 {
 				t.Errorf("%s: the press covers %d steps, want all 18 suspicions", config, got)
 			}
-			if got := p.pressThrough("left").step(); got != before {
+			if got := p.press("left").step(); got != before {
 				t.Errorf("%s: ← leads to step %d, want %d", config, got, before)
 			}
 			if got := p.runCommands("step").step(); got != before+1 {
 				t.Errorf("%s: 'step' leads to step %d, want %d", config, got, before+1)
 			}
 
-			p.pressThrough("right", "&", "right").expectWrapped("A, B and C trust D, E and F again")
+			p.press("right", "&", "right").expectWrapped("A, B and C trust D, E and F again")
 		})
 	}
 }
@@ -45,11 +45,11 @@ func TestOnePressCoversARoundOfSuspicions(t *testing.T) {
 func TestTimeThatMerelyPassesCostsNoPress(t *testing.T) {
 	testenv.NeedLong(t, "it draws many frames")
 	experiment(t, "cassandra", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.pressThrough("space").runCommands("crash dev2")
+		p.press("space").runCommands("crash dev2")
 		forward := []int{p.step()}
 		for range 30 {
 			p.expectNot("time passes").expectNextIsWhatForwardTakes()
-			forward = append(forward, p.pressThrough("right").step())
+			forward = append(forward, p.press("right").step())
 			if p.session().Time.Cursor().Choice.Verb == engine.Wait {
 				t.Fatalf("→ stops at the wait in step %d", p.step())
 			}
@@ -66,7 +66,7 @@ func TestTimeThatMerelyPassesCostsNoPress(t *testing.T) {
 
 func TestStepKeysStopAtANoteAndABreakpointWithinARound(t *testing.T) {
 	experiment(t, "quorum nodes=6 stand-in=fallback", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space").runCommands(splitInHalves, "step 3", "> Three so far.", "back 3", "break steps() == 9")
+		p.press("space").runCommands(splitInHalves, "step 3", "> Three so far.", "back 3", "break steps() == 9")
 		if got, want := p.pressAndListSteps("right", 3), []int{1, 4, 9, 19}; !slices.Equal(got, want) {
 			t.Errorf("→ stops at %v, want %v", got, want)
 		}
@@ -78,7 +78,7 @@ func TestStepKeysStopAtANoteAndABreakpointWithinARound(t *testing.T) {
 
 func TestSkewedClockMakesAnEarlierPutWin(t *testing.T) {
 	experiment(t, "quorum versions=lww", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "ctrl+p").submit("skew").pressThrough("1").expectTaken("clock dev1 +300")
+		p.press("space", "ctrl+p").submit("skew").press("1").expectTaken("clock dev1 +300")
 		for _, put := range []string{"call c1 put k old via dev1", "call c2 put k new via dev2", "call c2 get k via dev2"} {
 			p.runCommands(put).repeat(20, "right")
 		}
@@ -87,13 +87,13 @@ func TestSkewedClockMakesAnEarlierPutWin(t *testing.T) {
 		}
 	})
 	experiment(t, "quorum", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("ctrl+p").typeText("skew").expectNot("Skew a node's clock")
+		p.press("ctrl+p").typeText("skew").expectNot("Skew a node's clock")
 	})
 }
 
 func TestStepKeysStopWhereARequestTurnsToAFallbackNode(t *testing.T) {
 	experiment(t, "riak", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space").runCommands("call c1 put lunch soup via dev2", "deliver c1>dev2", "crash dev3")
+		p.press("space").runCommands("call c1 put lunch soup via dev2", "deliver c1>dev2", "crash dev3")
 		p.pressUntil("right", "B suspects C, and turns to a fallback node for c1's request: E.")
 	})
 }

@@ -4,6 +4,6 @@ import "testing"
 
 func TestCaptionFollowsTheUsersRequestAtOnce(t *testing.T) {
 	onEachSeed(t, "quorum", "", false, func(p *program) {
-		p.pressThrough("n", "1", "enter", "n", "3", "enter").expect("c2 asks").expectNot("c1 asks")
+		p.press("n", "1", "enter", "n", "3", "enter").expect("c2 asks").expectNot("c1 asks")
 	})
 }

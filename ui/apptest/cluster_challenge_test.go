@@ -21,7 +21,7 @@ func (p *program) followBanner() (keys int) {
 		}
 		p.expectWrapped(p.m.app.Expand(status.Text))
 		if status.HasMove {
-			p.expect("enter ").pressThrough("enter")
+			p.expect("enter ").press("enter")
 			keys++
 		}
 		p.wait(time.Second)
@@ -53,14 +53,14 @@ func TestDemonstrationsTakeAtMostTenKeys(t *testing.T) {
 				keys := strings.Fields(demo.keys)
 				last := len(keys) - 1
 				p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true})
-				p.pressThrough(keys[:last]...).expect(demo.title).pressThrough(keys[last]).expect("A new cluster has replaced yours.")
+				p.press(keys[:last]...).expect(demo.title).press(keys[last]).expect("A new cluster has replaced yours.")
 				if n := len(keys) + p.followBanner(); n > 10 {
 					t.Errorf("keys = %d, want at most 10", n)
 				}
 				p.expectWrapped(demo.summary).expect(demo.title, "‖ paused", "! more").expectNot("It cannot be done")
 				if demo.contrast != "" {
-					p.expect("B compare").pressThrough("B").expect("The steps are the same.", demo.contrast)
-					p.pressThrough("B").expectWrapped(demo.summary)
+					p.expect("B compare").press("B").expect("The steps are the same.", demo.contrast)
+					p.press("B").expectWrapped(demo.summary)
 				}
 			})
 		})
@@ -71,13 +71,13 @@ func TestIdleClusterSuggestsAChallenge(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).expectNot("try this").waitFor("is chosen. Can you change that?")
 		before := p.step()
-		p.pressThrough("!").expect("> 3 Can you change the chosen value?").pressThrough("enter").expect("H hint")
+		p.press("!").expect("> 3 Can you change the chosen value?").press("enter").expect("H hint")
 		if p.step() != before {
 			t.Errorf("the challenge starts at step %d, want it to continue at step %d", p.step(), before)
 		}
-		p.pressThrough("n", "2").submit("late").waitFor("It cannot be done").expectWrapped("so every later ballot must propose")
-		p.pressThrough("esc", "space").wait(10*time.Second).expectNot("It cannot be done", "Can you change that?")
-		p.pressThrough("!").expect("Can you change the chosen value? (tried)")
+		p.press("n", "2").submit("late").waitFor("It cannot be done").expectWrapped("so every later ballot must propose")
+		p.press("esc", "space").wait(10*time.Second).expectNot("It cannot be done", "Can you change that?")
+		p.press("!").expect("Can you change the chosen value? (tried)")
 	})
 }
 
@@ -89,8 +89,8 @@ func TestSteadyClusterSuggestsEachChallengeInTurn(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{}))
 			for _, task := range tasks {
-				p.waitFor(task+"  ! try this").pressThrough("!", "enter", "H", "H", "H", "esc").followBanner()
-				p.pressThrough("esc", "&", "space")
+				p.waitFor(task+"  ! try this").press("!", "enter", "H", "H", "H", "esc").followBanner()
+				p.press("esc", "&", "space")
 			}
 		})
 	}
@@ -98,16 +98,16 @@ func TestSteadyClusterSuggestsEachChallengeInTurn(t *testing.T) {
 
 func TestHintsOfAChallengeEndInItsMoves(t *testing.T) {
 	withCluster(t, "paxos", Options{}, func(p *program) {
-		p.pressThrough("!", "4").expect("P1 has no rival.").expectNot("enter crash A1")
-		p.pressThrough("H").expect("How many of the three acceptors").pressThrough("H", "H").expect("the move: crash A1.").pressThrough("esc")
+		p.press("!", "4").expect("P1 has no rival.").expectNot("enter crash A1")
+		p.press("H").expect("How many of the three acceptors").press("H", "H").expect("the move: crash A1.").press("esc")
 		p.expect("enter crash A1").followBanner()
-		p.expect("✓ Done.").pressThrough("R").expect("P1 has no rival.").expectNot("✗ down", "A new cluster")
+		p.expect("✓ Done.").press("R").expect("P1 has no rival.").expectNot("✗ down", "A new cluster")
 	})
 }
 
 func TestSplitVoteByHand(t *testing.T) {
 	withCluster(t, "raft", manualClients(), func(p *program) {
-		p.pressThrough("x", "4", "x", "5", "space").clickNode("S1").click("time out now (election)").pressThrough("*", "2", "space")
+		p.press("x", "4", "x", "5", "space").clickNode("S1").click("time out now (election)").press("*", "2", "space")
 		p.wait(3 * time.Second).expectTaken("fire S1 election").expectTaken("fire S2 election").expectTaken("deliver S3>")
 		if leader := p.leader(); leader != "" {
 			t.Errorf("leader = %s, want none after a split vote", leader)
@@ -118,15 +118,15 @@ func TestSplitVoteByHand(t *testing.T) {
 func TestNodeMenuSendsARequestThere(t *testing.T) {
 	withCluster(t, "raft", manualClients(), func(p *program) {
 		p.clickNode("S4").expect("this node's previous step", "this node's next step").click("send a request here")
-		p.pressThrough("1").expect("pear via S4").pressThrough("enter").expectTaken("call c1 append pear via S4")
+		p.press("1").expect("pear via S4").press("enter").expectTaken("call c1 append pear via S4")
 	})
 }
 
 func TestCommonRequestsComeFirst(t *testing.T) {
 	withCluster(t, "quorum", manualClients(), func(p *program) {
-		p.pressThrough("n").expect("1 c1 put   2 c1 get   3 c2 put   4 c2 get   5 more…").expectNot("delete")
-		p.pressThrough("5").expect("1 c1 delete").pressThrough("esc")
-		p.pressThrough("n", "1", "enter", "n", "3", "enter").wait(20 * time.Second)
+		p.press("n").expect("1 c1 put   2 c1 get   3 c2 put   4 c2 get   5 more…").expectNot("delete")
+		p.press("5").expect("1 c1 delete").press("esc")
+		p.press("n", "1", "enter", "n", "3", "enter").wait(20 * time.Second)
 		if p.world().Facts().Count("siblings") == 0 {
 			t.Errorf("two overlapping puts leave no siblings:\n%s", p.screenText())
 		}
@@ -136,18 +136,18 @@ func TestCommonRequestsComeFirst(t *testing.T) {
 func TestEveryLayoutShowsTheChallenge(t *testing.T) {
 	for _, layout := range []string{"presenter", "study"} {
 		withCluster(t, "paxos", Options{Layout: layout}, func(p *program) {
-			p.pressThrough("!", "2").expectWrapped("Crash one of the two voters.").expect("crash A1").confirm().expectTaken("crash A1")
-			p.pressThrough("enter").waitFor("P2 had to propose pear.")
+			p.press("!", "2").expectWrapped("Crash one of the two voters.").expect("crash A1").confirm().expectTaken("crash A1")
+			p.press("enter").waitFor("P2 had to propose pear.")
 		})
 	}
 	withCluster(t, "paxos", Options{Layout: "presenter"}, func(p *program) {
-		p.pressThrough("!", "2", "pgdown", "pgdown").expectTaken("call P2 propose fig").resize(50, 15).expect("Watch the promises,")
+		p.press("!", "2", "pgdown", "pgdown").expectTaken("call P2 propose fig").resize(50, 15).expect("Watch the promises,")
 	})
 }
 
 func TestChallengeIsRecordedLikeAnyRun(t *testing.T) {
 	withCluster(t, "raft", Options{}, func(p *program) {
-		p.pressThrough("!", "1").followBanner()
+		p.press("!", "1").followBanner()
 		expectRecordingReplays(t, p.session())
 	})
 }

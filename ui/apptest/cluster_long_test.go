@@ -54,7 +54,7 @@ func TestEveryKeyCopesWithEvictedStates(t *testing.T) {
 		for _, step := range []int{s.Time.Cursor().Step, 3} {
 			s.Seek(step)
 			for _, k := range []string{key, "enter", "left", keys[rng.IntN(len(keys))], "up", "esc"} {
-				p.pressThrough(k).m.View()
+				p.press(k).m.View()
 			}
 		}
 	}

@@ -75,7 +75,7 @@ func TestHoldsAreSwitchedOffByKeyOrSpeed(t *testing.T) {
 	for _, key := range []string{"^", ">"} {
 		withHoldingCluster(t, "paxos", Options{}, func(p *program) {
 			held := p.waitFor("slow motion").step()
-			if p.pressThrough(key).wait(3*time.Second).expectNot("slow motion").step() <= held {
+			if p.press(key).wait(3*time.Second).expectNot("slow motion").step() <= held {
 				t.Errorf("after %s the run is still at step %d", key, held)
 			}
 		})
@@ -90,7 +90,7 @@ func TestSteadyCommitsNoLongerHold(t *testing.T) {
 		for range 100 {
 			p.wait(stillFrame).expectNot("slow motion")
 		}
-		p.pressThrough("x", "enter").waitFor("slow motion").expect("S3 down█", "step 480")
+		p.press("x", "enter").waitFor("slow motion").expect("S3 down█", "step 480")
 	})
 }
 
@@ -99,7 +99,7 @@ func TestKeysMoveBetweenKeyMoments(t *testing.T) {
 		withHoldingCluster(t, "paxos", Options{Layout: layout}, func(p *program) {
 			var stops []int
 			for range 20 {
-				p.pressThrough(keys[1])
+				p.press(keys[1])
 				if strings.Contains(p.screenText(), "Nothing more happens") {
 					break
 				}
@@ -109,7 +109,7 @@ func TestKeysMoveBetweenKeyMoments(t *testing.T) {
 				t.Fatalf("%s: Paxos takes the stops %v, want about eight", layout, stops)
 			}
 			for _, want := range slices.Backward(stops) {
-				if want < p.step() && p.pressThrough(keys[0]).step() != want {
+				if want < p.step() && p.press(keys[0]).step() != want {
 					t.Fatalf("%s: back at step %d, want %d of %v", layout, p.step(), want, stops)
 				}
 			}
@@ -161,7 +161,7 @@ func TestAnyCrashOfAReplayIsOneClickAway(t *testing.T) {
 
 func TestTimelineShowsForksAndIsDragged(t *testing.T) {
 	withCluster(t, "paxos", Options{}, func(p *program) {
-		p.resize(80, 24).wait(5*time.Second).pressThrough("space", "left", "left", "left", "x", "1")
+		p.resize(80, 24).wait(5*time.Second).press("space", "left", "left", "left", "x", "1")
 		if row := p.timelineRow(); !strings.Contains(row, "┳") || !strings.Contains(row, "A1 down") {
 			t.Fatalf("timeline = %q, want a fork and the crash", row)
 		}
@@ -184,7 +184,7 @@ func TestLongRunIsComparedInTheBackground(t *testing.T) {
 	for p.step() <= timeline.Window {
 		p.session().Elapse(time.Minute)
 	}
-	p.pressThrough("B", "enter")
+	p.press("B", "enter")
 	for strings.Contains(p.screenText(), "Comparing: step") {
 		p.wait(10 * time.Millisecond)
 	}

@@ -44,7 +44,7 @@ func TestEveryListedClusterSaysWhatItIsForAndOpensAScenario(t *testing.T) {
 func TestClusterWaitsBehindItsScenario(t *testing.T) {
 	experiment(t, "zookeeper", tui.Simulation{Seed: 2, Clients: true}, func(p *program) {
 		cluster := p.runCommands("step 5", "crash p2").session()
-		p.press("!", "1").expect("step 0 of", "esc returns to it").pressThrough("right", "right", "esc").expect("down")
+		p.press("!", "1").expect("step 0 of", "esc returns to it").press(nextPage, "right", "right", "esc").expect("down")
 		if p.session() != cluster {
 			t.Fatalf("got another run, want the cluster:\n%s", p.screenText())
 		}

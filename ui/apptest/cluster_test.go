@@ -81,72 +81,72 @@ func (p *program) leader() (leader engine.NodeID) {
 func TestKilledLeaderIsReplacedAndStaysDown(t *testing.T) {
 	withCluster(t, "raft", Options{}, func(p *program) {
 		old := p.waitFor("♛ leader").leader()
-		p.pressThrough("x").expect("enter crash "+string(old)).pressThrough("enter").expect("✗ down", "▶ running", "no leader")
+		p.press("x").expect("enter crash "+string(old)).press("enter").expect("✗ down", "▶ running", "no leader")
 		p.waitFor("♛ leader").wait(10 * time.Second).expect("▶ running")
 		if now := p.leader(); now == "" || now == old || p.world().Up(old) {
 			t.Errorf("got leader %q with %s up = %v, want another leader and %s down", now, old, p.world().Up(old), old)
 		}
-		p.pressThrough("x").expect(string(old) + " (down)").pressThrough(string(old[1:])).expectNot("✗ down").expectTaken("restart " + string(old))
+		p.press("x").expect(string(old) + " (down)").press(string(old[1:])).expectNot("✗ down").expectTaken("restart " + string(old))
 	})
 }
 
 func TestClusterTicksOnlyWhileSomethingMoves(t *testing.T) {
 	withCluster(t, "paxos", Options{Motion: true}, func(p *program) {
-		p.expectTicking(true).pressThrough("space").expect("‖ paused").expectTicking(false)
-		p.pressThrough("space").expectTicking(true)
-		before := p.pressThrough("?").step()
+		p.expectTicking(true).press("space").expect("‖ paused").expectTicking(false)
+		p.press("space").expectTicking(true)
+		before := p.press("?").step()
 		p.expectTicking(false).wait(time.Minute)
 		if p.step() != before {
 			t.Errorf("the run went from step %d to %d behind the help", before, p.step())
 		}
-		p.pressThrough("esc").expect("▶ running").expectTicking(true)
+		p.press("esc").expect("▶ running").expectTicking(true)
 		p.waitFor("Can you change that?").expectTicking(false)
-		p.pressThrough("n", "2").submit("late").expect("▶ running").expectTicking(true).waitFor("P2's propose(late) returns")
-		p.pressThrough("R").expect("late is the first proposal", "▶ running").waitFor("late chosen")
-		p.pressThrough("R").expect("step 0")
+		p.press("n", "2").submit("late").expect("▶ running").expectTicking(true).waitFor("P2's propose(late) returns")
+		p.press("R").expect("late is the first proposal", "▶ running").waitFor("late chosen")
+		p.press("R").expect("step 0")
 	})
 }
 
 func TestDropPickerHoldsTheMessagesStill(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
-		p.pressThrough("d").expect("No message is in flight.")
-		p.pressThrough("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1  P1's Prepare 1.P1 to A1")
-		p.pressThrough("right").expect("2  P1's Prepare 1.P1 to A2").pressThrough("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
-		p.pressThrough("space").expect("You dropped P1's Prepare")
+		p.press("d").expect("No message is in flight.")
+		p.press("n", "1", "enter", "d").wait(time.Minute).expect("Drop which message?", "1  P1's Prepare 1.P1 to A1")
+		p.press("right").expect("2  P1's Prepare 1.P1 to A2").press("3").expect("▶ running").expectTaken("drop P1>A3 prepare")
+		p.press("space").expect("You dropped P1's Prepare")
 		selected := p.m.app.CurrentRun().SelectedChoice()
-		p.pressThrough("d", "d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
+		p.press("d", "d").expect("‖ paused").expectTaken("drop P1>" + string(selected.To))
 	})
 }
 
 func TestDropOnFIFOLinkOffersToCutIt(t *testing.T) {
 	withCluster(t, "paxos network=fifo", manualClients(), func(p *program) {
-		p.expectNot("% loss").pressThrough("n", "1", "enter", "d", "down").expect("A FIFO link cannot lose just one message", "cut link P1–A2")
-		p.pressThrough("enter").expectTaken("cut P1 A2").expect("▶ running")
+		p.expectNot("% loss").press("n", "1", "enter", "d", "down").expect("A FIFO link cannot lose just one message", "cut link P1–A2")
+		p.press("enter").expectTaken("cut P1 A2").expect("▶ running")
 	})
 }
 
 func TestPartitionPickerSplitsIsolatesAndHeals(t *testing.T) {
 	withCluster(t, "paxos", manualClients(), func(p *program) {
-		p.pressThrough("c", "1", "4").expect("[1 A1]", "[4 P1]", "enter split off A1 P1", "c cut link A1–P1").pressThrough("enter")
+		p.press("c", "1", "4").expect("[1 A1]", "[4 P1]", "enter split off A1 P1", "c cut link A1–P1").press("enter")
 		p.expectTaken("partition P1 A1 | P2 A2 A3 L1").expect("○ idle")
-		p.pressThrough("n", "1", "enter").wait(3 * time.Second).expectTaken("drop P1>A2")
-		p.pressThrough("c").expect("enter heal all").pressThrough("enter").waitFor("chosen")
-		p.pressThrough("|", "2").expectTaken("partition A2 |").pressThrough("&", "&").expect("No link is cut.")
-		p.pressThrough("c", "1", "2", "3", "4", "5", "6", "enter").expect("A partition needs nodes on both sides.")
+		p.press("n", "1", "enter").wait(3 * time.Second).expectTaken("drop P1>A2")
+		p.press("c").expect("enter heal all").press("enter").waitFor("chosen")
+		p.press("|", "2").expectTaken("partition A2 |").press("&", "&").expect("No link is cut.")
+		p.press("c", "1", "2", "3", "4", "5", "6", "enter").expect("A partition needs nodes on both sides.")
 	})
 }
 
 func TestRequestOfBusyClientIsQueued(t *testing.T) {
 	withCluster(t, "raft servers=3", Options{}, func(p *program) {
-		p.waitFor("waiting").pressThrough("n", "1").submit("mine").expect("c1 is still waiting for a response")
+		p.waitFor("waiting").press("n", "1").submit("mine").expect("c1 is still waiting for a response")
 		p.wait(15 * time.Second).expectTaken("call c1 append mine")
 	})
 }
 
 func TestKillWriteRestartReadShowsReadRepair(t *testing.T) {
 	withCluster(t, "quorum", manualClients(), func(p *program) {
-		p.pressThrough("x", "3", "n", "1").submit("lunch soup via dev1").waitFor("→ ok").wait(3 * time.Second)
-		p.pressThrough("x", "3", "n", "2").submit("lunch via dev3").wait(8 * time.Second)
+		p.press("x", "3", "n", "1").submit("lunch soup via dev1").waitFor("→ ok").wait(3 * time.Second)
+		p.press("x", "3", "n", "2").submit("lunch via dev3").wait(8 * time.Second)
 		if got := p.world().Node("dev3").Fields()[0].Text; !strings.Contains(got, "soup") {
 			t.Errorf("dev3 holds %q after the read, want soup", got)
 		}
@@ -155,14 +155,14 @@ func TestKillWriteRestartReadShowsReadRepair(t *testing.T) {
 
 func TestSwitchesAreShownAndChangeTheSimulation(t *testing.T) {
 	withCluster(t, "raft", Options{}, func(p *program) {
-		p.pressThrough("@").expect("clients off").pressThrough(">").expect("speed 2×").pressThrough("~").expect("latency 2 s").pressThrough("%").expect("loss 5%")
+		p.press("@").expect("clients off").press(">").expect("speed 2×").press("~").expect("latency 2 s").press("%").expect("loss 5%")
 		if s := p.session().Sim; s.Clients || s.Latency != 2*time.Second || s.Loss != 0.05 {
 			t.Errorf("got settings %+v, want no clients, 2 s and 5%%", s.Settings)
 		}
 		if got := p.wait(5 * time.Second).session().Sim.Frame().Now; got < 9*time.Second || got > 11*time.Second {
 			t.Errorf("5 s at double speed are %v of simulated time, want 10 s", got)
 		}
-		p.pressThrough("space", "@").expect("clients on")
+		p.press("space", "@").expect("clients on")
 	})
 }
 
@@ -170,11 +170,11 @@ func TestFaultsWorkByMouse(t *testing.T) {
 	withCluster(t, "paxos", Options{Motion: true, Play: &tui.Simulation{Seed: 1}}, func(p *program) {
 		p.clickNode("A2").click("crash A2").expectTaken("crash A2").expectNot("‖ paused")
 		p.click("x crash").clickNode("A2").expectTaken("restart A2")
-		p.clickNode("P1").click("propose…").pressThrough("enter").wait(time.Second / 2)
+		p.clickNode("P1").click("propose…").press("enter").wait(time.Second / 2)
 		p.click("Prepare 1.P1").click("d drop ").expectTaken("drop P1>").expect("▶ running")
 		p.clickNode("A3").click("isolate A3").expectTaken("partition A3 |")
-		p.pressThrough("c").click("enter heal all").expectTaken("heal")
-		p.pressThrough("c").clickNode("A1").click("4 P1").click("enter split").expectTaken("partition P1 A1 |").pressThrough("&")
+		p.press("c").click("enter heal all").expectTaken("heal")
+		p.press("c").clickNode("A1").click("4 P1").click("enter split").expectTaken("partition P1 A1 |").press("&")
 		p.clickLink("A2", "L1").click("cut link").expectTaken("cut ")
 	})
 }
@@ -196,10 +196,10 @@ func (p *program) clickLink(a, b engine.HostID) *program {
 
 func TestRewoundClusterReplaysOrBranches(t *testing.T) {
 	withCluster(t, "raft servers=3", Options{}, func(p *program) {
-		end := p.wait(20 * time.Second).pressThrough("space").step()
+		end := p.wait(20 * time.Second).press("space").step()
 		p.repeat(10, "left").expect(fmt.Sprintf("step %d of %d", end-10, end), "‖ paused")
-		p.pressThrough("space").expect("▶ replaying").waitFor("▶ running").expectNot("branch")
-		p.repeat(10, "left").pressThrough("x", "1").expect("branch b", "‖ paused")
+		p.press("space").expect("▶ replaying").waitFor("▶ running").expectNot("branch")
+		p.repeat(10, "left").press("x", "1").expect("branch b", "‖ paused")
 		expectRecordingReplays(t, p.session())
 	})
 }
@@ -230,7 +230,7 @@ func TestReplayKeepsRecordedTiming(t *testing.T) {
 		if p.step() < least || p.step() > most {
 			t.Errorf("after 10 s the replay is at step %d, want %d to %d", p.step(), least, most)
 		}
-		p.waitFor("The recording ends here").pressThrough("space").wait(5 * time.Second).expect("▶ running")
+		p.waitFor("The recording ends here").press("space").wait(5 * time.Second).expect("▶ running")
 	})
 }
 
@@ -264,12 +264,12 @@ func TestFilmOfClusterMovesAndPauses(t *testing.T) {
 
 func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := openPresetWith(t, 120, 40, "raft-basic", Options{Layout: "network"}).pressThrough("right", "s", "space")
+		p := openPresetWith(t, 120, 40, "raft-basic", Options{Layout: "network"}).press("right", "s", "space")
 		p.waitFor("♛ leader").wait(20 * time.Second).expect("▶ running").expectNot("A question is open")
-		p.pressThrough("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
+		p.press("home").expect("Back at the script", "step 1 of").expectNot("▶ running")
 
-		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).pressThrough("space", "x", "1")
-		p.waitFor("The what-if ends here").pressThrough("space").waitFor("○ idle").expect("chosen")
+		p = openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "network"}).press("space", "x", "1")
+		p.waitFor("The what-if ends here").press("space").waitFor("○ idle").expect("chosen")
 		if p.world().Up("A1") {
 			t.Error("A1 has restarted by itself")
 		}
@@ -278,8 +278,8 @@ func TestScenarioRunsOnFromAnyStep(t *testing.T) {
 
 func TestModelCheckerAnswersAboutRunningCluster(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "paxos learners=0 -prepare-first", Options{}))
-	p.pressThrough("n", "1", "enter", "n", "2", "enter").pressAndWait("w").expect("‖ paused", "Safety fails").expectWrapped("enter steps through it")
-	p.pressThrough("enter").pressUntil("right", "✗ ")
+	p.press("n", "1", "enter", "n", "2", "enter").pressAndWait("w").expect("‖ paused", "Safety fails").expectWrapped("enter steps through it")
+	p.press("enter").pressUntil("right", "✗ ")
 }
 
 func TestEveryProtocolRunsUnderRandomKeys(t *testing.T) {
@@ -302,10 +302,10 @@ func TestEveryProtocolRunsUnderRandomKeys(t *testing.T) {
 					p.send(tea.MouseClickMsg{X: rng.IntN(p.width()), Y: rng.IntN(p.height()), Button: tea.MouseButton(1 + rng.IntN(3))})
 				case 2:
 					if lines := []string{"kill all", "restart all", "start over", "faster", "save as a", "why"}; !p.m.app.HasDialog() {
-						p.pressThrough(":").paste(lines[rng.IntN(len(lines))]).pressThrough("enter").confirm()
+						p.press(":").paste(lines[rng.IntN(len(lines))]).press("enter").confirm()
 					}
 				default:
-					p.pressThrough(keys[rng.IntN(len(keys))])
+					p.press(keys[rng.IntN(len(keys))])
 				}
 				p.wait(300 * time.Millisecond).expectValidFrame()
 			}

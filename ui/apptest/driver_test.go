@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -21,7 +22,6 @@ import (
 	"synod/engine/timeline"
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
-	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/pane"
@@ -165,7 +165,7 @@ func openLessonInPanes(t *testing.T, w, h int, id string, o Options) *program {
 	t.Helper()
 	p := openLesson(t, w, h, id, o)
 	if p.m.app.IsLessonInFront() {
-		p.pressThrough("i")
+		p.press("i")
 	}
 	return p
 }
@@ -222,51 +222,29 @@ func (p *program) press(keys ...string) *program {
 	return p
 }
 
-// pressThrough presses keys. It repeats "right" while that only turns the pages of a text, or shows an answer other
-// than by uncovering the step's outcome; "l" does not.
-func (p *program) pressThrough(keys ...string) *program {
-	page := func() int {
-		if r := p.m.app.RunScreen.Run(); r != nil {
-			return r.View.Page
-		}
-		return 0
-	}
-	for _, k := range keys {
-		for again := true; again; {
-			before, r := page(), p.m.app.RunScreen.Run()
-			var question *script.Entry
-			if k == "right" && r != nil && !(r.Lesson.HidesOutcome() && narrate.Climax(r.Time.Cursor())) {
-				question = r.Lesson.Question()
-			}
+// The forward key does not always take a step. A test that presses it for another purpose uses these names.
+const nextPage, showAnswer = "right", "right"
 
-			p.send(keyMsg(k))
-			isNumber := len(k) == 1 && '1' <= k[0] && k[0] <= '9' // it first turns to the question's page
-			again = ((k == "right" || isNumber) && page() > before) || (question != nil && r.Lesson.Answers[question] != 0)
-		}
-	}
-	return p
+// repeat presses a key n times.
+func (p *program) repeat(n int, key string) *program {
+	return p.press(slices.Repeat([]string{key}, max(n, 0))...)
 }
 
-// repeat presses keys n times. A press that only asks a question does not count.
-func (p *program) repeat(n int, keys ...string) *program {
-	for range n {
-		r := p.m.app.RunScreen.Run()
-		asks := r != nil && r.Lesson.HasDeferredQuestion()
-		p.pressThrough(keys...)
-		if asks {
-			p.pressThrough(keys...)
-		}
-	}
-	return p
-}
-
-// pressUntil presses a key until the screen has the text, at most 30 times.
+// pressUntil presses a key until the screen has the text, at most 60 times.
 func (p *program) pressUntil(key, text string) *program {
 	p.t.Helper()
-	for n := 0; n < 30 && !strings.Contains(p.screenText(), text); n++ {
-		p.pressThrough(key)
+	for n := 0; n < 60 && !strings.Contains(p.screenText(), text); n++ {
+		p.press(key)
 	}
 	return p.expect(text)
+}
+
+// turnPages presses the forward key for as long as the screen invites the user to read on.
+func (p *program) turnPages() *program {
+	for strings.Contains(p.screenText(), " read on (") {
+		p.press(nextPage)
+	}
+	return p
 }
 
 // pressAndWait presses a key and delivers the result of the search that it starts.
@@ -309,12 +287,12 @@ func (p *program) typeText(text string) *program {
 }
 
 // submit types text and presses enter.
-func (p *program) submit(text string) *program { return p.typeText(text).pressThrough("enter") }
+func (p *program) submit(text string) *program { return p.typeText(text).press("enter") }
 
 // runCommands submits each line at the command prompt.
 func (p *program) runCommands(lines ...string) *program {
 	for _, line := range lines {
-		p.pressThrough(":").submit(line)
+		p.press(":").submit(line)
 	}
 	return p
 }
@@ -331,17 +309,21 @@ func (p *program) paste(text string) *program {
 	return p
 }
 
-// stepTo goes forward until the run is at a step.
+// stepTo presses the forward key until the run is at a step.
 func (p *program) stepTo(step int) *program {
-	for p.session().Time.Cursor().Step < step {
-		p.pressThrough("right")
+	p.t.Helper()
+	for n := 0; p.step() < step; n++ {
+		if n > 10*step {
+			p.t.Fatalf("got step %d after %d presses, want %d:\n%s", p.step(), n, step, p.screenText())
+		}
+		p.press("right")
 	}
 	return p
 }
 
 // compareWith puts a branch, a preset or a change beside the run.
 func (p *program) compareWith(words string) *program {
-	return p.pressThrough("B", "ctrl+u").submit(words)
+	return p.press("B", "ctrl+u").submit(words)
 }
 
 // answerKey returns the key of the open question's right answer on the run screen.

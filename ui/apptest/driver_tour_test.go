@@ -63,11 +63,11 @@ func (tr tour) play(t *testing.T, visit func(*program, tourStop)) {
 	random := rand.New(rand.NewPCG(tr.seed, uint64(crc32.ChecksumIEEE([]byte(tr.config)))))
 
 	experiment(t, tr.config, tui.Simulation{Seed: tr.seed, Clients: true}, func(p *program) {
-		p.pressThrough("space", "g")
+		p.press("space", "g")
 		path := tr.String()
 		advance := func() (steps int) {
 			for range 2 + random.IntN(14) {
-				if before := p.step(); p.pressThrough("right").step() > before {
+				if before := p.step(); p.turnPages().press("right").step() > before {
 					steps += p.step() - before // one key may pass several routine steps
 					visit(p, tourStop{path: fmt.Sprintf("%s; step %d", path, steps), steps: steps})
 				}
@@ -83,7 +83,7 @@ func (tr tour) play(t *testing.T, visit func(*program, tourStop)) {
 			for command := range strings.SplitSeq(tr.pickIntervention(p.world(), random), "; ") {
 				path += "; " + command
 				before := p.step()
-				if p.pressThrough(":").paste(command).pressThrough("enter").step() == before && !strings.HasPrefix(command, "delay") {
+				if p.press(":").paste(command).press("enter").step() == before && !strings.HasPrefix(command, "delay") {
 					p.t.Fatalf("%s: got no step, want one:\n%s", path, p.screenText())
 				}
 				visit(p, tourStop{path, command, steps})

@@ -20,42 +20,42 @@ import (
 
 // Typing or pasting replaces the suggestion; an editing key keeps it.
 func TestComparePromptSuggestsTheTwin(t *testing.T) {
-	p := openPreset(t, 120, 40, "basic-paxos").stepTo(3).pressThrough("B").expect("beside raft-basic")
-	p.pressThrough("enter").expect("other run · Raft: an election and an entry").pressThrough("B")
-	p.pressThrough("B").submit("log-basic").expect("other run · A log with a stable leader")
-	p = openPreset(t, 120, 40, "basic-paxos").pressThrough("B", "backspace", "x").expect("beside raft-basix").pressThrough("esc", "B")
+	p := openPreset(t, 120, 40, "basic-paxos").stepTo(3).press("B").expect("beside raft-basic")
+	p.press("enter").expect("other run · Raft: an election and an entry").press("B")
+	p.press("B").submit("log-basic").expect("other run · A log with a stable leader")
+	p = openPreset(t, 120, 40, "basic-paxos").press("B", "backspace", "x").expect("beside raft-basix").press("esc", "B")
 	p.m.Update(tea.PasteMsg{Content: "promise-lost"})
 	p.expect("beside promise-lost").expectNot("raft-basic")
 }
 
 func TestCompareRuleOnAndOff(t *testing.T) {
 	for _, size := range testenv.Sample(t, [][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
-		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{}).stepTo(11).pressThrough("B")
-		p.expect("beside +persist-promise").pressThrough("enter")
+		p := openPresetWith(t, size[0], size[1], "promise-lost", Options{}).stepTo(11).press("B")
+		p.expect("beside +persist-promise").press("enter")
 		p.expect("no difference so far · other run · same steps, +persist-promise").expectNot("≠", "this run · ")
-		p.pressThrough("F", "right").expect("Is an invariant violated?", "A2 had", "All invariants")
+		p.press("F", "right").expect("Is an invariant violated?", "A2 had", "All invariants")
 		if size[0] != 120 {
 			p.expect("≠ promised –", "≠ promised 2.P2")
 		} else { // the cards have one line, so their labels are in the heading
 			p.expect("promised accepted", "≠ –      –", "≠ 2.P2   –")
 		}
-		p.expect("A2 crashes and forgets", "Its disk keeps its promise").pressThrough("left").expect("no difference so far")
-		p.pressThrough("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ chosen: apple")
-		p.pressThrough("z").expect("step 12, crash A2. This run: A2 crashes and forgets", "✗ violated in this run only: agreement")
-		p.pressThrough("z", "B").expect("ACCEPTORS").expectNot("Is an invariant violated?")
+		p.expect("A2 crashes and forgets", "Its disk keeps its promise").press("left").expect("no difference so far")
+		p.press("right", "right", "right", "right", "right").expect("agreement: pear is", "All invariants", "★ chosen: apple")
+		p.press("z").expect("step 12, crash A2. This run: A2 crashes and forgets", "✗ violated in this run only: agreement")
+		p.press("z", "B").expect("ACCEPTORS").expectNot("Is an invariant violated?")
 	}
 }
 
 func TestCompareMarksStepWithoutCounterpart(t *testing.T) {
 	p := openPreset(t, 120, 40, "promise-lost").compareWith("acceptors=5")
-	p.expect("A4", "A5").pressThrough("B")
-	p.compareWith("+persist-promise").stepTo(16).pressThrough(":").submit("deliver A2>P1 accepted 1.P1")
-	p.expect("other run · same steps, +persist-promise · waiting").pressThrough("z").expect("This step does not happen here.")
+	p.expect("A4", "A5").press("B")
+	p.compareWith("+persist-promise").stepTo(16).press(":").submit("deliver A2>P1 accepted 1.P1")
+	p.expect("other run · same steps, +persist-promise · waiting").press("z").expect("This step does not happen here.")
 }
 
 func TestCompareSkipsLogLayout(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").pressThrough("B", "enter", "P").expect("Presenter layout, for a clicker. P: back.")
-	p.pressThrough("P").expect("P: presenter layout.", "other run · same steps").pressThrough("P", "P", "B", "P", "P").expect("Log layout.")
+	p := openPreset(t, 120, 40, "promise-lost").press("B", "enter", "P").expect("Presenter layout, for a clicker. P: back.")
+	p.press("P").expect("P: presenter layout.", "other run · same steps").press("P", "P", "B", "P", "P").expect("Log layout.")
 }
 
 func TestCompareProtocolsOmitsFieldDifferences(t *testing.T) {
@@ -64,14 +64,14 @@ func TestCompareProtocolsOmitsFieldDifferences(t *testing.T) {
 }
 
 func TestCompareBranchesShowsWhereTheyDiverge(t *testing.T) {
-	p := openPreset(t, 120, 40, "duelling-proposers").stepTo(3).pressThrough("left", "left", "down", "enter", "enter", "enter", "enter")
-	p.expect("branch b").pressThrough("B").expect("beside pmmc-ping-pong").submit("a")
-	p.expect("other run · branch a").pressThrough("z").expect("step 2: this run takes ", "; the other run, ")
-	p.expect("The run has ended.").pressThrough("z") // a has only three steps
+	p := openPreset(t, 120, 40, "duelling-proposers").stepTo(3).press("left", "left", "down", "enter", "enter", "enter", "enter")
+	p.expect("branch b").press("B").expect("beside pmmc-ping-pong").submit("a")
+	p.expect("other run · branch a").press("z").expect("step 2: this run takes ", "; the other run, ")
+	p.expect("The run has ended.").press("z") // a has only three steps
 	for range 4 {
-		p.pressThrough("left")
+		p.press("left")
 	}
-	p.expect("no difference so far").pressThrough("left", "left")
+	p.expect("no difference so far").press("left", "left")
 }
 
 // Two protocols that meet the same faults move from one fault to the next, whichever leads.
@@ -82,8 +82,8 @@ func TestCompareProtocolsStepsBySharedMoments(t *testing.T) {
 			if size[0] > 100 {
 				p.pressUntil("+", "ready for: crash S1")
 			}
-			p.pressUntil("right", "moment 2 of 3").expect("Is b decided?").pressThrough("+").expectNot("moment 3")
-			p.pressUntil("right", "With what?").expect("moment 3 of 3", "b is chosen").pressThrough("left").expect("moment 2 of 3")
+			p.pressUntil("right", "moment 2 of 3").expect("Is b decided?").press("+").expectNot("moment 3")
+			p.pressUntil("right", "With what?").expect("moment 3 of 3", "b is chosen").press("left").expect("moment 2 of 3")
 		}
 	}
 	p := openPresetWith(t, 120, 40, "isr-one-slow", Options{Layout: "presenter"}).compareWith("majority-one-slow").pressUntil("right", "moment 2 of")
@@ -100,13 +100,13 @@ func TestCompareRejectsBadInput(t *testing.T) {
 		"":                  "'' is not a branch",
 		"-persist-promise":  "persist-promise is already off",
 	} {
-		openPreset(t, 200, 60, "promise-lost").compareWith(words).expect(said).pressThrough("esc").expect("ACCEPTORS")
+		openPreset(t, 200, 60, "promise-lost").compareWith(words).expect(said).press("esc").expect("ACCEPTORS")
 	}
 }
 
 func TestCompareZoomListsAllDifferences(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").stepTo(16).pressThrough("B", "enter").expect("z lists the differences")
-	p.pressThrough("z").expect("in flight in this", "A2▸P1 accepted 1.P1 pear, A2▸L1 accepted").pressThrough("z", "B").expect("ACCEPTORS")
+	p := openPreset(t, 80, 24, "promise-lost").stepTo(16).press("B", "enter").expect("z lists the differences")
+	p.press("z").expect("in flight in this", "A2▸P1 accepted 1.P1 pear, A2▸L1 accepted").press("z", "B").expect("ACCEPTORS")
 }
 
 func TestCompareFromOptions(t *testing.T) {
@@ -173,7 +173,7 @@ func TestCompareFromPlaylist(t *testing.T) {
 	b, _ := presets.Find("paxos-old-entry")
 	two := tui.Scene{Name: a.Name, Script: a.Script, Beside: &tui.Beside{Words: b.Name, Open: b.Script}}
 	p := start(t, 120, 40, Options{Open: a.Script, Name: a.Name, NoRecord: true, Playlist: []tui.Scene{two, {Name: b.Name, Script: b.Script}, two}})
-	p.expect("other run · ").pressThrough(")").expectNot("other run · ").pressThrough(")").expect("other run · ")
+	p.expect("other run · ").press(")").expectNot("other run · ").press(")").expect("other run · ")
 }
 
 func TestCompareIgnoresClicksOnNodesOfSecondRunOnly(t *testing.T) {
@@ -181,7 +181,7 @@ func TestCompareIgnoresClicksOnNodesOfSecondRunOnly(t *testing.T) {
 		p := openPreset(t, 120, 40, "basic-paxos").compareWith("raft-basic")
 		x, y := p.locateNode("S1")
 		p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: button})
-		p.pressThrough("esc", "esc").expect("ACCEPTORS").expectNot("S1")
+		p.press("esc", "esc").expect("ACCEPTORS").expectNot("S1")
 	}
 }
 
@@ -194,7 +194,7 @@ func (p *program) clickThrough() (screens []string) {
 			break
 		}
 		screens = append(screens, text)
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	return screens
 }
@@ -247,7 +247,7 @@ func TestClickerGoesBackThroughTheStepsOfBothRuns(t *testing.T) {
 		return [2]int{p.m.app.CurrentRun().Time.Cursor().Step, p.m.app.RunScreen.Pairing().Right.Step}
 	}
 	for from := steps(); from != [2]int{}; from = steps() {
-		p.pressThrough("pgup")
+		p.press("pgup")
 		if to := steps(); to == from || from[0]-to[0] > 1 || from[1]-to[1] > 1 {
 			t.Fatalf("page up went from the steps %v to %v, want one step back", from, to)
 		}
@@ -256,7 +256,7 @@ func TestClickerGoesBackThroughTheStepsOfBothRuns(t *testing.T) {
 
 func TestCoverHidesTheStepOfBothRuns(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "promise-lost", Options{Layout: "presenter"}).stepTo(11).compareWith("+persist-promise")
-	p.pressThrough("C", "right").expectNot("A2 crashes").expectNot("forgot its promise").pressThrough("b", "b").expect("A2 crashes and forgets", "Its disk keeps", "forgot its promise")
+	p.press("C", "right").expectNot("A2 crashes").expectNot("forgot its promise").press("b", "b").expect("A2 crashes and forgets", "Its disk keeps", "forgot its promise")
 }
 
 func TestScenarioTextUsesTheNamesOfThePicture(t *testing.T) {

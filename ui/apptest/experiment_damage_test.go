@@ -13,7 +13,7 @@ func TestComparisonNamesThePresentDamage(t *testing.T) {
 		{"quorum nodes=6", "step 20; partition A B D c1; step 6; heal; step 10; partition E F", "With your 2 faults, lunch has no quorum."},
 	} {
 		experiment(t, c.config, tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-			p.playFromStart(c.commands).pressThrough("B").expectWrapped(c.damage)
+			p.playFromStart(c.commands).press("B").expectWrapped(c.damage)
 		})
 	}
 }
@@ -21,7 +21,7 @@ func TestComparisonNamesThePresentDamage(t *testing.T) {
 func TestClientsThatAreCutOffGetAVerdict(t *testing.T) {
 	for _, minority := range testenv.Sample(t, []string{"S5", "", "S1", "S1 S2", "S2 S3", "S4 S5"}, 6) {
 		experiment(t, "multi-paxos servers=5", tui.Simulation{Seed: 3, Clients: true}, func(p *program) {
-			p.playFromStart("step 70; partition c1 c2 " + minority).pressThrough("B")
+			p.playFromStart("step 70; partition c1 c2 " + minority).press("B")
 			p.expectWrapped("still waiting").expectWrapped("are cut off from").expectNot("so far")
 		})
 	}

@@ -38,12 +38,12 @@ func (p *program) toggleDelay(from, kind, to string) *program {
 	}
 
 	option := regexp.MustCompile(`(?i)` + from + `'s ` + kind + ` .*to ` + to + `\b`)
-	p.pressThrough("#")
+	p.press("#")
 	for range 9 {
 		if _, picker, _ := strings.Cut(p.screenText(), "which message?"); option.MatchString(strings.Split(picker, "If you")[0]) {
-			return p.pressThrough("enter")
+			return p.press("enter")
 		}
-		p.pressThrough("down")
+		p.press("down")
 	}
 	p.t.Fatalf("the picker has no %s:\n%s", option, p.screenText())
 	return p
@@ -64,7 +64,7 @@ func TestClassicsNeedAtMostSixInputs(t *testing.T) {
 	}
 	for seed := range uint64(testenv.Pick(1, 20)) {
 		idle := func(config string, test func(p *program)) {
-			experiment(t, config, tui.Simulation{Seed: seed + 1}, func(p *program) { test(p.pressThrough("space")) })
+			experiment(t, config, tui.Simulation{Seed: seed + 1}, func(p *program) { test(p.press("space")) })
 		}
 		idle("paxos", func(p *program) {
 			p.runCommands("call P1 propose pear").toggleDelay("P1", "accept", "A2").stepUntilIdle()
@@ -85,22 +85,22 @@ func TestClassicsNeedAtMostSixInputs(t *testing.T) {
 
 func TestDelayIsShownRewoundAndUndone(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 3}, func(p *program) {
-		p.pressThrough("space").runCommands("call P1 propose pear").toggleDelay("P1", "accept", "A2")
+		p.press("space").runCommands("call P1 propose pear").toggleDelay("P1", "accept", "A2")
 		p.expect("You delayed P1's Accept to A2.", "1 message delayed", "pear ‖", "Accept delayed", "P1 can still get its quorum")
-		p.pressThrough("left").expectNot("1 message delayed").pressThrough("right").expect("1 message delayed")
-		p.stepUntilIdle().expect("Only delayed messages are left.").pressThrough("F").expect("‖ Accept delayed").pressThrough("F")
+		p.press("left").expectNot("1 message delayed").press("right").expect("1 message delayed")
+		p.stepUntilIdle().expect("Only delayed messages are left.").press("F").expect("‖ Accept delayed").press("F")
 
-		p.runCommands("crash A2").pressThrough("#").expect("It cannot arrive now: A2 is down.").pressThrough("esc", "backspace")
-		p.pressThrough("backspace").expect("Undone: the delay of P1's Accept to A2").expectNot("1 message delayed")
+		p.runCommands("crash A2").press("#").expect("It cannot arrive now: A2 is down.").press("esc", "backspace")
+		p.press("backspace").expect("Undone: the delay of P1's Accept to A2").expectNot("1 message delayed")
 		p.stepUntilIdle().expectTaken("deliver P1>A2 accept")
-		p.pressThrough("T").expect("undone from step").expectWrapped("after a delay")
+		p.press("T").expect("undone from step").expectWrapped("after a delay")
 	})
 }
 
 func TestSelectionIsNotCalledNext(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 3}, func(p *program) {
-		p.pressThrough("space").expectNot("▶▶").runCommands("call P1 propose pear").expect("next: ", "▶▶", "↓ another")
-		p.pressThrough("down").expect("selected: ", "enter take this step").expectNot("next: ", "▶▶")
+		p.press("space").expectNot("▶▶").runCommands("call P1 propose pear").expect("next: ", "▶▶", "↓ another")
+		p.press("down").expect("selected: ", "enter take this step").expectNot("next: ", "▶▶")
 		p.repeat(len(p.m.app.CurrentRun().View.Rows)-1, "down").expect("next: ", "▶▶")
 		p.runCommands("crash A3").stepUntilIdle().expect("Nothing is pending.").expectNot("next: ", "▶▶")
 	})
@@ -109,9 +109,9 @@ func TestSelectionIsNotCalledNext(t *testing.T) {
 func TestMenuFindsDelayAndDiskLoss(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 3}, func(p *program) {
 		for _, word := range []string{"delay", "hold", "slow", "reorder"} {
-			p.pressThrough("ctrl+p").typeText(word).expect("Delay or release a message").pressThrough("esc", "esc")
+			p.press("ctrl+p").typeText(word).expect("Delay or release a message").press("esc", "esc")
 		}
-		p.pressThrough("ctrl+p").submit("lose disk").pressThrough("2").expectTaken("crash A2 lose=disk")
+		p.press("ctrl+p").submit("lose disk").press("2").expectTaken("crash A2 lose=disk")
 		p.rightClick(p.locateNode("A1")).expect("crash A1 and lose its disk")
 	})
 }

@@ -5,12 +5,12 @@ import "testing"
 func TestJumpToTheEndOfAPresentedWhatIfSaysThatItEnds(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", Layout: "presenter", NoRecord: true})
 	p.runCommands("crash P1").pressAndWait("G").expect("The what-if ends here. B compares")
-	p.pressThrough("B").expect("ith your crash")
+	p.press("B").expect("ith your crash")
 }
 
 func TestEndOfAWhatIfAfterASkippedStepOffersTheComparison(t *testing.T) {
 	open := func() *program {
-		return openPresetWith(t, 80, 24, "etcd-wait-is-over", Options{At: "4", NoRecord: true}).pressThrough("d", "enter")
+		return openPresetWith(t, 80, 24, "etcd-wait-is-over", Options{At: "4", NoRecord: true}).press("d", "enter")
 	}
 	open().pressAndWait("G").expectWrapped("ends here. B compares")
 	open().pressUntil("right", "Skipped from the script").expectWrapped("ends here. B compares")
@@ -18,16 +18,16 @@ func TestEndOfAWhatIfAfterASkippedStepOffersTheComparison(t *testing.T) {
 
 func TestStepBeyondAWhatIfOffersTheComparison(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "stale-read", Options{NoRecord: true}).runCommands("crash A").pressAndWait("G")
-	p.pressThrough("right").expect("The what-if ends here. B compares", "home script")
+	p.press("right").expect("The what-if ends here. B compares", "home script")
 }
 
 func TestRequestAfterAWhatIfIsOfferedItsNextStep(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "one-put-one-get", Options{At: "2", NoRecord: true}).pressThrough("x", "2").pressAndWait("G")
+	p := openPresetWith(t, 80, 24, "one-put-one-get", Options{At: "2", NoRecord: true}).press("x", "2").pressAndWait("G")
 	p.runCommands("call c1 put lunch fig").expect("enter take it").expectNot("ends here")
-	p.pressThrough("enter").expect("enter take it").pressThrough("right").expect("space lets the cluster run on").expectNot("what-if ends")
+	p.press("enter").expect("enter take it").press("right").expect("space lets the cluster run on").expectNot("what-if ends")
 }
 
 func TestRequestThatIsQueuedAfterAWhatIfLetsTheRunGoOn(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true}).runCommands("crash A1", "crash A2").pressAndWait("G")
-	p.expect("The what-if ends here.").runCommands("call P2 propose fig").pressThrough("right").expectNot("ends here")
+	p.expect("The what-if ends here.").runCommands("call P2 propose fig").press("right").expectNot("ends here")
 }

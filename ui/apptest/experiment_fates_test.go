@@ -10,7 +10,7 @@ import (
 func TestComparisonCallsNoStaleReadCorrect(t *testing.T) {
 	testenv.NeedLong(t, "it replays a recording with each set of its faults")
 
-	p := openFile(t, 80, 24, "testdata/riak-stale-overlap.synod", Options{Replay: true}).pressThrough("G").pressAndWait("B")
+	p := openFile(t, 80, 24, "testdata/riak-stale-overlap.synod", Options{Replay: true}).press("G").pressAndWait("B")
 	p.expectWrapped("c1's get(lunch) returned nothing, which is stale").expectNot("either order")
 }
 
@@ -18,7 +18,7 @@ func TestComparisonCallsNoStaleReadCorrect(t *testing.T) {
 func TestComparisonCountsTheReplicaOfAWriteThatIsLeftInAHint(t *testing.T) {
 	testenv.NeedLong(t, "it replays a recording with each set of its faults")
 
-	p := openFile(t, 80, 24, "testdata/cassandra-hint-left.synod", Options{Replay: true}).pressThrough("G").pressAndWait("B")
+	p := openFile(t, 80, 24, "testdata/cassandra-hint-left.synod", Options{Replay: true}).press("G").pressAndWait("B")
 	p.expect("put(lunch, rice)      → ok  reached 3 of 3     → ok  reached 1 of 3").expectNot("0 of 3", "only in a hint")
 }
 

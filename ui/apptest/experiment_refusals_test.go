@@ -77,10 +77,10 @@ deliver P1>A1
 func TestOpeningCallsOnlyAPromiseWithAVoteAReport(t *testing.T) {
 	promise := regexp.MustCompile(`(A\d) promises (?:ballot )?1\.P2`)
 	experiment(t, "paxos acceptors=5 opening=round", tui.Simulation{Seed: 3, Clients: true}, func(p *program) {
-		p.wait(time.Minute).pressThrough("space", "g")
+		p.wait(time.Minute).press("space", "g")
 		emptyPromises, isReported := 0, false
 		for range 40 {
-			m := promise.FindStringSubmatch(p.pressThrough("right").captionText())
+			m := promise.FindStringSubmatch(p.press("right").captionText())
 			if m != nil && !p.hasVoted(m[1]) {
 				emptyPromises++
 				p.expect("It has no vote to report.").expectNot("This time")

@@ -24,7 +24,7 @@ func experiment(t *testing.T, config string, simulation tui.Simulation, test fun
 func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
 	for _, seed := range testenv.Sample(t, []uint64{1, 4, 5}, 3) {
 		experiment(t, "paxos", tui.Simulation{Seed: seed, Clients: true}, func(p *program) {
-			p.pressThrough("n").expect("Which proposer?").pressThrough("1").submit("mine").expect("Automatic clients are now off")
+			p.press("n").expect("Which proposer?").press("1").submit("mine").expect("Automatic clients are now off")
 			p.waitFor("mine chosen")
 		})
 	}
@@ -33,32 +33,32 @@ func TestOwnProposalBeatsTheAutomaticClients(t *testing.T) {
 func TestLateProposalCanStartOver(t *testing.T) {
 	for wait, reason := range map[time.Duration]string{3500 * time.Millisecond: "will be chosen", 20 * time.Second: "is already chosen"} {
 		experiment(t, "paxos", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-			p.wait(wait).pressThrough("n", "1").submit("mine").expect("Too late for mine", reason)
-			p.pressThrough("R").waitFor("mine chosen")
+			p.wait(wait).press("n", "1").submit("mine").expect("Too late for mine", reason)
+			p.press("R").waitFor("mine chosen")
 		})
 	}
 }
 
 func TestQueuedRequestIsCheckedShownAndUndone(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("n", "1").submit("tea").pressThrough("n", "1").submit("ice cream").expect("Did you mean ‘P1 propose ice-cream’?")
-		p.pressThrough("ctrl+u").submit("ice").expect("then: propose ice")
-		p.pressThrough("backspace").expectNot("then: propose ice").expectTaken("call P1 propose tea")
+		p.press("n", "1").submit("tea").press("n", "1").submit("ice cream").expect("Did you mean ‘P1 propose ice-cream’?")
+		p.press("ctrl+u").submit("ice").expect("then: propose ice")
+		p.press("backspace").expectNot("then: propose ice").expectTaken("call P1 propose tea")
 	})
 }
 
 func TestRequestPromptKeepsItsServer(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 2}, func(p *program) {
-		p.pressThrough("n").expect("Which client?").pressThrough("1").submit("cart milk").pressThrough("n", "3").submit("cart eggs")
+		p.press("n").expect("Which client?").press("1").submit("cart milk").press("n", "3").submit("cart eggs")
 		p.wait(8 * time.Second).expectTaken("call c1 put cart milk via").expectTaken("call c2 put cart eggs via")
-		p.pressThrough("F").expect("milk", "eggs").expectNot("*")
-		p.pressThrough("n", "2").submit("cart via B").expectTaken("call c1 get cart via dev2")
+		p.press("F").expect("milk", "eggs").expectNot("*")
+		p.press("n", "2").submit("cart via B").expectTaken("call c1 get cart via dev2")
 	})
 }
 
 func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.pressThrough("e", "down", "0").expect("acceptors cannot be 0").pressThrough("5").click("[ idle cluster ]")
+		p.press("e", "down", "0").expect("acceptors cannot be 0").press("5").click("[ idle cluster ]")
 		p.wait(10*time.Second).expect("A5", "n propose")
 		if p.step() != 0 {
 			t.Errorf("the idle cluster is at step %d, want 0", p.step())
@@ -69,16 +69,16 @@ func TestSetupTakesDigitsAndStartsAnIdleCluster(t *testing.T) {
 func TestCompareAndUndoAFault(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("call P1 propose mine", "crash A1", "crash A2")
-		p.pressThrough("B").expect("without your faults", "With your 2 faults", "2  the crash of A2").expectWrapped("the cluster is blocked. Nothing is chosen.")
-		p.pressThrough("g", "right").expect("step 1 of").pressThrough("B").expect("beside").pressThrough("esc")
-		p.pressThrough("backspace").expect("Undone: the crash of A2").expectNot("the same requests")
-		p.pressThrough("B").expect("did not change the outcome").pressThrough("space").expectNot("the same requests").waitFor("mine chosen")
+		p.press("B").expect("without your faults", "With your 2 faults", "2  the crash of A2").expectWrapped("the cluster is blocked. Nothing is chosen.")
+		p.press("g", "right").expect("step 1 of").press("B").expect("beside").press("esc")
+		p.press("backspace").expect("Undone: the crash of A2").expectNot("the same requests")
+		p.press("B").expect("did not change the outcome").press("space").expectNot("the same requests").waitFor("mine chosen")
 	})
 }
 
 func TestExportLeavesOutAnUndoneFault(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.wait(3 * time.Second).runCommands("crash A1").wait(time.Second).pressThrough("backspace").wait(time.Second)
+		p.wait(3 * time.Second).runCommands("crash A1").wait(time.Second).press("backspace").wait(time.Second)
 		snapshot, _, err := p.session().Journal.SnapshotOfLine()
 		if err != nil {
 			t.Fatal(err)
@@ -94,7 +94,7 @@ func TestComparisonWithASettingReachesAnOutcome(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", tui.Simulation{Seed: 1}, func(p *program) {
 		p.runCommands("crash C", "call c1 put k v via A").wait(5 * time.Second)
 		p.runCommands("restart C", "call c2 get k via C").wait(5 * time.Second)
-		p.pressThrough("B").compareWith("r=2 w=2").expectWrapped("Only in this run, c2's get(k) returned nothing: a stale read.").expect("→ v")
+		p.press("B").compareWith("r=2 w=2").expectWrapped("Only in this run, c2's get(k) returned nothing: a stale read.").expect("→ v")
 	})
 }
 
@@ -179,23 +179,23 @@ func elapse(b *testing.B, s *session.Session, d time.Duration) {
 func TestValueTypedAtTheListIsProposedWhole(t *testing.T) {
 	for _, value := range testenv.Sample(t, []string{"kiwi", "jam", "quince", "42", "0", "茶"}, 3) {
 		experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-			p.pressThrough("space", "n", "right").typeText(value).expect("enter P2 propose " + value)
-			p.pressThrough("enter").expectTaken("call P2 propose " + value)
+			p.press("space", "n", "right").typeText(value).expect("enter P2 propose " + value)
+			p.press("enter").expectTaken("call P2 propose " + value)
 		})
 	}
 
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "n").submit("quit").expect("is no request").submit("P3").expect("'P3' is no request")
+		p.press("space", "n").submit("quit").expect("is no request").submit("P3").expect("'P3' is no request")
 		p.send(tea.KeyPressMsg{Code: 'ч', BaseCode: 'x', Text: "ч"})
-		p.paste("ай").pressThrough("enter").expectTaken("call P1 propose чай")
+		p.paste("ай").press("enter").expectTaken("call P1 propose чай")
 	})
 }
 
 func TestErrorInArgumentsIsAboutTheTypedText(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "n", "1").submit("hello!").expect("column 1:")
-		p.pressThrough("ctrl+u").submit("propose  hé!").expect("column 10:")
-		p.pressThrough("ctrl+u").submit("tea #2").expect("one word").expectNot("tea-#2")
+		p.press("space", "n", "1").submit("hello!").expect("column 1:")
+		p.press("ctrl+u").submit("propose  hé!").expect("column 10:")
+		p.press("ctrl+u").submit("tea #2").expect("one word").expectNot("tea-#2")
 	})
 }
 

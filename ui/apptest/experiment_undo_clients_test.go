@@ -19,8 +19,8 @@ func (p *program) expectAutomaticClients(want bool) *program {
 func TestUndoneRequestLetsTheOpeningGoOn(t *testing.T) {
 	for _, wait := range testenv.Sample(t, []time.Duration{0, 3 * time.Second, 14 * time.Second}, 3) {
 		experiment(t, openingStore, tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-			p.wait(wait).pressThrough("n", "enter", "enter").expectWrapped("Automatic clients are now off")
-			p.wait(time.Second).pressThrough("backspace").expectWrapped("Automatic clients are on again.").waitFor("siblings")
+			p.wait(wait).press("n", "enter", "enter").expectWrapped("Automatic clients are now off")
+			p.wait(time.Second).press("backspace").expectWrapped("Automatic clients are on again.").waitFor("siblings")
 		})
 	}
 }
@@ -38,15 +38,15 @@ func TestOnlyUndoOfTheFirstRequestRestoresTheClients(t *testing.T) {
 
 func TestUndoKeepsClientsThatTheUserHasSwitchedOff(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 1}, func(p *program) {
-		p.runCommands("put a 1").pressThrough("backspace").expectAutomaticClients(false)
+		p.runCommands("put a 1").press("backspace").expectAutomaticClients(false)
 	})
 	experiment(t, "quorum", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.runCommands("put a 1").pressThrough("@", "@", "backspace").expectAutomaticClients(false)
+		p.runCommands("put a 1").press("@", "@", "backspace").expectAutomaticClients(false)
 	})
 }
 
 func TestUndoneProposalOfARestartRestoresTheClients(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.wait(20*time.Second).pressThrough("n", "1").submit("mine").pressThrough("R", "backspace").waitFor(" chosen ·").expectNot("mine chosen")
+		p.wait(20*time.Second).press("n", "1").submit("mine").press("R", "backspace").waitFor(" chosen ·").expectNot("mine chosen")
 	})
 }

@@ -22,28 +22,28 @@ func TestLectureGoesOnAfterAWhatIfAtAnyPress(t *testing.T) {
 			if fault[0] != "x" && len(p.world().Flight()) == 0 {
 				continue
 			}
-			p.pressThrough(fault...)
+			p.press(fault...)
 			if p.session().LastIntervention().Fault == nil { // it is the lecture's own next step
 				continue
 			}
 
 			p.expect("what-if")
 			for i := 0; i < maxPresses && !strings.Contains(p.screenText(), "your run stays at step"); i++ {
-				p.pressThrough("pgdown")
+				p.press("pgdown")
 			}
-			p.expect("your run stays at step").pressThrough("pgdown").expect("Back at the script")
+			p.expect("your run stays at step").press("pgdown").expect("Back at the script")
 			if at := p.session().Time.Cursor(); at != left {
 				t.Fatalf("press %d, %v: back at %s, want %s", n, fault, at.ID(), left.ID())
 			}
-			p.pressThrough("pgdown").expectNot("what-if")
+			p.press("pgdown").expectNot("what-if")
 		}
 	}
 }
 
 func TestComparisonHasALedgerAPictureAndOneKeyBar(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", tui.Simulation{Seed: 3}, func(p *program) {
-		p.pressThrough("space").runCommands("call c1 put k v via A").pressThrough("right", "d", "1", "d", "1").stepUntilIdle()
-		p.runCommands("call c2 get k via B").pressThrough("B")
+		p.press("space").runCommands("call c1 put k v via A").press("right", "d", "1", "d", "1").stepUntilIdle()
+		p.runCommands("call c2 get k via B").press("B")
 		p.expectWrapped("Fault 1 is enough").expect("1  the drop of A's put to B", "→ v", "→ nothing", "reached 3 of 3", "share no node", "⊘ put lost")
 		p.expect("backspace undo").expectNot("x crash", "Without your faults ─")
 		p.resize(120, 40).expect("With your 2 faults ─", "Without your faults ─")
@@ -52,8 +52,8 @@ func TestComparisonHasALedgerAPictureAndOneKeyBar(t *testing.T) {
 
 func TestComparisonShowsLeadersAndLogs(t *testing.T) {
 	experiment(t, "raft", tui.Simulation{Seed: 3, Clients: true}, func(p *program) {
-		p.pressThrough("space").stepUntilIdle()
+		p.press("space").stepUntilIdle()
 		leader := string(p.leader())
-		p.runCommands("crash "+leader).pressThrough("B").expect(leader+"▼ down", "leader", "no-op", "★ committed")
+		p.runCommands("crash "+leader).press("B").expect(leader+"▼ down", "leader", "no-op", "★ committed")
 	})
 }

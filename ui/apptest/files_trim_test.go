@@ -40,7 +40,7 @@ func editAndPresent(t *testing.T, edit func(p *program)) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 80, 24, Options{Open: s, Name: "lecture", At: tui.AtEnd, NoRecord: true}).pressThrough("ctrl+e")
+	p := start(t, 80, 24, Options{Open: s, Name: "lecture", At: tui.AtEnd, NoRecord: true}).press("ctrl+e")
 	edit(p)
 	saved, err := p.session().Journal.Snapshot()
 	if err != nil {
@@ -51,7 +51,7 @@ func editAndPresent(t *testing.T, edit func(p *program)) string {
 	var frames []string
 	for range 20 {
 		frames = append(frames, p.screenText())
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	return strings.Join(frames, "\n")
 }
@@ -63,22 +63,22 @@ func TestTrimmedLectureKeepsItsEndings(t *testing.T) {
 		has, lacks []string
 	}{
 		"a start": {
-			func(p *program) { p.pressThrough("left", "left", "left", "left", "s").expect("steps 2–6") },
+			func(p *program) { p.press("left", "left", "left", "left", "s").expect("steps 2–6") },
 			[]string{first, second, third, tail}, []string{"The setup"},
 		},
 		"an end": {
-			func(p *program) { p.pressThrough("left", "e") },
+			func(p *program) { p.press("left", "e") },
 			[]string{"The setup", first, second, third}, []string{tail},
 		},
 		"an end in another ending": {
 			func(p *program) {
 				p.session().Jump(p.session().Time.Find("a6"))
-				p.pressThrough("left", "e")
+				p.press("left", "e")
 			},
 			[]string{second, third, tail}, []string{first},
 		},
 		"a start after the fork": {
-			func(p *program) { p.pressThrough("left", "s").expect("The trim leaves out 2 endings") },
+			func(p *program) { p.press("left", "s").expect("The trim leaves out 2 endings") },
 			[]string{third, tail}, []string{first, second},
 		},
 	} {
@@ -101,7 +101,7 @@ func TestScriptThatEndsWithADueRequestGoesOnWithIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 80, 24, Options{Open: s, Name: "queue", At: tui.AtEnd, NoRecord: true}).pressThrough("right")
+	p := start(t, 80, 24, Options{Open: s, Name: "queue", At: tui.AtEnd, NoRecord: true}).press("right")
 	if got, want := p.session().Time.Cursor().Choice.Line(), "call c1 get k"; got != want {
 		t.Errorf("got the step %q, want %q", got, want)
 	}

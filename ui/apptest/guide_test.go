@@ -32,22 +32,22 @@ func onEachSeed(t *testing.T, protocol, with string, clients bool, walk func(p *
 // docs/guide/first-steps.md, "Your first experiment"
 func TestGuideOwnValueSurvivesADropAndWaitsForAMajority(t *testing.T) {
 	onEachSeed(t, "paxos", "", false, func(p *program) {
-		p.pressThrough("space", "n", "1").submit("tea").expect("wants tea", "Prepare 1.P1")
-		p.pressThrough("d", "1").expect("P1 can still get its quorum")
-		p.pressThrough("B").expect("did not change the outcome", "tea is chosen")
-		p.pressThrough("esc", "backspace").expectNot("lost")
-		p.pressThrough("x", "2", "x", "3", "space").wait(20 * time.Second).expect("no quorum").expectNot("★")
-		p.pressThrough("x", "3").waitFor("tea★")
+		p.press("space", "n", "1").submit("tea").expect("wants tea", "Prepare 1.P1")
+		p.press("d", "1").expect("P1 can still get its quorum")
+		p.press("B").expect("did not change the outcome", "tea is chosen")
+		p.press("esc", "backspace").expectNot("lost")
+		p.press("x", "2", "x", "3", "space").wait(20 * time.Second).expect("no quorum").expectNot("★")
+		p.press("x", "3").waitFor("tea★")
 	})
 }
 
 // docs/guide/play.md, "Cause a stale read" and "Change the cluster"
 func TestGuideStaleReadIsCuredByLargerQuorums(t *testing.T) {
 	onEachSeed(t, "quorum", "r=1 w=1", false, func(p *program) {
-		p.pressThrough("x", "3", "n", "1", "enter").waitFor("→ ok").wait(5 * time.Second)
-		p.pressThrough("x", "3", "n", "4").submit("lunch via C").waitFor("a stale read")
-		p.pressThrough("e").pressUntil("down", "> ◂   1 ▸  R").pressThrough("right", "down", "right").expect("R + W = 4 > N = 3")
-		p.pressUntil("down", "> [ replay these steps").pressThrough("enter", "space").waitFor("get(lunch) → pear")
+		p.press("x", "3", "n", "1", "enter").waitFor("→ ok").wait(5 * time.Second)
+		p.press("x", "3", "n", "4").submit("lunch via C").waitFor("a stale read")
+		p.press("e").pressUntil("down", "> ◂   1 ▸  R").press("right", "down", "right").expect("R + W = 4 > N = 3")
+		p.pressUntil("down", "> [ replay these steps").press("enter", "space").waitFor("get(lunch) → pear")
 		p.waitFor("no stale read ✓") // so the read has waited for the slower write, and does not overlap it
 	})
 }
@@ -55,9 +55,9 @@ func TestGuideStaleReadIsCuredByLargerQuorums(t *testing.T) {
 // docs/guide/lecture.md, "Your first lecture"
 func TestGuideFirstLectureGoesOnAfterACrash(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := startScreen(t, 80, 24, Options{NoRecord: true}).pressThrough("pgdown", "pgdown")
-		p.pressThrough("x", "2", "space").waitFor("╳ A2").wait(5 * time.Second)
-		p.pressThrough("home").expectNot("╳ A2").pressUntil("pgdown", "stale")
+		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("pgdown", "pgdown")
+		p.press("x", "2", "space").waitFor("╳ A2").wait(5 * time.Second)
+		p.press("home").expectNot("╳ A2").pressUntil("pgdown", "stale")
 	})
 }
 
@@ -65,19 +65,19 @@ func TestGuideFirstLectureGoesOnAfterACrash(t *testing.T) {
 func TestGuideLecturerReturnsFromAWhatIf(t *testing.T) {
 	testenv.NeedLong(t, "it gives a lecture")
 	synctest.Test(t, func(t *testing.T) {
-		p := openPresetWith(t, 80, 24, presets.All()[0].Name, Options{Layout: "presenter"}).pressThrough("pgdown", "pgdown")
-		p.pressThrough("x", "2", "space").waitFor("✗ down").waitFor("★ chosen")
-		p.pressThrough("home").expectNot("✗ down").expect("Back at the script")
+		p := openPresetWith(t, 80, 24, presets.All()[0].Name, Options{Layout: "presenter"}).press("pgdown", "pgdown")
+		p.press("x", "2", "space").waitFor("✗ down").waitFor("★ chosen")
+		p.press("home").expectNot("✗ down").expect("Back at the script")
 	})
 }
 
 // docs/guide/sharing.md, "Share a replay" and "Trim it and add notes"
 func TestGuideEditorJumpsToTheFaults(t *testing.T) {
 	onEachSeed(t, "paxos", "", true, func(p *program) {
-		p.waitFor("Prepare").pressThrough("d", "1", "x", "2").wait(10 * time.Second)
-		p.pressThrough("_").pressUntil(";", "A2 crashes").pressThrough(";").expect("You dropped")
-		p.pressThrough("s").expectNot("not trimmed")
-		p.pressThrough("n").submit("Two acceptors are still a majority.").expect("still a majority")
-		p.pressThrough("t").submit("A minority fails").pressThrough("x", "h").expect("a-minority-fails.html")
+		p.waitFor("Prepare").press("d", "1", "x", "2").wait(10 * time.Second)
+		p.press("_").pressUntil(";", "A2 crashes").press(";").expect("You dropped")
+		p.press("s").expectNot("not trimmed")
+		p.press("n").submit("Two acceptors are still a majority.").expect("still a majority")
+		p.press("t").submit("A minority fails").press("x", "h").expect("a-minority-fails.html")
 	})
 }

@@ -16,13 +16,13 @@ import (
 func TestLectureOfATrimmedLogGoesOnToTheEndOfItsTrim(t *testing.T) {
 	o := optionsToOpen(t, "../../presets/testdata/recordings/2026-12-27/edited-log.synod")
 	o.Layout, o.NoRecord = "presenter", true
-	start(t, 80, 24, o).expectAtStep(3).pressThrough(slices.Repeat([]string{"pgdown"}, 20)...).expectAtStep(26)
+	start(t, 80, 24, o).expectAtStep(3).press(slices.Repeat([]string{"pgdown"}, 20)...).expectAtStep(26)
 }
 
 func TestCopyHasEachEndingOnceAfterAnUndoWhileRereading(t *testing.T) {
 	p := openEndings(t, filesWithThreeEndings()["recorded"], "")
 	p.press("pgdown").runCommands("crash L1").repeat(5, "left").press("home").pressUntil("right", "Cnote4")
-	p.press("backspace").expect("Undone: the crash of A1").pressThrough("r", "ctrl+u").submit("copy")
+	p.press("backspace").expect("Undone: the crash of A1").press("r", "ctrl+u").submit("copy")
 
 	text, err := os.ReadFile("copy.synod")
 	if got := noteOfEnding.FindAllString(string(text), -1); err != nil || !slices.Equal(got, notesOfEndings) {
@@ -56,6 +56,6 @@ func TestUndoingARepeatedDelayKeepsTheSavedEnding(t *testing.T) {
 	text := view(t, a.text(), Options{}).runCommands("goto 1", "delay P2>A2", "step 4", "crash A3").session().Journal.Text()
 
 	p := view(t, text, Options{}).press("right").runCommands("delay P2>A2").press("right", "backspace").expect("Undone: the delay")
-	p.pressThrough("r", "ctrl+u").submit("copy")
+	p.press("r", "ctrl+u").submit("copy")
 	openSavedFile(t, "copy.synod").pressUntil("pgdown", "A3 crashes")
 }

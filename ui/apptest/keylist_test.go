@@ -14,7 +14,7 @@ func openKeyedScreens(t *testing.T) map[string]*program {
 		return openPresetWith(t, 120, 40, "promise-lost", Options{Layout: layout})
 	}
 	found := func(layout string) *program {
-		return openLessonInPanes(t, 120, 40, "L4", Options{NoRecord: true, Layout: layout}).pressThrough("right", "right", "right", "right").answerQuestion(true).pressAndWait("w").expect("The model checker has found this run")
+		return openLessonInPanes(t, 120, 40, "L4", Options{NoRecord: true, Layout: layout}).pressUntil("right", "1) ").answerQuestion(true).pressAndWait("w").expect("The model checker has found this run")
 	}
 	first, _ := presets.Find("first-steps")
 	startScreen := start(t, 120, 40, Options{NoRecord: true})
@@ -26,11 +26,11 @@ func openKeyedScreens(t *testing.T) map[string]*program {
 		"run":                  run("study"),
 		"presenter":            run("presenter"),
 		"lesson":               openLesson(t, 120, 40, "L1", Options{NoRecord: true}),
-		"comparison":           run("study").pressThrough("B", "enter").expect("other run · "),
-		"presenter-comparison": run("presenter").pressThrough("B", "enter").expect("other run · "),
-		"fog":                  run("study").pressThrough("f").expect("Only what "),
-		"history":              run("study").pressThrough("I").expect("> Client operations"),
-		"editor":               run("network").pressThrough("ctrl+e").expect("not trimmed"),
+		"comparison":           run("study").press("B", "enter").expect("other run · "),
+		"presenter-comparison": run("presenter").press("B", "enter").expect("other run · "),
+		"fog":                  run("study").press("f").expect("Only what "),
+		"history":              run("study").press("I").expect("> Client operations"),
+		"editor":               run("network").press("ctrl+e").expect("not trimmed"),
 		"found-run":            found("study"),
 		"presenter-found-run":  found("presenter"),
 		"follower":             startLecture(t, Options{Open: first.Script, Name: first.Name}).join("ann").expectInSync().program,

@@ -43,7 +43,7 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 	raft, _ := presets.Find("raft-old-entry")
 	paxos, _ := presets.Find("paxos-old-entry")
 	p := startLecture(t, Options{Open: raft.Script, Name: raft.Name, Layout: "presenter", Beside: &tui.Beside{Words: paxos.Name}})
-	p.pressThrough("esc")
+	p.press("esc")
 	followers := []*attendee{p.join("ann"), p.join("bob")}
 	intro := "Five servers, with an acceptor each."
 	followers[0].receive().expect("There are five servers.", intro)
@@ -69,7 +69,7 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 			asked = append(asked, q.Text)
 			p.pollFollowers(q, followers)
 		}
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	want := slices.Concat(questionsOf(raft.Script), questionsOf(paxos.Script))
 	if !slices.Equal(slices.Sorted(slices.Values(asked)), slices.Sorted(slices.Values(want))) {
@@ -79,7 +79,7 @@ func TestComparisonReachesFollowersWithItsQuestions(t *testing.T) {
 		t.Errorf("the last card answers %q with %q and %q, want c and b", c.Text, c.Sides[0].Text, c.Sides[1].Text)
 	}
 	p.join("late").expectInSync().expect(paxos.Script.Head.Title)
-	p.pressThrough("B")
+	p.press("B")
 	followers[0].receive().expectInSync().expectNot(paxos.Script.Head.Title)
 }
 
@@ -94,15 +94,15 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 		p.t.Errorf("while %q is open, the feeds lack it or contain its solution", q.Text)
 	}
 	for i, f := range followers {
-		f.expect(q.Answers[i].Text).pressThrough(strconv.Itoa(quiz.PlaceOf(q, i+1)))
+		f.expect(q.Answers[i].Text).press(strconv.Itoa(quiz.PlaceOf(q, i+1)))
 		f.receive().expect("You answered")
 	}
 	p.m.Update(broadcast.AudienceMsg{})
-	p.expect("2 of 2 have answered").pressThrough("pgdown")
+	p.expect("2 of 2 have answered").press("pgdown")
 	if counts := p.latestCard().Counts; len(counts) < 2 || counts[0] != 1 || counts[1] != 1 {
 		p.t.Errorf("%q: got the votes %v, want one for each of the first two answers", q.Text, counts)
 	}
-	p.pressThrough("pgdown").expect(reason)
+	p.press("pgdown").expect(reason)
 	for i, f := range followers {
 		f.receive().expect("· right", reason)
 		if !q.Answers[i].Right {
@@ -114,20 +114,20 @@ func (p *presenter) pollFollowers(q *script.Entry, followers []*attendee) {
 func TestStudentsVoteOnABuiltInPrediction(t *testing.T) {
 	entry := builtInEntry(t, "present-short-1")
 	p := startLecture(t, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter"})
-	p.pressThrough("esc").pressUntil("pgdown", "Predict")
+	p.press("esc").pressUntil("pgdown", "Predict")
 
 	student := p.join("ann")
-	student.receive().expect("1) fig", "2) pear").pressThrough("1")
+	student.receive().expect("1) fig", "2) pear").press("1")
 	student.receive().expect("You answered")
 	p.m.Update(broadcast.AudienceMsg{})
-	p.expect("1 of 1 have answered").pressThrough("pgdown").expectNot("· right")
+	p.expect("1 of 1 have answered").press("pgdown").expectNot("· right")
 	if got := p.latestCard().Counts; !slices.Equal(got, []int{1, 0}) {
 		t.Errorf("got the votes %v, want one for fig", got)
 	}
 
-	p.pressThrough("pgdown").expect("pear · right")
+	p.press("pgdown").expect("pear · right")
 	student.receive().expect("fig · wrong", "pear · right")
-	p.pressThrough("pgdown").expect("P2 must propose pear")
+	p.press("pgdown").expect("P2 must propose pear")
 }
 
 func TestFollowersGetASecondRunsFaultsButNotWhatItsScriptHadLeft(t *testing.T) {
@@ -146,7 +146,7 @@ deliver P1>A1 prepare
 	}
 
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name, Beside: &tui.Beside{Words: "mine", Open: second}})
-	p.pressThrough("esc").stepTo(4)
+	p.press("esc").stepTo(4)
 	p.join("ann").expectInSync()
 
 	feed, _, _ := p.feed.From("")

@@ -83,7 +83,7 @@ func TestPageDownRevealsAQuestionThatIsAskedInAWhatIf(t *testing.T) {
 
 	p.press("pgdown").expectAtStep(2).expect("1 ━━━").expectNot("· right")
 	p.press("pgdown").expectAtStep(2).expect("· right")
-	p.pressThrough("pgdown").expectAtStep(3)
+	p.press("pgdown").expectAtStep(3)
 }
 
 func TestPageDownRevealsAPredictionWithoutVotes(t *testing.T) {
@@ -91,11 +91,11 @@ func TestPageDownRevealsAPredictionWithoutVotes(t *testing.T) {
 	p := startLecture(t, Options{Open: scene.Script, Name: scene.Name, Layout: "presenter", Playlist: []tui.Scene{scene}})
 	p.press("esc")
 	for presses := 0; presses < 20 && !p.session().Lesson.HasOpenQuestion(); presses++ {
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 
 	step := p.step()
-	p.pressThrough("pgdown").expectAtStep(step).expect("· right")
+	p.press("pgdown").expectAtStep(step).expect("· right")
 }
 
 func TestHandOutOfAWhatIfLacksTheScriptsConclusion(t *testing.T) {
@@ -106,7 +106,7 @@ func TestHandOutOfAWhatIfLacksTheScriptsConclusion(t *testing.T) {
 		useTempDataFolder(t)
 		shown := playlist.NewShown(playlist.Source{Title: "Monday", Entries: []string{scene.Name}})
 		p := start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name, Layout: "presenter", Playlist: []tui.Scene{scene}, Shown: shown})
-		p.pressThrough("pgdown", "x", "3", "pgdown", "pgdown").repeat(pagesUp, "pgup").quit()
+		p.press("pgdown", "x", "3", "pgdown", "pgdown").repeat(pagesUp, "pgup").quit()
 
 		page, err := callCommand("class.html", "export", shown.Path(), "-o", "class.html")
 		if cards := inflate(page); !strings.Contains(cards, "Nothing is chosen") || strings.Contains(cards, scene.Script.Head.Summary) {

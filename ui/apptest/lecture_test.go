@@ -105,10 +105,10 @@ func TestEarlyAndLateAttendeesSeePresentersState(t *testing.T) {
 	testenv.NeedLong(t, "it gives a lecture")
 	first, _ := presets.Find("chosen-but-unknown")
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name})
-	p.expect("http://192.0.2.1:8080", "Only this machine").pressThrough("esc")
+	p.expect("http://192.0.2.1:8080", "Only this machine").press("esc")
 	early := p.join("early").expectInSync()
 	for _, key := range []string{"right", "right", "right", "left", "down", "enter", "[", "left", "right", "]", "home", "right", "G", "g", "end"} {
-		p.pressThrough(key)
+		p.press(key)
 		early.receive().expectInSync()
 		p.join("late, at " + key).expectInSync()
 	}
@@ -118,23 +118,23 @@ func TestEarlyAndLateAttendeesSeePresentersState(t *testing.T) {
 func TestAttendeeCanLeaveAndReturn(t *testing.T) {
 	first, _ := presets.Find("first-steps")
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name})
-	p.pressThrough("esc", "right", "right")
+	p.press("esc", nextPage, "right", nextPage, "right")
 	l := p.join("ann").expectInSync()
-	l.pressThrough("left").expect("1 step behind")
-	p.pressThrough("right", "right")
-	l.receive().expect("3 steps behind", "step 1 of").pressThrough("right").expect("2 steps behind").pressThrough("right", "right")
+	l.press("left").expect("1 step behind")
+	p.press("right", "right")
+	l.receive().expect("3 steps behind", "step 1 of").press("right").expect("2 steps behind").press("right", "right")
 	l.expectInSync()
-	l.pressThrough("s", "x", "1").expect("✗ down", "away from the lecture")
-	p.pressThrough("right")
-	l.receive().expect("✗ down", "1 step behind", "home lecture").pressThrough("home")
+	l.press("s", "x", "1").expect("✗ down", "away from the lecture")
+	p.press("right")
+	l.receive().expect("✗ down", "1 step behind", "home lecture").press("home")
 	l.expectInSync().expectNot("✗ down")
-	l.pressThrough("s", "x", "1", "q").expect("away from the lecture", "synod first-steps").pressThrough("home")
+	l.press("s", "x", "1", "q").expect("away from the lecture", "synod first-steps").press("home")
 	l.expectInSync()
 	l.m.Update(tui.Followed{Lost: true})
-	l.expect("connection lost").pressThrough("?", "down").expect("Menu")
+	l.expect("connection lost").press("?", "down").expect("Menu")
 	l.m.Update(tui.Followed{}) // reconnected, with no new lines
-	l.expect("Menu").pressThrough("esc")
-	p.pressThrough("right")
+	l.expect("Menu").press("esc")
+	p.press("right")
 	l.receive().expectInSync()
 	p.m.app.Lecture.Close()
 	l.receive().expect("the lecture is over")
@@ -145,17 +145,17 @@ func TestAttendeesFollowPlaylistVariantsAndLabels(t *testing.T) {
 	b, _ := presets.Find("promise-lost")
 	p := startLecture(t, Options{Open: a.Script, Name: a.Name, Playlist: []tui.Scene{{Name: a.Name, Script: a.Script}, {Name: b.Name, Script: b.Script}}})
 	with, off := p.join("with"), p.join("off")
-	off.pressThrough("s", "x", "1")
-	p.pressThrough("esc", ")", "right")
+	off.press("s", "x", "1")
+	p.press("esc", ")", nextPage, "right")
 	with.receive().expectInSync().expect(b.Script.Head.Title)
-	off.receive().expect("A1 crashes", "away from the lecture").pressThrough("home")
+	off.receive().expect("A1 crashes", "away from the lecture").press("home")
 	off.expectInSync()
-	p.pressThrough("R")
+	p.press("R")
 	with.receive().expectInSync()
 	with.expect("off: ")
-	p.pressThrough("right", "right", "right", "y", "down", "enter").expectNot("rule off")
+	p.press(nextPage, "right", "right", "right", "y", "down", "enter").expectNot("rule off")
 	with.receive().expectInSync().expectNot("rule off")
-	p.pressThrough("t")
+	p.press("t")
 	with.receive().expectInSync()
 	if ours, theirs := p.session().Time.Cursor().World.System().Labels(), with.session().Time.Cursor().World.System().Labels(); ours != theirs || ours == "plain" {
 		t.Errorf("the presenter has labels %s and the attendee %s, want the same, and not plain", ours, theirs)
@@ -165,23 +165,23 @@ func TestAttendeesFollowPlaylistVariantsAndLabels(t *testing.T) {
 // The speaker's notes are never sent.
 func TestVotesAreCountedThenAnswerIsRevealed(t *testing.T) {
 	p := startLecture(t, Options{Open: parseScriptWithNotes(t), Name: "noted", Layout: "presenter"})
-	p.pressThrough("esc", "right", "right", "right").expect("Is it chosen?").expectNot("have answered")
+	p.press("esc", "right", "right", "right").expect("Is it chosen?").expectNot("have answered")
 	ann, bob, eve := p.join("ann"), p.join("bob"), p.join("eve")
-	ann.expect("Is it chosen?", "Pick an answer.").pressThrough("1").expect("Sending your answer").expectNot("You answered")
+	ann.expect("Is it chosen?", "Pick an answer.").press("1").expect("Sending your answer").expectNot("You answered")
 	ann.receive().expect("You answered 1.").expectNot("wrong", "Nobody has voted.")
-	ann.pressThrough("2").expect("You answered 1.")
+	ann.press("2").expect("You answered 1.")
 	bob.click("2) no")
-	eve.pressThrough("right", "9").expect("Is it chosen?", "Pick an answer.")
+	eve.press("right", "9").expect("Is it chosen?", "Pick an answer.")
 	p.m.Update(broadcast.AudienceMsg{})
-	p.expect("2 of 3 have answered").pressThrough(".").expect("1)   1 ━━━━━━━━━━━━ yes", "2)   1 ━━━━━━━━━━━━ no").expectNot("Nobody has voted.", "have answered")
-	eve.receive().expect("━ yes", "Voting is closed.").pressThrough("1").expectNot("wrong", "Nobody has voted.")
-	p.pressThrough(".").expect("━ no · right", "Nobody has voted.")
+	p.expect("2 of 3 have answered").press(".").expect("1)   1 ━━━━━━━━━━━━ yes", "2)   1 ━━━━━━━━━━━━ no").expectNot("Nobody has voted.", "have answered")
+	eve.receive().expect("━ yes", "Voting is closed.").press("1").expectNot("wrong", "Nobody has voted.")
+	p.press(".").expect("━ no · right", "Nobody has voted.")
 	ann.receive().expect("━ yes · wrong", "Nobody has voted.")
 	bob.receive().expect("right").expectNot("wrong")
 	eve.receive().expect("right").expectNot("wrong")
-	p.pressThrough("R", "right", "right", "right").expect("0 of 3 have answered")
-	ann.receive().pressThrough("2")
-	p.pressThrough("2").expect("2)   1 ━━━━━━━━━━━━ no · right")
+	p.press("R", "right", "right", "right").expect("0 of 3 have answered")
+	ann.receive().press("2")
+	p.press("2").expect("2)   1 ━━━━━━━━━━━━ no · right")
 	ann.receive().expect("2)   1 ━━━━━━━━━━━━ no · right")
 	if text, _, _ := p.feed.From(""); strings.Contains(string(text), "Welcome them") || strings.Contains(string(text), "Ask who") {
 		t.Error("the feed contains the speaker's notes")
@@ -193,12 +193,12 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 		preset, _ := presets.Find(name)
 		p := startLecture(t, Options{Open: preset.Script, Name: preset.Name, Layout: "presenter"})
 		ann := p.join("ann")
-		p.pressThrough("esc")
+		p.press("esc")
 		asked := 0
 		for range 2 * len(preset.Script.Entries) {
 			q := p.session().Lesson.Question()
 			if q == nil {
-				p.pressThrough("right")
+				p.press("right")
 				if p.session().Lesson.Question() == nil {
 					ann.receive().expectInSync()
 				}
@@ -216,7 +216,7 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 				}
 			}
 			right := 1 + slices.IndexFunc(quiz.Options(q), func(a script.Answer) bool { return a.Right })
-			p.pressThrough(strconv.Itoa(right))
+			p.press(strconv.Itoa(right))
 			cards, _, _ = p.cards.From("")
 			if !strings.Contains(string(cards), `"right":true`) {
 				t.Errorf("%s: the card does not reveal the answer to %q", name, q.Text)
@@ -224,7 +224,7 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 			if theirs := ann.receive().session().Lesson.Questions(); theirs[len(theirs)-1].String() != q.String() {
 				t.Errorf("%s: the attendee has %s, want %s", name, theirs[len(theirs)-1], q)
 			}
-			p.pressThrough("right")
+			p.press("right")
 		}
 		if asked == 0 {
 			t.Errorf("%s asks nothing", name)
@@ -235,11 +235,11 @@ func TestAnswerIsSentOnlyAfterItIsRevealed(t *testing.T) {
 func TestCoveredStepIsNotShared(t *testing.T) {
 	first, _ := presets.Find("first-steps")
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name, Layout: "presenter"})
-	p.pressThrough("esc", "C")
+	p.press("esc", "C")
 	l := p.join("ann")
-	p.pressThrough("right")
+	p.press("right")
 	l.receive().expect("step 0 of")
-	p.pressThrough(".", ".")
+	p.press(".", ".")
 	l.receive().expectInSync()
 }
 
@@ -253,14 +253,14 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 	for i := 0; i < len(all); i += step {
 		rng := rand.New(rand.NewPCG(uint64(i), 8))
 		p := startLecture(t, Options{Open: all[i].Script, Name: all[i].Name, Playlist: []tui.Scene{{Name: all[i].Name, Script: all[i].Script}, {Name: all[0].Name, Script: all[0].Script}}})
-		p.pressThrough("esc")
+		p.press("esc")
 		with, off := p.join("with"), p.join("off")
 		var done []string
 		for range presses {
 			key := keys[rng.IntN(len(keys))]
 			done = append(done, key)
-			p.pressThrough(key)
-			off.pressThrough(keys[rng.IntN(len(keys))])
+			p.press(key)
+			off.press(keys[rng.IntN(len(keys))])
 			if rng.IntN(3) > 0 {
 				off.receive()
 			}
@@ -272,7 +272,7 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 				continue
 			}
 			if rng.IntN(8) == 0 {
-				off.receive().pressThrough("esc", "esc", "esc", "home")
+				off.receive().press("esc", "esc", "esc", "home")
 			}
 			for _, l := range []*attendee{with, off} {
 				if (l == off && !off.m.app.Follower.InSync()) || l.feedPosition != with.feedPosition {
@@ -292,14 +292,14 @@ func TestAttendeesStayInSyncUnderRandomKeys(t *testing.T) {
 func TestAttendeeReportsDivergingFingerprint(t *testing.T) {
 	first, _ := presets.Find("first-steps")
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name})
-	p.pressThrough("esc", "right", "right")
+	p.press("esc", nextPage, "right", nextPage, "right")
 	text, _, _ := p.feed.From("")
 	l := p.join("ann")
 	other := regexp.MustCompile(`#[0-9a-f]{16}`).ReplaceAllString(string(text), "#0123456789abcdef")
 	l.m.Update(tui.Followed{Lines: other})
 	l.expect("This page cannot show the lecture: ", "step 1 diverged").expectNot("live ·")
 	l.m.Update(tui.Followed{Lines: string(text)})
-	l.pressThrough("home")
+	l.press("home")
 	l.expectInSync()
 }
 
@@ -307,14 +307,14 @@ func TestLessonPagesOpenOnlyForPresenter(t *testing.T) {
 	l, _ := presets.FindLesson("L1")
 	p := startLecture(t, Options{Open: l.Exercise(), Name: "L1"})
 	ann := p.join("ann")
-	p.pressThrough("esc", "esc")
+	p.press("esc", "esc")
 	for range 30 {
-		p.pressThrough("right")
+		p.press("right")
 		ann.receive().expectInSync()
 	}
 	p.expect("Your turn")
 	for _, c := range l.Exercise().Head.Lesson.Solution {
-		p.pressThrough(":").submit(c.Line())
+		p.press(":").submit(c.Line())
 		ann.receive().expectInSync()
 		if ann.m.app.Overlay() != nil {
 			t.Fatalf("an overlay opened for the attendee:\n%s", ann.screenText())
@@ -349,7 +349,7 @@ func TestInvitationTextIsWholeAtEverySize(t *testing.T) {
 	p := startLecture(t, Options{Open: first.Script, Name: first.Name, Layout: "presenter"})
 	for _, size := range [][2]int{{80, 24}, {100, 30}, {200, 60}} {
 		p.m.Update(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-		said := strings.Join(strings.Fields(p.pressThrough("esc", "J").screenText()), " ")
+		said := strings.Join(strings.Fields(p.press("esc", "J").screenText()), " ")
 		for word := range strings.FieldsSeq(reach) {
 			if !strings.Contains(said, word) {
 				t.Errorf("no %q at %v: %s", word, size, p.screenText())
@@ -361,7 +361,7 @@ func TestInvitationTextIsWholeAtEverySize(t *testing.T) {
 func TestOpenQuestionIsNotSpoiledForAttendees(t *testing.T) {
 	for _, preset := range samplePresets(t, 100) {
 		p := startLecture(t, Options{Open: preset.Script, Name: preset.Name, Layout: "presenter"})
-		p.pressThrough("esc")
+		p.press("esc")
 		ann := p.join("ann")
 		for q := p.nextQuestion(); q != nil; q = p.nextQuestion() {
 			ann.receive().expectInSync().expectNoSpoilers(preset.Name+", a page", q, p.spoilersFor(q))
@@ -373,18 +373,18 @@ func TestOpenQuestionIsNotSpoiledForAttendees(t *testing.T) {
 func TestAttendeesAreAskedWithPresenter(t *testing.T) {
 	preset, _ := presets.Find("stale-read")
 	p := startLecture(t, Options{Open: preset.Script, Name: preset.Name, Layout: "presenter"})
-	p.pressThrough("esc")
+	p.press("esc")
 	ann := p.join("ann")
 	p.repeat(11, "right").expect("✗ a stale read")
 	ann.receive().expect("a stale read").expectNot("Which of these")
-	p.pressThrough("right").expect("Which of these")
+	p.press("right").expect("Which of these")
 	ann.receive().expect("a stale read", "Which of these").expectNot("· right")
 }
 
 func TestAttendeeFollowsAWhatIfWithoutReceivingItsScript(t *testing.T) {
 	scenario, _ := presets.Find("basic-paxos")
 	p := startLecture(t, Options{Open: scenario.Script, Name: scenario.Name})
-	p.pressThrough("esc").stepTo(1)
+	p.press("esc").stepTo(1)
 	attendee := p.join("early")
 	for _, command := range []string{"delay P1>A2", "crash A3", "undo", "deliver P1>A1", "release P1>A2"} {
 		p.runCommands(command)

@@ -112,6 +112,6 @@ func TestNumberDoesNotAnswerAQuestionThatIsStillHidden(t *testing.T) {
 		for p.reader().Card().Kind != session.Asking {
 			p.completeCard()
 		}
-		p.expect("enter skip").pressThrough("1").expect("1-3 answer").expectNot("✓ 1", "✗ 1")
+		p.expect("enter skip").press("1").expect("1-3 answer").expectNot("✓ 1", "✗ 1")
 	})
 }

@@ -25,11 +25,11 @@ func (p *program) findPanel() int {
 func TestLessonsPictureIsCloseAboveItsPanel(t *testing.T) {
 	useTempDataFolder(t)
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 60}} {
-		p := openLesson(t, size[0], size[1], "L1", Options{NoRecord: true}).pressThrough("enter")
+		p := openLesson(t, size[0], size[1], "L1", Options{NoRecord: true}).press("enter")
 		panel := p.findPanel()
 		for range 2 {
 			const longestGap = 3
-			if got := p.pressThrough("enter").findPanel(); got != panel {
+			if got := p.press("enter").findPanel(); got != panel {
 				t.Errorf("%v: the panel moves from row %d to %d", size, panel, got)
 			}
 			above := strings.Split(p.screenText(), "\n")[panel-longestGap-1 : panel]

@@ -28,7 +28,7 @@ func TestNarrationUsesOnlySymbolsThatAreDrawn(t *testing.T) {
 }
 
 func TestHelpExplainsTheSymbolsOfATable(t *testing.T) {
-	p := openCard(t, "L12", "The read quorum of the get").pressThrough("?", "?")
+	p := openCard(t, "L12", "The read quorum of the get").press("?", "?")
 	p.expect("a version vector", "members of a quorum").expectNot("a message in flight")
 }
 
@@ -41,9 +41,9 @@ func TestQuestionsOnQuorumsShowNoCounter(t *testing.T) {
 
 func TestLesson17ShowsTheWriteThatItAsksAbout(t *testing.T) {
 	p := openCard(t, "L17", "An old message").expect("write pear, token 1 ▶")
-	p.pressThrough("enter").expect("1-3 answer", "write pear, token 1 ▶")
+	p.press("enter").expect("1-3 answer", "write pear, token 1 ▶")
 }
 
 func TestLockExerciseKeepsTheNewHoldersTokenInItsRow(t *testing.T) {
-	openCard(t, "L17", "Destroy c2's work").pressThrough("1").expect("c2  seize(door) → token-2").expectNot("+2 fields")
+	openCard(t, "L17", "Destroy c2's work").press("1").expect("c2  seize(door) → token-2").expectNot("+2 fields")
 }

@@ -20,7 +20,7 @@ func (p *program) skipToLowerAccept() *program {
 	for !strings.Contains(p.screenText(), "crashed and restarted") {
 		p.expectValidFrame()
 		p.click("Refuse it")
-		p.wait(time.Minute).pressThrough("enter").expectNot("not saved")
+		p.wait(time.Minute).press("enter").expectNot("not saved")
 	}
 	return p
 }
@@ -28,14 +28,14 @@ func (p *program) skipToLowerAccept() *program {
 func TestUnsafeAcceptPlaysToTwoChosenValues(t *testing.T) {
 	useTempDataFolder(t)
 	synctest.Test(t, func(t *testing.T) {
-		p := startScreen(t, 80, 24, Options{}).click("Decide").expect("Be a replica").pressThrough("1").expect("decision 1 of 9")
+		p := startScreen(t, 80, 24, Options{}).click("Decide").expect("Be a replica").press("1").expect("decision 1 of 9")
 		p.skipToLowerAccept().expect("You see only what reaches you", "Accept it", "1-2 decide").expectNot("chosen")
 		p.click("Accept it").waitFor("Watch what the network makes of it").waitFor("Your decision leads to two chosen values")
 		p.expect("You (A", "Right answer:", "Harm: ", "◀ you")
 		path := p.session().Journal.Path()
 		expectRecordingReplays(t, p.session())
-		p.pressThrough("left").click("Refuse it").expect("✓ Right.")
-		p.pressThrough("q").expect("it still binds you after a restart").pressThrough("esc").expect("> Play")
+		p.press("left").click("Refuse it").expect("✓ Right.")
+		p.press("q").expect("it still binds you after a restart").press("esc").expect("> Play")
 		recording, err := session.ReadRecording(path)
 		if err != nil || !strings.Contains(recording.Print(), "deviate=accept") {
 			t.Errorf("the recording %s lacks the decision: %v", filepath.Base(path), err)
@@ -48,14 +48,14 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 		for protocol, title := range map[string]string{"paxos": "Be a proposer", "quorum": "Be a replica"} {
 			p := start(t, 80, 24, clusterOptions(t, protocol, Options{})).wait(3 * time.Second)
 			before := p.session()
-			p.pressThrough("!").click(title).expect("You are ", " decide  q leave")
+			p.press("!").click(title).expect("You are ", " decide  q leave")
 			for _, size := range [][2]int{{60, 20}, {200, 60}, {80, 24}} {
 				p.resize(size[0], size[1]).expectValidFrame()
-				p.pressThrough("1", "F").wait(time.Minute).expectValidFrame()
-				p.pressThrough("enter")
+				p.press("1", "F").wait(time.Minute).expectValidFrame()
+				p.press("enter")
 			}
-			if strings.Contains(p.pressThrough("esc").screenText(), "what to remember") { // the answers are right only by chance
-				p.pressThrough("esc")
+			if strings.Contains(p.press("esc").screenText(), "what to remember") { // the answers are right only by chance
+				p.press("esc")
 			}
 			if p.session() != before {
 				t.Errorf("%s: esc does not return to the run:\n%s", protocol, p.screenText())
@@ -65,8 +65,8 @@ func TestRoleFromTheMenuOfARunReturnsToIt(t *testing.T) {
 }
 
 func TestRoleFromTheListOfLessonsReturnsToIt(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true}).pressThrough("shift+tab").pressUntil("down", "> "+roleplay.Find("be-replica").Title)
-	p.pressThrough("enter").expect("You hold ").pressThrough("q").expect("> " + roleplay.Find("be-replica").Title)
+	p := start(t, 80, 24, Options{NoRecord: true}).press("shift+tab").pressUntil("down", "> "+roleplay.Find("be-replica").Title)
+	p.press("enter").expect("You hold ").press("q").expect("> " + roleplay.Find("be-replica").Title)
 }
 
 func TestAddressOpensRound(t *testing.T) {
@@ -97,7 +97,7 @@ func TestRandomEventsInRoundKeepFrameValid(t *testing.T) {
 				case 1:
 					p.wait(time.Duration(rng.IntN(3000)) * time.Millisecond)
 				default:
-					p.pressThrough(keys[rng.IntN(len(keys))])
+					p.press(keys[rng.IntN(len(keys))])
 				}
 				p.expectValidFrame()
 			}

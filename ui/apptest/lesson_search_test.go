@@ -10,7 +10,7 @@ func TestSearchResultWaitsForTheLessonThatStartedIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openCard(t, "L2", "enter try it")
 		p.pending = nil
-		p.pressThrough("enter", "i").wait(time.Second) // the search ends behind the run screen
-		p.pressThrough("i", "enter").expectNot("is trying every order", "enter try it")
+		p.press("enter", "i").wait(time.Second) // the search ends behind the run screen
+		p.press("i", "enter").expectNot("is trying every order", "enter try it")
 	})
 }

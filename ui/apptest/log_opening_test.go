@@ -14,7 +14,7 @@ func TestSecondValueLeadsThroughTheLogToACrashOfItsLeader(t *testing.T) {
 	for seed := range testenv.Pick[uint64](1, 10) {
 		synctest.Test(t, func(t *testing.T) {
 			o := clusterOptions(t, "paxos", Options{Play: &tui.Simulation{Seed: 1 + 100*seed, Clients: true}})
-			p := startWithHolds(t, 80, 24, o).pressThrough("!").click("Choose a second value")
+			p := startWithHolds(t, 80, 24, o).press("!").click("Choose a second value")
 
 			untold := []string{
 				"Each slot is one Paxos", "every slot at once", "only Phase 2: one round trip", "sends no Prepare",
@@ -33,7 +33,7 @@ func TestSecondValueLeadsThroughTheLogToACrashOfItsLeader(t *testing.T) {
 				t.Fatalf("seed %d: no frame has %q within a minute", seed, untold[0])
 			}
 
-			p.pressThrough("!", "enter").expectNot("replaced").pressThrough("H", "H", "H", "esc", "enter").waitFor("Done.").expect("x=pear", "x=fig", "down")
+			p.press("!", "enter").expectNot("replaced").press("H", "H", "H", "esc", "enter").waitFor("Done.").expect("x=pear", "x=fig", "down")
 		})
 	}
 }

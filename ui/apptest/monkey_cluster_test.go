@@ -61,7 +61,7 @@ func TestRandomInputWithStrip(t *testing.T) {
 			for n := range testenv.Pick(30, 1000) {
 				if size := sizes[n/15%len(sizes)]; n%15 == 0 {
 					m.resize(size[0], size[1])
-					m.actBy(func() { m.pressThrough("esc") })
+					m.actBy(func() { m.press("esc") })
 				}
 
 				m.act()
@@ -92,7 +92,7 @@ func (m *monkey) actOnStrip(rule int) {
 	case 2:
 		m.rightClick(x, m.random.IntN(rule+1))
 	case 3:
-		m.pressThrough(m.pick([]string{"y", "z", "f", "tab"}))
+		m.press(m.pick([]string{"y", "z", "f", "tab"}))
 	}
 }
 
@@ -132,14 +132,14 @@ func (m *monkey) pressLiveKey() {
 	table := m.keys()
 	b := &table[m.random.IntN(len(table))]
 	if b.Action != "quit" && b.Action != "suspend" && len(b.Keys()) > 0 {
-		m.pressThrough(m.pick(b.Keys()))
+		m.press(m.pick(b.Keys()))
 	}
 }
 
 // pressEscape presses esc as often as things can be open. If that leaves the run, a new cluster starts.
 func (m *monkey) pressEscape() {
 	for range 10 {
-		m.actBy(func() { m.pressThrough("esc") })
+		m.actBy(func() { m.press("esc") })
 	}
 }
 
@@ -173,13 +173,13 @@ func (m *monkey) doAnything() {
 	case n < 7:
 		m.send(tea.MouseWheelMsg{X: x, Y: y, Button: tea.MouseWheelUp})
 	case n < 8:
-		if m.pressThrough("esc", "esc").session() != nil {
+		if m.press("esc", "esc").session() != nil {
 			m.runCommands(m.pick(monkeyCommands))
 		}
 	case n < 10:
-		m.pressThrough("esc", "esc")
+		m.press("esc", "esc")
 		if r := m.m.app.CurrentRun(); r != nil && !r.Running {
-			m.pressThrough("G", "space")
+			m.press("G", "space")
 		}
 		m.wait(4 * time.Second)
 	case n < 13:
@@ -187,32 +187,32 @@ func (m *monkey) doAnything() {
 	case n < 20:
 		m.pressLiveKey()
 	case n < 22:
-		if m.pressThrough(m.pick([]string{"x", "c", "d", "n"})).m.app.HasDialog() {
+		if m.press(m.pick([]string{"x", "c", "d", "n"})).m.app.HasDialog() {
 			m.submit(m.pick(monkeyAnswers))
 		}
 	case n < 23:
 		const replay = "replay these steps"
-		m.pressThrough("esc", "e").pressThrough(slices.Repeat([]string{"down"}, m.random.IntN(6))...).pressThrough(m.pick([]string{"left", "right"}))
+		m.press("esc", "e").press(slices.Repeat([]string{"down"}, m.random.IntN(6))...).press(m.pick([]string{"left", "right"}))
 		if strings.Contains(m.screenText(), "[ "+replay) {
 			m.click(replay)
 		}
 	case n < 25:
-		m.pressThrough("down", m.pick([]string{"1", "2", "3", "9"}))
+		m.press("down", m.pick([]string{"1", "2", "3", "9"}))
 	case n < 26:
 		m.typeInRun(m.makePartition)
 	case n < 28:
 		m.typeInRun(m.makeRequest)
 		if m.random.IntN(2) == 0 && m.session() != nil {
-			m.pressThrough("backspace")
+			m.press("backspace")
 		}
 	default:
-		m.pressThrough(m.pick(monkeyKeys))
+		m.press(m.pick(monkeyKeys))
 	}
 }
 
 // typeInRun closes what is open, and enters a line unless that has left the run.
 func (m *monkey) typeInRun(makeLine func() string) {
-	if m.pressThrough("esc", "esc").m.app.Front() == m.m.app.RunScreen {
+	if m.press("esc", "esc").m.app.Front() == m.m.app.RunScreen {
 		m.runCommands(makeLine())
 	}
 }

@@ -68,7 +68,7 @@ func testModePair(t *testing.T, first, second screenMode, seed uint64) {
 	m.session().Elapse(4 * time.Second)
 	for _, mode := range []screenMode{first, second} {
 		want := !mode.changesRun || m.keys().Find("trim start") == nil
-		if got := m.pressThrough(strings.Fields(mode.enter)...).isIn(mode); got != want {
+		if got := m.press(strings.Fields(mode.enter)...).isIn(mode); got != want {
 			t.Fatalf("in %s = %v, want %v:\n%s", mode.name, got, want, m.screenText())
 		}
 	}
@@ -78,7 +78,7 @@ func testModePair(t *testing.T, first, second screenMode, seed uint64) {
 	m.pressEscape()
 	for _, mode := range screenModes {
 		if mode.leave != "" && m.isIn(mode) {
-			m.pressThrough(mode.leave)
+			m.press(mode.leave)
 		}
 		if m.isIn(mode) || m.m.app.HasDialog() {
 			t.Fatalf("still in %s or a dialog:\n%s", mode.name, m.screenText())
@@ -111,11 +111,11 @@ func TestRandomKeysInALectureInPairOfModes(t *testing.T) {
 			t.Run(fmt.Sprint(mode.name, ", ", presses), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					m := newMonkey(t, "paxos", uint64(20*i+presses))
-					m.pressThrough("i").repeat(presses, "pgdown").pressThrough(strings.Fields(mode.enter)...).expectValidFrame()
+					m.press("i").repeat(presses, "pgdown").press(strings.Fields(mode.enter)...).expectValidFrame()
 					for range testenv.Pick(20, 60) {
 						m.actKeepingEditedRun()
 						m.expectValidFrame()
-						m.pressThrough(m.pick([]string{"pgdown", "pgdown", "pgup", "home"})).expectValidFrame()
+						m.press(m.pick([]string{"pgdown", "pgdown", "pgup", "home"})).expectValidFrame()
 					}
 					m.pressEscape()
 					expectRecordingReplays(t, m.session())

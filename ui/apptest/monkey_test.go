@@ -36,7 +36,7 @@ func TestRandomKeysOnEveryPreset(t *testing.T) {
 			rng := rand.New(rand.NewPCG(uint64(i), 7))
 			p := start(t, 80+rng.IntN(60), 24+rng.IntN(30), Options{Open: preset.Script, NoRecord: true, Motion: true, Layout: tui.Layouts[rng.IntN(2)]})
 			for range presses {
-				p.pressThrough(keys[rng.IntN(len(keys))])
+				p.press(keys[rng.IntN(len(keys))])
 				if rng.IntN(20) == 0 {
 					p.m.Update(tea.MouseClickMsg{X: rng.IntN(p.width()), Y: rng.IntN(p.height()), Button: tea.MouseLeft})
 				}
@@ -87,7 +87,7 @@ func TestRandomEventsKeepFrameValid(t *testing.T) {
 		case 3:
 			p.m.Update(tea.PasteMsg{Content: pastes[rng.IntN(len(pastes))]})
 		default:
-			p.pressThrough(keys[rng.IntN(len(keys))])
+			p.press(keys[rng.IntN(len(keys))])
 		}
 		p.expectValidFrame()
 		if s := p.session(); s != nil {

@@ -16,7 +16,7 @@ func (p *program) stepToLivelock() *program {
 
 func TestShuffledOptionIsRecordedWithItsNumberInTheFile(t *testing.T) {
 	for name, answer := range map[string]func(*program){
-		"key":     func(p *program) { p.pressThrough("1") },
+		"key":     func(p *program) { p.press("1") },
 		"click":   func(p *program) { p.click("1) None") },
 		"command": func(p *program) { p.runCommands("answer 1") },
 	} {
@@ -32,13 +32,13 @@ func TestShuffledOptionIsRecordedWithItsNumberInTheFile(t *testing.T) {
 func TestPollOnShuffledOptionsCountsInTheOrderOfTheFile(t *testing.T) {
 	preset, _ := presets.Find("duelling-proposers")
 	p := startLecture(t, Options{Open: preset.Script, Name: preset.Name, Layout: "presenter"})
-	p.pressThrough("esc").stepToLivelock().expect("1) None")
+	p.press("esc").stepToLivelock().expect("1) None")
 
 	student := p.join("ann")
-	student.receive().expect("1) None").pressThrough("1")
+	student.receive().expect("1) None").press("1")
 	student.receive().expect("You answered 1.")
 	p.m.Update(broadcast.AudienceMsg{})
-	p.pressThrough(".").expect("1)   1 ━━━━━━━━━━━━ None")
+	p.press(".").expect("1)   1 ━━━━━━━━━━━━ None")
 	if got, want := p.latestCard().Counts, []int{0, 0, 1}; !slices.Equal(got, want) {
 		t.Errorf("got the votes %v, want %v", got, want)
 	}
@@ -46,6 +46,6 @@ func TestPollOnShuffledOptionsCountsInTheOrderOfTheFile(t *testing.T) {
 		t.Error("the audience's card lacks the order of the projector")
 	}
 
-	p.pressThrough(".")
+	p.press(".")
 	student.receive().expect("None · right").expectNot("· wrong")
 }

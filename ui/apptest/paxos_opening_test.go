@@ -16,8 +16,8 @@ const openingPaxos = "paxos opening=round"
 // watchPaxosOpening steps through an untouched opening at 80×24, and calls visit after each step.
 func watchPaxosOpening(t *testing.T, visit func(*program, tourStop)) {
 	experiment(t, openingPaxos, tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		for p.pressThrough("space", "g"); !p.session().IsIdle(); {
-			visit(p.pressThrough("right"), tourStop{path: fmt.Sprintf("%s; step %d", tour{openingPaxos, 1}, p.step())})
+		for p.press("space", "g"); !p.session().IsIdle(); {
+			visit(p.press("right"), tourStop{path: fmt.Sprintf("%s; step %d", tour{openingPaxos, 1}, p.step())})
 		}
 	})
 }
@@ -48,9 +48,9 @@ func (p *program) expectPaxosOpening() *program {
 
 func TestPaxosFromTheStartScreenExplainsOneRoundAndRestartRepeatsIt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true}).pressThrough("enter")
+		p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true}).press("enter")
 		p.expectPaxosOpening().expect("Can you change that?")
-		p.pressThrough("x", "1", "R").expectPaxosOpening()
+		p.press("x", "1", "R").expectPaxosOpening()
 	})
 }
 
@@ -62,7 +62,7 @@ func TestFiveAcceptorsHaveTheSameOpening(t *testing.T) {
 
 func TestSetupFormTurnsThePaxosOpeningIntoADuel(t *testing.T) {
 	withCluster(t, openingPaxos, Options{}, func(p *program) {
-		p.pressThrough("e").click("off ▸  slow Accepts").pressThrough("enter").waitFor("3.P2").expectNot("★")
+		p.press("e").click("off ▸  slow Accepts").press("enter").waitFor("3.P2").expectNot("★")
 	})
 }
 
@@ -71,14 +71,14 @@ func TestSearchAnswersAlikeWithAndWithoutThePaxosOpening(t *testing.T) {
 	for _, rule := range []string{"", "-adopt-highest-vote", "-persist-vote", "-retry", "quorum1=1"} {
 		var frames [2][]string
 		for i, config := range []string{"paxos", openingPaxos} {
-			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).pressThrough("space").pressAndWait("w")
+			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).press("space").pressAndWait("w")
 			frames[i] = append(frames[i], p.screenText())
 			if rule == "" || rule == "-retry" { // there is no counterexample to walk through
 				continue
 			}
-			p.pressThrough("enter")
+			p.press("enter")
 			for range 6 {
-				frames[i] = append(frames[i], p.pressThrough("right").screenText())
+				frames[i] = append(frames[i], p.press("right").screenText())
 			}
 		}
 		for i, want := range frames[0] {

@@ -49,7 +49,7 @@ func TestOnlyTheLastStepsMessageIsSolid(t *testing.T) {
 	p := openAfterFirstPromise(t, Options{})
 	p.expectEmphasis(map[string]string{"Promise 1.P1": "solid", "Prepare 1.P1 ▶": "tinted", "Prepare 1.P1 ▸": "plain", "paused": "shaded"})
 
-	p.pressThrough("x").expectEmphasis(map[string]string{"Promise 1.P1": "tinted", "1  A1": "tinted", "A1 ━": "solid"})
+	p.press("x").expectEmphasis(map[string]string{"Promise 1.P1": "tinted", "1  A1": "tinted", "A1 ━": "solid"})
 }
 
 func TestProjectorHasNoTintsAndNoPanel(t *testing.T) {
@@ -64,7 +64,7 @@ func TestProjectorHasNoTintsAndNoPanel(t *testing.T) {
 }
 
 func TestProjectorFillsOnlyTheMessageThatEnterWouldPick(t *testing.T) {
-	p := openAfterFirstPromise(t, Options{Theme: "contrast"}).pressThrough("d")
+	p := openAfterFirstPromise(t, Options{Theme: "contrast"}).press("d")
 	var filled []string
 	for _, label := range []string{"Promise 1.P1", "Prepare 1.P1"} {
 		for y := range 18 {
@@ -110,7 +110,7 @@ func TestSuggestedKeysStandOutFromPermanentOnes(t *testing.T) {
 
 func TestNextViewGivesWayToThePartition(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{})).wait(time.Second).expect("c partition").expectNot("tab history")
-	p.pressThrough("space").expect("c partition")
+	p.press("space").expect("c partition")
 	if got := strings.TrimSpace(p.row(22)); !strings.HasPrefix(got, "next:") || !strings.HasSuffix(got, "tab history") {
 		t.Errorf("the hint line is %q, want the next step, and tab at its end", got)
 	}
@@ -136,7 +136,7 @@ func TestSlowMotionIsLabelledBesideAFullStatusLine(t *testing.T) {
 
 func TestNoKeyOfTheRunIsOfferedUnderTheSetup(t *testing.T) {
 	withCluster(t, "quorum", Options{}, func(p *program) {
-		p.resize(80, 24).pressThrough("space").expect("tab history").pressThrough("e").expectNot("tab history")
+		p.resize(80, 24).press("space").expect("tab history").press("e").expectNot("tab history")
 	})
 }
 
@@ -191,7 +191,7 @@ func TestShortVerdictTakesOneRow(t *testing.T) {
 
 func TestClientsTimerStaysOnItsLine(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "multi-paxos resend=open announce=false", Options{Play: &tui.Simulation{Seed: 411, Clients: true}}))
-	p.pressThrough("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right").expect("next: c1's retry timer fires")
+	p.press("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right").expect("next: c1's retry timer fires")
 	if _, y := p.locate("▶▶"); !strings.Contains(p.row(y), "c1  put(x, rice)") {
 		t.Errorf("want the timer beside c1's request:\n%s", p.screenText())
 	}
@@ -204,6 +204,6 @@ func TestClosingKeepsTheMessagesInFlight(t *testing.T) {
 
 func TestNarrowestKeyBarOffersToHeal(t *testing.T) {
 	withCluster(t, "paxos", Options{ASCII: true}, func(p *program) {
-		p.resize(60, 24).pressThrough("space").runCommands("isolate A1", "isolate A2").pressThrough("right").expect("& heal")
+		p.resize(60, 24).press("space").runCommands("isolate A1", "isolate A2").press("right").expect("& heal")
 	})
 }

@@ -15,11 +15,11 @@ import (
 func TestTabGoesThroughTheViews(t *testing.T) {
 	p := openPreset(t, 80, 24, "half-accepted").stepTo(6)
 	first := p.expect("tab history").screenText()
-	p.pressThrough("tab").expect("ballot 1.P1", "History. esc goes back.", "tab sequence").expectNot("ACCEPTORS")
-	p.pressThrough("tab").expect("> Sequence", "tab details")
-	p.pressThrough("tab").expect("> What can happen next", "A1 · acceptor", "At most one value is chosen.", "tab network").expectNot("P1a")
-	p.pressThrough("z").expect("P1a").pressThrough("esc")
-	if got := p.pressThrough("tab").screenText(); got != first {
+	p.press("tab").expect("ballot 1.P1", "History. esc goes back.", "tab sequence").expectNot("ACCEPTORS")
+	p.press("tab").expect("> Sequence", "tab details")
+	p.press("tab").expect("> What can happen next", "A1 · acceptor", "At most one value is chosen.", "tab network").expectNot("P1a")
+	p.press("z").expect("P1a").press("esc")
+	if got := p.press("tab").screenText(); got != first {
 		t.Errorf("after four views got\n%s\nwant\n%s", got, first)
 	}
 }
@@ -28,10 +28,10 @@ func TestTabMovesTheFocusInALargeWindow(t *testing.T) {
 	for _, size := range testenv.Sample(t, [][2]int{{90, 40}, {120, 40}, {140, 26}, {140, 36}, {240, 70}}, 3) {
 		p := openPreset(t, size[0], size[1], "half-accepted").stepTo(6)
 		for _, title := range []string{"History", "Sequence", "What can happen next"} {
-			p.pressThrough("tab").expect("╭─ > "+title, "accepted 1.P1 pear ", "ACCEPTORS")
+			p.press("tab").expect("╭─ > "+title, "accepted 1.P1 pear ", "ACCEPTORS")
 		}
-		p.pressThrough("tab").expect("ACCEPTORS").expectNot("What can happen next")
-		p.pressThrough("tab", "z").expect("ballot 1.P1").expectNot("ACCEPTORS").pressThrough("esc", "esc").expect("ACCEPTORS")
+		p.press("tab").expect("ACCEPTORS").expectNot("What can happen next")
+		p.press("tab", "z").expect("ballot 1.P1").expectNot("ACCEPTORS").press("esc", "esc").expect("ACCEPTORS")
 	}
 }
 
@@ -42,23 +42,23 @@ func TestStudyLayoutOpensOnTheDetails(t *testing.T) {
 }
 
 func TestNoteReplacesTheCaptionAndTheEndSaysWhatToDo(t *testing.T) {
-	p := openPreset(t, 80, 24, "half-accepted").pressThrough("G").expect("Pear is chosen, long after", "The end.  g watch again")
-	p.expectNot("A quorum (", "next:").pressThrough("y", "up").expect("A2 accepts pear", "★ chosen: pear").pressThrough("y")
-	p.pressThrough("g").expect("next: P1 calls propose(pear)").expectNot("The end.")
+	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("Pear is chosen, long after", "The end.  g watch again")
+	p.expectNot("A quorum (", "next:").press("y", "up").expect("A2 accepts pear", "★ chosen: pear").press("y")
+	p.press("g").expect("next: P1 calls propose(pear)").expectNot("The end.")
 }
 
 func TestLongNoteBecomesPagesOfWholeSentences(t *testing.T) {
 	p := openPreset(t, 80, 24, "first-steps").expect("→ read on (1 of 2)", "Paxos solves it.").expectNot("is a proposer")
-	p.pressThrough("l").expect("│ P1 is a proposer", "step 0 of", "next: ").pressThrough("h").expect("→ read on (1 of 2)")
-	p.pressThrough("l", "l").expect("step 1 of")
+	p.press("l").expect("│ P1 is a proposer", "step 0 of", "next: ").press("h").expect("→ read on (1 of 2)")
+	p.press("l", "l").expect("step 1 of")
 	for _, note := range []string{strings.Repeat("word ", 120), strings.Repeat("水", 300), strings.Repeat("one, two; ", 50)} {
-		openSample(t, 80, 24).stepTo(2).pressThrough(":").paste("> " + note).pressThrough("enter").expectOnPages([]string{note})
+		openSample(t, 80, 24).stepTo(2).press(":").paste("> " + note).press("enter").expectOnPages([]string{note})
 	}
 }
 
 func TestNextLineNamesTheStepThatFollowsAfterRewinding(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).runCommands("crash A3").expect("backspace undo", "B compare")
-	p.runCommands("crash A2").runCommands("deliver A1>P1").runCommands("crash P2").pressThrough("left").expect("next: P2 crashes")
+	p.runCommands("crash A2").runCommands("deliver A1>P1").runCommands("crash P2").press("left").expect("next: P2 crashes")
 }
 
 // Only a question may move the timeline, because its answers have to be seen together.
@@ -93,9 +93,9 @@ func TestNoStepOfAScenarioHasCutTextOrMovesTheRows(t *testing.T) {
 func TestPresenterLayoutHasNoCutTextAt80Columns(t *testing.T) {
 	testenv.NeedLong(t, "it draws many frames")
 	cutText := regexp.MustCompile(`… \d+ (more|line)`)
-	openPreset(t, 80, 24, "stale-read").stepTo(11).pressThrough("P").expect("a stale read: c2 reads soup").expectNot("…")
+	openPreset(t, 80, 24, "stale-read").stepTo(11).press("P").expect("a stale read: c2 reads soup").expectNot("…")
 	for _, preset := range paxosAndStoreScenarios() {
-		p := openPreset(t, 80, 24, preset.Name).pressThrough("P")
+		p := openPreset(t, 80, 24, preset.Name).press("P")
 		for n := 0; n < 400 && p.m.app.Overlay() == nil && p.session().NextUnrevealedMove() != nil; n++ {
 			p.advanceScript()
 			if screen := p.screenText(); cutText.MatchString(screen) {
@@ -116,62 +116,62 @@ func TestKeyBarKeepsItsEntriesAt80Columns(t *testing.T) {
 	const entries = "←→ step  x crash  d drop  n request  y why  tab "
 	withOwnFile(t, commentedScenario, func(p *program) {
 		p.resize(80, 24).expect(entries, "_ edit  r save")
-		p.pressThrough("G").expect(entries, "The end.", "_ edit  r save")
-		p.pressThrough("_").expect("esc done")
+		p.press("G").expect(entries, "The end.", "_ edit  r save")
+		p.press("_").expect("esc done")
 	})
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(2)
 	p.runCommands("crash A3").expect(entries, "B compare", "home script")
-	p.pressThrough("B").expect("←→ step  backspace undo", "esc back").pressThrough("tab").expect("ACCEPTORS")
+	p.press("B").expect("←→ step  backspace undo", "esc back").press("tab").expect("ACCEPTORS")
 }
 
 func TestLongValueIsWholeIfItsLinkHasRoom(t *testing.T) {
-	p := openPreset(t, 80, 24, "shopping-cart").pressThrough("G", "left")
+	p := openPreset(t, 80, 24, "shopping-cart").press("G", "left")
 	p.expect("◂ milk+flour+eggs+bacon", "Database's ok (2 siblings) reaches").expectNot("…")
-	p.pressThrough("left").expect("◀ milk+flour+eggs+bacon")
+	p.press("left").expect("◀ milk+flour+eggs+bacon")
 }
 
 func TestViolationBeforeAQuestionIsOnTheFirstPage(t *testing.T) {
-	p := openPreset(t, 80, 24, "votes-ignored").pressThrough("G")
+	p := openPreset(t, 80, 24, "votes-ignored").press("G")
 	p.expect("✗ agreement is violated", "→ a question about this step")
-	p.pressThrough("shift+tab").expect("✗ Violated: At most one value is chosen.")
+	p.press("shift+tab").expect("✗ Violated: At most one value is chosen.")
 }
 
 func TestStaleReadInAPartitionKeepsTheQuorumSizes(t *testing.T) {
 	withSmallCluster(t, "quorum r=1 w=1", Options{Play: &tui.Simulation{Seed: 1}}, func(p *program) {
-		p.pressThrough("c", "1", "4", "enter", "n", "1", "enter").waitFor("→ ok")
-		p.pressThrough("n", "4", "enter").waitFor("✗ stale read").expect("N=3 W=1 R=1", "━ partition ━")
+		p.press("c", "1", "4", "enter", "n", "1", "enter").waitFor("→ ok")
+		p.press("n", "4", "enter").waitFor("✗ stale read").expect("N=3 W=1 R=1", "━ partition ━")
 	})
 }
 
 func TestMenuLeavesNoPartOfTheCaption(t *testing.T) {
-	p := openPreset(t, 80, 24, "half-accepted").pressThrough("G").expect("can still take effect")
-	p.pressThrough("?").expectNot("can still take effect", "The end.")
+	p := openPreset(t, 80, 24, "half-accepted").press("G").expect("can still take effect")
+	p.press("?").expectNot("can still take effect", "The end.")
 }
 
 func TestOwnDropIsNotBlamedOnTheNetwork(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(1).runCommands("deliver P1>A3", "deliver P1>A2", "deliver P1>A1")
-	p.pressThrough("d", "1").expect("You dropped A1's Promise. P1 can still get its quorum.", "Neither A1 nor P1 is told").expectNot("◀◀")
-	p.pressThrough("u", "1").expect("You duplicated A2's Promise to P1.")
+	p.press("d", "1").expect("You dropped A1's Promise. P1 can still get its quorum.", "Neither A1 nor P1 is told").expectNot("◀◀")
+	p.press("u", "1").expect("You duplicated A2's Promise to P1.")
 
 	withOwnFile(t, "synod: 1\nprotocol: paxos\n---\ncall P1 propose pear\ndrop P1>A1\n", func(p *program) {
-		p.pressThrough("G").expect("The network loses Prepare").expectNot("You dropped")
+		p.press("G").expect("The network loses Prepare").expectNot("You dropped")
 	})
 }
 
 func TestScenarioShowsBranchesOnceTheUserMakesOne(t *testing.T) {
-	p := openPreset(t, 100, 24, "half-accepted").pressThrough("G").expect("The end.").expectNot("┳", "◆", "branch b")
-	p.pressThrough("left").runCommands("crash A3").expect("┳", "branch c")
+	p := openPreset(t, 100, 24, "half-accepted").press("G").expect("The end.").expectNot("┳", "◆", "branch b")
+	p.press("left").runCommands("crash A3").expect("┳", "branch c")
 }
 
 func TestComparisonOfOutcomesKeepsTheQuorumSizes(t *testing.T) {
-	openPreset(t, 80, 24, "stale-read").stepTo(2).pressThrough("d", "1", "B").expect("without your drop", "N=3 W=1 R=1")
+	openPreset(t, 80, 24, "stale-read").stepTo(2).press("d", "1", "B").expect("without your drop", "N=3 W=1 R=1")
 }
 
 func TestViolationIsToldOnceAndWholeInEachView(t *testing.T) {
 	p := openPreset(t, 80, 24, "stale-read").stepTo(11)
-	p.pressThrough("tab").expect("✗ a stale read", "share no node").expectNot("✗ Stale read:")
-	p.pressThrough("z").expect("✗ Stale read:").pressThrough("z")
-	p.pressThrough("tab").expect("nor a newer version").expectNot("…")
+	p.press("tab").expect("✗ a stale read", "share no node").expectNot("✗ Stale read:")
+	p.press("z").expect("✗ Stale read:").press("z")
+	p.press("tab").expect("nor a newer version").expectNot("…")
 }
 
 func TestSequencePaneHasLabelsOnTheirArrows(t *testing.T) {
@@ -188,7 +188,7 @@ func TestShortenedPromiseKeepsItsOwnBallot(t *testing.T) {
 
 func TestDropNeverHealsAFIFOLink(t *testing.T) {
 	withOwnFile(t, "synod: 1\nprotocol: paxos\nnetwork: fifo\n---\ncut P1 A1\ncall P1 propose pear\n", func(p *program) {
-		p.pressThrough("G", "d", "1").expect("Its link is already cut.", "step 2")
+		p.press("G", "d", "1").expect("Its link is already cut.", "step 2")
 	})
 }
 
@@ -197,19 +197,19 @@ func TestNextLineNamesTheServerOfARequest(t *testing.T) {
 }
 
 func TestEscapeRestoresTheNames(t *testing.T) {
-	openPreset(t, 80, 24, "promise-lost").pressThrough("t").expect("PRIESTS", "esc goes back").pressThrough("t", "esc").expect("ACCEPTORS", "promised")
+	openPreset(t, 80, 24, "promise-lost").press("t").expect("PRIESTS", "esc goes back").press("t", "esc").expect("ACCEPTORS", "promised")
 }
 
 func TestGuaranteesStayPlainAtAViolation(t *testing.T) {
-	p := openPreset(t, 80, 24, "promise-lost").pressThrough("G").expectNot("◆").pressThrough("shift+tab")
+	p := openPreset(t, 80, 24, "promise-lost").press("G").expectNot("◆").press("shift+tab")
 	p.expect("✗ Violated: At most one value is chosen.", "✓ Only a proposed value is chosen.").expectNot("P1a")
-	p.pressThrough("y", "down").expect("changes step 12")
+	p.press("y", "down").expect("changes step 12")
 }
 
 func TestInterleavedPartitionMarksTheCards(t *testing.T) {
 	const run = "synod: 1\nprotocol: paxos\nparams: {acceptors: 5}\n---\npartition P1 A1 A3 | P2 A2 A4 A5 L1\n"
 	withOwnFile(t, run, func(p *program) {
-		screen := p.resize(80, 24).pressThrough("G").expectNot("┃").screenText()
+		screen := p.resize(80, 24).press("G").expectNot("┃").screenText()
 		if got := strings.Count(screen, "✂ cut off"); got != 3 {
 			t.Errorf("%d cards are cut off, want 3:\n%s", got, screen)
 		}
@@ -217,12 +217,12 @@ func TestInterleavedPartitionMarksTheCards(t *testing.T) {
 }
 
 func TestFocusedHistoryShowsAsMuchAsInASmallWindow(t *testing.T) {
-	openPreset(t, 120, 40, "half-accepted").pressThrough("G", "tab").expect("ACCEPTORS", "1.P1 pear", "wanted apple", "promise quorum").expectNot("Sequence")
+	openPreset(t, 120, 40, "half-accepted").press("G", "tab").expect("ACCEPTORS", "1.P1 pear", "wanted apple", "promise quorum").expectNot("Sequence")
 }
 
 func TestPickerCoversNoTargetInThePresenterLayout(t *testing.T) {
-	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig").pressThrough("P", "d")
-	p.expect("Drop which message?", "1 Prepare", "2 Prepare", "3 Prepare").pressThrough("esc").expect("starts ballot")
+	p := openPreset(t, 80, 24, "basic-paxos").runCommands("call P2 propose fig").press("P", "d")
+	p.expect("Drop which message?", "1 Prepare", "2 Prepare", "3 Prepare").press("esc").expect("starts ballot")
 }
 
 // The picture keeps an old message if the narration names its kind, as a mere "records" would.

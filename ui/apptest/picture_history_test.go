@@ -3,23 +3,23 @@ package apptest
 import "testing"
 
 func TestHistoryComesFirstInTheCycleOfPanels(t *testing.T) {
-	p := openNetwork(t, 80, 24, "concurrent-siblings").pressThrough("G").expect("╭")
-	p.pressThrough("p").expect("versions of lunch")
-	p.pressThrough("p").expect("write quorum", "read quorum").expectNot("versions of lunch")
-	p.pressThrough("p").expect("Merkle trees").pressThrough("esc").expect("╭")
-	p.pressThrough("F").expect("versions of lunch").pressThrough("p").expect("write quorum").pressThrough("F").expect("╭")
+	p := openNetwork(t, 80, 24, "concurrent-siblings").press("G").expect("╭")
+	p.press("p").expect("versions of lunch")
+	p.press("p").expect("write quorum", "read quorum").expectNot("versions of lunch")
+	p.press("p").expect("Merkle trees").press("esc").expect("╭")
+	p.press("F").expect("versions of lunch").press("p").expect("write quorum").press("F").expect("╭")
 }
 
 func TestHistoryStandsBesideTheNetworkInALargeWindow(t *testing.T) {
-	p := openNetwork(t, 120, 36, "half-accepted").pressThrough("G").expectNot("Can a later quorum")
+	p := openNetwork(t, 120, 36, "half-accepted").press("G").expectNot("Can a later quorum")
 	for _, size := range [][2]int{{120, 40}, {200, 60}} {
-		p.resize(size[0], size[1]).pressThrough("G").expect("ACCEPTORS", "accepted 1.P2 pear", "Can a later quorum miss pear?")
-		p.pressThrough("left", "left").expectNot("Can a later quorum", "★ chosen")
+		p.resize(size[0], size[1]).press("G").expect("ACCEPTORS", "accepted 1.P2 pear", "Can a later quorum miss pear?")
+		p.press("left", "left").expectNot("Can a later quorum", "★ chosen")
 	}
 }
 
 func TestClickOnAVoteGoesToItsStep(t *testing.T) {
-	p := openNetwork(t, 80, 24, "promise-lost").pressThrough("G", "F").expect("agreement violated", "A2 crashed and forgot its promise")
+	p := openNetwork(t, 80, 24, "promise-lost").press("G", "F").expect("agreement violated", "A2 crashed and forgot its promise")
 	p.click("accepted pear")
 	if got, want := p.m.app.CurrentRun().View.Point.Choice.Line(), "deliver P1>A1 accept 1.P1 (pear)"; got != want {
 		t.Errorf("the click led to %q, want %q", got, want)
@@ -27,25 +27,25 @@ func TestClickOnAVoteGoesToItsStep(t *testing.T) {
 }
 
 func TestLocalViewHidesTheOthersInTheHistory(t *testing.T) {
-	openNetwork(t, 120, 40, "half-accepted").pressThrough("G", "F", "f").expect("Only what ", "accepted pear").expectNot("chosen", "promise quorum")
+	openNetwork(t, 120, 40, "half-accepted").press("G", "F", "f").expect("Only what ", "accepted pear").expectNot("chosen", "promise quorum")
 }
 
 func TestComparisonIsOnePictureAndThenTwoHistories(t *testing.T) {
-	p := openNetwork(t, 80, 24, "promise-lost").pressThrough("B", "enter").repeat(3, "right").expect("no difference so far", "ballot 1.P1")
-	p.pressThrough("G").expect("✓ Only apple is chosen", "✗ refused", "forgot its promise", "Two values are chosen.").expectNot(" more · z")
+	p := openNetwork(t, 80, 24, "promise-lost").press("B", "enter").repeat(3, "right").expect("no difference so far", "ballot 1.P1")
+	p.press("G").expect("✓ Only apple is chosen", "✗ refused", "forgot its promise", "Two values are chosen.").expectNot(" more · z")
 }
 
 func TestComparisonOfAnotherProtocolShowsWhatDiffers(t *testing.T) {
-	openNetwork(t, 80, 24, "abd-no-write-back").compareWith("+write-back").pressThrough("G").expect("this run", "other run", "⇒").expectNot("╭")
+	openNetwork(t, 80, 24, "abd-no-write-back").compareWith("+write-back").press("G").expect("this run", "other run", "⇒").expectNot("╭")
 }
 
 func TestPlayDoesNotStopAtALemma(t *testing.T) {
 	p := openNetwork(t, 80, 24, "votes-ignored").stepTo(12).expectNot("P2b", "✗ violation", "violated")
-	p.pressThrough("G").expect("agreement violated")
+	p.press("G").expect("agreement violated")
 }
 
 func TestNetworkMarksBothQuorumsOfAViolation(t *testing.T) {
-	p := openNetwork(t, 80, 24, "promise-lost").pressThrough("G").expect("✗ chose pear ", "✗ chose pear and apple", "✗ chose apple")
-	p.pressThrough("left").expectNot("✗ chose")
+	p := openNetwork(t, 80, 24, "promise-lost").press("G").expect("✗ chose pear ", "✗ chose pear and apple", "✗ chose apple")
+	p.press("left").expectNot("✗ chose")
 	openNetwork(t, 80, 24, "stale-read").stepTo(11).expect("✗ stale read", "✗ write quorum", "✗ read quorum")
 }

@@ -61,7 +61,7 @@ func (r wordRun) playInWindow(t *testing.T, v vocabulary, lines []string, isType
 		if isTyped {
 			p.runCommands(line)
 		} else {
-			p.pressThrough("right")
+			p.press("right")
 		}
 		frames.places = append(frames.places, p.readPlaces())
 	}

@@ -26,18 +26,18 @@ func TestNetworkIsTheDefaultLayout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := (&program{t: t, m: m}).resize(80, 24).pressThrough("right", "right")
+	p := (&program{t: t, m: m}).resize(80, 24).press(nextPage, "right", "right")
 	p.expect("promised 1.P1", "A1 promises 1.P1 to P1", "next: P1's Prepare 1.P1 reaches A2").expectNot("timeline", "● propose pear")
 	p.expect("space play   ←→ step  x crash  d drop  n request  y why  tab ", "? menu")
-	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear").pressThrough("shift+tab").expect("if taken: A2 promises").expectNot("◉ here", "(1)")
+	p.resize(120, 40).expect("● propose pear").resize(200, 60).expect("● propose pear").press("shift+tab").expect("if taken: A2 promises").expectNot("◉ here", "(1)")
 }
 
 func TestEveryChoiceCanBePickedAndPreviewed(t *testing.T) {
-	p := openNetwork(t, 80, 24, "basic-paxos").pressThrough("right").pressThrough("pgup")
+	p := openNetwork(t, 80, 24, "basic-paxos").press(nextPage, "right").press("pgup")
 	verbs, rows := map[engine.Verb]bool{}, p.m.app.CurrentRun().View.Rows
 	for i, row := range rows {
 		verbs[row.Choice.Verb] = true
-		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), ": "+string(row.Choice.From), "if taken: ").pressThrough("down")
+		p.expect(fmt.Sprintf("%d of %d", i+1, len(rows)), ": "+string(row.Choice.From), "if taken: ").press("down")
 	}
 	if !verbs[engine.DeliverMsg] || !verbs[engine.FireTimer] || !verbs[engine.CallOp] {
 		t.Errorf("got choices of the kinds %v, want messages, timers and requests", verbs)
@@ -49,26 +49,26 @@ func TestEveryViewIsReachableFromTheNetwork(t *testing.T) {
 		"F": "ballot 1.P1", "tab": "History", "v": "Sequence", "L": "> Log", "T": "Branches · 1", "p": "in flight",
 		"f": "Only what ", "I": "Client operations", "y": "on Prepare(n)", "E": "ballot", "e": "3 ▸  acceptors",
 	} {
-		p := openNetwork(t, 80, 24, "basic-paxos").pressThrough("right", "right")
+		p := openNetwork(t, 80, 24, "basic-paxos").press(nextPage, "right", "right")
 		before, back := p.screenText(), "esc"
-		if after := p.pressThrough(key).expect(want).pressThrough(back).screenText(); after != before {
+		if after := p.press(key).expect(want).press(back).screenText(); after != before {
 			t.Errorf("after %s and %s got\n%s\nwant\n%s", key, back, after, before)
 		}
 	}
-	p := openNetwork(t, 120, 40, "promise-lost").pressThrough("right")
-	p.pressThrough("P", "P").expect("Log layout").pressThrough("P").expect("ACCEPTORS").pressThrough("B", "enter").expect("other run · ")
+	p := openNetwork(t, 120, 40, "promise-lost").press("right")
+	p.press("P", "P").expect("Log layout").press("P").expect("ACCEPTORS").press("B", "enter").expect("other run · ")
 }
 
 func TestCrashNeverHitsAnUnnamedNode(t *testing.T) {
 	for _, layout := range tui.Layouts {
-		p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: layout}).pressThrough("right", "down", "x")
+		p := openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: layout}).press("right", "down", "x")
 		p.expect("Crash or restart which node?", "enter crash A1")
 		if p.step() != 1 {
 			t.Errorf("%s: x took a step before a node was chosen", layout)
 		}
-		p.pressThrough("2").expectTaken("crash A2")
+		p.press("2").expectTaken("crash A2")
 	}
-	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").pressThrough("x").expectTaken("crash A3")
+	openPresetWith(t, 120, 40, "basic-paxos", Options{Layout: "study"}).clickNode("A3").press("x").expectTaken("crash A3")
 }
 
 func TestStatusLineShowsViolationAndHidesCoveredOutcome(t *testing.T) {
@@ -76,7 +76,7 @@ func TestStatusLineShowsViolationAndHidesCoveredOutcome(t *testing.T) {
 	if status, _, _ := strings.Cut(p.screenText(), "\n"); !strings.Contains(status, "✗ agreement violated") {
 		t.Errorf("got status line %q, want the violation", status)
 	}
-	p.pressThrough("left", "C", "right").expectNot("agreement violated", "apple★")
+	p.press("left", "C", "right").expectNot("agreement violated", "apple★")
 }
 
 func TestStepGlidesInTheNetwork(t *testing.T) {
@@ -84,10 +84,10 @@ func TestStepGlidesInTheNetwork(t *testing.T) {
 		p := openPresetWith(t, 110, 40, "basic-paxos", Options{Layout: "network", Motion: true})
 		p.screenText()
 		frames := map[string]bool{}
-		for p.pressThrough("right"); p.m.app.Animator.IsActive(); p.wait(time.Second / 10) {
+		for p.press("right"); p.m.app.Animator.IsActive(); p.wait(time.Second / 10) {
 			frames[p.screenText()] = true
 		}
-		if still := openNetwork(t, 110, 40, "basic-paxos").pressThrough("right"); len(frames) < 4 || p.screenText() != still.screenText() {
+		if still := openNetwork(t, 110, 40, "basic-paxos").press("right"); len(frames) < 4 || p.screenText() != still.screenText() {
 			t.Errorf("got %d frames that end with\n%s\nwant at least 4 that end with\n%s", len(frames), p.screenText(), still.screenText())
 		}
 		p.expectTicking(false)
@@ -111,7 +111,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 		size := [][2]int{{80, 24}, {120, 40}, {80, 24}, {100, 30}}[i%4]
 		p := start(t, size[0], size[1], Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "network"})
 		opensOnHistory := strings.Contains(preset.Script.Print(), "\nshow grid\n")
-		for range 60 {
+		for range 70 {
 			p.m.Tell("")
 			if p.m.app.Overlay() != nil || p.session().NextUnrevealedMove() == nil {
 				break
@@ -134,7 +134,7 @@ func TestNetworkLayoutHasRoomForEveryScenario(t *testing.T) {
 				}
 			}
 			p.expectOnPages(paragraphs)
-			p.pressThrough("right")
+			p.press("right")
 		}
 	}
 }
@@ -154,7 +154,7 @@ func TestNoScenarioOpensWithCutText(t *testing.T) {
 
 func TestCaptionHasNeitherSourceNorRepeatedResult(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "stale-read", Options{Layout: "network"})
-	p.pressUntil("right", "has succeeded").expectNot("⇒", "Dynamo §").pressThrough("y", "up").expect("Dynamo §")
+	p.pressUntil("right", "has succeeded").expectNot("⇒", "Dynamo §").press("y", "up").expect("Dynamo §")
 }
 
 func TestCompactCardWithADecisionStillNamesItsSide(t *testing.T) {
@@ -189,7 +189,7 @@ func (p *program) textRows() (text string) {
 // selectNode zooms the details, from the network, and selects the node with a title.
 func (p *program) selectNode(title string) *program {
 	p.t.Helper()
-	return p.pressThrough("shift+tab", "z").pressUntil("down", title)
+	return p.press("shift+tab", "z").pressUntil("down", title)
 }
 
 // readPages turns to the last page of the text, and returns all that it has shown.
@@ -200,7 +200,7 @@ func (p *program) readPages() string {
 	}
 	read := p.textRows()
 	for strings.Contains(p.screenText(), " read on (") {
-		read += p.pressThrough("l").textRows()
+		read += p.press("l").textRows()
 	}
 	return read
 }

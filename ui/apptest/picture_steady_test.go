@@ -143,7 +143,7 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 			if p.session().Lesson.Question() != nil {
 				p.readPages() // the question may have a page of its own
 				before := p.locateCards()
-				after := p.pressThrough(p.answerKey()).locateCards()
+				after := p.press(p.answerKey()).locateCards()
 				isSameText := p.session().Lesson.Question() == nil && p.session().Time.Cursor().Step == step
 				isInPlace := func(a, b canvas.Rect) bool { // a line that the question hid may fill the gap below its card
 					return a.X == b.X && a.Y == b.Y && a.W == b.W
@@ -154,8 +154,8 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 				continue
 			}
 
-			before, _ := p.locateCursor()
-			after, _ := p.pressThrough("right").locateCursor()
+			before, _ := p.turnPages().locateCursor()
+			after, _ := p.press(nextPage, "right").locateCursor()
 			isStepForward := p.session().Time.Cursor().Step == step+1 && len(p.session().Time.Branches()) == len(end)
 			if isStepForward && after >= 0 && after < before {
 				t.Errorf("%s: after step %d the cursor moves back from column %d to %d", scenario.Name, step, before, after)
@@ -167,10 +167,10 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 func TestAnswerGetsPagesAndLeavesThePictureAlone(t *testing.T) {
 	p := openPreset(t, 80, 24, "in-sync-all").stepTo(9)
 	for p.session().Lesson.Question() == nil {
-		p.pressThrough("right")
+		p.press("right")
 	}
 	before := p.locateCards()
-	if after := p.pressThrough(p.answerKey()).expect("right").locateCards(); !maps.Equal(before, after) {
+	if after := p.press(nextPage, p.answerKey()).expect("right").locateCards(); !maps.Equal(before, after) {
 		t.Errorf("cards = %v, want %v:\n%s", after, before, p.screenText())
 	}
 }
@@ -232,12 +232,12 @@ func TestRefusalDoesNotReturnOnceItIsGone(t *testing.T) {
 
 func TestStepInAnUnusedClusterNamesTheKeyForARequest(t *testing.T) {
 	withSmallCluster(t, "quorum nodes=5 n=5", manualClients(), func(p *program) {
-		p.pressThrough("right").expect("No message or timer is pending. n makes a request.")
+		p.press("right").expect("No message or timer is pending. n makes a request.")
 	})
 }
 
 func TestCassandraNamesItsInvariantInWords(t *testing.T) {
-	p := openPreset(t, 160, 45, "coordinator-dies").pressThrough("end")
+	p := openPreset(t, 160, 45, "coordinator-dies").press("end")
 	p.expectStatus("proposals are safe ✓").pressUntil("tab", "Guarantees").expectNot("P2c")
 }
 
@@ -272,5 +272,5 @@ func TestLargeWindowLabelsTheLearnersMessages(t *testing.T) {
 	for _, size := range testenv.Sample(t, [][2]int{{120, 40}, {160, 45}, {200, 60}}, 3) {
 		p.resize(size[0], size[1]).expect("History of ballots", "Sequence").expectNot("●▶")
 	}
-	p.pressThrough("tab", "tab", "tab").expect("What can happen next", "Guarantees")
+	p.press("tab", "tab", "tab").expect("What can happen next", "Guarantees")
 }

@@ -14,7 +14,7 @@ func TestOverlayLeavesThePanelWholeOrRemovesIt(t *testing.T) {
 		key      string
 		hasPanel bool
 	}{{"e", false}, {"!", false}, {"x", true}, {"d", true}, {"ctrl+x", true}} {
-		p.pressThrough(c.key)
+		p.press(c.key)
 		for y := timelineRow; y < keyBarRow; y++ {
 			for x := range p.width() {
 				if _, style := p.m.Canvas().Cell(x, y); !style.IsReverse() && style.IsShaded() != c.hasPanel {
@@ -22,13 +22,13 @@ func TestOverlayLeavesThePanelWholeOrRemovesIt(t *testing.T) {
 				}
 			}
 		}
-		p.pressThrough("esc")
+		p.press("esc")
 	}
 }
 
 func TestWideCharactersDoNotBreakThePanel(t *testing.T) {
 	withCluster(t, "paxos", Options{}, func(p *program) {
-		p.resize(80, 24).pressThrough("space").runCommands("call P1 propose 寿司").pressThrough("ctrl+x").expect("寿司", "export")
+		p.resize(80, 24).press("space").runCommands("call P1 propose 寿司").press("ctrl+x").expect("寿司", "export")
 		if _, style := p.m.Canvas().Cell(0, 20); !style.IsShaded() {
 			t.Errorf("got no panel in\n%s", p.screenText())
 		}
@@ -38,7 +38,7 @@ func TestWideCharactersDoNotBreakThePanel(t *testing.T) {
 func TestNextViewStaysBesideEveryNextStepOfARecording(t *testing.T) {
 	p := openFile(t, 80, 24, "testdata/paxos-drop.synod", Options{NoRecord: true})
 	for range 29 {
-		if strings.Contains(p.pressThrough("right").row(22), "next:") {
+		if strings.Contains(p.press("right").row(22), "next:") {
 			p.expect("tab history")
 		}
 	}
@@ -60,7 +60,7 @@ func TestTallerStartScreenNeverShowsLess(t *testing.T) {
 				shorter = taller
 			}
 		}
-		p.pressThrough("right")
+		p.press("right")
 	}
 }
 

@@ -33,8 +33,8 @@ func saveOnFirstEnding(t *testing.T, protocol string, isUndone bool) string {
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, protocol, Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space").runCommands(commands[0])
-	edit := func(key, text string) { p.pressThrough("ctrl+e", key).submit(text).pressThrough("esc") }
+	p := start(t, 80, 24, o).press("space").runCommands(commands[0])
+	edit := func(key, text string) { p.press("ctrl+e", key).submit(text).press("esc") }
 
 	fork := p.step()
 	p.repeat(6, "right")
@@ -42,14 +42,14 @@ func saveOnFirstEnding(t *testing.T, protocol string, isUndone bool) string {
 
 	p.repeat(p.step()-fork, "left").runCommands(commands[1]).repeat(5, "right")
 	if isUndone {
-		p.pressThrough("backspace")
+		p.press("backspace")
 	} else {
 		edit("c", "A crash")
 		edit("n", secondEndingNote)
-		p.pressThrough("[")
+		p.press("[")
 		edit("c", "No fault")
 	}
-	p.pressThrough("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 	return "lecture.synod"
 }
 
@@ -71,7 +71,7 @@ func TestLectureClosesOnBothEndings(t *testing.T) {
 		before := ""
 		for n := 0; n < 30 && !p.showsBothEndings(); n++ {
 			before = p.screenText()
-			p.pressThrough("pgdown")
+			p.press("pgdown")
 		}
 
 		last := p.screenText()
@@ -80,10 +80,10 @@ func TestLectureClosesOnBothEndings(t *testing.T) {
 			t.Errorf("%s: got this frame before the last, want the end of ending 2:\n%s", protocol, before)
 		}
 
-		if p.pressThrough("pgup").screenText() != before || p.pressThrough("pgdown").screenText() != last {
+		if p.press("pgup").screenText() != before || p.press("pgdown").screenText() != last {
 			t.Errorf("%s: page up and page down do not return to the same frames:\n%s", protocol, p.screenText())
 		}
-		p.pressThrough("pgdown").expect("ending 1: No fault", "ends here")
+		p.press("pgdown").expect("ending 1: No fault", "ends here")
 	}
 }
 
@@ -94,12 +94,12 @@ func presentLostPut(t *testing.T) *program {
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, "quorum", Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space").runCommands("call c1 put lunch pear via dev1", "call c2 put lunch fig via dev2")
+	p := start(t, 80, 24, o).press("space").runCommands("call c1 put lunch pear via dev1", "call c2 put lunch fig via dev2")
 
 	fork := p.step()
 	p.repeat(12, "right")
 	p.repeat(p.step()-fork, "left").runCommands("crash dev2").repeat(12, "right")
-	p.pressThrough("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 	return presentFile(t, "lecture.synod").pressUntil("pgdown", "━ ending 2 ━")
 }
 
@@ -114,7 +114,7 @@ func recordTwoEndings(t *testing.T, protocol, first string, steps int, endings [
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, protocol, Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space").runCommands(first)
+	p := start(t, 80, 24, o).press("space").runCommands(first)
 
 	fork := p.step()
 	for _, commands := range endings {
@@ -123,7 +123,7 @@ func recordTwoEndings(t *testing.T, protocol, first string, steps int, endings [
 			p.runCommands(strings.Split(command, "; ")...).repeat(steps, "right")
 		}
 	}
-	p.pressThrough("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p.press("r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 	return "lecture.synod"
 }
 
@@ -175,8 +175,8 @@ func TestEndingDoesNotCountTheBallotsOfTheOther(t *testing.T) {
 }
 
 func TestSpaceLeavesBothEndingsOfIdleCluster(t *testing.T) {
-	p := presentLostPut(t).pressThrough("pgdown").expect("space runs on")
-	p.pressThrough("space").expect("A replica").expectNot("━ ending 1 ━")
+	p := presentLostPut(t).press("pgdown").expect("space runs on")
+	p.press("space").expect("A replica").expectNot("━ ending 1 ━")
 }
 
 func TestLongNoteLeavesRoomForBothEndings(t *testing.T) {
@@ -213,7 +213,7 @@ func TestBothEndingsSurviveRandomKeys(t *testing.T) {
 		p := presentFile(t, saveOnFirstEnding(t, []string{"paxos", "quorum", "raft"}[seed%3], false))
 		p.pressUntil("pgdown", "ending 2: A crash ━")
 		for range 30 {
-			p.pressThrough(keys[random.IntN(len(keys))]).expectValidFrame()
+			p.press(keys[random.IntN(len(keys))]).expectValidFrame()
 		}
 	}
 }
@@ -269,8 +269,8 @@ func TestReplayClosesOnBothEndings(t *testing.T) {
 	lecture := recordTwoEndings(t, "paxos", "call P1 propose papaya", 20, [2][]string{{"crash A1"}, {"crash A2; crash A3"}})
 	want := []string{"━ ending 1 ━", "━ ending 2 ━", "★ papaya is chosen.", "Nothing is chosen", "ballot 1.P1"}
 
-	p := openFile(t, 80, 24, lecture, Options{}).pressThrough("end").expect(want...).expect(textOfClosing)
-	p.pressThrough("esc").expectNot(want[0]).pressThrough("right").expect(want...)
+	p := openFile(t, 80, 24, lecture, Options{}).press("end").expect(want...).expect(textOfClosing)
+	p.press("esc").expectNot(want[0]).press("right").expect(want...)
 
 	format, _ := clip.FindFormat("cast", "")
 	c := clipOf(t, lecture, format)

@@ -63,9 +63,9 @@ func TestPresenterTellsEveryActionUnlessAHeadlineHasThePoint(t *testing.T) {
 		p := openPresetWith(t, 80, 24, c.scenario, Options{Layout: "presenter"})
 		for presses := 0; p.session().Time.Cursor().Step < c.step && presses < 100; presses++ {
 			if p.session().Lesson.Question() != nil {
-				p.pressThrough(p.answerKey())
+				p.press(p.answerKey())
 			}
-			p.pressThrough("l")
+			p.press("l")
 		}
 		if !strings.Contains(presenterText(p.screenText()), c.want) {
 			t.Errorf("got\n%s\nwant %q", p.screenText(), c.want)
@@ -76,9 +76,9 @@ func TestPresenterTellsEveryActionUnlessAHeadlineHasThePoint(t *testing.T) {
 // The reasons of several actions need each other, or "It" would refer to nothing.
 func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
 	omitted := 0
-	p := openPresetWith(t, 52, 24, "raft-basic", Options{Layout: "presenter"}).pressThrough("O")
+	p := openPresetWith(t, 52, 24, "raft-basic", Options{Layout: "presenter"}).press("O")
 	for range 20 {
-		step := narrate.Step(p.pressThrough("right").session().Time.Cursor().Explain())
+		step := narrate.Step(p.press("right").session().Time.Cursor().Explain())
 		screen := strings.Join(strings.Fields(p.screenText()), " ")
 		if _, furtherActions := prose.CutSentence(step.Did); furtherActions == "" || !strings.Contains(screen, step.Did) {
 			continue
@@ -97,5 +97,5 @@ func TestPresenterShowsAReasonWholeOrNotAtAll(t *testing.T) {
 }
 
 func TestNoteOnBallotsLeavesALowWindowItsHeadings(t *testing.T) {
-	present(t, 100, 18, builtInEntry(t, "one-round")).pressThrough("pgdown").expect("A ballot is one numbered attempt", "PROPOSERS")
+	present(t, 100, 18, builtInEntry(t, "one-round")).press("pgdown").expect("A ballot is one numbered attempt", "PROPOSERS")
 }

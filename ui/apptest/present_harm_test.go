@@ -33,9 +33,9 @@ func forEachPresentedStep(t *testing.T, names []string, check func(t *testing.T,
 			run := p.m.app.RunScreen.Run()
 			for presses := 0; run.NextUnrevealedMove() != nil && presses < 1000; presses++ {
 				if p.session().Lesson.Question() != nil {
-					p.pressThrough(p.answerKey())
+					p.press(p.answerKey())
 				}
-				p.pressThrough("l")
+				p.press("l")
 				if !run.Lesson.HasOpenQuestion() {
 					check(t, p)
 				}

@@ -47,26 +47,26 @@ func TestNotesAreWhereTheProjectorIs(t *testing.T) {
 	for i, note := range []string{"Alpha.", "Bravo.", "Charlie.", "Delta."} {
 		scenes[i].Note = note
 	}
-	giveLecture(t, scenes...).pressThrough(")", "right", "right").quit() // the rehearsal
+	giveLecture(t, scenes...).press(")", "right", "right").quit() // the rehearsal
 
 	p, expectNotes := giveLecture(t, scenes...), followNotes(t, scenes...)
 	expectNotes("a slide", "Alpha.")
-	p.pressThrough("pgdown")
+	p.press("pgdown")
 	expectNotes("step 0 of", "Bravo.")
-	p.pressThrough("right")
+	p.press("right")
 	expectNotes("step 1 of")
-	p.pressThrough(")")
+	p.press(")")
 	expectNotes("step 7 of", "Charlie.")
-	p.pressThrough(")")
+	p.press(")")
 	expectNotes("step 0 of", "Delta.")
-	p.pressThrough("(", "(", "(")
+	p.press("(", "(", "(")
 	expectNotes("a slide", "Alpha.")
 }
 
 func TestNotesOfOneScenarioStartOverAfterARehearsal(t *testing.T) {
 	useTempDataFolder(t)
 	scene := builtInEntry(t, "one-round")
-	start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name}).pressThrough("right", "right").quit()
+	start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name}).press("right", "right").quit()
 	followNotes(t, scene)("step 0 of")
 }
 
@@ -75,7 +75,7 @@ func TestScenesThatWereOnlyPagedThroughStayOutOfReplay(t *testing.T) {
 	late := builtInEntry(t, "one-round")
 	late.Script.Head.Begin = 3 // as one-round@3 has it
 	p := giveLecture(t, builtInEntry(t, "present-quorum-5-no-contrast"), late, builtInEntry(t, "present-paxos-2"))
-	p.pressUntil("pgdown", "One round").pressThrough("pgdown", ")", "pgdown").runCommands("crash L1")
+	p.pressUntil("pgdown", "One round").press("pgdown", ")", "pgdown").runCommands("crash L1")
 
 	p.m.app.Host.(interface{ ShowRecordings() tea.Cmd }).ShowRecordings()
 	p.redraw().expect("present-paxos-2").expectNot("present-quorum", "one-round")
@@ -84,7 +84,7 @@ func TestScenesThatWereOnlyPagedThroughStayOutOfReplay(t *testing.T) {
 func TestPromptOnASlideDefinesTermsAndRefusesSteps(t *testing.T) {
 	p := present(t, 80, 24, slideEntry(t, playlist.Slide{Title: "Sides"}), builtInEntry(t, "one-round"))
 	p.runCommands("what is a quorum").expect("quorum:")
-	p.pressThrough(":").submit("crash A1").expect("a slide has no cluster").pressThrough("esc").expect("Sides")
+	p.press(":").submit("crash A1").expect("a slide has no cluster").press("esc").expect("Sides")
 }
 
 func TestTextAfterARefusedKeyIsNotTakenAsKeys(t *testing.T) {
@@ -96,21 +96,21 @@ func TestTextAfterARefusedKeyIsNotTakenAsKeys(t *testing.T) {
 	}{
 		"slide":           {slide, `/ " n m r B W E`},
 		"no client":       {openPreset(t, 80, 24, "one-round").runCommands("crash P1", "crash P2"), "n"},
-		"editor":          {openPreset(t, 80, 24, "one-round").pressThrough("_"), ": W D K"},
+		"editor":          {openPreset(t, 80, 24, "one-round").press("_"), ": W D K"},
 		"lesson":          {openLesson(t, 80, 24, "L1", Options{}), `: / "`},
 		"lesson in panes": {openLessonInPanes(t, 80, 24, "L1", Options{}), `"`},
 		"practice":        {startPractice(t, "paxos", 1), ":"},
 		"start screen":    {startScreen(t, 80, 24, Options{}), ":"},
 	} {
 		for key := range strings.FieldsSeq(c.keys) {
-			if got := c.pressThrough(key).typeText("quorum is what").screenText(); !strings.Contains(got, "ignored: quorum is what") {
+			if got := c.press(key).typeText("quorum is what").screenText(); !strings.Contains(got, "ignored: quorum is what") {
 				t.Fatalf("%s: the text after %s is in no prompt:\n%s", name, key, got)
 			}
-			c.pressThrough("enter").expectNot("ignored:")
+			c.press("enter").expectNot("ignored:")
 		}
 	}
 
-	slide.pressThrough("b", ":").typeText("quorum").expect(": quorum") // any key ends a blank screen
+	slide.press("b", ":").typeText("quorum").expect(": quorum") // any key ends a blank screen
 }
 
 func TestSlideIsCentredAndTheFirstNamesTheKey(t *testing.T) {
@@ -119,15 +119,15 @@ func TestSlideIsCentredAndTheFirstNamesTheKey(t *testing.T) {
 	if x, y := p.locate("Sides"); x != 30 || y != 9 {
 		t.Errorf("the title is at (%d, %d), want (30, 9):\n%s", x, y, p.screenText())
 	}
-	p.pressThrough("pgdown").expectNot("page down")
+	p.press("pgdown").expectNot("page down")
 }
 
 func TestClickerGoesOnAfterAStrayKeyOnASlide(t *testing.T) {
 	p := present(t, 80, 24, slideEntry(t, playlist.Slide{Title: "Alpha"}), slideEntry(t, playlist.Slide{Title: "Bravo"}))
 	for _, stray := range []string{`"`, "r", ":"} {
-		p.pressThrough(stray, "pgdown").expect("Bravo").expectNot("cancel")
-		p.pressThrough(stray, ".", "pgup").expect("Alpha").expectNot("cancel")
-		p.pressThrough(stray, "right").expect("Bravo").pressThrough(stray, "left").expect("Alpha")
+		p.press(stray, "pgdown").expect("Bravo").expectNot("cancel")
+		p.press(stray, ".", "pgup").expect("Alpha").expectNot("cancel")
+		p.press(stray, "right").expect("Bravo").press(stray, "left").expect("Alpha")
 	}
-	p.pressThrough(":").typeText("quorm").pressThrough("left", "u").expect(": quorum")
+	p.press(":").typeText("quorm").press("left", "u").expect(": quorum")
 }

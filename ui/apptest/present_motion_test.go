@@ -34,11 +34,11 @@ func TestPageDownMovesMessagesAndPageUpCuts(t *testing.T) {
 		p := startBuiltInLecture(t, true).pressUntil("pgdown", "Prepare 1.P2 ▶").wait(time.Second)
 		from := p.step()
 
-		steps, columns := p.pressThrough("pgdown").watchStride("Prepare 1.P2 ▶")
+		steps, columns := p.press("pgdown").watchStride("Prepare 1.P2 ▶")
 		if len(steps) < 3 || len(columns) < 3 {
 			t.Errorf("page down shows the steps %v, with a Prepare at the columns %v; want several of each", steps, columns)
 		}
-		if p.expect("Predict:").pressThrough("pgup").step() != from {
+		if p.expect("Predict:").press("pgup").step() != from {
 			t.Errorf("page up leads to step %d, want %d at once", p.step(), from)
 		}
 	})
@@ -51,16 +51,16 @@ func TestPageDownMovesMessagesOutsideTheBuiltInLecture(t *testing.T) {
 			return start(t, 80, 24, Options{Open: basic.Script, Layout: "presenter", NoRecord: true, Motion: true})
 		},
 		"a cluster": func(t *testing.T) *program {
-			return start(t, 80, 24, clusterOptions(t, "paxos", Options{Layout: "presenter", Motion: true})).pressThrough("space")
+			return start(t, 80, 24, clusterOptions(t, "paxos", Options{Layout: "presenter", Motion: true})).press("space")
 		},
 		"a what-if": func(t *testing.T) *program {
-			return startBuiltInLecture(t, true).repeat(9, "pgdown").pressThrough("x", "1")
+			return startBuiltInLecture(t, true).repeat(9, "pgdown").press("x", "1")
 		},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, most := begin(t), 0
 			for i := 0; i < 10 && most < 3; i++ {
-				steps, _ := p.pressThrough("pgdown").watchStride("Prepare")
+				steps, _ := p.press("pgdown").watchStride("Prepare")
 				most = max(most, len(steps))
 			}
 			if most < 3 {
@@ -77,8 +77,8 @@ func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			moving, cutting := startBuiltInLecture(t, true), startBuiltInLecture(t, false)
 			for _, key := range keys {
-				moving.pressThrough(key).wait(pause)
-				cutting.pressThrough(key)
+				moving.press(key).wait(pause)
+				cutting.press(key)
 			}
 
 			if got, want := moving.wait(3*time.Second).screenText(), cutting.screenText(); got != want {
@@ -91,14 +91,14 @@ func TestKeysDoTheSameDuringAMotionAsAfterIt(t *testing.T) {
 func TestMotionTellsTheRequestAndNoOldCaption(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startBuiltInLecture(t, true).repeat(10, "pgdown").wait(3 * time.Second).expect("Predict:")
-		p.pressThrough("pgdown").wait(stillFrame).expectNot("starts ballot", "must propose")
+		p.press("pgdown").wait(stillFrame).expectNot("starts ballot", "must propose")
 
-		p.pressUntil("pgdown", "Next: c1 asks A").pressThrough("pgdown").wait(stillFrame).expect("c1 asks A to set lunch").expectNot("Next:")
+		p.pressUntil("pgdown", "Next: c1 asks A").press("pgdown").wait(stillFrame).expect("c1 asks A to set lunch").expectNot("Next:")
 	})
 }
 
 func TestWhatIfStopsAtTheReasonForItsOutcome(t *testing.T) {
-	p := startBuiltInLecture(t, false).repeat(9, "pgdown").pressThrough("x", "1")
+	p := startBuiltInLecture(t, false).repeat(9, "pgdown").press("x", "1")
 	p.pressUntil("pgdown", "P2 must propose pear").expect("what-if").pressUntil("pgdown", "pear is chosen")
 }
 
@@ -107,12 +107,12 @@ func TestAudienceFollowsTheStepsBetweenStops(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		basic, _ := presets.Find("basic-paxos")
 		p := startLecture(t, Options{Open: basic.Script, Name: "basic-paxos", Layout: "presenter", Motion: true})
-		p.pressThrough("esc")
+		p.press("esc")
 		p.pending = nil // the wait for news of the audience would never end
 		student, mostSteps := p.join("ada"), 0
 
 		for range 6 {
-			p.pressThrough("pgdown")
+			p.press("pgdown")
 			var steps []int
 			for range 12 {
 				steps = append(steps, student.receive().expectInSync().step())

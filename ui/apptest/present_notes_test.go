@@ -56,13 +56,13 @@ func TestNotesFollowTheRecording(t *testing.T) {
 		}
 	}
 	expectNotes("With notes", "step 0 of 3 · no run is being recorded yet", "! Welcome them.", "Next: P1 starts ballot 1.P1", "The next notes are for step 2:", "! Ask who has voted.")
-	speaker := start(t, 80, 24, Options{Open: parse(), Name: "noted.synod"}).pressThrough("right")
+	speaker := start(t, 80, 24, Options{Open: parse(), Name: "noted.synod"}).press("right")
 	expectNotes("step 1 of 3", "There is no note for this step.")
-	speaker.pressThrough("right").expectNot("Ask who has voted")
+	speaker.press("right").expectNot("Ask who has voted")
 	expectNotes("step 2 of 3", "A1 promises 1.P1", "! Ask who has voted.")
-	speaker.pressThrough("down", "enter")
+	speaker.press("down", "enter")
 	expectNotes("The run has left the script. It left at step 2 of 3")
-	speaker.pressThrough("home", "right")
+	speaker.press("home", "right")
 	expectNotes("step 3 of 3", "> Both have promised.", "? Is it chosen?", "1) yes", "2) no  ✓ right", "Nobody has voted.", "The script ends here.")
 	notes.Update(tea.WindowSizeMsg{Width: 80, Height: 9})
 	expectNotes("Both have promised.", "above: 0, below: ")
@@ -128,7 +128,7 @@ func TestClickerSaysWhenThePlaylistIsOver(t *testing.T) {
 	preset, _ := presets.Find("two-of-three")
 	scene := tui.Scene{Name: preset.Name, Script: preset.Script}
 	start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name, Playlist: []tui.Scene{scene, scene}, Layout: "presenter", NoRecord: true}).
-		pressThrough(")").pressUntil("pgdown", "That was the last scenario.")
+		press(")").pressUntil("pgdown", "That was the last scenario.")
 }
 
 func newNotesScreen(scenes []tui.Scene) (*notes.Screen, error) {

@@ -42,22 +42,22 @@ func improviseLecture(t *testing.T, protocol string) (lecture, withoutChapters s
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, protocol, Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space")
-	edit := func(key, text string) { p.pressThrough("ctrl+e", key).submit(text).pressThrough("esc") }
+	p := start(t, 80, 24, o).press("space")
+	edit := func(key, text string) { p.press("ctrl+e", key).submit(text).press("esc") }
 
 	edit("c", "Setting up")
-	p.runCommands(request).pressThrough("right")
+	p.runCommands(request).press("right")
 	edit("n", ownNotes[0])
 	p.runCommands("crash " + node)
 	edit("c", "The outage")
 	edit("n", ownNotes[1])
-	p.pressThrough("right")
+	p.press("right")
 	edit("c", "Two ways")
 	fork := p.step()
 
 	p.repeat(2, "right")
 	edit("c", "No repair")
-	p.pressThrough("right")
+	p.press("right")
 	edit("n", ownNotes[2])
 
 	p.repeat(p.step()-fork, "left").runCommands("restart " + node)
@@ -65,8 +65,8 @@ func improviseLecture(t *testing.T, protocol string) (lecture, withoutChapters s
 	p.repeat(4, "right")
 	edit("n", ownSecondNote)
 
-	p.pressThrough("ctrl+e").repeat(p.step()-fork, "left").pressThrough("n").submit("? " + ownQuestion + " | No | +Yes")
-	p.repeat(2, "left").pressThrough("s", "esc", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p.press("ctrl+e").repeat(p.step()-fork, "left").press("n").submit("? " + ownQuestion + " | No | +Yes")
+	p.repeat(2, "left").press("s", "esc", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 
 	writeWithoutChapters(t, "lecture.synod", "bare.synod")
 	return "lecture.synod", "bare.synod"
@@ -83,7 +83,7 @@ func writeWithoutChapters(t *testing.T, from, to string) {
 func (p *program) listFrames() (frames []string) {
 	for len(frames) < 60 && (frames == nil || p.screenText() != frames[len(frames)-1]) {
 		frames = append(frames, p.screenText())
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	return frames
 }
@@ -218,7 +218,7 @@ func TestOwnLectureArrivesInEveryFormat(t *testing.T) {
 		}
 
 		synctest.Test(t, func(t *testing.T) {
-			openFile(t, 80, 24, lecture, Options{}).pressThrough("ctrl+e", "x", "l", "ctrl+u").submit("lecture.link").waitFor("Exported to")
+			openFile(t, 80, 24, lecture, Options{}).press("ctrl+e", "x", "l", "ctrl+u").submit("lecture.link").waitFor("Exported to")
 		})
 		fragment, _, _ := strings.Cut(strings.Trim(readFile(t, "lecture.link"), "#\n"), "@")
 		carried, err := link.Read(fragment)
@@ -269,11 +269,11 @@ func TestChapterAfterAJumpHeadsOnlyItsEnding(t *testing.T) {
 func TestChaptersLeaveRoomForTheKeys(t *testing.T) {
 	lecture, _ := improviseLecture(t, "quorum")
 	p := openFile(t, 80, 24, lecture, Options{}).expect("Setting up   tab history  _ edit  r save")
-	p.pressThrough("right").expect("next: A's put pear", "The outage   _ edit  r save")
+	p.press("right").expect("next: A's put pear", "The outage   _ edit  r save")
 	p.press("down").expect("take this step", "The outage").expectNot("The outage   _ edit").press("esc") // a new title is shown even if the keys have to go
-	p.pressThrough("right").expect("next: A's put pear [1 0 0] to C is lost", "Two ways")                // the first ending
+	p.press("right").expect("next: A's put pear [1 0 0] to C is lost", "Two ways")                // the first ending
 	p.press("]").runCommands("goto 4").expect("next: C restarts", "Two ways   _ edit  r save  1-9 answer")
-	p.repeat(2, "right").pressThrough("y").expect("r save  esc back")
+	p.press(showAnswer, "right", "right", "y").expect("r save  esc back")
 }
 
 func TestNewChapterDisplacesTheKeysBeforeTheNextStep(t *testing.T) {
@@ -282,10 +282,10 @@ func TestNewChapterDisplacesTheKeysBeforeTheNextStep(t *testing.T) {
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, "paxos", Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space").runCommands("call P1 propose pear")
-	p.pressThrough("ctrl+e", "c").submit(title).pressThrough("esc", "right", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p := start(t, 80, 24, o).press("space").runCommands("call P1 propose pear")
+	p.press("ctrl+e", "c").submit(title).press("esc", "right", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 
-	openFile(t, 80, 24, "lecture.synod", Options{}).pressThrough("right").expect("next: P1's Prepare 1.P1 reaches A", title)
+	openFile(t, 80, 24, "lecture.synod", Options{}).press("right").expect("next: P1's Prepare 1.P1 reaches A", title)
 }
 
 func TestChangingARecordingDoesNotShowItsFuture(t *testing.T) {

@@ -50,13 +50,13 @@ func TestClickerPagesThroughATallNoteAndBack(t *testing.T) {
 		for p.step() == 1 && len(pages) < 30 {
 			p.expectAllHosts()
 			pages = append(pages, p.screenText())
-			p.pressThrough("pgdown")
+			p.press("pgdown")
 		}
 		p.expect("The note of step 2.").expectNot("page")
 		expectWholeTallNote(t, pages)
 
 		for i, page := range slices.Backward(pages) {
-			if got := p.pressThrough("pgup").screenText(); got != page {
+			if got := p.press("pgup").screenText(); got != page {
 				t.Fatalf("back on page %d: got\n%s\nwant\n%s", i+1, got, page)
 			}
 		}
@@ -85,7 +85,7 @@ func TestNoNoteHidesANodeInTheSmallestWindow(t *testing.T) {
 	for _, scenario := range testenv.Sample(t, allPresets(), 100) {
 		t.Run(scenario.Name, func(t *testing.T) {
 			p := openPreset(t, 48, 14, scenario.Name)
-			for last := ""; last != p.screenText() && !t.Failed(); p.pressThrough("right") {
+			for last := ""; last != p.screenText() && !t.Failed(); p.press("right") {
 				last = p.screenText()
 				if p.m.app.RunScreen.ShowsNetwork() && !p.session().Lesson.HasOpenQuestion() { // its options need the rows
 					p.expectAllHosts()
@@ -142,18 +142,18 @@ func exportLastFrame(t *testing.T, p *program) (text string) {
 }
 
 func TestOwnLectureShowsHeadlinesAndKeepsProofsForTheAlgorithm(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: "presenter", At: "20"}).pressThrough("O")
+	p := openPresetWith(t, 80, 24, "basic-paxos", Options{Layout: "presenter", At: "20"}).press("O")
 	text, _, _ := strings.Cut(p.screenText(), "━━━")
 	if rows := strings.Count(text, "\n"); rows > 5 || !strings.Contains(text, "P2 must propose pear, not apple") {
 		t.Errorf("got %d rows, want the headline and at most 5:\n%s", rows, text)
 	}
-	p.pressThrough("y").expectNot("P2 must propose pear, not apple")
+	p.press("y").expectNot("P2 must propose pear, not apple")
 }
 
 func TestTwoRunsKeepTheirConditionsInALargeWindow(t *testing.T) {
 	for _, size := range [][2]int{{200, 55}, {150, 40}} {
 		p := openPresetWith(t, size[0], size[1], "raft-figure-8", Options{Layout: "presenter"}).compareWith("log-basic")
-		p.pressThrough("pgdown", "pgdown").expect("rule off")
+		p.press("pgdown", "pgdown").expect("rule off")
 		if w, _ := p.m.Canvas().Size(); w != size[0] {
 			t.Errorf("got %d columns, want all %d", w, size[0])
 		}

@@ -115,12 +115,12 @@ func TestReadingOnAfterANoteLeavesTheEndOfTheFileAlone(t *testing.T) {
 	edited := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1)
 	for _, key := range []string{"right", "pgdown"} {
 		p := openEndings(t, text, "").pressUntil("right", "Trunk1").press(`"`).submit(" More.")
-		p.pressUntil(key, "Bnote3").pressThrough("r", "enter")
+		p.pressUntil(key, "Bnote3").press("r", "enter")
 		if got := readFile(t, "endings.synod"); got != edited {
 			t.Errorf("with %s: got\n%s\nwant only the note changed", key, got)
 		}
 
-		p.runCommands("back a4").pressThrough("r", "enter")
+		p.runCommands("back a4").press("r", "enter")
 		if got := readFile(t, "endings.synod"); !strings.Contains(got, "\nback a4\n") {
 			t.Errorf("with %s: got\n%s\nwant it to end where the user has chosen to go", key, got)
 		}
@@ -131,14 +131,14 @@ func TestUndoingARepeatedEndingKeepsThePlayedOne(t *testing.T) {
 	for _, added := range [][]string{nil, {"crash A3"}} {
 		t.Chdir(t.TempDir())
 		p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true})
-		p.runCommands("crash P1", "goto 2", "crash A2").pressThrough("r", "ctrl+u").submit("mine")
+		p.runCommands("crash P1", "goto 2", "crash A2").press("r", "ctrl+u").submit("mine")
 		before := readFile(t, "mine.synod")
 
-		p = openSavedFile(t, "mine.synod").pressThrough("right", "right", `"`, "esc").runCommands("crash A2").runCommands(added...)
+		p = openSavedFile(t, "mine.synod").press(nextPage, "right", "right", `"`, "esc").runCommands("crash A2").runCommands(added...)
 		for range 1 + len(added) {
 			p.press("backspace").expect("Undone")
 		}
-		p.expectAtStep(2).press("right").expect("P1 crashes").pressThrough("r", "enter")
+		p.expectAtStep(2).press("right").expect("P1 crashes").press("r", "enter")
 
 		reopened := openSavedFile(t, "mine.synod").session()
 		reopened.PlayTo(session.AtEnd)

@@ -24,7 +24,7 @@ func TestSpaceLeavesTimeToReadEveryText(t *testing.T) {
 	for _, name := range testenv.Sample(t, []string{"in-sync-all", "basic-paxos", "etcd-leader-loss"}, 3) {
 		synctest.Test(t, func(t *testing.T) {
 			preset, _ := presets.Find(name)
-			p := startWithHolds(t, 80, 24, Options{Open: preset.Script, Name: name, NoRecord: true}).pressThrough("space")
+			p := startWithHolds(t, 80, 24, Options{Open: preset.Script, Name: name, NoRecord: true}).press("space")
 			texts := 0
 			for text, since := p.captionText(), time.Now(); strings.Contains(p.row(23), "pause"); {
 				if p.wait(stillFrame).captionText() == text {
@@ -69,17 +69,17 @@ func prepareLecture(t *testing.T) (path string) {
 	t.Chdir(t.TempDir())
 	o := clusterOptions(t, "paxos", Options{Play: &tui.Simulation{Seed: 3}})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space").runCommands("call P1 propose pear").repeat(6, "right")
+	p := start(t, 80, 24, o).press("space").runCommands("call P1 propose pear").repeat(6, "right")
 
-	p.runCommands("crash A3").pressThrough("backspace").repeat(3, "right").expectNot("branch", "┳")
-	p.repeat(6, "right").pressThrough("ctrl+e", "n").submit("The first ending.").pressThrough("esc")
+	p.runCommands("crash A3").press("backspace").repeat(3, "right").expectNot("branch", "┳")
+	p.repeat(6, "right").press("ctrl+e", "n").submit("The first ending.").press("esc")
 	p.repeat(8, "left").runCommands("crash A1").repeat(3, "right").expect("branch")
-	p.pressThrough("ctrl+e", "n").submit("The second ending.").pressThrough("t").submit("Two endings")
+	p.press("ctrl+e", "n").submit("The second ending.").press("t").submit("Two endings")
 
-	p.repeat(6, "left").pressThrough("n").submit("? Will pear be chosen? | Yes | No").expect("no answer is marked as right")
-	p.pressThrough("ctrl+u").submit("Look. ? Will pear be chosen? | Yes | +Perhaps = Messages can be lost.").expect("2) Perhaps")
-	p.pressThrough("u").expectNot("Perhaps", "Look.").pressThrough("n").submit("? Will pear be chosen? | Yes | +Perhaps")
-	p.pressThrough("esc", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
+	p.repeat(6, "left").press("n").submit("? Will pear be chosen? | Yes | No").expect("no answer is marked as right")
+	p.press("ctrl+u").submit("Look. ? Will pear be chosen? | Yes | +Perhaps = Messages can be lost.").expect("2) Perhaps")
+	p.press("u").expectNot("Perhaps", "Look.").press("n").submit("? Will pear be chosen? | Yes | +Perhaps")
+	p.press("esc", "r", "ctrl+u").submit("lecture.synod").expect("Saved").quit()
 	return "lecture.synod"
 }
 
@@ -96,7 +96,7 @@ func (p *program) listStops() (stops []string) {
 			break
 		}
 		stops = append(stops, stop)
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	return stops
 }
@@ -121,8 +121,8 @@ func TestLectureNumbersItsEndingsWithoutUndoneBranches(t *testing.T) {
 	p := presentFile(t, prepareLecture(t)).expect("2 endings")
 	p.pageDownTo("ending 1").expectNot("branch", "┳b", "┳c").pageDownTo("Back to step 8")
 	p.pageDownTo("ending 2").expect("A1 crashes").expectNot("branch", "┳a", "┳b")
-	p.pressThrough("[").expect("ending 1").pressThrough("[").expect("ending 2").pressThrough("]").expect("ending 1")
-	p.pressThrough("B", "enter").expect("ending 2").expectNot("branch")
+	p.press("[").expect("ending 1").press("[").expect("ending 2").press("]").expect("ending 1")
+	p.press("B", "enter").expect("ending 2").expectNot("branch")
 }
 
 func TestFirstEndingIsNamedBeforeTheSecondIsPlayed(t *testing.T) {
@@ -138,7 +138,7 @@ func TestFirstEndingIsNamedBeforeTheSecondIsPlayed(t *testing.T) {
 func (p *program) pageDownTo(text string) *program {
 	p.t.Helper()
 	for presses := 0; presses < 60 && !strings.Contains(p.screenText(), text); presses++ {
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	return p.expect(text)
 }
@@ -165,12 +165,12 @@ func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 				t.Errorf("after %d presses: back at %s, want %s", presses, at.ID(), left.ID())
 			}
 			if endsLecture {
-				if rest := p.pressThrough("pgdown").listStops(); !slices.Equal(rest[1:], want[presses+2:]) {
+				if rest := p.press("pgdown").listStops(); !slices.Equal(rest[1:], want[presses+2:]) {
 					t.Errorf("after %d presses, the lecture goes on with\n%s", presses, strings.Join(rest, "\n"))
 				}
 			}
 
-			p.pressThrough("r", "enter").expect("Saved")
+			p.press("r", "enter").expect("Saved")
 			if got := presentFile(t, "lecture.synod").listStops(); !slices.Equal(got, want) {
 				t.Fatalf("after %d presses: got the stops\n%s\nwant\n%s", presses, strings.Join(got, "\n"), strings.Join(want, "\n"))
 			}
@@ -181,8 +181,8 @@ func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 func TestQuestionCanBeChangedAndDeletedInItsFile(t *testing.T) {
 	path := prepareLecture(t)
 	edit := func(line string) {
-		p := presentFile(t, path).pressUntil("pgdown", "Will pear").pressThrough("ctrl+e", "n").expect("| +Perhaps")
-		p.pressThrough("ctrl+u").submit(line).pressThrough("r", "enter").expect("Saved")
+		p := presentFile(t, path).pressUntil("pgdown", "Will pear").press("ctrl+e", "n").expect("| +Perhaps")
+		p.press("ctrl+u").submit(line).press("r", "enter").expect("Saved")
 	}
 
 	edit("? Will pear win? | +Perhaps | Never")
@@ -197,5 +197,5 @@ func TestSteppingThroughARewindAnnouncesIt(t *testing.T) {
 	scene := entryOf(t, "two", "synod: 1\nprotocol: paxos\nmenu: {crashes: any}\n---\ncall P1 propose pear\n> The old note.\ncrash A1\nback 1\ncrash A2\n")
 	p := start(t, 80, 24, Options{Open: scene.Script, Name: scene.Name, NoRecord: true}).repeat(3, "right")
 	p.expect("Back to step 1. What if A2 crashes instead?").expectNot("The old note.")
-	p.pressThrough("right").expect("A2 crashes").pressThrough("left").expect("The old note.")
+	p.press("right").expect("A2 crashes").press("left").expect("The old note.")
 }

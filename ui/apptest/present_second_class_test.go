@@ -12,7 +12,7 @@ import (
 
 func TestSecondClassExplainsItsTermsAndAnswersItsQuestions(t *testing.T) {
 	testenv.NeedLong(t, "it gives a lecture")
-	frames := startForLecture(t).click("Present").pressThrough("3").framesToEnd(t)
+	frames := startForLecture(t).click("Present").press("3").framesToEnd(t)
 	if len(frames) > 95 {
 		t.Errorf("presses = %d, want at most 95", len(frames))
 	}

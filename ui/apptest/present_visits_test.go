@@ -122,7 +122,7 @@ func TestNoteBeforeTheForkLeavesTheEndOfTheFileAlone(t *testing.T) {
 				t.Errorf("%s, layout %q: got the copy\n%s\nand %v, want it to stop after the last ending", kind, layout, copied.Print(), err)
 			}
 
-			p.pressThrough("r", "enter").expect("Saved endings.synod")
+			p.press("r", "enter").expect("Saved endings.synod")
 			saved, _ := os.ReadFile("endings.synod")
 			if want := strings.Replace(text, "Trunk1.", "Trunk1. More.", 1); string(saved) != want {
 				t.Errorf("%s, layout %q: got\n%s\nwant only the note changed", kind, layout, saved)
@@ -138,7 +138,7 @@ func (p *program) expectSaved(context string, want []string) {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	p.pressThrough("r", "enter")
+	p.press("r", "enter")
 	saved, _ := os.ReadFile("endings.synod")
 
 	for _, text := range []string{copied.Print(), string(saved)} {
@@ -226,7 +226,7 @@ func TestEndingWithoutATitleBorrowsNone(t *testing.T) {
 func TestEditorStaysOnTheEndingThatComesNext(t *testing.T) {
 	for kind, text := range filesWithThreeEndings() {
 		p := openEndings(t, text, "").pressUntil("right", "Trunk1").press("_", "right").expect("Anote2")
-		p.press("s", "esc").pressThrough("r", "enter")
+		p.press("s", "esc").press("r", "enter")
 		saved, _ := os.ReadFile("endings.synod")
 		header, body, _ := strings.Cut(string(saved), "---\n")
 		if !strings.Contains(header, "begin: 2\n") || !strings.HasSuffix(text, body) {
@@ -282,7 +282,7 @@ func TestSteppingStopsAtAConclusion(t *testing.T) {
 func (p *program) playOneStep(keys ...string) *program {
 	synctest.Test(p.t, func(*testing.T) {
 		from := p.step()
-		p.pressThrough(keys...)
+		p.press(keys...)
 		for n := 0; n < 40 && p.step() == from; n++ {
 			p.wait(500 * time.Millisecond)
 		}
@@ -304,7 +304,7 @@ func TestNoteAddsNoEndingToARecordingWithAWhatIf(t *testing.T) {
 	}
 
 	p := openEndings(t, string(text), "").press("right", "right", `"`).submit("Mine.").hold("right")
-	p.expectAtStep(6).pressThrough("r", "enter")
+	p.expectAtStep(6).press("r", "enter")
 	if saved, _ := os.ReadFile("endings.synod"); strings.Count(string(saved), "\nback ") != 1 {
 		t.Errorf("got\n%s\nwant only the jump between the endings", saved)
 	}
@@ -312,7 +312,7 @@ func TestNoteAddsNoEndingToARecordingWithAWhatIf(t *testing.T) {
 
 func TestSpeakerNoteGoesToTheEndingOnTheScreen(t *testing.T) {
 	p := openEndings(t, filesWithThreeEndings()["written"], "").pressUntil("right", "Bnote2").press(`"`, "esc")
-	p.runCommands("! Mine.").pressThrough("r", "enter")
+	p.runCommands("! Mine.").press("r", "enter")
 	if saved, _ := os.ReadFile("endings.synod"); !strings.Contains(string(saved), "Bnote2.\n! Mine.") {
 		t.Errorf("got\n%s\nwant the speaker's note in the second ending", saved)
 	}

@@ -16,13 +16,13 @@ func TestStatusCallsAnOvertakenLeaderOutdated(t *testing.T) {
 func TestFailoverIsNotBlocked(t *testing.T) {
 	experiment(t, "hdfs", tui.Simulation{Seed: 1}, func(p *program) {
 		p.playFromStart("crash DN1").expect("the first datanode DN1 is down", "x crash").expectNot("restart DN1")
-		p.pressThrough("space").expect("running").expectNot("blocked")
+		p.press("space").expect("running").expectNot("blocked")
 	})
 }
 
 func TestPreviewAdvisesNoRepair(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("crash A1").pressThrough("x", "right").expect("If you crash A2: The cluster is blocked.").expectNot("Restart A1")
-		p.pressThrough("enter").expectWrapped("Restart A1 or A2.")
+		p.playFromStart("crash A1").press("x", "right").expect("If you crash A2: The cluster is blocked.").expectNot("Restart A1")
+		p.press("enter").expectWrapped("Restart A1 or A2.")
 	})
 }

@@ -42,7 +42,7 @@ func TestCopyKeepsAnUndoThatWasMadeBeforeTheEndOfTheRecording(t *testing.T) {
 			}
 
 			p := view(t, a.text(), Options{}).press("pgdown").expectAtStep(crash).press("backspace")
-			p.press(slices.Repeat([]string{"right"}, ownSteps)...).pressThrough("r", "ctrl+u").submit("copy")
+			p.press(slices.Repeat([]string{"right"}, ownSteps)...).press("r", "ctrl+u").submit("copy")
 
 			p = openSavedFile(t, "copy.synod").expectNot("crashed A2")
 			if hasSecondEnding {
@@ -61,7 +61,7 @@ func TestCopyKeepsTheUndoOfADelayWhoseNextStepWasNotPlayed(t *testing.T) {
 	for _, ownSteps := range []int{0, 1} {
 		p := view(t, text, Options{}).press("pgdown").expectAtStep(1).press("backspace").expect("Undone: the delay")
 		name := fmt.Sprint("copy", ownSteps)
-		p.press(slices.Repeat([]string{"right"}, ownSteps)...).pressThrough("r", "ctrl+u").submit(name)
+		p.press(slices.Repeat([]string{"right"}, ownSteps)...).press("r", "ctrl+u").submit(name)
 
 		p = openSavedFile(t, name+".synod").expectNot("crashed A3")
 		p.press("G").expectAtStep(1 + ownSteps).expectNot("delayed")

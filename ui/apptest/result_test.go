@@ -10,7 +10,7 @@ func TestClosingOfALogDrawsTheTakeoverAndNamesItsStep(t *testing.T) {
 	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-leader-crash-saved.synod"
 	p := openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G")
 	p.expect("S1 took over.", "picture: step 137 of 192", "S2 ✗ down").expectNot("x=ham ★")
-	p.pressThrough("esc").expectNot("picture: step")
+	p.press("esc").expectNot("picture: step")
 }
 
 func TestOutdatedLeaderLeavesRoomForTheInvariant(t *testing.T) {
@@ -29,7 +29,7 @@ func TestPresenterExplainsTheNoOp(t *testing.T) {
 
 func TestHistoryKeepsARecentFailure(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-		p.pressThrough("space", "g").repeat(23, "right").pressThrough("x", "1").repeat(9, "right").pressThrough("tab")
+		p.press("space", "g").repeat(23, "right").press("x", "1").repeat(9, "right").press("tab")
 		p.expect("A crashed", "failed").expectNot("1 more")
 	})
 }

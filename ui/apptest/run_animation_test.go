@@ -18,7 +18,7 @@ import (
 func withAnimatedGrid(t *testing.T, w, h int, do func(p *terminalProgram)) {
 	t.Helper()
 	inTerminal(t, io.Discard, func(t *testing.T) *program {
-		return openPresetWith(t, w, h, "log-basic", Options{Motion: true}).pressThrough("F").pressUntil("l", "next: ")
+		return openPresetWith(t, w, h, "log-basic", Options{Motion: true}).press("F").pressUntil("l", "next: ")
 	}, do)
 }
 
@@ -158,7 +158,7 @@ func startAnimation(m *Model) animation.TickMsg {
 }
 
 func TestFinishedAnimationSchedulesNoTicks(t *testing.T) {
-	p := openPreset(t, 80, 24, "log-basic").pressThrough("F")
+	p := openPreset(t, 80, 24, "log-basic").press("F")
 	tick := startAnimation(p.m)
 	tick.Elapsed = time.Minute
 	if _, cmd := p.m.Update(tick); cmd != nil { // the second phase

@@ -19,38 +19,38 @@ import (
 func openThreeBranches(t *testing.T, w, h int) *program {
 	p := openPreset(t, w, h, "promise-lost").stepTo(16)
 	for range 8 {
-		p.pressThrough("left")
+		p.press("left")
 	}
-	p.pressThrough(":").submit("deliver A2>P2 promise 2.P2").pressThrough(":").submit("deliver P1>A2 accept")
-	return p.pressThrough("left").pressThrough(":").submit("deliver P1>A3 prepare")
+	p.press(":").submit("deliver A2>P2 promise 2.P2").press(":").submit("deliver P1>A2 accept")
+	return p.press("left").press(":").submit("deliver P1>A3 prepare")
 }
 
 func TestTreeListsAndVisitsBranches(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).pressThrough("T")
+	p := openThreeBranches(t, 120, 40).press("T")
 	p.expect("Branches · 3", "a  from the start, 16 steps", "ends: ✗ agreement violated at step 16",
 		"b  forks from a at step 8, 2 steps", "takes deliver A2▸P2 promise 2.P2, where a has deliver P2▸A3 prepare",
 		">     c  forks from b at step 9, 1 step · ◉ here, step 10")
-	p.pressThrough("up", "up", "up").expect("> a  from").pressThrough("enter").expect("ACCEPTORS", "step 16 of 16", "branch a")
-	p.pressThrough("T", "down", "B").expect("other run · branch b").pressThrough("z").expect("step 9: this run takes deliver P2▸A3 prepare 2.P2; the other run, deliver")
-	p.pressThrough("z", "esc").expect("ACCEPTORS")
-	openPreset(t, 80, 24, "promise-lost").pressThrough("T").expect("Branches · 1", "from the start, 0 steps").pressThrough("esc").expect("ACCEPTORS")
+	p.press("up", "up", "up").expect("> a  from").press("enter").expect("ACCEPTORS", "step 16 of 16", "branch a")
+	p.press("T", "down", "B").expect("other run · branch b").press("z").expect("step 9: this run takes deliver P2▸A3 prepare 2.P2; the other run, deliver")
+	p.press("z", "esc").expect("ACCEPTORS")
+	openPreset(t, 80, 24, "promise-lost").press("T").expect("Branches · 1", "from the start, 0 steps").press("esc").expect("ACCEPTORS")
 }
 
 func TestTreeCountsHiddenBranches(t *testing.T) {
-	p := openThreeBranches(t, 76, 14).pressThrough("T").expect("more branch")
+	p := openThreeBranches(t, 76, 14).press("T").expect("more branch")
 	p.resize(80, 24).expect("a  from the start", "c  forks from b").expectNot("more branch ·")
 }
 
 func TestPruningAsksFirst(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).pressThrough("T", "up", "X").expect("prune branches b c, 3 steps?").submit("n").expect("Branches · 3", "Nothing was removed.")
-	p.pressThrough("X").submit("y").expect("Branches · 1", "Branch b is removed. Replays and exports leave it out.", "step 8 of 16")
-	p.pressThrough("X").expect("Branch a cannot be removed: all others start from it.")
-	p.pressThrough("esc", ":").submit("deliver P1>A3 prepare").expect("step 9 of 9", "branch d")
+	p := openThreeBranches(t, 120, 40).press("T", "up", "X").expect("prune branches b c, 3 steps?").submit("n").expect("Branches · 3", "Nothing was removed.")
+	p.press("X").submit("y").expect("Branches · 1", "Branch b is removed. Replays and exports leave it out.", "step 8 of 16")
+	p.press("X").expect("Branch a cannot be removed: all others start from it.")
+	p.press("esc", ":").submit("deliver P1>A3 prepare").expect("step 9 of 9", "branch d")
 }
 
 func TestPrunedBranchIsNotSuggestedForComparison(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).pressThrough("T", "up", "up", "up", "enter", "T", "down", "B").expect("other run · branch b").pressThrough("B", "B").expect("beside b")
-	p.pressThrough("esc", "T", "down", "X").submit("y").expect("Branch b is removed.").pressThrough("T", "B").expect("beside ").expectNot("beside b")
+	p := openThreeBranches(t, 120, 40).press("T", "up", "up", "up", "enter", "T", "down", "B").expect("other run · branch b").press("B", "B").expect("beside b")
+	p.press("esc", "T", "down", "X").submit("y").expect("Branch b is removed.").press("T", "B").expect("beside ").expectNot("beside b")
 }
 
 func TestScriptBranchCannotBePruned(t *testing.T) {
@@ -65,15 +65,15 @@ func TestScriptBranchCannotBePruned(t *testing.T) {
 			continue
 		}
 		p := start(t, 120, 40, Options{Open: set.Script, Name: set.Name, NoRecord: true, At: session.AtEnd})
-		p.pressThrough("T", "down", "X").expect("it belongs to the script.")
+		p.press("T", "down", "X").expect("it belongs to the script.")
 		return
 	}
 	t.Fatal("no preset goes back, so nothing was tested")
 }
 
 func TestRecordingKeepsPrunedBranch(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).pressThrough("X").submit("y").expect("Branch c is removed.")
-	p.pressThrough(":").submit("deliver P2>A3 prepare")
+	p := openThreeBranches(t, 120, 40).press("X").submit("y").expect("Branch c is removed.")
+	p.press(":").submit("deliver P2>A3 prepare")
 	p.session().History.LogCursor()
 	p.session().Journal.Close()
 	src := p.session().Journal.Text()
@@ -97,9 +97,9 @@ func TestRecordingKeepsPrunedBranch(t *testing.T) {
 }
 
 func TestOriginalBranchIsReachableAfterRewindingPastFork(t *testing.T) {
-	p := openThreeBranches(t, 120, 40).pressThrough("g").expect("step 0 of 10", "branch c")
-	p.pressThrough("]").expect("of 16", "branch a").pressThrough("g", "]").expect("of 10", "branch b")
-	p.pressThrough("g", "[").expect("step 0 of 16", "branch a").pressThrough("G").expect("step 16 of 16", "branch a")
+	p := openThreeBranches(t, 120, 40).press("g").expect("step 0 of 10", "branch c")
+	p.press("]").expect("of 16", "branch a").press("g", "]").expect("of 10", "branch b")
+	p.press("g", "[").expect("step 0 of 16", "branch a").press("G").expect("step 16 of 16", "branch a")
 }
 
 // expectOneCurrentBranch checks that the status line, the timeline, the tree and G agree on the current
@@ -114,17 +114,17 @@ func (p *program) expectOneCurrentBranch() {
 		p.expect("branch " + b.Name)
 	}
 	p.expect(position)
-	_, selected, _ := strings.Cut(p.pressThrough("T").screenText(), "\n >")
+	_, selected, _ := strings.Cut(p.press("T").screenText(), "\n >")
 	if row, _, _ := strings.Cut(selected, "\n"); !strings.HasPrefix(strings.TrimSpace(row), b.Name+"  ") || !strings.Contains(row, "◉ here") {
 		p.t.Fatalf("got the tree at %q, want it at branch %s:\n%s", row, b.Name, p.screenText())
 	}
-	p.pressThrough("esc")
+	p.press("esc")
 	if at == last {
 		return
 	}
 
 	playsOn := r.Viewed && !r.History.IsLineChosen() // as in any replay
-	got := p.pressThrough("G").session().Time.Cursor()
+	got := p.press("G").session().Time.Cursor()
 	if playsOn {
 		if !slices.Contains(r.History.Tour(r.History.View).Endings, got) {
 			p.t.Fatalf("G went from %s to %s, want the end of the recording:\n%s", at.ID(), got.ID(), p.screenText())
@@ -142,13 +142,13 @@ func (p *program) walkTree(random *rand.Rand, presses int) {
 	p.t.Helper()
 	moves := []string{"left left left", "left", "right", "right right", "down enter", "down enter", "g", "G", "home", "[", "]", "T up enter", "T down enter"}
 	for range presses {
-		p.pressThrough(strings.Fields(moves[random.IntN(len(moves))])...).pressThrough("esc")
+		p.press(strings.Fields(moves[random.IntN(len(moves))])...).press("esc")
 		p.expectOneCurrentBranch()
 	}
 	tree := p.session().Time
 	var ends []*timeline.Point
 	for range tree.Branches() {
-		ends = append(ends, p.pressThrough("]").session().History.LineEnd())
+		ends = append(ends, p.press("]").session().History.LineEnd())
 	}
 	for _, b := range tree.Branches() {
 		if !slices.ContainsFunc(ends, b.Tip().LeadsTo) {
@@ -162,7 +162,7 @@ func TestRandomWalksAgreeOnCurrentBranch(t *testing.T) {
 		random := rand.New(rand.NewPCG(uint64(seed), 5))
 		p := openPreset(t, 120, 40, "promise-lost").stepTo(5)
 		p.walkTree(random, 25)
-		s := p.pressThrough("g").session()
+		s := p.press("g").session()
 		s.Finish()
 		recording, err := script.Parse("recording", []byte(s.Journal.Text()))
 		if err != nil {

@@ -61,25 +61,25 @@ func openOwnScript(t *testing.T, text string) *program {
 
 func TestFindSearchesCaptionsAhead(t *testing.T) {
 	p := openOwnScript(t, deposedLeader)
-	p.pressThrough("/").submit("no such thing").expect("No step contains that.")
+	p.press("/").submit("no such thing").expect("No step contains that.")
 	if got := len(p.session().Time.Line()) - 1; got != 0 {
 		t.Errorf("a search without a match played %d steps, want 0", got)
 	}
 
-	p.pressThrough("/").submit("are healed").expect("All links are healed.")
-	p.pressThrough("/").submit("overwrites").expect("S1 steps down: it has seen term 2.", "S1 overwrites")
-	p.pressThrough("y").expect("S1 steps down: it has seen term 2.", "no longer leads")
+	p.press("/").submit("are healed").expect("All links are healed.")
+	p.press("/").submit("overwrites").expect("S1 steps down: it has seen term 2.", "S1 overwrites")
+	p.press("y").expect("S1 steps down: it has seen term 2.", "no longer leads")
 }
 
 func TestFindStopsAtLessonQuestion(t *testing.T) {
 	p := openLessonInPanes(t, 120, 40, "L4", Options{})
-	p.pressThrough("/").submit("must propose").expect("No step contains that.")
+	p.press("/").submit("must propose").expect("No step contains that.")
 }
 
 func TestSurprisingReadsArePointedOut(t *testing.T) {
 	p := openOwnScript(t, readOfUnknownPut)
-	p.pressThrough("/").submit("never acknowledged").expect("c2 reads new, although", "not rolled back")
-	p.pressThrough("esc", "G").expect("The read goes back in time: c1 gets old after c2 got new.", "had not succeeded")
+	p.press("/").submit("never acknowledged").expect("c2 reads new, although", "not rolled back")
+	p.press("esc", "G").expect("The read goes back in time: c1 gets old after c2 got new.", "had not succeeded")
 	if got := narrate.Violations(p.session().Time.Cursor()); got != nil {
 		t.Errorf("violated properties = %v, want none", got)
 	}
@@ -91,7 +91,7 @@ func TestSurprisingReadsArePointedOut(t *testing.T) {
 
 func TestValueDoesNotRenameNode(t *testing.T) {
 	p := openOwnScript(t, "protocol: quorum\nnames: {dev1: A, dev2: B, dev3: C}\n---\ncall c1 put owner dev2 via A\ndeliver c1>A\ncrash C\n")
-	p.pressThrough("G").expect("1 can arrive (B)")
+	p.press("G").expect("1 can arrive (B)")
 }
 
 func TestLetterNamesSurviveStartingOver(t *testing.T) {
@@ -102,8 +102,8 @@ func TestLetterNamesSurviveStartingOver(t *testing.T) {
 	own.Head.Config.PlayNames = true
 
 	p := start(t, 80, 24, Options{Open: own, Name: "own", NoRecord: true})
-	p.pressThrough("right").expect("c1 asks A to set k").pressThrough("m").submit("here")
-	p.pressThrough("R", "right").expect("c1 asks A to set k")
+	p.press("right").expect("c1 asks A to set k").press("m").submit("here")
+	p.press("R", "right").expect("c1 asks A to set k")
 
 	if text := p.session().Journal.Text(); strings.Contains(text, "names:") || !strings.Contains(text, "via dev1") {
 		t.Errorf("got the recording\n%s\nwant IDs and no names", text)
@@ -112,11 +112,11 @@ func TestLetterNamesSurviveStartingOver(t *testing.T) {
 
 func TestPartitionSaysWhomItReallyAffects(t *testing.T) {
 	experiment(t, "quorum r=1 w=1", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space").runCommands("partition B C").expectWrapped("No client reaches B or C.")
+		p.press("space").runCommands("partition B C").expectWrapped("No client reaches B or C.")
 		p.runCommands("heal", "crash B", "partition B").expectWrapped("so it changes nothing yet.")
 	})
 	experiment(t, "raft", tui.Simulation{Seed: 3}, func(p *program) {
-		p.pressThrough("space").stepUntilIdle().runCommands("partition c1")
+		p.press("space").stepUntilIdle().runCommands("partition c1")
 		p.expectWrapped("c1 is cut off from the leader. The leader " + string(p.leader()))
 	})
 }

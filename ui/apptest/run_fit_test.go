@@ -77,14 +77,14 @@ func (p *program) expectAllViewsFit(where string) {
 	p.t.Helper()
 	for _, key := range viewKeys {
 		if key != "" {
-			p.pressThrough(key)
+			p.press(key)
 		}
 		p.expectFit(where + " " + key)
 		if key != "" && key != "z" && key != "tab" {
-			p.pressThrough("esc")
+			p.press("esc")
 		}
 		if key == "z" {
-			p.pressThrough("z")
+			p.press("z")
 		}
 	}
 }
@@ -112,10 +112,10 @@ func TestScreens(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			p, steps := openTestCase(t, d), 0
 			d.MaybeScanArgs(t, "steps", &steps)
-			p.repeat(steps, "right")
+			p.stepTo(steps)
 			for _, arg := range d.CmdArgs {
 				if arg.Key == "keys" {
-					p.pressThrough(arg.Vals...)
+					p.press(arg.Vals...)
 				}
 			}
 			p.expectFit(d.Pos)
@@ -155,7 +155,9 @@ func TestEveryScenarioFits(t *testing.T) {
 		p := start(t, c.size[0], c.size[1], Options{Open: c.preset.Script, Name: c.preset.Name, NoRecord: true, Layout: c.layout})
 		for round := range 2 {
 			p.expectAllViewsFit(fmt.Sprintf("%s, %s at %v, round %d", c.preset.Name, c.layout, c.size, round))
-			p.repeat(7, "right")
+			for n := 0; n < 30 && p.step() < 7*(round+1); n++ { // a scenario may be shorter
+				p.press("right")
+			}
 		}
 	}
 }

@@ -17,7 +17,7 @@ func TestGotoReachesAnyStepOfTheBranch(t *testing.T) {
 			}
 		}
 		p.expect("this branch ends at step 15")
-		p.pressThrough("?", "/").submit("go to a step").submit("5").expect("step 5 of 15")
+		p.press("?", "/").submit("go to a step").submit("5").expect("step 5 of 15")
 		p.runCommands("go to step 3").expect("goto 3")
 	})
 }
@@ -26,6 +26,6 @@ func TestGotoStopsAtAnOpenQuestion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openFile(t, 80, 24, "testdata/lunch.synod", Options{At: "0", NoRecord: true, Layout: "network"})
 		p.runCommands("goto 9").expect("step 2 of", "What will the replicas keep?", "a question is open")
-		p.pressThrough("2").runCommands("goto 9").expect("step 9 of")
+		p.press("2").runCommands("goto 9").expect("step 9 of")
 	})
 }

@@ -15,7 +15,7 @@ import (
 )
 
 func TestKeysResizePanes(t *testing.T) {
-	p := openSample(t, 180, 50).repeat(3, "right").pressThrough("shift+tab")
+	p := openSample(t, 180, 50).repeat(3, "right").press("shift+tab")
 	x0, _ := p.locate("╭─ History")
 	_, y0 := p.locate("╭─ > What can")
 	expectBorders := func(wantX, wantY int) {
@@ -29,18 +29,18 @@ func TestKeysResizePanes(t *testing.T) {
 	expectBorders(x0+6, y0+2)
 	p.repeat(20, "shift+left").expect("The border cannot move further.")
 	expectBorders(84, y0+2)
-	p.pressThrough("Z").expect("back in their places")
+	p.press("Z").expect("back in their places")
 	expectBorders(x0, y0)
 	p.drag(x0, 5, x0-4, 5).drag(40, y0, 40, y0+3)
 	expectBorders(x0-4, y0+3)
-	p.resize(80, 24).pressThrough("shift+up").expect("This pane has no border to move.")
+	p.resize(80, 24).press("shift+up").expect("This pane has no border to move.")
 }
 
 // countNodeMoves takes steps and counts how often each node changes its row.
 func (p *program) countNodeMoves(steps int) map[engine.NodeID]int {
 	moved, was := map[engine.NodeID]int{}, map[engine.NodeID]int{}
 	for range steps {
-		p.pressThrough("right")
+		p.press("right")
 		for _, n := range p.session().Time.Cursor().World.System().Nodes() {
 			_, y := p.locateNode(n.ID)
 			if before, seen := was[n.ID]; seen && y != before {
@@ -58,7 +58,7 @@ func TestNodesRarelyMoveBetweenSteps(t *testing.T) {
 			if name == "" && !layout.FitsBoxes(size[0], size[1]) {
 				continue
 			}
-			p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: name}).pressThrough("right")
+			p := openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: name}).press("right")
 			for id, times := range p.countNodeMoves(14) {
 				if times > 2 {
 					t.Errorf("%v, %s: %s moved %d times in 15 steps, want at most 2", size, name, id, times)
@@ -69,15 +69,15 @@ func TestNodesRarelyMoveBetweenSteps(t *testing.T) {
 }
 
 func TestResizeKeysDoNothingInTinyWindow(t *testing.T) {
-	p := openPreset(t, 120, 40, "chosen-but-unknown").pressThrough("right")
+	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right")
 	before := p.screenText()
 	for _, size := range [][2]int{{1, 1}, {2, 3}, {4, 4}} {
 		p.m.Update(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-		p.pressThrough("shift+right", "shift+left", "shift+up", "shift+down", "Z")
+		p.press("shift+right", "shift+left", "shift+up", "shift+down", "Z")
 		p.m.View()
 	}
 	p.m.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
-	p.pressThrough("esc")
+	p.press("esc")
 	if p.screenText() != before {
 		t.Errorf("got\n%s\nwant\n%s", p.screenText(), before)
 	}
@@ -125,28 +125,28 @@ func median(of []int) int {
 }
 
 func TestLogIsDrawnInSlotColumns(t *testing.T) {
-	p := openPreset(t, 200, 60, "log-basic").pressThrough("F")
+	p := openPreset(t, 200, 60, "log-basic").press("F")
 	for p.session().NextUnrevealedMove() != nil {
-		p.pressThrough("right").expect("S1  ", "S2  ", "S3  ")
+		p.press("right").expect("S1  ", "S2  ", "S3  ")
 	}
 	p.expect("slot 1 ", "slot 2 ", "★ fruit=pear")
 }
 
 func TestLongMessageKeepsSenderAndReceiver(t *testing.T) {
-	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).pressThrough("F").repeat(11, "right").expect("◂ S5 ", "◂ S1 ")
-	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).pressThrough("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: ok")
-	openPresetWith(t, 200, 60, "raft-figure-8", Options{Layout: "presenter"}).pressThrough("F").repeat(8, "right").expect("◂ S5 vote for me, term 5", "◂ S3 yes, term 5").expectNot("in flight")
+	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").stepTo(11).expect("◂ S5 ", "◂ S1 ")
+	openPresetWith(t, 64, 20, "reconfiguration", Options{Layout: "presenter"}).press("F").repeat(12, "right").expect("c2 ", "◂ S1 reply: ok")
+	openPresetWith(t, 200, 60, "raft-figure-8", Options{Layout: "presenter"}).press("F").stepTo(8).expect("◂ S5 vote for me, term 5", "◂ S3 yes, term 5").expectNot("in flight")
 }
 
 func TestSmallPicturesDropBoxesBeforeFacts(t *testing.T) {
-	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).pressThrough("F").repeat(11, "right").expect("→ index", " S5  ┃", "leads term 5")
-	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).pressThrough("F").repeat(5, "right").expect("for B", "for C").expectNot("…")
-	openPresetWith(t, 80, 24, "raft-figure-8", Options{}).pressThrough("F").repeat(8, "right").expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
+	openPresetWith(t, 64, 20, "raft-figure-8", Options{Layout: "presenter"}).press("F").stepTo(11).expect("→ index", " S5  ┃", "leads term 5")
+	openPresetWith(t, 64, 20, "sloppy-quorum", Options{Layout: "presenter"}).press("F").repeat(5, "right").expect("for B", "for C").expectNot("…")
+	openPresetWith(t, 80, 24, "raft-figure-8", Options{}).press("F").stepTo(8).expect(" S4  │", " S5  │", "vote for me, term 5").expectNot("(z)")
 }
 
 func TestAllHostsFitAt80By24(t *testing.T) {
 	for name, steps := range map[string]int{"sloppy-quorum": 9, "unseen-tail": 5, "last-in-sync": 8, "fast-collision": 8, "leader-change": 10} {
-		p := openPresetWith(t, 80, 24, name, Options{}).repeat(steps, "right").expectNot("(z)")
+		p := openPresetWith(t, 80, 24, name, Options{}).stepTo(steps).expectNot("(z)")
 		for _, h := range p.session().Time.Cursor().World.System().Hosts() {
 			p.expect(p.session().Time.Cursor().World.Protocol().Named(string(h)))
 		}
@@ -155,9 +155,9 @@ func TestAllHostsFitAt80By24(t *testing.T) {
 
 func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
 	for _, w := range testenv.Sample(t, []int{64, 70, 80}, 3) {
-		p := openPresetWith(t, w, 24, "lock-herd", Options{Layout: "presenter"}).pressThrough("F")
+		p := openPresetWith(t, w, 24, "lock-herd", Options{Layout: "presenter"}).press("F")
 		for p.session().NextUnrevealedMove() != nil {
-			for line := range strings.Lines(p.pressThrough("right").screenText()) {
+			for line := range strings.Lines(p.press("right").screenText()) {
 				if before, after, _ := strings.Cut(line, "★"); strings.TrimSpace(before) == "" && strings.Contains(after, "  … ") && !strings.Contains(after, " more") {
 					t.Errorf("at step %d of %d cells a count is truncated: %s", p.session().Time.Cursor().Step, w, line)
 				}
@@ -168,15 +168,12 @@ func TestCountOfOmittedFactsIsNotTruncated(t *testing.T) {
 
 func TestVotesAreNeverTruncated(t *testing.T) {
 	for _, size := range [][2]int{{64, 20}, {80, 24}, {100, 30}, {120, 40}} {
-		openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).pressThrough("F").repeat(11, "right").expect("accepted pear", "reports 1.P1 pear", "★ pear").expectNot("pe…")
+		openPresetWith(t, size[0], size[1], "chosen-but-unknown", Options{Layout: "presenter"}).press("F").repeat(11, "right").expect("accepted pear", "reports 1.P1 pear", "★ pear").expectNot("pe…")
 	}
 }
 
 func TestSmallWindowShowsAllAnswers(t *testing.T) {
-	p := openPreset(t, 80, 24, "quorum-read-write")
-	for range 18 {
-		p.pressThrough("right")
-	}
+	p := openPreset(t, 80, 24, "quorum-read-write").stepTo(18)
 	p.pressUntil("l", "What does c1 know").expect("step 18 of", "What does c1 know", "1) it is done", "2) it failed", "3) nothing: it may take effect")
 	p.expect("A  ", "B  ", "C  ", "D  ", "E  ", "c1", "c2")
 }
@@ -195,7 +192,7 @@ func TestTooSmallWindowSaysSoAndRecovers(t *testing.T) {
 func TestASCIIModeDrawsOnlyASCII(t *testing.T) {
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{ASCII: true})
 	for _, key := range []string{"right", "right", "right", "right", "v", "L", "p", "?"} {
-		p.pressThrough(key)
+		p.press(key)
 		for _, r := range p.screenText() {
 			if r > '~' {
 				t.Fatalf("%q on an ASCII screen:\n%s", r, p.screenText())

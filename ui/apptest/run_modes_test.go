@@ -13,49 +13,49 @@ import (
 )
 
 func TestPredictionUsesTheWordsOfThePicture(t *testing.T) {
-	openPresetWith(t, 80, 24, "one-put-one-get", Options{At: "3"}).pressThrough("Q", "right").expect("Next: B's ack reaches A. What will A do?")
+	openPresetWith(t, 80, 24, "one-put-one-get", Options{At: "3"}).press("Q", "right").expect("Next: B's ack reaches A. What will A do?")
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-		p.pressThrough("Q", "right").expect("Next: P1's Prepare 1.P1 reaches").expectCursorAt(1).pressThrough(p.answerKey()).expectCursorAt(2)
+		p.press("Q", "right").expect("Next: P1's Prepare 1.P1 reaches").expectCursorAt(1).press(p.answerKey()).expectCursorAt(2)
 	})
 }
 
 func TestLocalViewDoesNotClaimThatAMessageArrived(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea; drop P1>A1", func(p *program) {
-		p.pressThrough("f").pressUntil("down", "Only what P1 knows").expect("was sent").expectNot("was told")
-		p.pressThrough("?", "?").expect("may have been lost").expectNot("You see every node")
+		p.press("f").pressUntil("down", "Only what P1 knows").expect("was sent").expectNot("was told")
+		p.press("?", "?").expect("may have been lost").expectNot("You see every node")
 	})
 }
 
 func TestComparisonGoesOnAfterACrash(t *testing.T) {
-	p := openPreset(t, 80, 24, "stale-read").compareWith("r=2 w=2").pressThrough("right", "right", "x", "2")
+	p := openPreset(t, 80, 24, "stale-read").compareWith("r=2 w=2").press("right", "right", "x", "2")
 	for range 12 {
-		p.pressThrough("right").expectNot("did not change the outcome", "is pending", "still waiting")
+		p.press("right").expectNot("did not change the outcome", "is pending", "still waiting")
 	}
 	p.expect("→ soup", "→ pasta")
 }
 
 func TestComparisonSaysWhichRequestWaits(t *testing.T) {
 	withIdleCluster(t, "quorum w=1", "c1 put x tea via A; crash B; crash C; deliver c1>A; deliver A>c1", func(p *program) {
-		p.pressThrough("B").compareWith("w=2").pressThrough("z").expect("Nothing yet: c1's put(x, tea)")
+		p.press("B").compareWith("w=2").press("z").expect("Nothing yet: c1's put(x, tea)")
 	})
 }
 
 func TestHiddenStepIsNotGivenAwayByTheNextOne(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "half-accepted", Options{At: "11"})
-	p.pressThrough("C", "right").expect("What just happened").expectNot("next:", "if taken").pressThrough("b").expect("next: P2's Accept 1.P2 apple")
+	p.press("C", "right").expect("What just happened").expectNot("next:", "if taken").press("b").expect("next: P2's Accept 1.P2 apple")
 }
 
 func TestSequenceDiagramScrollsAsItOpens(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 4, Clients: true}, func(p *program) {
 		p.session().Elapse(25 * time.Second)
-		atCursor := p.pressThrough("space", "v").screenText()
+		atCursor := p.press("space", "v").screenText()
 		isScrolled := func() bool { return p.screenText() != atCursor && p.m.app.CurrentRun().View.Scroll < 0 }
 
-		p.pressThrough("pgup")
+		p.press("pgup")
 		if !isScrolled() {
 			p.t.Errorf("page up does not scroll:\n%s", p.screenText())
 		}
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 		if isScrolled() {
 			p.t.Errorf("page down does not scroll back:\n%s", p.screenText())
 		}
@@ -63,7 +63,7 @@ func TestSequenceDiagramScrollsAsItOpens(t *testing.T) {
 		if !isScrolled() {
 			p.t.Errorf("the wheel does not scroll:\n%s", p.screenText())
 		}
-		p.pressThrough("down")
+		p.press("down")
 		if isScrolled() || !p.m.app.CurrentRun().Browsing {
 			p.t.Errorf("down does not select a step:\n%s", p.screenText())
 		}
@@ -72,16 +72,16 @@ func TestSequenceDiagramScrollsAsItOpens(t *testing.T) {
 
 func TestDetailsGiveAVersionOneVector(t *testing.T) {
 	withIdleCluster(t, "quorum", "c1 put x tea via A; deliver c1>A", func(p *program) {
-		p.resize(120, 40).pressThrough("shift+tab", "z").expect("A creates a version of x: tea").expectNot("x: c1.1")
+		p.resize(120, 40).press("shift+tab", "z").expect("A creates a version of x: tea").expectNot("x: c1.1")
 	})
 }
 
 func TestCheckerQuestionsLeadOn(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-		p.pressThrough("K").expect("That check needs a scenario that lists its requests")
+		p.press("K").expect("That check needs a scenario that lists its requests")
 	})
 	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "6"})
-	p.pressThrough("W").pressAndWait("enter").expect(`chosen() != ""`, "YES")
+	p.press("W").pressAndWait("enter").expect(`chosen() != ""`, "YES")
 }
 
 func TestStatusLineNamesUnequalQuorums(t *testing.T) {
@@ -95,8 +95,8 @@ func TestStatusLineNamesUnequalQuorums(t *testing.T) {
 
 func TestLegendExplainsOnlyThePicture(t *testing.T) {
 	withIdleCluster(t, "paxos", "propose tea; deliver P1>A1; deliver P1>A2; deliver A1>P1", func(p *program) {
-		p.pressThrough("?", "?").expect("◂ a message that has just arrived", "◀ a message in flight").expectNot("the same,", "← where")
-		p.pressThrough("esc", "T", "?", "?").expect("Each row is a branch").expectNot("sequence diagram")
+		p.press("?", "?").expect("◂ a message that has just arrived", "◀ a message in flight").expectNot("the same,", "← where")
+		p.press("esc", "T", "?", "?").expect("Each row is a branch").expectNot("sequence diagram")
 	})
 }
 
@@ -111,10 +111,10 @@ func TestWhyIsAboutProgressOnlyInABlockedCluster(t *testing.T) {
 func TestPromptActsOnTheMenusWords(t *testing.T) {
 	t.Chdir(t.TempDir())
 	withIdleCluster(t, "paxos", "propose tea; save as foo.synod", func(p *program) {
-		p.expect("synod replay foo.synod").runCommands("kill").expect("‘Crash or restart a node…’").pressThrough("esc")
-		p.runCommands("set backoff=exponential").expect("aimd").expectNot("not a command").pressThrough("esc")
-		p.runCommands("save").expect("save as ").pressThrough("esc")
-		p.runCommands("help drop").expect("Drop a message").expectNot("Run or pause").pressThrough("esc")
+		p.expect("synod replay foo.synod").runCommands("kill").expect("‘Crash or restart a node…’").press("esc")
+		p.runCommands("set backoff=exponential").expect("aimd").expectNot("not a command").press("esc")
+		p.runCommands("save").expect("save as ").press("esc")
+		p.runCommands("help drop").expect("Drop a message").expectNot("Run or pause").press("esc")
 		p.runCommands("start over").expect("Started over")
 	})
 }
@@ -123,7 +123,7 @@ func TestClusterRunsOnAtOnceAfterAJumpToAReplaysEnd(t *testing.T) {
 	recording := recordCluster(t, "quorum", 8*time.Second)
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 80, 24, Options{Open: recording, Replay: true, NoRecord: true}).pressAndWait("G").expect("The recording ends here")
-		p.pressThrough("space").wait(4 * time.Second).expect("space pause").expectNot("The recording ends here")
+		p.press("space").wait(4 * time.Second).expect("space pause").expectNot("The recording ends here")
 	})
 }
 
@@ -133,25 +133,25 @@ func TestNameOfAReplayDoesNotBlink(t *testing.T) {
 	p := openFile(t, 80, 24, "short-store.synod", Options{Replay: true, At: "0"})
 
 	p.expectStatus("short-store").pressUntil("right", "replicas differ").expectStatus("Quorum store").expectNot("short-store")
-	p.pressThrough("g").expectNot("replicas differ", "short-store")
+	p.press("g").expectNot("replicas differ", "short-store")
 }
 
 func TestPredictionIsVisibleInALocalViewAndUnderTheCover(t *testing.T) {
 	for _, key := range []string{"f", "C"} {
 		withIdleCluster(t, "paxos", "propose tea", func(p *program) {
-			p.pressThrough(key, "Q").pressUntil("right", "What will happen?").expect("Next: P1's Prepare 1.P1 reaches", "2) ")
+			p.press(key, "Q").pressUntil("right", "What will happen?").expect("Next: P1's Prepare 1.P1 reaches", "2) ")
 		})
 	}
 }
 
 func TestPredictionIsVisibleInAPresentersLocalView(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "two-of-three", Options{At: "3", Layout: "presenter"})
-	p.pressThrough("f", "Q").pressUntil("pgdown", "What will happen?").expect("Next: ", "2) ")
+	p.press("f", "Q").pressUntil("pgdown", "What will happen?").expect("Next: ", "2) ")
 }
 
 func TestLostMessageIsNoWrongPrediction(t *testing.T) {
 	withIdleCluster(t, "paxos", "crash A1; propose tea", func(p *program) {
-		p.pressThrough("Q")
+		p.press("Q")
 		for range 20 {
 			p.send(keyMsg("right"))
 			if q := p.session().Lesson.Question(); q != nil && strings.Contains(fmt.Sprint(q.Answers), "is lost") {

@@ -15,27 +15,27 @@ var adoptChosen = []string{
 
 func TestQuizKeepsTheCaptionOfAKeyMoment(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "g").runCommands(adoptChosen...).pressThrough("Q").expect("P2 must propose pear", "That value is chosen")
+		p.press("space", "g").runCommands(adoptChosen...).press("Q").expect("P2 must propose pear", "That value is chosen")
 	})
 }
 
 func TestPredictionInALocalViewHasNoGlobalCaption(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "g").runCommands(adoptChosen[:7]...).expect("is chosen")
-		p.pressThrough("f", "Q", "right").expect("What will happen?").expectNot("is chosen", "A2 accepts")
+		p.press("space", "g").runCommands(adoptChosen[:7]...).expect("is chosen")
+		p.press("f", "Q", "right").expect("What will happen?").expectNot("is chosen", "A2 accepts")
 	})
 }
 
 func TestLocalViewShowsAScenariosQuestionAndItsAnswer(t *testing.T) {
 	for _, layout := range []string{"", "presenter"} {
 		p := openPresetWith(t, 80, 24, "chosen-but-unknown", Options{At: "8", Layout: layout, NoRecord: true})
-		p.pressThrough("f").pressUntil("right", "1)").pressThrough("2").expect("· right")
+		p.press("f").pressUntil("right", "1)").press("2").expect("· right")
 	}
 }
 
 func TestCoveredPreviewIsRevealedAtOnce(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space", "g").runCommands(adoptChosen[:2]...).pressThrough("C", "right").expect("↓ select a step").expectNot("another")
-		p.pressThrough("down").expect("what will happen?").pressThrough("b").expectNot("what will happen?")
+		p.press("space", "g").runCommands(adoptChosen[:2]...).press("C", "right").expect("↓ select a step").expectNot("another")
+		p.press("down").expect("what will happen?").press("b").expectNot("what will happen?")
 	})
 }

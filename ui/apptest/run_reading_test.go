@@ -37,7 +37,7 @@ func (p *program) readToEnd() (texts []string) {
 		if strings.Contains(screen, "goes to the start.") {
 			p.t.Fatalf("got a message before the end:\n%s", screen)
 		}
-		p.pressThrough("l")
+		p.press("l")
 	}
 	p.t.Fatalf("got no end:\n%s", p.screenText())
 	return nil
@@ -70,21 +70,21 @@ func TestForwardAloneShowsEveryTextOfAScenarioTwice(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := openPreset(t, 80, 24, name)
 			p.expectAllText(p.readToEnd())
-			p.expectAllText(p.pressThrough("g").readToEnd())
-			p.pressThrough("l").expect("ends here.")
+			p.expectAllText(p.press("g").readToEnd())
+			p.press("l").expect("ends here.")
 		})
 	}
 }
 
 func TestScenarioKeepsItsOrderAfterItIsPlayedAhead(t *testing.T) {
 	for _, keys := range [][]string{{"G", "G", "g"}, {"_", "esc"}, {`"`, "esc"}, append(slices.Repeat([]string{"l"}, 19), "g")} {
-		p := openPreset(t, 80, 24, "half-accepted").pressThrough(keys...)
+		p := openPreset(t, 80, 24, "half-accepted").press(keys...)
 		p.expectAllText(p.readToEnd())
 	}
 }
 
 func TestEndKeyPassesOverEarlierEndings(t *testing.T) {
-	openPreset(t, 80, 24, "half-accepted").pressThrough("G", "G", "g", "G").expect("The end.", "Pear is chosen")
+	openPreset(t, 80, 24, "half-accepted").press("G", "G", "g", "G").expect("The end.", "Pear is chosen")
 }
 
 func TestAnswerBeginsOnItsFirstPage(t *testing.T) {
@@ -93,7 +93,7 @@ func TestAnswerBeginsOnItsFirstPage(t *testing.T) {
 }
 
 func TestEnterLeavesTheLastPagesInSight(t *testing.T) {
-	openPresetWith(t, 80, 24, "naive-paxos", Options{At: "9"}).pressThrough("enter").expect("read on").expectNot("ends here")
+	openPresetWith(t, 80, 24, "naive-paxos", Options{At: "9"}).press("enter").expect("read on").expectNot("ends here")
 }
 
 func TestQuestionGetsItsOwnPageRatherThanThePicturesRows(t *testing.T) {
@@ -109,7 +109,7 @@ func TestPlayingLeavesTheLastPagesInSight(t *testing.T) {
 
 func TestStatusOmitsOnlyTheMarksOfABuiltInScenario(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "first-steps", Options{At: "1"}).expectNot("· asked")
-	if status := p.pressThrough("right").runCommands("mark mine").row(0); !strings.Contains(status, "mine") {
+	if status := p.press(nextPage, "right").runCommands("mark mine").row(0); !strings.Contains(status, "mine") {
 		t.Errorf("got the status %q, want the user's mark", status)
 	}
 }
@@ -133,25 +133,25 @@ func TestWrappedAnswerHasItsNumberOnce(t *testing.T) {
 
 func TestComparisonDoesNotDenyTheScriptsOwnViolation(t *testing.T) {
 	guided, _ := catalog.FindScene("present-paxos-3", presets.Protocols())
-	p := start(t, 80, 24, Options{Open: guided.Script, At: "8", NoRecord: true}).pressThrough("d", "enter").pressAndWait("B")
+	p := start(t, 80, 24, Options{Open: guided.Script, At: "8", NoRecord: true}).press("d", "enter").pressAndWait("B")
 	p.expect("agreement is violated").expectNot("did not change")
 }
 
 func TestKnowledgePromptSuggestsAnExpressionInTheStore(t *testing.T) {
-	openPresetWith(t, 80, 24, "stale-read", Options{At: "3"}).pressThrough("K").expect(`cannot know outcome("c1.1")`)
+	openPresetWith(t, 80, 24, "stale-read", Options{At: "3"}).press("K").expect(`cannot know outcome("c1.1")`)
 }
 
 func TestNumberTurnsToAnUnseenQuestionInsteadOfAnsweringIt(t *testing.T) {
 	p := openPresetWith(t, 80, 24, "quiz-late-accept", Options{At: "20"}).expect("read on")
 	p.send(keyMsg("1"))
 	p.expect("How many servers").expectNot("· right", "· wrong")
-	p.pressThrough("1").expect("· right")
+	p.press("1").expect("· right")
 }
 
 func TestWhatIfSaysThatItEndsAlthoughMessagesRemain(t *testing.T) {
 	guided, _ := catalog.FindScene("present-paxos-2", presets.Protocols())
-	p := start(t, 80, 24, Options{Open: guided.Script, At: "6", NoRecord: true}).pressThrough("d", "1").pressAndWait("G")
-	p.expect("The what-if ends here").pressThrough("left").expectNot("ends here")
+	p := start(t, 80, 24, Options{Open: guided.Script, At: "6", NoRecord: true}).press("d", "1").pressAndWait("G")
+	p.expect("The what-if ends here").press("left").expectNot("ends here")
 }
 
 func TestNumberSkipsNoPageBeforeAQuestion(t *testing.T) {
@@ -178,17 +178,17 @@ func TestQuestionOnPrimariesComesBeforeTheRefusal(t *testing.T) {
 }
 
 func TestWhatIfEndsOnceAndOffersTheComparison(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "6", NoRecord: true}).pressThrough("x", "1")
+	p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "6", NoRecord: true}).press("x", "1")
 	p.pressUntil("right", "The what-if ends here.").expect("B compare")
 	end := p.m.app.CurrentRun().Time.Cursor().Step
 	p.repeat(8, "right").expect("The what-if ends here. B compares", fmt.Sprint("step ", end))
 }
 
 func TestJumpToTheEndOfAWhatIfSaysThatItEnds(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "etcd-wait-is-over", Options{At: "4", NoRecord: true}).pressThrough("d", "enter").pressAndWait("G")
+	p := openPresetWith(t, 80, 24, "etcd-wait-is-over", Options{At: "4", NoRecord: true}).press("d", "enter").pressAndWait("G")
 	p.expect("Skipped from the script", "The what-if ends here.")
 }
 
 func TestPromptForASecondRunSaysWhatItIsFor(t *testing.T) {
-	openPresetWith(t, 80, 24, "basic-paxos", Options{NoRecord: true}).pressThrough("B").expect("Compare this run with", "network=set")
+	openPresetWith(t, 80, 24, "basic-paxos", Options{NoRecord: true}).press("B").expect("Compare this run with", "network=set")
 }

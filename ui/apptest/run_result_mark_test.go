@@ -7,9 +7,9 @@ func TestFailingRunShowsNoInternalWords(t *testing.T) {
 		"paxos -adopt-highest-vote":  "Agreement violated",
 		"multi-paxos -lease-expires": "c1 reads nothing, although c2's put(fruit, fig) had finished.",
 	} {
-		p := start(t, 80, 24, clusterOptions(t, cluster, Options{})).pressAndWait("w").pressThrough("enter")
+		p := start(t, 80, 24, clusterOptions(t, cluster, Options{})).pressAndWait("w").press("enter")
 		for range 40 {
-			p.pressThrough("right").expectNot("missing-rule", "cannot be ordered")
+			p.press("right").expectNot("missing-rule", "cannot be ordered")
 		}
 		p.expect("The end.").expectWrapped(harm)
 	}

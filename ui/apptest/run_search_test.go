@@ -52,7 +52,7 @@ func visitFollowUpCounterexample(t *testing.T) {
 	}
 	p := start(t, 160, 50, Options{Open: s, Name: "nearest", NoRecord: true})
 	for range 9 {
-		p.pressThrough("right")
+		p.press("right")
 	}
 	_, cmd := p.m.Update(keyMsg("w"))
 	_, cmd = p.m.Update(cmd().(tea.BatchMsg)[0]())
@@ -62,20 +62,20 @@ func visitFollowUpCounterexample(t *testing.T) {
 	}
 	p.deliverResult(cmd)
 	p.expect("any one of these: ask=all (in 14 steps)", "With ask=all: YES, in 14 steps", "enter steps through it")
-	p.pressThrough("enter").expect("With ask=all")
+	p.press("enter").expect("With ask=all")
 	for range 14 {
-		p.pressThrough("right")
+		p.press("right")
 	}
 	p.expect("‘monotonic reads’ violated: ")
-	p.pressThrough("home").expect("step 9 of 9", "With ask=all").expectNot("‘monotonic reads’ violated: ", "enter steps through it")
+	p.press("home").expect("step 9 of 9", "With ask=all").expectNot("‘monotonic reads’ violated: ", "enter steps through it")
 }
 
 func TestCheckFindsCounterexample(t *testing.T) {
-	p := openPreset(t, 120, 40, "promise-lost").pressThrough("enter", "enter", "enter")
+	p := openPreset(t, 120, 40, "promise-lost").press("enter", "enter", "enter")
 	p.pressAndWait("w").expect("YES, counterexample in 13 steps: ", "enter steps through it")
-	p.pressThrough("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("enter steps through it")
+	p.press("enter").expect("steps through the run that the model checker found", "step 3 of 16").expectNot("enter steps through it")
 	for range 13 {
-		p.pressThrough("right")
+		p.press("right")
 	}
 	p.expect("✗ agreement violated")
 }
@@ -89,15 +89,15 @@ func TestStepCancelsSearch(t *testing.T) {
 	p := openPreset(t, 80, 24, "promise-lost")
 	_, cmd := p.m.Update(keyMsg("w"))
 	p.expect("checking")
-	p.pressThrough("enter").expectNot("checking")
+	p.press("enter").expectNot("checking")
 	p.deliverResult(cmd) // the result arrives after the step
 	p.expectNot("YES", "No: ")
 }
 
 func TestReachabilityPrompt(t *testing.T) {
-	p := openPreset(t, 120, 40, "basic-paxos").pressThrough("W").typeText(`chosen() == "pear"`)
+	p := openPreset(t, 120, 40, "basic-paxos").press("W").typeText(`chosen() == "pear"`)
 	p.pressAndWait("enter").expect("YES, in 7 steps", "enter steps through it")
-	p.pressThrough("W").submit("chosn()").expect("unknown")
+	p.press("W").submit("chosn()").expect("unknown")
 }
 
 func TestLivenessCounterexampleLoops(t *testing.T) {
@@ -106,61 +106,61 @@ func TestLivenessCounterexampleLoops(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 120, 40, Options{Open: s, Name: "x", NoRecord: true}).pressThrough("D").typeText(`up("c1")and crashed("c1")`)
+	p := start(t, 120, 40, Options{Open: s, Name: "x", NoRecord: true}).press("D").typeText(`up("c1")and crashed("c1")`)
 	p.pressAndWait("enter").expect("NO, counterexample: ", "enter steps through it")
-	p.pressThrough("enter")
+	p.press("enter")
 	for range 6 {
-		p.pressThrough("right")
+		p.press("right")
 	}
 	p.expect("This is the same state as at step 0,", "step 6 of 6")
-	p.pressThrough("right").expect("The cycle starts again", "step 0 of 6")
-	p.pressThrough("D").submit(`held("AGREE")`).expect("asks for the status of a property")
+	p.press("right").expect("The cycle starts again", "step 0 of 6")
+	p.press("D").submit(`held("AGREE")`).expect("asks for the status of a property")
 }
 
 func TestKnowledgePrompt(t *testing.T) {
 	p := openPreset(t, 120, 40, "chosen-but-unknown")
-	p.stepTo(7).expect("chosen: pear in 1.P1").clickNode("P2").pressThrough("K").expect("what P2 cannot know")
+	p.stepTo(7).expect("chosen: pear in 1.P1").clickNode("P2").press("K").expect("what P2 cannot know")
 	p.pressAndWait("enter").expect("NO: after another run of 0 steps everything looks the same to P2")
 }
 
 func TestWhyExplainsBlockedChoice(t *testing.T) {
 	p := openPreset(t, 120, 40, "chosen-but-unknown")
-	p.stepTo(11).pressThrough(":").submit("why deliver P2>A3").expect("Blocked, deliver P2>A3: A3 is down")
-	p.pressThrough(":").submit("why deliver P2>A1").expect("Nothing prevents it")
-	p.pressThrough(":").submit("why deliver A1>P2 promise").expect("no promise from A1 to P2 is in flight")
-	p.pressThrough(":").submit("why deliver P2-A1").expect("expected sender>receiver").pressThrough("esc")
-	p.pressThrough(":").submit("why drop 2").expect("expected sender>receiver").pressThrough("esc")
-	p.pressThrough(":").submit("why delivr P2>A1").expect("column 5: unknown keyword 'delivr'")
-	p.pressThrough("esc", ":").submit("crash A1")
-	p.pressThrough(":").submit("why").expect("switch a line off").expectNot("What blocks progress") // P1's votes can still arrive
+	p.stepTo(11).press(":").submit("why deliver P2>A3").expect("Blocked, deliver P2>A3: A3 is down")
+	p.press(":").submit("why deliver P2>A1").expect("Nothing prevents it")
+	p.press(":").submit("why deliver A1>P2 promise").expect("no promise from A1 to P2 is in flight")
+	p.press(":").submit("why deliver P2-A1").expect("expected sender>receiver").press("esc")
+	p.press(":").submit("why drop 2").expect("expected sender>receiver").press("esc")
+	p.press(":").submit("why delivr P2>A1").expect("column 5: unknown keyword 'delivr'")
+	p.press("esc", ":").submit("crash A1")
+	p.press(":").submit("why").expect("switch a line off").expectNot("What blocks progress") // P1's votes can still arrive
 }
 
 func TestWhyNamesPromisedBallot(t *testing.T) {
 	p := openPreset(t, 120, 40, "basic-paxos")
 	for _, line := range []string{"call P1 propose pear", "call P2 propose apple", "deliver P2>A2", "sandbox"} {
-		p.pressThrough(":").submit(line)
+		p.press(":").submit(line)
 		if line == "sandbox" {
-			p.pressThrough("esc")
+			p.press("esc")
 		}
 	}
-	p.pressThrough(":").submit("why deliver P1>A2 prepare 1.P1").expect("1.P2")
+	p.press(":").submit("why deliver P1>A2 prepare 1.P1").expect("1.P2")
 }
 
 func TestSearchReportsWhatBlocksProgress(t *testing.T) {
 	p := openPreset(t, 120, 40, "basic-paxos")
 	for _, line := range []string{"call P1 propose pear", "crash A2", "crash A3"} {
-		p.pressThrough(":").submit(line)
+		p.press(":").submit(line)
 	}
-	p.pressThrough("W").typeText(`chosen()=="pear"`)
+	p.press("W").typeText(`chosen()=="pear"`)
 	p.pressAndWait("enter").expect("YES, in 7 steps", "enter steps through it", "What blocks progress: P1 needs 2 of A1, A2, A3 up", "A2,")
 }
 
 func TestNeverExcludesStepsFromSearch(t *testing.T) {
 	p := openPreset(t, 200, 60, "promise-not-checked")
-	p.pressThrough(":").submit("never").expect("never crash A1")
-	p.pressThrough(":").submit("never deliver *>* accept").expect("The model checker now excludes: deliver *>* accept")
+	p.press(":").submit("never").expect("never crash A1")
+	p.press(":").submit("never deliver *>* accept").expect("The model checker now excludes: deliver *>* accept")
 	p.pressAndWait("w").expect("Not tested: agreement is about what is chosen, and nothing was chosen")
-	p.pressThrough(":").submit("never crash A9").expect("there is no node A9").pressThrough("esc")
-	p.pressThrough(":").submit("allow 1").expect("never crash A1")
+	p.press(":").submit("never crash A9").expect("there is no node A9").press("esc")
+	p.press(":").submit("allow 1").expect("never crash A1")
 	p.pressAndWait("w").expect("YES, counterexample in")
 }

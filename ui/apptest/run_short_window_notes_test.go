@@ -29,7 +29,7 @@ func TestSmallWindowShowsEveryNote(t *testing.T) {
 			for range 2 * len(entries) { // a note may have several pages
 				seen.WriteString(unwrapNotes(p.screenText()))
 				if p.session().Lesson.HasOpenQuestion() {
-					seen.WriteString(unwrapNotes(p.pressThrough(p.answerKey()).screenText()))
+					seen.WriteString(unwrapNotes(p.press(p.answerKey()).screenText()))
 				}
 				p.press("right")
 			}
@@ -55,9 +55,9 @@ func TestSmallWindowShowsQuorumSizesAndViolation(t *testing.T) {
 				break
 			}
 			if p.session().Lesson.HasOpenQuestion() {
-				p.pressThrough(p.answerKey())
+				p.press(p.answerKey())
 			}
-			p.pressThrough("right")
+			p.press("right")
 		}
 		if !violation.MatchString(p.screenText()) {
 			t.Errorf("at %v: got no violation:\n%s", size, p.screenText())
@@ -71,6 +71,6 @@ func TestNoteReplacesDescriptionBeforeNetwork(t *testing.T) {
 	if !p.hasNetworkCard() {
 		t.Errorf("got no network:\n%s", p.screenText())
 	}
-	p.pressThrough("O").expect("Narration is hidden", description).expectNot(note)
-	p.pressThrough("O").expect("Narration is shown", note)
+	p.press("O").expect("Narration is hidden", description).expectNot(note)
+	p.press("O").expect("Narration is shown", note)
 }

@@ -12,29 +12,29 @@ func TestHiddenColumnHasNoHeading(t *testing.T) {
 
 func TestQueuedRequestIsRefusedWithDisplayNames(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("call c1 put lunch tea").pressThrough(":").submit("call c1 get lunch via Z").expectWrapped("one of A, B, C")
+		p.playFromStart("call c1 put lunch tea").press(":").submit("call c1 get lunch via Z").expectWrapped("one of A, B, C")
 	})
 }
 
 func TestKeptEditsDoNotHideAChangedSetting(t *testing.T) {
 	useTempDataFolder(t)
-	p := start(t, 120, 40, Options{}).pressThrough("enter", "right", "_", "n").submit("Mine.").pressThrough("esc")
-	p.pressThrough(":").submit("set acceptors=5").pressThrough("enter").expectWrapped("acceptors is now 5").expectWrapped("Your edits are kept")
+	p := start(t, 120, 40, Options{}).press("enter", nextPage, "right", "_", "n").submit("Mine.").press("esc")
+	p.press(":").submit("set acceptors=5").press("enter").expectWrapped("acceptors is now 5").expectWrapped("Your edits are kept")
 }
 
 func TestComparisonDoesNotDoubtAcknowledgedRecords(t *testing.T) {
 	experiment(t, "gfs", tui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("call c1 append tea" + thenSettle + "crash CS3").pressThrough("B")
+		p.playFromStart("call c1 append tea" + thenSettle + "crash CS3").press("B")
 		p.expect("  tea").expectNot("  (tea)", "the node knows of no commit")
 	})
 	experiment(t, "kafka", tui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("call c1 append tea; crash controller; crash R3").pressThrough("B").expect("  (tea)", "the node knows of no commit")
+		p.playFromStart("call c1 append tea; crash controller; crash R3").press("B").expect("  (tea)", "the node knows of no commit")
 	})
 }
 
 func TestLostErrorReplyIsNotTheReasonForAFailure(t *testing.T) {
 	experiment(t, "quorum", tui.Simulation{Seed: 1}, func(p *program) {
-		p.playFromStart("call c1 get lunch via A; deliver c1>A; partition A").pressThrough("B").expectWrapped("A gives up on c1's get")
+		p.playFromStart("call c1 get lunch via A; deliver c1>A; partition A").press("B").expectWrapped("A gives up on c1's get")
 	})
 }
 
@@ -49,18 +49,18 @@ func TestGetIsNotTakenForTheReadOfAnotherMachine(t *testing.T) {
 }
 
 func TestGlossaryListsWhatEachTermMeans(t *testing.T) {
-	withIdleCluster(t, "paxos", "propose tea", func(p *program) { p.pressThrough("E").expect("role: Finds out what is chosen") })
+	withIdleCluster(t, "paxos", "propose tea", func(p *program) { p.press("E").expect("role: Finds out what is chosen") })
 }
 
 func TestNextStepOfAnIdleNodeTicksNoClock(t *testing.T) {
-	p := openPreset(t, 80, 24, "basic-paxos").repeat(3, "right").runCommands("crash A2").pressAndWait("G")
-	p.pressThrough("}", "}", "}").expect("No message or timer is pending")
+	p := openPreset(t, 80, 24, "basic-paxos").stepTo(3).runCommands("crash A2").pressAndWait("G")
+	p.press("}", "}", "}").expect("No message or timer is pending")
 }
 
 func TestDefaultsOfARealSystemNeedNoReminder(t *testing.T) {
 	p := openFile(t, 200, 60, "testdata/kafka-crash.synod", Options{Layout: "network"})
 	for range 4 {
-		p.pressThrough("right").expectNot("With a rule off")
+		p.press("right").expectNot("With a rule off")
 	}
 }
 

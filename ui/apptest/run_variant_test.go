@@ -24,19 +24,19 @@ import (
 
 func TestEnablingRuleRemovesViolation(t *testing.T) {
 	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(60, "right")
-	p.expect("✗ agreement", "rule off: persist-promise").pressThrough("e").submit("+persist-promise")
+	p.expect("✗ agreement", "rule off: persist-promise").press("e").submit("+persist-promise")
 	p.expect("persist-promise is now on. This new run follows the old steps.", "agreement ✓").expectNot("rule off:", "✗ agreement")
 	expectRecordingReplays(t, p.session())
-	p.pressThrough("R").expect("Started over", "rule off: persist-promise").repeat(60, "right").expect("✗ agreement")
+	p.press("R").expect("Started over", "rule off: persist-promise").repeat(60, "right").expect("✗ agreement")
 }
 
 func TestChangePromptReconfiguresCluster(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right").pressThrough("e", "space")
+	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right").press("e", "space")
 	p.expect("change", "acceptors=3", "network=bag").submit("acceptors=5")
-	p.expect("acceptors is now 5, not 3", "A5", "3 of 5").pressThrough("e").submit("network=set acceptors=3")
+	p.expect("acceptors is now 5, not 3", "A5", "3 of 5").press("e").submit("network=set acceptors=3")
 	p.expect("the network is now set, not bag", "2 of 3").expectNot("╭ A5")
 	expectRecordingReplays(t, p.session())
-	p.pressThrough("e", "space")
+	p.press("e", "space")
 	for line, wrong := range map[string]string{
 		"acceptors=1000":  "is not a number from",
 		"acceptor=4":      "'acceptors'?",
@@ -45,40 +45,40 @@ func TestChangePromptReconfiguresCluster(t *testing.T) {
 		"faster":          "is not a change; expected NAME=VALUE",
 		"network=tin":     "unknown network 'tin'",
 	} {
-		p.pressThrough("ctrl+u").submit(line).expect(wrong)
+		p.press("ctrl+u").submit(line).expect(wrong)
 	}
-	p.pressThrough("esc").submit("acceptors=3").expect("That changes nothing")
+	p.press("esc").submit("acceptors=3").expect("That changes nothing")
 }
 
 // What the main pane shows may not exist in the variant.
 func TestChangeWorksFromEveryView(t *testing.T) {
 	for _, key := range testenv.Sample(t, []string{"p", "v", "L", "T"}, 4) {
-		p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(8, "right").pressThrough(key)
+		p := openPresetWith(t, 120, 40, "chosen-but-unknown", Options{}).repeat(8, "right").press(key)
 		p.screenText()
-		p.pressThrough("e").submit("-adopt-highest-vote").expect("rule off: adopt-highest-vote").pressThrough("esc", "right").screenText()
+		p.press("e").submit("-adopt-highest-vote").expect("rule off: adopt-highest-vote").press("esc", "right").screenText()
 	}
-	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(8, "right").pressThrough("B", "enter")
+	p := openPresetWith(t, 120, 40, "promise-lost", Options{}).repeat(8, "right").press("B", "enter")
 	p.screenText()
-	p.pressThrough("e").submit("+persist-promise").expect("persist-promise is now on")
+	p.press("e").submit("+persist-promise").expect("persist-promise is now on")
 }
 
 func TestLongChangeHintIsTruncatedWithCount(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "sloppy-quorum", Options{}).pressThrough("e", "space").expect("nodes=6", "more: tab")
-	p.pressThrough("esc", "esc").pressThrough("P", "e", "space").expect("more: tab")
+	p := openPresetWith(t, 80, 24, "sloppy-quorum", Options{}).press("e", "space").expect("nodes=6", "more: tab")
+	p.press("esc", "esc").press("P", "e", "space").expect("more: tab")
 }
 
 func TestChangePromptCompletesRules(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).pressThrough("e", "-", "a", "d", "tab")
-	p.expect("change -adopt-highest-vote").pressThrough("space", "n", "e", "t", "w", "tab").expect("network=bag")
-	p.pressThrough("esc").expect("setup").pressThrough("esc").expect("tab history")
+	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("e", "-", "a", "d", "tab")
+	p.expect("change -adopt-highest-vote").press("space", "n", "e", "t", "w", "tab").expect("network=bag")
+	p.press("esc").expect("setup").press("esc").expect("tab history")
 }
 
 func TestHomeReturnsFromVariant(t *testing.T) {
 	for _, then := range [][]string{nil, {"s", "x", "enter"}, {"left", "left", "down", "enter"}} {
 		p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).repeat(5, "right")
 		before := p.session().Time.Cursor().World.Fingerprint()
-		p.pressThrough("e").submit("acceptors=5").expect("A5", "home script").pressThrough(then...).pressThrough("e").submit("acceptors=4")
-		p.pressThrough("home").expect("step 5 of 2").expectNot("A4", "A5")
+		p.press("e").submit("acceptors=5").expect("A5", "home script").press(then...).press("e").submit("acceptors=4")
+		p.press("home").expect("step 5 of 2").expectNot("A4", "A5")
 		if p.session().Time.Cursor().World.Fingerprint() != before {
 			t.Errorf("after %v, home does not return to the original state:\n%s", then, p.screenText())
 		}
@@ -97,7 +97,7 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 		}
 		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules), func(r engine.Rule) bool { return !r.Switch })
 		for _, rule := range switches {
-			p := opened().pressThrough("y").selectSwitch(rule.ID).pressThrough("enter")
+			p := opened().press("y").selectSwitch(rule.ID).press("enter")
 			p.repeat(40, "right").screenText()
 			expectRecordingReplays(t, p.session())
 		}
@@ -105,20 +105,20 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 }
 
 func TestLabelsChangeOnlyTheDisplay(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right", "right")
+	p := openSample(t, 120, 40).press("right", "right")
 	before := p.session().Time.Cursor().World.Fingerprint()
 	p.expect("Prepare 1.P1", "Promise 1.P1").expectNot("NextBallot")
-	p.pressThrough("t").expect("NextBallot 1.P1", "LastVote 1.P1", "Names as in The Part-Time Parliament").expectNot("1b 1.P1")
+	p.press("t").expect("NextBallot 1.P1", "LastVote 1.P1", "Names as in The Part-Time Parliament").expectNot("1b 1.P1")
 	if got := p.session().Time.Cursor().World.Fingerprint(); got != before {
 		t.Errorf("fingerprint with other labels = %x, want %x", got, before)
 	}
 	if log := p.session().Journal.Text(); !strings.Contains(log, "deliver P1>A1 prepare") || strings.Contains(log, "labels") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)
 	}
-	p.pressThrough("right").expect("LastVote 1.P1")
-	p.pressThrough("t").expect("prepare_ok")
-	p.pressThrough("R").repeat(2, "right").expect("prepare_ok").pressThrough("t").expect("promises", "The protocol's own names.").expectNot("prepare_ok ")
-	p.pressThrough(":").submit("labels parlament").expect("expected 'parliament'?")
+	p.press("right").expect("LastVote 1.P1")
+	p.press("t").expect("prepare_ok")
+	p.press("R").repeat(2, "right").expect("prepare_ok").press("t").expect("promises", "The protocol's own names.").expectNot("prepare_ok ")
+	p.press(":").submit("labels parlament").expect("expected 'parliament'?")
 }
 
 func TestRealSystemTogglesWithItsProtocol(t *testing.T) {
@@ -126,26 +126,26 @@ func TestRealSystemTogglesWithItsProtocol(t *testing.T) {
 	for _, system := range testenv.Sample(t, []string{"etcd", "rabbitmq", "kafka", "gfs", "riak", "cassandra"}, 2) {
 		experiment(t, system, tui.Simulation{Seed: 1}, func(p *program) {
 			for range 2 {
-				if got := labels(p.pressThrough("t").expect("The protocol's own names.")); got != engine.Plain {
+				if got := labels(p.press("t").expect("The protocol's own names.")); got != engine.Plain {
 					t.Errorf("%s: got the names of %s, want the protocol's", system, got)
 				}
-				if got := labels(p.pressThrough("t")); got != system {
+				if got := labels(p.press("t")); got != system {
 					t.Errorf("got the names of %s, want those of %s", got, system)
 				}
 			}
 		})
 	}
 
-	if got := labels(openPreset(t, 80, 24, "hdfs-pipeline-recovery").pressThrough("t", "R", "t")); got != "hdfs" {
+	if got := labels(openPreset(t, 80, 24, "hdfs-pipeline-recovery").press("t", "R", "t")); got != "hdfs" {
 		t.Errorf("after starting over: got the names of %s, want those of hdfs", got)
 	}
-	if got := labels(openPreset(t, 80, 24, "raft-basic").pressThrough("t", "t")); got != "rabbitmq" {
+	if got := labels(openPreset(t, 80, 24, "raft-basic").press("t", "t")); got != "rabbitmq" {
 		t.Errorf("got the names of %s in Raft, want those of its second system", got)
 	}
 }
 
 func TestSystemDifferencesPage(t *testing.T) {
-	openPreset(t, 80, 24, "basic-paxos").pressThrough("S").expect("This run models no particular system; t switches")
+	openPreset(t, 80, 24, "basic-paxos").press("S").expect("This run models no particular system; t switches")
 	s, err := script.Parse("lock.synod", []byte("synod: 1\ntitle: A lock\nprotocol: lock\nlabels: shop\nmenu: {calls: [c1 lock]}\n---\n"))
 	if err != nil {
 		t.Fatal(err)
@@ -158,12 +158,12 @@ func TestSystemDifferencesPage(t *testing.T) {
 	}
 	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	p := &program{t: t, m: m}
-	p.expect("S caveats").pressThrough("S").expect("where A shop differs", "This describes shops of 1900, unless another version", "A shop closes at night.", "│     The sign on its door", "It has")
+	p.expect("S caveats").press("S").expect("where A shop differs", "This describes shops of 1900, unless another version", "A shop closes at night.", "│     The sign on its door", "It has")
 	if _, below, _ := strings.Cut(p.screenText(), "its door"); strings.Trim(strings.Split(below, "\n")[1], "│ ") != "" {
 		t.Errorf("want a blank line between two differences, got:\n%s", p.screenText())
 	}
-	p.pressThrough("down").expectNot("at night").pressThrough("S").expect("at night")
-	p.pressThrough("esc").expectNot("at night").pressThrough("enter").expectNot("S caveats")
+	p.press("down").expectNot("at night").press("S").expect("at night")
+	p.press("esc").expectNot("at night").press("enter").expectNot("S caveats")
 }
 
 // The recording keeps the IDs.
@@ -174,10 +174,10 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := start(t, 200, 60, Options{Open: s, NoRecord: true}).stepTo(13).pressThrough("shift+tab", "right")
+	p := start(t, 200, 60, Options{Open: s, NoRecord: true}).stepTo(13).press("shift+tab", showAnswer, nextPage, "right")
 	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear", "web-us's Accept 2.web-us apple reaches db-eu-2")
-	p.pressThrough("v", "V").expect("db-eu-1", "web-us").pressThrough("V")
-	p.pressThrough("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
+	p.press("v", "V").expect("db-eu-1", "web-us").press("V")
+	p.press("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
 	if log := p.session().Journal.Text(); !strings.Contains(log, "\nyou crash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
 		t.Errorf("want only canonical names in the recording's steps, got\n%s", log)
 	}

@@ -142,10 +142,10 @@ func TestAllOutputsLastAsLongAsEditorSays(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withOwnFile(t, c.file, func(p *program) {
-				p.pressThrough("_").pressThrough(c.keys...).pressThrough("t").submit("我的演讲").pressThrough("n").submit("第一步：提议者发送准备消息。")
+				p.press("_").press(c.keys...).press("t").submit("我的演讲").press("n").submit("第一步：提议者发送准备消息。")
 				want := p.shownLength()
-				preview := p.pressThrough("space").timePlaying()
-				p.pressThrough("r", "enter").expect("Saved mine.synod.")
+				preview := p.press("space").timePlaying()
+				p.press("r", "enter").expect("Saved mine.synod.")
 				lengths := measureExports(p.t)
 				lengths["preview"] = preview
 				lengths["replay"] = openOwnFile(p.t, Options{Replay: true}).expect("我的演讲", "第一步").timePlaying()
@@ -162,7 +162,7 @@ func TestAllOutputsLastAsLongAsEditorSays(t *testing.T) {
 func TestViewerSeesNoControls(t *testing.T) {
 	testenv.NeedLong(t, "it draws many frames")
 	withEditor(t, func(p *program) {
-		p.pressThrough("g", "right", "n").submit("Watch S1.")
+		p.press("g", "right", "n").submit("Watch S1.")
 		s, err := p.session().Journal.Snapshot()
 		if err != nil {
 			t.Fatal(err)
@@ -186,13 +186,13 @@ func TestViewerSeesNoControls(t *testing.T) {
 
 func TestSaveAsksIfFileHasChanged(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough(`"`).submit("Mine.")
+		p.press(`"`).submit("Mine.")
 		writeOwnFile(t, handWritten+"# theirs\n")
-		p.pressThrough("r", "enter").expect("mine.synod has changed on disk").pressThrough("esc")
+		p.press("r", "enter").expect("mine.synod has changed on disk").press("esc")
 		if got := readFile(t, "mine.synod"); !strings.Contains(got, "theirs") {
 			t.Errorf("the change is lost:\n%s", got)
 		}
-		p.pressThrough("r", "enter", "o").expect("Saved mine.synod.").pressThrough("R").expect("Mine.")
+		p.press("r", "enter", "o").expect("Saved mine.synod.").press("R").expect("Mine.")
 		if got, want := readFile(t, "mine.synod"), strings.Replace(handWritten, "---\n", "---\n> Mine.\n", 1); got != want {
 			t.Errorf("got\n%s\nwant\n%s", got, want)
 		}
@@ -201,9 +201,9 @@ func TestSaveAsksIfFileHasChanged(t *testing.T) {
 
 func TestNewStepsGoToCopy(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough(`"`).submit("Mine.")
+		p.press(`"`).submit("Mine.")
 		p.runCommands("call P2 propose fig")
-		p.pressThrough("r").expect("New steps go to a copy").pressThrough("enter").expect("mine.synod has your edits too")
+		p.press("r").expect("New steps go to a copy").press("enter").expect("mine.synod has your edits too")
 		own, copied := readFile(t, "mine.synod"), readFile(t, "mine-2.synod")
 		if !strings.Contains(own, "> Mine.") || strings.Contains(own, "fig") || !strings.Contains(copied, "fig") {
 			t.Errorf("got the file\n%s\nand the copy\n%s", own, copied)
@@ -213,20 +213,20 @@ func TestNewStepsGoToCopy(t *testing.T) {
 
 func TestOpeningOffersUnsavedEdits(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough(`"`).submit("Mine.").pressThrough("R").quit()
+		p.press(`"`).submit("Mine.").press("R").quit()
 		if got := strings.Join(*p.m.app.UnsavedEdits, ""); !strings.Contains(got, "not saved in mine.synod. Open it again") {
 			t.Errorf("got %q, want a message about the edits", got)
 		}
 
-		openOwnFile(p.t, Options{}).expect("mine.synod has unsaved edits").pressThrough("esc", "right").quit()
-		openOwnFile(p.t, Options{}).pressThrough("enter").expect("Mine.").pressThrough("r", "enter").expect("Saved mine.synod.").quit()
+		openOwnFile(p.t, Options{}).expect("mine.synod has unsaved edits").press("esc", "right").quit()
+		openOwnFile(p.t, Options{}).press("enter").expect("Mine.").press("r", "enter").expect("Saved mine.synod.").quit()
 
 		p = openOwnFile(p.t, Options{}).expect("Mine.").expectNot("unsaved edits")
-		p.pressThrough(`"`).submit(" More.").quit()
+		p.press(`"`).submit(" More.").quit()
 		writeOwnFile(t, handWritten+"# theirs\n")
-		openOwnFile(p.t, Options{}).pressThrough("enter").expect("Mine. More.").pressThrough("r").expect("the file has changed since")
+		openOwnFile(p.t, Options{}).press("enter").expect("Mine. More.").press("r").expect("the file has changed since")
 
-		openOwnFile(p.t, Options{}).pressThrough("D")
+		openOwnFile(p.t, Options{}).press("D")
 		openOwnFile(p.t, Options{}).expectNot("unsaved edits")
 	})
 }
@@ -234,55 +234,55 @@ func TestOpeningOffersUnsavedEdits(t *testing.T) {
 func TestSecondInstanceKeepsTheDraftOfTheFirst(t *testing.T) {
 	withOwnFile(t, handWritten, func(first *program) {
 		second := openOwnFile(first.t, Options{})
-		first.pressThrough(`"`).submit("Pear.").quit()
-		second.pressThrough(`"`).submit("Quince.").quit()
+		first.press(`"`).submit("Pear.").quit()
+		second.press(`"`).submit("Quince.").quit()
 
 		var restored string
 		for _, key := range []string{"r", "2"} {
 			p := openOwnFile(first.t, Options{}).expect("restore the latest", "restore those of")
-			restored += p.pressThrough(key).screenText()
+			restored += p.press(key).screenText()
 		}
 		if !strings.Contains(restored, "Pear.") || !strings.Contains(restored, "Quince.") {
 			t.Errorf("got the screens\n%s\nwant the note of each instance", restored)
 		}
 
 		// Further edits of a draft replace it, so that there are still two.
-		openOwnFile(first.t, Options{}).pressThrough("r", `"`).submit(" More.").quit()
-		openOwnFile(first.t, Options{}).pressThrough("D")
-		openOwnFile(first.t, Options{}).expect("restore them").pressThrough("D")
+		openOwnFile(first.t, Options{}).press("r", `"`).submit(" More.").quit()
+		openOwnFile(first.t, Options{}).press("D")
+		openOwnFile(first.t, Options{}).expect("restore them").press("D")
 		openOwnFile(first.t, Options{}).expectNot("unsaved edits")
 	})
 }
 
 func TestStartingOverKeepsEdits(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough("right", `"`).submit("Mine.")
-		p.pressThrough("e").submit("acceptors=5").pressThrough("left", "right").expect("A5", "Mine.")
-		p.pressThrough("R", "R", "right").expect("Mine.").pressThrough("r", "enter")
+		p.press("right", `"`).submit("Mine.")
+		p.press("e").submit("acceptors=5").press("left", "right").expect("A5", "Mine.")
+		p.press("R", "R", "right").expect("Mine.").press("r", "enter")
 
 		if got, want := readFile(t, "mine.synod"), strings.Replace(handWritten, "pear\n", "pear\n> Mine.\n", 1); got != want {
 			t.Errorf("got\n%s\nwant\n%s", got, want)
 		}
 	})
 
-	openPreset(t, 80, 24, "stale-read").pressThrough("right", `"`, "ctrl+u").submit("Mine.").pressThrough("R", "right").expect("Mine.")
+	openPreset(t, 80, 24, "stale-read").press(nextPage, "right", `"`, "ctrl+u").submit("Mine.").press("R", nextPage, "right").expect("Mine.")
 }
 
 func TestSavePromptRefusesNameOfExport(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough("r").submit("demo.html").expect("for a .html file, press esc and then ctrl+x")
-		p.pressThrough("ctrl+u").submit("lecture 3.1").expect(`synod replay "lecture 3.1.synod"`)
+		p.press("r").submit("demo.html").expect("for a .html file, press esc and then ctrl+x")
+		p.press("ctrl+u").submit("lecture 3.1").expect(`synod replay "lecture 3.1.synod"`)
 	})
 }
 
 func TestReplayListRenamesAndDeletes(t *testing.T) {
 	withOwnFile(t, handWritten, func(p *program) {
-		p.pressThrough(`"`).submit("Mine.").pressThrough("r", "enter").m.app.ShowRecordings()
-		p.pressThrough("down", "r").submit("第二").pressThrough("g").expect("Your files", "第二").expectNot("Your last runs")
-		p.pressThrough("G", "r").submit("a/b").expect("without a folder").pressThrough("ctrl+u").submit("talk")
-		p.pressThrough("d", "enter")
+		p.press(`"`).submit("Mine.").press("r", "enter").m.app.ShowRecordings()
+		p.press("down", "r").submit("第二").press("g").expect("Your files", "第二").expectNot("Your last runs")
+		p.press("G", "r").submit("a/b").expect("without a folder").press("ctrl+u").submit("talk")
+		p.press("d", "enter")
 		readFile(t, "talk.synod")
-		p.pressThrough("d", "y").expect("Deleted talk.synod.", "第二")
+		p.press("d", "y").expect("Deleted talk.synod.", "第二")
 		if left, _ := filepath.Glob("*"); left != nil {
 			t.Errorf("the folder still has %v", left)
 		}
@@ -293,8 +293,8 @@ func TestExportPromptAddsExtension(t *testing.T) {
 	testenv.NeedLong(t, "it renders two pictures")
 
 	withEditor(t, func(p *program) {
-		p.pressThrough("x").expect("needs a site", "send the page").pressThrough("f").submit("v1.2").waitFor("Exported to v1.2.png")
-		p.pressThrough("x", "f").submit("Demo.PNG").waitFor("Exported to Demo.PNG,")
+		p.press("x").expect("needs a site", "send the page").press("f").submit("v1.2").waitFor("Exported to v1.2.png")
+		p.press("x", "f").submit("Demo.PNG").waitFor("Exported to Demo.PNG,")
 	})
 }
 

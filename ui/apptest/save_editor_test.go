@@ -22,7 +22,7 @@ func withEditor(t *testing.T, test func(p *program)) {
 		p.session().Elapse(6 * time.Second)
 		p.runCommands("crash S1")
 		p.session().Elapse(6 * time.Second)
-		test(p.pressThrough("ctrl+e").expect("not trimmed", "s start", "x export"))
+		test(p.press("ctrl+e").expect("not trimmed", "s start", "x export"))
 	})
 }
 
@@ -38,11 +38,11 @@ func readFile(t *testing.T, name string) string {
 func TestEditorTrimsAnnotatesAndExports(t *testing.T) {
 	testenv.NeedLong(t, "it exports five formats")
 	withEditor(t, func(p *program) {
-		p.pressThrough("g", "down", "down", "s", "n").submit("First remark.").expect("First remark.")
-		p.pressThrough("down", "n").submit("Second remark.").pressThrough("c").submit("The end")
-		p.pressThrough("down", "e").expect("· steps ")
+		p.press("g", "down", "down", "s", "n").submit("First remark.").expect("First remark.")
+		p.press("down", "n").submit("Second remark.").press("c").submit("The end")
+		p.press("down", "e").expect("· steps ")
 		for _, key := range []string{"g", "h", "c", "l", "f"} {
-			p.pressThrough("x", key, "enter").waitFor("Exported to raft-with-servers-3.")
+			p.press("x", key, "enter").waitFor("Exported to raft-with-servers-3.")
 		}
 		fragment, _, _ := strings.Cut(strings.Trim(readFile(t, "raft-with-servers-3.link"), "#\n"), "@")
 		carried, err := link.Read(fragment)
@@ -62,18 +62,18 @@ func TestEditorTrimsAnnotatesAndExports(t *testing.T) {
 
 func TestEditorUndoesEditsInReverse(t *testing.T) {
 	withEditor(t, func(p *program) {
-		p.pressThrough("g", "down", "n").submit("Draft").pressThrough("n").submit(" two").expect("Draft two")
-		p.pressThrough("n", "ctrl+u", "enter").expectNot("Draft").pressThrough("down", "s").expect("· steps ")
-		p.pressThrough("u").expect("not trimmed").pressThrough("u").expect("Draft two")
-		p.pressThrough("u").expect("Draft").expectNot("Draft two").pressThrough("u").expectNot("Draft")
-		p.pressThrough("u").expect("There is no edit to undo.").pressThrough("esc").expectNot("s start")
+		p.press("g", "down", "n").submit("Draft").press("n").submit(" two").expect("Draft two")
+		p.press("n", "ctrl+u", "enter").expectNot("Draft").press("down", "s").expect("· steps ")
+		p.press("u").expect("not trimmed").press("u").expect("Draft two")
+		p.press("u").expect("Draft").expectNot("Draft two").press("u").expectNot("Draft")
+		p.press("u").expect("There is no edit to undo.").press("esc").expectNot("s start")
 	})
 }
 
 func TestSavedFileKeepsTrimAndAllSteps(t *testing.T) {
 	withEditor(t, func(p *program) {
 		steps := p.step()
-		p.pressThrough("g", "right", "s", "right", "right", "e", "r", "enter").expect("Saved.")
+		p.press("g", "right", "s", "right", "right", "e", "r", "enter").expect("Saved.")
 		saved, err := session.ReadRecording("raft-with-servers-3.synod")
 		if err != nil || saved.Choices() != steps || saved.Head.Begin != 1 || saved.Head.End != 3 {
 			t.Errorf("got %+v with the error %v, want %d steps and the trim 1 to 3", saved, err, steps)
@@ -83,7 +83,7 @@ func TestSavedFileKeepsTrimAndAllSteps(t *testing.T) {
 
 func TestCopyingToImageFileExportsThatFormat(t *testing.T) {
 	withEditor(t, func(p *program) {
-		p.pressThrough("g", "right", "e", "Y", "ctrl+u").submit("picture to out.gif").waitFor("Exported to out.gif")
+		p.press("g", "right", "e", "Y", "ctrl+u").submit("picture to out.gif").waitFor("Exported to out.gif")
 		if !strings.HasPrefix(readFile(t, "out.gif"), "GIF89a") {
 			t.Error("out.gif is no GIF")
 		}
@@ -95,8 +95,8 @@ func TestExportKeepsFileOfUser(t *testing.T) {
 		if err := os.WriteFile("mine.html", []byte("mine"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		p.pressThrough("x", "h").submit("mine.html").expect("was not replaced")
-		p.pressThrough("ctrl+u").submit("run.mp4").expect("names no format")
+		p.press("x", "h").submit("mine.html").expect("was not replaced")
+		p.press("ctrl+u").submit("run.mp4").expect("names no format")
 	})
 }
 
@@ -120,11 +120,11 @@ func TestReplayListDescribesRecordings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := start(t, 100, 30, Options{})
 		p.m.app.ShowRecordings()
-		p.pressThrough("down").waitFor("steps · A2 crashed · fig chosen · 2 branches").expect("Your lessons", "A3")
+		p.press("down").waitFor("steps · A2 crashed · fig chosen · 2 branches").expect("Your lessons", "A3")
 		if n := strings.Count(p.screenText(), "L26-"); n != 1 {
 			t.Errorf("the list has %d parts of the lesson, want 1", n)
 		}
-		p.pressThrough("/").submit("crashed").expect("A2 crashed").expectNot("quiet")
+		p.press("/").submit("crashed").expect("A2 crashed").expectNot("quiet")
 	})
 }
 
@@ -132,7 +132,7 @@ func TestEditorOpensDuringChallenge(t *testing.T) {
 	for _, layout := range tui.Layouts {
 		synctest.Test(t, func(t *testing.T) {
 			p := start(t, 100, 30, clusterOptions(t, "paxos", Options{Layout: layout}))
-			p.pressThrough("!", "enter").wait(3 * time.Second).pressThrough("ctrl+e").expect("not trimmed")
+			p.press("!", "enter").wait(3 * time.Second).press("ctrl+e").expect("not trimmed")
 		})
 	}
 }
@@ -140,9 +140,9 @@ func TestEditorOpensDuringChallenge(t *testing.T) {
 func TestEditorOnlyMovesWithinTheRun(t *testing.T) {
 	withEditor(t, func(p *program) {
 		end, settings := p.step(), p.session().Sim.Settings
-		p.pressThrough("~", "@", "G", "right", "'", "}", "enter", "space").wait(5 * time.Second)
+		p.press("~", "@", "G", "right", "'", "}", "enter", "space").wait(5 * time.Second)
 		for _, speed := range []string{"<", ">", ">"} {
-			p.pressThrough(speed, "g", "space").wait(time.Minute)
+			p.press(speed, "g", "space").wait(time.Minute)
 			if got := p.step(); got != end {
 				t.Errorf("after %s the replay stopped at step %d, want %d", speed, got, end)
 			}

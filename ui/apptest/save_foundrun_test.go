@@ -13,8 +13,8 @@ func openFoundRun(t *testing.T) *program {
 	useTempDataFolder(t)
 	o := clusterOptions(t, "paxos -prepare-first", Options{})
 	o.NoRecord = false
-	p := start(t, 80, 24, o).pressThrough("space", "x", "3", "home")
-	return p.pressAndWait("w").pressThrough("enter").expect("step 0 of")
+	p := start(t, 80, 24, o).press("space", "x", "3", "home")
+	return p.pressAndWait("w").press("enter").expect("step 0 of")
 }
 
 // expectRecordings checks the number of recordings, and returns the text of the last.
@@ -29,7 +29,7 @@ func expectRecordings(t *testing.T, want int) string {
 
 func TestLookingAtAFoundRunRecordsNothing(t *testing.T) {
 	testenv.NeedLong(t, "it runs searches")
-	p := openFoundRun(t).repeat(3, "right").pressThrough("left", "G", "g").playUntilPaused().pressThrough("esc")
+	p := openFoundRun(t).repeat(3, "right").press("left", "G", "g").playUntilPaused().press("esc")
 	p.quit()
 	if last := expectRecordings(t, 1); !strings.Contains(last, "crash A3") {
 		t.Errorf("got\n%s\nwant the user's own run", last)
@@ -43,7 +43,7 @@ func TestFoundRunIsRecordedFromTheUsersFirstAction(t *testing.T) {
 		t.Run(keys, func(t *testing.T) {
 			p := openFoundRun(t).stepTo(1)
 			expectRecordings(t, 1)
-			p.pressThrough(strings.Fields(keys)...).quit()
+			p.press(strings.Fields(keys)...).quit()
 			if last := expectRecordings(t, 2); !strings.Contains(last, "propose") || strings.Contains(last, "crash A3") {
 				t.Errorf("got\n%s\nwant the found run, in which the user has quit, with its earlier steps", last)
 			}
@@ -52,7 +52,7 @@ func TestFoundRunIsRecordedFromTheUsersFirstAction(t *testing.T) {
 }
 
 func TestFoundRunThatWasLeftRanksBehindTheUsersOwn(t *testing.T) {
-	p := openFoundRun(t).stepTo(2).pressThrough("x", "1", "esc")
+	p := openFoundRun(t).stepTo(2).press("x", "1", "esc")
 	if p.quit() != nil {
 		t.Fatal("a run could not be saved")
 	}
@@ -70,16 +70,16 @@ func TestForwardKeyStopsAtTheEndOfAFailingRun(t *testing.T) {
 	testenv.NeedLong(t, "it runs searches")
 	for _, exit := range []string{"esc", "home"} {
 		p := openFoundRun(t).repeat(25, "right").expect("agreement violated", "The end.")
-		p.pressThrough(exit).expectNot("agreement violated")
+		p.press(exit).expectNot("agreement violated")
 	}
 }
 
 func TestClickerLeavesAFailingRunAtItsEnd(t *testing.T) {
-	p := start(t, 80, 24, clusterOptions(t, "paxos -prepare-first", Options{Layout: "presenter"})).pressThrough("space")
+	p := start(t, 80, 24, clusterOptions(t, "paxos -prepare-first", Options{Layout: "presenter"})).press("space")
 	own := p.session()
-	p.pressAndWait("w").pressThrough("enter").pressUntil("pgdown", "violated")
+	p.pressAndWait("w").press("enter").pressUntil("pgdown", "violated")
 	for i := 0; i < 4 && p.session() != own; i++ {
-		p.pressThrough("pgdown")
+		p.press("pgdown")
 	}
 	if p.session() != own {
 		t.Errorf("got the failing run after its end, want the user's:\n%s", p.screenText())

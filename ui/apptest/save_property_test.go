@@ -77,15 +77,15 @@ type reviser struct {
 
 func (r *reviser) keyThenText(key, text string) {
 	r.log = append(r.log, key+" "+text)
-	r.pressThrough(key, "ctrl+u").submit(text)
+	r.press(key, "ctrl+u").submit(text)
 	if r.m.app.HasDialog() { // the line was rejected
-		r.pressThrough("esc")
+		r.press("esc")
 	}
 }
 
 func (r *reviser) pressLogged(keys ...string) {
 	r.log = append(r.log, keys...)
-	r.pressThrough(keys...)
+	r.press(keys...)
 }
 
 func (r *reviser) pick(options ...string) string { return options[r.random.IntN(len(options))] }
@@ -394,10 +394,10 @@ func TestRepeatingASavedFaultKeepsItsWhatIf(t *testing.T) {
 		}
 
 		p := openPresetWith(t, 80, 24, "one-round", Options{At: "2", NoRecord: true})
-		p.runCommands("crash A2", "goto 2").runCommands(fault...).pressThrough("r", "ctrl+u").submit("mine")
+		p.runCommands("crash A2", "goto 2").runCommands(fault...).press("r", "ctrl+u").submit("mine")
 		want := judgeSecondEnding()
 
-		openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands(fault...).pressThrough("r", "enter")
+		openSavedFile(t, "mine.synod").press("right", "right").runCommands(fault...).press("r", "enter")
 		if got := judgeSecondEnding(); got != want {
 			t.Errorf("after %q was saved again, got %q, want %q", fault, got, want)
 		}
@@ -408,14 +408,14 @@ func TestUndoingARepeatedEndingKeepsTheSavedOne(t *testing.T) {
 	for _, added := range [][]string{nil, {"crash A3"}} {
 		t.Chdir(t.TempDir())
 		p := openPresetWith(t, 80, 24, "basic-paxos", Options{At: "2", NoRecord: true})
-		p.runCommands("crash A2", "goto 2", "delay P1>A3", "crash A1").pressThrough("r", "ctrl+u").submit("mine")
+		p.runCommands("crash A2", "goto 2", "delay P1>A3", "crash A1").press("r", "ctrl+u").submit("mine")
 		before, _ := os.ReadFile("mine.synod")
 
-		p = openSavedFile(t, "mine.synod").pressThrough("right", "right").runCommands("delay P1>A3", "crash A1").runCommands(added...)
+		p = openSavedFile(t, "mine.synod").press(nextPage, "right", "right").runCommands("delay P1>A3", "crash A1").runCommands(added...)
 		for range len(added) + 2 {
 			p.press("backspace").expect("Undone")
 		}
-		p.pressThrough("r", "enter")
+		p.press("r", "enter")
 
 		s := openSavedFile(t, "mine.synod").session()
 		s.PlayTo(session.AtEnd)

@@ -47,7 +47,7 @@ func TestNoStepIsLostWhenDiskFillsAndRecovers(t *testing.T) {
 		dir, space := t.TempDir(), 1<<20
 		p := openOnLimitedDisk(t, dir, &space)
 		full, free := rng.IntN(12), 12+rng.IntN(12)
-		p.pressThrough("right")
+		p.press("right")
 		for i := range 24 {
 			switch i {
 			case full:
@@ -58,7 +58,7 @@ func TestNoStepIsLostWhenDiskFillsAndRecovers(t *testing.T) {
 				}
 				space = 1 << 20
 			}
-			p.pressThrough(keys[rng.IntN(len(keys))])
+			p.press(keys[rng.IntN(len(keys))])
 		}
 		if p.session().Journal.Wrong != nil {
 			t.Errorf("seed %d: the disk has space again, but the recording reports %v", seed, p.session().Journal.Wrong)
@@ -81,8 +81,8 @@ func TestUnsavedRunIsRescuedToTempFolder(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	space := 0
 	p := openOnLimitedDisk(t, t.TempDir(), &space)
-	p.pressThrough("s", "enter").expect("This run is no longer being saved: no space left on device. synod keeps trying here. r saves a copy", "✗ not recorded")
-	p.pressThrough("r").expect("this run is not being recorded: no space left on device; synod keeps trying").pressThrough("esc")
+	p.press("s", "enter").expect("This run is no longer being saved: no space left on device. synod keeps trying here. r saves a copy", "✗ not recorded")
+	p.press("r").expect("this run is not being recorded: no space left on device; synod keeps trying").press("esc")
 	log := p.session().Journal.Text()
 	lost := p.quit()
 	if len(lost) != 1 || !lost[0].Whole || !errors.Is(lost[0].Why, syscall.ENOSPC) {
@@ -95,14 +95,14 @@ func TestUnsavedRunIsRescuedToTempFolder(t *testing.T) {
 
 // The prompt suggests a free name and then the saved file, and expands ~.
 func TestSavedCopyNeverOverwrites(t *testing.T) {
-	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).pressThrough("s", "enter")
+	p := openPresetWith(t, 120, 40, "basic-paxos", Options{}).press("s", "enter")
 	t.Chdir(t.TempDir())
 	t.Setenv("HOME", t.TempDir())
-	p.pressThrough("r", "enter").expect("synod replay basic-paxos-phase-by-phase.synod")
-	p.pressThrough("r", "enter").expect("Saved basic-paxos-phase-by-phase.synod.")
-	p.pressThrough("r").submit("basic-paxos-phase-by-phase-2.synod").expect("synod replay basic-paxos-phase-by-phase-2.synod")
-	p.pressThrough("r", "ctrl+u").submit("basic-paxos-phase-by-phase.synod").expect("basic-paxos-phase-by-phase.synod already exists; name a new file").pressThrough("esc")
-	p.pressThrough("r", "ctrl+u").submit("~/mine.synod").expect("synod replay ~/mine.synod")
+	p.press("r", "enter").expect("synod replay basic-paxos-phase-by-phase.synod")
+	p.press("r", "enter").expect("Saved basic-paxos-phase-by-phase.synod.")
+	p.press("r").submit("basic-paxos-phase-by-phase-2.synod").expect("synod replay basic-paxos-phase-by-phase-2.synod")
+	p.press("r", "ctrl+u").submit("basic-paxos-phase-by-phase.synod").expect("basic-paxos-phase-by-phase.synod already exists; name a new file").press("esc")
+	p.press("r", "ctrl+u").submit("~/mine.synod").expect("synod replay ~/mine.synod")
 	for _, name := range []string{"basic-paxos-phase-by-phase-2.synod", os.Getenv("HOME") + "/mine.synod"} {
 		if text, err := os.ReadFile(name); err != nil || !strings.HasPrefix(string(text), p.session().Journal.Text()) {
 			t.Errorf("%s = %q, %v; want the recording, then the rest of the script", name, text, err)
@@ -111,17 +111,17 @@ func TestSavedCopyNeverOverwrites(t *testing.T) {
 }
 
 func TestProgressIsSavedOnceDiskRecovers(t *testing.T) {
-	p := openLessonInPanes(t, 120, 40, "L1", Options{NoRecord: true}).pressThrough("right", "right")
+	p := openLessonInPanes(t, 120, 40, "L1", Options{NoRecord: true}).press(nextPage, "right", "right")
 	p.session().Lesson.Progress.Lesson = "L1"
 	folder := filepath.Dir(userdata.ProgressFile())
 	if err := os.WriteFile(folder, nil, 0o600); err != nil { // a file in place of the folder makes writing fail
 		t.Fatal(err)
 	}
-	p.pressThrough("1").expect("Not saved yet: ")
+	p.press("1").expect("Not saved yet: ")
 	if err := os.Remove(folder); err != nil {
 		t.Fatal(err)
 	}
-	p.pressThrough("right")
+	p.press("right")
 	if missed := savedProgress(t).Missed; len(missed) != 1 {
 		t.Errorf("missed questions = %v, want one", missed)
 	}
@@ -130,9 +130,9 @@ func TestProgressIsSavedOnceDiskRecovers(t *testing.T) {
 func TestRecoveredRecordingIsReported(t *testing.T) {
 	space := 100
 	p := openOnLimitedDisk(t, t.TempDir(), &space)
-	p.pressThrough("s", "enter").expect("This run is no longer being saved").pressThrough("r").expect("part of this run is missing in ").pressThrough("esc")
+	p.press("s", "enter").expect("This run is no longer being saved").press("r").expect("part of this run is missing in ").press("esc")
 	space = 1 << 20
-	p.pressThrough("enter").expect("The whole run is saved again, in ", "● rec")
+	p.press("enter").expect("The whole run is saved again, in ", "● rec")
 }
 
 func TestDiskFailureIsReportedOnceAndRunContinues(t *testing.T) {
@@ -145,14 +145,14 @@ func TestDiskFailureIsReportedOnceAndRunContinues(t *testing.T) {
 		}
 		return f, err
 	}
-	p.pressThrough("s").pressThrough("enter").expect("This run is no longer being saved: ", "file already closed. synod keeps trying here. r saves a copy", "✗ not recorded")
-	p.pressThrough("enter", "enter").expect("step 3 of").expectNot("already closed")
+	p.press("s").press("enter").expect("This run is no longer being saved: ", "file already closed. synod keeps trying here. r saves a copy", "✗ not recorded")
+	p.press("enter", "enter").expect("step 3 of").expectNot("already closed")
 }
 
 func TestSavedCopyReplays(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "mine.synod")
-	p := openSample(t, 120, 40).pressThrough("right", "right", "right", "left", "left", "down", "enter")
-	p.pressThrough("r").pressThrough("ctrl+u")
+	p := openSample(t, 120, 40).press("right", "right", "right", "left", "left", "down", "enter")
+	p.press("r").press("ctrl+u")
 	p.submit(name).expect("Saved.")
 	src, err := os.ReadFile(name)
 	if err != nil {
@@ -166,5 +166,5 @@ func TestSavedCopyReplays(t *testing.T) {
 	if got, want := replayed.session().Time.Cursor().ID(), p.session().Time.Cursor().ID(); got != want {
 		t.Errorf("the recording ends at %s, the run at %s:\n%s", got, want, src)
 	}
-	openSample(t, 120, 40).pressThrough("r", "ctrl+u").submit(name).expect("already exists")
+	openSample(t, 120, 40).press("r", "ctrl+u").submit(name).expect("already exists")
 }

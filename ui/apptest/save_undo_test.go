@@ -69,7 +69,7 @@ func TestFaultThatIsTakenBackLeavesReplayAsItWas(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withOwnFile(t, twoEndings, func(p *program) {
 				want := listReplay(p.t)
-				p.pressThrough(strings.Fields(keys)...).pressThrough("r", "enter").expect("Saved mine.synod.")
+				p.press(strings.Fields(keys)...).press("r", "enter").expect("Saved mine.synod.")
 				if got := listReplay(p.t); !slices.Equal(got, want) {
 					p.t.Errorf("got %q, want %q, of\n%s", got, want, readFile(p.t, "mine.synod"))
 				}
@@ -83,7 +83,7 @@ func TestFaultThatIsTakenBackLeavesReplayAsItWas(t *testing.T) {
 func TestWorkOnUndoneBranchKeepsIt(t *testing.T) {
 	for _, keys := range []string{"x 1", "T down down enter"} {
 		withOwnFile(t, twoEndings, func(p *program) {
-			p.pressThrough("G", "left", "x", "1", "backspace").pressThrough(strings.Fields(keys)...).pressThrough("r", "enter")
+			p.press("G", "left", "x", "1", "backspace").press(strings.Fields(keys)...).press("r", "enter")
 			if got := listReplay(p.t); !slices.Contains(got, "c3 crash A1") {
 				p.t.Errorf("after %s, got %q, want the crash", keys, got)
 			}
@@ -97,8 +97,8 @@ func TestSavedLectureReplaysTheWhatIfThatWasKept(t *testing.T) {
 	entry := builtInEntry(t, "present-quorum-1")
 	p := start(t, 80, 24, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter", NoRecord: true})
 
-	p.pressThrough("pgdown", "x", "3").pressUntil("pgdown", "both played on; your run stays at step").pressThrough("pgdown")
-	p.pressThrough("x", "2").pressUntil("pgdown", "your run stays at step").pressThrough("backspace", "r").submit("mine")
+	p.press("pgdown", "x", "3").pressUntil("pgdown", "both played on; your run stays at step").press("pgdown")
+	p.press("x", "2").pressUntil("pgdown", "your run stays at step").press("backspace", "r").submit("mine")
 
 	replay := strings.Join(listReplay(t), "\n")
 	if !strings.Contains(replay, "crash dev3") || strings.Contains(replay, "crash dev2") {

@@ -42,9 +42,7 @@ func TestFilmMatchesInteractiveFrames(t *testing.T) {
 		p.session().Replay = true // as a film is
 		shown := 0
 		for f := range filmPreset(t, "chosen-but-unknown", o, 120, 40).Frames {
-			if shown > 0 {
-				p.pressThrough("right")
-			}
+			p.stepTo(f.Step)
 			p.m.Tell("") // a film has no status messages
 			shown++
 			if got, want := frameText(f), p.screenText(); got != want {

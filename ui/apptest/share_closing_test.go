@@ -32,13 +32,13 @@ you crash A2
 func TestReplayBeginsWithItsFaultsAndClosesOnTheOutcome(t *testing.T) {
 	for _, speed := range []float64{1, 8} {
 		withOwnFile(t, blockedRecording, func(p *program) {
-			p.expect(blockedIntroduction).pressThrough("G").expect(blockedClosing) // open shows it alike
+			p.expect(blockedIntroduction).press("G").expect(blockedClosing) // open shows it alike
 
 			p = openOwnFile(p.t, Options{Replay: true, Speed: speed}).expect(blockedIntroduction).expectNot("blocked")
 			p.wait(time.Minute).expect(blockedClosing, "Cause: A1 and A2 crashed.", "g watch again", "esc the cluster", "_ edit", "? menu")
-			p.pressThrough("esc").expect("step 2 of 2").expectNot(blockedClosing)
-			p.pressThrough("G").expect(blockedClosing).press("left").expect("step 2 of 2").press("left").expect("step 1 of 2")
-			p.pressThrough("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)
+			p.press("esc").expect("step 2 of 2").expectNot(blockedClosing)
+			p.press("G").expect(blockedClosing).press("left").expect("step 2 of 2").press("left").expect("step 1 of 2")
+			p.press("g", "space").expect(blockedIntroduction).wait(time.Minute).expect(blockedClosing)
 		})
 	}
 }
@@ -67,7 +67,7 @@ func TestAnimationsOfARecordingHaveTheStatedLengthsAndMarkers(t *testing.T) {
 		}
 
 		gif, _ := measure(Options{Replay: true, Image: true})
-		stated := p.pressThrough("_").shownLength()
+		stated := p.press("_").shownLength()
 		p.expect(fmt.Sprintf("GIF %.0f s · not trimmed", gif.Seconds()), " s · t title")
 		if got := openOwnFile(p.t, Options{Replay: true}).timePlaying(); (got - stated).Abs() > time.Second/4 {
 			p.t.Errorf("the replay lasts %v, and the editor says %v", got, stated)
@@ -80,7 +80,7 @@ func TestRandomKeysOnTheClosingOfAReplay(t *testing.T) {
 	for seed := range uint64(testenv.Pick(3, 40)) {
 		withOwnFile(t, blockedRecording, func(p *program) {
 			m := &monkey{openOwnFile(p.t, Options{Replay: true}), rand.New(rand.NewPCG(seed, 5))}
-			m.pressThrough("G").expect(blockedClosing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
+			m.press("G").expect(blockedClosing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
 			for range 8 {
 				m.act()
 			}
@@ -103,14 +103,14 @@ until flight() == 0
 > This note is long enough to take two of the rows that the picture of the closing needs.
 `
 	withOwnFile(t, recording, func(p *program) {
-		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).pressThrough("G").expect("pear is chosen", "\n A7 ", "Fault: ", "closing needs.”")
+		openOwnFile(p.t, Options{Replay: true}).resize(80, 20).press("G").expect("pear is chosen", "\n A7 ", "Fault: ", "closing needs.”")
 	})
 }
 
 func TestClosingHasItsArgumentAndInALargeWindowTheCluster(t *testing.T) {
 	const recording = blockedRecording + "you restart A1\ncall P1 propose pear\nuntil flight() == 0\n"
 	withOwnFile(t, recording, func(p *program) {
-		p = openOwnFile(p.t, Options{Replay: true}).resize(80, 24).pressThrough("G")
+		p = openOwnFile(p.t, Options{Replay: true}).resize(80, 24).press("G")
 		p.expect("▌ ★ pear is chosen.", "ballot 1.P1", "Can a later quorum miss pear?").expectNot("learned")
 		p.resize(120, 35).expect("▌ ★ pear is chosen.", "Can a later quorum miss pear?", "learned")
 	})
@@ -137,7 +137,7 @@ until leader() == "S2"
 	withOwnFile(t, recording, func(p *program) {
 		p = openOwnFile(p.t, Options{Replay: true}).expect("the author crashed S1.").expectNot(closing)
 		p.wait(3*time.Minute).expect(closing, "No request failed.", "Fault: S1 crashed.", "S3", "pear", "g watch again", "? menu").expectNot("script ends")
-		p.pressThrough("esc").expectNot(closing)
+		p.press("esc").expectNot(closing)
 
 		for _, isGIF := range []bool{false, true} {
 			o := Options{Open: p.session().Script, Replay: true, Motion: true, Image: isGIF}
@@ -157,8 +157,8 @@ until leader() == "S2"
 
 		for seed := range uint64(30) {
 			m := &monkey{openOwnFile(p.t, Options{Replay: true}), rand.New(rand.NewPCG(seed, 6))}
-			m.pressThrough("G").expect(closing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
-			m.pressThrough("G").expectValidFrame()
+			m.press("G").expect(closing).resize(10+m.random.IntN(120), 3+m.random.IntN(40)).expectValidFrame()
+			m.press("G").expectValidFrame()
 		}
 	})
 }

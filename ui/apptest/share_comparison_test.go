@@ -15,7 +15,7 @@ func TestExportFromAComparisonHasTheOtherRun(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "both.html")
 		p := openPresetWith(t, 80, 24, c.scenario, Options{Beside: &tui.Beside{Words: c.beside}})
-		p.pressThrough("ctrl+x", "h").typeText(path).pressAndWait("enter")
+		p.press("ctrl+x", "h").typeText(path).pressAndWait("enter")
 		if !strings.Contains(readFile(t, path), c.want) {
 			t.Errorf("%s: got a page without %q", c.scenario, c.want)
 		}

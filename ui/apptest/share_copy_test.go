@@ -14,7 +14,7 @@ import (
 func (p *program) copyToClipboard(line string) string {
 	p.t.Helper()
 	p.t.Setenv("TMUX", "")
-	p.pressThrough("Y").pressThrough("ctrl+u").typeText(line)
+	p.press("Y").press("ctrl+u").typeText(line)
 	_, cmd := p.m.Update(keyMsg("enter"))
 	if cmd == nil {
 		p.t.Fatalf("nothing was copied:\n%s", p.screenText())
@@ -23,7 +23,7 @@ func (p *program) copyToClipboard(line string) string {
 }
 
 func TestCopyScreenPictureAndDiagram(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right", "right")
+	p := openSample(t, 120, 40).press("right", "right")
 	want := p.screenText()
 	if got := p.copyToClipboard("screen"); strings.TrimSpace(got) != strings.TrimSpace(want) {
 		t.Errorf("copied\n%s\nwant the screen\n%s", got, want)
@@ -39,14 +39,14 @@ func TestCopyScreenPictureAndDiagram(t *testing.T) {
 		t.Error("the ansi copy has no escape sequences")
 	}
 	name := filepath.Join(t.TempDir(), "picture.txt")
-	p.pressThrough("Y").pressThrough("ctrl+u").submit("picture to " + name)
+	p.press("Y").press("ctrl+u").submit("picture to " + name)
 	p.expect("The picture is in")
 	if text, err := os.ReadFile(name); err != nil || !strings.Contains(string(text), "ACCEPTORS") {
 		t.Errorf("file = %q, %v; want the picture", text, err)
 	}
-	p.pressThrough("Y").pressThrough("ctrl+u").submit("picture to " + name).expect("already exists").pressThrough("esc")
-	p.pressThrough("Y").pressThrough("ctrl+u").submit("everything").expect("cannot be copied; expected").pressThrough("esc")
-	p.pressThrough("Y").pressThrough("ctrl+u").submit("screen to ").expect("to which file?").pressThrough("esc")
+	p.press("Y").press("ctrl+u").submit("picture to " + name).expect("already exists").press("esc")
+	p.press("Y").press("ctrl+u").submit("everything").expect("cannot be copied; expected").press("esc")
+	p.press("Y").press("ctrl+u").submit("screen to ").expect("to which file?").press("esc")
 }
 
 func TestCopiedLinkClaimsOnlyWhatIsKnown(t *testing.T) {
@@ -60,12 +60,12 @@ func TestCopiedLinkClaimsOnlyWhatIsKnown(t *testing.T) {
 		}
 
 		file := fmt.Sprint(len(site), ".txt")
-		p.pressThrough("Y", "ctrl+u").submit("link to " + file).expect("The link is in " + file).expectNot("clipboard")
+		p.press("Y", "ctrl+u").submit("link to " + file).expect("The link is in " + file).expectNot("clipboard")
 	}
 }
 
 func TestCopiedDiagramHasEveryStep(t *testing.T) {
-	p := openSample(t, 80, 24).pressThrough("right", "right", "right", "right", "2", "right", "right", "right")
+	p := openSample(t, 80, 24).press("right", "right", "right", "right", "2", nextPage, "right", "right", "right")
 	got := p.copyToClipboard("diagram")
 	for n := 1; n <= p.session().Time.Cursor().Step; n++ {
 		if !strings.Contains(got, fmt.Sprintf("\n %d ", n)) && !strings.Contains(got, fmt.Sprintf("  %d ", n)) {
@@ -84,7 +84,7 @@ func TestLinkOpensTheSameStep(t *testing.T) {
 	}
 	link := func() string {
 		t.Helper()
-		p.pressThrough("Y").pressThrough("ctrl+u").submit("link")
+		p.press("Y").press("ctrl+u").submit("link")
 		address, found := strings.CutPrefix(copied, o.Site+"#")
 		if !found {
 			t.Fatalf("copied %q, want a URL on the site\n%s", copied, p.screenText())
@@ -94,7 +94,7 @@ func TestLinkOpensTheSameStep(t *testing.T) {
 	if to := link(); to != "chosen-but-unknown@3" {
 		t.Errorf("link = %s, want chosen-but-unknown@3", to)
 	}
-	p.pressThrough("right", "down", "enter", "down", "enter", "left")
+	p.press("right", "down", "enter", "down", "enter", "left")
 	here := p.session().Time.Cursor()
 	to := link()
 	other := start(t, 120, 40, Options{NoRecord: true})
@@ -105,7 +105,7 @@ func TestLinkOpensTheSameStep(t *testing.T) {
 	if there.World.Fingerprint() != here.World.Fingerprint() || there.ID() != here.ID() {
 		t.Errorf("%s leads to %s, want %s\n%s", to, there.ID(), here.ID(), other.screenText())
 	}
-	other.pressThrough("left")
+	other.press("left")
 	if other.m.Address() == to || !strings.HasPrefix(other.m.Address(), "run1=") {
 		t.Errorf("address of the previous step = %s, want another one with the same link", other.m.Address())
 	}

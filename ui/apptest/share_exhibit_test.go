@@ -23,7 +23,7 @@ func onlyWords(text string) string {
 func (p *program) exportFigure() string {
 	p.t.Helper()
 	path := filepath.Join(p.t.TempDir(), "figure.svg")
-	p.pressThrough("ctrl+x", "f").typeText(path).pressAndWait("enter")
+	p.press("ctrl+x", "f").typeText(path).pressAndWait("enter")
 	return readFile(p.t, path)
 }
 
@@ -36,7 +36,7 @@ func TestEveryViewIsSharedWithItsHeadline(t *testing.T) {
 
 		for _, keys := range views {
 			p := startLecture(t, Options{Open: preset.Script, Name: name, Layout: layout, At: "3"})
-			p.pressThrough("esc").pressThrough(strings.Fields(keys)...)
+			p.press("esc").press(strings.Fields(keys)...)
 
 			for _, picture := range p.expectSharedAlike() {
 				if other, isRepeated := seen[picture]; isRepeated {
@@ -75,17 +75,17 @@ func (p *presenter) expectSharedAlike() []string {
 func TestFollowersGetEveryConclusion(t *testing.T) {
 	entry := builtInEntry(t, "present-quorum-1")
 	p := startLecture(t, Options{Open: entry.Script, Name: entry.Name, Layout: "presenter"})
-	p.pressThrough("esc", "G")
+	p.press("esc", "G")
 	p.expectSharedAlike()
 
 	contrast := p.m.app.CurrentRun().Concluded().Contrast
-	p.pressThrough("pgdown")
+	p.press("pgdown")
 	p.expectSharedAlike()
 	if sides := p.latestCard().Sides; sides[0].Title != contrast.Before || sides[1].Title != contrast.After {
 		t.Errorf("the runs are called %q and %q, want %q and %q", sides[0].Title, sides[1].Title, contrast.Before, contrast.After)
 	}
 
-	p.pressThrough("pgup", "pgup", "x", "1", "B")
+	p.press("pgup", "pgup", "x", "1", "B")
 	card := p.latestCard()
 	if len(card.Status) == 0 {
 		t.Error("the phone does not say that this is a what-if")

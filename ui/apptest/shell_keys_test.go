@@ -24,10 +24,10 @@ func TestReboundKeysWorkAndAreShown(t *testing.T) {
 		t.Fatal(action, err)
 	}
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys})
-	p.expect("←/f5 step").pressThrough("right").expect("The key right does nothing here", "step 0")
+	p.expect("←/f5 step").press("right").expect("The key right does nothing here", "step 0")
 	p.m.Update(keyMsg("enter"))
-	p.expect("D drop").pressThrough("D", "D").expect("You dropped")
-	p.pressThrough("?").expect("D  Drop a message").pressThrough("/").typeText("branch").expect("f6  Next branch", "[  Previous branch")
+	p.expect("D drop").press("D", "D").expect("You dropped")
+	p.press("?").expect("D  Drop a message").press("/").typeText("branch").expect("f6  Next branch", "[  Previous branch")
 }
 
 func TestInvalidKeySettingsAreRejected(t *testing.T) {
@@ -58,27 +58,27 @@ func TestNewKeyYieldsToSettings(t *testing.T) {
 	if _, err := keys.Conflict(); err != nil {
 		t.Error(err)
 	}
-	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).pressThrough("enter").expect("I drop").pressThrough("I", "I").expect("You dropped").pressThrough("ctrl+p").typeText("told").pressThrough("enter").expect("> Client operations")
-	openPresetWith(t, 120, 40, "stale-read", Options{Keys: tui.Keys{"drop": {"I"}, "told": {"f9"}}}).pressThrough("f9").expect("> Client operations")
+	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I", "I").expect("You dropped").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
+	openPresetWith(t, 120, 40, "stale-read", Options{Keys: tui.Keys{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
 }
 
 func TestPanesMentionReboundKeys(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "duelling-proposers", Options{Keys: tui.Keys{"fog": {"f7"}, "zoom": {"f8"}}}).repeat(20, "right")
-	p.clickNode("A1").pressThrough("f7").expect("Only what A1 knows", "f7 see everything")
+	p := openPresetWith(t, 80, 24, "duelling-proposers", Options{Keys: tui.Keys{"fog": {"f7"}, "zoom": {"f8"}}}).stepTo(20)
+	p.clickNode("A1").press("f7").expect("Only what A1 knows", "f7 see everything")
 	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Keys: tui.Keys{"fog": {"f7"}}}).repeat(7, "right")
-	p.clickNode("P2").pressThrough("K").pressAndWait("enter").pressThrough("f7").expect("they differ: f7 leaves the local view")
+	p.clickNode("P2").press("K").pressAndWait("enter").press("f7").expect("they differ: f7 leaves the local view")
 }
 
 func TestArrowKeysAreWordsInASCII(t *testing.T) {
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{ASCII: true}).expect("left/right step").expectNot("<> step")
-	p.pressThrough("?").expect("up/down").expect("right  Step forward", "left  Step back")
+	p.press("?").expect("up/down").expect("right  Step forward", "left  Step back")
 }
 
 func TestSuspendIsHiddenWhereUnsupported(t *testing.T) {
 	defer func(was bool) { *probe.CanSuspend = was }(*probe.CanSuspend)
 	for _, *probe.CanSuspend = range []bool{true, false} {
 		p := openFile(t, 120, 60, "testdata/lesson.synod", Options{Keys: tui.Keys{"suspend": {"f9"}}})
-		p.pressThrough("?", "/").typeText("susp")
+		p.press("?", "/").typeText("susp")
 		if got := strings.Contains(p.screenText(), "f9"); got != *probe.CanSuspend {
 			t.Errorf("help offers suspend = %t, want %t\n%s", got, *probe.CanSuspend, p.screenText())
 		}
@@ -90,7 +90,7 @@ func TestOldActionNameStillWorksInSettings(t *testing.T) {
 	if err := keys.Check("tour"); err != nil {
 		t.Error(err)
 	}
-	start(t, 80, 24, Options{NoRecord: true, Keys: keys}).pressThrough("f9").expect("> Play")
+	start(t, 80, 24, Options{NoRecord: true, Keys: keys}).press("f9").expect("> Play")
 }
 
 func TestFooterKeysCanBeClicked(t *testing.T) {
@@ -117,15 +117,15 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 		lines := strings.Split(strings.TrimRight(p.screenText(), "\n"), "\n")
 		return lines[len(lines)-1]
 	}
-	p := openPreset(t, 120, 40, "chosen-but-unknown").pressThrough("right")
+	p := openPreset(t, 120, 40, "chosen-but-unknown").press("right")
 	usual := foot(p)
 	from := strings.Index(usual, "tab ")
 	for key, word := range map[string]string{"C": "b show", "s": "home script"} {
-		line := foot(p.pressThrough(key))
+		line := foot(p.press(key))
 		if !strings.Contains(line, word+" ") || strings.Index(line, "tab ") != from || strings.Index(line, word) < from {
 			t.Errorf("%s moves the keys:\n%s\n%s", key, usual, line)
 		}
-		p.pressThrough(key)
+		p.press(key)
 	}
 }
 
@@ -134,16 +134,16 @@ func TestClickerKeysCanBeBound(t *testing.T) {
 	scenes := []tui.Scene{slideEntry(t, playlist.Slide{Title: "Welcome"}), builtInEntry(t, "one-round")}
 	p := start(t, 80, 24, Options{Open: scenes[0].Script, Name: scenes[0].Name, Playlist: scenes, Layout: "presenter", Keys: keys})
 
-	p.pressThrough("f5").expectNot("Welcome").pressThrough("f5").expect("Welcome")
-	p.pressThrough("down").expectNot("Welcome").pressThrough("pgup").expect("Welcome")
-	p.pressThrough("down").expectNot("Welcome").pressThrough("up").expect("Welcome")
-	p.pressThrough("space").expectNot("Welcome").pressThrough("pgup").pressThrough("pgdown").expectNot("Welcome").repeat(3, "down")
+	p.press("f5").expectNot("Welcome").press("f5").expect("Welcome")
+	p.press("down").expectNot("Welcome").press("pgup").expect("Welcome")
+	p.press("down").expectNot("Welcome").press("up").expect("Welcome")
+	p.press("space").expectNot("Welcome").press("pgup").press("pgdown").expectNot("Welcome").repeat(3, "down")
 	if p.step() == 0 {
 		t.Errorf("got step 0 after three clicks, want a later one:\n%s", p.screenText())
 	}
 
 	lesson := openLesson(t, 80, 24, "L1", Options{Keys: keys, NoRecord: true})
-	if first := lesson.cardText(); lesson.pressThrough("enter").cardText() == first {
+	if first := lesson.cardText(); lesson.press("enter").cardText() == first {
 		t.Errorf("got the same card after enter, want the next:\n%s", lesson.screenText())
 	}
 }

@@ -97,7 +97,7 @@ func (s *lawState) visit(t *testing.T, test func(*program)) {
 		if s.options.Play != nil || s.options.Replay {
 			p.session().Elapse(3 * time.Second)
 		}
-		p.pressThrough(s.keys...).m.Canvas()
+		p.press(s.keys...).m.Canvas()
 		test(p)
 	})
 }
@@ -137,7 +137,7 @@ func (s *lawState) check(t *testing.T, c keymap.Command) {
 		}
 
 		hasOwnCursor = strings.Contains(p.screenText(), "your run stays at step") // the outcome of a what-if
-		if got := p.pressThrough("esc").quietLook(); got != s.look {
+		if got := p.press("esc").quietLook(); got != s.look {
 			p.t.Fatalf("after esc, got\n%s\nwant\n%s", got, s.look)
 		}
 		if isView {
@@ -153,11 +153,11 @@ func (s *lawState) check(t *testing.T, c keymap.Command) {
 // choose takes an action by its key, or else through the menu. A comparison takes the suggested run.
 func (p *program) choose(c keymap.Command) *program {
 	if c.Key == keymap.NoKey {
-		return p.pressThrough("ctrl+p").paste(c.Name).pressThrough("enter")
+		return p.press("ctrl+p").paste(c.Name).press("enter")
 	}
-	p.pressThrough(c.Key)
+	p.press(c.Key)
 	if c.Action == "beside" && p.m.app.HasDialog() {
-		p.pressThrough("enter")
+		p.press("enter")
 	}
 	return p
 }
@@ -189,8 +189,8 @@ type forwardWalk struct {
 // walkForward crashes a node, if that is allowed, and takes some steps. It answers any question.
 func (p *program) walkForward(victim string) (w forwardWalk) {
 	const steps, maxIdle = 6, 3
-	if p.pressThrough(":").paste("crash " + victim).pressThrough("enter").m.app.HasDialog() {
-		p.pressThrough("esc")
+	if p.press(":").paste("crash " + victim).press("enter").m.app.HasDialog() {
+		p.press("esc")
 	}
 
 	end := len(p.trace()) + steps
@@ -199,7 +199,7 @@ func (p *program) walkForward(victim string) (w forwardWalk) {
 		if p.session().Lesson.HasOpenQuestion() {
 			key = p.answerKey()
 		}
-		p.pressThrough(key)
+		p.press(key)
 		if key == "right" && p.session().Time.Cursor() == before && !p.session().Lesson.HasOpenQuestion() {
 			w.idle++
 		}

@@ -19,9 +19,9 @@ func (p *program) menuSelection() string { return selectedMenuRow.FindString(p.s
 // selectInMenu opens the menu and finds a row with the arrow keys alone.
 func (p *program) selectInMenu(title string) *program {
 	p.t.Helper()
-	p.pressThrough("?")
+	p.press("?")
 	for range 8 {
-		for last := ""; ; p.pressThrough("down") {
+		for last := ""; ; p.press("down") {
 			_, row, _ := p.m.Heard()
 			if strings.Contains(row, title) {
 				return p
@@ -31,7 +31,7 @@ func (p *program) selectInMenu(title string) *program {
 			}
 			last = row
 		}
-		p.pressThrough("right")
+		p.press("right")
 	}
 	p.t.Fatalf("no row %q in the menu:\n%s", title, p.screenText())
 	return p
@@ -39,35 +39,35 @@ func (p *program) selectInMenu(title string) *program {
 
 func TestMenuNeedsOnlyArrowsAndEnter(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos").stepTo(3)
-	p.selectInMenu("Heal all").expect("no link is cut").pressThrough("esc")
-	p.selectInMenu("Partition the network").expect("Split the nodes").pressThrough("enter", "enter")
-	p.selectInMenu("Heal all").expectNot("no link is cut").pressThrough("esc")
-	p.selectInMenu("Faster").expect("speed 1×").pressThrough("enter")
-	p.selectInMenu("Faster").expect("speed 2×").pressThrough("esc")
-	p.selectInMenu("History").pressThrough("enter").expectNot("ACCEPTORS")
-	p.selectInMenu("Save").pressThrough("enter").expect(".synod").pressThrough("esc")
-	p.selectInMenu("Export a GIF").pressThrough("enter", "enter").expect(".png")
+	p.selectInMenu("Heal all").expect("no link is cut").press("esc")
+	p.selectInMenu("Partition the network").expect("Split the nodes").press("enter", "enter")
+	p.selectInMenu("Heal all").expectNot("no link is cut").press("esc")
+	p.selectInMenu("Faster").expect("speed 1×").press("enter")
+	p.selectInMenu("Faster").expect("speed 2×").press("esc")
+	p.selectInMenu("History").press("enter").expectNot("ACCEPTORS")
+	p.selectInMenu("Save").press("enter").expect(".synod").press("esc")
+	p.selectInMenu("Export a GIF").press("enter", "enter").expect(".png")
 }
 
 func TestMenuRunsEveryAction(t *testing.T) {
 	for _, c := range testenv.Sample(t, openSample(t, 80, 24).keys().Commands(), 30) {
-		p := openSample(t, 80, 24).pressThrough("right", "right")
+		p := openSample(t, 80, 24).press("right", "right")
 		p.m.View()
 		state := p.m.app.RunScreen.MenuState()
 		if slices.Contains(append(state.Hidden, "help", "commands"), c.Action) {
 			continue
 		}
 		if slices.Contains(state.Unlisted, c.Action) {
-			p.pressThrough("?", "/").paste(c.Name).expect(" " + c.Name).pressThrough("enter").expectNot("enter do it").expectValidFrame()
+			p.press("?", "/").paste(c.Name).expect(" " + c.Name).press("enter").expectNot("enter do it").expectValidFrame()
 			continue
 		}
-		p.selectInMenu(c.Key + " " + c.Name).expect(c.Name).pressThrough("enter").expectNot("enter do it").expectValidFrame()
+		p.selectInMenu(c.Key + " " + c.Name).expect(c.Name).press("enter").expectNot("enter do it").expectValidFrame()
 	}
 }
 
 func TestMenuRunsActionByItsKey(t *testing.T) {
-	p := openSample(t, 80, 24).pressThrough("?", "right", "left").expect("Run or pause")
-	p.pressThrough(">").expectNot("enter do it").expect("speed 2×", "step 0")
+	p := openSample(t, 80, 24).press("?", "right", "left").expect("Run or pause")
+	p.press(">").expectNot("enter do it").expect("speed 2×", "step 0")
 }
 
 func TestMenuSearchFindsEverydayWords(t *testing.T) {
@@ -78,27 +78,27 @@ func TestMenuSearchFindsEverydayWords(t *testing.T) {
 		"undo": "Undo", "trim": "Trim", "note": "a note", "export": "Export",
 		"cut link": "one link", "add server": "request", "why": "algorithm", "bug": "Model-check", "history": "History", "gif": "Export", "fog": "local view", "open prom lost": "promise-lost",
 	} {
-		if got := p.pressThrough("?", "/", "down").typeText(query).menuSelection(); !strings.Contains(got, want) {
+		if got := p.press("?", "/", "down").typeText(query).menuSelection(); !strings.Contains(got, want) {
 			t.Errorf("%q selects %q, want %q", query, got, want)
 		}
-		p.pressThrough("esc")
+		p.press("esc")
 	}
-	p.pressThrough("ctrl+p").typeText("qqqq").expect("Nothing matches").pressThrough("enter", "esc").expect("step 0")
+	p.press("ctrl+p").typeText("qqqq").expect("Nothing matches").press("enter", "esc").expect("step 0")
 }
 
 func TestMenuSearchOpensLessonsAndNamesCommands(t *testing.T) {
-	p := openPreset(t, 80, 24, "basic-paxos").pressThrough("?", "/").paste("grade homework")
-	p.pressThrough("enter").expect("In a shell, type synod grade.")
-	p.pressThrough("?", "/").paste("L3").expect("Lesson L3: ").pressThrough("esc")
-	p.pressThrough("?", "/").paste("why does Paxos livelock").pressThrough("enter")
+	p := openPreset(t, 80, 24, "basic-paxos").press("?", "/").paste("grade homework")
+	p.press("enter").expect("In a shell, type synod grade.")
+	p.press("?", "/").paste("L3").expect("Lesson L3: ").press("esc")
+	p.press("?", "/").paste("why does Paxos livelock").press("enter")
 	if got := p.m.app.CurrentRun().Name; got != "duelling-proposers" {
 		t.Errorf("opened %s, want duelling-proposers", got)
 	}
 }
 
 func TestMenuWorksByMouse(t *testing.T) {
-	p := openSample(t, 80, 24).pressThrough("?").click("Menu").click("Faults").click("Random loss").expect("loss 5%")
-	p.pressThrough("?").expect("enter do it").send(tea.MouseClickMsg{Button: tea.MouseLeft})
+	p := openSample(t, 80, 24).press("?").click("Menu").click("Faults").click("Random loss").expect("loss 5%")
+	p.press("?").expect("enter do it").send(tea.MouseClickMsg{Button: tea.MouseLeft})
 	p.expectNot("enter do it")
 }
 
@@ -106,12 +106,12 @@ func TestMenuOpensScenarioFromEveryScreen(t *testing.T) {
 	testenv.NeedLong(t, "it searches all scenarios from every screen")
 
 	for name, p := range openKeyedScreens(t) {
-		p.pressThrough("?").expect("Basics").pressThrough("/").typeText("open duelling-p")
+		p.press("?").expect("Basics").press("/").typeText("open duelling-p")
 		x, y := p.locate("open duelling-p")
 		if at := p.m.View().Cursor; at == nil || at.X != x+len("open duelling-p") || at.Y != y {
 			t.Errorf("%s: cursor = %v, want it after the query", name, at)
 		}
-		p.pressThrough("enter").expectNot("enter do it")
+		p.press("enter").expectNot("enter do it")
 		if got := p.m.app.CurrentRun().Name; got != "duelling-proposers" {
 			t.Errorf("%s: opened %s, want duelling-proposers", name, got)
 		}
@@ -120,7 +120,7 @@ func TestMenuOpensScenarioFromEveryScreen(t *testing.T) {
 
 func TestMenuStartsWithActionsOfCurrentMode(t *testing.T) {
 	for keys, want := range map[string]string{"": "Run or pause", "ctrl+e": "Trim: start here", "B enter": "both runs", "f": "Close", "P": "Clicker"} {
-		p := openPreset(t, 80, 24, "promise-lost").pressThrough(strings.Fields(keys)...).pressThrough("?")
+		p := openPreset(t, 80, 24, "promise-lost").press(strings.Fields(keys)...).press("?")
 		if got := p.menuSelection(); !strings.Contains(got, want) {
 			t.Errorf("after %q the menu selects %q, want %q", keys, got, want)
 		}
@@ -132,20 +132,20 @@ func TestKeyBarEntriesKeepTheirPlaces(t *testing.T) {
 	const keys = "←→ step  x crash  d drop  c partition  n request  y why "
 	want, _ := p.locate(keys)
 	for _, key := range []string{"space", "right", "right", "down", "space"} {
-		if got, _ := p.pressThrough(key).locate(keys); got != want {
+		if got, _ := p.press(key).locate(keys); got != want {
 			t.Errorf("after %s the keys start in column %d, want %d", key, got, want)
 		}
 	}
 }
 
 func TestEscapeReturnsFromEveryViewAndMode(t *testing.T) {
-	want := openPreset(t, 80, 24, "basic-paxos").stepTo(3).pressThrough("esc").screenText()
+	want := openPreset(t, 80, 24, "basic-paxos").stepTo(3).press("esc").screenText()
 	for _, key := range testenv.Sample(t, strings.Fields("tab F v L p z T I f P C Q"), 4) {
-		p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).pressThrough(key, "esc")
+		p := openPreset(t, 80, 24, "basic-paxos").stepTo(2).press(key, "esc")
 		if p.session().Lesson.Quizzing {
 			t.Fatalf("after %s and esc, steps are still predicted", key)
 		}
-		if got := p.stepTo(3).pressThrough("?", "esc").screenText(); got != want {
+		if got := p.stepTo(3).press("?", "esc").screenText(); got != want {
 			t.Errorf("after %s and esc got\n%s\nwant\n%s", key, got, want)
 		}
 	}
@@ -166,9 +166,9 @@ func TestDefaultClusterListsAtMost60Entries(t *testing.T) {
 
 func TestMenuSearchFindsUnlistedEntries(t *testing.T) {
 	p := start(t, 80, 24, clusterOptions(t, "paxos", Options{}))
-	p.pressThrough("?").click("Faults").expect("Cut or heal one link").expectNot("– Cut or heal")
+	p.press("?").click("Faults").expect("Cut or heal one link").expectNot("– Cut or heal")
 	p.expectNot("Check").click("Run").pressUntil("down", "Model-check from here").expectNot("Check liveness")
-	p.pressThrough("/").paste("liveness").expect("Check liveness")
-	p.pressThrough("esc", "?").click("View").expectNot("Diagram: rotate", " more ")
-	p.pressThrough("esc", "v", "?").click("View").pressUntil("down", "Diagram: rotate")
+	p.press("/").paste("liveness").expect("Check liveness")
+	p.press("esc", "?").click("View").expectNot("Diagram: rotate", " more ")
+	p.press("esc", "v", "?").click("View").pressUntil("down", "Diagram: rotate")
 }

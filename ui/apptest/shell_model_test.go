@@ -26,14 +26,14 @@ func TestVisitAndAddressRoundTrip(t *testing.T) {
 		t.Errorf("unknown address: got error %v, want an error and an unchanged screen", err)
 	}
 	p.m.Visit("chosen-but-unknown@3")
-	p.pressThrough("x", "1", "left", "q").expect("synod chosen-but-unknown")
+	p.press("x", "1", "left", "q").expect("synod chosen-but-unknown")
 }
 
 func TestResumeRestoresRunAndBranches(t *testing.T) {
 	useTempDataFolder(t)
 	p := start(t, 120, 40, Options{})
 	p.m.Visit("chosen-but-unknown")
-	p.pressThrough("right", "right", "right", "right", "down", "enter", "left")
+	p.press("right", "right", "right", "right", "down", "enter", "left")
 	trace := p.m.Trace()
 	again := start(t, 120, 40, Options{})
 	if err := again.m.Resume(trace); err != nil {
@@ -43,8 +43,8 @@ func TestResumeRestoresRunAndBranches(t *testing.T) {
 		t.Errorf("got the recordings %v, want no copy before the next step", recordings)
 	}
 
-	before := p.pressThrough("x", "1").screenText()
-	if after := again.pressThrough("x", "1").screenText(); after != before {
+	before := p.press("x", "1").screenText()
+	if after := again.press("x", "1").screenText(); after != before {
 		t.Errorf("got\n%s\nwant\n%s", after, before)
 	}
 }
@@ -59,14 +59,14 @@ func TestAddressOpensForAnyoneAndTraceRestoresTheRun(t *testing.T) {
 	for name, open := range map[string]func(p *program){
 		"a file":     func(p *program) { _ = p.m.Show(file, "my talk.synod", "") },
 		"a scenario": func(p *program) { _ = p.m.Visit("stale-read@3") },
-		"a cluster":  func(p *program) { p.pressThrough("enter", "space") },
+		"a cluster":  func(p *program) { p.press("enter", "space") },
 		"a namesake": func(p *program) { _ = p.m.Show(file, "stale-read", "") },
 		"a class":    func(p *program) { _ = p.m.Visit("present-class-2") },
 	} {
 		p := start(t, 120, 40, Options{NoRecord: true, First: true})
 		open(p)
 		for _, keys := range [][]string{{"right", "right"}, {`"`, "Z", "q", "enter"}, {"x", "2", "right", "left"}, {"y", "down", "enter", "esc"}} {
-			p.pressThrough(keys...)
+			p.press(keys...)
 			other := start(t, 120, 40, Options{NoRecord: true})
 			if address := p.m.Address(); address != "" {
 				if err := other.m.Visit(address); err != nil || other.session().Script.Head.Summary != p.session().Script.Head.Summary {
@@ -94,14 +94,14 @@ func TestResumeRestoresExercise(t *testing.T) {
 			if err := p.m.Visit(preset.Name); err != nil {
 				t.Fatal(err)
 			}
-			p.pressThrough("1", "1")
-			p.pressThrough("z") // an unbound key, so that both footers are the same
+			p.press("1", "1")
+			p.press("z") // an unbound key, so that both footers are the same
 			before, trace := p.m.Address(), p.m.Trace()
 			again := start(t, 120, 40, Options{})
 			if err := again.m.Resume(trace); err != nil || again.m.Address() != before {
 				t.Errorf("resumed at %s, %v; want %s", again.m.Address(), err, before)
 			}
-			again.pressThrough("z")
+			again.press("z")
 			if then, now := p.screenText(), again.screenText(); then != now {
 				t.Errorf("got\n%s\nwant\n%s", now, then)
 			}
@@ -119,11 +119,11 @@ func TestScreenReaderText(t *testing.T) {
 		}
 	}
 	expectText("", "first-steps. First steps")
-	p.pressThrough("enter", "right", "right")
+	p.press("enter", nextPage, "right", nextPage, "right")
 	expectText("Step 2: A1 promises 1.P1 to P1.", "If taken: A2 promises 1.P1 to P1.")
-	p.pressThrough("?")
+	p.press("?")
 	expectText("Menu", "Run or pause")
-	p.pressThrough("esc", ":")
+	p.press("esc", ":")
 	expectText("what is a quorum", "")
 }
 
@@ -132,7 +132,7 @@ func TestResumeKeepsTheFaultsOfACounterexampleApartFromTheUsers(t *testing.T) {
 	useTempDataFolder(t)
 	p := start(t, 120, 40, Options{})
 	p.m.Visit("promise-lost")
-	p.pressAndWait("w").pressThrough("enter").repeat(14, "right").pressThrough("x", "3").expect("the run without it")
+	p.pressAndWait("w").press("enter").repeat(14, "right").press("x", "3").expect("the run without it")
 
 	again := start(t, 120, 40, Options{})
 	if err := again.m.Resume(p.m.Trace()); err != nil {

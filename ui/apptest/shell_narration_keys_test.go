@@ -84,10 +84,10 @@ func TestKeysNamedInLessonsWork(t *testing.T) {
 // advanceScript answers the open question, or else takes the script's next step.
 func (p *program) advanceScript() {
 	if q := p.session().Lesson.Question(); q != nil && p.session().Lesson.Answers[q] == 0 {
-		p.pressThrough(p.answerKey())
+		p.turnPages().press(p.answerKey())
 		return
 	}
-	p.pressThrough("l")
+	p.press("l")
 }
 
 // advanceToText calls advance until the screen has a text, which may be wrapped.
@@ -107,7 +107,7 @@ func (p *program) expectKeyHasEffect(key string) {
 	if p.keys().Lookup(key) == nil {
 		p.t.Fatalf("the key %s is not bound on this screen:\n%s", key, before)
 	}
-	if p.pressThrough(key).screenText() == before {
+	if p.press(key).screenText() == before {
 		p.t.Fatalf("the key %s changes nothing on this screen:\n%s", key, before)
 	}
 }
@@ -120,9 +120,9 @@ func (p *program) followInstruction(m keyMention) {
 	panel, namesPanel := strings.CutPrefix(instruction, "for ")
 	switch {
 	case m.key == "B" && isTyped:
-		p.pressThrough("ctrl+u").submit(input).expect("other run · ")
+		p.press("ctrl+u").submit(input).expect("other run · ")
 	case m.key == "W" && isTyped:
-		p.pressThrough("esc").runCommands("back split").pressThrough("W", "ctrl+u").typeText(input).pressAndWait("enter").expect("No: it is false")
+		p.press("esc").runCommands("back split").press("W", "ctrl+u").typeText(input).pressAndWait("enter").expect("No: it is false")
 	case isTyped || (namesPanel && panelTexts[panel] == ""):
 		p.t.Errorf("no test checks the result of: %s %s", m.phrase, m.instruction)
 	case namesPanel && isRepeated:

@@ -11,7 +11,7 @@ import (
 // confirm presses enter after the time that it takes to read the screen. The test must be on a fake clock.
 func (p *program) confirm() *program {
 	time.Sleep(time.Second)
-	return p.pressThrough("enter")
+	return p.press("enter")
 }
 
 // expectCursorAt checks the number of the current step.
@@ -27,7 +27,7 @@ func (p *program) expectCursorAt(want int) *program {
 func (p *program) holdEnter(delay time.Duration) *program {
 	time.Sleep(delay)
 	for range 20 {
-		p.pressThrough("enter")
+		p.press("enter")
 		time.Sleep(90 * time.Millisecond)
 	}
 	return p
@@ -53,12 +53,12 @@ func TestEnterTakesTheOffer(t *testing.T) {
 
 func TestOfferNeedsASecondPress(t *testing.T) {
 	withIdleCluster(t, "paxos", "shut down A1", func(p *program) {
-		p.pressThrough("ctrl+j").click("enter ok").holdEnter(660 * time.Millisecond).expectCursorAt(0).expect("‘crash A1’")
-		p.pressThrough("down", "enter").expectCursorAt(0)
-		p.pressThrough("backspace").expectNot("Did you mean").typeText("2").confirm().expectCursorAt(0).confirm().expectTaken("crash A2")
+		p.press("ctrl+j").click("enter ok").holdEnter(660 * time.Millisecond).expectCursorAt(0).expect("‘crash A1’")
+		p.press("down", "enter").expectCursorAt(0)
+		p.press("backspace").expectNot("Did you mean").typeText("2").confirm().expectCursorAt(0).confirm().expectTaken("crash A2")
 
 		p.runCommands("shut down A1").paste("# a comment\nshut down A3\nstep").expect("cannot be run").confirm().confirm()
-		p.expectCursorAt(1).pressThrough("esc")
+		p.expectCursorAt(1).press("esc")
 
 		// Nor does the key that takes an offer answer the question that follows.
 		p.runCommands("remove a node").confirm().holdEnter(250 * time.Millisecond).expect("which node?").expectCursorAt(1)
@@ -82,7 +82,7 @@ func TestNoOfferLosesAWordOrPicksAmongRemedies(t *testing.T) {
 			"lose 30% of packets", "export run.gif", "save as gif", "save my first duel", "run 5", "speed 50%",
 			"kill a replica", "write quorum 3", "write quorum 9", "traffic off", "unplug C", "remove A", "never save",
 		} {
-			p.pressThrough(":").paste(line).pressThrough("enter").expectNot("Did you mean", "Now:").pressThrough("esc")
+			p.press(":").paste(line).press("enter").expectNot("Did you mean", "Now:").press("esc")
 		}
 	})
 }
@@ -97,6 +97,6 @@ func TestTypedControlsActAtOnce(t *testing.T) {
 
 func TestPromptDoesNotPromiseAListFromHelp(t *testing.T) {
 	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) {
-		p.runCommands("latncy zzz").expectWrapped("tab completes a command").pressThrough("ctrl+u").typeText("lat").pressThrough("tab").expect(": latency")
+		p.runCommands("latncy zzz").expectWrapped("tab completes a command").press("ctrl+u").typeText("lat").press("tab").expect(": latency")
 	})
 }

@@ -19,7 +19,7 @@ func (p *program) listsAction(action string) bool {
 }
 
 func pausedCluster(t *testing.T, name string) *program {
-	return start(t, 80, 24, clusterOptions(t, name, Options{})).pressThrough("space")
+	return start(t, 80, 24, clusterOptions(t, name, Options{})).press("space")
 }
 
 func TestSearchExamplesWorkInEveryCluster(t *testing.T) {
@@ -37,21 +37,21 @@ func TestSearchExamplesWorkInEveryCluster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := pausedCluster(t, name)
 			for _, key := range []string{"D", "W"} {
-				example := regexp.MustCompile(`such as (.*);`).FindStringSubmatch(p.pressThrough(key).screenText())
-				p.paste(example[1]).pressThrough("enter").expectNot("esc cancel").pressThrough("esc")
+				example := regexp.MustCompile(`such as (.*);`).FindStringSubmatch(p.press(key).screenText())
+				p.paste(example[1]).press("enter").expectNot("esc cancel").press("esc")
 			}
 
 			if p.listsAction("know") {
 				t.Error("the menu lists K, want it only in scenarios")
 			}
-			p.pressThrough("K").expect("cannot know").expectNot("chosen()").paste("flight()").pressThrough("enter").expectNot("esc cancel")
+			p.press("K").expect("cannot know").expectNot("chosen()").paste("flight()").press("enter").expectNot("esc cancel")
 		})
 	}
 }
 
 func TestSearchExampleGetsAVerdict(t *testing.T) {
 	const example = `outcome("c1.1") == "ok"`
-	p := openPreset(t, 80, 24, "stale-read").pressThrough("W").expect(example).paste(example).pressAndWait("enter")
+	p := openPreset(t, 80, 24, "stale-read").press("W").expect(example).paste(example).pressAndWait("enter")
 	if !p.session().Inquiry.OffersFoundRun() {
 		t.Errorf("got\n%s\nwant a run to that state", p.screenText())
 	}
@@ -63,7 +63,7 @@ func TestKnowledgeIsListedWhereItsDefaultWorks(t *testing.T) {
 	}
 	for _, name := range testenv.PickRows(t, []string{"stale-read"}, presets.Names()) {
 		if p := openPreset(t, 80, 24, name); p.listsAction("know") && p.session().Script.Head.Lesson.ID == "" {
-			p.pressThrough("K").expect("chosen()").pressThrough("enter").expectNot("esc cancel")
+			p.press("K").expect("chosen()").press("enter").expectNot("esc cancel")
 		}
 	}
 }
@@ -74,16 +74,16 @@ func TestPartitionStartsOnTheClickedNode(t *testing.T) {
 }
 
 func TestSystemKeepsItsCaveatsUnderThePlainNames(t *testing.T) {
-	p := pausedCluster(t, "etcd").pressThrough("t")
+	p := pausedCluster(t, "etcd").press("t")
 	if !p.listsAction("differs") {
 		t.Error("the menu lacks S")
 	}
-	p.pressThrough("S").expect("where etcd differs")
+	p.press("S").expect("where etcd differs")
 }
 
 func TestSetupShowsTheSlowAcceptsOfTheDuel(t *testing.T) {
-	p := pausedCluster(t, "paxos").pressThrough("!", "1", "e").click("on ▸  slow Accepts")
-	p.click("replay these steps").expectNot("changes nothing").pressThrough("e").expect("off ▸  slow Accepts")
+	p := pausedCluster(t, "paxos").press("!", "1", "e").click("on ▸  slow Accepts")
+	p.click("replay these steps").expectNot("changes nothing").press("e").expect("off ▸  slow Accepts")
 }
 
 func TestPictureCanBeLookedUp(t *testing.T) {
@@ -103,7 +103,7 @@ func TestPictureCanBeLookedUp(t *testing.T) {
 		{"quorum", "what does superseded mean", "superseded version: "},
 	} {
 		t.Run(row[1], func(t *testing.T) {
-			pausedCluster(t, row[0]).pressThrough(":").paste(row[1]).pressThrough("enter").expectWrapped(row[2])
+			pausedCluster(t, row[0]).press(":").paste(row[1]).press("enter").expectWrapped(row[2])
 		})
 	}
 }
@@ -116,7 +116,7 @@ func TestScenarioBesideOtherSettingsPlaysToItsResult(t *testing.T) {
 	for _, row := range [][3]string{
 		{"stale-read", "r=3", "A"}, {"basic-paxos", "acceptors=5", "A1"}, {"etcd-old-leader-reads", "+read-index", "S3"},
 	} {
-		p := openPreset(t, 80, 24, row[0]).compareWith(row[1]).pressThrough("G").expectNot("Nothing: ", "does not happen here", "does not answer")
+		p := openPreset(t, 80, 24, row[0]).compareWith(row[1]).press("G").expectNot("Nothing: ", "does not happen here", "does not answer")
 		p.runCommands("crash " + row[2])
 
 		other := p.m.app.RunScreen.Pairing().Right
@@ -127,8 +127,8 @@ func TestScenarioBesideOtherSettingsPlaysToItsResult(t *testing.T) {
 }
 
 func TestOtherProtocolThatTakesNoStepsGivesNoAnswer(t *testing.T) {
-	p := openPreset(t, 200, 60, "log-basic").pressThrough("B").expectNot("protocol=").pressThrough("esc")
-	p.compareWith("protocol=raft").pressThrough("G").expectNot("How many messages").expect("Can the protocol take these steps?")
+	p := openPreset(t, 200, 60, "log-basic").press("B").expectNot("protocol=").press("esc")
+	p.compareWith("protocol=raft").press("G").expectNot("How many messages").expect("Can the protocol take these steps?")
 }
 
 func TestRandomKeysBesideAnAdaptedScenario(t *testing.T) {
@@ -138,7 +138,7 @@ func TestRandomKeysBesideAnAdaptedScenario(t *testing.T) {
 			m := &monkey{openPreset(t, 80, 24, row[0]).compareWith(row[1]), rand.New(rand.NewPCG(uint64(seed), 1))}
 			keys := []string{"right", "right", "right", "left", "pgdown", "pgup", "G", "g", "z", "x enter", "d enter", "backspace", "home", "P"}
 			for range testenv.Pick(15, 200) {
-				m.pressThrough(strings.Fields(m.pick(keys))...).expectValidFrame()
+				m.press(strings.Fields(m.pick(keys))...).expectValidFrame()
 			}
 			expectRecordingReplays(t, m.session())
 		})

@@ -38,7 +38,7 @@ func TestOnlyItsButtonDiscardsTypedText(t *testing.T) {
 		p := openPreset(t, size[0], size[1], "basic-paxos")
 		for key, button := range buttons {
 			for _, text := range []string{"kiwi", strings.Repeat("z", 70) + "kiwi"} {
-				p.pressThrough(key).paste(text).click("kiwi").rightClick(p.locate(button))
+				p.press(key).paste(text).click("kiwi").rightClick(p.locate(button))
 				p.send(tea.MouseClickMsg{X: 0, Y: 3, Button: tea.MouseLeft})
 				p.expect("kiwi").click(button).expectNot("kiwi", button)
 			}
@@ -48,20 +48,20 @@ func TestOnlyItsButtonDiscardsTypedText(t *testing.T) {
 
 func TestRejectedLineKeepsItsButtons(t *testing.T) {
 	p := openPreset(t, 80, 24, "basic-paxos")
-	p.pressThrough(":").paste("crash A9").click("enter ok").expect(": crash A9")
-	p.pressThrough("backspace", "1").click("enter ok").expectTaken("crash A1").expectNot("esc cancel")
+	p.press(":").paste("crash A9").click("enter ok").expect(": crash A9")
+	p.press("backspace", "1").click("enter ok").expectTaken("crash A1").expectNot("esc cancel")
 }
 
 func TestStrayClickKeepsAChangedSetup(t *testing.T) {
 	withCluster(t, "quorum", manualClients(), func(p *program) {
-		p.pressThrough("e", "right").send(tea.MouseClickMsg{Button: tea.MouseLeft})
+		p.press("e", "right").send(tea.MouseClickMsg{Button: tea.MouseLeft})
 		p.click("esc cancel").expectNot("esc cancel")
 	})
 }
 
 func TestClickCancelsAnExport(t *testing.T) {
 	t.Chdir(t.TempDir())
-	p := openPreset(t, 80, 24, "basic-paxos").pressThrough("ctrl+x").click("GIF")
+	p := openPreset(t, 80, 24, "basic-paxos").press("ctrl+x").click("GIF")
 	x, y := p.locate("enter ok")
 	p.m.Update(tea.MouseClickMsg{X: x, Y: y, Button: tea.MouseLeft}) // its command is not run, so the export stays pending
 	p.click("export to").click("esc cancel").expect("The export is cancelled")

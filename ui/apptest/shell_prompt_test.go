@@ -55,7 +55,7 @@ func FuzzCompletion(f *testing.F) {
 }
 
 func TestCompletedChoicesAreLegal(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right", "right", "right")
+	p := openSample(t, 120, 40).press("right", "right", "right")
 	s := p.session()
 	n := 0
 	for _, line := range s.Inquiry.CompleteLine("deliver ") {
@@ -75,7 +75,7 @@ func TestCompletedChoicesAreLegal(t *testing.T) {
 
 // A function that takes a host must be completed with hosts, not with the nodes on them.
 func TestCompletedArgumentsCompile(t *testing.T) {
-	s := openPreset(t, 120, 40, "pmmc").pressThrough("right").session()
+	s := openPreset(t, 120, 40, "pmmc").press(nextPage, "right").session()
 	sys := s.Time.Cursor().World.System()
 	if len(sys.Hosts()) == len(sys.Nodes()) {
 		t.Fatal("each node has its own host, so the test shows nothing")
@@ -103,7 +103,7 @@ func TestCompletedArgumentsCompile(t *testing.T) {
 
 func TestEveryPromptDeletesAWord(t *testing.T) {
 	for _, key := range testenv.Sample(t, []string{":", "/", "W", "e", "B", "m", "r", "Y", "K"}, 4) {
-		p := openSample(t, 120, 40).pressThrough("right", key, "ctrl+u").typeText("ab").pressThrough("left", "alt+d")
+		p := openSample(t, 120, 40).press("right", key, "ctrl+u").typeText("ab").press("left", "alt+d")
 		line := strings.Split(p.screenText(), "\n")[p.m.View().Cursor.Y]
 		line = strings.TrimSpace(strings.Replace(line, "enter ok  esc cancel", "", 1))
 		if !strings.HasSuffix(line, "a") || strings.HasSuffix(line, "ab") {
@@ -113,40 +113,40 @@ func TestEveryPromptDeletesAWord(t *testing.T) {
 }
 
 func TestLongInputScrollsWithCursor(t *testing.T) {
-	p := openSample(t, 80, 24).pressThrough(":").typeText("> it begins here, goes on and on for longer than any screen of eighty columns is wide, and it ends there")
-	p.expect("it ends there").expectNot("it begins").pressThrough("home").expect("it begins").expectNot("it ends")
+	p := openSample(t, 80, 24).press(":").typeText("> it begins here, goes on and on for longer than any screen of eighty columns is wide, and it ends there")
+	p.expect("it ends there").expectNot("it begins").press("home").expect("it begins").expectNot("it ends")
 }
 
 func TestPastedLinesRunOneByOne(t *testing.T) {
 	const two = "deliver P1>A1\r\n\r\n# a remark\r\n  deliver P1>A2"
 	for _, text := range []string{two, two + "\n", "```\n" + two + "\n```\n"} {
-		p := openSample(t, 120, 40).pressThrough("right", ":").paste(text).expect("All 2 lines are done", "step 3")
-		p.pressThrough("enter").expect("step 3").expectNot("lines are done")
-		p.pressThrough(":", "up").expect(": deliver P1>A2").pressThrough("up").expect(": deliver P1>A1")
+		p := openSample(t, 120, 40).press("right", ":").paste(text).expect("All 2 lines are done", "step 3")
+		p.press("enter").expect("step 3").expectNot("lines are done")
+		p.press(":", "up").expect(": deliver P1>A2").press("up").expect(": deliver P1>A1")
 	}
-	p := openSample(t, 120, 40).pressThrough("right", ":").typeText("A1").pressThrough("home").paste("deliver P1>A2\ndeliver P1>").expect("step 3")
-	p.pressThrough("esc", ":").paste("deliver P1>A3\n").expect("step 3", ": deliver P1>A3").pressThrough("enter").expect("step 4")
+	p := openSample(t, 120, 40).press("right", ":").typeText("A1").press("home").paste("deliver P1>A2\ndeliver P1>").expect("step 3")
+	p.press("esc", ":").paste("deliver P1>A3\n").expect("step 3", ": deliver P1>A3").press("enter").expect("step 4")
 }
 
 func TestPasteStopsAtBadLineAndKeepsTheRest(t *testing.T) {
 	const lines = "deliver P1>A1\ndeliver P1>A9\ndeliver P1>A2\nmark here"
-	p := openSample(t, 120, 40).pressThrough("right", ":").paste(lines)
+	p := openSample(t, 120, 40).press("right", ":").paste(lines)
 	p.expect("step 2", "Line 2 of 4 cannot be run: cannot deliver P1>A9", "Lines still to run: 2", ": deliver P1>A9")
-	p.pressThrough("backspace", "3", "enter").expect("step 4", "All 4 lines are done", "here").pressThrough("enter")
+	p.press("backspace", "3", "enter").expect("step 4", "All 4 lines are done", "here").press("enter")
 
-	openSample(t, 120, 40).pressThrough("right", ":").paste(lines).pressThrough("ctrl+u", "enter").expect("step 3", "All 4 lines are done").pressThrough("enter")
+	openSample(t, 120, 40).press("right", ":").paste(lines).press("ctrl+u", "enter").expect("step 3", "All 4 lines are done").press("enter")
 
-	p = openSample(t, 120, 40).pressThrough("right", ":").paste(lines).pressThrough("esc").expect("step 2", "Lines not run: 2. : and then up")
-	p.pressThrough(":", "up").expect(": mark here").pressThrough("up").expect(": deliver P1>A2").pressThrough("up").expect(": deliver P1>A9")
+	p = openSample(t, 120, 40).press("right", ":").paste(lines).press("esc").expect("step 2", "Lines not run: 2. : and then up")
+	p.press(":", "up").expect(": mark here").press("up").expect(": deliver P1>A2").press("up").expect(": deliver P1>A9")
 
-	p = openSample(t, 120, 40).pressThrough("right", ":").paste("deliver P1>A1\nexpect chosen() == \"pear\"\ndeliver P1>A2")
+	p = openSample(t, 120, 40).press("right", ":").paste("deliver P1>A1\nexpect chosen() == \"pear\"\ndeliver P1>A2")
 	p.expect("step 2", "Line 2 of 3 cannot be run: ✗ chosen()", "Lines still to run: 1")
 }
 
 func TestLongPasteCanBeCancelled(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough(":")
+	p := openSample(t, 120, 40).press(":")
 	_, cmd := p.m.Update(tea.PasteMsg{Content: strings.Repeat("> a remark\n", 1000)})
-	p.expect("of 1000 lines done").pressThrough("x", "enter").expect("of 1000 lines done").pressThrough("esc").expect("Lines not run: ")
+	p.expect("of 1000 lines done").press("x", "enter").expect("of 1000 lines done").press("esc").expect("Lines not run: ")
 	if _, more := p.m.Update(cmd()); more != nil {
 		t.Error("the paste continues after esc")
 	}
@@ -154,25 +154,25 @@ func TestLongPasteCanBeCancelled(t *testing.T) {
 
 func TestPasteIntoOneLineIsJoinedAndTruncated(t *testing.T) {
 	for _, key := range testenv.Sample(t, []string{"/", "W", "e", "B", "m", "r", "Y", "K"}, 8) {
-		p := openSample(t, 120, 40).pressThrough("right", key, "ctrl+u").paste("one\n\n two\n").expect("one two", "2 lines were joined into one")
+		p := openSample(t, 120, 40).press("right", key, "ctrl+u").paste("one\n\n two\n").expect("one two", "2 lines were joined into one")
 		p.paste(strings.Repeat("x ", 50_000)).expect("A line holds 4000 characters", "are left out")
-		p.pressThrough("a").expectNot("left out").pressThrough("esc").expect("step 1")
+		p.press("a").expectNot("left out").press("esc").expect("step 1")
 	}
-	p := openSample(t, 120, 40).pressThrough("ctrl+p").paste("spacetime\n").expect("v  Sequence diagram").pressThrough("esc", "E").paste("quorum").expect("> quorum")
+	p := openSample(t, 120, 40).press("ctrl+p").paste("spacetime\n").expect("v  Sequence diagram").press("esc", "E").paste("quorum").expect("> quorum")
 	p.paste(strings.Repeat("x ", 50_000)).expect("left out")
 }
 
 func TestPasteIsNotTreatedAsKeys(t *testing.T) {
-	openSample(t, 80, 24).pressThrough("right").paste("deliver P1>A1\nx\nq\n").expect("step 1", "press : first").pressThrough(":").expect(": ")
+	openSample(t, 80, 24).press("right").paste("deliver P1>A1\nx\nq\n").expect("step 1", "press : first").press(":").expect(": ")
 	start(t, 80, 24, Options{NoRecord: true}).paste("lq\n").expect("press / first")
 }
 
 func TestCommandPromptHandlesCommonGuesses(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right")
-	p.pressThrough(":").submit("kill A1").expect("Read as: crash A1.")
-	p.pressThrough(":").submit("crash node 3").expect("Read as: crash A3.")
-	p.pressThrough(":").submit("help").expect("Run or pause").pressThrough("esc")
-	_, cmd := p.pressThrough(":").typeText("quit").m.Update(keyMsg("enter"))
+	p := openSample(t, 120, 40).press("right")
+	p.press(":").submit("kill A1").expect("Read as: crash A1.")
+	p.press(":").submit("crash node 3").expect("Read as: crash A3.")
+	p.press(":").submit("help").expect("Run or pause").press("esc")
+	_, cmd := p.press(":").typeText("quit").m.Update(keyMsg("enter"))
 	if cmd == nil {
 		t.Fatal("quit does nothing")
 	}
@@ -182,34 +182,34 @@ func TestCommandPromptHandlesCommonGuesses(t *testing.T) {
 }
 
 func TestCommandPromptCompletes(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right", "right", ":")
-	p.typeText("del").pressThrough("tab").expect(": deliver ")
-	p.pressThrough("tab").expect("tab: A1>P1", ": deliver A1>P1 promise").pressThrough("tab").expect(": deliver P1>A2").pressThrough("esc")
-	p.pressThrough(":").typeText("call P2").pressThrough("tab").expect(": call P2 propose").pressThrough("esc")
-	p.pressThrough(":").typeText("expect cho").pressThrough("tab").expect(": expect chosen(").pressThrough("esc")
-	p.pressThrough(":").typeText("expect field(\"A").pressThrough("tab").expect(`: expect field("A1"`, "tab: ").pressThrough("tab").expect(`field("A2"`)
-	p.pressThrough("shift+tab").expect(`field("A1"`).pressThrough("esc")
-	p.pressThrough(":").typeText(`expect field("A1", "prom`).pressThrough("tab").expect(`field("A1", "promised"`).pressThrough("esc")
-	p.pressThrough(":").typeText("why dro").pressThrough("tab").expect(": why drop", "tab: A1>P1").pressThrough("esc")
-	p.pressThrough(":").typeText("labels par").pressThrough("tab").expect(": labels parliament").pressThrough("esc")
-	p.pressThrough(":").typeText("zzz").pressThrough("tab").expect(": zzz").pressThrough("esc")
+	p := openSample(t, 120, 40).press("right", "right", ":")
+	p.typeText("del").press("tab").expect(": deliver ")
+	p.press("tab").expect("tab: A1>P1", ": deliver A1>P1 promise").press("tab").expect(": deliver P1>A2").press("esc")
+	p.press(":").typeText("call P2").press("tab").expect(": call P2 propose").press("esc")
+	p.press(":").typeText("expect cho").press("tab").expect(": expect chosen(").press("esc")
+	p.press(":").typeText("expect field(\"A").press("tab").expect(`: expect field("A1"`, "tab: ").press("tab").expect(`field("A2"`)
+	p.press("shift+tab").expect(`field("A1"`).press("esc")
+	p.press(":").typeText(`expect field("A1", "prom`).press("tab").expect(`field("A1", "promised"`).press("esc")
+	p.press(":").typeText("why dro").press("tab").expect(": why drop", "tab: A1>P1").press("esc")
+	p.press(":").typeText("labels par").press("tab").expect(": labels parliament").press("esc")
+	p.press(":").typeText("zzz").press("tab").expect(": zzz").press("esc")
 }
 
 func TestPromptHistory(t *testing.T) {
-	p := openSample(t, 120, 40).pressThrough("right", "right")
-	p.pressThrough(":").submit("mark one").pressThrough(":").submit("mark two")
-	p.pressThrough(":").typeText("mar").pressThrough("up").expect(": mark two").pressThrough("up").expect(": mark one").pressThrough("up").expect(": mark one")
-	p.pressThrough("down", "down").expect(": mar").pressThrough("esc")
-	p.pressThrough("R", ":", "up").expect(": mark two")
+	p := openSample(t, 120, 40).press("right", "right")
+	p.press(":").submit("mark one").press(":").submit("mark two")
+	p.press(":").typeText("mar").press("up").expect(": mark two").press("up").expect(": mark one").press("up").expect(": mark one")
+	p.press("down", "down").expect(": mar").press("esc")
+	p.press("R", ":", "up").expect(": mark two")
 }
 
 func TestPasteIsSanitized(t *testing.T) {
-	p := openSample(t, 80, 24).pressThrough(":")
+	p := openSample(t, 80, 24).press(":")
 	p.m.Update(tea.PasteMsg{Content: "call P1 \x1b[31mpropose pear\rcall P2 propose apple"})
-	p.pressThrough("enter").expectNot("\x1b").pressThrough("esc").expect("step 0")
-	p.pressThrough(":")
+	p.press("enter").expectNot("\x1b").press("esc").expect("step 0")
+	p.press(":")
 	p.m.Update(tea.PasteMsg{Content: "call P1 propose pear\rcall P2 propose apple"})
-	p.pressThrough("enter").expect("step 2 of")
+	p.press("enter").expect("step 2 of")
 }
 
 func TestLongStatusMessageWraps(t *testing.T) {
@@ -220,7 +220,7 @@ func TestLongStatusMessageWraps(t *testing.T) {
 
 func TestPromptHintsAndErrorsWrap(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		p := openSample(t, size[0], size[1]).pressThrough(":").expect("what is a quorum", "tab completes")
+		p := openSample(t, size[0], size[1]).press(":").expect("what is a quorum", "tab completes")
 		p.submit("mark here now").expect("'here now' is not a valid name for a mark", "expected up to 24", "reserved")
 		p.expect(": mark here now")
 	}

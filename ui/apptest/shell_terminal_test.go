@@ -38,7 +38,7 @@ func TestNonLatinLayout(t *testing.T) {
 		p.sendBytes(capitalOnPeriod)
 		p.expect("speed 1×")
 		p.sendBytes("?/" + letterOnComma)
-		p.expect("> б").pressThrough("esc")
+		p.expect("> б").press("esc")
 	})
 }
 

@@ -20,32 +20,32 @@ import (
 func TestListOpensSelectedScenario(t *testing.T) {
 	p := start(t, 80, 24, Options{NoRecord: true})
 	p.expect("> Start here", "Two of three", "> First steps", "synod first-steps", "Five minutes")
-	p.pressThrough("j", "k", "j").expect("synod basic-paxos").pressThrough("G").expect("> Learn").pressThrough("g").expect("> First steps")
-	p.pressThrough("/").submit("stale read").expect("> A stale read").expectNot("First steps")
-	p.pressThrough("enter").expect("A stale read", "step 0 of").pressThrough("right", "q").expect("Results", "> A stale read")
-	p.pressThrough("/").submit("zzz").expect("Nothing matches 'zzz'").pressThrough("enter").pressThrough("esc").expect("> First steps")
+	p.press("j", "k", "j").expect("synod basic-paxos").press("G").expect("> Learn").press("g").expect("> First steps")
+	p.press("/").submit("stale read").expect("> A stale read").expectNot("First steps")
+	p.press("enter").expect("A stale read", "step 0 of").press(nextPage, "right", "q").expect("Results", "> A stale read")
+	p.press("/").submit("zzz").expect("Nothing matches 'zzz'").press("enter").press("esc").expect("> First steps")
 }
 
 func TestListReturnsToTheTopicThatWasOpen(t *testing.T) {
-	p := start(t, 80, 24, Options{NoRecord: true}).pressThrough("tab").expect("> Paxos").pressThrough("shift+tab", "shift+tab").expect("> Learn", "> Core 1 of 8 · L1")
+	p := start(t, 80, 24, Options{NoRecord: true}).press("tab").expect("> Paxos").press("shift+tab", "shift+tab").expect("> Learn", "> Core 1 of 8 · L1")
 	p.click("Source article").expect("Section 2: consistent hashing", "synod ring-tour")
-	p.pressThrough("enter").expect("step 0 of").pressThrough("q").expect("> Source article", "synod ring-tour")
+	p.press("enter").expect("step 0 of").press("q").expect("> Source article", "synod ring-tour")
 }
 
 func TestPreviewArrivesLaterAndStopsBeforeTheAnswer(t *testing.T) {
 	p := start(t, 80, 24, Options{NoRecord: true})
 	p.m.app.ShowList("stale-read")
 	play := p.m.app.Front().(*scenariolist.Screen).AfterUpdate()
-	p.pressThrough("down", "up").expect("R + W is not greater").expectNot("write quorum")
+	p.press("down", "up").expect("R + W is not greater").expectNot("write quorum")
 	p.deliverResult(play)
-	p.expect("write quorum", "waits").pressThrough("down").expectNot("write quorum")
+	p.expect("write quorum", "waits").press("down").expectNot("write quorum")
 }
 
 func TestStartScreenSearchOpensAThingToTry(t *testing.T) {
 	testenv.NeedLong(t, "it searches the whole catalogue at each key")
 
-	p := startScreen(t, 80, 24, Options{NoRecord: true}).pressThrough("/").submit("deposed leader uncommitted entry")
-	p.expect("> Try: A deposed leader").pressThrough("enter").expect("Raft", "free play")
+	p := startScreen(t, 80, 24, Options{NoRecord: true}).press("/").submit("deposed leader uncommitted entry")
+	p.expect("> Try: A deposed leader").press("enter").expect("Raft", "free play")
 }
 
 func TestListShowsWholeTitleInSmallestWindow(t *testing.T) {
@@ -53,19 +53,19 @@ func TestListShowsWholeTitleInSmallestWindow(t *testing.T) {
 	p := start(t, layout.MinStudyW, layout.MinStudyH, Options{NoRecord: true})
 	for _, s := range catalog.Presets() {
 		p.m.app.ShowList(s.Name)
-		p.pressThrough("down", "up").expect("─ "+s.Script.Head.Title+" ", catalog.ScenarioCommand(s.Name))
+		p.press("down", "up").expect("─ "+s.Script.Head.Title+" ", catalog.ScenarioCommand(s.Name))
 	}
 }
 
 func TestListHomeSelectsFirstBeforeLectureStarts(t *testing.T) {
-	start(t, 100, 30, Options{NoRecord: true, Follows: true}).pressThrough("down", "home").expect("waiting for the lecture", "> First steps")
+	start(t, 100, 30, Options{NoRecord: true, Follows: true}).press("down", "home").expect("waiting for the lecture", "> First steps")
 }
 
 func TestListShowsCourseProgress(t *testing.T) {
-	openLessonInPanes(t, 80, 24, "L1", Options{}).pressThrough(")").solveExercise("L1")
-	p := start(t, 120, 40, Options{}).expect("> Continue", "1 of 8 core lessons done").pressThrough("down", "down", "enter")
-	p.expect("> Core 1 of 8 · L1", "One voter is not enough ✓", "best run has 4 steps").pressThrough("enter").expect("Core 1 of 8 · L1 · One voter", "1 of ")
-	p.pressThrough("q").expect("> Core 1 of 8 · L1").pressThrough("ctrl+p").submit("open L2").expect("Core 2 of 8 · L2 · Three nodes, three fruits")
+	openLessonInPanes(t, 80, 24, "L1", Options{}).press(")").solveExercise("L1")
+	p := start(t, 120, 40, Options{}).expect("> Continue", "1 of 8 core lessons done").press("down", "down", "enter")
+	p.expect("> Core 1 of 8 · L1", "One voter is not enough ✓", "best run has 4 steps").press("enter").expect("Core 1 of 8 · L1 · One voter", "1 of ")
+	p.press("q").expect("> Core 1 of 8 · L1").press("ctrl+p").submit("open L2").expect("Core 2 of 8 · L2 · Three nodes, three fruits")
 }
 
 func TestListShowsOfferedScenesAndRecordings(t *testing.T) {
@@ -78,7 +78,7 @@ func TestListShowsOfferedScenesAndRecordings(t *testing.T) {
 	first, _ := presets.Find("first-steps")
 	p := start(t, 120, 40, Options{Offer: []tui.Scene{{Name: "mine", Script: own}, {Name: "L1", Script: lesson.Script}, {Name: "first-steps", Script: first.Script}}})
 	p.expect("Mine", "One voter", "First steps").expectNot("basic-paxos")
-	p.pressThrough("enter").expect("step 0 of", "1 of 3 in the list").pressThrough("right", "right", "q").expect("Your runs")
+	p.press("enter").expect("step 0 of", "1 of 3 in the list").press("right", "right", "q").expect("Your runs")
 }
 
 // The items take turns among the sizes.
@@ -86,21 +86,21 @@ func TestEveryListItemOpens(t *testing.T) {
 	sizes := [][2]int{{76, 20}, {80, 24}, {120, 40}, {200, 60}}
 	for turn, size := range sizes {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			p := start(t, size[0], size[1], Options{NoRecord: true}).pressThrough("home")
+			p := start(t, size[0], size[1], Options{NoRecord: true}).press("home")
 			names := listedNames()
 			sample := testenv.Sample(t, names, 49)
 			for i, name := range names {
 				if i%len(sizes) == turn && slices.Contains(sample, name) && roleplay.Find(name) == nil && !strings.HasPrefix(name, "practice ") {
-					p.expect(" " + name + " ─").pressThrough("enter").expect(" of ")
+					p.expect(" " + name + " ─").press("enter").expect(" of ")
 					if p.m.app.IsLessonInFront() {
-						p.pressThrough("i")
+						p.press("i")
 					}
 					if n := strings.Count(p.expect("step ").screenText(), "■ disk"); n > 1 {
 						t.Errorf("%s shows its legend %d times, want at most once", name, n)
 					}
-					p.pressThrough("right", "v", "right", "L", "z", "p", "esc", "q").expect("Topics", " "+name+" ─")
+					p.stepTo(p.step()+1).press("v", "right", "L", "z", "p", "esc", "q").expect("Topics", " "+name+" ─")
 				}
-				p.pressThrough("down")
+				p.press("down")
 			}
 		})
 	}

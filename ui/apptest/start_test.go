@@ -26,18 +26,18 @@ func TestStartScreenLeadsEverywhere(t *testing.T) {
 		if size[0] >= 80 {
 			p.expect("promised", "Prepare 1.P1")
 		}
-		p.click("Browse").expect("synod first-steps").pressThrough("esc").expect("> Play")
-		p.click("Replay").expect("No run is recorded yet").pressThrough("esc").expect("> Play")
+		p.click("Browse").expect("synod first-steps").press("esc").expect("> Play")
+		p.click("Replay").expect("No run is recorded yet").press("esc").expect("> Play")
 	}
-	p := startScreen(t, 80, 24, Options{}).pressThrough("down", "enter").expect("Core 1 of 8 · L1 · One voter is not enough")
-	p.pressThrough("enter", "enter", "q").expect("> Continue  L1 · card 3 of ", "Core 1 of 8 · L1 · One voter", "0 of 8 core lessons done").pressThrough("enter").expect("3 of ")
+	p := startScreen(t, 80, 24, Options{}).press("down", "enter").expect("Core 1 of 8 · L1 · One voter is not enough")
+	p.press("enter", "enter", "q").expect("> Continue  L1 · card 3 of ", "Core 1 of 8 · L1 · One voter", "0 of 8 core lessons done").press("enter").expect("3 of ")
 }
 
 func TestAcceptorIsKilledInFourKeys(t *testing.T) {
 	useTempDataFolder(t)
-	startScreen(t, 80, 24, Options{}).pressThrough("enter", "x", "2").expect("▶ running", "✗ down").expectTaken("crash A2").quit()
-	startScreen(t, 80, 24, Options{}).pressThrough("down", "enter", "enter", "q") // a student now
-	startScreen(t, 80, 24, Options{}).expect("> Continue").pressThrough("down", "enter", "x", "2").expect("▶ running").expectTaken("crash A2").quit()
+	startScreen(t, 80, 24, Options{}).press("enter", "x", "2").expect("▶ running", "✗ down").expectTaken("crash A2").quit()
+	startScreen(t, 80, 24, Options{}).press("down", "enter", "enter", "q") // a student now
+	startScreen(t, 80, 24, Options{}).expect("> Continue").press("down", "enter", "x", "2").expect("▶ running").expectTaken("crash A2").quit()
 }
 
 func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
@@ -46,16 +46,16 @@ func TestEveryProtocolCanBePlayedFromStartScreen(t *testing.T) {
 	p := startScreen(t, 120, 40, Options{NoRecord: true})
 	played := map[string]bool{}
 	play := func(keys ...string) {
-		p.pressThrough(keys...).expect("▶ running")
+		p.press(keys...).expect("▶ running")
 		played[p.session().Script.Head.Title] = true
-		p.pressThrough("q")
+		p.press("q")
 	}
 	const featured = 4
 	for range featured {
 		play("enter")
-		p.pressThrough("right")
+		p.press("right")
 	}
-	p.pressThrough("enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").pressThrough("esc")
+	p.press("enter").expect("wrong on purpose", "ZooKeeper's ordered broadcast").press("esc")
 	playable := len(playbook.Systems()) + len(presets.Protocols()) - 1 // all but that of external programs
 	playable -= len([]string{"write-all", "clocks", "replicas"})       // they have only their commands
 	for i := range playable - featured {
@@ -72,7 +72,7 @@ func TestStartScreenRestsWithoutInput(t *testing.T) {
 		if before := p.screenText(); p.expectTicking(true).screenText() == before {
 			t.Error("the cluster does not move")
 		}
-		p.wait(time.Minute).expectTicking(false).pressThrough("down").expectTicking(true)
+		p.wait(time.Minute).expectTicking(false).press("down").expectTicking(true)
 		startScreen(t, 80, 24, Options{NoRecord: true}).expectTicking(false)
 	})
 }
@@ -80,16 +80,16 @@ func TestStartScreenRestsWithoutInput(t *testing.T) {
 func TestRecordedClusterIsReplayedFromStartScreen(t *testing.T) {
 	useTempDataFolder(t)
 	synctest.Test(t, func(t *testing.T) {
-		p := startScreen(t, 120, 40, Options{}).pressThrough("enter").wait(2*time.Second).pressThrough("x", "3").wait(time.Second)
-		p.pressThrough("i").expect("> Play", "esc back to the run").pressThrough("esc").expect("‖ paused", "✗ down")
-		p.pressThrough("q").click("Replay").expect("> paxos").pressThrough("enter").expect("step 0 of", "▶ replaying").expectNot("✗ down")
-		p.waitFor("✗ down").pressThrough("q").expect("> paxos").pressThrough("esc").expect("> Play")
+		p := startScreen(t, 120, 40, Options{}).press("enter").wait(2*time.Second).press("x", "3").wait(time.Second)
+		p.press("i").expect("> Play", "esc back to the run").press("esc").expect("‖ paused", "✗ down")
+		p.press("q").click("Replay").expect("> paxos").press("enter").expect("step 0 of", "▶ replaying").expectNot("✗ down")
+		p.waitFor("✗ down").press("q").expect("> paxos").press("esc").expect("> Play")
 	})
 }
 
 func TestStartScreenHasOneArrangement(t *testing.T) {
 	useTempDataFolder(t)
-	startScreen(t, 80, 24, Options{}).pressThrough("down", "enter", "enter", "q") // the longest menu begins with Continue
+	startScreen(t, 80, 24, Options{}).press("down", "enter", "enter", "q") // the longest menu begins with Continue
 	for _, size := range [][2]int{{48, 14}, {48, 50}, {60, 24}, {72, 40}, {80, 24}, {100, 18}, {120, 35}, {200, 60}} {
 		p := startScreen(t, size[0], size[1], Options{}).expect("Paxos, Raft and quorum", "more…")
 		menuX, menuY := p.locate("> Continue")
@@ -104,19 +104,19 @@ func TestStartScreenHasOneArrangement(t *testing.T) {
 
 func TestPlayStartsTheWholeClusterAndThePreviewStaysSmall(t *testing.T) {
 	p := startScreen(t, 80, 24, Options{NoRecord: true}).expect("n idle cluster", "e setup").expectNot("P2")
-	p.pressThrough("e", "esc").expect("> Play").expectNot("P2")
-	p.pressThrough("enter").expect("P2", "L1")
+	p.press("e", "esc").expect("> Play").expectNot("P2")
+	p.press("enter").expect("P2", "L1")
 }
 
 func TestEscRemovesARefusalBeforeItLeavesTheRun(t *testing.T) {
 	for _, refused := range []string{"d", "backspace", "f9"} {
-		p := startScreen(t, 80, 24, Options{NoRecord: true}).pressThrough("n", "space", refused)
+		p := startScreen(t, 80, 24, Options{NoRecord: true}).press("n", "space", refused)
 		refusal := p.m.app.Status()
 		if refusal == "" {
 			t.Fatalf("%s is not refused:\n%s", refused, p.screenText())
 		}
-		p.pressThrough("esc").expect("‖ paused").expectNot(refusal[:12])
-		p.pressThrough("esc").expect("> Play")
+		p.press("esc").expect("‖ paused").expectNot(refusal[:12])
+		p.press("esc").expect("> Play")
 	}
-	startScreen(t, 80, 24, Options{NoRecord: true}).pressThrough("n", "tab", "esc", "esc").expect("> Play")
+	startScreen(t, 80, 24, Options{NoRecord: true}).press("n", "tab", "esc", "esc").expect("> Play")
 }

@@ -12,7 +12,7 @@ const untilQuiet = "until flight() == 0"
 
 // missWrite lets C miss the put of a second value.
 func missWrite(p *program) *program {
-	return p.pressThrough("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C", "call c1 put hat blue via A", untilQuiet)
+	return p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C", "call c1 put hat blue via A", untilQuiet)
 }
 
 // expectBehind checks how many cards say that they are behind.
@@ -30,7 +30,7 @@ func TestReplicaLooksBehindUntilItIsRepaired(t *testing.T) {
 		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) {
 			missWrite(p).expect("down").expectBehind(0)
 			p.runCommands("restart C").expectBehind(1)
-			p.pressThrough("f", "3").expectBehind(0).pressThrough("esc").expectBehind(1) // C's local view
+			p.press("f", "3").expectBehind(0).press("esc").expectBehind(1) // C's local view
 
 			p.runCommands("call c2 get hat via B", `until inflight("dev2", "dev3", "repairput")`).expectBehind(1)
 			p.runCommands(untilQuiet).expectBehind(0)
@@ -41,14 +41,14 @@ func TestReplicaLooksBehindUntilItIsRepaired(t *testing.T) {
 func TestBehindDisplacesNoOtherWord(t *testing.T) {
 	testenv.NeedLong(t, "it draws many frames")
 	experiment(t, "quorum", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space").runCommands("call c1 put hat red via A", "call c2 put hat blue via B", untilQuiet)
+		p.press("space").runCommands("call c1 put hat red via A", "call c2 put hat blue via B", untilQuiet)
 		p.runCommands("crash C", "call c1 get hat via A", untilQuiet, "call c1 put hat green via A", untilQuiet, "restart C")
 		p.expect("2 siblings").expectBehind(1)
 	})
 
 	for _, config := range []string{"quorum n=5 r=3 w=3", "quorum n=7 r=4 w=4"} {
 		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) {
-			p.pressThrough("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C lose=disk", "restart C")
+			p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C lose=disk", "restart C")
 			p.expect("lost its disk").expectBehind(1)
 		})
 	}
@@ -71,7 +71,7 @@ func TestReplicaWithAConcurrentVersionIsNotCalledBehind(t *testing.T) {
 		{"quorum", "delete hat", "lacks a write"},
 	} {
 		experiment(t, row.config, tui.Simulation{Seed: 1}, func(p *program) {
-			p.pressThrough("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C")
+			p.press("space").runCommands("call c1 put hat red via A", untilQuiet, "crash C")
 			p.runCommands("call c2 "+row.missedWrite+" via B", untilQuiet, "restart C").expect(row.want).expectBehind(0)
 
 			// A write that has seen both versions replaces C's.
@@ -94,5 +94,5 @@ until flight() == 0
 + dev3
 `
 	p := openOwnScript(t, lines).pressUntil("right", "Which replica").expectNot("behind")
-	p.pressThrough("2").expect("behind")
+	p.press("2").expect("behind")
 }

@@ -43,26 +43,26 @@ func TestThirdClientCostsAStoreNoPane(t *testing.T) {
 
 func TestTallQuestionCostsAStoreNoPane(t *testing.T) {
 	p := openPreset(t, 120, 35, "writes-that-miss").stepTo(3).expect("History of operations", "as coordinator")
-	p.stepTo(15).pressThrough("right").expect("What will C hold?", "History of operations", "as coordinator")
+	p.stepTo(15).press("right").expect("What will C hold?", "History of operations", "as coordinator")
 }
 
 func TestAlgorithmLeavesFourReplicasOnTheScreen(t *testing.T) {
 	withIdleCluster(t, "quorum nodes=4", "call c1 put lunch tea", func(p *program) {
-		p.resize(120, 35).pressThrough("y").expect("Algorithm", "z zooms", "HASH RING")
+		p.resize(120, 35).press("y").expect("Algorithm", "z zooms", "HASH RING")
 	})
 }
 
 func TestLocalViewOfFiveNodesShowsBothHalvesOfAnExchange(t *testing.T) {
-	openPreset(t, 80, 24, "five-split-store").stepTo(9).pressThrough("f").expect("said ack").expectNot("more field")
+	openPreset(t, 80, 24, "five-split-store").stepTo(9).press("f").expect("said ack").expectNot("more field")
 
 	withIdleCluster(t, "quorum n=5 r=3 w=3", "call c1 put bird plover via A; "+untilQuiet, func(p *program) {
-		p.pressThrough("left", "f").expect("said ack", "was sent put plo").expectNot("more field")
+		p.press("left", "f").expect("said ack", "was sent put plo").expectNot("more field")
 	})
 }
 
 func TestNodeThatAnswersForTwoReplicasIsNamedTwice(t *testing.T) {
 	experiment(t, "quorum nodes=5 stand-in=fallback ring=riak partitions=8", tui.Simulation{Seed: 1}, func(p *program) {
-		p.resize(120, 35).playFromStart("crash A; crash C; crash D; crash E").pressThrough("space").wait(30 * time.Second).pressThrough("space")
+		p.resize(120, 35).playFromStart("crash A; crash C; crash D; crash E").press("space").wait(30 * time.Second).press("space")
 		p.runCommands("call c1 put lunch red via B", untilQuiet).expect("acks ●● B×2")
 	})
 }
@@ -73,17 +73,17 @@ func TestTallyOfOneCentreNamesOnlyItsNodes(t *testing.T) {
 
 func TestCoordinatorNamesTheClientThatItHasNotHeardFrom(t *testing.T) {
 	withIdleCluster(t, "quorum n=4 r=2 w=2", "crash B; call c1 put lunch udon via B", func(p *program) {
-		p.expect("B as coordinator", "nothing from c1").pressThrough("right").expect("lost", "B as coordinator")
+		p.expect("B as coordinator", "nothing from c1").press("right").expect("lost", "B as coordinator")
 	})
 }
 
 func TestLocalViewKeepsTheDirectionOfAClientsExchange(t *testing.T) {
-	openPreset(t, 80, 24, "five-split-store").stepTo(26).pressThrough("f").expect("said get", "was sent 2 siblings")
+	openPreset(t, 80, 24, "five-split-store").stepTo(26).press("f").expect("said get", "was sent 2 siblings")
 }
 
 func TestServerAboveAWallKeepsItsTimer(t *testing.T) {
 	experiment(t, "raft servers=5", tui.Simulation{Seed: 4}, func(p *program) {
-		p.wait(20*time.Second).pressThrough("space").runCommands("partition S1 S2 S3 c1 | S4 S5", "fire S3 election")
+		p.wait(20*time.Second).press("space").runCommands("partition S1 S2 S3 c1 | S4 S5", "fire S3 election")
 		if got := strings.Count(p.expect("S3  candidate").screenText(), "election in"); got != 4 {
 			t.Errorf("got %d timers, want one on each server but the leader:\n%s", got, p.screenText())
 		}
@@ -94,7 +94,7 @@ func TestServerAboveAWallKeepsItsTimer(t *testing.T) {
 func TestRoleOfANodeThatIsNoReplicaOutranksItsSuspicions(t *testing.T) {
 	experiment(t, "quorum nodes=5 stand-in=hint", tui.Simulation{Seed: 1}, func(p *program) {
 		p.resize(120, 35).playFromStart("call c1 put lunch pear; " + untilQuiet + "; call c1 put dinner fig; " + untilQuiet + "; partition C")
-		p.pressThrough("space").wait(30*time.Second).pressThrough("space").expect("suspects C", "B not a replica of dinner")
+		p.press("space").wait(30*time.Second).press("space").expect("suspects C", "B not a replica of dinner")
 	})
 }
 
@@ -125,9 +125,9 @@ func TestNoMessageOrTimerIsOnAWall(t *testing.T) {
 	testenv.NeedLong(t, "it simulates several minutes")
 
 	experiment(t, "multi-paxos servers=5", tui.Simulation{Seed: 8, Clients: true}, func(p *program) {
-		p.wait(time.Minute).pressThrough("space", "home").repeat(50, "right").runCommands("partition S1 S2 | S3 S4 S5")
+		p.wait(time.Minute).press("space", "home").repeat(50, "right").runCommands("partition S1 S2 | S3 S4 S5")
 		for range 60 {
-			for row := range strings.Lines(p.pressThrough("right").screenText()) {
+			for row := range strings.Lines(p.press("right").screenText()) {
 				left, right, isWall := strings.Cut(row, " partition ━━━━━━")
 				if isWall && (strings.Contains(left, "▶") || strings.Contains(right, "lead in")) {
 					t.Fatalf("a message or a timer is on the wall:\n%s", p.screenText())

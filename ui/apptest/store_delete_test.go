@@ -19,9 +19,9 @@ const (
 
 // playFromStart pauses a cluster at its start, and types the commands, which have "; " between them.
 func (p *program) playFromStart(commands string) *program {
-	p.pressThrough("space", "g")
+	p.press("space", "g")
 	for command := range strings.SplitSeq(commands, "; ") {
-		p.pressThrough(":").paste(command).pressThrough("enter")
+		p.press(":").paste(command).press("enter")
 	}
 	return p
 }
@@ -46,7 +46,7 @@ func TestDeleteIsExplainedLikeAnyWrite(t *testing.T) {
 	} {
 		t.Run(c.config, func(t *testing.T) {
 			experiment(t, c.config, tui.Simulation{Seed: 1}, func(p *program) {
-				p.playFromStart(c.commands).expectWrapped(c.caption).pressThrough("B").expectWrapped(c.comparison)
+				p.playFromStart(c.commands).expectWrapped(c.caption).press("B").expectWrapped(c.comparison)
 			})
 		})
 	}
@@ -57,7 +57,7 @@ func TestDeletedValueThatIsBackRemovesTheCheckMark(t *testing.T) {
 		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) {
 			p.playFromStart(cMissesIt + "step 9; " + soupIsRead)
 			p.expectWrapped("A deleted value is back: c2 reads soup").expectWrapped("have purged the tombstone.").expectNot("✓", "violat")
-			p.pressThrough("B").expectWrapped("have purged the tombstone.").expectNot("lost").pressThrough("esc")
+			p.press("B").expectWrapped("have purged the tombstone.").expectNot("lost").press("esc")
 			p.resize(200, 60).runCommands("call c1 put lunch tea via B").expectStatus("a deleted value was read").expectNot("no stale read ✓")
 		})
 	}
@@ -74,7 +74,7 @@ func TestCardsTreatADeleteAsTheLastWrite(t *testing.T) {
 
 func TestDeleteWithAHintStillSaysWhyThereIsATombstone(t *testing.T) {
 	experiment(t, "cassandra", tui.Simulation{Seed: 91}, func(p *program) {
-		p.pressThrough("space").runCommands("crash B", "call C suspect B", "call c2 delete lunch via C", "deliver c2>C")
+		p.press("space").runCommands("crash B", "call C suspect B", "call c2 delete lunch via C", "deliver c2>C")
 		p.expectWrapped("could bring the value back. C keeps a tombstone as a hint for B.")
 	})
 }

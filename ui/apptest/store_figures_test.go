@@ -19,7 +19,7 @@ func (p *program) enterFigure(requests string) *program {
 			p.runCommands(command)
 		} else {
 			entry, arguments, _ := strings.Cut(request, " ")
-			p.pressThrough("n", entry).submit(arguments)
+			p.press("n", entry).submit(arguments)
 		}
 		p.waitFor("○ idle")
 	}
@@ -83,7 +83,7 @@ func TestStoreGivesTheVectorsOfPublishedFigures(t *testing.T) {
 		t.Run(f.name, func(t *testing.T) {
 			withSmallCluster(t, f.cluster, manualClients(), func(p *program) {
 				p.enterFigure(f.requests).expect(f.want...).expectNot("suspects", "more field")
-				p.pressThrough("tab").expect(f.wantInTree...)
+				p.press("tab").expect(f.wantInTree...)
 			})
 		})
 	}
@@ -92,7 +92,7 @@ func TestStoreGivesTheVectorsOfPublishedFigures(t *testing.T) {
 func TestOnlyTheLocalViewListsCrashedSuspects(t *testing.T) {
 	withCluster(t, "quorum nodes=6 stand-in=fallback", manualClients(), func(p *program) {
 		p.enterFigure(":crash B").expectNot("suspects B")
-		p.clickNode("dev1").pressThrough("esc", "f").expect("suspects B")
+		p.clickNode("dev1").press("esc", "f").expect("suspects B")
 	})
 }
 
@@ -101,17 +101,17 @@ func TestLargeRingHasOneNotationAndItsOwnNames(t *testing.T) {
 	foreign := regexp.MustCompile(`\b(dev\d|c\d\b[^.])|\[\d|\[[^\]]*:0\b`)
 	config := "quorum nodes=Va,Vb,Vc,Vd,Ve,Vf clients=Ann,Bob stand-in=fallback opening=conflict"
 	withCluster(t, config, Options{}, func(p *program) {
-		p.pressThrough("space")
+		p.press("space")
 		for step := range testenv.Pick(20, 150) {
 			if step == 60 || step == 100 {
-				p.pressThrough("x", "5")
+				p.press("x", "5")
 			}
 			for _, keys := range [][]string{{"right"}, {"y"}, {"y", "tab"}} {
-				if found := foreign.FindString(p.pressThrough(keys...).screenText()); found != "" {
+				if found := foreign.FindString(p.press(keys...).screenText()); found != "" {
 					t.Fatalf("got %q in\n%s", found, p.screenText())
 				}
 			}
-			p.pressThrough("esc")
+			p.press("esc")
 		}
 		p.expect("Ann", "[Vd:")
 	})
@@ -127,7 +127,7 @@ func TestPromptTakesAVectorInBothForms(t *testing.T) {
 
 func TestSetupKeepsTheNumbersThatItShows(t *testing.T) {
 	withSmallCluster(t, "quorum nodes=X,Y", manualClients(), func(p *program) {
-		p.expectStatus("N=2 W=2 R=2").runCommands("set nodes=4").pressThrough("enter").expectStatus("N=2 W=2 R=2")
+		p.expectStatus("N=2 W=2 R=2").runCommands("set nodes=4").press("enter").expectStatus("N=2 W=2 R=2")
 		if got := p.world().Protocol().Named("dev1 dev2 dev3 dev4"); got != "X Y C D" {
 			t.Errorf("got the names %s, want X Y C D", got)
 		}

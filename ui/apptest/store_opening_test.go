@@ -16,15 +16,15 @@ const openingStore = "quorum opening=conflict"
 // watchOpening steps through the opening of an untouched store at 80×24, and calls visit after each step.
 func watchOpening(t *testing.T, seed uint64, visit func(*program, tourStop)) {
 	experiment(t, openingStore, tui.Simulation{Seed: seed, Clients: true}, func(p *program) {
-		for p.pressThrough("space", "g"); p.session().Sim.IsOpening(); {
-			visit(p.pressThrough("right"), tourStop{path: fmt.Sprintf("%s; step %d", tour{openingStore, seed}, p.step())})
+		for p.press("space", "g"); p.session().Sim.IsOpening(); {
+			visit(p.press("right"), tourStop{path: fmt.Sprintf("%s; step %d", tour{openingStore, seed}, p.step())})
 		}
 	})
 }
 
 func TestStoreFromTheStartScreenExplainsVersionVectors(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true}).pressThrough("right", "enter")
+		p := startWithHolds(t, 80, 24, Options{First: true, Layout: "network", NoRecord: true}).press("right", "enter")
 		untold := []string{
 			"so this quorum", "The context says", "and replaces it", "neither write has seen", "neither replaces", "cannot choose",
 			"is ahead of both",
@@ -46,10 +46,10 @@ func TestSearchAnswersAlikeWithAndWithoutTheOpening(t *testing.T) {
 	for _, rule := range testenv.PickRows(t, []string{"r=1 w=1"}, []string{"-count-replicas", "-persist-before-ack", "-transfer-first", "r=1 w=1"}) {
 		var frames [2][]string
 		for i, config := range []string{"quorum", openingStore} {
-			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).pressThrough("space").pressAndWait("w")
-			frames[i] = append(frames[i], p.screenText(), p.pressThrough("enter").screenText())
+			p := start(t, 80, 24, clusterOptions(t, config+" "+rule, Options{})).press("space").pressAndWait("w")
+			frames[i] = append(frames[i], p.screenText(), p.press("enter").screenText())
 			for range 6 {
-				frames[i] = append(frames[i], p.pressThrough("right").screenText())
+				frames[i] = append(frames[i], p.press("right").screenText())
 			}
 		}
 		for i, want := range frames[0] {
@@ -62,7 +62,7 @@ func TestSearchAnswersAlikeWithAndWithoutTheOpening(t *testing.T) {
 
 func TestOpeningDoesNotCallThreeSiblingsBoth(t *testing.T) {
 	experiment(t, openingStore+" clients=3", tui.Simulation{Seed: 1}, func(p *program) {
-		p.pressThrough("space")
+		p.press("space")
 		for _, request := range []string{
 			"c1 put hat fig via A", "c1 get hat via A", "c1 put hat dal via A", "c1 get hat via A", "c2 put hat yam via B", "c3 put hat rye via C",
 		} {

@@ -24,7 +24,7 @@ func TestOutdatedReadHasOneCauseEverywhere(t *testing.T) {
 		t.Run(c.cause, func(t *testing.T) {
 			experiment(t, c.config, tui.Simulation{Seed: 1}, func(p *program) {
 				p.playFromStart(c.commands).expectWrapped(c.copies).expectWrapped(c.cause).expectNot("no stale read ✓")
-				p.pressThrough("B").expectWrapped(c.cause)
+				p.press("B").expectWrapped(c.cause)
 			})
 		})
 	}
@@ -36,7 +36,7 @@ func TestLaterStaleReadIsNamedWithItsLevel(t *testing.T) {
 		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; drop A>C" + thenSettle + read + "; " + read)
 		p.expect("Stale read: c2 reads nothing", "get(lunch) → nothing", "put(lunch, pear) → ok").expectStatus("R=1 (ONE)")
 		p.expectWrapped("W = 2 and R = 1 (ONE) need not overlap")
-		p.pressThrough("B").expect("c2's get(lunch) at ONE").expectStatus("at ONE").expectNot("R+W > N")
+		p.press("B").expect("c2's get(lunch) at ONE").expectStatus("at ONE").expectNot("R+W > N")
 	})
 }
 
@@ -54,7 +54,7 @@ func TestLevelDoesNotDisplaceTheRequestOnACard(t *testing.T) {
 func TestLevelDoesNotDisplaceTimestampsInTheHistory(t *testing.T) {
 	experiment(t, "cassandra", tui.Simulation{Seed: 9411}, func(p *program) {
 		const settle = "; until flight() == 0; "
-		p.playFromStart("call c1 put lunch mango via A at ONE" + settle + "call c2 get lunch via B at ALL").pressThrough("tab").expect("c2 get lunch at ALL")
+		p.playFromStart("call c1 put lunch mango via A at ONE" + settle + "call c2 get lunch via B at ALL").press("tab").expect("c2 get lunch at ALL")
 		p.runCommands("until flight() == 0", "call c2 put lunch papaya via C at LOCAL_QUORUM", "until flight() == 0")
 		p.runCommands("call c1 get lunch via B at LOCAL_QUORUM", "until flight() == 0").expect("papaya t=", "in both", "read quorum")
 	})
@@ -64,7 +64,7 @@ func TestWriteThatSurvivesIsNotReportedAsLost(t *testing.T) {
 	experiment(t, "quorum w=1", tui.Simulation{Seed: 1}, func(p *program) {
 		p.playFromStart("call c1 put lunch pear via A; deliver c1>A; deliver A>c1; crash A lose=disk").expectStatus("✗")
 		p.runCommands("deliver A>B").expect("write of pear was on no disk for a time, and survived.").expectStatus("survived")
-		p.pressThrough("B").expectWrapped("was on no disk for a time, and survived.").expectNot("violated", "lost write").pressThrough("esc")
+		p.press("B").expectWrapped("was on no disk for a time, and survived.").expectNot("violated", "lost write").press("esc")
 
 		// The run keeps only the first violation of a property, but a later loss is final.
 		p.runCommands("drop A>C", "crash B lose=disk").expectStatus("✗").expectNot("survived.")
@@ -91,7 +91,7 @@ func TestForecastDoesNotContradictADoomedRead(t *testing.T) {
 
 func TestWriteAtALevelKeepsTheWarningOfSmallQuorums(t *testing.T) {
 	experiment(t, "quorum nodes=4 n=4", tui.Simulation{Seed: 96}, func(p *program) {
-		p.pressThrough("space").runCommands("call c1 put hat kiwi at ONE", untilQuiet, "call c2 get hat")
+		p.press("space").runCommands("call c1 put hat kiwi at ONE", untilQuiet, "call c2 get hat")
 		p.pressUntil("right", "the read quorum is").expectWrapped("may have missed a finished write")
 	})
 }

@@ -56,10 +56,10 @@ func TestCardsAndHistoryAgreeOnWhoIsInBothQuorums(t *testing.T) {
 	for _, config := range testenv.PickRows(t, []string{""}, []string{"", "versions=lww", "n=5 r=3 w=3"}) {
 		for _, seed := range testenv.PickRows(t, []uint64{6}, []uint64{1, 2, 3, 4, 5, 6, 7, 8}) {
 			experiment(t, "quorum opening=conflict "+config, tui.Simulation{Seed: seed, Clients: true}, func(p *program) {
-				p.resize(120, 35).wait(time.Second).pressThrough("space").repeat(40, "right")
+				p.resize(120, 35).wait(time.Second).press("space").repeat(40, "right")
 				for range testenv.Pick(10, 50) {
 					var inHistory []string
-					for _, row := range historyRow.FindAllStringSubmatch(p.pressThrough("right").screenText(), -1) {
+					for _, row := range historyRow.FindAllStringSubmatch(p.press("right").screenText(), -1) {
 						inHistory = append(inHistory, "dev"+string('1'+rune(row[1][0]-'A')))
 					}
 
@@ -94,7 +94,7 @@ func TestHistoryKeepsItsWidthWhereWholeWordsCannotFit(t *testing.T) {
 func TestRepairedCoordinatorKeepsItsNote(t *testing.T) {
 	const stale = "call c1 put pet cat via A; " + untilQuiet + "; crash C; call c1 put pet dog via A; " + untilQuiet + "; restart C; "
 	withIdleCluster(t, "quorum", stale+"call c2 get pet via C", func(p *program) {
-		p.pressUntil("right", "repaired: was cat").pressThrough("right").expect("repaired: was cat", "dog won")
+		p.pressUntil("right", "repaired: was cat").press("right").expect("repaired: was cat", "dog won")
 	})
 }
 

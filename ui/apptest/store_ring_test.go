@@ -15,12 +15,12 @@ const c1Put, c1Get, c2Put = "1", "2", "3"
 // sendSuggested sends a suggested request, after checking its text.
 func (p *program) sendSuggested(entry, want string) *program {
 	p.t.Helper()
-	return p.pressThrough("n", entry).expect(want).pressThrough("enter")
+	return p.press("n", entry).expect(want).press("enter")
 }
 
 func TestSloppyQuorumSurvivesTheLossOfAllReplicas(t *testing.T) {
 	withSmallCluster(t, "quorum nodes=5 stand-in=fallback", manualClients(), func(p *program) {
-		p.pressThrough("x", "2", "x", "3", "x", "4").expect("New requests for lunch can reach a quorum via A or E.")
+		p.press("x", "2", "x", "3", "x", "4").expect("New requests for lunch can reach a quorum via A or E.")
 		p.sendSuggested(c1Put, "c1 put lunch pear via A")
 		p.waitFor("The put(lunch, pear) succeeds: the write quorum is A (for C) and E (for B).").waitFor("○ idle")
 		p.sendSuggested(c1Get, "c1 get lunch via A").waitFor("The get of lunch finds pear").waitFor("○ idle")
@@ -46,7 +46,7 @@ func TestPutsOnBothSidesOfAPartitionBecomeSiblings(t *testing.T) {
 
 func TestTwoCrashesStopOneKeyButNotAnother(t *testing.T) {
 	withSmallCluster(t, "quorum nodes=5", manualClients(), func(p *program) {
-		p.pressThrough("x", "2", "x", "3").waitFor("lunch has no quorum, but dinner would have one.").expectStatus("no quorum for lunch").expectNot("blocked")
+		p.press("x", "2", "x", "3").waitFor("lunch has no quorum, but dinner would have one.").expectStatus("no quorum for lunch").expectNot("blocked")
 		p.sendSuggested(c1Put, "c1 put lunch pear via D").waitFor("D gives up on the put(lunch, pear)").wait(10 * time.Second)
 		p.sendSuggested(c1Get, "c1 get lunch via").waitFor("gives up on c1's get of lunch").wait(10 * time.Second)
 

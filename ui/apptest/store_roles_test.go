@@ -18,14 +18,14 @@ var tableDivider = regexp.MustCompile(`─{12,}┤`)
 
 // listStoreLayouts steps through a script, and returns the layouts of its store each time that they change.
 func (p *program) listStoreLayouts() (layouts []string) {
-	for range 2 * len(p.session().Script.Entries) {
+	for range 3 * len(p.session().Script.Entries) {
 		switch screen := p.screenText(); {
 		case strings.Contains(screen, " as coordinator"):
 			layouts = append(layouts, "roles")
 		case tableDivider.MatchString(screen) && !strings.Contains(screen, "History"):
 			layouts = append(layouts, "table")
 		}
-		p.pressThrough("right")
+		p.press("right")
 	}
 	return slices.Compact(layouts)
 }
@@ -73,5 +73,5 @@ func TestBuiltInStoreKeepsOneLayout(t *testing.T) {
 
 func TestCoordinatorKeepsItsCardWhileAMessageIsPicked(t *testing.T) {
 	p := openPreset(t, 80, 24, "five-split-store").pressUntil("right", "answered ok")
-	p.pressThrough("d").expect("Drop which message?", "A as coordinator", "acks ●●● A B C")
+	p.press("d").expect("Drop which message?", "A as coordinator", "acks ●●● A B C")
 }

@@ -27,7 +27,7 @@ func TestOwnRequestIsToldJustBeforeALesson(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, openingStore, Options{}))
 		p.expectCaption("so this quorum", 20*time.Second).wait(3 * time.Second)
-		p.pressThrough("n", "enter").submit("fig")
+		p.press("n", "enter").submit("fig")
 		p.expectCaption("to set lunch to fig", 5*time.Second)
 	})
 }
@@ -36,7 +36,7 @@ func TestOwnPutInTheOpeningGetsItsQuorum(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, openingStore, Options{}))
 		p.expectCaption("so this quorum", 20*time.Second).wait(3 * time.Second)
-		p.pressThrough("n", "enter").submit("fig")
+		p.press("n", "enter").submit("fig")
 		p.expectCaption("The put of fig succeeds", 20*time.Second)
 	})
 }
@@ -44,14 +44,14 @@ func TestOwnPutInTheOpeningGetsItsQuorum(t *testing.T) {
 func TestLastWriteWinsFromTheSetupFormTellsTheLoss(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := startWithHolds(t, 80, 24, clusterOptions(t, openingStore, Options{}))
-		p.pressThrough("e").click("last write wins").pressThrough("right", "enter")
+		p.press("e").click("last write wins").press("right", "enter")
 		p.expectCaption("write at the same time", 45*time.Second).expectCaption("was acknowledged, but no node holds it", 35*time.Second)
 	})
 }
 
 func TestTieOfTimestampsIsToldAsATie(t *testing.T) {
 	experiment(t, openingStore+" versions=lww", tui.Simulation{Seed: 2, Clients: true}, func(p *program) {
-		p.pressThrough("space", "g").pressUntil("right", "at the same time").pressUntil("right", "soup (t=242), with milk")
+		p.press("space", "g").pressUntil("right", "at the same time").pressUntil("right", "soup (t=242), with milk")
 		p.expectWrapped("whose name sorts last wins: B").expect("tie: B's write wins").expectNot("higher timestamp")
 	})
 }
@@ -59,9 +59,9 @@ func TestTieOfTimestampsIsToldAsATie(t *testing.T) {
 func TestSmallQuorumsInviteToTheStaleRead(t *testing.T) {
 	for _, config := range testenv.Sample(t, []string{openingStore + " r=1 w=1", "quorum n=5 r=2 w=2", "quorum clients=1 r=1 w=2"}, 3) {
 		experiment(t, config, tui.Simulation{Seed: 1, Clients: true}, func(p *program) {
-			p.pressThrough("!").expect("> 4 Stale read").pressThrough("esc")
+			p.press("!").expect("> 4 Stale read").press("esc")
 			p.expectCaption("try this", time.Minute).expect("a read can be stale")
-			p.pressThrough("!", "enter").expect("A new cluster has replaced yours", "W=1 R=1")
+			p.press("!", "enter").expect("A new cluster has replaced yours", "W=1 R=1")
 		})
 	}
 }
@@ -74,9 +74,9 @@ func TestThingsToTryWarnOfAClusterOfAnotherSize(t *testing.T) {
 		"quorum":             "crashed node (new run, 5 nodes)",
 		"raft servers=7":     "A split vote (new run, ",
 	} {
-		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) { p.pressThrough("!").expect(want) })
+		experiment(t, config, tui.Simulation{Seed: 1}, func(p *program) { p.press("!").expect(want) })
 	}
-	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) { p.pressThrough("!").expectNot("new run") })
+	experiment(t, "paxos", tui.Simulation{Seed: 1}, func(p *program) { p.press("!").expectNot("new run") })
 }
 
 func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
@@ -91,12 +91,12 @@ func TestFifthCoreLessonLeadsToTheSixthAfterAWrongAnswer(t *testing.T) {
 		p.completeCard()
 	}
 
-	p.expect("You missed 1 question").pressThrough("enter").expect("review")
+	p.expect("You missed 1 question").press("enter").expect("review")
 	for p.reader().Card().Kind != session.Closing {
 		p.completeCard()
 	}
 	p.expect("Core 5 of 8", "Next: Core 6 of 8 · L12 · N, R and W", "enter next lesson")
-	p.pressThrough("enter").expect("Core 6 of 8 · L12 · N, R and W", " 1 of ").expectNot("Core 5 of 8")
+	p.press("enter").expect("Core 6 of 8 · L12 · N, R and W", " 1 of ").expectNot("Core 5 of 8")
 }
 
 func TestHintStaysInTheKeyBarOfAnExercise(t *testing.T) {
@@ -105,6 +105,6 @@ func TestHintStaysInTheKeyBarOfAnExercise(t *testing.T) {
 	for p.reader().Card().Kind != session.YourTurn {
 		p.completeCard()
 	}
-	p.pressThrough("1", "1").expect("Here:", "H hint")
+	p.press("1", "1").expect("Here:", "H hint")
 	p.resize(40, 24).expect("H hint")
 }

@@ -11,7 +11,7 @@ import (
 
 func TestTypedRequestsFindTheNewLeaderOfAGroup(t *testing.T) {
 	for system, leader := range map[string]string{"kafka": "R1", "hdfs": "DN1", "gfs": "CS1"} {
-		p := start(t, 80, 24, clusterOptions(t, system, Options{Play: &tui.Simulation{Seed: 3}})).pressThrough("space", "g")
+		p := start(t, 80, 24, clusterOptions(t, system, Options{Play: &tui.Simulation{Seed: 3}})).press("space", "g")
 		p.runCommands("call c1 append plum", "step 40", "crash "+leader, "step 300")
 
 		for _, request := range []string{"call c1 append kiwi", "call c1 read"} {
@@ -32,7 +32,7 @@ func TestTypedRequestsFindTheNewLeaderOfAGroup(t *testing.T) {
 func TestResponseAfterARetryCreditsNoServer(t *testing.T) {
 	const leads = "fire S2 lead\nuntil flight() == 0\ncall c1 put x tea via S2\nuntil flight() == 0\n"
 	const retries = "call c1 put x fig via S1\nfire c1 retry\nuntil flight() == 0\n"
-	end := wordRuns[5].open(t, defaultWords, leads+retries).pressThrough("G").session().Time.Cursor()
+	end := wordRuns[5].open(t, defaultWords, leads+retries).press("G").session().Time.Cursor()
 
 	var responses []string
 	for p := end; p.Parent != nil; p = p.Parent {

@@ -11,7 +11,7 @@ import (
 
 // pauseSystem opens a cluster at 80×24, and pauses it at its start.
 func pauseSystem(t *testing.T, config string, hasClients bool) *program {
-	return start(t, 80, 24, clusterOptions(t, config, Options{Play: &tui.Simulation{Seed: 3, Clients: hasClients}})).pressThrough("space", "g")
+	return start(t, 80, 24, clusterOptions(t, config, Options{Play: &tui.Simulation{Seed: 3, Clients: hasClients}})).press("space", "g")
 }
 
 func TestFileSystemShowsItsFileAndCopies(t *testing.T) {
@@ -31,8 +31,8 @@ func TestHintLeadsToWhereASystemUsesMajorities(t *testing.T) {
 		"kafka": {"controllers vote", "raft"},
 	} {
 		withCluster(t, system+" steady=true", Options{Play: &tui.Simulation{Seed: 3, Clients: true}}, func(p *program) {
-			p.resize(80, 24).runCommands("step 130").pressThrough("space")
-			p.waitFor(want[0]).expectOffer(want[0], "! see how").pressThrough("!", "enter")
+			p.resize(80, 24).runCommands("step 130").press("space")
+			p.waitFor(want[0]).expectOffer(want[0], "! see how").press("!", "enter")
 			if got := p.world().Protocol().Name; got != want[1] {
 				t.Errorf("%s: got the protocol %s, want %s", system, got, want[1])
 			}
@@ -48,7 +48,7 @@ func TestClientThatHoldsSomethingCanBeCrashed(t *testing.T) {
 	} {
 		p := pauseSystem(t, c.system, true)
 		for i := 0; i < 300 && !strings.Contains(p.screenText(), c.holds); i++ {
-			p.pressThrough("right")
+			p.press("right")
 		}
 		before, after, _ := strings.Cut(p.expect(c.holds).screenText(), c.holds)
 		digit := after[0]
@@ -57,11 +57,11 @@ func TestClientThatHoldsSomethingCanBeCrashed(t *testing.T) {
 		}
 		holder := engine.NodeID("c" + string(digit))
 
-		p.rightClick(p.locateNode(holder)).expect("crash "+string(holder)).pressThrough("esc", "esc", "x")
+		p.rightClick(p.locateNode(holder)).expect("crash "+string(holder)).press("esc", "esc", "x")
 		for i := 0; i < 6 && !strings.Contains(p.screenText(), "If you crash "+string(holder)); i++ {
-			p.pressThrough("down")
+			p.press("down")
 		}
-		p.expectWrapped(c.preview).pressThrough("enter")
+		p.expectWrapped(c.preview).press("enter")
 		if p.world().Up(holder) {
 			t.Errorf("%s: %s is still up:\n%s", c.system, holder, p.screenText())
 		}
@@ -69,22 +69,22 @@ func TestClientThatHoldsSomethingCanBeCrashed(t *testing.T) {
 }
 
 func TestServersKeepTheirNumbersBeforeTheClients(t *testing.T) {
-	pauseSystem(t, "etcd", true).pressThrough("x", "2").expectTaken("crash S2")
-	pauseSystem(t, "hdfs steady=true", true).pressThrough("x", "6").expectNot("crash c1", "c1 crashes")
+	pauseSystem(t, "etcd", true).press("x", "2").expectTaken("crash S2")
+	pauseSystem(t, "hdfs steady=true", true).press("x", "6").expectNot("crash c1", "c1 crashes")
 }
 
 func TestPickerStartsOnAReplicaOfTheKey(t *testing.T) {
 	p := pauseSystem(t, "riak", true).runCommands("step 3")
 	replicas := p.world().HashRing().Replicas
-	p.pressThrough("x", "enter")
+	p.press("x", "enter")
 	if !slices.ContainsFunc(replicas, func(id engine.NodeID) bool { return !p.world().Up(id) }) {
 		t.Errorf("got all of %v up, want one crashed", replicas)
 	}
-	p.pressThrough("x").expect("enter restart").pressThrough("esc", "c").expectNot("only what is down")
-	p.pressThrough("esc", "x", "enter").runCommands("crash " + string(slices.Max(replicas))).pressThrough("x").expect("enter restart")
+	p.press("x").expect("enter restart").press("esc", "c").expectNot("only what is down")
+	p.press("esc", "x", "enter").runCommands("crash " + string(slices.Max(replicas))).press("x").expect("enter restart")
 
 	first := slices.Min(replicas)
-	p.pressThrough("enter").runCommands("crash " + string(first)).pressThrough("|").expect("enter isolate")
+	p.press("enter").runCommands("crash " + string(first)).press("|").expect("enter isolate")
 	p.expectNot("enter isolate " + p.world().Protocol().NodeName(first))
 }
 
@@ -92,9 +92,9 @@ func TestPreviewOfASecondPartitionMarksTheSameSideAsItsResult(t *testing.T) {
 	p := pauseSystem(t, "hdfs steady=true", true).runCommands("partition DN3", "step 300").expect("DN1 DN2 DN4")
 	countMarks := func() int { return strings.Count(p.screenText(), "✂ cut off") }
 
-	p.pressThrough("c", "4", "5", "6", "7")
+	p.press("c", "4", "5", "6", "7")
 	previewed := countMarks()
-	p.pressThrough("enter")
+	p.press("enter")
 	if got := countMarks(); got != 3 || previewed != got {
 		t.Errorf("got %d marks in the preview and then %d, want 3: DN1, DN2 and DN3", previewed, got)
 	}

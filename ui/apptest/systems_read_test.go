@@ -12,7 +12,7 @@ import (
 func TestReadOfAFileShowsItsRecords(t *testing.T) {
 	for _, system := range testenv.Sample(t, []string{"gfs", "hdfs"}, 2) {
 		experiment(t, system, tui.Simulation{Seed: 1}, func(p *program) {
-			p.pressThrough("space").resize(120, 35)
+			p.press("space").resize(120, 35)
 			reads := []string{"nothing", "r1", "r1, r2", "r1, r2, r3", "r1, r2, r3, r4", "…, r3, r4, r5"}
 			for i, want := range reads {
 				p.runCommands("call c2 read", fmt.Sprintf(`until outcome("c2.%d") == "ok"`, i+1)).expect("read() → " + want).expectNot("read() → " + want + ",")

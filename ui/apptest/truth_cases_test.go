@@ -13,7 +13,7 @@ import (
 // This file has single frames that must agree with their runs. Package readback checks random ones.
 
 func startPausedCluster(t *testing.T, config string, simulation tui.Simulation) *program {
-	return start(t, 80, 24, clusterOptions(t, config, Options{Play: &simulation})).pressThrough("space", "g")
+	return start(t, 80, 24, clusterOptions(t, config, Options{Play: &simulation})).press("space", "g")
 }
 
 func TestDropBringsNoOldRefusalBack(t *testing.T) {
@@ -24,12 +24,12 @@ func TestDropBringsNoOldRefusalBack(t *testing.T) {
 
 func TestSequenceLabelOverprintsNoRefusal(t *testing.T) {
 	p := openFile(t, 160, 45, "testdata/overprint.synod", Options{At: "20", Layout: "network"})
-	p.pressThrough("tab").expect("(Prepare 1.S1)").expectNot(" romised")
+	p.press("tab").expect("(Prepare 1.S1)").expectNot(" romised")
 }
 
 func TestCountOfMessagesOverprintsNoPartOfAWord(t *testing.T) {
 	p := startPausedCluster(t, "paxos acceptors=8", tui.Simulation{Seed: 1})
-	p.runCommands("call P1 propose pear", "call P2 propose fig", "fire P1 retry", "fire P2 retry", "fire P1 retry").pressThrough("tab", "tab")
+	p.runCommands("call P1 propose pear", "call P2 propose fig", "fire P1 retry", "fire P2 retry", "fire P1 retry").press("tab", "tab")
 
 	halfWord := regexp.MustCompile(`(\d\.P?|\(\d?) … \d+ more`)
 	for w := 80; w < 86; w++ {
@@ -73,25 +73,25 @@ func TestWriteLostToAClockGivesBothTimestamps(t *testing.T) {
 func TestLocalViewFollowsAllRolesOfACard(t *testing.T) {
 	p := startPausedCluster(t, "multi-paxos", tui.Simulation{Seed: 1, Clients: true}).repeat(10, "right")
 	voted := p.step()
-	p.pressThrough("f").expect("Only what S2 knows").pressThrough("f")
-	p.clickNode("S2").pressThrough("esc", "f").expect("S2 accepts").expectNot("not involved").pressThrough("f")
+	p.press("f").expect("Only what S2 knows").press("f")
+	p.clickNode("S2").press("esc", "f").expect("S2 accepts").expectNot("not involved").press("f")
 
-	if got := p.clickNode("S2").pressThrough("esc", "{").expectNot("did nothing").step(); got >= voted {
+	if got := p.clickNode("S2").press("esc", "{").expectNot("did nothing").step(); got >= voted {
 		t.Errorf("got step %d, want S2's promise before step %d", got, voted)
 	}
-	if got := p.pressThrough("}").step(); got != voted {
+	if got := p.press("}").step(); got != voted {
 		t.Errorf("got step %d, want S2's vote at step %d", got, voted)
 	}
 }
 
 func TestPutReturnsOkAmongTheOperations(t *testing.T) {
 	p := startPausedCluster(t, "quorum", tui.Simulation{Seed: 1}).runCommands("call c1 put lunch pear via C")
-	p.pressUntil("right", "→ ok").pressThrough("I").expect("via C returns ok").expectNot("returns pear")
+	p.pressUntil("right", "→ ok").press("I").expect("via C returns ok").expectNot("returns pear")
 }
 
 func TestComparisonFindsAValueInsideACommand(t *testing.T) {
 	p := openPresetWith(t, 100, 30, "raft-basic", Options{Layout: "network"}).compareWith("log-basic")
-	p.pressThrough("G").expect("answer:", "fig ★").expectNot("No node has")
+	p.press("G").expect("answer:", "fig ★").expectNot("No node has")
 }
 
 func TestASCIISpellsComparisons(t *testing.T) {
