@@ -8,10 +8,6 @@ import (
 	"synod/internal/prose"
 )
 
-// Wiped replaces the start lines in an Assume choice: 'assume S2 wiped' assumes that the host is
-// down and its disk is empty.
-const Wiped = "wiped"
-
 // startLineSeparator separates the start lines of one assumption.
 const startLineSeparator = "; "
 

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"slices"
-	"strings"
 )
 
 // Ban excludes the choices that match a pattern from a fault model, always or while a condition
@@ -15,20 +14,7 @@ type Ban struct {
 	Reads *Reads // what Holds reads; nil means possibly every part, but no order
 }
 
-// ParseBan parses a pattern such as 'crash A1', 'fire * election' or 'deliver A1>*', optionally
-// followed by 'while' and an expression. It does not compile the expression, so Holds is nil. The
-// error is a *SyntaxError.
-func ParseBan(line string) (Ban, error) {
-	pattern, while, conditional := strings.Cut(line, " while ")
-	while = strings.TrimSpace(while)
-	if conditional && while == "" {
-		return Ban{}, &SyntaxError{len(line) + 1, "nothing after 'while'", `an expression, such as up("A1")`}
-	}
-	c, err := parsePattern(pattern)
-	return Ban{Choice: c, While: while}, err
-}
-
-// Line formats the ban in the syntax of [ParseBan].
+// Line formats the ban in the syntax of script.ParseBan.
 func (b Ban) Line() string {
 	line := b.Choice.formatPattern()
 	if b.While != "" {
@@ -91,7 +77,7 @@ func (w *World) removeBanned(m *Menu, out []Choice) []Choice {
 
 // Bars reports whether m bans c in this state, or c is a call out of turn.
 func (w *World) Bars(m *Menu, c Choice) bool {
-	if !w.Rest().InTurn(m, w.history, c) {
+	if !w.rest().InTurn(m, w.history, c) {
 		return true
 	}
 	return slices.ContainsFunc(m.Fits(c), func(i int) bool { return m.Never[i].Now(w) })

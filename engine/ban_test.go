@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/script"
 )
 
 // Banned choices are not enabled, and wildcards match anything.
@@ -24,12 +25,12 @@ func TestBansRemoveMatchingChoices(t *testing.T) {
 		{"cut b a", "cut a b"},
 		{"cut *>c", "cut a c, cut b c"},
 	} {
-		b, err := engine.ParseBan(c.never)
+		b, err := script.ParseBan(c.never)
 		if err != nil {
 			t.Errorf("%s: %v", c.never, err)
 			continue
 		}
-		if again, err := engine.ParseBan(b.Line()); err != nil || again.Line() != b.Line() {
+		if again, err := script.ParseBan(b.Line()); err != nil || again.Line() != b.Line() {
 			t.Errorf("%s is written as %s, which is read as %s, %v", c.never, b.Line(), again.Line(), err)
 		}
 		m := engine.Menu{Crashes: 1, Drops: 1, Cuts: 1, Never: []engine.Ban{b}}
@@ -60,13 +61,13 @@ func TestInvalidBansAreRejected(t *testing.T) {
 		"wait 3":           "not a step that the model checker takes",
 		"fire a retry now": "expected the end of the line",
 	} {
-		if _, err := engine.ParseBan(line); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := script.ParseBan(line); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("ParseBan(%q): got error %v, want %q", line, err, want)
 		}
 	}
 	w := newWorld(t, newProbes(nil, "a", "b"), engine.Config{})
 	for line, want := range map[string]string{"crash x": "there is no node x", "deliver a>x": "there is no node x", "call a get k via x": "there is no node x"} {
-		b, err := engine.ParseBan(line)
+		b, err := script.ParseBan(line)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -30,9 +30,6 @@ var verbWords = [...]string{"", "deliver", "drop", "dup", "crash", "restart", "f
 
 func (v Verb) String() string { return verbWords[v] }
 
-// Verbs returns the keywords of all verbs.
-func Verbs() []string { return verbWords[1:] }
-
 // OfMessage reports whether v acts on a message in flight: deliver, drop or dup.
 func (v Verb) OfMessage() bool { return v == DeliverMsg || v == DropMsg || v == DupMsg }
 
@@ -54,6 +51,21 @@ type Choice struct {
 
 // OneWay is the value of Choice.N for a cut or heal in one direction only.
 const OneWay = 1
+
+// Words of the .synod language that the engine handles for every protocol.
+const (
+	// Volatile is the ID of the loss in an ordinary crash: memory is lost and the disk survives.
+	Volatile = "volatile"
+
+	// Wiped replaces the start lines in an Assume choice: 'assume S2 wiped' assumes that the host is
+	// down and its disk is empty.
+	Wiped = "wiped"
+
+	// Acknowledged is the suffix of a start line that declares a write as acknowledged to a client:
+	// 'lunch soup was acknowledged', or 'soup was acknowledged' if there is only one register. The
+	// engine handles such lines for any protocol that fills Setup.First.
+	Acknowledged = "was acknowledged"
+)
 
 // Line formats c as a line of the .synod language. [ParseChoice] is its inverse.
 func (c Choice) Line() string {
@@ -143,15 +155,4 @@ func (c Choice) Groups() [][]HostID {
 		groups = append(groups, group)
 	}
 	return groups
-}
-
-// SyntaxError describes where a line is malformed and what was expected.
-type SyntaxError struct {
-	Col      int    // 1-based column
-	Problem  string // what was found
-	Expected string // what would be valid
-}
-
-func (e *SyntaxError) Error() string {
-	return "column " + strconv.Itoa(e.Col) + ": " + e.Problem + "; expected " + e.Expected
 }

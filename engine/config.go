@@ -6,6 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine/variant"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 	"synod/internal/usertext/settingname"
 )
 
@@ -61,24 +64,16 @@ const (
 	// Fifo is a network of FIFO links that neither lose nor duplicate messages, except that a crash
 	// discards everything in flight to or from the host.
 	Fifo
+
+	// FifoBuffer is the number of messages that a FIFO link keeps while it is cut or its receiver is
+	// down. Beyond that, the oldest may be dropped, so that a long run does not pile them up. A search
+	// never drops them.
+	FifoBuffer = 32
 )
 
 var networkWords = [...]string{"bag", "set", "fifo"}
 
 func (n Network) String() string { return networkWords[n] }
-
-// Networks returns the keywords of all networks.
-func Networks() []string { return networkWords[:] }
-
-// ParseNetwork returns the network with the given keyword.
-func ParseNetwork(word string) (Network, error) {
-	for i, w := range networkWords {
-		if strings.EqualFold(w, word) {
-			return Network(i), nil
-		}
-	}
-	return 0, fmt.Errorf("unknown network '%s'; expected %s", word, Nearest(word, networkWords[:]))
-}
 
 // Config is one configuration of a protocol, as given by the header of a .synod file.
 // Protocol.Build reads parameters and rule switches through its methods.
@@ -87,19 +82,19 @@ type Config struct {
 	Off      []string // IDs of the rules that are switched off
 	Network  Network
 	Menu     Menu
-	Promised []string // IDs of the properties that should hold; nil means all
-	About    string   // ID of the property that the scenario is about
-	Start    []string // protocol-specific lines that describe the initial state
-	Labels   string   // name of the label set to display; "" means Plain
-	Names    []Name   // display names of nodes and hosts
-	Heard    []string // recorded answers of external programs; see Keeper
+	Promised []string          // IDs of the properties that should hold; nil means all
+	About    string            // ID of the property that the scenario is about
+	Start    []string          // protocol-specific lines that describe the initial state
+	Labels   string            // name of the label set to display; "" means Plain
+	Names    []vocabulary.Name // display names of nodes and hosts
+	Heard    []string          // recorded answers of external programs; see Keeper
 	// PlayNames displays the nodes under the names of Protocol.Play if Names is empty. It is the choice of
 	// a front end, and no part of a header, so files and recordings do not change with it.
 	PlayNames bool
 	// Mutations replace values that the protocol computes; see Protocol.Mutable.
-	Mutations []Mutation
+	Mutations []variant.Mutation
 	// Edition selects the corrections that are in force. It is not a setting: only a stored run has an earlier one.
-	Edition Edition
+	Edition variant.Edition
 	params  []Param
 	lookups *lookupChecker // validates the lookups of Build; may be nil
 }
@@ -228,7 +223,7 @@ func (p *Protocol) adviseOnUnknown(s Setting) string {
 	if advice, ok := settingname.Find(p.Name, s.Name, strings.Join(s.Values, ",")); ok && !isMisspelt {
 		return advice.Text
 	}
-	return "expected " + Nearest(s.Name, names)
+	return "expected " + usertext.Nearest(s.Name, names)
 }
 
 // validate checks the settings and switched-off rules against the protocol's declaration.
@@ -247,7 +242,7 @@ func (c Config) validate(p *Protocol) error {
 	}
 	for _, id := range c.Off {
 		if r := p.Rule(id); r == nil || !r.Switch {
-			return configErrorf("off", id, "protocol %s has no rule '%s' that can be switched off; expected %s", p.Name, id, Nearest(id, p.Switches()))
+			return configErrorf("off", id, "protocol %s has no rule '%s' that can be switched off; expected %s", p.Name, id, usertext.Nearest(id, p.Switches()))
 		}
 	}
 	if len(c.Mutations) > 0 && len(p.Mutable) == 0 {
@@ -272,7 +267,7 @@ func (p Param) validateValues(values []string) error {
 		case p.Kind == Bool && v != "true" && v != "false":
 			return fmt.Errorf("'%s' is not a boolean; expected true or false", v)
 		case len(p.Choices) > 0 && !slices.Contains(p.Choices, v):
-			return fmt.Errorf("unknown value '%s'; expected %s", v, Nearest(v, p.Choices))
+			return fmt.Errorf("unknown value '%s'; expected %s", v, usertext.Nearest(v, p.Choices))
 		case !IsWord(v):
 			return fmt.Errorf("'%s' is not %s", v, wordSyntax)
 		}

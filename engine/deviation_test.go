@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/script"
 )
 
 func TestDeviationIsTheLastWordOfADelivery(t *testing.T) {
@@ -23,7 +24,7 @@ func TestDeviationIsTheLastWordOfADelivery(t *testing.T) {
 			t.Errorf("%s: got no error", line)
 		}
 	}
-	if _, _, err := engine.ParseAll("deliver all accept deviate=accept"); err == nil {
+	if _, _, err := script.ParseAll("deliver all accept deviate=accept"); err == nil {
 		t.Error("a pattern with a deviation: got no error")
 	}
 }

@@ -21,7 +21,7 @@ func (w *World) Protocol() *Protocol {
 	p := *w.sys.protocol
 	p.world = w
 	if p.nameReplacer != nil {
-		p.nameReplacer = p.nameReplacer.in(w)
+		p.nameReplacer = p.nameReplacer.Except(w.isInUserWord)
 	}
 	return &p
 }

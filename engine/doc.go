@@ -21,8 +21,9 @@
 //   - [New] validates the protocol and returns the initial state.
 //
 // The package example is a complete protocol with a counterexample. The manual explains
-// the register of "synod new". Authors can skip the names that are exported for the model checker: those in
-// parts.go, reduce.go and symmetry.go, such as [Parts], [Lab] and [Rest], and the methods in numbering.go.
+// the register of "synod new". Package synod/engine/panel has the documents of a [Panel], and
+// synod/engine/vocabulary has label sets and the glossary. Authors can skip [Checker], through which
+// the model checker takes states apart.
 //
 // # Vocabulary
 //

@@ -72,7 +72,7 @@ func (w *World) appendCalls(m *Menu, out []Choice) []Choice {
 			continue
 		}
 		for _, c := range w.sys.OfferedAs(m, c) {
-			if w.Rest().InTurn(m, w.history, c) && w.Legal(c) == nil {
+			if w.rest().InTurn(m, w.history, c) && w.Legal(c) == nil {
 				out = appendUnique(out, c)
 			}
 		}

@@ -33,19 +33,12 @@ func (w *World) WhyNot(c Choice) string {
 	return string(s.Choice.To) + " would ignore it"
 }
 
-// Waiting is a message in flight that cannot be delivered now.
-type Waiting struct {
-	Envelope
-	Reason string
-}
-
-// Waiting returns the messages in flight that cannot be delivered now, with the reasons, in send
-// order.
-func (w *World) Waiting() []Waiting {
-	var out []Waiting
+// Waiting returns the messages in flight that cannot be delivered now, in send order. [World.Blocked] has the reasons.
+func (w *World) Waiting() []Envelope {
+	var out []Envelope
 	for _, e := range w.Flight() {
-		if reason := w.Blocked(e.Message); reason != "" {
-			out = append(out, Waiting{e, reason})
+		if w.Blocked(e.Message) != "" {
+			out = append(out, e)
 		}
 	}
 	return out

@@ -42,3 +42,6 @@ func Recompute(w *World) uint64 {
 
 // Add exposes withFact to external tests.
 func (fs Facts) Add(f Fact) Facts { return fs.withFact(f) }
+
+// ParseRules exposes parseRules to external tests.
+var ParseRules = parseRules

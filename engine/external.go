@@ -4,21 +4,21 @@ package engine
 // answer, so that equal choices lead to equal states as in any other protocol. Such a protocol sets
 // Protocol.Outside.
 
-// Keeper is a node whose state cannot be recomputed from its inputs, because it depends on an
-// external program. Keeps returns the texts, of one or more lines each, that a recording must store
-// to be replayed without that program. Build gets the lines back in Config.Heard.
-type Keeper interface {
+// keeper is a node whose state cannot be recomputed from its inputs, because it depends on an
+// external program.
+type keeper interface {
 	Keeps() []string
 }
 
-// Kept returns the texts of all [Keeper] nodes, in node order. It returns nil unless
-// Protocol.Outside is set.
+// Kept returns the texts that a recording must store to be replayed without the external programs, in node order. They
+// come from the nodes that have a method Keeps() []string, and Build gets their lines back in Config.Heard. It returns nil
+// unless Protocol.Outside is set.
 func (w *World) Kept() (all []string) {
 	if !w.sys.protocol.Outside {
 		return nil
 	}
 	for _, s := range w.slots {
-		if k, ok := s.node.(Keeper); ok {
+		if k, ok := s.node.(keeper); ok {
 			all = append(all, k.Keeps()...)
 		}
 	}

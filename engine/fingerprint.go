@@ -5,11 +5,6 @@ import (
 	"math/bits"
 )
 
-// EncodingVersion is incremented whenever fingerprints change, because states are encoded
-// differently or a protocol's rule was corrected. Recordings and links store it. One with a lower
-// version keeps its [Edition] of the rules if it needs to. One with a higher version cannot be compared.
-const EncodingVersion = 11
-
 // A state's fingerprint is the sum of one hash per part, so a step updates it with a few additions
 // and the order of parts does not matter. Each type of part has a domain, so equal bytes in
 // different parts give unrelated hashes.

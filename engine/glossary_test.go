@@ -7,14 +7,15 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 func TestParseTerms(t *testing.T) {
-	terms, err := engine.ParseTerms("# a remark\nword big word: Two: words\n  over two lines. | A book\nsource: A paper\nkind hello: A greeting.\nfield slot *: What is in it. | \n")
+	terms, err := vocabulary.ParseTerms("# a remark\nword big word: Two: words\n  over two lines. | A book\nsource: A paper\nkind hello: A greeting.\nfield slot *: What is in it. | \n")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []engine.Term{
+	want := []vocabulary.Term{
 		{Of: "word", ID: "big word", Says: "Two: words over two lines.", Source: "A book"},
 		{Of: "kind", ID: "hello", Says: "A greeting.", Source: "A paper"},
 		{Of: "field", ID: "slot *", Says: "What is in it."},
@@ -30,7 +31,7 @@ func TestParseTerms(t *testing.T) {
 		t.Error(`the entry "hello" matches the kind "hello 7"`)
 	}
 	for _, bad := range []string{"hello", "kind: text", "kind hello:", "verb hello: text"} {
-		if _, err := engine.ParseTerms("\n" + bad); err == nil || !strings.HasPrefix(err.Error(), "line 2: '"+bad) {
+		if _, err := vocabulary.ParseTerms("\n" + bad); err == nil || !strings.HasPrefix(err.Error(), "line 2: '"+bad) {
 			t.Errorf("ParseTerms(%q): got error %v, want one for line 2", bad, err)
 		}
 	}
@@ -38,8 +39,8 @@ func TestParseTerms(t *testing.T) {
 
 func TestGlossaryGivesFieldsDisplayNames(t *testing.T) {
 	p := &engine.Protocol{
-		Terms:  engine.MustTerms("field told = last reply: The reply.\nfield term: The term.\nword a = b: An equation."),
-		Labels: engine.MustLabels("[paper] A paper\nfield told: response"),
+		Terms:  vocabulary.MustTerms("field told = last reply: The reply.\nfield term: The term.\nword a = b: An equation."),
+		Labels: vocabulary.MustLabels("[paper] A paper\nfield told: response"),
 	}
 	labelled, err := p.Labelled("paper")
 	if err != nil {
@@ -56,7 +57,7 @@ func FuzzParseTerms(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, catalogue string) {
-		terms, err := engine.ParseTerms(catalogue)
+		terms, err := vocabulary.ParseTerms(catalogue)
 		for _, x := range terms {
 			if err == nil && (x.ID == "" || x.Says == "") {
 				t.Errorf("a term without a word or a meaning: %+v", x)

@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 	"strings"
+
+	"synod/internal/usertext"
 )
 
 // First is an initial value of a register, as given by the start state. A register has several if
@@ -39,11 +41,6 @@ func (s *Setup) Began(key string, values ...string) {
 	}
 }
 
-// Acknowledged is the suffix of a start line that declares a write as acknowledged to a client:
-// 'lunch soup was acknowledged', or 'soup was acknowledged' if there is only one register. The
-// engine handles such lines for any protocol that fills Setup.First.
-const Acknowledged = "was acknowledged"
-
 // splitAcknowledged separates the Acknowledged start lines from those that the protocol parses.
 func splitAcknowledged(start []string) (acks, rest []string) {
 	for _, line := range start {
@@ -76,7 +73,7 @@ func (s *Setup) applyAcknowledged(line string) error {
 	if len(known) == 0 {
 		return configErrorf("start", line, "'%s': the initial state has no value that could have been acknowledged; add a line that gives a node that value", line)
 	}
-	return configErrorf("start", line, "'%s': no node has that value in the initial state; expected %s", line, Nearest(what, known))
+	return configErrorf("start", line, "'%s': no node has that value in the initial state; expected %s", line, usertext.Nearest(what, known))
 }
 
 // keyAndValue formats the value as an Acknowledged line names it.

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/panel"
+	"synod/engine/vocabulary"
 )
 
 const testLabels = `
@@ -26,7 +28,7 @@ differs: Monks sleep | Rule of St Benedict, 8
 func labelledProbes() *engine.Protocol {
 	p := newProbes(reactions{"a a.1 put x": send("b m/k/text")}, "a", "b", "c:client")
 	p.Kinds = []engine.Kind{{ID: "m", Name: "M"}, {ID: "n", Name: "N"}}
-	p.Labels = engine.MustLabels(testLabels)
+	p.Labels = vocabulary.MustLabels(testLabels)
 	return p
 }
 
@@ -48,7 +50,7 @@ func TestLabelsChangeOnlyDisplayNames(t *testing.T) {
 func TestRelabelKeepsFingerprints(t *testing.T) {
 	first := newWorld(t, labelledProbes(), engine.Config{})
 	after := play(t, first, "call a put x")
-	both, err := engine.Relabel("old", first, after)
+	both, err := first.Relabel("old", after)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +62,7 @@ func TestRelabelKeepsFingerprints(t *testing.T) {
 	if again.Fingerprint() != after.Fingerprint() || both[1].Fingerprint() != after.Fingerprint() {
 		t.Error("display names changed the fingerprint")
 	}
-	back, err := engine.Relabel(engine.Plain, both...)
+	back, err := both[0].Relabel(vocabulary.Plain, both[1:]...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +83,7 @@ func TestInvalidLabelsAreRejected(t *testing.T) {
 		"[a] b\ndiffers: much": "line 2: ",
 		"[a] b\ndiffers: | s":  "line 2: ",
 	} {
-		if _, err := engine.ParseLabels(text); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := vocabulary.ParseLabels(text); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("ParseLabels(%q): got error %v, want prefix %q", text, err, want)
 		}
 	}
@@ -89,14 +91,14 @@ func TestInvalidLabelsAreRejected(t *testing.T) {
 
 // A label set's words and sources apply to rules, facts, properties, needs, notes and panels.
 func TestLabelWordsApplyToAllTexts(t *testing.T) {
-	words := engine.MustLabels(testLabels)[0].Words
+	words := vocabulary.MustLabels(testLabels)[0].Words
 	for text, want := range map[string]string{
 		"The scribe of a scribe writes.":         "The monk of a monk writes.",
 		"Scribe, scribes and describe":           "Monk, scribes and describe",
 		"the rule ask-scribe; {scribe} (scribe)": "the rule ask-scribe; {scribe} (monk)",
 		"écriture scribeé scribe":                "écriture scribeé monk",
 	} {
-		checkEqual(t, text, engine.Reword(text, words), want)
+		checkEqual(t, text, vocabulary.Reword(text, words), want)
 	}
 	p := labelledProbes()
 	p.Rules = []engine.Rule{{ID: "r", Switch: true, Did: "{node} is a scribe", Off: "No scribe is.", Why: "Scribes are."}}
@@ -109,10 +111,10 @@ func TestLabelWordsApplyToAllTexts(t *testing.T) {
 		setup.Properties = []engine.Property{{ID: "ONE", Name: "one scribe", Statement: "There is one scribe.", OnWorld: func(*engine.World) engine.Verdict { return engine.Breaks("a scribe too many") }}}
 		setup.Needs = []engine.Need{{ID: "n", Statement: "a scribe", Missing: func(*engine.World) []string { return []string{"no scribe"} }}}
 		setup.Notes = []string{"scribe"}
-		setup.Panels = []engine.Panel{{Title: "scribes, scribe by scribe", Draw: func(*engine.World, engine.NodeID) engine.Doc {
-			return engine.Doc{
-				engine.Text{{Text: "One scribe, called "}, {Text: "scribe", Node: "n"}}, engine.Table{Head: []string{"scribe"}, Rows: [][]engine.Span{engine.Cells("scribe")}},
-				engine.Grid{Columns: []string{"scribe"}}, engine.Plot{Title: "scribe"},
+		setup.Panels = []engine.Panel{{Title: "scribes, scribe by scribe", Draw: func(*engine.World, engine.NodeID) panel.Doc {
+			return panel.Doc{
+				panel.Text{{Text: "One scribe, called "}, {Text: "scribe", Node: "n"}}, panel.Table{Head: []string{"scribe"}, Rows: [][]panel.Span{panel.Cells("scribe")}},
+				panel.Grid{Columns: []string{"scribe"}}, panel.Plot{Title: "scribe"},
 			}
 		}}}
 		return setup, err
@@ -130,7 +132,7 @@ func TestLabelWordsApplyToAllTexts(t *testing.T) {
 	checkEqual(t, "a rule of its own", overridden(w), "A monk writes. · One scribe writes for all: {1}. · Rule of St Benedict, 48")
 	checkEqual(t, "old", texts(w), "{node} is a monk · No monk is. · monk {node} · one monk · There is one monk. · a monk · no monk · monk")
 	checkEqual(t, "its own sources", w.System().Protocol().Rule("t").Source, "against Rule of St Benedict, 48; Customs of Cluny")
-	plain, err := engine.Relabel(engine.Plain, w)
+	plain, err := w.Relabel(vocabulary.Plain)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"synod/internal/relay"
+	"synod/internal/usertext"
 )
 
 func (w *World) lookupChoiceHost(c Choice) (int, error) { return w.sys.lookupHost(c, HostID(c.From)) }
@@ -32,7 +35,7 @@ func (w *World) checkCrashOrRestart(c Choice) error {
 	case down:
 		return refusalf(c, "%s is already down", c.From)
 	case c.Kind != "" && !slices.Contains(w.sys.hostLosses(i), c.Kind):
-		return refusalf(c, "%s cannot lose '%s'; expected %s", c.From, c.Kind, Nearest(c.Kind, w.sys.hostLosses(i)))
+		return refusalf(c, "%s cannot lose '%s'; expected %s", c.From, c.Kind, usertext.Nearest(c.Kind, w.sys.hostLosses(i)))
 	}
 	return nil
 }
@@ -86,7 +89,7 @@ func (w *World) checkFire(c Choice) error {
 	if len(names) == 0 {
 		return refusalf(c, "%s has no timer armed", c.From)
 	}
-	return refusalf(c, "%s has no such timer armed; expected %s", c.From, Nearest(c.Kind, names))
+	return refusalf(c, "%s has no such timer armed; expected %s", c.From, usertext.Nearest(c.Kind, names))
 }
 
 func (w *World) checkLink(c Choice) error {
@@ -195,7 +198,7 @@ func (w *World) checkCall(c Choice) error {
 func (s *CallSpec) safeRefuse(n Node, args []string) (reason string) {
 	defer func() {
 		if why := recover(); why != nil {
-			reason = "its Refuse method ends in " + Panicked(why)
+			reason = "its Refuse method ends in " + relay.Panicked(why)
 		}
 	}()
 	return s.Refuse(n, args)
@@ -226,7 +229,7 @@ func (sys *System) unknownCallError(c Choice, n int) error {
 	if len(names) == 0 {
 		return refusalf(c, "%s accepts no calls; expected %s", c.From, sys.Nearest(string(c.From), sys.callableNodes()))
 	}
-	return refusalf(c, "%s has no operation '%s'; expected %s", c.From, c.Kind, Nearest(c.Kind, names))
+	return refusalf(c, "%s has no operation '%s'; expected %s", c.From, c.Kind, usertext.Nearest(c.Kind, names))
 }
 
 func (sys *System) callableNodes() []string {
@@ -343,5 +346,5 @@ func (sys *System) checkKind(c Choice) error {
 	if c.Kind == "" || len(ids) == 0 || slices.Contains(ids, c.Kind) {
 		return nil
 	}
-	return refusalf(c, "protocol %s has no messages of kind '%s'; expected %s", sys.protocol.Name, c.Kind, Nearest(c.Kind, ids))
+	return refusalf(c, "protocol %s has no messages of kind '%s'; expected %s", sys.protocol.Name, c.Kind, usertext.Nearest(c.Kind, ids))
 }

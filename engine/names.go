@@ -4,15 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"synod/engine/vocabulary"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
-
-// Name gives a node or host a display name, such as db-eu-2 for A1. Choices and expressions may use
-// either; printed choices use the ID.
-type Name struct {
-	ID   string
-	Name string
-}
 
 // checkNames rejects display names that are malformed, already taken, or for an unknown ID.
 func (sys *System) checkNames() error {
@@ -28,7 +23,7 @@ func (sys *System) checkNames() error {
 		_, node := sys.byNode[NodeID(n.ID)]
 		switch {
 		case !host && !node:
-			return configErrorf("names", n.ID, "cannot name '%s' %s: there is no such node; expected %s", n.ID, n.Name, Nearest(n.ID, sys.NodeNames()))
+			return configErrorf("names", n.ID, "cannot name '%s' %s: there is no such node; expected %s", n.ID, n.Name, usertext.Nearest(n.ID, sys.NodeNames()))
 		case !isDisplayName(n.Name):
 			return configErrorf("names", n.ID, "'%s' is not a valid name for %s; expected one word of at most 24 letters, digits or . - _ that begins with a letter", n.Name, n.ID)
 		case taken[n.Name]:
@@ -41,11 +36,11 @@ func (sys *System) checkNames() error {
 
 // fitNames returns the names of p.Play for exactly the given nodes if all the names are among those,
 // so that a cluster keeps its scheme of names when it is resized. Otherwise it returns names.
-func (p *Protocol) fitNames(names []Name, nodes []NodeSpec) []Name {
-	if len(names) == 0 || slices.ContainsFunc(names, func(n Name) bool { return !slices.Contains(p.Play.Names, n) }) {
+func (p *Protocol) fitNames(names []vocabulary.Name, nodes []NodeSpec) []vocabulary.Name {
+	if len(names) == 0 || slices.ContainsFunc(names, func(n vocabulary.Name) bool { return !slices.Contains(p.Play.Names, n) }) {
 		return names
 	}
-	return slices.DeleteFunc(slices.Clone(p.Play.Names), func(n Name) bool {
+	return slices.DeleteFunc(slices.Clone(p.Play.Names), func(n vocabulary.Name) bool {
 		return !slices.ContainsFunc(nodes, func(spec NodeSpec) bool { return string(spec.ID) == n.ID })
 	})
 }
@@ -63,7 +58,7 @@ func (p *Protocol) forConfig(cfg Config, setup Setup) *Protocol {
 }
 
 // withDisplayNames returns a copy of the protocol that uses the display names and the setup's notation.
-func (p *Protocol) withDisplayNames(names []Name, setup Setup) *Protocol {
+func (p *Protocol) withDisplayNames(names []vocabulary.Name, setup Setup) *Protocol {
 	if len(names) == 0 && setup.Notation == nil && setup.Format == nil && !setup.NamedByHost {
 		return p
 	}
@@ -75,24 +70,22 @@ func (p *Protocol) withDisplayNames(names []Name, setup Setup) *Protocol {
 	if len(names) == 0 && q.hostNames == nil && setup.Notation == nil {
 		return &q
 	}
-	var words []OwnWord
+	var words []vocabulary.OwnWord
 	for _, n := range slices.Concat(names, q.hostNames) {
-		words = append(words, OwnWord{n.ID, n.Name})
+		words = append(words, vocabulary.OwnWord{Plain: n.ID, Own: n.Name})
 		for _, prefix := range p.nodeTimerPrefixes() {
-			words = append(words, OwnWord{prefix + n.ID, prefix + n.Name})
+			words = append(words, vocabulary.OwnWord{Plain: prefix + n.ID, Own: prefix + n.Name})
 		}
 	}
-	slices.SortStableFunc(words, compareLongerFirst)
-	q.nameReplacer = newWordReplacer(words)
-	q.nameReplacer.replacesNodes, q.nameReplacer.notation = true, setup.Notation
+	q.nameReplacer = vocabulary.NewNodeReplacer(words, setup.Notation)
 	return &q
 }
 
 // namesOfHosts returns the display name of its host for each node that has no name of its own.
-func (p *Protocol) namesOfHosts(nodes []NodeSpec) (names []Name) {
+func (p *Protocol) namesOfHosts(nodes []NodeSpec) (names []vocabulary.Name) {
 	for _, n := range nodes {
 		if n.Host != "" && NodeID(n.Host) != n.ID && p.NodeName(n.ID) == string(n.ID) {
-			names = append(names, Name{string(n.ID), p.NodeName(NodeID(n.Host))})
+			names = append(names, vocabulary.Name{ID: string(n.ID), Name: p.NodeName(NodeID(n.Host))})
 		}
 	}
 	return names
@@ -130,7 +123,7 @@ func (s Setup) withDisplayNames(p *Protocol) Setup {
 
 // NodeName returns the display name of a node or host.
 func (p *Protocol) NodeName(id NodeID) string {
-	for _, names := range [...][]Name{p.displayNames, p.hostNames} {
+	for _, names := range [...][]vocabulary.Name{p.displayNames, p.hostNames} {
 		for _, n := range names {
 			if n.ID == string(id) {
 				return n.Name
@@ -160,7 +153,7 @@ func (p *Protocol) Named(text string) string {
 	if p.nameReplacer == nil {
 		return text
 	}
-	return p.nameReplacer.replace(text)
+	return p.nameReplacer.Replace(text)
 }
 
 // namedAsWritten is Named without the notation, for errors that quote the lines of a file.
@@ -168,31 +161,18 @@ func (p *Protocol) namedAsWritten(text string) string {
 	if p.nameReplacer == nil {
 		return text
 	}
-	return p.nameReplacer.replaceWords(text)
+	return p.nameReplacer.ReplaceWords(text)
 }
 
 // Unnamed replaces display names in text with node IDs.
-func (p *Protocol) Unnamed(text string) string { return Unnamed(text, p.displayNames) }
-
-// Unnamed replaces the display names in text with node IDs.
-func Unnamed(text string, names []Name) string {
-	words := make([]OwnWord, len(names))
-	for i, n := range names {
-		words[i] = OwnWord{n.Name, n.ID}
-	}
-	slices.SortStableFunc(words, compareLongerFirst)
-	return Reword(text, words)
-}
-
-// compareLongerFirst sorts db.eu before db, because both match at the start of db.eu.
-func compareLongerFirst(a, b OwnWord) int { return len(b.Plain) - len(a.Plain) }
+func (p *Protocol) Unnamed(text string) string { return vocabulary.Unnamed(text, p.displayNames) }
 
 // Nearest returns a suggestion for a mistyped node or host, to follow "expected" in an error message. As with the
 // function [Nearest], that is either a single guess, such as "'A1'?", or a list, such as "one of A1, A2". The
 // candidates are the given IDs and their display names.
 func (sys *System) Nearest(word string, ids []string) string {
 	if len(sys.protocol.displayNames) == 0 {
-		return Nearest(word, ids)
+		return usertext.Nearest(word, ids)
 	}
 	names := make([]string, len(ids))
 	for i, id := range ids {
@@ -200,37 +180,26 @@ func (sys *System) Nearest(word string, ids []string) string {
 	}
 
 	// The user may have meant either a name or an ID.
-	suggestion := Nearest(word, slices.Concat(names, ids))
+	suggestion := usertext.Nearest(word, slices.Concat(names, ids))
 	isSingleGuess := strings.HasSuffix(suggestion, "?")
 	if isSingleGuess {
 		return suggestion
 	}
 
 	// The suggestion is a list. Make it again without the IDs, so that no node is listed twice.
-	return Nearest(word, names)
-}
-
-// ID returns the ID of the node or host whose display name is word, or word itself if there is
-// none.
-func ID(names []Name, word string) string {
-	for _, n := range names {
-		if n.Name == word {
-			return n.ID
-		}
-	}
-	return word
+	return usertext.Nearest(word, names)
 }
 
 // ID returns the ID of the node or host whose display name is word, or word itself if there is
 // none. If the configuration sets no names, the protocol's default names for free play are accepted.
 func (sys *System) ID(word string) string {
 	if len(sys.cfg.Names) > 0 {
-		return ID(sys.cfg.Names, word)
+		return vocabulary.ID(sys.cfg.Names, word)
 	}
 
 	// A default name must not hide a real ID, or refer to a node that this cluster lacks.
 	exists := func(id string) bool { return sys.HostIndex(NodeID(id)) >= 0 }
-	id := ID(sys.declared.Play.Names, word)
+	id := vocabulary.ID(sys.declared.Play.Names, word)
 	if id != word && !exists(word) && exists(id) {
 		return id
 	}
@@ -265,14 +234,14 @@ func (sys *System) normalizeIDs(c Choice) Choice {
 }
 
 // startLineByID returns a start line with node IDs in place of display names.
-func (p *Protocol) startLineByID(line string, names []Name) string {
+func (p *Protocol) startLineByID(line string, names []vocabulary.Name) string {
 	if acks, _ := splitAcknowledged([]string{line}); len(names) == 0 || acks != nil { // those name no node
 		return line
 	}
 	if p.StartIDs == nil {
-		return Unnamed(line, names)
+		return vocabulary.Unnamed(line, names)
 	}
-	return p.StartIDs(line, func(name string) string { return ID(names, name) })
+	return p.StartIDs(line, func(name string) string { return vocabulary.ID(names, name) })
 }
 
 // nodeArgNames are the names of the arguments that hold a node.
@@ -361,7 +330,7 @@ func (sys *System) matchIgnoringCase(word NodeID) NodeID {
 	}
 	var found []string
 	for _, id := range slices.Concat(sys.NodeNames(), sys.HostNames()) {
-		isName := func(n Name) bool { return n.ID == id && strings.EqualFold(n.Name, string(word)) }
+		isName := func(n vocabulary.Name) bool { return n.ID == id && strings.EqualFold(n.Name, string(word)) }
 		if (strings.EqualFold(id, string(word)) || slices.ContainsFunc(names, isName)) && !slices.Contains(found, id) {
 			found = append(found, id)
 		}
@@ -374,20 +343,20 @@ func (sys *System) matchIgnoringCase(word NodeID) NodeID {
 
 // ByID returns c with the display names of its nodes and hosts replaced by IDs. Message contents
 // and call arguments are left unchanged, except for 'via NODE'.
-func (c Choice) ByID(names []Name) Choice {
+func (c Choice) ByID(names []vocabulary.Name) Choice {
 	if len(names) == 0 {
 		return c
 	}
-	c.From, c.To = NodeID(ID(names, string(c.From))), NodeID(ID(names, string(c.To)))
+	c.From, c.To = NodeID(vocabulary.ID(names, string(c.From))), NodeID(vocabulary.ID(names, string(c.To)))
 	if args := c.Args(); c.Verb == CallOp && viaIndex(args) >= 0 {
 		at := viaIndex(args) + 1
-		args[at] = ID(names, args[at])
+		args[at] = vocabulary.ID(names, args[at])
 		c.Key = strings.Join(args, " ")
 	}
 	if c.Verb == PartitionHosts {
 		hosts := strings.Fields(c.Key)
 		for i, h := range hosts {
-			hosts[i] = ID(names, h)
+			hosts[i] = vocabulary.ID(names, h)
 		}
 		c.Key = strings.Join(hosts, " ")
 	}

@@ -27,28 +27,17 @@ type Numbering struct {
 // Numbering returns the configuration's declaration, or nil.
 func (sys *System) Numbering() *Numbering { return sys.setup.Numbering }
 
-// Invariance states that a predicate gives the same result in states that differ only in their
-// clocks, in messages in flight, in other facts than those listed, and by an order-preserving
-// renumbering of the ballots or terms above Fixed.
-type Invariance struct {
-	Facts []string // the kinds of facts that it reads
-	Fixed int
-	// Latest, if set, is a kind in Facts of which it reads only the facts of the highest ballot or
-	// term, which is the number at the start of their key.
-	Latest string
-}
-
 // HighestGiven returns the highest ballot or term that the initial state or a call of the fault
 // model names.
-func (sys *System) HighestGiven() (highest int) {
-	nb := sys.Numbering()
+func (ck *Checker) HighestGiven() (highest int) {
+	nb := ck.sys.Numbering()
 	if nb == nil {
 		return 0
 	}
-	for _, spec := range sys.nodes {
+	for _, spec := range ck.sys.nodes {
 		nb.Node(spec.Node, func(n int) int { highest = max(highest, n); return n })
 	}
-	for _, c := range sys.cfg.Menu.Calls {
+	for _, c := range ck.sys.cfg.Menu.Calls {
 		if nb.InCall != nil {
 			highest = max(highest, nb.InCall(c))
 		}
@@ -89,8 +78,8 @@ func (p Parts) mapFacts(replace func(Fact) (Fact, bool)) Parts {
 }
 
 // Numbers returns the distinct ballots or terms in the parts, in ascending order.
-func (sys *System) Numbers(p Parts) (all []int) {
-	nb := sys.Numbering()
+func (ck *Checker) Numbers(p Parts) (all []int) {
+	nb := ck.sys.Numbering()
 	if nb == nil {
 		return nil
 	}
@@ -110,8 +99,8 @@ func (sys *System) Numbers(p Parts) (all []int) {
 
 // Renumber returns the parts with each ballot or term n replaced by to(n), and with all clocks set
 // back to 0. Messages keep their order. Without a Numbering it returns p.
-func (sys *System) Renumber(p Parts, to func(int) int) Parts {
-	nb := sys.Numbering()
+func (ck *Checker) Renumber(p Parts, to func(int) int) Parts {
+	nb := ck.sys.Numbering()
 	if nb == nil {
 		return p
 	}
@@ -123,13 +112,13 @@ func (sys *System) Renumber(p Parts, to func(int) int) Parts {
 		for k := range h.slots {
 			s := &h.slots[k]
 			s.node, s.timers = nb.Node(s.node, to), timersFrom(s.timers, h.state.clock)
-			s.hash, scratch = hashSlot(sys.nodesOn[i][k], *s, scratch)
+			s.hash, scratch = hashSlot(ck.sys.nodesOn[i][k], *s, scratch)
 		}
 		h.state.clock = 0
 		p.Hosts[i] = h
 	}
 	for i, m := range p.Flight {
-		p.Flight[i], scratch = sys.newMessage(m.from, m.to, nb.Body(m.Body, to), scratch)
+		p.Flight[i], scratch = ck.sys.newMessage(m.from, m.to, nb.Body(m.Body, to), scratch)
 	}
 	return p
 }

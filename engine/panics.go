@@ -2,11 +2,10 @@ package engine
 
 import (
 	"errors"
-	"fmt"
-	"path"
-	"runtime"
 	"slices"
-	"strings"
+
+	"synod/engine/panel"
+	"synod/internal/relay"
 )
 
 // A protocol's code may panic. The engine turns the panic into an error with its source location,
@@ -15,7 +14,7 @@ import (
 // recoverPanic converts a panic into a *Refusal in *err. It must be deferred directly.
 func (s *Step) recoverPanic(err *error) {
 	if p := recover(); p != nil {
-		*err = refusalf(s.Choice, "%s", Panicked(p))
+		*err = refusalf(s.Choice, "%s", relay.Panicked(p))
 	}
 }
 
@@ -23,7 +22,7 @@ func (s *Step) recoverPanic(err *error) {
 // directly.
 func (v *validator) recoverPanic(err *error, what string) {
 	if p := recover(); p != nil {
-		v.errorf("%s ends in %s", what, Panicked(p))
+		v.errorf("%s ends in %s", what, relay.Panicked(p))
 		*err = errors.Join(v.errs...)
 	}
 }
@@ -34,10 +33,10 @@ func (s Setup) withPanicRecovery() Setup {
 	s.Panels, s.Needs = slices.Clone(s.Panels), slices.Clone(s.Needs)
 	for i := range s.Panels {
 		draw := s.Panels[i].Draw
-		s.Panels[i].Draw = func(w *World, selected NodeID) (doc Doc) {
+		s.Panels[i].Draw = func(w *World, selected NodeID) (doc panel.Doc) {
 			defer func() {
 				if why := recover(); why != nil {
-					doc = Doc{Paragraph("This cannot be drawn: " + Panicked(why))}
+					doc = panel.Doc{panel.Paragraph("This cannot be drawn: " + relay.Panicked(why))}
 				}
 			}()
 			return draw(w, selected)
@@ -48,7 +47,7 @@ func (s Setup) withPanicRecovery() Setup {
 		s.Needs[i].Missing = func(w *World) (lines []string) {
 			defer func() {
 				if why := recover(); why != nil {
-					lines = []string{"cannot be checked: " + Panicked(why)}
+					lines = []string{"cannot be checked: " + relay.Panicked(why)}
 				}
 			}()
 			return missing(w)
@@ -67,27 +66,4 @@ func (s *Step) Legible() (err error) {
 		}
 	}
 	return nil
-}
-
-// Panicked describes a value returned by recover, with the source location of the panic. Call it
-// from the deferred function that recovered.
-func Panicked(recovered any) string { return fmt.Sprintf("a panic%s: %v", panicLocation(), recovered) }
-
-// panicLocation returns " at file:line" for the code that is panicking, or "". This is the
-// package's only use of the runtime, and it affects only error text.
-func panicLocation() string {
-	var at [48]uintptr
-	frames := runtime.CallersFrames(at[:runtime.Callers(2, at[:])])
-	for more, afterPanic := true, false; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		switch {
-		case f.Function == "runtime.gopanic":
-			afterPanic = true
-		case strings.HasSuffix(f.Function, "/engine.AppendState"): // blame its caller
-		case afterPanic && !strings.HasPrefix(f.Function, "runtime."):
-			return fmt.Sprintf(" at %s:%d", path.Base(f.File), f.Line)
-		}
-	}
-	return ""
 }

@@ -6,19 +6,21 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
+
+	"synod/internal/usertext"
 )
 
 // ParseChoice parses one choice, written in the .synod language or as the screen shows it. The
 // error is a *SyntaxError. It does not check that the choice is legal; see [World.Resolve].
 func ParseChoice(line string) (Choice, error) {
-	line = normalizeScreenText(line)
+	line = usertext.FromScreen(line)
 	p := &parser{line: line}
 	if col := firstInvalidColumn(line); col > 0 {
-		return Choice{}, &SyntaxError{col, "invalid character", "letters, digits or ASCII punctuation"}
+		return Choice{}, &usertext.SyntaxError{Col: col, Problem: "invalid character", Expected: "letters, digits or ASCII punctuation"}
 	}
 	verb := p.nextWord()
 	if verb == "" {
-		return Choice{}, p.syntaxError("the line is empty", "one of "+strings.Join(Verbs(), " "))
+		return Choice{}, p.syntaxError("the line is empty", "one of "+strings.Join(verbWords[1:], " "))
 	}
 	for i, w := range verbWords {
 		if i > 0 && strings.EqualFold(w, verb) {
@@ -31,7 +33,7 @@ func ParseChoice(line string) (Choice, error) {
 		}
 	}
 	p.pos = 0
-	return Choice{}, p.syntaxError("unknown keyword '"+verb+"'", Nearest(verb, Verbs()))
+	return Choice{}, p.syntaxError("unknown keyword '"+verb+"'", usertext.Nearest(verb, verbWords[1:]))
 }
 
 // firstInvalidColumn returns the 1-based column of the first character that the language does not
@@ -342,7 +344,7 @@ func (p *parser) syntaxError(problem, expected string) error {
 	case strings.HasPrefix(problem, "'") && !strings.HasPrefix(problem, "'(' "):
 		problem = "unexpected " + problem
 	}
-	return &SyntaxError{utf8.RuneCountInString(p.line[:p.pos]) + 1, strings.ReplaceAll(problem, "\t", " "), expected}
+	return &usertext.SyntaxError{Col: utf8.RuneCountInString(p.line[:p.pos]) + 1, Problem: strings.ReplaceAll(problem, "\t", " "), Expected: expected}
 }
 
 // parseAssume parses the operands of assume: a message, or a node followed by start lines.

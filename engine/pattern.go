@@ -10,38 +10,7 @@ import (
 // A pattern is a Choice whose empty fields match anything. Patterns select messages in flight
 // ('deliver all prepare') and the choices that a Ban excludes.
 
-// keywordAll replaces sender>receiver in a line that applies to several messages.
-const keywordAll = "all"
-
-// ParseAll parses a line such as 'deliver all', 'deliver all prepare' or 'drop all P1>*' into a
-// pattern for [World.All]. It returns ok == false if the line is not of that form. The error is a
-// *SyntaxError.
-func ParseAll(line string) (pattern Choice, ok bool, err error) {
-	line = normalizeScreenText(line)
-	if !strings.Contains(line, keywordAll) { // avoids splitting every step of a long recording
-		return pattern, false, nil
-	}
-
-	words := strings.Fields(line)
-	if len(words) < 2 || words[1] != keywordAll || !slices.Contains([]string{"deliver", "drop", "dup"}, words[0]) {
-		return pattern, false, nil
-	}
-	if _, err := ParseChoice(line); err == nil {
-		return pattern, false, nil // a node may be named "all"
-	}
-	if len(words) < 3 || !strings.Contains(words[2], ">") {
-		words[1] = wildcard + ">" + wildcard
-	} else {
-		words = append(words[:1], words[2:]...)
-	}
-	pattern, err = parsePattern(strings.Join(words, " "))
-	if syntaxErr, ok := err.(*SyntaxError); ok {
-		err = &SyntaxError{len(words[0]) + 2, syntaxErr.Problem, "a message kind or a link, such as deliver all prepare or deliver all P1>*"}
-	}
-	return pattern, true, err
-}
-
-// AllLine formats a pattern in the syntax of [ParseAll].
+// AllLine formats a pattern in the syntax of script.ParseAll.
 func (c Choice) AllLine() string {
 	ends := ""
 	if c.From != "" || c.To != "" {
@@ -50,7 +19,7 @@ func (c Choice) AllLine() string {
 	if c.Kind == "" && c.Key+c.Text != "" {
 		c.Kind = wildcard
 	}
-	return c.Verb.String() + " " + keywordAll + ends + c.formatMessage()
+	return c.Verb.String() + " all" + ends + c.formatMessage()
 }
 
 // KnowsAll returns the pattern with display names replaced by node and message kind IDs, or an
@@ -115,51 +84,6 @@ func (w *World) hasMatch(pattern Choice) bool {
 
 // wildcard matches any name or word in a pattern.
 const wildcard = "*"
-
-// These placeholders replace wildcards so that ParseChoice can parse a pattern.
-const placeholderName, placeholderTicks = "any-name", "+1"
-
-// patternDefaults holds, by verb, the operands that complete an abbreviated pattern.
-var patternDefaults = map[string][]string{
-	"deliver": {"*>*"}, "drop": {"*>*"}, "dup": {"*>*"}, "crash": {"*"}, "restart": {"*"},
-	"fire": {"*", "*"}, "cut": {"*", "*"}, "call": {"*", "*"}, "clock": {"*", placeholderTicks},
-}
-
-func parsePattern(line string) (Choice, error) {
-	words := strings.Fields(line)
-	if len(words) == 0 {
-		return Choice{}, &SyntaxError{1, "nothing", "a step to exclude, such as 'crash A1' or 'fire * election'"}
-	}
-	rest := patternDefaults[words[0]]
-	hasArrow := words[0] == "cut" && len(words) > 1 && strings.Contains(words[1], ">")
-	for given := len(words) - 1; given < len(rest) && !hasArrow; given++ {
-		words = append(words, rest[given])
-	}
-	for i := range words {
-		if i > 0 && (words[i] == wildcard || strings.Contains(words[i], ">")) {
-			words[i] = strings.ReplaceAll(words[i], wildcard, placeholderName)
-		}
-	}
-	c, err := ParseChoice(strings.Join(words, " "))
-	if err != nil {
-		return c, err
-	}
-	if c.Deviation != "" || c.Verb == PartitionHosts || c.Verb == Wait || (c.Verb == HealLink && c.From != "") {
-		return c, &SyntaxError{1, "'" + c.Line() + "' is not a step that the model checker takes", "one of deliver drop dup crash restart fire cut heal clock call"}
-	}
-	for _, id := range []*NodeID{&c.From, &c.To} {
-		if *id == placeholderName {
-			*id = ""
-		}
-	}
-	for _, word := range []*string{&c.Kind, &c.Key, &c.Text} {
-		if *word == placeholderName {
-			*word = ""
-		}
-	}
-	c.N = 0
-	return c, nil
-}
 
 func (c Choice) formatPattern() string {
 	idOrWildcard := func(id NodeID) NodeID {

@@ -1,6 +1,12 @@
 package engine
 
-import "strings"
+import (
+	"strings"
+
+	"synod/engine/panel"
+	"synod/engine/variant"
+	"synod/engine/vocabulary"
+)
 
 // Protocol declares a protocol: everything that the UI, .synod files and the model checker need to
 // know about it. Adding a protocol requires no change to any of them.
@@ -14,15 +20,17 @@ type Protocol struct {
 	Facts  []FactKind
 	Rules  []Rule
 	Limits []Limit
-	Layout Layout
-	Labels []LabelSet // alternative vocabularies
-	Terms  []Term     // glossary
+	Labels []vocabulary.LabelSet // alternative vocabularies
+	Terms  []vocabulary.Term     // glossary
 	Tools  []Tool
+	// Ring arranges the nodes of the first role in a circle. Otherwise each role has a column, and messages are drawn
+	// next to the hub role.
+	Ring bool
 	// Mutable documents the names in Config.Mutations. If it is empty, there may be no mutations.
-	Mutable []MutationHelp
-	// Outside declares that the nodes are proxies for external programs; see Keeper. Such nodes
+	Mutable []variant.MutationHelp
+	// Outside declares that the nodes are proxies for external programs. Such nodes
 	// remember every input, so the model checker keeps the file's network and checks its limits
-	// after every state.
+	// after every state. What a recording needs of them is in [World.Kept].
 	Outside bool
 	// Play is the configuration of an unscripted cluster, where it differs from the defaults. Its
 	// Settings, Network, Promised, About and Names are used. Names may list more nodes than there
@@ -41,11 +49,11 @@ type Protocol struct {
 	// Headlines and comparisons call such a value "no-op".
 	IsNoOp func(value string) bool
 	// fieldLabels is set by Labelled.
-	fieldLabels []Label
+	fieldLabels []vocabulary.Label
 	// displayNames is set in the protocol of a system that has Config.Names.
-	displayNames []Name
-	hostNames    []Name                                        // the nodes that go by the name of their host; see Setup.NamedByHost
-	nameReplacer *wordReplacer                                 // applies Setup.Notation, and replaces IDs with those names
+	displayNames []vocabulary.Name
+	hostNames    []vocabulary.Name                             // the nodes that go by the name of their host; see Setup.NamedByHost
+	nameReplacer *vocabulary.Replacer                          // applies Setup.Notation, and replaces IDs with those names
 	format       func(w *World, form, key, text string) string // Setup.Format
 	world        *World                                        // set by World.Protocol
 }
@@ -138,16 +146,6 @@ type NodeSpec struct {
 	Begins bool
 }
 
-// Layout selects how the nodes of a protocol are arranged on the screen.
-type Layout uint8
-
-// The layouts. Columns gives each role a column and draws messages next to the hub role. Ring
-// arranges the nodes of the first column in a circle.
-const (
-	Columns Layout = iota
-	Ring
-)
-
 // Role declares one type of node.
 type Role struct {
 	ID     string // such as "acceptor"
@@ -193,9 +191,6 @@ type Role struct {
 	// not.
 	Says func(n Node) []string
 }
-
-// Volatile is the ID of the loss in an ordinary crash: memory is lost and the disk survives.
-const Volatile = "volatile"
 
 // Loss declares a kind of data loss in a crash, such as losing the disk. Every role supports
 // [Volatile] without declaring it.
@@ -262,9 +257,8 @@ type Kind struct {
 	Short string // its name in lists and diagrams; defaults to ID
 	Alias string // another name that users may type: "1b"
 	Name  string
-	Phase string // such as "Phase 1(b)"
-	Plain bool   // display its text without parentheses
-	Reply bool   // it answers a request, and its receiver reacts only by sending; enables the RPC reduction
+	Plain bool // display its text without parentheses
+	Reply bool // it answers a request, and its receiver reacts only by sending; enables the RPC reduction
 	// Advisory declares that the message causes nothing that a timer could not also cause, as with
 	// a nack. The model checker may omit such messages.
 	Advisory bool
@@ -316,7 +310,7 @@ type Need struct {
 type Panel struct {
 	ID    string
 	Title string
-	Draw  func(w *World, selected NodeID) Doc
+	Draw  func(w *World, selected NodeID) panel.Doc
 }
 
 // Role returns the role with the given ID, or nil.
@@ -357,34 +351,6 @@ func (p *Protocol) Rule(id string) *Rule {
 		}
 	}
 	return nil
-}
-
-// Registry is the set of protocols that .synod files can refer to.
-type Registry []*Protocol
-
-// Find returns the protocol with the given name, or nil. If there is no exact match, it ignores
-// case.
-func (r Registry) Find(name string) *Protocol {
-	for _, p := range r {
-		if p.Name == name {
-			return p
-		}
-	}
-	for _, p := range r {
-		if strings.EqualFold(p.Name, name) {
-			return p
-		}
-	}
-	return nil
-}
-
-// Names returns the names of the protocols.
-func (r Registry) Names() []string {
-	var names []string
-	for _, p := range r {
-		names = append(names, p.Name)
-	}
-	return names
 }
 
 // KindNames returns the IDs of the message kinds.

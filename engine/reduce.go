@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 	"strings"
+
+	"synod/engine/internal/symmetry"
 )
 
 // The model checker omits what a question cannot observe. This file lets it find out what that is.
@@ -15,8 +17,8 @@ type Pruner interface {
 }
 
 // PruneHost returns h, a state of the i-th host, with each [Pruner] pruned.
-func (sys *System) PruneHost(i int, h Host) Host {
-	for k, n := range sys.nodesOn[i] {
+func (ck *Checker) PruneHost(i int, h Host) Host {
+	for k, n := range ck.sys.nodesOn[i] {
 		if node, ok := h.slots[k].node.(Pruner); ok {
 			h.slots = slices.Clone(h.slots)
 			h.slots[k].node = node.Prune()
@@ -28,7 +30,7 @@ func (sys *System) PruneHost(i int, h Host) Host {
 
 // Watched returns the same set, which calls onRead with the kind of fact that each lookup asks for,
 // or with "" if it depends on all kinds.
-func (fs Facts) Watched(onRead func(kind string)) Facts {
+func (*Checker) Watched(fs Facts, onRead func(kind string)) Facts {
 	fs.onRead = onRead
 	return fs
 }
@@ -41,19 +43,20 @@ func (fs *Facts) noteRead(kind string) {
 
 // Derives reports whether Setup.Derive may conclude something when f is recorded. It is false only
 // if Derive returns without a conclusion and without looking at any earlier fact.
-func (l *Lab) Derives(f Fact) (may bool) {
-	if derive := l.w.sys.setup.Derive; derive != nil {
-		none := Facts{protocol: l.w.sys.protocol}.Watched(func(string) { may = true })
+func (ck *Checker) Derives(f Fact) (may bool) {
+	if derive := ck.sys.setup.Derive; derive != nil {
+		none := ck.Watched(Facts{protocol: ck.sys.protocol}, func(string) { may = true })
 		derive(none, f, func(Fact) { may = true })
 	}
 	return may
 }
 
-// Explain is [Lab.Deliver], but also returns the IDs of the rules that the step applies, separated
+// Explain is [Checker.Deliver], but also returns the IDs of the rules that the step applies, separated
 // by spaces.
-func (l *Lab) Explain(i int, h Host, m *Message) (o Local, rules string, err error) {
+func (ck *Checker) Explain(i int, h Host, m *Message) (o Local, rules string, err error) {
+	l := ck.lab()
 	l.s.Explain = true
-	o, err = l.Deliver(i, h, m)
+	o, err = ck.Deliver(i, h, m)
 	l.s.Explain = false
 	ids := make([]string, len(l.s.Whys))
 	for k, why := range l.s.Whys {
@@ -64,22 +67,21 @@ func (l *Lab) Explain(i int, h Host, m *Message) (o Local, rules string, err err
 
 // Rename applies r to h, a state of the i-th host, and to a message for it. The resulting state
 // belongs to host r[i].
-func (l *Lab) Rename(r Renaming, i int, h Host, m *Message) (Host, *Message) {
-	sys := l.w.sys
-	renamed := sys.renameHost(r, h)
-	for k, n := range sys.nodesOn[r[i]] {
+func (ck *Checker) Rename(r symmetry.Renaming, i int, h Host, m *Message) (Host, *Message) {
+	renamed := ck.sys.renameHost(r, h)
+	for k, n := range ck.sys.nodesOn[r[i]] {
 		renamed.slots[k].hash, _ = hashSlot(n, renamed.slots[k], nil)
 	}
 	if m != nil {
-		m = sys.renameMessage(r, m)
+		m = ck.sys.renameMessage(r, m)
 	}
 	return renamed, m
 }
 
 // CallReductions returns Setup.AlikeRoutes and Setup.Settled. The first is false once a step has been
 // taken, if a ban may single out a node, or if crashes have other losses than the default.
-func (w *World) CallReductions() (alikeRoutes bool, settled func(string, History, []Choice) bool) {
-	sys := w.sys
+func (ck *Checker) CallReductions() (alikeRoutes bool, settled func(string, History, []Choice) bool) {
+	w, sys := ck.w, ck.sys
 	isSpecific := func(b Ban) bool {
 		return b.While != "" || slices.ContainsFunc(sys.nodes, func(n NodeSpec) bool { return strings.Contains(b.Line(), string(n.ID)) })
 	}

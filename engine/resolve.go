@@ -139,11 +139,6 @@ func (w *World) resolveMessage(c Choice) (*Message, error) {
 	return m, nil
 }
 
-// FifoBuffer is the number of messages that a FIFO link keeps while it is cut or its receiver is
-// down. Beyond that, the oldest may be dropped, so that a long run does not pile them up. A search
-// never drops them.
-const FifoBuffer = 32
-
 // isOverflowing reports whether m is the oldest message on a blocked FIFO link that holds more than
 // FifoBuffer.
 func (w *World) isOverflowing(m *Message) bool {

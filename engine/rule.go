@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"synod/engine/variant"
 	"synod/internal/prose"
 	"synod/internal/prose/ranked"
 )
@@ -65,7 +66,7 @@ type Rule struct {
 	Formerly string
 	// Instead lists the rule's variants in reverse order of declaration. If several apply to a
 	// field, the one declared first wins.
-	Instead *Instead
+	Instead *variant.Instead
 
 	ranks [len(rankedFields)]ranked.Ranks
 }
@@ -73,7 +74,7 @@ type Rule struct {
 // rankedFields are the fields of a rule whose sentences have ranks.
 var rankedFields = [...]string{"did", "why", "reason"}
 
-// Ranked returns the sentences of Did, Why and Reason with their ranks, for front ends; see [ParseRules].
+// Ranked returns the sentences of Did, Why and Reason with their ranks, for front ends; see [MustRules].
 func (r *Rule) Ranked() (did, why, reason ranked.Text) {
 	return r.ranks[0].Apply(r.Did), r.ranks[1].Apply(r.Why), r.ranks[2].Apply(r.Reason)
 }
@@ -93,7 +94,7 @@ func (r *Rule) parseRanks() (err error) {
 		*field, r.ranks[i], err = ranked.Parse(*field)
 		for in := r.Instead; in != nil && err == nil; in = in.Next {
 			if in.Field == name {
-				in.Text, in.ranks, err = ranked.Parse(in.Text)
+				in.Text, in.Ranks, err = ranked.Parse(in.Text)
 			}
 		}
 		if err != nil {
@@ -101,32 +102,6 @@ func (r *Rule) parseRanks() (err error) {
 		}
 	}
 	return nil
-}
-
-// Instead is a variant of one field of a rule, as an element of a linked list. It applies if an ID
-// in Without is switched off or is listed in Setup.Lacks. The ID fault-model applies in
-// [World.Protocol] once the run has had a deviation, an assumed state, or a crash that loses more than memory.
-type Instead struct {
-	Without []string
-	Field   string
-	Text    string
-	Next    *Instead
-
-	ranks ranked.Ranks
-}
-
-// filterCopy returns a copy of the list. f may modify each copied element, and returns false to
-// drop it.
-func (in *Instead) filterCopy(f func(*Instead) bool) *Instead {
-	if in == nil {
-		return nil
-	}
-	own := *in
-	own.Next = in.Next.filterCopy(f)
-	if !f(&own) {
-		return own.Next
-	}
-	return &own
 }
 
 // Why records that a node applied a rule, with the arguments for the rule's sentences.
@@ -162,21 +137,8 @@ func (y Why) lookupPlaceholder(name string) (value string, known bool) {
 	return y.Args[n-1], true
 }
 
-// ParseRules parses a catalogue of rules. Each rule starts with a line "[id]", or "[id switch]" if
-// it can be switched off, followed by lines "field: text". The fields are name, phase, source, args,
-// did, why, decision, refusal, compared, headline, reason, mark, off, breaks, holds, stays, corrected and formerly;
-// see [Rule]. "field without a b: text" is a variant for when a or b is switched off. An indented
-// line continues the previous one, and # starts a comment line.
-//
-// A line "== topic" sets the topic of the rules that follow, and the words classic, prominent and
-// recalls after the ID set the fields of those names.
-//
-// A caption that does not fit loses its last sentences. In did, why and reason, a marker such as
-// "{rank background}" changes that for the sentences after it. The ranks, of which the last is cut
-// first, are action, risk, quorum, request, reason (the default), forecast and background. They must
-// not rise within a field. A sentence above the default must make sense alone, since it also appears
-// below the headline of another rule.
-func ParseRules(catalogue string) ([]Rule, error) {
+// parseRules is [MustRules] with an error in place of the panic.
+func parseRules(catalogue string) ([]Rule, error) {
 	var rules []Rule
 	var topic string
 	var field *string
@@ -204,8 +166,8 @@ func ParseRules(catalogue string) ([]Rule, error) {
 			flushField()
 			text := strings.TrimSpace(strings.TrimPrefix(line, "corrected:"))
 			version, err := strconv.Atoi(text)
-			if err != nil || version < 1 || version > EncodingVersion {
-				return nil, fmt.Errorf("line %d: corrected is '%s'; expected an encoding version from 1 to %d", i+1, text, EncodingVersion)
+			if err != nil || version < 1 || version > variant.EncodingVersion {
+				return nil, fmt.Errorf("line %d: corrected is '%s'; expected an encoding version from 1 to %d", i+1, text, variant.EncodingVersion)
 			}
 			rules[len(rules)-1].Corrected = version
 		case len(rules) > 0:
@@ -240,7 +202,7 @@ func ParseRules(catalogue string) ([]Rule, error) {
 // without a b" it adds a variant to r and returns a pointer to its text.
 func (r *Rule) fieldByName(name string) *string {
 	if field, without, ok := strings.Cut(name, " without "); ok && new(Rule).fieldByName(field) != nil {
-		r.Instead = &Instead{Without: strings.Fields(without), Field: field, Next: r.Instead}
+		r.Instead = &variant.Instead{Without: strings.Fields(without), Field: field, Next: r.Instead}
 		return &r.Instead.Text
 	}
 	switch name {
@@ -298,9 +260,24 @@ func (c Catalogue) Find(id string) Rule {
 // Say returns the Did sentence of an entry, filled with args.
 func (c Catalogue) Say(id string, args ...string) string { return Why{Args: args}.Fill(c.Find(id).Did) }
 
-// MustRules is like [ParseRules] but panics on error.
+// MustRules parses a catalogue of rules, and panics if it is malformed.
+//
+// Each rule starts with a line "[id]", or "[id switch]" if
+// it can be switched off, followed by lines "field: text". The fields are name, phase, source, args,
+// did, why, decision, refusal, compared, headline, reason, mark, off, breaks, holds, stays, corrected and formerly;
+// see [Rule]. "field without a b: text" is a variant for when a or b is switched off. An indented
+// line continues the previous one, and # starts a comment line.
+//
+// A line "== topic" sets the topic of the rules that follow, and the words classic, prominent and
+// recalls after the ID set the fields of those names.
+//
+// A caption that does not fit loses its last sentences. In did, why and reason, a marker such as
+// "{rank background}" changes that for the sentences after it. The ranks, of which the last is cut
+// first, are action, risk, quorum, request, reason (the default), forecast and background. They must
+// not rise within a field. A sentence above the default must make sense alone, since it also appears
+// below the headline of another rule.
 func MustRules(catalogue string) Catalogue {
-	rules, err := ParseRules(catalogue)
+	rules, err := parseRules(catalogue)
 	if err != nil {
 		panic(err)
 	}
@@ -348,7 +325,7 @@ func (r *Rule) in(w *World) *Rule {
 func (r *Rule) applyVariants(lacks func(id string) bool) (applied bool) {
 	for in := r.Instead; in != nil; in = in.Next {
 		if slices.ContainsFunc(in.Without, lacks) {
-			r.setField(in.Field, in.Text, in.ranks)
+			r.setField(in.Field, in.Text, in.Ranks)
 			applied = true
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 func TestNearest(t *testing.T) {
@@ -22,7 +22,7 @@ func TestNearest(t *testing.T) {
 		{"x", nil, "nothing: there are none"},
 		{"crash-a", []string{"no-crash-at-all", "drop"}, "'no-crash-at-all'?"},
 	} {
-		if got := engine.Nearest(c.word, c.of); got != c.want {
+		if got := usertext.Nearest(c.word, c.of); got != c.want {
 			t.Errorf("Nearest(%q) = %s, want %s", c.word, got, c.want)
 		}
 	}

@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 	"strings"
+
+	"synod/engine/internal/symmetry"
 )
 
 // Renamer is a node that stores the IDs of nodes of an Alike role. Rename returns a copy with each
@@ -14,20 +16,17 @@ type Renamer interface {
 // maxRenamings is the largest number of permutations that symmetry reduction tries.
 const maxRenamings = 720
 
-// Renaming is a permutation of host indexes that exchanges nodes of the same role.
-type Renaming []int
-
 // Renamings returns all permutations of the nodes of Alike roles, starting with the identity. It
 // permutes only nodes that are alone on their host, and no role that a call or ban of the fault
 // model singles out. It returns nil if there is only the identity or there are more than 720.
-func (sys *System) Renamings() []Renaming {
-	identity := make(Renaming, len(sys.hosts))
+func (ck *Checker) Renamings() []symmetry.Renaming {
+	identity := make(symmetry.Renaming, len(ck.sys.hosts))
 	for i := range identity {
 		identity[i] = i
 	}
-	all := []Renaming{identity}
-	for _, r := range sys.protocol.Roles {
-		if hosts := sys.soleHostsOfRole(r.ID); r.Alike && !sys.isAsymmetric(r.ID) && !sys.isNamedInCalls(r.ID) && len(hosts) > 1 {
+	all := []symmetry.Renaming{identity}
+	for _, r := range ck.sys.protocol.Roles {
+		if hosts := ck.sys.soleHostsOfRole(r.ID); r.Alike && !ck.sys.isAsymmetric(r.ID) && !ck.sys.isNamedInCalls(r.ID) && len(hosts) > 1 {
 			all = permuteHosts(all, hosts)
 		}
 	}
@@ -61,9 +60,9 @@ func (sys *System) isNamedInCalls(role string) bool {
 }
 
 // Sink reports whether Role.Sink applies to the node in this configuration.
-func (sys *System) Sink(id NodeID) bool {
-	r := sys.Role(id)
-	return r != nil && r.Sink && !sys.isAsymmetric(r.ID)
+func (ck *Checker) Sink(id NodeID) bool {
+	r := ck.sys.Role(id)
+	return r != nil && r.Sink && !ck.sys.isAsymmetric(r.ID)
 }
 
 // soleHostsOfRole returns the hosts that run exactly one node, of the given role.
@@ -79,15 +78,15 @@ func (sys *System) soleHostsOfRole(role string) []int {
 
 // permuteHosts combines each renaming with every permutation of hosts. It stops early once there
 // are more than maxRenamings.
-func permuteHosts(all []Renaming, hosts []int) []Renaming {
-	var out []Renaming
-	var permute func(r Renaming, k int)
-	permute = func(r Renaming, k int) {
+func permuteHosts(all []symmetry.Renaming, hosts []int) []symmetry.Renaming {
+	var out []symmetry.Renaming
+	var permute func(r symmetry.Renaming, k int)
+	permute = func(r symmetry.Renaming, k int) {
 		if len(out) > maxRenamings {
 			return
 		}
 		if k == len(hosts) {
-			out = append(out, append(Renaming(nil), r...))
+			out = append(out, append(symmetry.Renaming(nil), r...))
 			return
 		}
 		for j := k; j < len(hosts); j++ {
@@ -98,13 +97,13 @@ func permuteHosts(all []Renaming, hosts []int) []Renaming {
 		}
 	}
 	for _, r := range all {
-		permute(append(Renaming(nil), r...), 0)
+		permute(append(symmetry.Renaming(nil), r...), 0)
 	}
 	return out
 }
 
 // nodeRenamer returns the mapping of node IDs under r.
-func (sys *System) nodeRenamer(r Renaming) func(NodeID) NodeID {
+func (sys *System) nodeRenamer(r symmetry.Renaming) func(NodeID) NodeID {
 	return func(id NodeID) NodeID {
 		n, ok := sys.byNode[id]
 		if !ok || len(sys.nodesOn[sys.hostOf[n]]) != 1 {
@@ -114,13 +113,13 @@ func (sys *System) nodeRenamer(r Renaming) func(NodeID) NodeID {
 	}
 }
 
-// HostTermUnder is [System.HostTerm] after applying the renaming r.
-func (sys *System) HostTermUnder(r Renaming, i int, h Host) uint64 {
-	return sys.HostTerm(r[i], sys.renameHost(r, h))
+// HostTermUnder is [Checker.HostTerm] after applying the renaming r.
+func (ck *Checker) HostTermUnder(r symmetry.Renaming, i int, h Host) uint64 {
+	return ck.HostTerm(r[i], ck.sys.renameHost(r, h))
 }
 
 // renameHost returns h with r applied to the node IDs that its nodes store.
-func (sys *System) renameHost(r Renaming, h Host) Host {
+func (sys *System) renameHost(r symmetry.Renaming, h Host) Host {
 	renamed := Host{state: h.state}
 	to := sys.nodeRenamer(r)
 	for _, s := range h.slots {
@@ -132,19 +131,19 @@ func (sys *System) renameHost(r Renaming, h Host) Host {
 	return renamed
 }
 
-// MessageTermUnder is [Message.Term] after applying r to the sender and receiver. The body must not
+// MessageTermUnder is [Checker.MessageTerm] after applying r to the sender and receiver. The body must not
 // name an Alike node.
-func (sys *System) MessageTermUnder(r Renaming, m *Message) uint64 {
-	return sys.renameMessage(r, m).hash
+func (ck *Checker) MessageTermUnder(r symmetry.Renaming, m *Message) uint64 {
+	return ck.sys.renameMessage(r, m).hash
 }
 
-func (sys *System) renameMessage(r Renaming, m *Message) *Message {
+func (sys *System) renameMessage(r symmetry.Renaming, m *Message) *Message {
 	renamed, _ := sys.newMessage(sys.renameNodeIndex(r, m.from), sys.renameNodeIndex(r, m.to), m.Body, nil)
 	return renamed
 }
 
 // renameNodeIndex returns the index of node n under r.
-func (sys *System) renameNodeIndex(r Renaming, n int) int {
+func (sys *System) renameNodeIndex(r symmetry.Renaming, n int) int {
 	h := sys.hostOf[n]
 	if r[h] == h {
 		return n
@@ -154,14 +153,14 @@ func (sys *System) renameNodeIndex(r Renaming, n int) int {
 
 // FactTermUnder returns what a fact adds to a fingerprint after applying r to its node. The key and
 // value must not name an Alike node.
-func (sys *System) FactTermUnder(r Renaming, f Fact) uint64 {
-	f.Node = sys.nodeRenamer(r)(f.Node)
+func (ck *Checker) FactTermUnder(r symmetry.Renaming, f Fact) uint64 {
+	f.Node = ck.sys.nodeRenamer(r)(f.Node)
 	t, _ := f.hash(nil)
 	return t
 }
 
 // RestTermUnder is [Rest.Term] after applying the renaming r.
-func (sys *System) RestTermUnder(r Renaming, rest Rest, m *Menu) uint64 {
+func (ck *Checker) RestTermUnder(r symmetry.Renaming, rest Rest, m *Menu) uint64 {
 	sum := rest.used.hash(m)
 	for _, c := range rest.cuts {
 		sum += hashCut(cut{r[c.from], r[c.to]})
@@ -173,29 +172,28 @@ func (sys *System) RestTermUnder(r Renaming, rest Rest, m *Menu) uint64 {
 // requires. The step is the delivery of m or, if m is nil, the choice c; result is its outcome
 // without the renaming. False means that a node stores the ID of another without implementing
 // [Renamer], or treats one node as special.
-func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Local) bool {
-	sys := l.w.sys
+func (ck *Checker) Even(r symmetry.Renaming, i int, h Host, c Choice, m *Message, result *Local) bool {
 	at := r[i]
-	renamed, m := l.Rename(r, i, h, m)
+	renamed, m := ck.Rename(r, i, h, m)
 	var other Local
 	var err error
 	if m != nil {
-		other, err = l.Deliver(at, renamed, m)
+		other, err = ck.Deliver(at, renamed, m)
 	} else {
-		other, err = l.Take(at, renamed, sys.renameChoice(r, c))
+		other, err = ck.Take(at, renamed, ck.sys.renameChoice(r, c))
 	}
 	if err != nil || !other.TellsAs(result) {
 		return false
 	}
-	want, got := sys.HostTermUnder(r, i, result.Host), sys.HostTerm(at, other.Host)
+	want, got := ck.HostTermUnder(r, i, result.Host), ck.HostTerm(at, other.Host)
 	for _, m := range result.Sent {
-		want += sys.MessageTermUnder(r, m)
+		want += ck.MessageTermUnder(r, m)
 	}
 	for _, m := range other.Sent {
 		got += m.hash
 	}
 	for _, f := range result.Seen {
-		want += sys.FactTermUnder(r, f)
+		want += ck.FactTermUnder(r, f)
 	}
 	for _, f := range other.Seen {
 		t, _ := f.hash(nil)
@@ -206,7 +204,7 @@ func (l *Lab) Even(r Renaming, i int, h Host, c Choice, m *Message, result *Loca
 
 // renameChoice applies the permutation of hosts r to a step that acts on a single host or node. If r swaps A and B,
 // "crash A" becomes "crash B", and "call c1 put x 1 via A" becomes "call c1 put x 1 via B".
-func (sys *System) renameChoice(r Renaming, c Choice) Choice {
+func (sys *System) renameChoice(r symmetry.Renaming, c Choice) Choice {
 	actsOnHost := c.Verb == CrashHost || c.Verb == RestartHost || c.Verb == AdvanceClock
 	if h, ok := sys.byHost[HostID(c.From)]; ok && actsOnHost {
 		c.From = NodeID(sys.hosts[r[h]])

@@ -15,7 +15,7 @@ func TestCallInFaultModelDisablesSymmetry(t *testing.T) {
 		menu engine.Menu
 		want int
 	}{{engine.Menu{}, 2}, {one, 0}} {
-		if got := len(newWorld(t, p, engine.Config{Menu: c.menu}).System().Renamings()); got != c.want {
+		if got := len(newWorld(t, p, engine.Config{Menu: c.menu}).Checker().Renamings()); got != c.want {
 			t.Errorf("%d calls: got %d renamings, want %d", len(c.menu.Calls), got, c.want)
 		}
 	}

@@ -3,7 +3,9 @@ package engine
 import (
 	"fmt"
 	"slices"
+
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // System is the constant part of all states of a run: the protocol, its configuration, and the
@@ -98,7 +100,7 @@ func (sys *System) selectProperties() error {
 	for _, id := range wanted {
 		switch i := slices.Index(ids, id); {
 		case i < 0:
-			return configErrorf("properties", id, "protocol %s has no property '%s'; expected %s", sys.protocol.Name, id, Nearest(id, ids))
+			return configErrorf("properties", id, "protocol %s has no property '%s'; expected %s", sys.protocol.Name, id, usertext.Nearest(id, ids))
 		case sys.Moot(id) && id != sys.cfg.About && (all[i].Off == "" || sys.cfg.Promised == nil):
 			moot = append(moot, all[i])
 		default:
@@ -109,7 +111,7 @@ func (sys *System) selectProperties() error {
 		sys.properties = moot
 	}
 	if about := sys.cfg.About; about != "" && !slices.Contains(wanted, about) {
-		return configErrorf("about", "", "'about' names '%s', which is not among the scenario's properties; expected %s", about, Nearest(about, wanted))
+		return configErrorf("about", "", "'about' names '%s', which is not among the scenario's properties; expected %s", about, usertext.Nearest(about, wanted))
 	}
 	return nil
 }

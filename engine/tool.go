@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"synod/engine/panel"
+	"synod/internal/usertext"
 )
 
 // Tool is a calculator that a protocol offers, such as quorum arithmetic. It takes parameters and
@@ -30,7 +33,7 @@ type ToolCall struct {
 
 // ToolAnswer is the output of a [Tool].
 type ToolAnswer struct {
-	Doc  Doc
+	Doc  panel.Doc
 	Data any // machine-readable result; must be encodable as JSON
 	// Stopped means that Report returned false, so the answer is partial.
 	Stopped bool
@@ -42,7 +45,7 @@ func (t *Tool) Ask(settings []Setting, report func(done float64) bool) (ToolAnsw
 	for i, s := range settings {
 		p := t.Param(s.Name)
 		if p == nil {
-			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s", t.Name, s.Name, Nearest(s.Name, paramNames(t.Params)))
+			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s", t.Name, s.Name, usertext.Nearest(s.Name, paramNames(t.Params)))
 		}
 		if slices.ContainsFunc(settings[:i], func(o Setting) bool { return o.Name == s.Name }) {
 			return ToolAnswer{}, configErrorf("params", s.Name, "it is given twice")
@@ -77,15 +80,4 @@ func (t *Tool) Topic() (short, text, examples string) {
 // Misfit returns a *ConfigError for an invalid parameter of a tool.
 func (c ToolCall) Misfit(param, format string, args ...any) error {
 	return &ConfigError{"params", param, fmt.Errorf(format, args...)}
-}
-
-// Tools returns the tools of all protocols, in order.
-func (r Registry) Tools() []*Tool {
-	var all []*Tool
-	for _, p := range r {
-		for i := range p.Tools {
-			all = append(all, &p.Tools[i])
-		}
-	}
-	return all
 }

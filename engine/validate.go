@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // This file validates a protocol's declaration, and its behaviour against the declaration. All
@@ -110,7 +111,7 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 			v.errorf("'%s' cannot name the host of %s; expected %s", n.Host, n.ID, identifierSyntax)
 		}
 		if !slices.Contains(roles, n.Role) {
-			v.errorf("%s has the role '%s', which is not declared; expected %s", n.ID, n.Role, Nearest(n.Role, roles))
+			v.errorf("%s has the role '%s', which is not declared; expected %s", n.ID, n.Role, usertext.Nearest(n.Role, roles))
 		}
 		if n.Node == nil {
 			v.errorf("%s has no Node; expected its initial state", n.ID)
@@ -119,13 +120,13 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 	}
 	for _, id := range s.Unlike {
 		if !slices.Contains(roles, id) {
-			v.errorf("Unlike has the role '%s', which is not declared; expected %s", id, Nearest(id, roles))
+			v.errorf("Unlike has the role '%s', which is not declared; expected %s", id, usertext.Nearest(id, roles))
 		}
 	}
 	facts := prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })
 	for _, fact := range s.Facts {
 		if !isDeclared(facts, fact.Kind) {
-			v.errorf("a fact at the start is of the kind '%s', which is not declared; expected %s", fact.Kind, Nearest(fact.Kind, facts))
+			v.errorf("a fact at the start is of the kind '%s', which is not declared; expected %s", fact.Kind, usertext.Nearest(fact.Kind, facts))
 		}
 	}
 	v.checkProperties(s.Properties, facts)
@@ -149,7 +150,7 @@ func (v *validator) checkProperties(all []Property, facts []string) {
 		}
 		for _, kind := range p.Reads {
 			if !isDeclared(facts, kind) {
-				v.errorf("the property %s reads facts of the kind '%s', which is not declared; expected %s", p.ID, kind, Nearest(kind, facts))
+				v.errorf("the property %s reads facts of the kind '%s', which is not declared; expected %s", p.ID, kind, usertext.Nearest(kind, facts))
 			}
 		}
 	}
@@ -228,7 +229,7 @@ func (s *Step) describeInvalidEffects(next Node) string {
 	p := s.From.sys.declared
 	for _, f := range s.fx.facts {
 		if len(p.Facts) > 0 && p.Fact(f.Kind) == nil {
-			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind, Nearest(f.Kind, prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })))
+			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind, usertext.Nearest(f.Kind, prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })))
 		}
 	}
 	return ""
@@ -244,7 +245,7 @@ func (sys *System) describeInvalidMessage(m *Message) string {
 	if m.Key != "" && !isToken(m.Key) {
 		return fmt.Sprintf("%s with the key '%s'; expected one word, and the rest in Text", m.Kind, m.Key)
 	}
-	return fmt.Sprintf("a message of the kind '%s', which is not declared; expected %s", m.Kind, Nearest(m.Kind, sys.declared.KindNames()))
+	return fmt.Sprintf("a message of the kind '%s', which is not declared; expected %s", m.Kind, usertext.Nearest(m.Kind, sys.declared.KindNames()))
 }
 
 // lookupChecker records errors when Build looks up an undeclared parameter or rule in its Config.
@@ -263,7 +264,7 @@ func (lc *lookupChecker) checkParam(name string, kinds ...ParamKind) {
 	i := slices.IndexFunc(lc.protocol.Params, func(p Param) bool { return p.Name == name })
 	switch {
 	case i < 0:
-		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s", name, Nearest(name, paramNames(lc.protocol.Params)))
+		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s", name, usertext.Nearest(name, paramNames(lc.protocol.Params)))
 	case len(kinds) > 0 && !slices.Contains(kinds, lc.protocol.Params[i].Kind):
 		lc.errorfOnce("Build reads the parameter '%s' as a different type than it is declared with", name)
 	}
@@ -271,7 +272,7 @@ func (lc *lookupChecker) checkParam(name string, kinds ...ParamKind) {
 
 func (lc *lookupChecker) checkRule(id string) {
 	if lc != nil && !lc.done && len(lc.protocol.Rules) > 0 && lc.protocol.Rule(id) == nil {
-		lc.errorfOnce("Build asks for the rule '%s', which is not declared; expected %s", id, Nearest(id, lc.protocol.Switches()))
+		lc.errorfOnce("Build asks for the rule '%s', which is not declared; expected %s", id, usertext.Nearest(id, lc.protocol.Switches()))
 	}
 }
 

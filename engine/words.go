@@ -6,15 +6,14 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"synod/internal/usertext"
 )
 
 const wordSyntax = "a word of at most 24 letters, digits or . _ - / : +"
 
 // wordSigns are the characters of a word besides letters and digits.
 const wordSigns = "._-/:+"
-
-// MaxWordLen is the maximum number of characters in a word or a name.
-const MaxWordLen = 24
 
 // IsWord reports whether s is a valid key or value in the .synod language: 1 to 24 letters or
 // digits of any script, or characters of "._-/:+", in Unicode normal form C.
@@ -31,12 +30,12 @@ func isDisplayName(s string) bool {
 func isWordOf(s, signs string) bool {
 	afterLetter := false // a combining mark must follow a letter or digit
 	for _, r := range s {
-		if (!isAlphanumeric(r) && !strings.ContainsRune(signs, r)) || (isMark(r) && !afterLetter) {
+		if (!isAlphanumeric(r) && !strings.ContainsRune(signs, r)) || (usertext.IsMark(r) && !afterLetter) {
 			return false
 		}
 		afterLetter = isAlphanumeric(r)
 	}
-	return s != "" && utf8.RuneCountInString(s) <= MaxWordLen && norm.NFC.IsNormalString(s)
+	return s != "" && utf8.RuneCountInString(s) <= usertext.MaxWordLen && norm.NFC.IsNormalString(s)
 }
 
 // isAlphanumeric reports whether r is a letter, a digit or a combining mark, such as a Hindi or
@@ -48,17 +47,12 @@ func isAlphanumeric(r rune) bool {
 	case r >= 0x1100 && r <= 0x11ff, r == 0x3164, r == 0xffa0: // Hangul jamo and fillers
 		return false
 	}
-	return unicode.IsLetter(r) || unicode.IsDigit(r) || isMark(r)
-}
-
-// isMark reports whether r is a visible combining mark.
-func isMark(r rune) bool {
-	return unicode.In(r, unicode.Mn, unicode.Mc) && !unicode.In(r, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point)
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || usertext.IsMark(r)
 }
 
 // isIdentifier reports whether s is a valid ID for a node, host, timer, loss or operation.
 func isIdentifier(s string) bool {
-	if s == "" || len(s) > MaxWordLen || !isLetter(s[0]) {
+	if s == "" || len(s) > usertext.MaxWordLen || !isLetter(s[0]) {
 		return false
 	}
 	for i := range len(s) {

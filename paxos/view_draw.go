@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 	"synod/quorum/calculator/arithmetic"
 )
@@ -17,20 +18,20 @@ func (c *cluster) countUndecided(w *engine.World) int {
 }
 
 // drawRounds draws a table of each ballot's progress.
-func (c *cluster) drawRounds(w *engine.World, _ engine.NodeID) engine.Doc {
+func (c *cluster) drawRounds(w *engine.World, _ engine.NodeID) panel.Doc {
 	facts := w.Facts()
-	table := engine.Table{Head: []string{"ballot", "promised", "accepted", "status"}}
+	table := panel.Table{Head: []string{"ballot", "promised", "accepted", "status"}}
 	all := knownBallots(facts)
 	for _, b := range all {
 		promised, voted := c.acceptorsWithFact(facts, factPromise, b), c.acceptorsWithFact(facts, factVote, b)
-		table.Rows = append(table.Rows, []engine.Span{
-			{Text: b.String(), Node: b.By},
+		table.Rows = append(table.Rows, []panel.Span{
+			{Text: b.String(), Node: string(b.By)},
 			{Text: c.formatPhase1Count(promised)},
 			{Text: c.formatPhase2Count(voted)},
 			{Text: c.describeProgress(facts, b)},
 		})
 	}
-	return engine.Doc{engine.Text{{Text: strconv.Itoa(c.countUndecided(w)) + " of " + strconv.Itoa(len(all)) + " ballots without a decision"}}, table}
+	return panel.Doc{panel.Text{{Text: strconv.Itoa(c.countUndecided(w)) + " of " + strconv.Itoa(len(all)) + " ballots without a decision"}}, table}
 }
 
 // describeProgress describes how far a ballot has come: open, promised by a quorum, pre-empted, or
@@ -69,7 +70,7 @@ func nodesThatLearnt(facts engine.Facts, value string) (who []string) {
 }
 
 // drawArithmetic draws the guarantees that follow from the quorums of the two phases.
-func (c *cluster) drawArithmetic(w *engine.World, _ engine.NodeID) engine.Doc {
+func (c *cluster) drawArithmetic(w *engine.World, _ engine.NodeID) panel.Doc {
 	return arithmetic.Beside(w, c.acceptors, arithmetic.Question{Reads: c.quorum1, Writes: c.quorum2, Phases: true})
 }
 

@@ -3,6 +3,7 @@ package presets
 import (
 	"synod/engine"
 	"synod/engine/history"
+	"synod/engine/script"
 	"synod/internal/consistency/conflict"
 	"synod/paxos"
 	"synod/paxos/multipaxos"
@@ -30,8 +31,8 @@ func readWithoutResends(op *engine.Op) (history.Access, bool) {
 	return access, isAccess && !(access.Write && op.Detail == conflict.Resent)
 }
 
-func builtinProtocols() engine.Registry {
-	return engine.Registry{
+func builtinProtocols() script.Registry {
+	return script.Registry{
 		paxos.Protocol(),
 		naive.Protocol(),
 		pmmc.Protocol(),

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/vocabulary"
 	"synod/internal/testenv"
 	"synod/presets"
 )
@@ -32,7 +32,7 @@ func TestLabelsReferToExistingNames(t *testing.T) {
 					t.Errorf("%s, labels %s: there is no rule %s", p.Name, set.Name, own.Rule)
 				}
 			}
-			if set.Title == "" || set.Name == engine.Plain {
+			if set.Title == "" || set.Name == vocabulary.Plain {
 				t.Errorf("%s: labels '%s' of '%s'", p.Name, set.Name, set.Title)
 			}
 		}
@@ -95,7 +95,7 @@ func TestEachSystemCitesItsOwnSources(t *testing.T) {
 }
 
 // citesOnly reports whether every source in a list is one that the label set allows.
-func citesOnly(set engine.LabelSet, source string) bool {
+func citesOnly(set vocabulary.LabelSet, source string) bool {
 	for one := range strings.SplitSeq(strings.TrimPrefix(source, "against "), "; ") {
 		if one != "" && !slices.ContainsFunc(set.Cites, func(begins string) bool { return strings.HasPrefix(one, begins) }) {
 			return false
@@ -113,7 +113,7 @@ func checkSources(t *testing.T, p presets.Preset) {
 		t.Fatal(err)
 	}
 	set := w.System().Protocol().LabelSet(w.System().Labels())
-	general := engine.LabelSet{Cites: []string{"Herlihy & Wing 1990", "Terry et al. 1994", "Lamport 1986", "Burrows, The Chubby lock service"}}
+	general := vocabulary.LabelSet{Cites: []string{"Herlihy & Wing 1990", "Terry et al. 1994", "Lamport 1986", "Burrows, The Chubby lock service"}}
 	for _, q := range w.System().Properties() {
 		if len(set.Cites) > 0 && !citesOnly(set, q.Source) && !citesOnly(general, q.Source) {
 			t.Errorf("%s: property %s cites %s", p.Name, q.ID, q.Source)

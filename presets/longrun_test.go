@@ -77,7 +77,7 @@ func TestLongRunsKeepTheirFingerprints(t *testing.T) {
 			r.observe = func(r *longRun) { fmt.Fprint(sum, r.world.Fingerprint()) }
 			run(r)
 			got = append(got, fmt.Sprintf("%x", sum.Sum32()))
-			if built := r.world.System().Build(r.world.Apart()); built.Fingerprint() != r.step.Fingerprint() {
+			if built := r.world.Checker().Build(r.world.Checker().Apart()); built.Fingerprint() != r.step.Fingerprint() {
 				t.Errorf("%s: got the fingerprint %x from the parts, want %x", workload.name, built.Fingerprint(), r.step.Fingerprint())
 			}
 		}

@@ -1,11 +1,14 @@
 package presets
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/engine/script"
+)
 
 // Protocols returns the protocols that scenario files can name, extended with the properties of
 // client histories. Each is a shallow copy.
-func Protocols() engine.Registry {
-	out := make(engine.Registry, len(protocols))
+func Protocols() script.Registry {
+	out := make(script.Registry, len(protocols))
 	for i, p := range protocols {
 		clone := *p // so that a caller's changes affect no other caller
 		out[i] = &clone

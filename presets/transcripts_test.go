@@ -17,6 +17,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/engine/variant"
 	"synod/presets"
 )
 
@@ -145,7 +146,7 @@ func parseWorld(d *datadriven.TestData) (cfg engine.Config) {
 		line = strings.TrimSuffix(line, "\n")
 		if mutation, ok := strings.CutPrefix(line, "mutate "); ok {
 			name, expression, _ := strings.Cut(mutation, ": ")
-			cfg.Mutations = append(cfg.Mutations, engine.Mutation{Name: name, Expression: expression})
+			cfg.Mutations = append(cfg.Mutations, variant.Mutation{Name: name, Expression: expression})
 		} else {
 			cfg.Start = append(cfg.Start, line)
 		}
@@ -156,7 +157,7 @@ func parseWorld(d *datadriven.TestData) (cfg engine.Config) {
 		case "off":
 			cfg.Off = arg.Vals
 		case "network":
-			cfg.Network, _ = engine.ParseNetwork(arg.Vals[0])
+			cfg.Network, _ = script.ParseNetwork(arg.Vals[0])
 		default:
 			cfg.Settings = append(cfg.Settings, engine.Setting{Name: arg.Key, Values: arg.Vals})
 		}

@@ -100,7 +100,7 @@ func (args sharedArgs) numberer(argsLine string) *strings.Replacer {
 	return strings.NewReplacer(append(pairs, argsLine, "\nargs: "+strings.Join(kinds, " ")+"\n")...)
 }
 
-// numberPlaceholders rewrites the rules that have shared arguments in the form that engine.ParseRules reads.
+// numberPlaceholders rewrites the rules that have shared arguments in the form that engine.MustRules reads.
 func numberPlaceholders(catalogue string) string {
 	rules := strings.Split(catalogue, "\n\n")
 	for _, list := range []struct {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/quorum/ring"
 )
 
@@ -22,19 +23,19 @@ func setPositions(shape *ring.Shape, cfg engine.Config) error {
 	if shape.Kind != ring.Hash {
 		owners = owners[:min(len(owners), shape.Partitions)]
 	}
-	exampleNode := names[slices.IndexFunc(names, func(n engine.Name) bool { return n.ID == string(owners[0]) })].Name
+	exampleNode := names[slices.IndexFunc(names, func(n vocabulary.Name) bool { return n.ID == string(owners[0]) })].Name
 
 	for _, word := range cfg.Words("positions") {
 		colon := strings.LastIndex(word, ":")
 		name, place := word[:max(0, colon)], word[colon+1:]
-		node := engine.NodeID(engine.ID(names, place))
+		node := engine.NodeID(vocabulary.ID(names, place))
 		percent, err := strconv.Atoi(place)
 		switch {
 		case word == hashedPositions:
 		case name != "" && slices.Contains(owners, node):
 			shape.Before[name] = node
 		case name != "" && shape.Kind == ring.Hash && err == nil && percent >= 0 && percent <= 99:
-			shape.Fixed[engine.ID(cfg.Names, name)] = percent
+			shape.Fixed[vocabulary.ID(cfg.Names, name)] = percent
 		default:
 			return &engine.ConfigError{Key: "params", Item: "positions", Err: fmt.Errorf("cannot place '%s'; expected a key and a node of the ring, "+
 				"such as k:%s, or with ring: hash, a node or key and a number from 0 to 99, such as dev1:25", word, exampleNode)}

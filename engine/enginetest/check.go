@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/internal/symmetry"
 )
 
 // Check plays checkRuns random runs of up to checkSteps steps.
@@ -36,7 +37,7 @@ func Check(t *testing.T, p *engine.Protocol, setups ...Setup) {
 // findBug describes the first bug that random runs from w reveal, or returns "". Later ones are
 // usually consequences of the first.
 func findBug(w *engine.World, seed uint64) string {
-	m, renamings := w.System().Config().Menu, w.System().Renamings()
+	m, renamings := w.System().Config().Menu, w.Checker().Renamings()
 	m.Crashes, m.Drops, m.Dups = 2, 2, 2
 	if len(m.Calls) == 0 {
 		m.Calls = allCalls(w.System())
@@ -75,7 +76,7 @@ func allCalls(sys *engine.System) (all []engine.Choice) {
 // return "". hosts maps each host encoding to the first state in which it occurred.
 type checker struct {
 	hosts          map[string]*engine.World
-	renamings      []engine.Renaming // permutations of the Alike nodes
+	renamings      []symmetry.Renaming // permutations of the Alike nodes
 	symmetryChecks int
 }
 
@@ -142,7 +143,7 @@ func (c *checker) checkSymmetry(w *engine.World, choice engine.Choice, step *eng
 	if len(c.renamings) < 2 || i < 0 || choice.Verb == engine.CallOp {
 		return ""
 	}
-	lab, h := engine.NewLab(w), w.HostAt(i)
+	lab, h := w.Checker(), w.Checker().HostAt(i)
 	var local engine.Local
 	var err error
 	if step.Taken != nil {
@@ -163,15 +164,15 @@ func (c *checker) checkEncoding(w, next *engine.World, choice engine.Choice, ste
 	sys := w.System()
 	for _, n := range step.Changed() {
 		i := slices.Index(sys.Hosts(), sys.HostOf(n))
-		key := string(sys.AppendHost([]byte{byte(i)}, i, w.HostAt(i)))
+		key := string(w.Checker().AppendHost([]byte{byte(i)}, i, w.Checker().HostAt(i)))
 		old := c.hosts[key]
 		if old == nil {
 			c.hosts[key] = w
 			continue
 		}
-		parts := w.Apart()
-		parts.Hosts[i] = old.HostAt(i)
-		there, _, err := sys.Build(parts).Take(choice)
+		parts := w.Checker().Apart()
+		parts.Hosts[i] = old.Checker().HostAt(i)
+		there, _, err := w.Checker().Build(parts).Take(choice)
 		if err != nil || there.Fingerprint() != next.Fingerprint() {
 			return fmt.Sprintf("two values of %s with equal encodings behave differently at %s; AppendTo omits part of the state%s", n, choice.Line(), describeFieldDifference(old, w, sys.NodesOn(sys.Hosts()[i])))
 		}
@@ -203,8 +204,8 @@ func checkAtRest(w *engine.World, choice engine.Choice) string {
 			continue
 		}
 		if atRest == nil {
-			parts := w.Apart()
-			atRest = w.System().Build(engine.Parts{Hosts: parts.Hosts, Facts: parts.Facts, History: parts.History})
+			parts := w.Checker().Apart()
+			atRest = w.Checker().Build(engine.Parts{Hosts: parts.Hosts, Facts: parts.Facts, History: parts.History})
 		}
 		if p.OnWorld(w).State != p.OnWorld(atRest).State {
 			return fmt.Sprintf("after %s the property %s judges otherwise once nothing is in flight or cut; AtRest says that it looks at nodes, facts and the history only", choice.Line(), p.ID)
@@ -245,14 +246,13 @@ func checkDurableFields(before, after *engine.World, host engine.HostID) string 
 	return ""
 }
 
-// describeFieldDifference returns engine.Apart for the first of the nodes that differs between two
-// states.
+// describeFieldDifference describes the first of the nodes that differs between two states.
 func describeFieldDifference(a, b *engine.World, nodes []engine.NodeID) string {
 	if a == nil || b == nil {
 		return ""
 	}
 	for _, id := range nodes {
-		if diff := engine.Apart(id, a.Node(id), b.Node(id)); diff != "" {
+		if diff := a.Checker().DescribeDifference(id, a.Node(id), b.Node(id)); diff != "" {
 			return diff
 		}
 	}

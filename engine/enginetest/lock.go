@@ -1,6 +1,9 @@
 package enginetest
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/engine/panel"
+)
 
 // Lock returns a toy protocol in which a keeper grants one lock to the first client that asks. With
 // the rule one-holder switched off, it violates the property MUTEX.
@@ -27,8 +30,8 @@ func buildLock(cfg engine.Config) (engine.Setup, error) {
 		Nodes: []engine.NodeSpec{{ID: "c1", Role: "client", Node: lockClient{}}, {ID: "c2", Role: "client", Node: lockClient{}},
 			{ID: "K", Role: "keeper", Node: lockKeeper{holder: "nobody", strict: cfg.On("one-holder")}}},
 		Properties: []engine.Property{{ID: "MUTEX", Name: "one holder", Reads: []string{"granted"}, OnFact: checkOneHolder}},
-		Panels: []engine.Panel{{ID: "lock", Title: "the lock", Draw: func(w *engine.World, _ engine.NodeID) engine.Doc {
-			return engine.Doc{engine.Text{{Text: "held by " + w.Node("K").Fields()[0].Text}}}
+		Panels: []engine.Panel{{ID: "lock", Title: "the lock", Draw: func(w *engine.World, _ engine.NodeID) panel.Doc {
+			return panel.Doc{panel.Text{{Text: "held by " + w.Node("K").Fields()[0].Text}}}
 		}}},
 	}, nil
 }

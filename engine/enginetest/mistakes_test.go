@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/explore"
+	"synod/engine/panel"
 	"synod/engine/timeline"
 )
 
@@ -195,7 +196,7 @@ func (k panickyKeeper) Step(in engine.Input, _ *engine.Effects) engine.Node {
 func TestDisplayPanicsAreRecovered(t *testing.T) {
 	w, err := engine.New(lockWith("", func(_ *engine.Protocol, s *engine.Setup) {
 		s.Nodes[2].Node = panickyKeeper{}
-		s.Panels[0].Draw = func(*engine.World, engine.NodeID) engine.Doc { return []engine.Doc{}[len(s.Nodes)] }
+		s.Panels[0].Draw = func(*engine.World, engine.NodeID) panel.Doc { return []panel.Doc{}[len(s.Nodes)] }
 		s.Needs = []engine.Need{{ID: "luck", Missing: func(*engine.World) []string { panic("none") }}}
 	}), engine.Config{})
 	if err != nil {

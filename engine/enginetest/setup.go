@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/variant"
 )
 
 // Setup describes a state for a test, using concise strings.
@@ -72,10 +73,10 @@ func Settings(words string) (out []engine.Setting) {
 	return out
 }
 
-func parseMutations(text string) (out []engine.Mutation) {
+func parseMutations(text string) (out []variant.Mutation) {
 	for line := range strings.Lines(strings.ReplaceAll(text, "; ", "\n")) {
 		name, expression, _ := strings.Cut(strings.TrimSpace(line), ": ")
-		out = append(out, engine.Mutation{Name: name, Expression: expression})
+		out = append(out, variant.Mutation{Name: name, Expression: expression})
 	}
 	return out
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"synod/engine"
+	"synod/engine/panel"
+	"synod/engine/script"
 )
 
 // Transcripts runs the datadriven files in folder against a protocol whose source is in the parent
@@ -103,7 +105,7 @@ func (tr *transcript) runWorld(t *testing.T, d *datadriven.TestData) string {
 		case "off":
 			cfg.Off = arg.Vals
 		case "network":
-			n, err := engine.ParseNetwork(arg.Vals[0])
+			n, err := script.ParseNetwork(arg.Vals[0])
 			if err != nil {
 				t.Fatalf("%s: %v", d.Pos, err)
 			}
@@ -252,31 +254,31 @@ func (tr *transcript) runPanel(t *testing.T, d *datadriven.TestData) string {
 }
 
 // formatDoc formats a document as plain text, with ! after each highlighted span.
-func formatDoc(doc engine.Doc) string {
+func formatDoc(doc panel.Doc) string {
 	var b strings.Builder
 	row := func(cells ...string) {
 		b.WriteString(strings.TrimRight(strings.Join(cells, " | "), " |") + "\n")
 	}
 	for _, block := range doc {
 		switch x := block.(type) {
-		case engine.Text:
+		case panel.Text:
 			row(strings.Join(spanTexts(x), ""))
-		case engine.Grid:
+		case panel.Grid:
 			row(append([]string{" "}, x.Columns...)...)
 			for _, r := range x.Rows {
-				row(append(spanTexts([]engine.Span{r.Label}), spanTexts(r.Cells)...)...)
+				row(append(spanTexts([]panel.Span{r.Label}), spanTexts(r.Cells)...)...)
 			}
-		case engine.Table:
+		case panel.Table:
 			row(x.Head...)
 			for _, r := range x.Rows {
 				row(spanTexts(r)...)
 			}
-		case engine.Bars:
+		case panel.Bars:
 			row(x.Title)
 			for _, bar := range x.Bars {
 				row(fmt.Sprintf("  %s %g", bar.Label.Text, bar.Value))
 			}
-		case engine.Tree:
+		case panel.Tree:
 			writeTree(&b, x, "")
 		default:
 			row(fmt.Sprintf("%T", x))
@@ -285,7 +287,7 @@ func formatDoc(doc engine.Doc) string {
 	return b.String()
 }
 
-func spanTexts(list []engine.Span) (out []string) {
+func spanTexts(list []panel.Span) (out []string) {
 	for _, s := range list {
 		if s.Mark {
 			s.Text += "!"
@@ -295,8 +297,8 @@ func spanTexts(list []engine.Span) (out []string) {
 	return out
 }
 
-func writeTree(b *strings.Builder, x engine.Tree, indent string) {
-	b.WriteString(indent + spanTexts([]engine.Span{x.Label})[0] + "\n")
+func writeTree(b *strings.Builder, x panel.Tree, indent string) {
+	b.WriteString(indent + spanTexts([]panel.Span{x.Label})[0] + "\n")
 	for _, below := range x.Below {
 		writeTree(b, below, indent+"  ")
 	}

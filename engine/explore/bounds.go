@@ -56,7 +56,7 @@ func (r *Report) Unblocking(b engine.Bound) int {
 	if r.covered.hosts == nil {
 		return lowest
 	}
-	lab, menu := engine.NewLab(r.start), r.start.System().Config().Menu
+	lab, menu := r.start.Checker(), r.start.System().Config().Menu
 	for _, h := range r.covered.hosts {
 		allowed := func(n int) int {
 			menu.Bounds = []engine.Bound{{Limit: b.Limit, N: n}}

@@ -10,7 +10,7 @@ import (
 
 // reduceCalls turns on two ways to skip client calls in a search from w, if the protocol declares them to be sound.
 func (p *pool) reduceCalls(w *engine.World, o *Options) {
-	nodesServeAlike, settledFunc := w.CallReductions()
+	nodesServeAlike, settledFunc := w.Checker().CallReductions()
 
 	// If all nodes serve requests alike, a run that starts with "put x 1 via B" is a mirror image of a run that
 	// starts with "put x 1 via A", and can be skipped. A search that renames nodes must not skip it: that search

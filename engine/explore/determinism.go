@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/internal/relay"
 )
 
 // A search computes the effect of each input on a host only once, and keeps one representative of
@@ -68,12 +69,12 @@ func (wk *worker) stepChecked(host uint32, c engine.Choice, step func(engine.Hos
 	if !wk.checker.sampleNext() {
 		return step(h.value)
 	}
-	before := wk.pool.sys.AppendHost(nil, h.host, h.value)
+	before := wk.pool.checker.AppendHost(nil, h.host, h.value)
 	result, err := step(h.value)
 	if err != nil {
 		return result, err
 	}
-	if !slices.Equal(before, wk.pool.sys.AppendHost(nil, h.host, h.value)) {
+	if !slices.Equal(before, wk.pool.checker.AppendHost(nil, h.host, h.value)) {
 		return result, fmt.Errorf("%s modifies its input node; Step must return a modified copy, and must copy a slice before changing it", c.Line())
 	}
 	again, err := step(h.value)
@@ -149,14 +150,14 @@ func (wk *worker) sameOutcome(i int, a, b engine.Local) bool {
 
 // sameHost reports whether the search treats two values of host i as equal.
 func (p *pool) sameHost(i int, a, b engine.Host) bool {
-	return slices.Equal(p.sys.AppendHost(nil, i, p.pruneHost(i, a)), p.sys.AppendHost(nil, i, p.pruneHost(i, b)))
+	return slices.Equal(p.checker.AppendHost(nil, i, p.pruneHost(i, a)), p.checker.AppendHost(nil, i, p.pruneHost(i, b)))
 }
 
 // describeDifference names the fields in which two values of host i differ.
 func (wk *worker) describeDifference(i int, a, b engine.Host) string {
-	sys := wk.pool.sys
+	sys, checker := wk.pool.sys, wk.pool.checker
 	for _, id := range sys.NodesOn(sys.Hosts()[i]) {
-		if diff := engine.Apart(id, sys.NodeIn(i, a, id), sys.NodeIn(i, b, id)); diff != "" {
+		if diff := checker.DescribeDifference(id, checker.NodeIn(i, a, id), checker.NodeIn(i, b, id)); diff != "" {
 			return diff
 		}
 	}
@@ -182,6 +183,6 @@ func (s *search) diagnoseBadTrace(ctx context.Context, traceErr error) error {
 // recoverPanic turns a panic into *err. It is deferred wherever a search calls protocol code.
 func recoverPanic(err *error) {
 	if p := recover(); p != nil {
-		*err = fmt.Errorf("the model checker stopped with %s", engine.Panicked(p))
+		*err = fmt.Errorf("the model checker stopped with %s", relay.Panicked(p))
 	}
 }

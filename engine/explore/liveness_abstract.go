@@ -28,6 +28,7 @@ const wideGap = 2
 type abstraction struct {
 	fairRules
 	sys       *engine.System
+	checker   *engine.Checker
 	goal      func(*engine.World) (bool, error)
 	reads     engine.Reads // see declaredReads
 	facts     []string     // the kinds of facts that are kept
@@ -38,7 +39,8 @@ type abstraction struct {
 
 func newAbstraction(w *engine.World, o *Options, course *Course) *abstraction {
 	sys := w.System()
-	a := &abstraction{fairRules: fairRules{menu: sys.Config().Menu, course: course}, sys: sys, goal: o.Goal, fixed: max(o.Invariance.Fixed, sys.HighestGiven())}
+	a := &abstraction{fairRules: fairRules{menu: sys.Config().Menu, course: course}, sys: sys, checker: w.Checker(), goal: o.Goal}
+	a.fixed = max(o.Invariance.Fixed, a.checker.HighestGiven())
 	a.reads = declaredReads(&a.menu, o)
 	switch nb := sys.Numbering(); {
 	case len(o.Invariance.Facts) == 0:
@@ -62,12 +64,12 @@ type view struct {
 }
 
 func (a *abstraction) viewOf(w *engine.World) view {
-	p := w.Apart().Only(a.facts)
+	p := w.Checker().Apart().Only(a.facts)
 	if a.latest != "" {
 		p = p.OnlyLatest(a.latest)
 	}
 	p.Flight = slices.DeleteFunc(p.Flight, func(m *engine.Message) bool { return a.isUndeliverable(w, m) })
-	above := slices.DeleteFunc(a.sys.Numbers(p), func(n int) bool { return n <= a.fixed })
+	above := slices.DeleteFunc(a.checker.Numbers(p), func(n int) bool { return n <= a.fixed })
 	return view{p, append([]int{a.fixed}, above...)}
 }
 
@@ -107,14 +109,14 @@ func (a *abstraction) represent(v *view, gaps []int) abstractState {
 	for i, gap := range gaps {
 		numbers = append(numbers, numbers[i]+gap)
 	}
-	p := a.sys.Renumber(v.parts, func(n int) int {
+	p := a.checker.Renumber(v.parts, func(n int) int {
 		if i, found := slices.BinarySearch(v.numbers, n); found {
 			return numbers[i]
 		}
 		return n
 	})
-	w := a.sys.Build(p)
-	key := w.Fingerprint() - p.History.Term() + outcomesTerm(p.History) + factOrderTerm(&a.reads, p.Facts)
+	w := a.checker.Build(p)
+	key := w.Fingerprint() - a.checker.HistoryTerm(p.History) + outcomesTerm(p.History) + factOrderTerm(&a.reads, p.Facts)
 	return abstractState{w, p.Flight, numbers, key}
 }
 

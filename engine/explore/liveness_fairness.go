@@ -168,9 +168,9 @@ func (f *fairRules) take(w *engine.World, c engine.Choice) (next *engine.World, 
 		}
 	}
 	if len(taken) > 1 && f.menu.Drops > 0 {
-		parts := next.Apart()
-		parts.Rest, parts.Print = unmerged.Apart().Rest, 0
-		next = w.System().Build(parts)
+		parts := next.Checker().Apart()
+		parts.Rest, parts.Print = unmerged.Checker().Apart().Rest, 0
+		next = w.Checker().Build(parts)
 	}
 	return next, taken, nil
 }

@@ -156,7 +156,7 @@ func newSinkReduction(w *engine.World, r Reductions, props []*engine.Property, s
 	}
 	sys, alike := w.System(), map[string][]engine.NodeID{}
 	for _, n := range sys.Nodes() {
-		if !sys.Sink(n.ID) || len(sys.NodesOn(n.Host)) > 1 {
+		if !w.Checker().Sink(n.ID) || len(sys.NodesOn(n.Host)) > 1 {
 			continue
 		}
 		sig := sinkSignature(w, n)
@@ -185,7 +185,7 @@ func listenersNeeded(p *engine.Property) int {
 func sinkSignature(w *engine.World, n engine.NodeSpec) string {
 	sys := w.System()
 	i := sys.HostIndex(n.ID)
-	b := sys.AppendHost(engine.AppendString(nil, n.Role), i, w.HostAt(i))
+	b := w.Checker().AppendHost(engine.AppendString(nil, n.Role), i, w.Checker().HostAt(i))
 	for _, h := range sys.Hosts() {
 		b = engine.AppendBool(engine.AppendBool(b, w.Cut(h, n.Host)), w.Cut(n.Host, h))
 	}
@@ -337,7 +337,7 @@ func (wk *worker) restartChangesNodes(mv *move) bool {
 	p := wk.pool
 	down, up := p.hosts.at(mv.effect.host), p.hosts.at(mv.followUp.host)
 	differs := func(id engine.NodeID) bool {
-		return !slices.Equal(p.sys.NodeIn(down.host, down.value, id).AppendTo(nil), p.sys.NodeIn(up.host, up.value, id).AppendTo(nil))
+		return !slices.Equal(p.checker.NodeIn(down.host, down.value, id).AppendTo(nil), p.checker.NodeIn(up.host, up.value, id).AppendTo(nil))
 	}
 	changes := !mv.followUp.isSilent() || slices.ContainsFunc(p.sys.NodesOn(p.sys.Hosts()[down.host]), differs)
 	return *wk.restarts.put(mv.effect.host, mv.followUp.host, changes)

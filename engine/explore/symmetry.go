@@ -4,16 +4,17 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/internal/symmetry"
 )
 
-// symmetry implements symmetry reduction. States that differ only in the names of interchangeable
+// canonicalizer implements symmetry reduction. States that differ only in the names of interchangeable
 // nodes get one key: the least of their fingerprints over all renamings. Each worker has its own.
 // It caches each part's term under each renaming, so a successor's key needs only the parts that
 // changed.
-type symmetry struct {
+type canonicalizer struct {
 	pool      *pool
-	renamings []engine.Renaming
-	swaps     []engine.Renaming // those that exchange two hosts, which generate the rest
+	renamings []symmetry.Renaming
+	swaps     []symmetry.Renaming // those that exchange two hosts, which generate the rest
 	hosts     termCache
 	locals    termCache
 	packets   termCache
@@ -27,9 +28,9 @@ type symmetry struct {
 // termCache holds the terms of one kind of part, by ID and then by renaming.
 type termCache [][]uint64
 
-// newSymmetry returns a worker's state for symmetry reduction. It returns nil if no nodes are interchangeable, or
+// newCanonicalizer returns a worker's state for symmetry reduction. It returns nil if no nodes are interchangeable, or
 // if fingerprints include the order of messages or facts: on a FIFO network, or because the query reads that order.
-func newSymmetry(p *pool) *symmetry {
+func newCanonicalizer(p *pool) *canonicalizer {
 	renamings := p.renamings
 	readsOrder := len(p.reads.FactOrders) > 0 || len(p.reads.SendOrders) > 0
 	if renamings == nil || p.net == engine.Fifo || readsOrder {
@@ -37,8 +38,8 @@ func newSymmetry(p *pool) *symmetry {
 	}
 
 	// The renamings that exchange just two hosts generate all the others.
-	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r engine.Renaming) bool { return countMoved(r) != 2 })
-	return &symmetry{
+	swaps := slices.DeleteFunc(slices.Clone(renamings), func(r symmetry.Renaming) bool { return countMoved(r) != 2 })
+	return &canonicalizer{
 		pool:      p,
 		renamings: renamings,
 		swaps:     swaps,
@@ -48,7 +49,7 @@ func newSymmetry(p *pool) *symmetry {
 	}
 }
 
-func countMoved(r engine.Renaming) (moved int) {
+func countMoved(r symmetry.Renaming) (moved int) {
 	for from, to := range r {
 		if from != to {
 			moved++
@@ -59,7 +60,7 @@ func countMoved(r engine.Renaming) (moved int) {
 
 // soundRenamings returns the permutations of interchangeable nodes that symmetry reduction may use in a search
 // from w, or nil if there are none.
-func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
+func (p *pool) soundRenamings(w *engine.World) []symmetry.Renaming {
 	if !p.reduce.Symmetry {
 		return nil
 	}
@@ -68,7 +69,7 @@ func (p *pool) soundRenamings(w *engine.World) []engine.Renaming {
 	if slices.ContainsFunc(p.sys.Protocol().Roles, isSymmetricServer) {
 		return p.serverRenamings(w)
 	}
-	return p.sys.Renamings()
+	return p.checker.Renamings()
 }
 
 // isSymmetricServer reports whether the nodes of a role differ only in their names (Alike) and send messages to each
@@ -78,7 +79,7 @@ func isSymmetricServer(r engine.Role) bool { return r.Alike && r.Peers }
 // serverRenamings returns the permutations of servers that symmetry reduction may use in a search from w. It
 // returns nil if a server's name may appear where it cannot be renamed: in the client history, or among the
 // arguments of a call.
-func (p *pool) serverRenamings(w *engine.World) []engine.Renaming {
+func (p *pool) serverRenamings(w *engine.World) []symmetry.Renaming {
 	recordsHistory := !p.omit.history
 	mayHaveEarlierCalls := w.Steps() > 0 // their arguments could be anything
 	if recordsHistory || mayHaveEarlierCalls {
@@ -92,7 +93,7 @@ func (p *pool) serverRenamings(w *engine.World) []engine.Renaming {
 
 	// Renamings reads the fault model of its system, so it needs a copy of w that has the new one.
 	withoutSymmetricCalls := w.Offering(faultModel)
-	return withoutSymmetricCalls.System().Renamings()
+	return withoutSymmetricCalls.Checker().Renamings()
 }
 
 // isSymmetricCall reports whether a client call favours none of the interchangeable nodes. For example, "put x 1"
@@ -125,7 +126,7 @@ func (p *pool) isSymmetricCall(call engine.Choice) bool {
 }
 
 // getOrCompute returns the terms of a part, calling term for each renaming if they are not cached.
-func (t *termCache) getOrCompute(id uint32, renamings []engine.Renaming, term func(engine.Renaming) uint64) []uint64 {
+func (t *termCache) getOrCompute(id uint32, renamings []symmetry.Renaming, term func(symmetry.Renaming) uint64) []uint64 {
 	if list, ok := t.get(id); ok {
 		return list
 	}
@@ -152,14 +153,14 @@ func (t *termCache) put(id uint32, list []uint64) {
 }
 
 // localTerms returns a local state's term under each renaming.
-func (s *symmetry) localTerms(id uint32) []uint64 {
+func (s *canonicalizer) localTerms(id uint32) []uint64 {
 	if terms, ok := s.locals.get(id); ok {
 		return terms
 	}
 	at := *s.pool.locals.at(id)
 	h := s.pool.hosts.at(at.value)
-	terms := slices.Clone(s.hosts.getOrCompute(at.value, s.renamings, func(renaming engine.Renaming) uint64 {
-		return s.pool.sys.HostTermUnder(renaming, h.host, h.value)
+	terms := slices.Clone(s.hosts.getOrCompute(at.value, s.renamings, func(renaming symmetry.Renaming) uint64 {
+		return s.pool.checker.HostTermUnder(renaming, h.host, h.value)
 	}))
 	for _, mail := range s.pool.inboxes.at(at.inbox).packets {
 		addTerms(terms, s.messageTerms(mail))
@@ -168,15 +169,15 @@ func (s *symmetry) localTerms(id uint32) []uint64 {
 	return terms
 }
 
-func (s *symmetry) messageTerms(id uint32) []uint64 {
-	return s.packets.getOrCompute(id, s.renamings, func(renaming engine.Renaming) uint64 {
-		return s.pool.sys.MessageTermUnder(renaming, s.pool.packets.at(id).queue[0])
+func (s *canonicalizer) messageTerms(id uint32) []uint64 {
+	return s.packets.getOrCompute(id, s.renamings, func(renaming symmetry.Renaming) uint64 {
+		return s.pool.checker.MessageTermUnder(renaming, s.pool.packets.at(id).queue[0])
 	})
 }
 
 // factSetTerms returns a fact set's term under each renaming: its parent's plus those of the added
 // facts.
-func (s *symmetry) factSetTerms(id uint32) []uint64 {
+func (s *canonicalizer) factSetTerms(id uint32) []uint64 {
 	if terms, ok := s.facts.get(id); ok {
 		return terms
 	}
@@ -192,11 +193,11 @@ func (s *symmetry) factSetTerms(id uint32) []uint64 {
 	return terms
 }
 
-func (s *symmetry) factTerms(f *hashedFact) []uint64 {
+func (s *canonicalizer) factTerms(f *hashedFact) []uint64 {
 	if s.byFact[f] == nil {
 		terms := make([]uint64, len(s.renamings))
 		for i, renaming := range s.renamings {
-			terms[i] = s.pool.sys.FactTermUnder(renaming, f.Fact)
+			terms[i] = s.pool.checker.FactTermUnder(renaming, f.Fact)
 		}
 		s.byFact[f] = terms
 	}
@@ -204,9 +205,9 @@ func (s *symmetry) factTerms(f *hashedFact) []uint64 {
 }
 
 // envTerms returns an environment's term under each renaming, without that of the faults so far.
-func (s *symmetry) envTerms(id uint32) []uint64 {
-	return s.envs.getOrCompute(id, s.renamings, func(renaming engine.Renaming) uint64 {
-		return s.pool.sys.RestTermUnder(renaming, s.pool.envs.at(id).value, &engine.Menu{})
+func (s *canonicalizer) envTerms(id uint32) []uint64 {
+	return s.envs.getOrCompute(id, s.renamings, func(renaming symmetry.Renaming) uint64 {
+		return s.pool.checker.RestTermUnder(renaming, s.pool.envs.at(id).value, &engine.Menu{})
 	})
 }
 
@@ -224,7 +225,7 @@ func replaceTerms(sums, old, now []uint64) {
 
 // canonicalKey returns the least of sums plus the terms that no renaming changes: that of the client
 // history, which names no interchangeable nodes, and that of the faults so far.
-func (s *symmetry) canonicalKey(sums []uint64, history, env uint32) uint64 {
+func (s *canonicalizer) canonicalKey(sums []uint64, history, env uint32) uint64 {
 	key := sums[0]
 	for _, sum := range sums[1:] {
 		key = min(key, sum)

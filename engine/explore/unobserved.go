@@ -58,7 +58,7 @@ func newOmissions(p *pool, o *Options) omissions {
 		unobserved := !slices.Contains(reads.Hosts, h)
 		omit.pruned = append(omit.pruned, unobserved)
 		if mayMerge {
-			mayGetReply := slices.ContainsFunc(p.sys.NodesOn(h), func(id engine.NodeID) bool { return !p.sys.Sink(id) })
+			mayGetReply := slices.ContainsFunc(p.sys.NodesOn(h), func(id engine.NodeID) bool { return !p.checker.Sink(id) })
 			omit.merged = append(omit.merged, unobserved && !(o.Reduce.RPC && mayGetReply))
 		}
 	}
@@ -120,7 +120,7 @@ func (p *pool) omitUnreadSinks() {
 	}
 	for _, n := range p.sys.Nodes() {
 		kinds := p.sys.Role(n.ID).SinkFacts
-		if p.sys.Sink(n.ID) && len(p.sys.NodesOn(n.Host)) == 1 && kinds != nil && !slices.ContainsFunc(kinds, p.omit.recordsFacts) {
+		if p.checker.Sink(n.ID) && len(p.sys.NodesOn(n.Host)) == 1 && kinds != nil && !slices.ContainsFunc(kinds, p.omit.recordsFacts) {
 			p.sinks.omitted, p.sinks.unread = append(p.sinks.omitted, n.ID), true
 		}
 	}
@@ -137,7 +137,7 @@ func (p *pool) pruneHost(i int, h engine.Host) engine.Host {
 	if p.omit.pruned == nil || !p.omit.pruned[i] {
 		return h
 	}
-	return p.sys.PruneHost(i, h)
+	return p.checker.PruneHost(i, h)
 }
 
 // startRow returns the row of the state in which the search begins, less its obsolete messages.

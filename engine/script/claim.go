@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 )
 
 // Claim is a checkable statement attached to an answer or to a paragraph of narration. It is
@@ -138,7 +140,7 @@ func (p *parser) parseClaim(i int) (*Claim, error) {
 	if c.Way == Now {
 		code = c.parseKnower(code)
 	}
-	c.Node = engine.ID(p.s.Head.Config.Names, c.Node)
+	c.Node = vocabulary.ID(p.s.Head.Config.Names, c.Node)
 	var steps, with string
 	c.Test, c.Start, steps, with = splitClauses(" " + code)
 	if c.Test == "" {
@@ -151,7 +153,7 @@ func (p *parser) parseClaim(i int) (*Claim, error) {
 		for _, s := range strings.Split(steps, " "+wordThen+" ") {
 			choice, err := engine.ParseChoice(strings.TrimSpace(s))
 			if err != nil {
-				e := err.(*engine.SyntaxError)
+				e := err.(*usertext.SyntaxError)
 				return nil, p.errorf(line, 0, "after '%s': %s; expected %s", abbreviate(s), abbreviateProblem(e.Problem), e.Expected)
 			}
 			c.After = append(c.After, choice.ByID(p.s.Head.Config.Names))
@@ -259,7 +261,7 @@ func (e *Entry) Claimed() []*Claim {
 
 // checkClaims compiles the claims of answers and narration. It skips recordings, which may have
 // other settings than their claims were written for.
-func (s *Script) checkClaims(w *engine.World, protocols engine.Registry, errs *errorList) {
+func (s *Script) checkClaims(w *engine.World, protocols Registry, errs *errorList) {
 	if s.Head.Encoding > 0 {
 		return
 	}
@@ -279,7 +281,7 @@ func (s *Script) checkClaims(w *engine.World, protocols engine.Registry, errs *e
 	}
 }
 
-func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols engine.Registry, words func() []string) error {
+func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols Registry, words func() []string) error {
 	fresh, _, err := s.Otherwise(c, sys, protocols)
 	if err != nil {
 		return &Error{Problem: errorText(err)}
@@ -291,7 +293,7 @@ func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols engine.Regis
 	switch c.Way {
 	case CanBreak, CannotBreak:
 		if ids := propertyIDs(sys); !slices.Contains(ids, c.Test) {
-			return &Error{Problem: "there is no property '" + abbreviate(c.Test) + "'; expected " + engine.Nearest(abbreviate(c.Test), ids)}
+			return &Error{Problem: "there is no property '" + abbreviate(c.Test) + "'; expected " + usertext.Nearest(abbreviate(c.Test), ids)}
 		}
 		return nil
 	case Knows, CannotKnow:

@@ -12,6 +12,7 @@ import (
 	"github.com/expr-lang/expr/vm"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // Condition is the compiled "holds:" expression of a rule, which must be true wherever the rule's
@@ -95,7 +96,7 @@ func checkConditionNames(root ast.Node, sys *engine.System) error {
 		arg, ok := conditionNames[calleeName(call)]
 		for _, s := range c.argument(call, arg.nth) {
 			if all := names[arg.what]; ok && s.Value != "" && !slices.Contains(all, s.Value) && isMisspelling(s.Value, all) {
-				c.failAt(s, "there is no %s '%s'; expected %s", arg.what, abbreviate(s.Value), engine.Nearest(s.Value, all))
+				c.failAt(s, "there is no %s '%s'; expected %s", arg.what, abbreviate(s.Value), usertext.Nearest(s.Value, all))
 			}
 		}
 	}

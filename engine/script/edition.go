@@ -10,10 +10,11 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/engine/variant"
 )
 
 // A correction of a protocol's rule must not change a stored run, so such a run is played under the newest
-// [engine.Edition] that plays all of it. Fingerprints prove that for a recording. A link has none, so it first gets
+// [variant.Edition] that plays all of it. Fingerprints prove that for a recording. A link has none, so it first gets
 // those of the edition that it was made with.
 
 // lastUnstatedEncoding is the newest encoding whose links do not state it.
@@ -21,8 +22,8 @@ const lastUnstatedEncoding = 10
 
 // ChooseEdition sets the edition of a recording, unless its header has one. If no edition plays all of it, it takes the
 // one that gets furthest. It plays nothing unless a rule of the protocol was corrected after the recording was made.
-func (s *Script) ChooseEdition(protocols engine.Registry) {
-	editions := s.listEditions(protocols, s.Head.Encoding, engine.EncodingVersion)
+func (s *Script) ChooseEdition(protocols Registry) {
+	editions := s.listEditions(protocols, s.Head.Encoding, variant.EncodingVersion)
 	if s.Head.Encoding > 0 && len(editions) > 1 {
 		s.Head.Config.Edition = s.findFurthest(protocols, editions).edition
 	}
@@ -30,17 +31,17 @@ func (s *Script) ChooseEdition(protocols engine.Registry) {
 
 // ChooseEditionOfLink is ChooseEdition for the script of a link. It removes the encoding from the header, where it would
 // mark a recording.
-func (s *Script) ChooseEditionOfLink(protocols engine.Registry) {
+func (s *Script) ChooseEditionOfLink(protocols Registry) {
 	oldest, newest := s.Head.Encoding, s.Head.Encoding
 	if oldest == 0 {
 		newest = lastUnstatedEncoding
 	}
-	if oldest > engine.EncodingVersion {
+	if oldest > variant.EncodingVersion {
 		s.Notice = "a newer synod made this link, and its rules may give other results"
 	}
 
 	s.Head.Encoding = 0
-	if len(s.listEditions(protocols, oldest, engine.EncodingVersion)) < 2 {
+	if len(s.listEditions(protocols, oldest, variant.EncodingVersion)) < 2 {
 		return
 	}
 
@@ -61,7 +62,7 @@ func (s *Script) ChooseEditionOfLink(protocols engine.Registry) {
 
 // listEditions returns the encodings from newest down to oldest at which the rules of the script's protocol differ. It
 // returns nil if the header has an edition, or an unknown protocol.
-func (s *Script) listEditions(protocols engine.Registry, oldest, newest int) []int {
+func (s *Script) listEditions(protocols Registry, oldest, newest int) []int {
 	p := protocols.Find(s.Head.Protocol)
 	if p == nil || s.Head.Config.Edition.Encoding != 0 {
 		return nil
@@ -79,7 +80,7 @@ func (s *Script) listEditions(protocols engine.Registry, oldest, newest int) []i
 // trial is the result of playing a script under one edition, up to the first step that is impossible or that differs
 // from its fingerprint.
 type trial struct {
-	edition engine.Edition
+	edition variant.Edition
 	played  *Script           // a copy of the script; nil if its header is invalid
 	prints  []uint64          // the fingerprints after the steps that are as in the script
 	ends    []*timeline.Point // the points that jumps have left, and then the last one
@@ -87,7 +88,7 @@ type trial struct {
 }
 
 // findFurthest returns the trial that gets furthest, and of several such the first.
-func (s *Script) findFurthest(protocols engine.Registry, editions []int) trial {
+func (s *Script) findFurthest(protocols Registry, editions []int) trial {
 	furthest := s.tryEdition(protocols, editions[0])
 	for _, encoding := range editions[1:] {
 		if furthest.isWhole || furthest.played == nil {
@@ -106,8 +107,8 @@ func (s *Script) findFurthest(protocols engine.Registry, editions []int) trial {
 }
 
 // tryEdition plays the steps of s under the edition of an encoding.
-func (s *Script) tryEdition(protocols engine.Registry, encoding int) (t trial) {
-	if encoding < engine.EncodingVersion {
+func (s *Script) tryEdition(protocols Registry, encoding int) (t trial) {
+	if encoding < variant.EncodingVersion {
 		t.edition.Encoding = encoding
 	}
 
@@ -151,7 +152,7 @@ func (s *Script) tryEdition(protocols engine.Registry, encoding int) (t trial) {
 // asRecording returns the script of t as a release of its edition would have recorded it.
 func (t trial) asRecording() *Script {
 	recording := &Script{Head: t.played.Head, Entries: slices.Clone(t.played.Entries)}
-	recording.Head.Encoding, recording.Head.Config.Edition = t.edition.Encoding, engine.Edition{}
+	recording.Head.Encoding, recording.Head.Config.Edition = t.edition.Encoding, variant.Edition{}
 
 	prints := t.prints
 	for i := range recording.Entries {
@@ -166,7 +167,7 @@ func (t trial) asRecording() *Script {
 
 // describeAmbiguity returns a notice if one of the editions that are older than the chosen one plays all of a link too,
 // but with other results. Otherwise it returns "".
-func (s *Script) describeAmbiguity(protocols engine.Registry, chosen trial, editions []int) string {
+func (s *Script) describeAmbiguity(protocols Registry, chosen trial, editions []int) string {
 	for _, encoding := range editions[slices.Index(editions, chosen.edition.Encoding)+1:] {
 		older := s.tryEdition(protocols, encoding)
 		if older.isWhole && !slices.EqualFunc(older.ends, chosen.ends, haveSameResults) {
@@ -211,7 +212,7 @@ func (r *headerReader) readEdition(n ast.Node) error {
 	if err != nil || encoding < 1 || (missing != "" && !engine.IsWord(missing)) {
 		return r.errorAt(n, "edition is '%s'; expected an encoding and a rule, such as 9 new-chain", abbreviate(value))
 	}
-	r.h.Config.Edition = engine.Edition{Encoding: encoding, Missing: missing}
+	r.h.Config.Edition = variant.Edition{Encoding: encoding, Missing: missing}
 	return nil
 }
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"synod/engine"
+	"synod/engine/variant"
 	"synod/internal/built"
 	"synod/internal/usertext"
 )
@@ -60,11 +60,11 @@ func comparePositions(a, b *Error) int {
 func (el *errorList) sortedChain(s *Script) *Error {
 	all := slices.Clone(el.errors)
 	slices.SortStableFunc(all, comparePositions)
-	hasLaterEncoding := s.Head.Encoding > engine.EncodingVersion
+	hasLaterEncoding := s.Head.Encoding > variant.EncodingVersion
 	if len(all) > 0 && (hasLaterEncoding || built.Before(s.Head.Made)) {
 		evidence := "built on " + built.TimeOf(s.Head.Made).Format("2006-01-02")
 		if hasLaterEncoding {
-			evidence = fmt.Sprintf("encoding %d; this one has %d", s.Head.Encoding, engine.EncodingVersion)
+			evidence = fmt.Sprintf("encoding %d; this one has %d", s.Head.Encoding, variant.EncodingVersion)
 		}
 		problem := fmt.Sprintf("a newer synod wrote this file (%s), so upgrade synod to read it: %s", evidence, all[0].Problem)
 		return &Error{File: all[0].File, Line: all[0].Line, Col: all[0].Col, Problem: problem}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log"
 
-	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
 )
@@ -26,7 +25,7 @@ expect outcome("c1.1") == "ok"
 	if err != nil {
 		log.Fatal(err)
 	}
-	start, err := s.World(engine.Registry{enginetest.Lock()})
+	start, err := s.World(script.Registry{enginetest.Lock()})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // Whether a client key or an operation exists depends on the calls of a scenario or a search, so
@@ -41,7 +42,7 @@ func (x *Expr) checkOperations(w *engine.World) error {
 		}
 		problem := fmt.Sprintf("no call of the run or the fault model starts the operation '%s'", abbreviate(ref.id))
 		if len(known) > 0 {
-			problem += "; expected " + engine.Nearest(abbreviate(ref.id), known)
+			problem += "; expected " + usertext.Nearest(abbreviate(ref.id), known)
 		}
 		return &Error{Col: ref.col, Problem: problem}
 	}
@@ -78,7 +79,7 @@ func (x *Expr) checkKeys(known func() []string) error {
 			problem = fmt.Sprintf("there is no field '%s', and no operation uses it as a key", abbreviate(ref.key))
 		}
 		if names := slices.Concat(ref.others, words); len(names) > 0 {
-			problem += "; expected " + engine.Nearest(abbreviate(ref.key), names)
+			problem += "; expected " + usertext.Nearest(abbreviate(ref.key), names)
 		}
 		return &Error{Col: ref.col, Problem: problem}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // This file describes an engine.Form in error messages, and answers questions about all the texts
@@ -77,12 +78,12 @@ func describeForm(sys *engine.System, form engine.Form) string {
 	case len(distinct) == 1:
 		return distinct[0]
 	case len(distinct) == 0:
-		return engine.Nearest("", nil)
+		return usertext.Nearest("", nil)
 	}
 	return "one of " + strings.Join(distinct, ", ")
 }
 
-// nearestOfForm is like engine.Nearest, with the texts of a form as the candidates.
+// nearestOfForm is like usertext.Nearest, with the texts of a form as the candidates.
 func nearestOfForm(sys *engine.System, word string, form engine.Form) string {
 	word = abbreviate(word)
 	number := "1"
@@ -97,7 +98,7 @@ func nearestOfForm(sys *engine.System, word string, form engine.Form) string {
 		return word == "" || !strings.HasPrefix(strings.ToLower(e), strings.ToLower(word))
 	})
 	if len(near) == 0 && form != engine.Number {
-		near = engine.Closest(word, examples)
+		near = usertext.Closest(word, examples)
 	}
 	switch {
 	case len(near) == 1:

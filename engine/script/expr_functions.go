@@ -9,6 +9,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 )
 
 // view is the read-only context in which an expression is evaluated.
@@ -182,7 +184,7 @@ func resolveName(sys *engine.System, kind argKind, word string) string {
 	// The word could still be a user's value, so look up only the names in the file's header. sys.ID would also
 	// replace the protocol's built-in names, which a value may match by accident.
 	namesInHeader := sys.Config().Names
-	return engine.ID(namesInHeader, client) + "." + number
+	return vocabulary.ID(namesInHeader, client) + "." + number
 }
 
 // checkArgument returns an error if word names nothing of the given kind in sys.
@@ -192,7 +194,7 @@ func checkArgument(sys *engine.System, kind argKind, word string) error {
 	if format == "" || slices.Contains(names, word) {
 		return nil
 	}
-	near := engine.Nearest
+	near := usertext.Nearest
 	if kind == argNode || kind == argHost {
 		near = sys.Nearest
 	}
@@ -330,7 +332,7 @@ func evalField(v *view, args []string) (any, error) {
 			names = append(names, t.ID)
 		}
 	}
-	return nil, fmt.Errorf("%s has no field '%s'; expected %s", args[0], abbreviate(args[1]), engine.Nearest(abbreviate(args[1]), names))
+	return nil, fmt.Errorf("%s has no field '%s'; expected %s", args[0], abbreviate(args[1]), usertext.Nearest(abbreviate(args[1]), names))
 }
 
 func evalArmed(v *view, args []string) (any, error) {

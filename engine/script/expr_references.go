@@ -9,6 +9,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // An expression such as outcome("P1") != "ok" is well typed and true in every state, because no
@@ -267,14 +268,14 @@ func (c *referenceChecker) checkTimer(nodes []engine.NodeSpec, timer *ast.String
 	case len(names) == 0:
 		c.failAt(timer, "%s has no timers", c.describeNodes(nodes))
 	default:
-		c.failAt(timer, "%s has no timer '%s'; expected %s", c.describeNodes(nodes), abbreviate(timer.Value), engine.Nearest(abbreviate(timer.Value), names))
+		c.failAt(timer, "%s has no timer '%s'; expected %s", c.describeNodes(nodes), abbreviate(timer.Value), usertext.Nearest(abbreviate(timer.Value), names))
 	}
 }
 
 // isMisspelling reports whether word is close to one of the names, and differs in more than its
 // digits.
 func isMisspelling(word string, names []string) bool {
-	return slices.ContainsFunc(engine.Closest(word, names), func(name string) bool {
+	return slices.ContainsFunc(usertext.Closest(word, names), func(name string) bool {
 		return digitRun.ReplaceAllString(name, "") != digitRun.ReplaceAllString(word, "")
 	})
 }

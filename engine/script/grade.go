@@ -23,7 +23,7 @@ type Taken string
 // GradeRun replays every branch of a run in the exercise and checks it against the goal. It returns
 // an error if the run is of another system, does not replay, or never reaches the start of the
 // exercise.
-func GradeRun(exercise, run *Script, protocols engine.Registry) (Grade, error) {
+func GradeRun(exercise, run *Script, protocols Registry) (Grade, error) {
 	g, err := NewGrader(exercise, protocols)
 	if err != nil {
 		return Grade{}, err
@@ -36,12 +36,12 @@ func GradeRun(exercise, run *Script, protocols engine.Registry) (Grade, error) {
 type Grader struct {
 	exercise  *Exercise
 	par       int
-	protocols engine.Registry
+	protocols Registry
 }
 
 // NewGrader plays the exercise's script and returns a Grader for it. It returns an error if the
 // script defines no valid exercise.
-func NewGrader(exercise *Script, protocols engine.Registry) (*Grader, error) {
+func NewGrader(exercise *Script, protocols Registry) (*Grader, error) {
 	x, err := exercise.Exercise(protocols)
 	if err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (g *Grader) Run(run *Script) (Grade, Taken, error) {
 }
 
 // Exercise plays the script and returns the exercise that it defines.
-func (s *Script) Exercise(protocols engine.Registry) (*Exercise, error) {
+func (s *Script) Exercise(protocols Registry) (*Exercise, error) {
 	if s.Head.Lesson.Goal == "" {
 		return nil, &Error{File: s.File, Problem: `the head sets no exercise; expected lines such as goal: chosen() == "pear" and begins: begin`}
 	}

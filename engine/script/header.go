@@ -9,7 +9,6 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/token"
 
-	"synod/engine"
 	"synod/internal/usertext"
 )
 
@@ -194,7 +193,7 @@ func unknownKeyAdvice(name string) string {
 	if slices.Contains(menuKeys, strings.ToLower(name)) {
 		return "indent it below 'menu:' for the screen, or below 'check:' for the model checker"
 	}
-	if near := engine.Nearest(name, HeadKeys()); strings.HasSuffix(near, "?") {
+	if near := usertext.Nearest(name, HeadKeys()); strings.HasSuffix(near, "?") {
 		return "expected " + near
 	}
 	return "start the line with '#' to make it a comment, or see 'synod language' for the keys"

@@ -9,6 +9,9 @@ import (
 	"github.com/goccy/go-yaml/ast"
 
 	"synod/engine"
+	"synod/engine/variant"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 )
 
 const (
@@ -97,7 +100,7 @@ func (r *headerReader) readMutations(n ast.Node) error {
 		}
 		expression, err := r.readScalar(v.Value, name)
 		if err == nil {
-			r.h.Config.Mutations = append(r.h.Config.Mutations, engine.Mutation{Name: name, Expression: expression})
+			r.h.Config.Mutations = append(r.h.Config.Mutations, variant.Mutation{Name: name, Expression: expression})
 		}
 		return err
 	})
@@ -110,7 +113,7 @@ func (r *headerReader) readNetwork(n ast.Node) error {
 	if err != nil {
 		return err
 	}
-	if r.h.Config.Network, err = engine.ParseNetwork(abbreviate(text)); err != nil {
+	if r.h.Config.Network, err = ParseNetwork(abbreviate(text)); err != nil {
 		return r.errorAt(n, "%s", err)
 	}
 	return nil
@@ -120,7 +123,7 @@ func (r *headerReader) readNetwork(n ast.Node) error {
 func (r *headerReader) readNames(n ast.Node) error {
 	return r.forEachPair(n, "names", "names", func(id string, v *ast.MappingValueNode) error {
 		name, err := r.readScalar(v.Value, "the name of "+abbreviate(id))
-		r.h.Config.Names = append(r.h.Config.Names, engine.Name{ID: id, Name: name})
+		r.h.Config.Names = append(r.h.Config.Names, vocabulary.Name{ID: id, Name: name})
 		return err
 	})
 }
@@ -205,7 +208,7 @@ func (r *menuReader) readMenu(n ast.Node) error {
 		name := strings.ToLower(keyName(v))
 		switch {
 		case !slices.Contains(menuKeys, name):
-			r.p.add(r.errorAt(v.Key, "unknown key '%s' in %s; expected %s", abbreviate(name), r.key, engine.Nearest(abbreviate(name), menuKeys)))
+			r.p.add(r.errorAt(v.Key, "unknown key '%s' in %s; expected %s", abbreviate(name), r.key, usertext.Nearest(abbreviate(name), menuKeys)))
 		case slices.Contains(seen, name):
 			r.p.add(r.errorAt(v.Key, "'%s' is given twice", name))
 		default:
@@ -292,7 +295,7 @@ func (r *menuReader) readCalls(n ast.Node) error {
 	for i, t := range texts {
 		c, err := engine.ParseChoice(verb + t)
 		if err != nil {
-			s := err.(*engine.SyntaxError)
+			s := err.(*usertext.SyntaxError)
 			col := positions[i].col + max(0, s.Col-1-len(verb))
 			r.p.add(r.p.errorf(positions[i].line, col, "%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
 			continue
@@ -319,9 +322,9 @@ func (r *menuReader) readLimits(n ast.Node) error {
 func (r *headerReader) readNever(n ast.Node) error {
 	texts, positions, err := r.readList(n, "a line of never")
 	for i, t := range texts {
-		b, err := engine.ParseBan(t)
+		b, err := ParseBan(t)
 		if err != nil {
-			s := err.(*engine.SyntaxError)
+			s := err.(*usertext.SyntaxError)
 			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1), "%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
 			continue
 		}

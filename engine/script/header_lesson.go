@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 )
 
 // Hints is the number of plain hints that an exercise has, if it has any: where to look, which
@@ -80,7 +81,7 @@ func (r *headerReader) readSolution(n ast.Node) error {
 	for i, t := range texts {
 		c, err := engine.ParseChoice(t)
 		if err != nil {
-			s := err.(*engine.SyntaxError)
+			s := err.(*usertext.SyntaxError)
 			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1), "%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
 			continue
 		}
@@ -187,7 +188,7 @@ func (r *headerReader) readStructuredItems(n ast.Node, key string, next func() (
 		for _, v := range pairs {
 			k := slices.Index(names, keyName(v))
 			if k < 0 {
-				r.p.add(r.errorAt(v.Key, "unknown key '%s' in an item of %s; expected %s", abbreviate(keyName(v)), key, engine.Nearest(abbreviate(keyName(v)), names)))
+				r.p.add(r.errorAt(v.Key, "unknown key '%s' in an item of %s; expected %s", abbreviate(keyName(v)), key, usertext.Nearest(abbreviate(keyName(v)), names)))
 				continue
 			}
 			if *parts[k], err = r.readScalar(v.Value, keyName(v)); err != nil {

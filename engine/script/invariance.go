@@ -11,12 +11,13 @@ import (
 	exprparser "github.com/expr-lang/expr/parser"
 
 	"synod/engine"
+	"synod/engine/internal/symmetry"
 )
 
 // Invariance returns what a valid expression and the bans of the fault model cannot tell apart. It accepts only
 // forms that are known to survive a renumbering of ballots or terms; for any other, the error names
 // the part that may not.
-func Invariance(expression string, sys *engine.System) (*engine.Invariance, error) {
+func Invariance(expression string, sys *engine.System) (*symmetry.Invariance, error) {
 	c := &invarianceChecker{elected: sys.Schema().Elected}
 	sources := []string{expression}
 	for _, b := range sys.Config().Menu.Never {
@@ -45,7 +46,7 @@ func Invariance(expression string, sys *engine.System) (*engine.Invariance, erro
 
 // invarianceChecker collects the facts and numbers that an expression mentions.
 type invarianceChecker struct {
-	engine.Invariance
+	symmetry.Invariance
 	elected     string // the kind of fact that leader() reads
 	readsLeader bool
 	offending   ast.Node // the first part that may depend on absolute numbers, clocks or messages

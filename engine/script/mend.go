@@ -25,7 +25,7 @@ const maxMendRounds = 100
 
 // Mend returns src with each invalid line corrected for which there is exactly one suggestion.
 // Everything else is unchanged. left holds the errors that the user has to fix.
-func Mend(file string, src []byte, protocols engine.Registry) (out []byte, mended []Mended, left error) {
+func Mend(file string, src []byte, protocols Registry) (out []byte, mended []Mended, left error) {
 	lines := splitSourceLines(src)
 	original, tried := map[int]string{}, map[int]bool{}
 	for range maxMendRounds {
@@ -107,7 +107,7 @@ func (e *Error) suggestFix(sys *engine.System, line string) {
 
 	// Set the comment aside. Where it starts depends on the kind of line: "--" is arithmetic in an expression, and
 	// a recorded file has only "# " comments. Suggestions assume a hand-written file.
-	isExpression := strings.Contains(line, "(") && !startsWithWord(line, engine.Verbs()...)
+	isExpression := strings.Contains(line, "(") && !startsWithWord(line, Verbs()...)
 	code, comment := cutComment(line, isExpression, false)
 	commentWithSign := line[len(code):]
 	if isHashAttachedToValue(code, commentWithSign) {
@@ -128,7 +128,7 @@ func (e *Error) suggestFix(sys *engine.System, line string) {
 // offerCorrections ends the error message with "; write X or Y", where X and Y are valid lines that resemble the
 // invalid code. A single, certain correction is also stored in e.Fix with the line's comment, for Mend to apply.
 func (e *Error) offerCorrections(sys *engine.System, code, comment string) {
-	typoFixes := respellings(code, vocabulary(sys))
+	typoFixes := respellings(code, knownWords(sys))
 	corrections := findCorrections(sys, code, typoFixes)
 	if len(corrections) == 0 || len(corrections) > maxSuggestedLines {
 		e.explainMistake(sys, code)

@@ -254,7 +254,8 @@ func (p *Player) summarizeSteps(steps []engine.Choice, w *engine.World) string {
 	}
 
 	if stuck := w.Waiting(); len(stuck) > 0 {
-		summary += fmt.Sprintf("; %s in flight cannot arrive, the first because %s", prose.Count(len(stuck), "message", "messages"), stuck[0].Reason)
+		count := prose.Count(len(stuck), "message", "messages")
+		summary += fmt.Sprintf("; %s in flight cannot arrive, the first because %s", count, w.Blocked(stuck[0].Message))
 	}
 	return w.System().Protocol().Named(summary) // with display names in place of IDs
 }

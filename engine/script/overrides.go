@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/variant"
+	"synod/engine/vocabulary"
 	"synod/internal/usertext"
 )
 
@@ -23,19 +25,19 @@ const OverridesInTitle = ", with "
 // no longer exists are removed. The result is for a new run, so it has every correction.
 func Changed(sys *engine.System, overrides string) (engine.Config, error) {
 	cfg, p := sys.Config(), sys.Protocol()
-	cfg.Edition = engine.Edition{}
-	var givenNames []engine.Name
+	cfg.Edition = variant.Edition{}
+	var givenNames []vocabulary.Name
 	for _, word := range joinListValues(p, splitOverrides(overrides)) {
 		name, value, isParam := strings.Cut(word, "=")
-		isNamed := func(m engine.Mutation) bool { return m.Name == word[1:] }
+		isNamed := func(m variant.Mutation) bool { return m.Name == word[1:] }
 		var err error
 		switch {
 		case name == "network" && isParam:
-			cfg.Network, err = engine.ParseNetwork(value)
+			cfg.Network, err = ParseNetwork(value)
 		case name == "mutate" && isParam:
 			cfg.Mutations, err = nil, checkMutateOverride(cfg, value)
 		case listsNames(p, name, value):
-			var names []engine.Name
+			var names []vocabulary.Name
 			names, err = nameNodes(p, name, strings.Split(value, ","))
 			givenNames = withNames(givenNames, names)
 			cfg.Settings = withSetting(cfg.Settings, name, []string{strconv.Itoa(len(names))})
@@ -128,7 +130,7 @@ func redundantSwitchError(p *engine.Protocol, word string) error {
 	if r := p.Rule(word[1:]); r != nil && r.Switch {
 		return fmt.Errorf("%s is already %s", r.ID, map[byte]string{'-': "off", '+': "on"}[word[0]])
 	}
-	return fmt.Errorf("there is no rule '%s' that can be switched; expected %s", word[1:], engine.Nearest(word[1:], p.Switches()))
+	return fmt.Errorf("there is no rule '%s' that can be switched; expected %s", word[1:], usertext.Nearest(word[1:], p.Switches()))
 }
 
 // withSetting returns a copy of settings in which a parameter has the given values.
@@ -203,7 +205,7 @@ func isSwitchSatisfied(sys *engine.System, word string) bool {
 // -RULE, +RULE, network=WORD, and menu overrides such as crashes=1. Menu overrides are applied to
 // the script's menu and also returned, for callers that build another menu. The entries are
 // unchanged; a step that is no longer possible fails when it is played.
-func (s *Script) Under(overrides string, protocols engine.Registry) (other *Script, bounds []string, err error) {
+func (s *Script) Under(overrides string, protocols Registry) (other *Script, bounds []string, err error) {
 	if _, err := s.World(protocols); err != nil {
 		return nil, nil, err
 	}
@@ -256,7 +258,7 @@ func (s *Script) Changed() bool { return s.overrides != "" }
 
 // Otherwise returns the file's initial state under the rules and parameters that c overrides, or
 // nil if it overrides none. bounds holds c's overrides of the menu, for Bounded.
-func (s *Script) Otherwise(c *Claim, sys *engine.System, protocols engine.Registry) (start *engine.World, bounds []string, err error) {
+func (s *Script) Otherwise(c *Claim, sys *engine.System, protocols Registry) (start *engine.World, bounds []string, err error) {
 	other, bounds, err := s.overrideHeader(c.With, sys)
 	if other == nil || err != nil {
 		return nil, bounds, err

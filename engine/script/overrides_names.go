@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 // listsNames reports whether an override has words in place of a number of nodes or clients.
@@ -20,7 +21,7 @@ func listsNames(p *engine.Protocol, param, value string) bool {
 
 // nameNodes gives the words, in order, to the nodes that a parameter counts. It refuses a single word, which is more
 // likely a mistake such as nodes=three.
-func nameNodes(p *engine.Protocol, param string, words []string) (names []engine.Name, err error) {
+func nameNodes(p *engine.Protocol, param string, words []string) (names []vocabulary.Name, err error) {
 	if len(words) == 1 {
 		return nil, fmt.Errorf("%s is '%s'; expected a number, or several names with commas between them", param, abbreviate(words[0]))
 	}
@@ -32,7 +33,7 @@ func nameNodes(p *engine.Protocol, param string, words []string) (names []engine
 	sys := w.System()
 	for _, node := range sys.Nodes() {
 		if sys.Role(node.ID).Client == strings.EqualFold(param, "clients") && len(names) < len(words) {
-			names = append(names, engine.Name{ID: string(node.ID), Name: words[len(names)]})
+			names = append(names, vocabulary.Name{ID: string(node.ID), Name: words[len(names)]})
 		}
 	}
 	return names, nil
@@ -40,9 +41,9 @@ func nameNodes(p *engine.Protocol, param string, words []string) (names []engine
 
 // fitNames returns the display names for cfg, which replaces the configuration of sys. Those that were not given
 // are only kept for nodes that exist. If sys has names, an added node gets that of free play.
-func fitNames(sys *engine.System, cfg engine.Config, given []engine.Name) []engine.Name {
+func fitNames(sys *engine.System, cfg engine.Config, given []vocabulary.Name) []vocabulary.Name {
 	usual, old := sys.Protocol().Play.Names, cfg.Names
-	isOwn := func(n engine.Name) bool { return !slices.Contains(usual, n) }
+	isOwn := func(n vocabulary.Name) bool { return !slices.Contains(usual, n) }
 	if len(given) == 0 && !slices.ContainsFunc(old, isOwn) { // the engine fits those of free play
 		return old
 	}
@@ -60,11 +61,11 @@ func fitNames(sys *engine.System, cfg engine.Config, given []engine.Name) []engi
 }
 
 // withNames returns a copy of names that ends with newer, which replace any for the same nodes.
-func withNames(names, newer []engine.Name) []engine.Name {
-	kept := slices.DeleteFunc(slices.Clone(names), func(n engine.Name) bool { return hasName(newer, n.ID) })
+func withNames(names, newer []vocabulary.Name) []vocabulary.Name {
+	kept := slices.DeleteFunc(slices.Clone(names), func(n vocabulary.Name) bool { return hasName(newer, n.ID) })
 	return append(kept, newer...)
 }
 
-func hasName(names []engine.Name, id string) bool {
-	return slices.ContainsFunc(names, func(n engine.Name) bool { return n.ID == id })
+func hasName(names []vocabulary.Name, id string) bool {
+	return slices.ContainsFunc(names, func(n vocabulary.Name) bool { return n.ID == id })
 }

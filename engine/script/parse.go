@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"synod/engine"
 	"synod/internal/usertext"
 )
 
@@ -269,7 +268,7 @@ var listMarker = regexp.MustCompile(`^\s*(?:[-*+](?: \[[ xX]?\])?|\[[ xX]?\]|(?i
 
 // blankListMarker replaces a list marker before a keyword with spaces, which preserves columns.
 func blankListMarker(l string) string {
-	if startsWithWord(l, engine.Verbs()...) { // the usual case, which is cheaper to test than the pattern
+	if startsWithWord(l, Verbs()...) { // the usual case, which is cheaper to test than the pattern
 		return l
 	}
 
@@ -388,7 +387,7 @@ var entryWords = []string{
 }
 
 // Words returns all keywords that can start a line.
-func Words() []string { return slices.Concat(engine.Verbs(), entryWords) }
+func Words() []string { return slices.Concat(Verbs(), entryWords) }
 
 // normalizeBodyLine replaces the typographic characters in a line of the body with ASCII. In prose
 // it replaces only the leading sign, so the text keeps its quotes and dashes.

@@ -5,8 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"synod/engine"
 )
 
 // This file parses the lines that describe an experiment: who has acted, what is delayed or queued, what was undone,
@@ -34,7 +32,7 @@ func (e *Entry) cutAuthor(line string) string {
 	}
 
 	word, rest := cutFirstWord(line)
-	if !startsWithWord(rest, engine.Verbs()...) && !startsWithWord(rest, "delay", "release", "queue") {
+	if !startsWithWord(rest, Verbs()...) && !startsWithWord(rest, "delay", "release", "queue") {
 		return line
 	}
 	e.Author = Author(slices.Index(authorWords, word))

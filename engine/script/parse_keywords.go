@@ -9,6 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 )
 
 // lineParser parses a line that starts with a keyword. rest is what follows the keyword, and col is
@@ -40,7 +41,7 @@ func (p *parser) cutLineComments(e *Entry, lineNumber int, line string) (string,
 		return "", p.errorf(lineNumber, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
-	if isRecording && comment != "" && startsWithWord(code, engine.Verbs()...) {
+	if isRecording && comment != "" && startsWithWord(code, Verbs()...) {
 		code, e.Comment = p.rejoinSuffix(code, comment)
 	}
 
@@ -133,7 +134,7 @@ func (p *parser) parseKeywordLine(e *Entry, lineNumber int, line string) error {
 	// Any other line must be a step, such as "crash A1". Errors need the indentation to point at the right column.
 	unindented := l.text
 	indent := len(code) - len(unindented)
-	if !slices.Contains(engine.Verbs(), l.word) {
+	if !slices.Contains(Verbs(), l.word) {
 		wordColumn := indent + 1 // columns count from 1
 		return l.unknownWordError(wordColumn)
 	}
@@ -162,7 +163,7 @@ func (l *lineParser) parseChoice(indent int) error {
 	if err != nil {
 		return err
 	}
-	if pattern, all, err := engine.ParseAll(text); all {
+	if pattern, all, err := ParseAll(text); all {
 		l.e.Kind, l.e.Choice = All, pattern.ByID(l.p.s.Head.Config.Names)
 		return l.wrapSyntaxError(indent, err)
 	}
@@ -179,7 +180,7 @@ func (l *lineParser) wrapSyntaxError(indent int, err error) error {
 	if err == nil {
 		return nil
 	}
-	s := err.(*engine.SyntaxError)
+	s := err.(*usertext.SyntaxError)
 	return l.errorf(indent+s.Col, "%s; expected %s", abbreviateProblem(s.Problem), s.Expected)
 }
 
@@ -301,7 +302,7 @@ func (l *lineParser) parseUnlock() error {
 	fault, count, _ := strings.Cut(l.rest, " ")
 	l.e.Text, l.e.N = fault, engine.Any
 	if !slices.Contains(faultWords, fault) {
-		return l.errorf(l.col, "unknown fault '%s'; expected %s", abbreviate(fault), engine.Nearest(abbreviate(fault), faultWords))
+		return l.errorf(l.col, "unknown fault '%s'; expected %s", abbreviate(fault), usertext.Nearest(abbreviate(fault), faultWords))
 	}
 	count = strings.TrimSpace(count)
 	if count == "" || count == "any" {

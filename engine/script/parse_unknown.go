@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // This file explains lines that are not entries.
@@ -26,7 +27,7 @@ func (l *lineParser) checkSingleEntry() error {
 // unknownWordError returns the error for a line that does not start with a keyword. col is the
 // column of its first word.
 func (l *lineParser) unknownWordError(col int) error {
-	word, near := abbreviate(l.word), engine.Closest(abbreviate(l.word), Words())
+	word, near := abbreviate(l.word), usertext.Closest(abbreviate(l.word), Words())
 	if !strings.ContainsAny(l.rest, "(=") { // any text would parse as their expression
 		near = slices.DeleteFunc(near, func(keyword string) bool { return keyword == "expect" || keyword == "until" })
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/internal/prose"
 )
 
@@ -14,7 +15,7 @@ func (s *Script) pinStartLines(p *engine.Protocol) {
 		return
 	}
 	pin := func(lines []string) (pinned []string, differs bool) {
-		pinned = p.PinStart(lines, s.Head.Encoding, func(name string) string { return engine.ID(s.Head.Config.Names, name) })
+		pinned = p.PinStart(lines, s.Head.Encoding, func(name string) string { return vocabulary.ID(s.Head.Config.Names, name) })
 		for i := range lines {
 			if pinned[i] != lines[i] {
 				s.Notice = "the reading of start lines was corrected after this was recorded; '" + lines[i] + "' keeps its old reading"

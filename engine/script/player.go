@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/engine/variant"
 	"synod/internal/built"
 	"synod/internal/callqueue"
 )
@@ -83,8 +84,8 @@ func (p *Player) Script() *Script { return p.script }
 
 // Notice returns what a user should know about the whole script, or "": that it may not play as it was recorded.
 func (p *Player) Notice() string {
-	if encoding := p.script.Head.Encoding; encoding > engine.EncodingVersion {
-		return fmt.Sprintf("the file's fingerprints use encoding %d and this program uses %d, so they are not compared", encoding, engine.EncodingVersion)
+	if encoding := p.script.Head.Encoding; encoding > variant.EncodingVersion {
+		return fmt.Sprintf("the file's fingerprints use encoding %d and this program uses %d, so they are not compared", encoding, variant.EncodingVersion)
 	}
 	return p.script.Notice
 }
@@ -305,7 +306,7 @@ func (p *Player) takeChoice(e *Entry) (*timeline.Point, error) {
 // checkFingerprint compares the state after a recorded choice with the fingerprint in the file.
 func (p *Player) checkFingerprint(e *Entry, q *timeline.Point, ev *Event) error {
 	encoding := p.script.Head.Encoding
-	isComparable := e.Printed && encoding > 0 && encoding <= engine.EncodingVersion && !p.diverged
+	isComparable := e.Printed && encoding > 0 && encoding <= variant.EncodingVersion && !p.diverged
 	if isComparable && q.World.Fingerprint() != e.Print {
 		return p.reportDivergence(e, q, ev)
 	}

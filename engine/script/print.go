@@ -247,7 +247,7 @@ func writeWrapped(b *strings.Builder, sign, text string) {
 
 // Spell rewrites choices that were typed as the screen shows them into the language's own spelling,
 // as far as the script can be played. It leaves recordings unchanged.
-func (s *Script) Spell(protocols engine.Registry) {
+func (s *Script) Spell(protocols Registry) {
 	if s.Head.Encoding > 0 {
 		return
 	}

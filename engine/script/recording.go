@@ -6,11 +6,12 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/engine/variant"
 )
 
 // RecordingHead returns a header with the configuration of a run that starts in w, as today's recordings have it.
 func RecordingHead(head Head, w *engine.World) Head {
-	head.Version, head.Encoding = LanguageVersion, engine.EncodingVersion
+	head.Version, head.Encoding = LanguageVersion, variant.EncodingVersion
 	head.Protocol = w.System().Protocol().Name
 	head.Config = w.System().Config()
 	return head

@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // Panes returns the arguments of show: five panes that a lesson can introduce, four textbook diagrams
@@ -33,7 +34,7 @@ func (l *lineParser) parseShow() error {
 	case word == "routine" && args == "":
 		return l.errorf(l.col, "unexpected end of the line; expected kinds of messages, such as show routine promise")
 	case word != "routine" && word != "algorithm" && !slices.Contains(Panes(), l.e.Text):
-		return l.errorf(l.col, "unknown picture '%s'; expected %s", abbreviate(l.rest), engine.Nearest(abbreviate(l.rest), Panes()))
+		return l.errorf(l.col, "unknown picture '%s'; expected %s", abbreviate(l.rest), usertext.Nearest(abbreviate(l.rest), Panes()))
 	}
 	return nil
 }
@@ -50,7 +51,7 @@ func checkShow(text string, sys *engine.System) error {
 	}
 	for kind := range strings.FieldsSeq(kinds) {
 		if known := sys.Protocol().KindNames(); sys.Protocol().Kind(kind) == nil {
-			return fmt.Errorf("unknown kind of message '%s'; expected %s", abbreviate(kind), engine.Nearest(abbreviate(kind), known))
+			return fmt.Errorf("unknown kind of message '%s'; expected %s", abbreviate(kind), usertext.Nearest(abbreviate(kind), known))
 		}
 	}
 	return nil
@@ -61,7 +62,7 @@ func checkRuleIDs(ids []string, p *engine.Protocol) error {
 	for _, id := range ids {
 		if p.Rule(id) == nil {
 			known := prose.FormatEach(p.Rules, func(r engine.Rule) string { return r.ID })
-			return fmt.Errorf("unknown rule '%s'; expected %s", abbreviate(id), engine.Nearest(abbreviate(id), known))
+			return fmt.Errorf("unknown rule '%s'; expected %s", abbreviate(id), usertext.Nearest(abbreviate(id), known))
 		}
 	}
 	return nil

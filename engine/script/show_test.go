@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/paxos"
 )
@@ -29,7 +28,7 @@ func TestShowLinesWithArgumentsAreChecked(t *testing.T) {
 
 func TestExcerptOfTheAlgorithmNamesRules(t *testing.T) {
 	src := []byte("synod: 1\nprotocol: paxos\n---\nshow algorithm retry check-promis\n")
-	err := script.Check("t.synod", src, engine.Registry{paxos.Protocol()})
+	err := script.Check("t.synod", src, script.Registry{paxos.Protocol()})
 	if want := "unknown rule 'check-promis'; expected 'check-promise'"; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("got error %v, want %q", err, want)
 	}

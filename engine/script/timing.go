@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/timeline"
 )
 
@@ -38,7 +37,7 @@ var schedulerComment = regexp.MustCompile(`^(.*\S)\s+# scheduler: keyed\[(\S*)\]
 // cutSchedulerComment removes a comment such as "# scheduler: keyed[loss=0] delayed[]" from the line of a step, and
 // stores its two settings in t. Earlier releases wrote them so.
 func (t *stepTiming) cutSchedulerComment(line string) string {
-	if !strings.Contains(line, "# scheduler: ") || !startsWithWord(line, engine.Verbs()...) {
+	if !strings.Contains(line, "# scheduler: ") || !startsWithWord(line, Verbs()...) {
 		return line
 	}
 	m := schedulerComment.FindStringSubmatch(line)

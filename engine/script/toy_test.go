@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/script"
+	"synod/internal/usertext"
 )
 
 // election returns a toy protocol: a candidate asks voters to vote for a value, each votes once,
@@ -55,7 +57,7 @@ func buildElection(cfg engine.Config) (engine.Setup, error) {
 		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "voter", Node: voter{strict: cfg.On("once")}})
 	}
 	if len(cfg.Start) > 0 {
-		return s, &engine.ConfigError{Key: "start", Item: cfg.Start[0], Err: &engine.SyntaxError{Problem: "no start", Expected: "none"}}
+		return s, &engine.ConfigError{Key: "start", Item: cfg.Start[0], Err: &usertext.SyntaxError{Problem: "no start", Expected: "none"}}
 	}
 	return s, nil
 }
@@ -135,7 +137,7 @@ func (v voter) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	return v
 }
 
-func registry() engine.Registry { return engine.Registry{election()} }
+func registry() script.Registry { return script.Registry{election()} }
 
 // fileWithBody returns a file with a minimal header and the given lines.
 func fileWithBody(lines ...string) []byte {

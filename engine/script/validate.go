@@ -10,11 +10,14 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"synod/engine"
+	"synod/engine/variant"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 )
 
 // Check returns every error in a file: the syntax errors of Parse and, as far as the file could be
 // parsed, the errors that only the protocol can detect. The error is an *Error, or nil.
-func Check(file string, src []byte, protocols engine.Registry) error {
+func Check(file string, src []byte, protocols Registry) error {
 	p := newParser(file)
 	headerEnd := p.parseFile(src)
 	if p.s.Head.Protocol == "" {
@@ -50,7 +53,7 @@ func Check(file string, src []byte, protocols engine.Registry) error {
 // World builds the initial state that the header describes, and validates everything that can be
 // checked without playing the script: parameters, menus, expectations and claims. The error is an
 // *Error, with further errors chained by Next.
-func (s *Script) World(protocols engine.Registry) (*engine.World, error) {
+func (s *Script) World(protocols Registry) (*engine.World, error) {
 	if s.Head.Continues != "" {
 		return nil, s.errorAtKey("continues", fmt.Errorf("the earlier steps are in '%s'; open this file from the folder that has both", s.Head.Continues))
 	}
@@ -91,15 +94,15 @@ func (s *Script) entryTextAt(no int) string {
 
 // buildWorld builds the header's initial state. It removes what the protocol rejects, so that the
 // rest is checked too, and returns nil if that does not yield a state.
-func (s *Script) buildWorld(protocols engine.Registry, errs *errorList) *engine.World {
+func (s *Script) buildWorld(protocols Registry, errs *errorList) *engine.World {
 	p := protocols.Find(s.Head.Protocol)
 	if name, rest, _ := strings.Cut(s.Head.Protocol, " "); p == nil && protocols.Find(strings.TrimRight(name, ",")) != nil {
 		errs.add(s.errorAtKey("protocol", fmt.Errorf("unexpected '%s' after the protocol's name; parameters go in a line 'params:', and a comment starts with '#'", abbreviate(rest))))
 		return nil
 	}
 	if p == nil {
-		errs.add(s.errorAtKey("protocol", fmt.Errorf("unknown protocol '%s'; expected %s", abbreviate(s.Head.Protocol), engine.Nearest(abbreviate(s.Head.Protocol), protocols.Names()))))
-		near := engine.Closest(s.Head.Protocol, protocols.Names())
+		errs.add(s.errorAtKey("protocol", fmt.Errorf("unknown protocol '%s'; expected %s", abbreviate(s.Head.Protocol), usertext.Nearest(abbreviate(s.Head.Protocol), protocols.Names()))))
+		near := usertext.Closest(s.Head.Protocol, protocols.Names())
 		if len(near) != 1 {
 			return nil
 		}
@@ -236,7 +239,7 @@ func (s *Script) checkExpectations(sys *engine.System, errs *errorList) {
 		e := &s.Entries[i]
 		if rule, _ := e.Rule(); e.Kind == Try && rule != "" {
 			if r := sys.Protocol().Rule(rule); r == nil || !r.Switch {
-				errs.add(&Error{File: s.File, Line: e.Line, Problem: "protocol " + sys.Protocol().Name + " has no rule '" + abbreviate(rule) + "' that can be switched; expected " + engine.Nearest(rule, sys.Protocol().Switches())})
+				errs.add(&Error{File: s.File, Line: e.Line, Problem: "protocol " + sys.Protocol().Name + " has no rule '" + abbreviate(rule) + "' that can be switched; expected " + usertext.Nearest(rule, sys.Protocol().Switches())})
 			}
 		}
 		if e.Kind != Expect && e.Kind != Until {
@@ -360,9 +363,9 @@ func withoutOffendingItem(cfg engine.Config, p *engine.Protocol, err error) (eng
 	case "off":
 		cfg.Off, removed = removeMatching(cfg.Off, matches)
 	case "mutate":
-		cfg.Mutations, removed = removeMatching(cfg.Mutations, func(m engine.Mutation) bool { return e.Item == "" || matches(m.Name) })
+		cfg.Mutations, removed = removeMatching(cfg.Mutations, func(m variant.Mutation) bool { return e.Item == "" || matches(m.Name) })
 	case "names":
-		cfg.Names, removed = removeMatching(cfg.Names, func(n engine.Name) bool { return matches(n.ID) })
+		cfg.Names, removed = removeMatching(cfg.Names, func(n vocabulary.Name) bool { return matches(n.ID) })
 	case "properties":
 		cfg.Promised, removed = removeMatching(cfg.Promised, matches)
 		if matches(cfg.About) {
@@ -401,7 +404,7 @@ func withoutParam(settings []engine.Setting, name string, p *engine.Protocol) ([
 	for _, param := range p.Params {
 		names = append(names, param.Name)
 	}
-	near, one := strings.CutSuffix(engine.Nearest(name, names), "?")
+	near, one := strings.CutSuffix(usertext.Nearest(name, names), "?")
 	near = strings.Trim(near, "'")
 	given := func(s engine.Setting) bool { return s.Name == near }
 	settings = slices.Clone(settings)

@@ -378,7 +378,7 @@ func (t *Timeline) Relabel(name string) error {
 			points, worlds = append(points, p), append(worlds, p.World)
 		}
 	}
-	worlds, err := engine.Relabel(name, worlds...)
+	worlds, err := worlds[0].Relabel(name, worlds[1:]...)
 	if err != nil {
 		return err
 	}

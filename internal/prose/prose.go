@@ -76,3 +76,11 @@ func Words(text string) (words []string) {
 	}
 	return words
 }
+
+// Digits formats x with three significant digits, or as an integer if it is at least 100.
+func Digits(x float64) string {
+	if x >= 100 {
+		return strconv.FormatFloat(x, 'f', 0, 64)
+	}
+	return strconv.FormatFloat(x, 'g', 3, 64)
+}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/quorum/sets"
 )
 
@@ -151,7 +152,7 @@ func (g Group) Via(args []string, role string) (id engine.NodeID, problem string
 	case len(rest) > 0 && rest[0] != "via":
 		return "", "'" + rest[0] + "' is not valid here; expected 'via' and a " + role
 	case g.Index(via) < 0:
-		return "", "via must name a " + role + "; expected " + engine.Nearest(args[len(args)-1], g.Words(g.All()))
+		return "", "via must name a " + role + "; expected " + usertext.Nearest(args[len(args)-1], g.Words(g.All()))
 	}
 	return via, ""
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/guarded"
 )
@@ -214,7 +215,7 @@ func validateArgs(count int) func(engine.Node, []string) string {
 		case len(rest) != count:
 			return "it takes " + strconv.Itoa(count) + " words, optionally followed by 'via' and a server; got " + strconv.Itoa(len(args))
 		case server != "" && c.serverIndex(string(server)) < 0:
-			return "there is no server " + string(server) + "; expected " + engine.Nearest(string(server), c.servers.Words(c.servers.All()))
+			return "there is no server " + string(server) + "; expected " + usertext.Nearest(string(server), c.servers.Words(c.servers.All()))
 		}
 		return ""
 	}

@@ -6,6 +6,8 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/variant"
+	"synod/internal/usertext"
 	"synod/paxos/ballot"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -27,7 +29,7 @@ type cluster struct {
 	window        int  // α: how many slots may be in progress
 	fillWithNoOps bool // fill gaps with no-ops even if commands are queued
 	sendDecides   bool // the leader broadcasts each decision
-	edition       engine.Edition
+	edition       variant.Edition
 	commitIndex   bool  // the leader sends a commit index with each Accept
 	timeout       int64 // election timeout in ticks; 0 means that the timer may fire at any time
 
@@ -84,7 +86,7 @@ func (c *cluster) validateVoters(words []string) error {
 	}
 	for _, w := range words {
 		if !slices.Contains(c.acceptors, engine.NodeID(w)) {
-			return fmt.Errorf("there is no acceptor '%s'; expected %s", w, engine.Nearest(w, c.acceptors.Words(c.acceptors.All())))
+			return fmt.Errorf("there is no acceptor '%s'; expected %s", w, usertext.Nearest(w, c.acceptors.Words(c.acceptors.All())))
 		}
 	}
 	return nil

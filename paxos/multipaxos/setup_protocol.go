@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/guarded"
 	"synod/paxos/members"
@@ -28,22 +29,21 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "multi-paxos",
 		Title: "Multi-Paxos", About: aboutText,
-		Terms:  engine.MustTerms(termsText, guarded.Terms, ballot.Terms),
+		Terms:  vocabulary.MustTerms(termsText, guarded.Terms, ballot.Terms),
 		Params: paramSpecs(),
 		Roles:  roleSpecs(),
 		IsNoOp: func(value string) bool { return value == noOp },
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText + guarded.Rules),
-		Labels: engine.MustLabels(labelsText),
+		Labels: vocabulary.MustLabels(labelsText),
 		Limits: []engine.Limit{
 			{Name: "ballots", Help: "the highest round a server may lead with", Default: 1, Over: exceedsRoundLimit},
 			{Name: "retries", Help: "how many times a client may retry", Default: 1, Over: exceedsRetryLimit},
 			{Name: "heartbeats", Help: "0: leaders send no heartbeats", Default: 1, Over: exceedsHeartbeatLimit},
 		},
-		Layout: engine.Columns,
-		Play:   engine.Config{Settings: playSettings()},
-		Build:  buildSetup,
+		Play:  engine.Config{Settings: playSettings()},
+		Build: buildSetup,
 	}
 }
 
@@ -130,22 +130,22 @@ func roleSpecs() []engine.Role {
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
 	return append([]engine.Kind{
-		{ID: kindRequest, Short: "request", Alias: "req", Name: "Request", Phase: "client", Plain: true},
-		{ID: kindReply, Short: "reply", Alias: "rep", Name: "Reply", Phase: "client", Plain: true},
-		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare", Phase: "Phase 1(a)"},
-		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Phase: "Phase 1(b)", Reply: true},
-		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Phase: "Phase 2(a)", Plain: true},
-		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Phase: "Phase 2(b)", Plain: true, Reply: true},
-		{ID: kindDecide, Short: "decide", Alias: "dec", Name: "Decide", Phase: "learning", Plain: true},
-		{ID: kindHeartbeat, Short: "heartbeat", Alias: "hb", Name: "Heartbeat", Phase: "leader"},
-		{ID: kindCatchUp, Short: "catch-up", Alias: "cu", Name: "CatchUp", Phase: "learning"},
-		{ID: kindSnapshot, Short: "snapshot", Alias: "snap", Name: "Snapshot", Phase: "learning"},
-		{ID: kindForget, Short: "forget", Alias: "fgt", Name: "Forget", Phase: "snapshot"},
-		{ID: kindRenew, Short: "renew", Alias: "rn", Name: "Renew", Phase: "lease"},
-		{ID: kindRenewed, Short: "renewed", Alias: "rnd", Name: "Renewed", Phase: "lease", Reply: true},
-		{ID: kindRelease, Short: "release", Alias: "rl", Name: "Release", Phase: "lease"},
-		{ID: kindReleased, Short: "released", Alias: "rld", Name: "Released", Phase: "lease", Reply: true},
-		{ID: kindNack, Short: "nack", Name: "Nack", Phase: "nack", Advisory: true, Reply: true},
+		{ID: kindRequest, Short: "request", Alias: "req", Name: "Request", Plain: true},
+		{ID: kindReply, Short: "reply", Alias: "rep", Name: "Reply", Plain: true},
+		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare"},
+		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Reply: true},
+		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Plain: true},
+		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Plain: true, Reply: true},
+		{ID: kindDecide, Short: "decide", Alias: "dec", Name: "Decide", Plain: true},
+		{ID: kindHeartbeat, Short: "heartbeat", Alias: "hb", Name: "Heartbeat"},
+		{ID: kindCatchUp, Short: "catch-up", Alias: "cu", Name: "CatchUp"},
+		{ID: kindSnapshot, Short: "snapshot", Alias: "snap", Name: "Snapshot"},
+		{ID: kindForget, Short: "forget", Alias: "fgt", Name: "Forget"},
+		{ID: kindRenew, Short: "renew", Alias: "rn", Name: "Renew"},
+		{ID: kindRenewed, Short: "renewed", Alias: "rnd", Name: "Renewed", Reply: true},
+		{ID: kindRelease, Short: "release", Alias: "rl", Name: "Release"},
+		{ID: kindReleased, Short: "released", Alias: "rld", Name: "Released", Reply: true},
+		{ID: kindNack, Short: "nack", Name: "Nack", Advisory: true, Reply: true},
 	}, guarded.Kinds()...)
 }
 

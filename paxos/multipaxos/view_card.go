@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/card"
 	"synod/paxos/internal/votes"
@@ -174,7 +175,7 @@ func (s server) LabelWithKey(value string) string {
 		return cmd.arg(0) + "=" + cmd.arg(1)
 	case cmd.words[0] == opConfig && s.c.shareHosts: // an acceptor's card has its server's name
 		for i, acceptor := range s.c.acceptors {
-			value = engine.Reword(value, []engine.OwnWord{{Plain: string(acceptor), Own: string(s.c.servers[i])}})
+			value = vocabulary.Reword(value, []vocabulary.OwnWord{{Plain: string(acceptor), Own: string(s.c.servers[i])}})
 		}
 	}
 	return stripRequestID(value)

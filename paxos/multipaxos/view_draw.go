@@ -7,14 +7,15 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/internal/persistent"
 	"synod/paxos/ballot"
 )
 
 // drawLog draws a grid of slots by servers, with each acceptor's last vote and whether its server
 // has learnt and executed the slot.
-func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) engine.Doc {
-	grid := engine.Grid{}
+func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) panel.Doc {
+	grid := panel.Grid{}
 	for _, id := range c.servers {
 		s := w.Node(id).(server)
 		head := string(id)
@@ -27,7 +28,7 @@ func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) engine.Doc {
 	for _, slot := range c.usedSlots(w) {
 		grid.Rows = append(grid.Rows, c.slotRow(w, slot, selected))
 	}
-	return engine.Doc{grid}
+	return panel.Doc{grid}
 }
 
 // usedSlots returns the slots that any node has voted in or learnt, in ascending order.
@@ -45,18 +46,18 @@ func (c *cluster) usedSlots(w *engine.World) (out []int) {
 }
 
 // slotRow returns the grid row for a slot.
-func (c *cluster) slotRow(w *engine.World, slot int, selected engine.NodeID) engine.GridRow {
-	row := engine.GridRow{Label: engine.Span{Text: strconv.Itoa(slot)}}
+func (c *cluster) slotRow(w *engine.World, slot int, selected engine.NodeID) panel.GridRow {
+	row := panel.GridRow{Label: panel.Span{Text: strconv.Itoa(slot)}}
 	for i, id := range c.servers {
 		s, a := w.Node(id).(server), w.Node(c.acceptors[i]).(acceptor)
-		row.Cells = append(row.Cells, engine.Span{Text: c.formatSlotCell(s, a, slot), Node: id, Mark: id == selected || c.acceptors[i] == selected})
+		row.Cells = append(row.Cells, panel.Span{Text: c.formatSlotCell(s, a, slot), Node: string(id), Mark: id == selected || c.acceptors[i] == selected})
 	}
 	var values []string
 	for f := range w.Facts().With(factChosen, strconv.Itoa(slot)) {
 		values = append(values, "★ "+abbreviateValue(f.Value))
 	}
 	slices.Sort(values)
-	row.Cells = append(row.Cells, engine.Span{Text: strings.Join(values, " "), Bold: true})
+	row.Cells = append(row.Cells, panel.Span{Text: strings.Join(values, " "), Bold: true})
 	return row
 }
 

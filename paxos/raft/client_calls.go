@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/members"
 )
 
@@ -122,7 +123,7 @@ func (c client) unmetPrecondition(name string, words []string) string {
 
 	namesServer := changesMembers || name == opTransfer
 	if namesServer && !slices.Contains(c.servers, engine.NodeID(words[0])) {
-		return "there is no server " + words[0] + "; expected " + engine.Nearest(words[0], c.servers.Words(c.servers.All()))
+		return "there is no server " + words[0] + "; expected " + usertext.Nearest(words[0], c.servers.Words(c.servers.All()))
 	}
 
 	switch name {

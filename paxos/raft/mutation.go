@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/variant"
+	"synod/internal/usertext"
 	"synod/paxos/internal/formula"
 )
 
@@ -29,7 +31,7 @@ type mutationSet struct {
 
 // mutation is one compiled line.
 type mutation struct {
-	engine.Mutation
+	variant.Mutation
 	formula.Formula[*frame]
 	site, value string
 	kind        formula.Kind
@@ -48,7 +50,7 @@ type extraVariable struct {
 var extraName = regexp.MustCompile(`^\$[A-Za-z][A-Za-z0-9]*$`)
 
 // compileMutations returns nil if there are no lines.
-func (c *cluster) compileMutations(lines []engine.Mutation) (*mutationSet, error) {
+func (c *cluster) compileMutations(lines []variant.Mutation) (*mutationSet, error) {
 	if len(lines) == 0 {
 		return nil, nil
 	}
@@ -69,13 +71,13 @@ func (c *cluster) compileMutations(lines []engine.Mutation) (*mutationSet, error
 	return set, nil
 }
 
-func mutationError(line engine.Mutation, err error) error {
+func mutationError(line variant.Mutation, err error) error {
 	return &engine.ConfigError{Key: "mutate", Item: line.Name, Err: fmt.Errorf("%s: %w", line.Name, err)}
 }
 
 // declareExtras infers the kind of each extra variable from the first line that assigns it. A line
 // may read the extra variables of the lines above it.
-func (set *mutationSet) declareExtras(c *cluster, lines []engine.Mutation) error {
+func (set *mutationSet) declareExtras(c *cluster, lines []variant.Mutation) error {
 	for _, line := range lines {
 		_, name, _ := strings.Cut(line.Name, ".")
 		if !extraName.MatchString(name) || set.findExtra(name) >= 0 {
@@ -92,7 +94,7 @@ func (set *mutationSet) declareExtras(c *cluster, lines []engine.Mutation) error
 
 // inferKind gives the last extra variable a kind with which the line compiles, if possible without
 // mixing terms and numbers.
-func (set *mutationSet) inferKind(c *cluster, line engine.Mutation) {
+func (set *mutationSet) inferKind(c *cluster, line variant.Mutation) {
 	kind := &set.extras[len(set.extras)-1].kind
 	for _, *kind = range []formula.Kind{formula.Bool, formula.Set, kindRole, formula.Number, formula.Term} {
 		if m, err := set.compile(c, line); err == nil && !m.MixesTerms {
@@ -106,12 +108,12 @@ func (set *mutationSet) findExtra(name string) int {
 	return slices.IndexFunc(set.extras, func(v extraVariable) bool { return v.name == name })
 }
 
-func (set *mutationSet) compile(c *cluster, line engine.Mutation) (m mutation, err error) {
+func (set *mutationSet) compile(c *cluster, line variant.Mutation) (m mutation, err error) {
 	m = mutation{Mutation: line, extra: -1}
 	m.site, m.value, _ = strings.Cut(line.Name, ".")
 	at := findSite(m.site)
 	if at == nil {
-		return m, fmt.Errorf("there is no site '%s'; expected %s (synod protocol raft lists them)", m.site, engine.Nearest(m.site, siteNames()))
+		return m, fmt.Errorf("there is no site '%s'; expected %s (synod protocol raft lists them)", m.site, usertext.Nearest(m.site, siteNames()))
 	}
 	if err := set.resolveValue(&m, at); err != nil {
 		return m, err
@@ -150,7 +152,7 @@ func (set *mutationSet) resolveValue(m *mutation, at *site) error {
 	if strings.HasPrefix(m.value, "$") && !extraName.MatchString(m.value) {
 		return fmt.Errorf("'%s' is not a valid name for a variable; expected $, a letter, and then letters and digits", m.value)
 	}
-	return fmt.Errorf("%s has no value '%s'; expected %s", at.name, m.value, engine.Nearest(m.value, names))
+	return fmt.Errorf("%s has no value '%s'; expected %s", at.name, m.value, usertext.Nearest(m.value, names))
 }
 
 // scope returns the names that the expression of m may use at its site.

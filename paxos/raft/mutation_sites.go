@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
+	"synod/engine/variant"
 	"synod/internal/prose"
 	"synod/paxos/internal/formula"
 )
@@ -183,9 +183,9 @@ func (at *site) allValues() []siteValue {
 }
 
 // mutationHelp returns the reference of the names in mutations.
-func mutationHelp() (help []engine.MutationHelp) {
+func mutationHelp() (help []variant.MutationHelp) {
 	add := func(topic, name, text string) {
-		help = append(help, engine.MutationHelp{Topic: topic, Name: name, Help: text})
+		help = append(help, variant.MutationHelp{Topic: topic, Name: name, Help: text})
 	}
 	for _, at := range sites {
 		topic := "procedures"

@@ -9,6 +9,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/enginetest"
+	"synod/engine/variant"
+	"synod/internal/relay"
 	"synod/internal/testenv"
 	"synod/paxos/internal/formula"
 )
@@ -124,7 +126,7 @@ func mutateSample(sample sampleStep, set *mutationSet) (outcome string, resetsTi
 // sharedProtocol is Protocol with its rules parsed once.
 var sharedProtocol = sync.OnceValue(Protocol)
 
-func mustCompile(t *testing.T, lines ...engine.Mutation) *mutationSet {
+func mustCompile(t *testing.T, lines ...variant.Mutation) *mutationSet {
 	t.Helper()
 	set, err := enginetest.Setup{}.World(t, sharedProtocol()).Node("S1").(server).compileMutations(lines)
 	if err != nil {
@@ -147,14 +149,14 @@ func samplesFor(samples map[string][]sampleStep, name string) (out []sampleStep)
 //synod:release
 func TestEveryMutableValueHasAnEffect(t *testing.T) {
 	testenv.NeedLong(t, "it tries every value on thousands of steps")
-	samples, identity := sampleSteps(t), mustCompile(t, engine.Mutation{Name: "step.role", Expression: "correct"})
+	samples, identity := sampleSteps(t), mustCompile(t, variant.Mutation{Name: "step.role", Expression: "correct"})
 	for _, v := range mutableValues() {
 		if _, name, _ := strings.Cut(v.name, "."); name == "nextIndex" || name == "matchIndex" {
 			if at := findSite(strings.TrimSuffix(v.name, "."+name)); at.assigns == assignsAll || at.name == "becomeFollower" || at.name == "becomeCandidate" {
 				continue // only a leader has them
 			}
 		}
-		set := mustCompile(t, engine.Mutation{Name: v.name, Expression: wrongExpressions[v.kind][0]})
+		set := mustCompile(t, variant.Mutation{Name: v.name, Expression: wrongExpressions[v.kind][0]})
 		if !slices.ContainsFunc(samplesFor(samples, v.name), func(sample sampleStep) bool {
 			outcome, resetsTimer := mutateSample(sample, set)
 			_, wouldReset := mutateSample(sample, identity)
@@ -169,7 +171,7 @@ func TestMutatingToTheCorrectValueChangesNothing(t *testing.T) {
 	samples, set := sampleSteps(t), &mutationSet{}
 	for _, v := range mutableValues() {
 		if !strings.HasPrefix(v.name, "onBackground.") { // that adds a timer
-			set.all = append(set.all, mustCompile(t, engine.Mutation{Name: v.name, Expression: "correct"}).all...)
+			set.all = append(set.all, mustCompile(t, variant.Mutation{Name: v.name, Expression: "correct"}).all...)
 		}
 	}
 	for i, sample := range samplesFor(samples, "step") {
@@ -204,7 +206,7 @@ func TestRandomMutationsDoNotBreakTheSimulator(t *testing.T) {
 func drawEverything(t *testing.T, w *engine.World, setup enginetest.Setup) {
 	defer func() {
 		if p := recover(); p != nil {
-			t.Fatalf("with %s and %q: %s", setup.Settings, setup.Mutate, engine.Panicked(p))
+			t.Fatalf("with %s and %q: %s", setup.Settings, setup.Mutate, relay.Panicked(p))
 		}
 	}()
 	c := w.Node("S1").(server).cluster
@@ -297,7 +299,7 @@ func FuzzMutation(f *testing.F) {
 		if strings.ContainsAny(name+expression, "\n;") || strings.Contains(name, ":") {
 			return
 		}
-		_, err := engine.New(Protocol(), engine.Config{Mutations: []engine.Mutation{{Name: name, Expression: expression}}})
+		_, err := engine.New(Protocol(), engine.Config{Mutations: []variant.Mutation{{Name: name, Expression: expression}}})
 		switch setup := mutationSetups[0]; {
 		case err == nil:
 			setup.Mutate = name + ": " + expression

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/variant"
 	"synod/paxos/internal/formula"
 	"synod/quorum/sets"
 )
@@ -228,7 +229,7 @@ func (c *cluster) formatValue(kind formula.Kind, value int) string {
 }
 
 // variableHelp returns the reference of the state variables and the other names.
-func variableHelp() (help []engine.MutationHelp) {
+func variableHelp() (help []variant.MutationHelp) {
 	const other = "other names in an expression"
 	for _, v := range stateVariables() {
 		topic := "state variables that are set after a handler, or after " + listProcedures(assignsFields)
@@ -238,7 +239,7 @@ func variableHelp() (help []engine.MutationHelp) {
 		case v.needs == assignsAll:
 			topic = "state variables that are set only after a handler"
 		}
-		help = append(help, engine.MutationHelp{Topic: topic, Name: v.name, Help: v.help})
+		help = append(help, variant.MutationHelp{Topic: topic, Name: v.name, Help: v.help})
 	}
 	for _, entry := range [][2]string{
 		{"correct", "the value without this mutation"},
@@ -254,7 +255,7 @@ func variableHelp() (help []engine.MutationHelp) {
 		{"replicasOf(I)", "the servers whose matchIndex is at least I"},
 		{"nthMatch(N)", "the N-th highest matchIndex of the voters, with the leader's own"},
 	} {
-		help = append(help, engine.MutationHelp{Topic: other, Name: entry[0], Help: entry[1]})
+		help = append(help, variant.MutationHelp{Topic: other, Name: entry[0], Help: entry[1]})
 	}
 	return help
 }

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/engine/panel"
 	"synod/paxos/internal/command"
 	"synod/paxos/internal/guarded"
 )
@@ -20,7 +21,7 @@ type stateMachine interface {
 	// trackedClients returns, without duplicates, the clients that the leader can expire.
 	trackedClients() []engine.NodeID
 	// table returns the state for a panel.
-	table() engine.Table
+	table() panel.Table
 	// service returns what clients care about, for the picture.
 	service(c *cluster, w *engine.World) subject.Service
 	// String summarizes the state for the user; appendTo encodes it.

@@ -213,7 +213,7 @@ func (c cachingPrograms) Keep(at *maelstrom.Place) []string { return c.Text(at.S
 // A file stores the responses and the nodes' values at each step. A step beyond those is refused.
 func TestRecordingPlaysWithoutPrograms(t *testing.T) {
 	kept := mustMemory(t, nil)
-	with := engine.Registry{maelstrom.Protocol(func(m *maelstrom.Memory) maelstrom.Programs {
+	with := script.Registry{maelstrom.Protocol(func(m *maelstrom.Memory) maelstrom.Programs {
 		return cachingPrograms{maelstromtest.Ask("once")(m), kept}
 	})}
 	s, err := script.Parse("f", []byte("synod: 1\nprotocol: own\nparams:\n  nodes: 2\n---\ncall c1 broadcast 7\ndeliver c1>n0\ndeliver n0>n1\n"))
@@ -228,7 +228,7 @@ func TestRecordingPlaysWithoutPrograms(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if w, err = again.World(engine.Registry{maelstrom.Protocol(nil)}); err != nil {
+	if w, err = again.World(script.Registry{maelstrom.Protocol(nil)}); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"[][]", "[][]", "[7][]", "[7][7]"} {
@@ -256,13 +256,13 @@ func recordAndReplay(t *testing.T, program, params string, steps ...string) *eng
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := s.World(engine.Registry{maelstrom.Protocol(func(m *maelstrom.Memory) maelstrom.Programs {
+	w, err := s.World(script.Registry{maelstrom.Protocol(func(m *maelstrom.Memory) maelstrom.Programs {
 		return cachingPrograms{maelstromtest.Ask(program)(m), m}
 	})})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if w, err = s.Hear(w).World(engine.Registry{maelstrom.Protocol(nil)}); err != nil {
+	if w, err = s.Hear(w).World(script.Registry{maelstrom.Protocol(nil)}); err != nil {
 		t.Fatal(err)
 	}
 	for _, line := range steps {

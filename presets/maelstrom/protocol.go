@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 // Name is the protocol's name in files.
@@ -51,7 +52,7 @@ word calm period: Ten seconds without faults, after which every node is read. It
 // that a file has recorded. If ask is nil, only recorded steps can be played.
 func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 	return &engine.Protocol{
-		Name: Name, Title: "Your own programs, written for Maelstrom", Outside: true, Rules: engine.MustRules(rules), Terms: engine.MustTerms(terms),
+		Name: Name, Title: "Your own programs, written for Maelstrom", Outside: true, Rules: engine.MustRules(rules), Terms: vocabulary.MustTerms(terms),
 		About: "The nodes are programs that synod own starts. Without them, a recording plays as far as it was recorded.",
 		Params: []engine.Param{
 			{Name: "nodes", Help: "the number of programs: n0, n1 and so on", Default: "3", Min: 1, Max: 25},

@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/explore"
+	"synod/engine/script"
 )
 
 // The failures that are not invariants of a protocol.
@@ -46,7 +47,7 @@ func (s setup) give(settings string) {
 // start returns a run without steps, or an error if the settings conflict.
 func (s setup) start() (*run, error) {
 	var cfg engine.Config
-	cfg.Network, _ = engine.ParseNetwork(s.network)
+	cfg.Network, _ = script.ParseNetwork(s.network)
 	for _, name := range slices.Sorted(maps.Keys(s.settings)) {
 		if rule, isSwitch := strings.CutPrefix(name, "-"); isSwitch {
 			cfg.Off = append(cfg.Off, rule)

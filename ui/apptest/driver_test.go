@@ -43,7 +43,7 @@ type Model struct {
 
 func New(o Options) (*Model, error) { return newModel(o, presets.Protocols()) }
 
-func newModel(o Options, protocols engine.Registry) (*Model, error) {
+func newModel(o Options, protocols script.Registry) (*Model, error) {
 	m, err := probe.NewModel(o, protocols)
 	if m.(*tui.Model) == nil {
 		return nil, err

@@ -35,7 +35,7 @@ func (p *program) readPlaces() map[string]string {
 }
 
 // countValues returns how often a text has the values of a vocabulary whole, and how often cut.
-func (v vocabulary) countValues(text string) (whole, cut int) {
+func (v userWords) countValues(text string) (whole, cut int) {
 	for _, word := range wordPattern.FindAllString(text, -1) {
 		switch {
 		case word == v.fig || word == v.pear:
@@ -53,7 +53,7 @@ type windowFrames struct {
 	places []map[string]string
 }
 
-func (r wordRun) playInWindow(t *testing.T, v vocabulary, lines []string, isTyped bool, w, h int) windowFrames {
+func (r wordRun) playInWindow(t *testing.T, v userWords, lines []string, isTyped bool, w, h int) windowFrames {
 	steps := v.apply(lines)
 	p := r.open(t, v, map[bool]string{false: steps}[isTyped]).resize(w, h)
 	frames := windowFrames{w: w, h: h}
@@ -69,7 +69,7 @@ func (r wordRun) playInWindow(t *testing.T, v vocabulary, lines []string, isType
 }
 
 // findNewCut describes the first place that cuts a value in f, and has it whole in smaller.
-func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
+func (f windowFrames) findNewCut(smaller windowFrames, v userWords) string {
 	for i, places := range f.places {
 		for place, text := range places {
 			whole, cut := v.countValues(text)
@@ -89,7 +89,7 @@ func (f windowFrames) findNewCut(smaller windowFrames, v vocabulary) string {
 func TestLargerWindowCutsNoMore(t *testing.T) {
 	testenv.NeedLong(t, "it draws many frames")
 	windows := [][2]int{{80, 24}, {81, 24}, {84, 25}, {80, 36}, {90, 26}, {88, 44}, {100, 24}, {110, 30}, {100, 45}, {120, 35}, {140, 40}, {160, 45}, {200, 60}}
-	vocabularies := []vocabulary{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
+	vocabularies := []userWords{{fig: "banana", pear: "cherry"}, {fig: "chocolate", pear: "pineapple"}, {fig: "watermelon", pear: "strawberries"},
 		{fig: "blackcurrant", pear: "strawberrycake"}, {fig: "internationalisation", pear: "uncharacteristically"}}
 	ring := wordRun{"ring", "protocol: quorum\nparams: nodes=5 n=3\n", siblingSteps, storeNames + "  dev4: D\n  dev5: E\n"}
 

@@ -9,7 +9,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
 	"synod/internal/testenv"
@@ -169,7 +168,7 @@ func TestUnknownProtocolIsFullyDisplayed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, engine.Registry{enginetest.Lock()})
+	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, script.Registry{enginetest.Lock()})
 	if err != nil {
 		t.Fatal(err)
 	}

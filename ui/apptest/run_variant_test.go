@@ -13,6 +13,7 @@ import (
 	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
+	"synod/engine/vocabulary"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/feature/export"
@@ -126,7 +127,7 @@ func TestRealSystemTogglesWithItsProtocol(t *testing.T) {
 	for _, system := range testenv.Sample(t, []string{"etcd", "rabbitmq", "kafka", "gfs", "riak", "cassandra"}, 2) {
 		experiment(t, system, tui.Simulation{Seed: 1}, func(p *program) {
 			for range 2 {
-				if got := labels(p.press("t").expect("The protocol's own names.")); got != engine.Plain {
+				if got := labels(p.press("t").expect("The protocol's own names.")); got != vocabulary.Plain {
 					t.Errorf("%s: got the names of %s, want the protocol's", system, got)
 				}
 				if got := labels(p.press("t")); got != system {
@@ -151,8 +152,8 @@ func TestSystemDifferencesPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	lock := enginetest.Lock()
-	lock.Labels = engine.MustLabels("[shop] A shop\nversion: shops of 1900\ndiffers: A shop closes at night. | The sign on its door\ndiffers: It has \x1bno sign. | Nobody")
-	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, engine.Registry{lock})
+	lock.Labels = vocabulary.MustLabels("[shop] A shop\nversion: shops of 1900\ndiffers: A shop closes at night. | The sign on its door\ndiffers: It has \x1bno sign. | Nobody")
+	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, script.Registry{lock})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,7 +261,7 @@ func playWithNodeNames(t *testing.T, preset string) (r *transcript.Run, ids []st
 	for i, n := range w.System().Nodes() {
 		if id := string(n.ID); strings.ContainsAny(id, "0123456789") { // an ID without a digit is also an ordinary word
 			ids = append(ids, id)
-			s.Head.Config.Names = append(s.Head.Config.Names, engine.Name{ID: id, Name: "host-" + string(rune('a'+i))})
+			s.Head.Config.Names = append(s.Head.Config.Names, vocabulary.Name{ID: id, Name: "host-" + string(rune('a'+i))})
 		}
 	}
 	if r, err = transcript.Play(&s, presets.Protocols()); err != nil || r.Err != nil {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
+	"synod/engine/variant"
 	"synod/internal/testenv"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/storage/recfile"
@@ -111,7 +111,7 @@ func TestFileFromANewerReleaseSaysSo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	newer := strings.Replace(string(text), "encoding: 9", fmt.Sprint("encoding: ", engine.EncodingVersion+1), 1)
+	newer := strings.Replace(string(text), "encoding: 9", fmt.Sprint("encoding: ", variant.EncodingVersion+1), 1)
 	if status, out := runOnText(newer, "run", "-"); status != 0 {
 		t.Errorf("got status %d for a file that can be read, want 0:\n%s", status, out)
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/usertext"
 	"synod/presets"
 	"synod/ui/internal/feature/course/tracks"
 	"synod/ui/internal/feature/export/transcript"
@@ -72,7 +72,7 @@ func findLesson(id string) (presets.Lesson, error) {
 	for _, track := range tracks.All() {
 		names = append(append(names, track.Name), track.Lessons...)
 	}
-	return presets.Lesson{}, usageErrorf("there is no lesson '%s'; expected %s; %ssynod course lists them", id, engine.Nearest(id, names), suggestSearch(id))
+	return presets.Lesson{}, usageErrorf("there is no lesson '%s'; expected %s; %ssynod course lists them", id, usertext.Nearest(id, names), suggestSearch(id))
 }
 
 func (a *app) openLesson(id string) error {

@@ -15,6 +15,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 	"synod/presets/maelstrom"
 	"synod/ui/internal/feature/export/generated"
 	"synod/ui/internal/feature/export/transcript"
@@ -31,7 +32,7 @@ func (a *app) gradePrograms(workload string, folders, command []string, f *progr
 		return usageErrorf("--runs and --timeout must be positive, as in --runs 200 --timeout 2m")
 	}
 	if !slices.Contains(maelstrom.Workloads(), workload) {
-		return usageErrorf("there is no workload '%s'; expected %s", workload, engine.Nearest(workload, maelstrom.Workloads()))
+		return usageErrorf("there is no workload '%s'; expected %s", workload, usertext.Nearest(workload, maelstrom.Workloads()))
 	}
 	if _, err := engine.New(maelstrom.Protocol(nil), engine.Config{Settings: f.settings()}); err != nil {
 		return usageErrorf("%w", err)

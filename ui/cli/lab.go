@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // labFiles holds a template for each role that a student can implement, the scenarios that grade
@@ -43,7 +43,7 @@ func (a *app) labCommand() *cobra.Command {
 		case args[0] != "paxos":
 			return usageErrorf("there is no lab for '%s'; expected paxos or programs", args[0])
 		case !slices.Contains(labParts, part):
-			return usageErrorf("there is no part '%s'; expected %s", part, engine.Nearest(part, labParts))
+			return usageErrorf("there is no part '%s'; expected %s", part, usertext.Nearest(part, labParts))
 		}
 		return a.createModule(args[1], from, force.force, func(name string, source fs.FS) ([][2]string, error) {
 			return labModuleFiles(name, source, part)

@@ -129,7 +129,7 @@ func (sf *searchFlags) livenessStartState(ss *searchStart) (*engine.World, error
 	network := modelcheck.Lasting(ss.world)
 	if sf.net != "" {
 		var err error
-		if network, err = engine.ParseNetwork(sf.net); err != nil {
+		if network, err = script.ParseNetwork(sf.net); err != nil {
 			return nil, usageErrorf("--net: %w", err)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"synod/engine/explore"
 	"synod/engine/script"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 	"synod/presets/maelstrom"
 	"synod/ui/internal/feature/export/generated"
 	"synod/ui/internal/feature/lab/stress"
@@ -190,7 +191,7 @@ func (a *app) deepSearchOptions(ss *searchStart, sf *searchFlags) (o stress.Opti
 	if sf.property != "" && sf.property != "all" {
 		p := modelcheck.Property(ss.world.System(), sf.property)
 		if p == nil {
-			return o, usageErrorf("there is no property '%s'; expected %s", sf.property, engine.Nearest(sf.property, propertyNames(ss.world.System())))
+			return o, usageErrorf("there is no property '%s'; expected %s", sf.property, usertext.Nearest(sf.property, propertyNames(ss.world.System())))
 		}
 		o.Property = p.ID
 	}

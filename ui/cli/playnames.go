@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/vocabulary"
 	"synod/presets"
 )
 
@@ -27,7 +27,7 @@ func usePlayNames(s *script.Script) {
 
 	mentionsID := func(e script.Entry) bool {
 		isProse := e.Kind == script.Narrate || e.Kind == script.Ask || e.Kind == script.Chapter
-		return isProse && slices.ContainsFunc(protocol.Play.Names, func(n engine.Name) bool { return strings.Contains(e.Text, n.ID) })
+		return isProse && slices.ContainsFunc(protocol.Play.Names, func(n vocabulary.Name) bool { return strings.Contains(e.Text, n.ID) })
 	}
 	s.Head.Config.PlayNames = !slices.ContainsFunc(s.Entries, mentionsID)
 }

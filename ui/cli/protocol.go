@@ -12,6 +12,8 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/vocabulary"
+	"synod/internal/usertext"
 	"synod/presets"
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/narrate"
@@ -39,7 +41,7 @@ func (a *app) protocolCommand() *cobra.Command {
 			return usageErrorf("%s", err)
 		}
 		if differs {
-			return a.printDifferences(engine.Registry{p})
+			return a.printDifferences(script.Registry{p})
 		}
 		return a.printProtocol(p, all)
 	})
@@ -63,7 +65,7 @@ func unknownProtocolError(name string) error {
 	if len(shown) > 0 {
 		return usageErrorf("there is no protocol '%s', but that system is modelled: write %s", name, strings.Join(shown, " or "))
 	}
-	return usageErrorf("there is no protocol '%s'; expected %s", name, engine.Nearest(name, presets.Protocols().Names()))
+	return usageErrorf("there is no protocol '%s'; expected %s", name, usertext.Nearest(name, presets.Protocols().Names()))
 }
 
 func (a *app) printProtocols() error {
@@ -272,7 +274,7 @@ func (rw *referenceWriter) writeLabels(p *engine.Protocol, name string) {
 }
 
 // writeDifferences lists how a real system differs from the simulated protocol.
-func (rw *referenceWriter) writeDifferences(set *engine.LabelSet) {
+func (rw *referenceWriter) writeDifferences(set *vocabulary.LabelSet) {
 	if set.Version != "" {
 		rw.writeParagraph("  ", narrate.Say("version-of", set.Version), nameColumn+1+textColumn)
 	}
@@ -284,7 +286,7 @@ func (rw *referenceWriter) writeDifferences(set *engine.LabelSet) {
 
 // writeNewDifferences is writeDifferences, but refers to the list before it for the items that the
 // two share.
-func (rw *referenceWriter) writeNewDifferences(set engine.LabelSet, previous *engine.LabelSet) {
+func (rw *referenceWriter) writeNewDifferences(set vocabulary.LabelSet, previous *vocabulary.LabelSet) {
 	var shared []string
 	for i, d := range previous.Differs {
 		if at := slices.Index(set.Differs, d); at >= 0 {
@@ -300,11 +302,11 @@ func (rw *referenceWriter) writeNewDifferences(set engine.LabelSet, previous *en
 
 // printDifferences prints how real systems differ from the given protocols: the system named by
 // --labels, or all.
-func (a *app) printDifferences(protocols engine.Registry) error {
+func (a *app) printDifferences(protocols script.Registry) error {
 	var out strings.Builder
 	s := &referenceWriter{out: bufio.NewWriter(&out), sanitize: a.sanitize}
 	for _, p := range protocols {
-		var previous engine.LabelSet
+		var previous vocabulary.LabelSet
 		for _, set := range p.Labels {
 			if a.labels == "" || a.labels == set.Name {
 				s.startSection(set.Title + " (protocol: " + p.Name + ", labels: " + set.Name + ")")

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 )
@@ -33,7 +32,7 @@ func headerSchema() any {
 		"synod":    enumSchema(script.LanguageVersion),
 		"protocol": jsonObject{"enum": presets.Protocols().Names()},
 		"params":   jsonObject{"type": "object", "additionalProperties": list},
-		"network":  jsonObject{"enum": engine.Networks()},
+		"network":  jsonObject{"enum": script.Networks()},
 		"menu":     menu, "check": menu,
 		"off": list, "never": list, "properties": list, "start": list, "solution": list, "sources": list,
 		"hints": jsonObject{"anyOf": []jsonObject{several(script.Hints, script.Hints), {"type": "array", "items": inParts("hints"), "minItems": 1}}},

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/modelcheck"
 )
 
@@ -160,7 +161,7 @@ func (sf *searchFlags) overrideFaultModel(w *engine.World, m engine.Menu) (engin
 	m.NoFire = m.NoFire && !sf.timers
 	m.Never = slices.Clone(m.Never)
 	for _, line := range sf.never {
-		b, err := engine.ParseBan(line)
+		b, err := script.ParseBan(line)
 		if err != nil {
 			return m, usageErrorf("--never '%s': %w", line, err)
 		}

@@ -10,6 +10,7 @@ import (
 	"synod/engine/declare/checkplan"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/modelcheck"
@@ -206,7 +207,7 @@ func (ss *searchStart) applyAssumptions(lines []string) error {
 	for _, line := range lines {
 		verb := engine.Assume.String() + " "
 		c, err := engine.ParseChoice(verb + strings.TrimPrefix(strings.TrimSpace(line), verb))
-		if syntaxErr := (&engine.SyntaxError{}); errors.As(err, &syntaxErr) {
+		if syntaxErr := (&usertext.SyntaxError{}); errors.As(err, &syntaxErr) {
 			return usageErrorf("--assume '%s': %s; expected %s", line, syntaxErr.Problem, syntaxErr.Expected)
 		}
 		if _, err := t.Take(c); err != nil {

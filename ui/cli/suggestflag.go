@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // flagSynonyms maps a flag to the words that users try for it.
@@ -156,7 +157,7 @@ func findAbbreviatedFlag(name string, flags []string) string {
 // findMisspeltFlag returns the flag with the same first letter and nearly the same spelling as name, or "".
 func findMisspeltFlag(name string, flags []string) string {
 	sameInitial := slices.DeleteFunc(slices.Clone(flags), func(flag string) bool { return flag[0] != name[0] })
-	if closest := engine.Closest(name, sameInitial); closest != nil {
+	if closest := usertext.Closest(name, sameInitial); closest != nil {
 		return closest[0]
 	}
 	return ""

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/usertext"
 	"synod/ui/internal/feature/export/generated"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/storage/userdata"
@@ -54,7 +54,7 @@ func (a *app) syntaxCommand() *cobra.Command {
 				return a.writeOutput(context.Background(), &to, generated.Syntax(g.name), userdata.Text(string(text)))
 			}
 		}
-		return usageErrorf("there is no syntax file for '%s'; expected %s", args[0], engine.Nearest(args[0], names))
+		return usageErrorf("there is no syntax file for '%s'; expected %s", args[0], usertext.Nearest(args[0], names))
 	})
 	to.addFlags(cmd)
 	return cmd
@@ -77,7 +77,7 @@ func marshalDocument(v any) ([]byte, error) {
 type languageKeywords struct{ HeadKeys, Verbs, Words, Functions, Claims []string }
 
 func collectKeywords() languageKeywords {
-	t := languageKeywords{HeadKeys: script.HeadKeys(), Verbs: engine.Verbs(), Claims: script.ClaimWords()}
+	t := languageKeywords{HeadKeys: script.HeadKeys(), Verbs: script.Verbs(), Claims: script.ClaimWords()}
 	t.Words = script.Words()[len(t.Verbs):]
 	for _, f := range script.Functions() {
 		name, _, _ := strings.Cut(f, "(")

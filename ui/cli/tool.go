@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/picture/canvas"
@@ -240,7 +241,7 @@ func blameToolFlag(err error) error {
 
 // printToolSummary prints as much of a calculator's answer as fits on one screen. It starts with the command
 // that runs the protocol of the same name, which the user may have meant.
-func (a *app) printToolSummary(t *engine.Tool, doc engine.Doc) error {
+func (a *app) printToolSummary(t *engine.Tool, doc panel.Doc) error {
 	const maxLines = 18 // of 24, with the two hints and the shell's prompts
 	for len(doc) > 1 && strings.Count(pane.Print(doc, a.textWidth(), a.ascii), "\n") > maxLines {
 		doc = doc[:len(doc)-1]

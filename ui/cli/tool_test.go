@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 // echoTool has a parameter of each kind.
@@ -23,7 +24,7 @@ var echoTool = engine.Tool{
 	},
 	Run: func(c engine.ToolCall) (engine.ToolAnswer, error) {
 		said := fmt.Sprintf("%v %v %v %v %v %v", c.Int("n"), c.Float("share"), c.Word("colour"), c.Words("list"), c.Bool("loud"), c.Words("from"))
-		return engine.ToolAnswer{Doc: engine.Doc{engine.Text{{Text: said}}}, Data: said}, nil
+		return engine.ToolAnswer{Doc: panel.Doc{panel.Text{{Text: said}}}, Data: said}, nil
 	},
 }
 

@@ -11,6 +11,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose/styled"
+	"synod/internal/usertext"
 	"synod/presets"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
@@ -485,7 +486,7 @@ func (r *repl) printHistory(name string) {
 	case names == nil:
 		r.printState(name)
 	case name != "" && !slices.Contains(names, name):
-		r.refuse("there is no history '%s'; expected %s.", name, engine.Nearest(name, names))
+		r.refuse("there is no history '%s'; expected %s.", name, usertext.Nearest(name, names))
 	default:
 		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed, Name: name, Asks: r.session.Lesson.Question() != nil})
 	}

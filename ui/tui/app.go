@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/feature/course/catalog"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
@@ -92,7 +92,7 @@ type app struct {
 }
 
 // newApp returns the shell with no screen in front.
-func newApp(o Options, protocols engine.Registry) *app {
+func newApp(o Options, protocols script.Registry) *app {
 	a := &app{options: o, canvas: canvas.New(0, 0, o.chooseTheme(true), o.ASCII), darkBackground: true, mouseOff: o.NoMouse}
 	var shell Shell
 	if o.inBrowser() {

@@ -7,7 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
+	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/feature/lecture/notes"
 	"synod/ui/internal/freeplay/sim"
@@ -42,7 +42,7 @@ func Talk(o Options, in io.Reader, out io.Writer, asks bool) error {
 }
 
 // PrintNotes writes the speaker's notes of all scenes as plain text, each under its step.
-func PrintNotes(out io.Writer, scenes []Scene, protocols engine.Registry) error {
+func PrintNotes(out io.Writer, scenes []Scene, protocols script.Registry) error {
 	return notes.Print(out, toNoteScenes(scenes), protocols)
 }
 

@@ -5,7 +5,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/narrate"
@@ -21,7 +20,7 @@ type Model struct{ app *app }
 // beside it cannot be opened.
 func New(o Options) (*Model, error) { return newModel(o, presets.Protocols()) }
 
-func newModel(o Options, protocols engine.Registry) (*Model, error) {
+func newModel(o Options, protocols script.Registry) (*Model, error) {
 	a := newApp(o, protocols)
 	err := a.openFirstScreen()
 	if a.front == nil {

@@ -5,7 +5,6 @@ import (
 	"os"
 	"time"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/feature/course/catalog"
 	"synod/ui/internal/feature/lecture/live"
@@ -86,7 +85,7 @@ func (s *Simulation) settings() sim.Settings {
 
 // AvoidSplitVote advances the seed until the first election in a script's cluster has one candidate. It
 // does nothing for external programs, which would have to run for that.
-func (s *Simulation) AvoidSplitVote(cluster *script.Script, protocols engine.Registry) {
+func (s *Simulation) AvoidSplitVote(cluster *script.Script, protocols script.Registry) {
 	if p := protocols.Find(cluster.Head.Protocol); p == nil || p.Outside {
 		return
 	}

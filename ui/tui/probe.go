@@ -1,7 +1,7 @@
 package tui
 
 import (
-	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/lesson"
 	"synod/ui/internal/screen/probe"
@@ -10,7 +10,7 @@ import (
 
 func init() {
 	probe.ShellOf = func(m any) probe.Shell { return m.(*Model).app.probe() }
-	probe.NewModel = func(o any, protocols engine.Registry) (any, error) { return newModel(o.(Options), protocols) }
+	probe.NewModel = func(o any, protocols script.Registry) (any, error) { return newModel(o.(Options), protocols) }
 	probe.NewNotesScreen = func(scenes any) (any, error) { return newNotesScreen(scenes.([]Scene), Options{}) }
 	probe.CanSuspend = &canSuspend
 }

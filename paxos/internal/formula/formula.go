@@ -16,7 +16,7 @@ import (
 	"github.com/expr-lang/expr/file"
 	"github.com/expr-lang/expr/parser"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // Kind is the type of a value, worded for an error message. Any other Kind than those below is an
@@ -172,7 +172,7 @@ func (c *compiler[E]) compileVariable(name string) operand[E] {
 	if len(siblings) > 0 {
 		names = siblings
 	}
-	return c.errorf("'%s' has no value here; expected %s", name, engine.Nearest(name, names))
+	return c.errorf("'%s' has no value here; expected %s", name, usertext.Nearest(name, names))
 }
 
 // convert returns o as the kind want. Terms and numbers convert to each other. what names o in an

@@ -5,7 +5,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // The binary operators, by the kind of their operands.
@@ -113,7 +113,7 @@ func (c *compiler[E]) compileCall(name string, nodes []ast.Node) operand[E] {
 		}
 		names = append(names, f.Name)
 	}
-	return c.errorf("there is no function '%s'; expected %s", name, engine.Nearest(name, names))
+	return c.errorf("there is no function '%s'; expected %s", name, usertext.Nearest(name, names))
 }
 
 // compileArguments returns exactly want operands.

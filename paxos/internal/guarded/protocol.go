@@ -31,8 +31,8 @@ func Facts() []engine.FactKind {
 // Kinds declares the resource's message types.
 func Kinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindWrite, Short: "write", Alias: "wr", Name: "Write", Phase: "lock", Plain: true},
-		{ID: kindWrote, Short: "reply", Alias: "wok", Name: "Wrote", Phase: "lock", Plain: true},
+		{ID: kindWrite, Short: "write", Alias: "wr", Name: "Write", Plain: true},
+		{ID: kindWrote, Short: "reply", Alias: "wok", Name: "Wrote", Plain: true},
 	}
 }
 

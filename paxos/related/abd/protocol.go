@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
@@ -24,7 +25,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "abd",
 		Title: "The ABD register", About: aboutText,
-		Terms: engine.MustTerms(termsText),
+		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "writers", Help: "number of writers; a single writer skips the query phase", Kind: engine.Int, Default: "1", Min: 1, Max: members.Most},
 			{Name: "readers", Help: "number of readers", Kind: engine.Int, Default: "2", Max: members.Most},
@@ -40,15 +41,14 @@ func Protocol() *engine.Protocol {
 				Calls: []engine.CallSpec{{Name: "read", Help: "read the register"}}},
 		},
 		Kinds: []engine.Kind{
-			{ID: kindQuery, Short: "query", Name: "Query", Phase: "query"},
-			{ID: kindQueryReply, Short: "reply", Alias: "has", Name: "QueryReply", Phase: "query", Plain: true, Reply: true},
-			{ID: kindUpdate, Short: "update", Name: "Update", Phase: "update", Plain: true},
-			{ID: kindAck, Short: "ack", Name: "Ack", Phase: "update", Reply: true},
+			{ID: kindQuery, Short: "query", Name: "Query"},
+			{ID: kindQueryReply, Short: "reply", Alias: "has", Name: "QueryReply", Plain: true, Reply: true},
+			{ID: kindUpdate, Short: "update", Name: "Update", Plain: true},
+			{ID: kindAck, Short: "ack", Name: "Ack", Reply: true},
 		},
-		Facts:  factKinds(),
-		Rules:  engine.MustRules(rulesText),
-		Layout: engine.Columns,
-		Build:  buildSetup,
+		Facts: factKinds(),
+		Rules: engine.MustRules(rulesText),
+		Build: buildSetup,
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/votes"
 	"synod/quorum/calculator/arithmetic"
@@ -41,15 +42,15 @@ func serverStrip() *engine.Strip {
 }
 
 // drawArithmetic draws the guarantees that follow from the read and write quorums.
-func (c *cluster) drawArithmetic(w *engine.World, _ engine.NodeID) engine.Doc {
+func (c *cluster) drawArithmetic(w *engine.World, _ engine.NodeID) panel.Doc {
 	return arithmetic.Beside(w, c.servers, arithmetic.Question{Reads: c.readQuorum, Writes: c.writeQuorum})
 }
 
 // drawHeld draws a grid of the values that each server holds or once held, and a table of the
 // clients' operations.
-func (c *cluster) drawHeld(w *engine.World, selected engine.NodeID) engine.Doc {
+func (c *cluster) drawHeld(w *engine.World, selected engine.NodeID) panel.Doc {
 	facts := w.Facts()
-	grid := engine.Grid{Columns: append(c.servers.Words(c.servers.All()), "quorum")}
+	grid := panel.Grid{Columns: append(c.servers.Words(c.servers.All()), "quorum")}
 	writes := slices.SortedFunc(facts.Of(factWrites), func(a, b engine.Fact) int {
 		if votes.ByBallot(a, b) {
 			return -1
@@ -59,15 +60,15 @@ func (c *cluster) drawHeld(w *engine.World, selected engine.NodeID) engine.Doc {
 	for _, f := range writes {
 		grid.Rows = append(grid.Rows, c.heldRow(w, f, selected))
 	}
-	doing := engine.Table{Head: []string{"client", "phase", "replies", "result"}}
+	doing := panel.Table{Head: []string{"client", "phase", "replies", "result"}}
 	for _, id := range slices.Concat(c.writers, c.readers) {
 		doing.Rows = append(doing.Rows, w.Node(id).(client).statusRow(id, id == selected))
 	}
-	return engine.Doc{grid, doing}
+	return panel.Doc{grid, doing}
 }
 
 // statusRow returns the table row with the client's current phase and last response.
-func (cl client) statusRow(id engine.NodeID, mark bool) []engine.Span {
+func (cl client) statusRow(id engine.NodeID, mark bool) []panel.Span {
 	doing, answers, told := "-", "-", cl.lastResponse
 	switch {
 	case cl.phase == querying:
@@ -80,14 +81,14 @@ func (cl client) statusRow(id engine.NodeID, mark bool) []engine.Span {
 	if told == "" {
 		told = "-"
 	}
-	return []engine.Span{{Text: string(id), Node: id, Mark: mark}, {Text: doing, Mark: mark}, {Text: answers, Mark: mark}, {Text: told, Mark: mark}}
+	return []panel.Span{{Text: string(id), Node: string(id), Mark: mark}, {Text: doing, Mark: mark}, {Text: answers, Mark: mark}, {Text: told, Mark: mark}}
 }
 
 // heldRow returns the grid row for one write.
-func (c *cluster) heldRow(w *engine.World, write engine.Fact, selected engine.NodeID) engine.GridRow {
-	row := engine.GridRow{Label: engine.Span{Text: write.Key + " " + write.Value, Node: write.Node}}
+func (c *cluster) heldRow(w *engine.World, write engine.Fact, selected engine.NodeID) panel.GridRow {
+	row := panel.GridRow{Label: panel.Span{Text: write.Key + " " + write.Value, Node: string(write.Node)}}
 	for _, id := range c.servers {
-		cell := engine.Span{Text: "-", Node: id, Mark: id == selected}
+		cell := panel.Span{Text: "-", Node: string(id), Mark: id == selected}
 		switch held := w.Node(id).(server).held; {
 		case held.Ballot.String() == write.Key:
 			cell.Text, cell.Bold = "holds", true
@@ -96,11 +97,11 @@ func (c *cluster) heldRow(w *engine.World, write engine.Fact, selected engine.No
 		}
 		row.Cells = append(row.Cells, cell)
 	}
-	spread := engine.Span{Bold: true}
+	spread := panel.Span{Bold: true}
 	for range w.Facts().With(factSpread, write.Key) {
 		spread.Text = "◆"
 	}
-	return engine.GridRow{Label: row.Label, Cells: append(row.Cells, spread)}
+	return panel.GridRow{Label: row.Label, Cells: append(row.Cells, spread)}
 }
 
 // clientSays returns the caption of a writer or reader.

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
@@ -26,7 +27,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "caspaxos",
 		Title: "CASPaxos", About: aboutText,
-		Terms: engine.MustTerms(termsText, ballot.Terms),
+		Terms: vocabulary.MustTerms(termsText, ballot.Terms),
 		Params: []engine.Param{
 			{Name: "proposers", Help: "number of proposers", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 			{Name: "acceptors", Help: "number of acceptors", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
@@ -44,7 +45,6 @@ func Protocol() *engine.Protocol {
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a proposer may use", Default: 3, Over: exceedsRoundLimit}},
-		Layout: engine.Columns,
 		Build:  buildSetup,
 	}
 }
@@ -70,13 +70,13 @@ func callSpecs() []engine.CallSpec {
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare", Phase: "Phase 1(a)"},
-		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Phase: "Phase 1(b)", Reply: true},
-		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Phase: "Phase 2(a)", Plain: true},
-		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Phase: "Phase 2(b)", Reply: true},
-		{ID: kindConflict, Short: "conflict", Name: "Conflict", Phase: "conflict", Advisory: true, Reply: true},
-		{ID: kindCollect, Short: "collect", Alias: "remove", Name: "Collect", Phase: "removal"},
-		{ID: kindCollected, Short: "collected", Alias: "removed", Name: "Collected", Phase: "removal", Reply: true},
+		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare"},
+		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Reply: true},
+		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Plain: true},
+		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Reply: true},
+		{ID: kindConflict, Short: "conflict", Name: "Conflict", Advisory: true, Reply: true},
+		{ID: kindCollect, Short: "collect", Alias: "remove", Name: "Collect"},
+		{ID: kindCollected, Short: "collected", Alias: "removed", Name: "Collected", Reply: true},
 	}
 }
 

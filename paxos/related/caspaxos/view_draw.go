@@ -2,6 +2,7 @@ package caspaxos
 
 import (
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 )
 
@@ -13,25 +14,25 @@ func acceptorHeld(n engine.Node) votes.Held {
 
 // drawStates draws the chain of states: for each ballot, its votes, its parent and whether it was
 // chosen.
-func (c *cluster) drawStates(w *engine.World, selected engine.NodeID) engine.Doc {
+func (c *cluster) drawStates(w *engine.World, selected engine.NodeID) panel.Doc {
 	facts := w.Facts()
-	grid := engine.Grid{Columns: append(c.acceptors.Words(c.acceptors.All()), "builds on", "state")}
+	grid := panel.Grid{Columns: append(c.acceptors.Words(c.acceptors.All()), "builds on", "state")}
 	for _, b := range votes.Ballots(facts, factState, factVote) {
 		grid.Rows = append(grid.Rows, c.stateRow(w, b, selected))
 	}
-	return engine.Doc{grid}
+	return panel.Doc{grid}
 }
 
 // stateRow returns the grid row for ballot b.
-func (c *cluster) stateRow(w *engine.World, b Ballot, selected engine.NodeID) engine.GridRow {
+func (c *cluster) stateRow(w *engine.World, b Ballot, selected engine.NodeID) panel.GridRow {
 	facts, key := w.Facts(), b.String()
-	row := engine.GridRow{Label: engine.Span{Text: key, Node: b.By}}
-	state := engine.Span{}
+	row := panel.GridRow{Label: panel.Span{Text: key, Node: string(b.By)}}
+	state := panel.Span{}
 	for f := range facts.With(factState, key) {
 		state.Text = f.Value
 	}
 	for _, id := range c.acceptors {
-		cell := engine.Span{Text: "-", Node: id, Mark: id == selected}
+		cell := panel.Span{Text: "-", Node: string(id), Mark: id == selected}
 		for f := range facts.With(factVote, key) {
 			if f.Node == id {
 				cell.Text, cell.Bold, state.Text = "accepted", w.Node(id).(acceptor).voted.Ballot == b, f.Value
@@ -45,6 +46,6 @@ func (c *cluster) stateRow(w *engine.World, b Ballot, selected engine.NodeID) en
 	for range facts.With(factChosen, key) {
 		state.Text, state.Bold = "★ "+state.Text, true
 	}
-	on := engine.Span{Text: parentBallot(facts, b).String(), Node: parentBallot(facts, b).By}
-	return engine.GridRow{Label: row.Label, Cells: append(row.Cells, on, state)}
+	on := panel.Span{Text: parentBallot(facts, b).String(), Node: string(parentBallot(facts, b).By)}
+	return panel.GridRow{Label: row.Label, Cells: append(row.Cells, on, state)}
 }

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
@@ -26,14 +27,13 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "fast-paxos",
 		Title: "Fast Paxos", About: aboutText,
-		Terms:  engine.MustTerms(termsText, ballot.Terms),
+		Terms:  vocabulary.MustTerms(termsText, ballot.Terms),
 		Params: paramSpecs(),
 		Roles:  roleSpecs(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a coordinator may use", Default: 2, Over: exceedsRoundLimit}},
-		Layout: engine.Columns,
 		Build:  buildSetup,
 	}
 }
@@ -77,12 +77,12 @@ func roleSpecs() []engine.Role {
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare", Phase: "Phase 1(a)"},
-		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Phase: "Phase 1(b)", Reply: true},
-		{ID: kindAny, Short: "any", Name: "Any", Phase: "Phase 2(a)"},
-		{ID: kindPropose, Short: "propose", Name: "Propose", Phase: "proposal", Plain: true},
-		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Phase: "Phase 2(a)", Plain: true},
-		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Phase: "Phase 2(b)", Plain: true, Reply: true},
+		{ID: kindPrepare, Short: "prepare", Alias: "1a", Name: "Prepare"},
+		{ID: kindPromise, Short: "promise", Alias: "1b", Name: "Promise", Reply: true},
+		{ID: kindAny, Short: "any", Name: "Any"},
+		{ID: kindPropose, Short: "propose", Name: "Propose", Plain: true},
+		{ID: kindAccept, Short: "accept", Alias: "2a", Name: "Accept", Plain: true},
+		{ID: kindAccepted, Short: "accepted", Alias: "2b", Name: "Accepted", Plain: true, Reply: true},
 	}
 }
 

@@ -6,29 +6,30 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 )
 
 // drawVotes draws a grid of all promises and votes with each ballot's outcome, and a table of the
 // votes that each proposer and learner has received.
-func (c *cluster) drawVotes(w *engine.World, selected engine.NodeID) engine.Doc {
+func (c *cluster) drawVotes(w *engine.World, selected engine.NodeID) panel.Doc {
 	facts := w.Facts()
-	grid := engine.Grid{Columns: append(c.acceptors.Words(c.acceptors.All()), "takes", "so far")}
+	grid := panel.Grid{Columns: append(c.acceptors.Words(c.acceptors.All()), "takes", "so far")}
 	for _, b := range votes.Ballots(facts, factPromise, factVote) {
 		grid.Rows = append(grid.Rows, c.voteRow(facts, b, selected))
 	}
-	heard := engine.Table{Head: []string{"node", "accepted", "learned"}}
+	heard := panel.Table{Head: []string{"node", "accepted", "learned"}}
 	for _, id := range slices.Concat(c.proposers, c.learners) {
 		heard.Rows = append(heard.Rows, c.receivedVotesRow(id, w.Node(id), selected))
 	}
-	return engine.Doc{grid, heard}
+	return panel.Doc{grid, heard}
 }
 
 // voteRow returns the row of the votes panel for ballot b.
-func (c *cluster) voteRow(facts engine.Facts, b Ballot, selected engine.NodeID) engine.GridRow {
-	row := engine.GridRow{Label: engine.Span{Text: b.String() + " " + ballotKind(b), Node: b.By}}
+func (c *cluster) voteRow(facts engine.Facts, b Ballot, selected engine.NodeID) panel.GridRow {
+	row := panel.GridRow{Label: panel.Span{Text: b.String() + " " + ballotKind(b), Node: string(b.By)}}
 	for _, id := range c.acceptors {
-		cell := engine.Span{Text: "-", Node: id, Mark: id == selected}
+		cell := panel.Span{Text: "-", Node: string(id), Mark: id == selected}
 		if facts.Has(engine.Fact{Kind: factPromise, Node: id, Key: b.String()}) {
 			cell.Text = "promised"
 		}
@@ -37,8 +38,8 @@ func (c *cluster) voteRow(facts engine.Facts, b Ballot, selected engine.NodeID) 
 		}
 		row.Cells = append(row.Cells, cell)
 	}
-	takes := engine.Span{Text: c.quorumFor(b).String()}
-	return engine.GridRow{Label: row.Label, Cells: append(row.Cells, takes, engine.Span{Text: formatOutcome(facts, b), Bold: true})}
+	takes := panel.Span{Text: c.quorumFor(b).String()}
+	return panel.GridRow{Label: row.Label, Cells: append(row.Cells, takes, panel.Span{Text: formatOutcome(facts, b), Bold: true})}
 }
 
 // formatOutcome returns the values chosen in a ballot, or "collision", or "" if neither has
@@ -57,7 +58,7 @@ func formatOutcome(facts engine.Facts, b Ballot) string {
 
 // receivedVotesRow returns the table row with the votes that a node has received and the value that
 // it has learnt.
-func (c *cluster) receivedVotesRow(id engine.NodeID, n engine.Node, selected engine.NodeID) []engine.Span {
+func (c *cluster) receivedVotesRow(id engine.NodeID, n engine.Node, selected engine.NodeID) []panel.Span {
 	heard, knows := "-", "-"
 	switch n := n.(type) {
 	case proposer:
@@ -66,7 +67,7 @@ func (c *cluster) receivedVotesRow(id engine.NodeID, n engine.Node, selected eng
 		heard, knows = c.formatTallies(n.tallies), cmp.Or(n.learnt, "-")
 	}
 	mark := id == selected
-	return []engine.Span{{Text: string(id), Node: id, Mark: mark}, {Text: heard, Mark: mark}, {Text: knows, Mark: mark}}
+	return []panel.Span{{Text: string(id), Node: string(id), Mark: mark}, {Text: heard, Mark: mark}, {Text: knows, Mark: mark}}
 }
 
 // acceptorHeld returns an acceptor's promise and last vote for the state grid.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/members"
 )
 
@@ -25,7 +26,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "journal",
 		Title: "HDFS's quorum journal", About: aboutText,
-		Terms: engine.MustTerms(termsText),
+		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "namenodes", Help: "NameNodes", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 			{Name: "journalnodes", Help: "JournalNodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
@@ -36,9 +37,8 @@ func Protocol() *engine.Protocol {
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
-		Labels: engine.MustLabels(labelsText),
+		Labels: vocabulary.MustLabels(labelsText),
 		Limits: []engine.Limit{{Name: "recovery", Help: "the last phase a NameNode may reach while becoming active: 2 newEpoch, 3 prepareRecovery, 4 acceptRecovery, 5 finalizeLogSegment, 6 startLogSegment", Over: exceedsRecovery}},
-		Layout: engine.Columns,
 		Build:  buildSetup,
 	}
 }
@@ -94,25 +94,25 @@ func validateEdit(n engine.Node, args []string) string {
 
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindGetState, Short: "getState", Name: "getJournalState", Phase: "epoch", Plain: true},
-		{ID: kindState, Short: "epoch", Alias: "state", Name: "lastPromisedEpoch", Phase: "epoch", Plain: true, Reply: true},
-		{ID: kindNewEpoch, Short: "newEpoch", Name: "newEpoch", Phase: "epoch: Phase 1(a)", Plain: true},
-		{ID: kindPromised, Short: "promised", Name: "NewEpochResponse", Phase: "epoch: Phase 1(b)", Plain: true, Reply: true},
-		{ID: kindPrepare, Short: "prepare", Name: "prepareRecovery", Phase: "recovery: Phase 1(a)", Plain: true},
-		{ID: kindSegmentState, Short: "segment", Name: "PrepareRecoveryResponse", Phase: "recovery: Phase 1(b)", Plain: true, Reply: true},
-		{ID: kindAccept, Short: "accept", Name: "acceptRecovery", Phase: "recovery: Phase 2(a)", Plain: true},
-		{ID: kindAccepted, Short: "accepted", Name: "AcceptRecoveryResponse", Phase: "recovery: Phase 2(b)", Reply: true},
-		{ID: kindDownload, Short: "getJournal", Alias: "get", Name: "GET /getJournal", Phase: "download", Plain: true},
-		{ID: kindEdits, Short: "edits", Name: "the segment's edits", Phase: "download", Plain: true, Reply: true},
-		{ID: kindFinalize, Short: "finalize", Name: "finalizeLogSegment", Phase: "decided", Plain: true},
-		{ID: kindFinalized, Short: "finalized", Name: "FinalizeLogSegmentResponse", Phase: "decided", Reply: true},
-		{ID: kindStart, Short: "start", Name: "startLogSegment", Phase: "writing", Plain: true},
-		{ID: kindStarted, Short: "started", Name: "StartLogSegmentResponse", Phase: "writing", Reply: true},
-		{ID: kindJournal, Short: "journal", Name: "journal", Phase: "writing", Plain: true},
-		{ID: kindWritten, Short: "written", Name: "JournalResponse", Phase: "writing", Reply: true},
-		{ID: kindFence, Short: "fence", Name: "fencing method", Phase: "failover"},
-		{ID: kindFenced, Short: "fenced", Name: "result of the fencing method", Phase: "failover", Reply: true},
-		{ID: kindRefused, Short: "refused", Name: "IOException", Phase: "refusal", Plain: true, Reply: true},
+		{ID: kindGetState, Short: "getState", Name: "getJournalState", Plain: true},
+		{ID: kindState, Short: "epoch", Alias: "state", Name: "lastPromisedEpoch", Plain: true, Reply: true},
+		{ID: kindNewEpoch, Short: "newEpoch", Name: "newEpoch", Plain: true},
+		{ID: kindPromised, Short: "promised", Name: "NewEpochResponse", Plain: true, Reply: true},
+		{ID: kindPrepare, Short: "prepare", Name: "prepareRecovery", Plain: true},
+		{ID: kindSegmentState, Short: "segment", Name: "PrepareRecoveryResponse", Plain: true, Reply: true},
+		{ID: kindAccept, Short: "accept", Name: "acceptRecovery", Plain: true},
+		{ID: kindAccepted, Short: "accepted", Name: "AcceptRecoveryResponse", Reply: true},
+		{ID: kindDownload, Short: "getJournal", Alias: "get", Name: "GET /getJournal", Plain: true},
+		{ID: kindEdits, Short: "edits", Name: "the segment's edits", Plain: true, Reply: true},
+		{ID: kindFinalize, Short: "finalize", Name: "finalizeLogSegment", Plain: true},
+		{ID: kindFinalized, Short: "finalized", Name: "FinalizeLogSegmentResponse", Reply: true},
+		{ID: kindStart, Short: "start", Name: "startLogSegment", Plain: true},
+		{ID: kindStarted, Short: "started", Name: "StartLogSegmentResponse", Reply: true},
+		{ID: kindJournal, Short: "journal", Name: "journal", Plain: true},
+		{ID: kindWritten, Short: "written", Name: "JournalResponse", Reply: true},
+		{ID: kindFence, Short: "fence", Name: "fencing method"},
+		{ID: kindFenced, Short: "fenced", Name: "result of the fencing method", Reply: true},
+		{ID: kindRefused, Short: "refused", Name: "IOException", Plain: true, Reply: true},
 	}
 }
 

@@ -1,6 +1,9 @@
 package journal
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/engine/panel"
+)
 
 // editLogStrip lays out the JournalNodes' logs by transaction ID, with a mark after each node's
 // last finalized segment.
@@ -65,8 +68,8 @@ func decidedCell(f engine.Fact) engine.Cell {
 
 // drawLog draws every JournalNode's transactions with their writers' epochs. Finalized transactions
 // are bold, and those that differ from the decided segment are highlighted.
-func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) engine.Doc {
-	grid := engine.Grid{Columns: []string{"promised", "writer", "accepted"}}
+func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) panel.Doc {
+	grid := panel.Grid{Columns: []string{"promised", "writer", "accepted"}}
 	last := 0
 	for _, id := range c.journalnodes {
 		for _, s := range w.Node(id).(journalnode).segments.All() {
@@ -78,22 +81,22 @@ func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) engine.Doc {
 	}
 	for _, id := range c.journalnodes {
 		j := w.Node(id).(journalnode)
-		row := engine.GridRow{Label: engine.Span{Text: string(id), Node: id, Bold: id == selected}}
-		row.Cells = append(row.Cells, engine.Span{Text: itoa(j.lastPromisedEpoch)}, engine.Span{Text: itoa(j.lastWriterEpoch)}, engine.Span{Text: j.recoveries.String()})
+		row := panel.GridRow{Label: panel.Span{Text: string(id), Node: string(id), Bold: id == selected}}
+		row.Cells = append(row.Cells, panel.Span{Text: itoa(j.lastPromisedEpoch)}, panel.Span{Text: itoa(j.lastWriterEpoch)}, panel.Span{Text: j.recoveries.String()})
 		for tx := range last {
 			row.Cells = append(row.Cells, j.txCell(w.Facts(), tx+1))
 		}
 		grid.Rows = append(grid.Rows, row)
 	}
-	return engine.Doc{grid, engine.Text{{Text: "Below each transaction: its writer's epoch. s: start of a segment, the same on each node. f: finalized. Highlighted: differs from what was decided."}}}
+	return panel.Doc{grid, panel.Text{{Text: "Below each transaction: its writer's epoch. s: start of a segment, the same on each node. f: finalized. Highlighted: differs from what was decided."}}}
 }
 
-func (j journalnode) txCell(facts engine.Facts, tx int) engine.Span {
+func (j journalnode) txCell(facts engine.Facts, tx int) panel.Span {
 	for _, s := range j.segments.All() {
 		if tx < s.first || tx > s.lastTxID() {
 			continue
 		}
-		cell := engine.Span{Text: itoa(s.epochs[tx-s.first]), Bold: s.finalized}
+		cell := panel.Span{Text: itoa(s.epochs[tx-s.first]), Bold: s.finalized}
 		if s.epochs[tx-s.first] == headerEpoch {
 			cell.Text = "s"
 		}
@@ -105,5 +108,5 @@ func (j journalnode) txCell(facts engine.Facts, tx int) engine.Span {
 		}
 		return cell
 	}
-	return engine.Span{Text: "-"}
+	return panel.Span{Text: "-"}
 }

@@ -2,6 +2,7 @@ package lwt
 
 import (
 	"synod/engine"
+	"synod/engine/variant"
 	"synod/paxos/ballot"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -30,7 +31,7 @@ type cluster struct {
 	coordinators, replicas members.Group
 	quorum                 sets.System
 	version2               bool // use version 2 of the protocol
-	edition                engine.Edition
+	edition                variant.Edition
 	awaitCommit            bool // the client's response waits for the commit
 	onlyQuorum             bool // a coordinator contacts one quorum, which rotates by round
 	// Rules that can be switched off; see rules.txt.

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -31,7 +32,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "lightweight-transactions",
 		Title: "Lightweight transactions", About: aboutText,
-		Terms: engine.MustTerms(termsText),
+		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "coordinators", Help: "number of coordinators", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 			{Name: "replicas", Help: "number of replicas of the partition", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
@@ -53,9 +54,8 @@ func Protocol() *engine.Protocol {
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
-		Labels: engine.MustLabels(labelsText),
+		Labels: vocabulary.MustLabels(labelsText),
 		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a coordinator may use, counted from its clock", Default: 3, Over: exceedsRoundLimit}},
-		Layout: engine.Columns,
 		Build:  buildSetup,
 	}
 }
@@ -63,17 +63,17 @@ func Protocol() *engine.Protocol {
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindPrepare, Short: "prepare", Name: "Prepare", Phase: "prepare", Plain: true},
-		{ID: kindPromise, Short: "promise", Name: "Promise", Phase: "prepare", Plain: true, Reply: true},
-		{ID: kindRead, Short: "read", Name: "Read", Phase: "read"},
-		{ID: kindRow, Short: "row", Name: "row", Phase: "read", Plain: true, Reply: true},
-		{ID: kindPropose, Short: "propose", Name: "Propose", Phase: "propose", Plain: true},
-		{ID: kindAccepted, Short: "accepted", Name: "Accepted", Phase: "propose", Reply: true},
-		{ID: kindRefused, Short: "refused", Name: "refusal", Phase: "refusal", Advisory: true, Reply: true},
-		{ID: kindCommit, Short: "commit", Name: "Commit", Phase: "commit", Plain: true},
-		{ID: kindCommitted, Short: "committed", Name: "Committed", Phase: "commit", Reply: true},
-		{ID: kindWrite, Short: "write", Name: "ordinary write", Phase: "ordinary write", Plain: true},
-		{ID: kindWritten, Short: "written", Name: "acknowledgement", Phase: "ordinary write", Reply: true},
+		{ID: kindPrepare, Short: "prepare", Name: "Prepare", Plain: true},
+		{ID: kindPromise, Short: "promise", Name: "Promise", Plain: true, Reply: true},
+		{ID: kindRead, Short: "read", Name: "Read"},
+		{ID: kindRow, Short: "row", Name: "row", Plain: true, Reply: true},
+		{ID: kindPropose, Short: "propose", Name: "Propose", Plain: true},
+		{ID: kindAccepted, Short: "accepted", Name: "Accepted", Reply: true},
+		{ID: kindRefused, Short: "refused", Name: "refusal", Advisory: true, Reply: true},
+		{ID: kindCommit, Short: "commit", Name: "Commit", Plain: true},
+		{ID: kindCommitted, Short: "committed", Name: "Committed", Reply: true},
+		{ID: kindWrite, Short: "write", Name: "ordinary write", Plain: true},
+		{ID: kindWritten, Short: "written", Name: "acknowledgement", Reply: true},
 	}
 }
 

@@ -3,6 +3,7 @@ package lwt
 import (
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/engine/vocabulary"
 	"synod/paxos/internal/card"
 )
 
@@ -112,7 +113,7 @@ func (m Written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
 // Vocabulary implements [subject.Speaker]. It gives the messages short names, because Cassandra's own, such as
 // PAXOS_PREPARE_REQ and PAXOS_PREPARE_RSP, are hard to tell apart in a picture.
 func (replica) Vocabulary(labels string) subject.Vocabulary {
-	if labels == engine.Plain {
+	if labels == vocabulary.Plain {
 		return subject.Vocabulary{}
 	}
 

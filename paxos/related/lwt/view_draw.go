@@ -2,6 +2,7 @@ package lwt
 
 import (
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 )
 
@@ -26,20 +27,20 @@ func replicaStrip() *engine.Strip {
 
 // drawInstances draws a grid of ballots by replicas, with each proposal, the ballot that it derives
 // from, and whether it was decided.
-func (c *cluster) drawInstances(w *engine.World, selected engine.NodeID) engine.Doc {
-	grid := engine.Grid{Columns: append(c.replicas.Words(c.replicas.All()), "from", "proposal")}
+func (c *cluster) drawInstances(w *engine.World, selected engine.NodeID) panel.Doc {
+	grid := panel.Grid{Columns: append(c.replicas.Words(c.replicas.All()), "from", "proposal")}
 	for _, b := range votes.Ballots(w.Facts(), factPromise, factProposal, factVote) {
 		grid.Rows = append(grid.Rows, c.instanceRow(w, b, selected))
 	}
-	return engine.Doc{grid}
+	return panel.Doc{grid}
 }
 
 // instanceRow returns the grid row for ballot b.
-func (c *cluster) instanceRow(w *engine.World, b Ballot, selected engine.NodeID) engine.GridRow {
+func (c *cluster) instanceRow(w *engine.World, b Ballot, selected engine.NodeID) panel.GridRow {
 	facts, key := w.Facts(), b.String()
-	row := engine.GridRow{Label: engine.Span{Text: key, Node: b.By}}
+	row := panel.GridRow{Label: panel.Span{Text: key, Node: string(b.By)}}
 	for _, id := range c.replicas {
-		cell := engine.Span{Text: "-", Node: id, Mark: id == selected}
+		cell := panel.Span{Text: "-", Node: string(id), Mark: id == selected}
 		for _, seen := range []struct{ kind, text string }{{factPromise, "promised"}, {factVote, "accepted"}, {factCommit, "committed"}} {
 			for f := range facts.With(seen.kind, key) {
 				if f.Node == id {
@@ -49,10 +50,10 @@ func (c *cluster) instanceRow(w *engine.World, b Ballot, selected engine.NodeID)
 		}
 		row.Cells = append(row.Cells, cell)
 	}
-	from, proposal := engine.Span{Text: "-"}, engine.Span{Text: "-"}
+	from, proposal := panel.Span{Text: "-"}, panel.Span{Text: "-"}
 	for _, kind := range []string{factParent, factAgain} {
 		if on := linkedBallot(facts, kind, b); on != (Ballot{}) {
-			from = engine.Span{Text: on.String(), Node: on.By}
+			from = panel.Span{Text: on.String(), Node: string(on.By)}
 		}
 	}
 	for f := range facts.With(factProposal, key) {
@@ -61,5 +62,5 @@ func (c *cluster) instanceRow(w *engine.World, b Ballot, selected engine.NodeID)
 	for range facts.With(factChosen, key) {
 		proposal.Text, proposal.Bold = "★ "+proposal.Text, true
 	}
-	return engine.GridRow{Label: row.Label, Cells: append(row.Cells, from, proposal)}
+	return panel.GridRow{Label: row.Label, Cells: append(row.Cells, from, proposal)}
 }

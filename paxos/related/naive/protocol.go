@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -31,14 +32,13 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "naive-paxos",
 		Title: "Paxos as popularly described", About: aboutText,
-		Terms:  engine.MustTerms(termsText),
+		Terms:  vocabulary.MustTerms(termsText),
 		Params: paramSpecs(),
 		Roles:  roleSpecs(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{{Name: "rounds", Help: "how many rounds a client may run", Default: 1, Over: exceedsRoundLimit}},
-		Layout: engine.Columns,
 		Build:  buildSetup,
 	}
 }
@@ -71,10 +71,10 @@ func roleSpecs() []engine.Role {
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: kindRequest, Short: "request", Name: "Request", Phase: "request", Plain: true},
-		{ID: kindRound, Short: "round", Name: "Round", Phase: "round", Plain: true},
-		{ID: kindDecided, Short: "decided", Name: "Decided", Phase: "answer", Plain: true, Reply: true},
-		{ID: kindVote, Short: "vote", Name: "Vote", Phase: "vote", Plain: true},
+		{ID: kindRequest, Short: "request", Name: "Request", Plain: true},
+		{ID: kindRound, Short: "round", Name: "Round", Plain: true},
+		{ID: kindDecided, Short: "decided", Name: "Decided", Plain: true, Reply: true},
+		{ID: kindVote, Short: "vote", Name: "Vote", Plain: true},
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 	"synod/quorum/sets"
 )
@@ -17,27 +18,27 @@ var majorityText string
 
 // drawMajority draws a reply to the account's formula P = n/k: what matters is not the number of
 // nodes per value, but whether any two deciding sets intersect.
-func (c *cluster) drawMajority(*engine.World, engine.NodeID) engine.Doc {
+func (c *cluster) drawMajority(*engine.World, engine.NodeID) panel.Doc {
 	paragraphs := strings.Split(strings.TrimSpace(majorityText), "\n\n")
 	n := len(c.nodes)
-	return engine.Doc{unwrapParagraph(paragraphs[0]), c.intersectionTable(n), unwrapParagraph(paragraphs[1]), majorityTable(n), unwrapParagraph(paragraphs[2])}
+	return panel.Doc{unwrapParagraph(paragraphs[0]), c.intersectionTable(n), unwrapParagraph(paragraphs[1]), majorityTable(n), unwrapParagraph(paragraphs[2])}
 }
 
 // unwrapParagraph returns s as panel text, with line breaks replaced by spaces.
-func unwrapParagraph(s string) engine.Text {
-	return engine.Text{{Text: strings.ReplaceAll(s, "\n", " ")}}
+func unwrapParagraph(s string) panel.Text {
+	return panel.Text{{Text: strings.ReplaceAll(s, "\n", " ")}}
 }
 
 // intersectionTable shows, for each k, whether two sets of k out of n nodes can be disjoint.
-func (c *cluster) intersectionTable(n int) engine.Table {
-	t := engine.Table{Head: []string{"k", "P = n/k", "two sets of k", "in common"}}
+func (c *cluster) intersectionTable(n int) panel.Table {
+	t := panel.Table{Head: []string{"k", "P = n/k", "two sets of k", "in common"}}
 	for k := 1; k <= n; k++ {
 		a, b := sets.First(k), sets.First(k)<<(n-k)
 		both, mark := strings.Join(c.nodes.Words(a&b), " "), k == n/2+1
 		if both == "" {
 			both = "nobody"
 		}
-		t.Rows = append(t.Rows, []engine.Span{
+		t.Rows = append(t.Rows, []panel.Span{
 			{Text: strconv.Itoa(k), Mark: mark}, {Text: formatRatio(n, k), Mark: mark},
 			{Text: strings.Join(c.nodes.Words(a), " ") + " | " + strings.Join(c.nodes.Words(b), " "), Mark: mark},
 			{Text: both, Bold: true, Mark: mark},
@@ -56,11 +57,11 @@ func formatRatio(n, k int) string {
 
 // majorityTable shows the majority size and the failures tolerated for 1 to 9 nodes, and highlights
 // the current size.
-func majorityTable(current int) engine.Table {
-	t := engine.Table{Head: []string{"nodes", "a majority", "may fail"}}
+func majorityTable(current int) panel.Table {
+	t := panel.Table{Head: []string{"nodes", "a majority", "may fail"}}
 	for n := 1; n <= 9; n++ {
 		mark := n == current
-		t.Rows = append(t.Rows, []engine.Span{
+		t.Rows = append(t.Rows, []panel.Span{
 			{Text: strconv.Itoa(n), Mark: mark}, {Text: strconv.Itoa(n/2 + 1), Mark: mark}, {Text: strconv.Itoa((n - 1) / 2), Mark: mark},
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 )
 
@@ -32,14 +33,13 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "pmmc",
 		Title: "Paxos Made Moderately Complex", About: aboutText,
-		Terms:  engine.MustTerms(termsText),
+		Terms:  vocabulary.MustTerms(termsText),
 		Params: paramSpecs(),
 		Roles:  roleSpecs(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a leader may use", Default: 2, Over: exceedsRoundLimit}},
-		Layout: engine.Columns,
 		Play:   engine.Config{Network: engine.Fifo}, // the paper assumes reliable links: a lost decision is not resent
 		Build:  buildSetup,
 	}
@@ -77,20 +77,19 @@ func isActiveLeader(n engine.Node) bool { return n.(leader).active }
 
 // messageKinds declares the protocol's message types.
 func messageKinds() []engine.Kind {
-	const spawned = "between a leader and its threads"
 	return []engine.Kind{
-		{ID: kindRequest, Short: "request", Alias: "req", Name: "request", Phase: "request", Plain: true},
-		{ID: kindPropose, Short: "propose", Alias: "prop", Name: "propose", Phase: "proposal", Plain: true},
-		{ID: kindP1a, Short: "p1a", Name: "p1a", Phase: "Phase 1(a)"},
-		{ID: kindP1b, Short: "p1b", Name: "p1b", Phase: "Phase 1(b)", Reply: true},
-		{ID: kindP2a, Short: "p2a", Name: "p2a", Phase: "Phase 2(a)", Plain: true},
-		{ID: kindP2b, Short: "p2b", Name: "p2b", Phase: "Phase 2(b)", Reply: true},
-		{ID: kindDecision, Short: "decision", Alias: "dec", Name: "decision", Phase: "decision", Plain: true},
-		{ID: kindResponse, Short: "response", Alias: "resp", Name: "response", Phase: "response", Plain: true},
-		{ID: kindSpawnScout, Short: "scout", Name: "spawn a scout", Phase: spawned},
-		{ID: kindSpawnCommander, Short: "commander", Alias: "cmd", Name: "spawn a commander", Phase: spawned, Plain: true},
-		{ID: kindAdopted, Short: "adopted", Name: "adopted", Phase: spawned},
-		{ID: kindPreempted, Short: "preempted", Alias: "pre", Name: "preempted", Phase: spawned},
+		{ID: kindRequest, Short: "request", Alias: "req", Name: "request", Plain: true},
+		{ID: kindPropose, Short: "propose", Alias: "prop", Name: "propose", Plain: true},
+		{ID: kindP1a, Short: "p1a", Name: "p1a"},
+		{ID: kindP1b, Short: "p1b", Name: "p1b", Reply: true},
+		{ID: kindP2a, Short: "p2a", Name: "p2a", Plain: true},
+		{ID: kindP2b, Short: "p2b", Name: "p2b", Reply: true},
+		{ID: kindDecision, Short: "decision", Alias: "dec", Name: "decision", Plain: true},
+		{ID: kindResponse, Short: "response", Alias: "resp", Name: "response", Plain: true},
+		{ID: kindSpawnScout, Short: "scout", Name: "spawn a scout"},
+		{ID: kindSpawnCommander, Short: "commander", Alias: "cmd", Name: "spawn a commander", Plain: true},
+		{ID: kindAdopted, Short: "adopted", Name: "adopted"},
+		{ID: kindPreempted, Short: "preempted", Alias: "pre", Name: "preempted"},
 	}
 }
 

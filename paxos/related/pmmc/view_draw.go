@@ -6,33 +6,34 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 // drawSlots draws a grid of nodes by slots: what each acceptor has accepted, what each replica has
 // learnt and performed, and what is chosen.
-func (c *cluster) drawSlots(w *engine.World, selected engine.NodeID) engine.Doc {
-	grid := engine.Grid{}
+func (c *cluster) drawSlots(w *engine.World, selected engine.NodeID) panel.Doc {
+	grid := panel.Grid{}
 	last := c.lastSlot(w)
 	for s := 1; s <= last; s++ {
 		grid.Columns = append(grid.Columns, strconv.Itoa(s))
 	}
 	for _, id := range slices.Concat(c.acceptors, c.replicas) {
-		row := engine.GridRow{Label: engine.Span{Text: string(id), Node: id, Mark: id == selected}}
+		row := panel.GridRow{Label: panel.Span{Text: string(id), Node: string(id), Mark: id == selected}}
 		for s := 1; s <= last; s++ {
 			row.Cells = append(row.Cells, panelCell(w.Node(id), s))
 		}
 		grid.Rows = append(grid.Rows, row)
 	}
-	chosen := engine.GridRow{Label: engine.Span{Text: "chosen"}}
+	chosen := panel.GridRow{Label: panel.Span{Text: "chosen"}}
 	for s := 1; s <= last; s++ {
 		var values []string
 		for f := range w.Facts().With(factChosen, strconv.Itoa(s)) {
 			values = append(values, "★ "+f.Value)
 		}
-		chosen.Cells = append(chosen.Cells, engine.Span{Text: strings.Join(values, " "), Bold: true})
+		chosen.Cells = append(chosen.Cells, panel.Span{Text: strings.Join(values, " "), Bold: true})
 	}
 	grid.Rows = append(grid.Rows, chosen)
-	return engine.Doc{engine.Text{{Text: "acceptors: accepted in a ballot; replicas: = decided, ✓ performed"}}, grid}
+	return panel.Doc{panel.Text{{Text: "acceptors: accepted in a ballot; replicas: = decided, ✓ performed"}}, grid}
 }
 
 // lastSlot returns the highest slot with an accepted or decided command, but at least 1.
@@ -48,20 +49,20 @@ func (c *cluster) lastSlot(w *engine.World) int {
 }
 
 // panelCell returns the panel cell for an acceptor or replica in a slot.
-func panelCell(n engine.Node, slot int) engine.Span {
+func panelCell(n engine.Node, slot int) panel.Span {
 	switch n := n.(type) {
 	case acceptor:
 		if v := n.accepted.Get(slot); v.Cast() {
-			return engine.Span{Text: v.String()}
+			return panel.Span{Text: v.String()}
 		}
 	case replica:
 		if d := n.decisions.commandAt(slot); d != (Command{}) && (slot < n.slotOut || slices.Contains(n.performedEarly, slot)) {
-			return engine.Span{Text: "✓ " + d.String(), Bold: true}
+			return panel.Span{Text: "✓ " + d.String(), Bold: true}
 		} else if d != (Command{}) {
-			return engine.Span{Text: "= " + d.String()}
+			return panel.Span{Text: "= " + d.String()}
 		}
 	}
-	return engine.Span{Text: "-"}
+	return panel.Span{Text: "-"}
 }
 
 // slotAxis is the axis that replicas and acceptors share in the state grid, so that decisions

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
@@ -28,7 +29,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "two-phase-commit",
 		Title: "Two-phase commit", About: aboutText,
-		Terms: engine.MustTerms(termsText),
+		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "databases", Help: "number of participating databases", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 		},
@@ -40,17 +41,16 @@ func Protocol() *engine.Protocol {
 				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{70, 90}, Bar: true, Help: "before voting: abort; in doubt: ask the other nodes for the outcome"}}},
 		},
 		Kinds: []engine.Kind{
-			{ID: kindPrepare, Short: "prepare", Name: "Prepare", Phase: "Phase 1"},
-			{ID: kindYes, Short: "yes", Name: "Yes", Phase: "Phase 1", Reply: true},
-			{ID: kindNo, Short: "no", Name: "No", Phase: "Phase 1", Reply: true},
-			{ID: kindCommit, Short: "commit", Name: "Commit", Phase: "Phase 2"},
-			{ID: kindAbort, Short: "abort", Name: "Abort", Phase: "Phase 2"},
-			{ID: kindAsk, Short: "ask", Name: "Ask", Phase: "termination"},
+			{ID: kindPrepare, Short: "prepare", Name: "Prepare"},
+			{ID: kindYes, Short: "yes", Name: "Yes", Reply: true},
+			{ID: kindNo, Short: "no", Name: "No", Reply: true},
+			{ID: kindCommit, Short: "commit", Name: "Commit"},
+			{ID: kindAbort, Short: "abort", Name: "Abort"},
+			{ID: kindAsk, Short: "ask", Name: "Ask"},
 		},
-		Facts:  factKinds(),
-		Rules:  engine.MustRules(rulesText),
-		Layout: engine.Columns,
-		Build:  buildSetup,
+		Facts: factKinds(),
+		Rules: engine.MustRules(rulesText),
+		Build: buildSetup,
 	}
 }
 

@@ -1,6 +1,9 @@
 package twophase
 
-import "synod/engine"
+import (
+	"synod/engine"
+	"synod/engine/panel"
+)
 
 // databaseStrip returns the state grid for databases: a single column with the transaction's state.
 func databaseStrip() *engine.Strip {
@@ -31,8 +34,8 @@ func databaseStrip() *engine.Strip {
 
 // drawOutcome draws a table of each node's vote, its transaction state, and the outcome that it
 // would report.
-func (c *cluster) drawOutcome(w *engine.World, selected engine.NodeID) engine.Doc {
-	t := engine.Table{Head: []string{"node", "vote", "transaction", "answers queries"}}
+func (c *cluster) drawOutcome(w *engine.World, selected engine.NodeID) panel.Doc {
+	t := panel.Table{Head: []string{"node", "vote", "transaction", "answers queries"}}
 	for _, id := range append([]engine.NodeID{coordinatorID}, c.databases...) {
 		voted, at := "-", "-"
 		if d, ok := w.Node(id).(database); ok {
@@ -45,11 +48,11 @@ func (c *cluster) drawOutcome(w *engine.World, selected engine.NodeID) engine.Do
 		if !w.Up(id) {
 			tells = "down"
 		}
-		row := []engine.Span{{Text: string(id), Node: id}, {Text: voted}, {Text: at}, {Text: tells}}
+		row := []panel.Span{{Text: string(id), Node: string(id)}, {Text: voted}, {Text: at}, {Text: tells}}
 		for i := range row {
 			row[i].Mark = id == selected
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	return engine.Doc{t}
+	return panel.Doc{t}
 }

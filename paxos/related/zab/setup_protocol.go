@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/paxos/internal/guarded"
 )
 
@@ -28,22 +29,21 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "zab",
 		Title: "FIFO majority broadcast (Zab)", About: aboutText,
-		Terms:  engine.MustTerms(termsText, guarded.Terms),
+		Terms:  vocabulary.MustTerms(termsText, guarded.Terms),
 		Params: paramSpecs(),
 		Roles:  roleSpecs(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText + guarded.Rules),
-		Labels: engine.MustLabels(labelsText),
+		Labels: vocabulary.MustLabels(labelsText),
 		Limits: []engine.Limit{
 			{Name: "rounds", Help: "the highest election round a peer may start", Default: 1, Over: exceedsRounds},
 			{Name: "misses", Help: "how many sessions a leader may expire, counted in its history", Default: 1, Over: exceedsExpiries},
 			{Name: "reconnects", Help: "how many connections a client may lose while acquiring a lock", Default: 1, Over: exceedsReconnects},
 			{Name: "epochs", Help: "from this epoch on, no peer abandons its leader", Default: 2, Over: exceedsEpochs},
 		},
-		Layout: engine.Columns,
-		Play:   engine.Config{Network: engine.Fifo},
-		Build:  buildSetup,
+		Play:  engine.Config{Network: engine.Fifo},
+		Build: buildSetup,
 	}
 }
 
@@ -77,33 +77,33 @@ func roleSpecs() []engine.Role {
 
 func messageKinds() []engine.Kind {
 	return append([]engine.Kind{
-		{ID: "vote", Short: "vote", Name: "vote for a leader", Phase: "election", Plain: true},
-		{ID: "followerinfo", Short: "followerinfo", Alias: "finfo", Name: "FOLLOWERINFO", Phase: "discovery"},
-		{ID: "leaderinfo", Short: "leaderinfo", Alias: "linfo", Name: "LEADERINFO", Phase: "discovery"},
-		{ID: "ackepoch", Short: "ackepoch", Alias: "acke", Name: "ACKEPOCH", Phase: "discovery", Plain: true},
-		{ID: byDiff, Short: "diff", Name: "DIFF", Phase: "synchronisation", Plain: true},
-		{ID: byTrunc, Short: "trunc", Name: "TRUNC", Phase: "synchronisation", Plain: true},
-		{ID: bySnap, Short: "snap", Name: "SNAP", Phase: "synchronisation", Plain: true},
-		{ID: "newleader", Short: "newleader", Alias: "newl", Name: "NEWLEADER", Phase: "synchronisation"},
-		{ID: "ackleader", Short: "ack-newleader", Alias: "ackl", Name: "ACK of NEWLEADER", Phase: "synchronisation"},
-		{ID: "uptodate", Short: "uptodate", Alias: "uptd", Name: "UPTODATE", Phase: "synchronisation", Plain: true},
-		{ID: "request", Short: "request", Alias: "req", Name: "REQUEST", Phase: "broadcast", Plain: true},
-		{ID: "proposal", Short: "proposal", Alias: "prop", Name: "PROPOSAL", Phase: "broadcast", Plain: true},
-		{ID: "ack", Short: "ack", Name: "ACK", Phase: "broadcast"},
-		{ID: "commit", Short: "commit", Alias: "com", Name: "COMMIT", Phase: "broadcast"},
-		{ID: "sync", Short: "sync", Name: "SYNC", Phase: "broadcast"},
-		{ID: "synced", Short: "synced", Name: "SYNC reply", Phase: "broadcast"},
-		{ID: "client-write", Short: "write", Name: "write request", Phase: "request", Plain: true},
-		{ID: "client-read", Short: "read", Name: "read request", Phase: "request"},
-		{ID: "client-sync", Short: "client-sync", Alias: "sync?", Name: "sync request", Phase: "request"},
-		{ID: "done", Short: "reply", Alias: "done", Name: "answer", Phase: "answer", Plain: true},
-		{ID: "refused", Short: "refused", Alias: "no", Name: "request refused", Phase: "answer", Plain: true},
-		{ID: "client-create", Short: "create", Name: "create a node", Phase: "request", Plain: true},
-		{ID: "client-delete", Short: "delete", Name: "delete a node", Phase: "request", Plain: true},
-		{ID: "client-children", Short: "children", Name: "list the children", Phase: "request", Plain: true},
-		{ID: "client-exists", Short: "exists", Name: "check existence and set a watch", Phase: "request", Plain: true},
-		{ID: "client-connect", Short: "connect", Name: "open a session", Phase: "request", Plain: true},
-		{ID: "event", Short: "event", Name: "watch event", Phase: "watch", Plain: true},
+		{ID: "vote", Short: "vote", Name: "vote for a leader", Plain: true},
+		{ID: "followerinfo", Short: "followerinfo", Alias: "finfo", Name: "FOLLOWERINFO"},
+		{ID: "leaderinfo", Short: "leaderinfo", Alias: "linfo", Name: "LEADERINFO"},
+		{ID: "ackepoch", Short: "ackepoch", Alias: "acke", Name: "ACKEPOCH", Plain: true},
+		{ID: byDiff, Short: "diff", Name: "DIFF", Plain: true},
+		{ID: byTrunc, Short: "trunc", Name: "TRUNC", Plain: true},
+		{ID: bySnap, Short: "snap", Name: "SNAP", Plain: true},
+		{ID: "newleader", Short: "newleader", Alias: "newl", Name: "NEWLEADER"},
+		{ID: "ackleader", Short: "ack-newleader", Alias: "ackl", Name: "ACK of NEWLEADER"},
+		{ID: "uptodate", Short: "uptodate", Alias: "uptd", Name: "UPTODATE", Plain: true},
+		{ID: "request", Short: "request", Alias: "req", Name: "REQUEST", Plain: true},
+		{ID: "proposal", Short: "proposal", Alias: "prop", Name: "PROPOSAL", Plain: true},
+		{ID: "ack", Short: "ack", Name: "ACK"},
+		{ID: "commit", Short: "commit", Alias: "com", Name: "COMMIT"},
+		{ID: "sync", Short: "sync", Name: "SYNC"},
+		{ID: "synced", Short: "synced", Name: "SYNC reply"},
+		{ID: "client-write", Short: "write", Name: "write request", Plain: true},
+		{ID: "client-read", Short: "read", Name: "read request"},
+		{ID: "client-sync", Short: "client-sync", Alias: "sync?", Name: "sync request"},
+		{ID: "done", Short: "reply", Alias: "done", Name: "answer", Plain: true},
+		{ID: "refused", Short: "refused", Alias: "no", Name: "request refused", Plain: true},
+		{ID: "client-create", Short: "create", Name: "create a node", Plain: true},
+		{ID: "client-delete", Short: "delete", Name: "delete a node", Plain: true},
+		{ID: "client-children", Short: "children", Name: "list the children", Plain: true},
+		{ID: "client-exists", Short: "exists", Name: "check existence and set a watch", Plain: true},
+		{ID: "client-connect", Short: "connect", Name: "open a session", Plain: true},
+		{ID: "event", Short: "event", Name: "watch event", Plain: true},
 	}, guarded.Kinds()...)
 }
 

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 // historyStrip lays out the peers' histories by position, with a mark after each peer's last
@@ -32,8 +33,8 @@ func (p peer) LastCells(n int) []engine.Cell {
 
 // drawHistories draws every peer's history by position. Delivered transactions are marked with *,
 // and those that differ from the leader's are highlighted.
-func (c *cluster) drawHistories(w *engine.World, selected engine.NodeID) engine.Doc {
-	grid := engine.Grid{Columns: []string{"accepted", "current", ""}}
+func (c *cluster) drawHistories(w *engine.World, selected engine.NodeID) panel.Doc {
+	grid := panel.Grid{Columns: []string{"accepted", "current", ""}}
 	longest, leader := 0, peer{}
 	for _, id := range c.peers {
 		p := w.Node(id).(peer)
@@ -47,18 +48,18 @@ func (c *cluster) drawHistories(w *engine.World, selected engine.NodeID) engine.
 	}
 	for _, id := range c.peers {
 		p := w.Node(id).(peer)
-		row := engine.GridRow{Label: engine.Span{Text: string(id), Node: id, Bold: id == selected}}
-		row.Cells = append(row.Cells, engine.Span{Text: itoa(p.acceptedEpoch)}, engine.Span{Text: itoa(p.currentEpoch)}, engine.Span{Text: p.roleText()})
+		row := panel.GridRow{Label: panel.Span{Text: string(id), Node: string(id), Bold: id == selected}}
+		row.Cells = append(row.Cells, panel.Span{Text: itoa(p.acceptedEpoch)}, panel.Span{Text: itoa(p.currentEpoch)}, panel.Span{Text: p.roleText()})
 		for i := range longest {
 			row.Cells = append(row.Cells, historyCell(p, leader, i))
 		}
 		grid.Rows = append(grid.Rows, row)
 	}
-	return engine.Doc{grid, engine.Text{{Text: "*: delivered at this peer. Highlighted: the leader has a different transaction there."}}}
+	return panel.Doc{grid, panel.Text{{Text: "*: delivered at this peer. Highlighted: the leader has a different transaction there."}}}
 }
 
-func historyCell(p, leader peer, i int) engine.Span {
-	s := engine.Span{Text: "-"}
+func historyCell(p, leader peer, i int) panel.Span {
+	s := panel.Span{Text: "-"}
 	if i < len(p.history) {
 		s.Text = p.history[i].String()
 		s.Mark = leader.leader != "" && (i >= len(leader.history) || leader.history[i] != p.history[i])

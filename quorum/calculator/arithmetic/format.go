@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
+	"synod/internal/prose"
 	"synod/quorum/sets"
 )
 
@@ -46,18 +48,18 @@ func Describe(q sets.System) string {
 }
 
 // Doc returns the full report for display.
-func (r Report) Doc() engine.Doc {
+func (r Report) Doc() panel.Doc {
 	return slices.Concat(r.summaryDoc(), r.strategyDoc(), r.stalenessDoc(), r.glossaryDoc())
 }
 
 // summaryDoc returns the guarantees and the main figures.
-func (r Report) summaryDoc() engine.Doc { return slices.Concat(r.guaranteesDoc(), r.figuresDoc()) }
+func (r Report) summaryDoc() panel.Doc { return slices.Concat(r.guaranteesDoc(), r.figuresDoc()) }
 
 // guaranteesDoc describes which quorums intersect, and what each side of a partition can do.
-func (r Report) guaranteesDoc() engine.Doc {
-	doc := engine.Doc{engine.Paragraph(r.Text), r.intersectionTable()}
+func (r Report) guaranteesDoc() panel.Doc {
+	doc := panel.Doc{panel.Paragraph(r.Text), r.intersectionTable()}
 	for _, line := range r.describeConsequences() {
-		doc = append(doc, engine.Paragraph(line))
+		doc = append(doc, panel.Paragraph(line))
 	}
 	if len(r.Partition) > 0 {
 		doc = append(doc, r.partitionTable())
@@ -65,17 +67,17 @@ func (r Report) guaranteesDoc() engine.Doc {
 	return doc
 }
 
-func (r Report) figuresDoc() engine.Doc { return engine.Doc{r.availabilityTable(), r.loadTable()} }
+func (r Report) figuresDoc() panel.Doc { return panel.Doc{r.availabilityTable(), r.loadTable()} }
 
-func (r Report) intersectionTable() engine.Table {
-	t := engine.Table{Head: []string{phrase("head-meet"), "", ""}}
+func (r Report) intersectionTable() panel.Table {
+	t := panel.Table{Head: []string{phrase("head-meet"), "", ""}}
 	for _, m := range []struct {
 		id string
 		Meeting
 	}{{"row-read-write", r.ReadWrite}, {"row-write-write", r.WriteWrite}} {
-		cells := engine.Cells(r.phrase(m.id), "yes", "")
+		cells := panel.Cells(r.phrase(m.id), "yes", "")
 		if !m.Always {
-			cells = engine.Cells(r.phrase(m.id), "NO", joinNodes(m.One)+" and "+joinNodes(m.Other))
+			cells = panel.Cells(r.phrase(m.id), "NO", joinNodes(m.One)+" and "+joinNodes(m.Other))
 			cells[1].Bold = true
 		}
 		t.Rows = append(t.Rows, cells)
@@ -98,8 +100,8 @@ func (r Report) describeConsequences() []string {
 	return out
 }
 
-func (r Report) availabilityTable() engine.Table {
-	t := engine.Table{Head: []string{"", r.phrase("col-reads"), r.phrase("col-writes")}}
+func (r Report) availabilityTable() panel.Table {
+	t := panel.Table{Head: []string{"", r.phrase("col-reads"), r.phrase("col-writes")}}
 	for _, line := range []struct {
 		id   string
 		r, w int
@@ -108,25 +110,25 @@ func (r Report) availabilityTable() engine.Table {
 		{"row-minimal", r.Reads.Minimal, r.Writes.Minimal},
 		{"row-resilience", r.Reads.Resilience, r.Writes.Resilience},
 	} {
-		t.Rows = append(t.Rows, engine.Cells(phrase(line.id), strconv.Itoa(line.r), strconv.Itoa(line.w)))
+		t.Rows = append(t.Rows, panel.Cells(phrase(line.id), strconv.Itoa(line.r), strconv.Itoa(line.w)))
 	}
 	for i, d := range r.Reads.Down {
-		t.Rows = append(t.Rows, engine.Cells(phrase("row-down", engine.Digits(d.P)), engine.Digits(d.Probability), engine.Digits(r.Writes.Down[i].Probability)))
+		t.Rows = append(t.Rows, panel.Cells(phrase("row-down", prose.Digits(d.P)), prose.Digits(d.Probability), prose.Digits(r.Writes.Down[i].Probability)))
 	}
 	return t
 }
 
-func (r Report) loadTable() engine.Table {
-	t := engine.Table{Head: []string{"", "load", "capacity"}}
+func (r Report) loadTable() panel.Table {
+	t := panel.Table{Head: []string{"", "load", "capacity"}}
 	for _, line := range []struct {
 		what string
 		load float64
 	}{
 		{r.phrase("row-only-reads"), r.Load.OnlyReads},
-		{r.phrase("row-mixed", engine.Digits(100*r.Load.ReadFraction)), r.Load.Load},
+		{r.phrase("row-mixed", prose.Digits(100*r.Load.ReadFraction)), r.Load.Load},
 		{r.phrase("row-only-writes"), r.Load.OnlyWrites},
 	} {
-		t.Rows = append(t.Rows, engine.Cells(line.what, engine.Digits(line.load), engine.Digits(1/line.load)))
+		t.Rows = append(t.Rows, panel.Cells(line.what, prose.Digits(line.load), prose.Digits(1/line.load)))
 	}
 	return t
 }
@@ -139,14 +141,14 @@ func (r Report) sideHeading() string {
 	return phrase("head-side")
 }
 
-func (r Report) partitionTable() engine.Table {
-	t := engine.Table{Head: []string{r.sideHeading(), r.phrase("can-read"), r.phrase("can-write")}}
+func (r Report) partitionTable() panel.Table {
+	t := panel.Table{Head: []string{r.sideHeading(), r.phrase("can-read"), r.phrase("can-write")}}
 	for _, s := range r.Partition {
 		who := joinNodes(s.Nodes)
 		if len(s.Nodes) == 0 {
 			who = phrase("nobody")
 		}
-		cells := engine.Cells(who, yesNo(s.Read), yesNo(s.Write))
+		cells := panel.Cells(who, yesNo(s.Read), yesNo(s.Write))
 		cells[1].Bold, cells[2].Bold = !s.Read, !s.Write
 		t.Rows = append(t.Rows, cells)
 	}
@@ -162,42 +164,42 @@ func yesNo(b bool) string {
 
 // fractionRuleDoc evaluates the rule of thumb that a quorum is N/k nodes. It is empty unless
 // only the size of a quorum matters.
-func (r Report) fractionRuleDoc(q Question) engine.Doc {
+func (r Report) fractionRuleDoc(q Question) panel.Doc {
 	if !q.Reads.Alike() || !q.Writes.Alike() {
 		return nil
 	}
-	t := engine.Table{Head: []string{"k", "N/k, rounded up", "any two intersect", "may be down"}}
+	t := panel.Table{Head: []string{"k", "N/k, rounded up", "any two intersect", "may be down"}}
 	for _, p := range r.Parts {
-		t.Rows = append(t.Rows, engine.Cells(strconv.Itoa(p.K), strconv.Itoa(p.Quorum), yesNo(p.Meet), strconv.Itoa(p.MayFail)))
+		t.Rows = append(t.Rows, panel.Cells(strconv.Itoa(p.K), strconv.Itoa(p.Quorum), yesNo(p.Meet), strconv.Itoa(p.MayFail)))
 	}
-	return engine.Doc{engine.Paragraph(phrase("parts", strconv.Itoa(r.Nodes), strconv.Itoa(r.Nodes/2+1))), t}
+	return panel.Doc{panel.Paragraph(phrase("parts", strconv.Itoa(r.Nodes), strconv.Itoa(r.Nodes/2+1))), t}
 }
 
 // maxListedQuorums limits the quorums shown for a strategy.
 const maxListedQuorums = 8
 
-func (r Report) strategyDoc() engine.Doc {
-	t := engine.Table{Head: []string{"optimal strategy", "frequency"}}
+func (r Report) strategyDoc() panel.Doc {
+	t := panel.Table{Head: []string{"optimal strategy", "frequency"}}
 	for _, kind := range []struct {
 		name string
 		all  []Taken
 	}{{r.phrase("one-read"), r.Load.Reads}, {r.phrase("one-write"), r.Load.Writes}} {
 		for i, s := range kind.all {
 			if i == maxListedQuorums {
-				t.Rows = append(t.Rows, engine.Cells(fmt.Sprintf("… %d more", len(kind.all)-maxListedQuorums), ""))
+				t.Rows = append(t.Rows, panel.Cells(fmt.Sprintf("… %d more", len(kind.all)-maxListedQuorums), ""))
 				break
 			}
-			t.Rows = append(t.Rows, engine.Cells(kind.name+" "+joinNodes(s.Quorum), engine.Digits(s.Share)))
+			t.Rows = append(t.Rows, panel.Cells(kind.name+" "+joinNodes(s.Quorum), prose.Digits(s.Share)))
 		}
 	}
 	if isBalanced(r.Load.Nodes) {
-		return engine.Doc{t}
+		return panel.Doc{t}
 	}
-	bars := engine.Bars{Title: "load per node, " + r.phrase("row-mixed", engine.Digits(100*r.Load.ReadFraction))}
+	bars := panel.Bars{Title: "load per node, " + r.phrase("row-mixed", prose.Digits(100*r.Load.ReadFraction))}
 	for _, n := range r.Load.Nodes {
-		bars.Bars = append(bars.Bars, engine.Bar{Label: engine.Span{Text: n.Node}, Value: n.Load})
+		bars.Bars = append(bars.Bars, panel.Bar{Label: panel.Span{Text: n.Node}, Value: n.Load})
 	}
-	return engine.Doc{t, bars}
+	return panel.Doc{t, bars}
 }
 
 // isBalanced reports whether all nodes have the same load.
@@ -205,37 +207,37 @@ func isBalanced(nodes []Loaded) bool {
 	return !slices.ContainsFunc(nodes, func(n Loaded) bool { return math.Abs(n.Load-nodes[0].Load) > 1e-9 })
 }
 
-func (r Report) stalenessDoc() engine.Doc {
+func (r Report) stalenessDoc() panel.Doc {
 	switch {
 	case r.phases:
 		return nil
 	case r.ReadWrite.Always:
-		return engine.Doc{engine.Paragraph(phrase("never-stale"))}
+		return panel.Doc{panel.Paragraph(phrase("never-stale"))}
 	}
-	t := engine.Table{Head: []string{"a read sees", "probability"}}
+	t := panel.Table{Head: []string{"a read sees", "probability"}}
 	for _, m := range r.Missed {
 		what := phrase("row-missed", strconv.Itoa(m.Versions))
 		if m.Versions == 1 {
 			what = phrase("row-missed-one")
 		}
-		t.Rows = append(t.Rows, engine.Cells(what, engine.Digits(m.Probability)))
+		t.Rows = append(t.Rows, panel.Cells(what, prose.Digits(m.Probability)))
 	}
 	id := "back"
 	if r.BackInTime.Writes == 1 {
 		id = "back-one"
 	}
-	return engine.Doc{t, engine.Paragraph(phrase(id, engine.Digits(r.BackInTime.Writes), engine.Digits(r.BackInTime.Probability), engine.Digits(r.BackInTime.NothingNew)))}
+	return panel.Doc{t, panel.Paragraph(phrase(id, prose.Digits(r.BackInTime.Writes), prose.Digits(r.BackInTime.Probability), prose.Digits(r.BackInTime.NothingNew)))}
 }
 
 // glossaryDoc defines each figure and cites its source.
-func (r Report) glossaryDoc() engine.Doc {
-	var doc engine.Doc
+func (r Report) glossaryDoc() panel.Doc {
+	var doc panel.Doc
 	for _, id := range []string{"meaning-minimal", "meaning-resilience", "meaning-down", "meaning-load", "meaning-capacity", "meaning-missed"} {
 		w := phrases.Find(id)
 		if r.phases && id == "meaning-missed" {
 			continue
 		}
-		doc = append(doc, engine.Text{
+		doc = append(doc, panel.Text{
 			{Text: w.Name, Bold: true},
 			{Text: ": " + r.phrase(id, r.Reads.Polynomial, r.Writes.Polynomial) + " [" + w.Source + "]"},
 		})
@@ -245,7 +247,7 @@ func (r Report) glossaryDoc() engine.Doc {
 
 // Beside returns the panel shown beside a run: the guarantees of q's quorums, and whether the given
 // nodes that are up in w form them.
-func Beside(w *engine.World, nodes []engine.NodeID, q Question) engine.Doc {
+func Beside(w *engine.World, nodes []engine.NodeID, q Question) panel.Doc {
 	var up sets.Set
 	for i, id := range nodes {
 		if w.Up(id) {
@@ -261,10 +263,10 @@ func Beside(w *engine.World, nodes []engine.NodeID, q Question) engine.Doc {
 const defaultFailureProbability = 0.01
 
 // Panel returns a short form of the answer, for a protocol's panel.
-func (q Question) Panel() engine.Doc {
+func (q Question) Panel() panel.Doc {
 	r, err := q.Answer()
 	if err != nil {
-		return engine.Doc{engine.Paragraph(err.Error())}
+		return panel.Doc{panel.Paragraph(err.Error())}
 	}
 	return slices.Concat(r.guaranteesDoc(), r.fractionRuleDoc(q), r.figuresDoc())
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/quorum/sets"
 )
 
@@ -150,7 +151,7 @@ func (e example) defaultSettings(given engine.Config) []engine.Setting {
 }
 
 // render returns the example's question, a summary of r, and the answer.
-func (e example) render(r Report) engine.Doc {
-	doc := engine.Doc{engine.Text{{Text: e.Name + " (" + e.Source + ")", Bold: true}}, engine.Text{{Text: e.Did}}}
-	return append(append(doc, r.summaryDoc()...), engine.Text{{Text: e.Why}})
+func (e example) render(r Report) panel.Doc {
+	doc := panel.Doc{panel.Text{{Text: e.Name + " (" + e.Source + ")", Bold: true}}, panel.Text{{Text: e.Did}}}
+	return append(append(doc, r.summaryDoc()...), panel.Text{{Text: e.Why}})
 }

@@ -7,11 +7,12 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/quorum/calculator/arithmetic"
 )
 
 // runWithFlags runs the tool with settings such as "n=3 r=1 w=3".
-func runWithFlags(line string) (arithmetic.Report, engine.Doc, error) {
+func runWithFlags(line string) (arithmetic.Report, panel.Doc, error) {
 	tool := arithmetic.Tool()
 	var settings []engine.Setting
 	for _, field := range strings.Fields(line) {

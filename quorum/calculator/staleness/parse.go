@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 //go:embed named.txt
@@ -172,9 +172,9 @@ func parseCall(text string) (Dist, error) {
 		return c.make(args), nil
 	}
 	if !strings.Contains(text, "(") {
-		return nil, fmt.Errorf("there is no latency or file '%s'; expected %s", text, engine.Nearest(text, Names()))
+		return nil, fmt.Errorf("there is no latency or file '%s'; expected %s", text, usertext.Nearest(text, Names()))
 	}
-	return nil, fmt.Errorf("there is no distribution '%s'; expected %s", name, engine.Nearest(name, known))
+	return nil, fmt.Errorf("there is no distribution '%s'; expected %s", name, usertext.Nearest(name, known))
 }
 
 // parseBounded parses a number from lowest to 1,000,000.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/internal/prose"
 )
 
@@ -128,31 +129,31 @@ func formatPercent(x float64) string {
 }
 
 // Doc returns the report for display.
-func (r Report) Doc() engine.Doc {
-	doc := engine.Doc{
-		engine.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W), prose.Number(r.Trials), fmt.Sprint(r.Seed))),
-		engine.Paragraph(phrase("latencies", r.Latency)),
+func (r Report) Doc() panel.Doc {
+	doc := panel.Doc{
+		panel.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W), prose.Number(r.Trials), fmt.Sprint(r.Seed))),
+		panel.Paragraph(phrase("latencies", r.Latency)),
 	}
 	for _, t := range r.Times {
 		which := "all messages"
 		if t.Messages != allLegs {
 			which = strings.Join(strings.Split(t.Messages, ""), ", ")
 		}
-		doc = append(doc, engine.Paragraph(phrase("read", prose.Number(t.Count), which, formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
+		doc = append(doc, panel.Paragraph(phrase("read", prose.Number(t.Count), which, formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
 	}
 	if len(r.ReadAs) > 0 {
-		doc = append(doc, engine.Paragraph(strings.Join(r.ReadAs, " ")))
+		doc = append(doc, panel.Paragraph(strings.Join(r.ReadAs, " ")))
 	}
 	if r.Trials < r.Asked {
-		doc = append(doc, engine.Paragraph(phrase("stopped")))
+		doc = append(doc, panel.Paragraph(phrase("stopped")))
 	}
 	id := "partial"
 	if r.R+r.W > r.N {
 		id = "strict"
 	}
-	doc = append(doc, engine.Paragraph(phrase(id, strconv.Itoa(r.R+r.W), strconv.Itoa(r.N))), r.consistencyTable())
+	doc = append(doc, panel.Paragraph(phrase(id, strconv.Itoa(r.R+r.W), strconv.Itoa(r.N))), r.consistencyTable())
 	if r.curveLength > 0 {
-		doc = append(doc, engine.Plot{Title: phrase("plot"), Values: r.curve, From: "0 ms", To: engine.Digits(r.curveLength) + " ms"})
+		doc = append(doc, panel.Plot{Title: phrase("plot"), Values: r.curve, From: "0 ms", To: prose.Digits(r.curveLength) + " ms"})
 	}
 	if r.Consistent[0].Probability < 1 {
 		doc = append(doc, r.visibilityTable())
@@ -161,19 +162,19 @@ func (r Report) Doc() engine.Doc {
 	return append(doc, glossaryDoc()...)
 }
 
-func (r Report) consistencyTable() engine.Table {
-	t := engine.Table{Head: []string{"ms after the write", "P(consistent) %", "95 % interval"}}
+func (r Report) consistencyTable() panel.Table {
+	t := panel.Table{Head: []string{"ms after the write", "P(consistent) %", "95 % interval"}}
 	for _, i := range r.Consistent {
-		t.Rows = append(t.Rows, engine.Cells(engine.Digits(i.T), formatPercent(i.Probability), formatPercent(i.Low)+" to "+formatPercent(i.High)))
+		t.Rows = append(t.Rows, panel.Cells(prose.Digits(i.T), formatPercent(i.Probability), formatPercent(i.Low)+" to "+formatPercent(i.High)))
 	}
 	return t
 }
 
 // visibilityTable lists the times after which given fractions of reads are consistent.
-func (r Report) visibilityTable() engine.Table {
-	t := engine.Table{Head: []string{"consistent reads", "ms after the write", "95 % interval"}}
+func (r Report) visibilityTable() panel.Table {
+	t := panel.Table{Head: []string{"consistent reads", "ms after the write", "95 % interval"}}
 	for _, u := range r.Within {
-		cells := engine.Cells(strconv.FormatFloat(100*u.Part, 'f', -1, 64)+" %", engine.Digits(u.T), engine.Digits(u.Low)+" to "+engine.Digits(u.High))
+		cells := panel.Cells(strconv.FormatFloat(100*u.Part, 'f', -1, 64)+" %", prose.Digits(u.T), prose.Digits(u.Low)+" to "+prose.Digits(u.High))
 		switch {
 		case u.Few:
 			cells[1].Text, cells[2].Text = "", phrase("few", prose.Number(int(100/(1-u.Part)+0.5)))
@@ -186,27 +187,27 @@ func (r Report) visibilityTable() engine.Table {
 	return t
 }
 
-func (r Report) latencyTable() engine.Table {
-	t := engine.Table{Head: []string{"latency in ms", "half", "99 %", "99.9 %"}}
+func (r Report) latencyTable() panel.Table {
+	t := panel.Table{Head: []string{"latency in ms", "half", "99 %", "99.9 %"}}
 	for _, line := range []struct {
 		id    string
 		tails []Tail
 	}{{"row-read", r.ReadMs}, {"row-write", r.WriteMs}} {
 		cells := []string{phrase(line.id)}
 		for _, x := range line.tails {
-			cells = append(cells, engine.Digits(x.Ms))
+			cells = append(cells, prose.Digits(x.Ms))
 		}
-		t.Rows = append(t.Rows, engine.Cells(cells...))
+		t.Rows = append(t.Rows, panel.Cells(cells...))
 	}
 	return t
 }
 
 // glossaryDoc defines each figure and cites its source.
-func glossaryDoc() engine.Doc {
-	var doc engine.Doc
+func glossaryDoc() panel.Doc {
+	var doc panel.Doc
 	for _, id := range []string{"meaning-consistent", "meaning-interval", "meaning-latency", "meaning-model"} {
 		w := phrases.Find(id)
-		doc = append(doc, engine.Text{{Text: w.Name, Bold: true}, {Text: ": " + w.Did + " [" + w.Source + "]"}})
+		doc = append(doc, panel.Text{{Text: w.Name, Bold: true}, {Text: ": " + w.Did + " [" + w.Source + "]"}})
 	}
 	return doc
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 //go:embed help.txt
@@ -46,7 +47,7 @@ func runTool(c engine.ToolCall) (engine.ToolAnswer, error) {
 	}
 	r := t.Run(c.Report)
 	if r.Done == 0 {
-		return engine.ToolAnswer{Doc: engine.Doc{}, Data: Report{}, Stopped: true}, nil
+		return engine.ToolAnswer{Doc: panel.Doc{}, Data: Report{}, Stopped: true}, nil
 	}
 	report := r.newReport(text, times)
 	report.Times, report.ReadAs = read.Times, read.As

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 func TestParseExpressions(t *testing.T) {
@@ -69,7 +70,7 @@ func TestParseFileSections(t *testing.T) {
 }
 
 // runWithFlags runs the tool with settings such as "n=3".
-func runWithFlags(fields ...string) (Report, engine.Doc, error) {
+func runWithFlags(fields ...string) (Report, panel.Doc, error) {
 	tool := Tool()
 	var settings []engine.Setting
 	for _, field := range fields {

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 	"synod/quorum/version"
 )
 
@@ -51,7 +52,7 @@ func (s *Settings) ParseCall(name string, args []string) (o Call, problem string
 			o.Blind, args = true, args[1:]
 			continue
 		default:
-			return o, "'" + args[0] + "' is not valid here; expected " + engine.Nearest(args[0], optionKeywords(write))
+			return o, "'" + args[0] + "' is not valid here; expected " + usertext.Nearest(args[0], optionKeywords(write))
 		}
 		args = args[min(2, len(args)):]
 	}
@@ -63,7 +64,7 @@ func (s *Settings) validateVia(id engine.NodeID) string {
 	if slices.Contains(s.Shape.Nodes, id) {
 		return ""
 	}
-	return "via must name a node of the ring; expected " + engine.Nearest(string(id), prose.Strings(s.Shape.Nodes))
+	return "via must name a node of the ring; expected " + usertext.Nearest(string(id), prose.Strings(s.Shape.Nodes))
 }
 
 func optionKeywords(write bool) []string {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/quorum/calculator/arithmetic"
 	"synod/quorum/internal/model"
 	"synod/quorum/ring"
@@ -14,29 +15,29 @@ import (
 )
 
 // drawArithmetic draws what N, R and W guarantee, and whether each key currently has a quorum.
-func (s *Cluster) drawArithmetic(w *engine.World, _ engine.NodeID) engine.Doc {
+func (s *Cluster) drawArithmetic(w *engine.World, _ engine.NodeID) panel.Doc {
 	reads, writes := sets.Threshold(s.TotalReplicas(), s.R), sets.Threshold(s.TotalReplicas(), s.W)
 	doc := arithmetic.Question{
 		Reads: reads, Writes: writes, P: 0.01, Workload: arithmetic.Workload{Reads: 0.5},
 		Names: func(i int) string { return "#" + strconv.Itoa(i+1) },
 	}.Panel()
 	if s.R+s.W <= s.TotalReplicas() || 2*s.W <= s.TotalReplicas() {
-		doc = slices.Insert(doc, 2, engine.Block(engine.Text{{Text: "#1 is the first node on a key's preference list, #2 the next."}}))
+		doc = slices.Insert(doc, 2, panel.Block(panel.Text{{Text: "#1 is the first node on a key's preference list, #2 the next."}}))
 	}
 	if s.StandIn == model.SloppyQuorum {
-		doc = slices.Insert(doc, 2, engine.Block(engine.Text{{Text: "Fallback nodes replace suspected replicas (sloppy quorum), " +
+		doc = slices.Insert(doc, 2, panel.Block(panel.Text{{Text: "Fallback nodes replace suspected replicas (sloppy quorum), " +
 			"so even quorums that intersect by this count can miss each other."}}))
 	}
 	if keys := s.StoredKeys(w); len(keys) > 0 {
-		doc = slices.Insert(doc, 2, engine.Block(s.availabilityTable(w, keys, reads, writes)))
+		doc = slices.Insert(doc, 2, panel.Block(s.availabilityTable(w, keys, reads, writes)))
 	}
 	return doc
 }
 
 // availabilityTable shows for each key how many replicas are up and whether they form a read and a
 // write quorum.
-func (s *Cluster) availabilityTable(w *engine.World, keys []string, reads, writes sets.System) engine.Table {
-	t := engine.Table{Head: []string{"key", "replicas up", "to read", "to write"}}
+func (s *Cluster) availabilityTable(w *engine.World, keys []string, reads, writes sets.System) panel.Table {
+	t := panel.Table{Head: []string{"key", "replicas up", "to read", "to write"}}
 	for _, key := range keys {
 		var up sets.Set
 		for i, id := range s.ReplicasOf(key, s.LatestView(w)) {
@@ -44,18 +45,18 @@ func (s *Cluster) availabilityTable(w *engine.World, keys []string, reads, write
 				up |= sets.Of(i)
 			}
 		}
-		t.Rows = append(t.Rows, []engine.Span{
+		t.Rows = append(t.Rows, []panel.Span{
 			{Text: key}, {Text: strconv.Itoa(up.Size()) + " of " + strconv.Itoa(s.TotalReplicas())}, quorumSpan(reads.Has(up)), quorumSpan(writes.Has(up)),
 		})
 	}
 	return t
 }
 
-func quorumSpan(hasQuorum bool) engine.Span {
+func quorumSpan(hasQuorum bool) panel.Span {
 	if hasQuorum {
-		return engine.Span{Text: "enough"}
+		return panel.Span{Text: "enough"}
 	}
-	return engine.Span{Text: "too few", Bold: true, Mark: true}
+	return panel.Span{Text: "too few", Bold: true, Mark: true}
 }
 
 // replyOrders lists the distinct arrival orders of three replies: n is not found, v is the value.
@@ -75,15 +76,15 @@ func (row decisionRow) level() string {
 
 // drawDecisions draws the result of a read of three replicas, and the reply that decides it, for
 // each combination of options and each reply order. The configured row is marked.
-func (s *Cluster) drawDecisions(*engine.World, engine.NodeID) engine.Doc {
-	doc := engine.Doc{engine.Text{{Text: "n is a not-found reply and v a reply with the value, in order of arrival; @2: decided at the second reply. " +
+func (s *Cluster) drawDecisions(*engine.World, engine.NodeID) panel.Doc {
+	doc := panel.Doc{panel.Text{{Text: "n is a not-found reply and v a reply with the value, in order of arrival; @2: decided at the second reply. " +
 		"Marked: the current parameters."}}}
-	grid := engine.Grid{Columns: replyOrders}
+	grid := panel.Grid{Columns: replyOrders}
 	for _, row := range s.decisionRows() {
 		configured := row.R == s.R && row.Notfound == s.NotfoundOK && (row.Notfound || row.Basic == s.BasicQuorum)
-		out := engine.GridRow{Label: engine.Span{Text: row.String(), Mark: configured}}
+		out := panel.GridRow{Label: panel.Span{Text: row.String(), Mark: configured}}
 		for _, order := range replyOrders {
-			out.Cells = append(out.Cells, engine.Span{Text: s.simulateRead(row, order), Mark: configured})
+			out.Cells = append(out.Cells, panel.Span{Text: s.simulateRead(row, order), Mark: configured})
 		}
 		grid.Rows = append(grid.Rows, out)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 //go:embed about.txt
@@ -30,7 +31,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "naive-quorum",
 		Title: "A quorum store as popularly described", About: aboutText,
-		Terms: engine.MustTerms(termsText),
+		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "nodes", Help: "nodes", Default: "3", Min: 1, Max: 9},
 			{Name: "fronts", Help: "the nodes that receive puts and gets", Default: "2", Min: 1, Max: 5},
@@ -48,9 +49,9 @@ func Protocol() *engine.Protocol {
 			{ID: "node", Plural: "nodes", Column: 1, Hub: true, Strip: newStrip()},
 		},
 		Kinds: []engine.Kind{
-			{ID: "write", Short: "write", Name: "write", Phase: "put", Plain: true},
-			{ID: "read", Short: "read", Name: "read", Phase: "get", Plain: true},
-			{ID: "reply", Short: "reply", Alias: "has", Name: "a node's value", Phase: "get", Plain: true, Reply: true},
+			{ID: "write", Short: "write", Name: "write", Plain: true},
+			{ID: "read", Short: "read", Name: "read", Plain: true},
+			{ID: "reply", Short: "reply", Alias: "has", Name: "a node's value", Plain: true, Reply: true},
 		},
 		Facts: []engine.FactKind{
 			{ID: "finished", Says: "{node} has sent {key} = {value} to all nodes"},

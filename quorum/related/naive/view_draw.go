@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/quorum/calculator/arithmetic"
 	"synod/quorum/sets"
 )
@@ -33,7 +34,7 @@ func newStrip() *engine.Strip {
 }
 
 // drawFormula draws the consequences of the popular rule that a quorum is Q = n/k nodes.
-func (c *cluster) drawFormula(*engine.World, engine.NodeID) engine.Doc {
+func (c *cluster) drawFormula(*engine.World, engine.NodeID) panel.Doc {
 	// Example values for the analysis of availability and load.
 	const (
 		nodeFailureProbability = 0.01
@@ -51,5 +52,5 @@ func (c *cluster) drawFormula(*engine.World, engine.NodeID) engine.Doc {
 		Workload: arithmetic.Workload{Reads: readFraction},
 		Names:    func(i int) string { return string(c.nodes[i]) },
 	}
-	return append(engine.Doc{engine.Text{{Text: intro}}}, question.Panel()...)
+	return append(panel.Doc{panel.Text{{Text: intro}}}, question.Panel()...)
 }

@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/internal/consistency/conflict"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // client is a user of the log. It caches the last configuration that it received and sends requests
@@ -217,7 +218,7 @@ func (c client) parseCall(name string, args []string) (value string, via engine.
 	case len(rest) > 0 && rest[0] != "via":
 		return "", "", "'" + rest[0] + "' is not valid here; expected 'via' and a member"
 	case !slices.Contains(c.members, named):
-		return "", "", "via must name a member; expected " + engine.Nearest(string(named), prose.Strings(c.members))
+		return "", "", "via must name a member; expected " + usertext.Nearest(string(named), prose.Strings(c.members))
 	}
 	return value, named, ""
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 //go:embed about.txt
@@ -35,7 +36,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name:  "write-all",
 		Title: "Primary-backup replication with an in-sync set", About: aboutText,
-		Terms:  engine.MustTerms(termsText),
+		Terms:  vocabulary.MustTerms(termsText),
 		Params: params(),
 		Roles:  roles(),
 		Kinds:  messageKinds(),
@@ -46,7 +47,6 @@ func Protocol() *engine.Protocol {
 			{Name: "changes", Help: "how many times the in-sync set may change within an epoch", Default: 2, Over: overChanges},
 			{Name: "heartbeats", Help: "0: members send no heartbeats", Default: 1, Over: overHeartbeats},
 		},
-		Layout: engine.Columns,
 		Labels: labelSets,
 		Play: engine.Config{
 			Settings: []engine.Setting{{Name: "steady", Values: []string{"true"}}},
@@ -159,26 +159,26 @@ func roles() []engine.Role {
 
 func messageKinds() []engine.Kind {
 	return []engine.Kind{
-		{ID: "append", Short: "append", Name: "append request", Phase: "request", Plain: true},
-		{ID: "read", Short: "read", Name: "read request", Phase: "request", Plain: true},
-		{ID: "locate", Short: "locate", Alias: "where", Name: "leader lookup", Phase: "request"},
-		{ID: "appended", Short: "ok", Alias: "done", Name: "the record is committed", Phase: "answer", Plain: true},
-		{ID: "read-ok", Short: "reply", Alias: "is", Name: "what is committed", Phase: "answer", Plain: true},
-		{ID: "incomplete", Short: "failed", Alias: "error", Name: "a member failed to store it", Phase: "answer", Plain: true},
-		{ID: "refused", Short: "refused", Alias: "no", Name: "request refused", Phase: "answer", Plain: true},
-		{ID: "located", Short: "leader", Alias: "here", Name: "the current leader", Phase: "answer", Plain: true},
-		{ID: "fetch", Short: "fetch", Name: "fetch", Phase: "replication", Plain: true},
-		{ID: "records", Short: "records", Alias: "recs", Name: "records", Phase: "replication", Plain: true},
-		{ID: "push", Short: "push", Name: "records pushed by the leader", Phase: "replication", Plain: true},
-		{ID: "ack", Short: "ack", Name: "acknowledgement", Phase: "replication", Plain: true},
-		{ID: "too-far", Short: "log-ends", Alias: "ends", Name: "fetch beyond the end of the leader's log", Phase: "alignment", Plain: true},
-		{ID: "where-ends", Short: "end?", Name: "request for the end of an epoch", Phase: "alignment", Plain: true},
-		{ID: "epoch-end", Short: "epoch-ends", Alias: "end", Name: "the end of an epoch", Phase: "alignment", Plain: true},
-		{ID: "alter", Short: "alter", Name: "request to change the in-sync set", Phase: "configuration", Plain: true},
-		{ID: "config", Short: "config", Name: "configuration", Phase: "configuration", Plain: true},
-		{ID: "recruit", Short: "add-replica", Alias: "one more", Name: "request for another member", Phase: "configuration", Plain: true},
-		{ID: "discard", Short: "delete", Name: "delete the copy", Phase: "configuration", Plain: true},
-		{ID: "heartbeat", Short: "heartbeat", Alias: "alive", Name: "heartbeat", Phase: "configuration", Plain: true},
+		{ID: "append", Short: "append", Name: "append request", Plain: true},
+		{ID: "read", Short: "read", Name: "read request", Plain: true},
+		{ID: "locate", Short: "locate", Alias: "where", Name: "leader lookup"},
+		{ID: "appended", Short: "ok", Alias: "done", Name: "the record is committed", Plain: true},
+		{ID: "read-ok", Short: "reply", Alias: "is", Name: "what is committed", Plain: true},
+		{ID: "incomplete", Short: "failed", Alias: "error", Name: "a member failed to store it", Plain: true},
+		{ID: "refused", Short: "refused", Alias: "no", Name: "request refused", Plain: true},
+		{ID: "located", Short: "leader", Alias: "here", Name: "the current leader", Plain: true},
+		{ID: "fetch", Short: "fetch", Name: "fetch", Plain: true},
+		{ID: "records", Short: "records", Alias: "recs", Name: "records", Plain: true},
+		{ID: "push", Short: "push", Name: "records pushed by the leader", Plain: true},
+		{ID: "ack", Short: "ack", Name: "acknowledgement", Plain: true},
+		{ID: "too-far", Short: "log-ends", Alias: "ends", Name: "fetch beyond the end of the leader's log", Plain: true},
+		{ID: "where-ends", Short: "end?", Name: "request for the end of an epoch", Plain: true},
+		{ID: "epoch-end", Short: "epoch-ends", Alias: "end", Name: "the end of an epoch", Plain: true},
+		{ID: "alter", Short: "alter", Name: "request to change the in-sync set", Plain: true},
+		{ID: "config", Short: "config", Name: "configuration", Plain: true},
+		{ID: "recruit", Short: "add-replica", Alias: "one more", Name: "request for another member", Plain: true},
+		{ID: "discard", Short: "delete", Name: "delete the copy", Plain: true},
+		{ID: "heartbeat", Short: "heartbeat", Alias: "alive", Name: "heartbeat", Plain: true},
 	}
 }
 
@@ -187,10 +187,10 @@ func messageKinds() []engine.Kind {
 //go:embed labels.txt
 var labelsText string
 
-var labelSets = engine.MustLabels(labelsText)
+var labelSets = vocabulary.MustLabels(labelsText)
 
 // labelSet returns the named label set, which is empty if there is none.
-func labelSet(name string) engine.LabelSet {
+func labelSet(name string) vocabulary.LabelSet {
 	return (&engine.Protocol{Labels: labelSets}).LabelSet(name)
 }
 

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"synod/engine"
+	"synod/engine/variant"
 	"synod/internal/prose"
 	"synod/quorum/sets"
 )
@@ -30,7 +31,7 @@ type settings struct {
 	replacement    string // when a lost replica is replaced
 	followerReads  bool   // followers also serve reads
 	lease          int64  // the lease duration in ticks; 0 disables leases
-	edition        engine.Edition
+	edition        variant.Edition
 	isSteady       bool // clients resend unacknowledged appends, and records have origins
 	isFile         bool // a steady HDFS or GFS: it shows a file, and idle timers rest
 }

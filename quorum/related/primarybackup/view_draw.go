@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/panel"
 )
 
 // newStrip declares the state grid: one column per offset, with each member's high watermark as its
@@ -50,9 +51,9 @@ func (es entries) cells(first, flushed int, allDurable bool) []engine.Cell {
 
 // drawLogs draws each member's log by offset. It stars the committed records and marks those that
 // differ from the leader's.
-func (s *settings) drawLogs(w *engine.World, selected engine.NodeID) engine.Doc {
+func (s *settings) drawLogs(w *engine.World, selected engine.NodeID) panel.Doc {
 	a := w.Node(s.authority).(authority)
-	grid := engine.Grid{Columns: []string{"in sync", "epoch", "end"}}
+	grid := panel.Grid{Columns: []string{"in sync", "epoch", "end"}}
 	longest := 0
 	for _, id := range s.members {
 		longest = max(longest, len(w.Node(id).(member).log))
@@ -67,16 +68,16 @@ func (s *settings) drawLogs(w *engine.World, selected engine.NodeID) engine.Doc 
 	for _, id := range s.members {
 		grid.Rows = append(grid.Rows, s.logRow(a, w.Node(id).(member), leader, longest, id == selected))
 	}
-	return engine.Doc{grid, ackedTable(w.Facts(), longest),
-		engine.Text{{Text: "* known by that member to be committed. Highlighted: differs from the log of the leader that the authority named."}}}
+	return panel.Doc{grid, ackedTable(w.Facts(), longest),
+		panel.Text{{Text: "* known by that member to be committed. Highlighted: differs from the log of the leader that the authority named."}}}
 }
 
-func (s *settings) logRow(a authority, m member, leader entries, longest int, selected bool) engine.GridRow {
+func (s *settings) logRow(a authority, m member, leader entries, longest int, selected bool) panel.GridRow {
 	name := string(m.id)
 	if a.conf.leader == m.id {
 		name += " leads"
 	}
-	row := engine.GridRow{Label: engine.Span{Text: name, Node: m.id, Bold: selected}}
+	row := panel.GridRow{Label: panel.Span{Text: name, Node: string(m.id), Bold: selected}}
 	in := "no"
 	switch {
 	case a.conf.inSync&s.setOf(m.id) != 0:
@@ -84,9 +85,9 @@ func (s *settings) logRow(a authority, m member, leader entries, longest int, se
 	case a.eligible&s.setOf(m.id) != 0:
 		in = "eligible"
 	}
-	row.Cells = append(row.Cells, engine.Span{Text: in}, engine.Span{Text: strconv.Itoa(m.epoch)}, engine.Span{Text: strconv.Itoa(len(m.log))})
+	row.Cells = append(row.Cells, panel.Span{Text: in}, panel.Span{Text: strconv.Itoa(m.epoch)}, panel.Span{Text: strconv.Itoa(len(m.log))})
 	for offset := range longest {
-		cell := engine.Span{Text: "-"}
+		cell := panel.Span{Text: "-"}
 		if offset < len(m.log) {
 			cell.Text = m.log[offset].String()
 			cell.Mark = offset >= len(leader) || leader[offset] != m.log[offset]
@@ -100,30 +101,30 @@ func (s *settings) logRow(a authority, m member, leader entries, longest int, se
 }
 
 // ackedTable lists the acknowledged records by offset.
-func ackedTable(facts engine.Facts, longest int) engine.Block {
-	table := engine.Table{Head: []string{"offset", "acknowledged (observer)"}}
+func ackedTable(facts engine.Facts, longest int) panel.Block {
+	table := panel.Table{Head: []string{"offset", "acknowledged (observer)"}}
 	for offset := range longest {
 		for f := range facts.With(factAcked, strconv.Itoa(offset)) {
-			table.Rows = append(table.Rows, []engine.Span{{Text: f.Key}, {Text: "★ " + f.Value, Node: f.Node, Bold: true}})
+			table.Rows = append(table.Rows, []panel.Span{{Text: f.Key}, {Text: "★ " + f.Value, Node: string(f.Node), Bold: true}})
 		}
 	}
 	if len(table.Rows) == 0 {
-		return engine.Text{{Text: "Nothing has been acknowledged yet."}}
+		return panel.Text{{Text: "Nothing has been acknowledged yet."}}
 	}
 	return table
 }
 
 // drawViews draws the authority's configuration and each member's and client's copy of it.
-func (s *settings) drawViews(w *engine.World, selected engine.NodeID) engine.Doc {
+func (s *settings) drawViews(w *engine.World, selected engine.NodeID) panel.Doc {
 	a := w.Node(s.authority).(authority)
-	table := engine.Table{Head: []string{"node", "config", "leader", "in sync", ""}}
+	table := panel.Table{Head: []string{"node", "config", "leader", "in sync", ""}}
 	row := func(id engine.NodeID, c config, more string) {
 		inSync := s.formatSet(c.inSync)
 		if c.epoch == 0 {
 			inSync = "-"
 		}
-		table.Rows = append(table.Rows, []engine.Span{
-			{Text: string(id), Node: id, Bold: id == selected},
+		table.Rows = append(table.Rows, []panel.Span{
+			{Text: string(id), Node: string(id), Bold: id == selected},
 			{Text: c.number(), Mark: !c.sameNumber(a.conf)}, {Text: leaderName(c.leader)}, {Text: inSync}, {Text: more}})
 	}
 	more := "lost: " + s.formatSet(a.lost)
@@ -138,7 +139,7 @@ func (s *settings) drawViews(w *engine.World, selected engine.NodeID) engine.Doc
 	for _, id := range s.clients {
 		row(id, w.Node(id).(client).conf, "")
 	}
-	return engine.Doc{table, engine.Text{{Text: "Highlighted: differs from what the authority has decided."}}}
+	return panel.Doc{table, panel.Text{{Text: "Highlighted: differs from what the authority has decided."}}}
 }
 
 // describeLease describes a leader's lease against its clock. It returns "" for a follower or

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/internal/prose"
 )
 
@@ -15,8 +16,8 @@ var recordsPattern = regexp.MustCompile(`[^\s(@]+@\d+(?: [^\s@]+@\d+)*`)
 
 // recordNotation returns a function that rewrites each record in a text for display: "pear@1" becomes
 // "pear (epoch 1)". The label set supplies the modelled system's word for an epoch.
-func recordNotation(labels engine.LabelSet) func(text string) string {
-	epochWord := engine.Reword("epoch", labels.Words)
+func recordNotation(labels vocabulary.LabelSet) func(text string) string {
+	epochWord := vocabulary.Reword("epoch", labels.Words)
 	spellOut := func(match string) string { return spellOutRecords(match, epochWord) }
 
 	return func(text string) string {

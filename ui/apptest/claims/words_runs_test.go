@@ -13,6 +13,7 @@ import (
 	"synod/engine/enginetest"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/engine/vocabulary"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/presets/maelstrom"
@@ -116,8 +117,8 @@ type maskedRun struct {
 	*timeline.Timeline
 	t        *testing.T
 	sys      *engine.System
-	words    []string         // masked, in random order
-	replaced []engine.OwnWord // the word for each of a scenario's own
+	words    []string             // masked, in random order
+	replaced []vocabulary.OwnWord // the word for each of a scenario's own
 }
 
 func newMaskedRun(t *testing.T, p *engine.Protocol, cfg engine.Config, rng *rand.Rand) *maskedRun {
@@ -125,8 +126,8 @@ func newMaskedRun(t *testing.T, p *engine.Protocol, cfg engine.Config, rng *rand
 	cfg.Names = slices.Clone(sys.Config().Names)
 	names := slices.Concat(sys.NodeNames(), sys.HostNames())
 	for _, host := range sys.HostNames() {
-		if !slices.ContainsFunc(cfg.Names, func(n engine.Name) bool { return n.ID == host }) {
-			cfg.Names = append(cfg.Names, engine.Name{ID: host, Name: inventName(host, names, cfg.Names)})
+		if !slices.ContainsFunc(cfg.Names, func(n vocabulary.Name) bool { return n.ID == host }) {
+			cfg.Names = append(cfg.Names, vocabulary.Name{ID: host, Name: inventName(host, names, cfg.Names)})
 		}
 	}
 	names = append(names, pick(rng, cfg.Names...).Name, pick(rng, cfg.Names...).Name)
@@ -141,10 +142,10 @@ func newMaskedRun(t *testing.T, p *engine.Protocol, cfg engine.Config, rng *rand
 }
 
 // inventName returns an unused display name as wide as the ID, so that the same texts fit.
-func inventName(id string, ids []string, taken []engine.Name) string {
+func inventName(id string, ids []string, taken []vocabulary.Name) string {
 	for letter := 'Z'; ; letter-- {
 		name := string(letter) + id[1:]
-		if !slices.Contains(ids, name) && engine.ID(taken, name) == name {
+		if !slices.Contains(ids, name) && vocabulary.ID(taken, name) == name {
 			return name
 		}
 	}
@@ -174,7 +175,7 @@ func (r *maskedRun) follow(c engine.Choice) {
 	if c.Verb == engine.CallOp {
 		r.assignWords(c)
 	}
-	c.Key, c.Text = engine.Reword(c.Key, r.replaced), engine.Reword(c.Text, r.replaced)
+	c.Key, c.Text = vocabulary.Reword(c.Key, r.replaced), vocabulary.Reword(c.Text, r.replaced)
 	if _, err := r.Take(c); err == nil || !c.Verb.OfMessage() {
 		return
 	}
@@ -195,10 +196,10 @@ func (r *maskedRun) assignWords(c engine.Choice) {
 	spec := calls[slices.IndexFunc(calls, func(s engine.CallSpec) bool { return s.Name == c.Kind })]
 	reserved := append(strings.Fields(strings.Join(r.sys.Config().Start, " ")), "nothing")
 	for i, arg := range c.Args() {
-		isNew := !slices.ContainsFunc(r.replaced, func(w engine.OwnWord) bool { return w.Plain == arg })
+		isNew := !slices.ContainsFunc(r.replaced, func(w vocabulary.OwnWord) bool { return w.Plain == arg })
 		isWord := i < len(spec.Args) && isWordArg(spec.Args[i]) && plainWord.MatchString(arg)
 		if isNew && isWord && !slices.Contains(reserved, arg) && len(r.replaced) < len(r.words) {
-			r.replaced = append(r.replaced, engine.OwnWord{Plain: arg, Own: r.words[len(r.replaced)]})
+			r.replaced = append(r.replaced, vocabulary.OwnWord{Plain: arg, Own: r.words[len(r.replaced)]})
 		}
 	}
 }

@@ -20,7 +20,7 @@ func worldWithBans(t *testing.T, setup enginetest.Setup, protocolName, lines str
 	w := setup.World(t, findProtocol(protocolName))
 	m := w.System().Config().Menu
 	for line := range strings.SplitSeq(lines, "; ") {
-		b, err := engine.ParseBan(line)
+		b, err := script.ParseBan(line)
 		if err != nil {
 			t.Fatal(err)
 		}

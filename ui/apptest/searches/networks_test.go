@@ -44,10 +44,11 @@ func TestEverySetRunReplaysOnABag(t *testing.T) {
 
 // encodeWithoutNetwork encodes a state without its messages in flight and its spent fault budget.
 func encodeWithoutNetwork(w *engine.World) []byte {
-	sys, parts := w.System(), w.Apart()
+	checker := w.Checker()
+	parts := checker.Apart()
 	var b []byte
 	for i, h := range parts.Hosts {
-		b = sys.AppendHost(b, i, h)
+		b = checker.AppendHost(b, i, h)
 	}
-	return slices.Concat(b, engine.AppendInt(nil, int64(parts.Facts.Term())), engine.AppendInt(nil, int64(parts.History.Term())))
+	return slices.Concat(b, engine.AppendInt(nil, int64(checker.FactsTerm(parts.Facts))), engine.AppendInt(nil, int64(checker.HistoryTerm(parts.History))))
 }

@@ -95,16 +95,16 @@ func takeRPCStep(w *engine.World, c engine.Choice) *engine.World {
 
 // soleReply returns the reply that delivering m causes, or nil if there is not exactly one.
 func soleReply(w *engine.World, m *engine.Message) *engine.Message {
-	parts := w.Apart()
+	parts := w.Checker().Apart()
 	parts.Flight = []*engine.Message{m}
-	_, step, err := w.System().Build(parts).Take(m.Choice(engine.DeliverMsg))
+	_, step, err := w.Checker().Build(parts).Take(m.Choice(engine.DeliverMsg))
 	if err != nil {
 		panic(err)
 	}
 	var replies []*engine.Message
-	asker, _ := w.System().Ends(m)
+	asker, _ := w.Checker().Ends(m)
 	for _, sent := range step.Sent {
-		if _, to := w.System().Ends(sent); to == asker && w.System().Protocol().Kind(sent.Kind).Reply {
+		if _, to := w.Checker().Ends(sent); to == asker && w.System().Protocol().Kind(sent.Kind).Reply {
 			replies = append(replies, sent)
 		}
 	}
@@ -119,9 +119,9 @@ func removeIfNew(w *engine.World, m *engine.Message, before *engine.World) *engi
 	if slices.ContainsFunc(before.Flight(), func(e engine.Envelope) bool { return e.Same(m) }) {
 		return w
 	}
-	parts := w.Apart()
+	parts := w.Checker().Apart()
 	parts.Flight = slices.DeleteFunc(slices.Clone(parts.Flight), m.Same)
-	return w.System().Build(parts)
+	return w.Checker().Build(parts)
 }
 
 // rpcCases cover a requester that shares a host, is down, is cut off, cannot receive yet, or has
@@ -234,8 +234,8 @@ func TestAtRestPropertiesIgnoreNetwork(t *testing.T) {
 				t.Fatal(p.Name, err)
 			}
 			w = next
-			parts := w.Apart()
-			noNetwork := w.System().Build(engine.Parts{Hosts: parts.Hosts, Facts: parts.Facts, History: parts.History})
+			parts := w.Checker().Apart()
+			noNetwork := w.Checker().Build(engine.Parts{Hosts: parts.Hosts, Facts: parts.Facts, History: parts.History})
 			for _, prop := range w.System().AllProperties() {
 				if prop.OnWorld != nil && prop.AtRest && prop.OnWorld(w).State != prop.OnWorld(noNetwork).State {
 					t.Fatalf("%s: after %d steps %s looks at what is in flight or cut", p.Name, n+1, prop.ID)

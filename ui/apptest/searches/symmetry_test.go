@@ -14,21 +14,21 @@ import (
 // canonicalFingerprint is the reference for symmetry reduction: the minimum fingerprint of w over
 // all renamings of symmetric nodes.
 func canonicalFingerprint(w *engine.World) uint64 {
-	sys, parts := w.System(), w.Apart()
+	sys, parts := w.System(), w.Checker().Apart()
 	menu := sys.Config().Menu
 	var best uint64
-	for i, r := range sys.Renamings() {
-		sum := parts.History.Term() + sys.RestTermUnder(r, parts.Rest, &menu)
+	for i, r := range w.Checker().Renamings() {
+		sum := w.Checker().HistoryTerm(parts.History) + w.Checker().RestTermUnder(r, parts.Rest, &menu)
 		for _, kind := range sys.Protocol().Facts {
 			for f := range parts.Facts.Of(kind.ID) {
-				sum += sys.FactTermUnder(r, f)
+				sum += w.Checker().FactTermUnder(r, f)
 			}
 		}
 		for h := range sys.Hosts() {
-			sum += sys.HostTermUnder(r, h, parts.Hosts[h])
+			sum += w.Checker().HostTermUnder(r, h, parts.Hosts[h])
 		}
 		for _, m := range parts.Flight {
-			sum += sys.MessageTermUnder(r, m)
+			sum += w.Checker().MessageTermUnder(r, m)
 		}
 		if i == 0 && sum != w.Fingerprint() {
 			panic("the identity renaming changes the fingerprint")
@@ -86,7 +86,7 @@ func TestSymmetricNodesBehaveAlike(t *testing.T) {
 	tried := 0
 	for _, p := range testenv.Sample(t, allPresets(), 24) {
 		w := searchStart(t, p)
-		if w.System().Renamings() == nil {
+		if w.Checker().Renamings() == nil {
 			continue
 		}
 		tried++

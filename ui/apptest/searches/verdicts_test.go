@@ -120,7 +120,7 @@ func TestStepsCommuteWithRenumbering(t *testing.T) {
 			}
 			c := enginetest.Draw(rng.IntN, choices, 2)
 			// Without earlier facts, the numbers leave gaps that can be stretched.
-			if stretchAndCompare(t, p.Name, sys.Build(w.Apart().Only(nil)), c) {
+			if stretchAndCompare(t, p.Name, w.Checker().Build(w.Checker().Apart().Only(nil)), c) {
 				checked[sys.Protocol().Name]++
 			}
 			w = takeStep(w, c)
@@ -137,8 +137,8 @@ func TestStepsCommuteWithRenumbering(t *testing.T) {
 // effect before and after. It returns false if there is no gap below a number.
 func stretchAndCompare(t *testing.T, name string, w *engine.World, c engine.Choice) bool {
 	t.Helper()
-	sys, gap := w.System(), w.System().HighestGiven()+1
-	numbers := sys.Numbers(w.Apart())
+	gap := w.Checker().HighestGiven() + 1
+	numbers := w.Checker().Numbers(w.Checker().Apart())
 	for slices.Contains(numbers, gap) {
 		gap++
 	}
@@ -146,15 +146,15 @@ func stretchAndCompare(t *testing.T, name string, w *engine.World, c engine.Choi
 		return false
 	}
 	stretch := func(w *engine.World) engine.Parts {
-		return sys.Renumber(w.Apart(), func(n int) int { return n + 100*min(1, max(0, n-gap)) })
+		return w.Checker().Renumber(w.Checker().Apart(), func(n int) int { return n + 100*min(1, max(0, n-gap)) })
 	}
 	stretched, other := stretch(w), c
-	if i := slices.IndexFunc(w.Apart().Flight, func(m *engine.Message) bool { return m.Choice(c.Verb) == c }); i >= 0 {
+	if i := slices.IndexFunc(w.Checker().Apart().Flight, func(m *engine.Message) bool { return m.Choice(c.Verb) == c }); i >= 0 {
 		other = stretched.Flight[i].Choice(c.Verb)
 	}
-	want := sys.Build(stretch(takeStep(w, c)))
-	got := sys.Build(sys.Renumber(takeStep(sys.Build(stretched), other).Apart(), func(n int) int { return n }))
-	if got.Fingerprint()-got.History().Term() != want.Fingerprint()-want.History().Term() {
+	want := w.Checker().Build(stretch(takeStep(w, c)))
+	got := w.Checker().Build(w.Checker().Renumber(takeStep(w.Checker().Build(stretched), other).Checker().Apart(), func(n int) int { return n }))
+	if got.Fingerprint()-w.Checker().HistoryTerm(got.History()) != want.Fingerprint()-w.Checker().HistoryTerm(want.History()) {
 		t.Errorf("%s: %s has another effect once the numbers %v above %d are raised", name, c.Line(), numbers, gap)
 	}
 	return true
@@ -200,7 +200,7 @@ func TestLivelocksPlayForManyRounds(t *testing.T) {
 			}
 			w = takeStep(w, step)
 		}
-		inFlight, highest := w.InFlight(), slices.Max(w.System().Numbers(w.Apart()))
+		inFlight, highest := w.InFlight(), slices.Max(w.Checker().Numbers(w.Checker().Apart()))
 		const rounds = 20
 		for i := range rounds * r.Course.Loop {
 			step := r.Trace[stem+i%r.Course.Loop]
@@ -212,7 +212,7 @@ func TestLivelocksPlayForManyRounds(t *testing.T) {
 				t.Fatalf("%s: the goal holds in round %d", c.preset, 2+i/r.Course.Loop)
 			}
 		}
-		if now := slices.Max(w.System().Numbers(w.Apart())); w.InFlight() != inFlight || now < highest+rounds {
+		if now := slices.Max(w.Checker().Numbers(w.Checker().Apart())); w.InFlight() != inFlight || now < highest+rounds {
 			t.Errorf("%s: got %d messages and number %d after %d rounds, want %d and at least %d", c.preset, w.InFlight(), now, rounds, inFlight, highest+rounds)
 		}
 	}

@@ -149,7 +149,7 @@ func TestInFlightQueryUsesBag(t *testing.T) {
 		m := w.System().Config().Menu
 		m.Drops = x.drops
 		if x.never != "" {
-			b, err := engine.ParseBan(x.never)
+			b, err := script.ParseBan(x.never)
 			if err != nil {
 				t.Fatal(err)
 			}

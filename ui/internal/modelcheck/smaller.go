@@ -165,7 +165,7 @@ func banChange(what string, lines ...string) Change {
 	ch := Change{What: what}
 	var bans []engine.Ban
 	for _, line := range lines {
-		b, err := engine.ParseBan(line)
+		b, err := script.ParseBan(line)
 		if err != nil {
 			continue
 		}

@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 //go:embed glossary.txt
 var glossaryText string
 
-var generalTerms = engine.MustTerms(glossaryText)
+var generalTerms = vocabulary.MustTerms(glossaryText)
 
 // Meaning is a glossary entry.
 type Meaning struct {
@@ -41,7 +42,7 @@ func Words(p, declared *engine.Protocol) []Meaning {
 	}
 	for _, k := range declared.Kinds {
 		if _, ok := p.Term("kind", k.ID); !ok {
-			word, kind := termName(p, engine.Term{Of: "kind", ID: k.ID})
+			word, kind := termName(p, vocabulary.Term{Of: "kind", ID: k.ID})
 			out = append(out, Meaning{Clean(word), kind, Clean(k.Name) + ".", ""})
 		}
 	}
@@ -50,7 +51,7 @@ func Words(p, declared *engine.Protocol) []Meaning {
 
 // termName returns the display name of a term and its category. The name is empty if the protocol
 // has no such role or message kind.
-func termName(p *engine.Protocol, t engine.Term) (word, kind string) {
+func termName(p *engine.Protocol, t vocabulary.Term) (word, kind string) {
 	switch t.Of {
 	case "role":
 		if r := p.Role(t.ID); r != nil {
@@ -76,7 +77,7 @@ func termName(p *engine.Protocol, t engine.Term) (word, kind string) {
 }
 
 // aliasNote returns a sentence with the other name of the field or message kind that t explains, or "".
-func aliasNote(p *engine.Protocol, t engine.Term) string {
+func aliasNote(p *engine.Protocol, t vocabulary.Term) string {
 	if t.Of == "field" && p.FieldName(t.ID) != p.Named(t.ID) {
 		return " Expressions call it " + t.ID + "."
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate/outlook"
 )
@@ -94,7 +95,7 @@ func Usage(spec *engine.CallSpec) string {
 // host's name, and then any names that the user has chosen are applied.
 func OnScreen(sys *engine.System, text string) string {
 	if hosts := outlook.HostWords(sys, text); hosts != nil {
-		text = engine.Reword(text, hosts)
+		text = vocabulary.Reword(text, hosts)
 	}
 	return sys.Protocol().Named(text)
 }
@@ -141,7 +142,7 @@ func nameHostsInArgs(s *engine.Step, args, types []string) []string {
 
 		switch types[i] {
 		case "node":
-			named[i] = engine.Reword(args[i], replacements)
+			named[i] = vocabulary.Reword(args[i], replacements)
 		case "phrase": // it may quote the user's keys and values, which World.Reword leaves alone
 			named[i] = s.World().Reword(args[i], replacements)
 		}

@@ -29,7 +29,7 @@ func TestDisplayedChoicesParseBack(t *testing.T) {
 				continue
 			}
 			for _, name := range testenv.Sample(t, w.System().Protocol().LabelNames(), 3) {
-				at, err := engine.Relabel(name, ev.Point.World)
+				at, err := ev.Point.World.Relabel(name)
 				if err != nil {
 					t.Fatal(err)
 				}

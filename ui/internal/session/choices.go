@@ -125,7 +125,7 @@ func blockedRows(w *engine.World) []Row {
 	for _, m := range w.Waiting() {
 		c := m.Choice(engine.DeliverMsg)
 		if n := len(rows); n == 0 || rows[n-1].Choice != c {
-			rows = append(rows, Row{Choice: c, Blocked: m.Reason})
+			rows = append(rows, Row{Choice: c, Blocked: w.Blocked(m.Message)})
 		}
 	}
 	return rows

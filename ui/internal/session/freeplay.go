@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/freeplay/sim"
 	"synod/ui/internal/session/action"
@@ -16,7 +17,7 @@ import (
 // Play returns a session with an unscripted cluster of the named protocol or real system, such as "raft" or "etcd", in
 // simulated time. All faults are allowed, and clients issue requests by themselves. overrides changes the default
 // settings for free play, in the notation of Script.Under. Call Begin to start the session.
-func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*Session, error) {
+func Play(protocol, overrides string, seed uint64, protocols script.Registry) (*Session, error) {
 	defaults, err := defaultCluster(protocol, protocols)
 	if err != nil {
 		return nil, err
@@ -50,13 +51,13 @@ func Play(protocol, overrides string, seed uint64, protocols engine.Registry) (*
 }
 
 // defaultCluster returns a script that has only a header: that of a protocol's or a real system's free play.
-func defaultCluster(name string, protocols engine.Registry) (*script.Script, error) {
+func defaultCluster(name string, protocols script.Registry) (*script.Script, error) {
 	p := protocols.Find(name)
 	if system := playbook.FindSystem(name); p == nil && system != nil {
 		return systemCluster(system, protocols)
 	}
 	if p == nil {
-		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", name, engine.Nearest(name, protocols.Names()))
+		return nil, fmt.Errorf("unknown protocol '%s'; expected %s", name, usertext.Nearest(name, protocols.Names()))
 	}
 
 	cfg := engine.Config{
@@ -72,7 +73,7 @@ func defaultCluster(name string, protocols engine.Registry) (*script.Script, err
 }
 
 // systemCluster returns the default cluster of a real system's protocol, with the system's settings and labels.
-func systemCluster(system *playbook.System, protocols engine.Registry) (*script.Script, error) {
+func systemCluster(system *playbook.System, protocols script.Registry) (*script.Script, error) {
 	plain, err := defaultCluster(system.Protocol, protocols)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 // quietQuorum returns a quorum store whose clients issue no requests by themselves.
@@ -68,7 +69,7 @@ func TestHintIsStoredAndHandedOffAtTheFirstTry(t *testing.T) {
 
 func TestNewQuorumClusterIsNamedByLetters(t *testing.T) {
 	got := quietQuorum(t, "nodes=4", 1).Script.Head.Config.Names
-	want := []engine.Name{{ID: "dev1", Name: "A"}, {ID: "dev2", Name: "B"}, {ID: "dev3", Name: "C"}, {ID: "dev4", Name: "D"}}
+	want := []vocabulary.Name{{ID: "dev1", Name: "A"}, {ID: "dev2", Name: "B"}, {ID: "dev3", Name: "C"}, {ID: "dev4", Name: "D"}}
 	if !slices.Equal(got, want) {
 		t.Errorf("names in the header = %v, want %v", got, want)
 	}

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 )
@@ -14,7 +13,7 @@ type SecondQuestion struct {
 
 // OpenSecond returns the run to compare with: that of the script other, which is called words, or
 // else what words means to OpenNamed.
-func (in *Inquiry) OpenSecond(words string, other *script.Script, protocols engine.Registry) (*Second, error) {
+func (in *Inquiry) OpenSecond(words string, other *script.Script, protocols script.Registry) (*Second, error) {
 	if other == nil {
 		return in.OpenNamed(words, protocols)
 	}

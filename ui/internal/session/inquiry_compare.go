@@ -126,7 +126,7 @@ func (sec *Second) Place(p *timeline.Point) (right *timeline.Point, moment int) 
 
 // OpenNamed returns the run to compare with that words names: a branch or point, a scenario, a link, or the
 // same choices under a changed configuration.
-func (in *Inquiry) OpenNamed(words string, protocols engine.Registry) (*Second, error) {
+func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*Second, error) {
 	s := in.session
 	if run := in.findRun(words); run != nil {
 		title := "branch " + run[len(run)-1].Branch.Name
@@ -155,7 +155,7 @@ func IsChange(words string) bool {
 }
 
 // mirrorWithChange returns a second run that takes the same choices under a changed configuration.
-func (in *Inquiry) mirrorWithChange(words string, protocols engine.Registry) (*Second, error) {
+func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*Second, error) {
 	s := in.session
 	head := s.Script.Head
 	w, err := in.changedStart(&head, words, protocols)
@@ -171,7 +171,7 @@ func (in *Inquiry) mirrorWithChange(words string, protocols engine.Registry) (*S
 
 // changedStart applies the configuration change that words describes to head, and returns the
 // initial state under it.
-func (in *Inquiry) changedStart(head *script.Head, words string, protocols engine.Registry) (w *engine.World, err error) {
+func (in *Inquiry) changedStart(head *script.Head, words string, protocols script.Registry) (w *engine.World, err error) {
 	head.Guided, head.Encoding, head.Check = false, 0, nil
 	sys := in.session.Time.Cursor().World.System()
 	if name, ok := strings.CutPrefix(words, "protocol="); ok {
@@ -214,7 +214,7 @@ func portConfig(p *engine.Protocol, old engine.Config) engine.Config {
 }
 
 // OpenScript returns the run of another script, for comparison with this one.
-func (in *Inquiry) OpenScript(other *script.Script, name string, protocols engine.Registry) (*Second, error) {
+func (in *Inquiry) OpenScript(other *script.Script, name string, protocols script.Registry) (*Second, error) {
 	s := in.session
 	w, err := other.World(protocols)
 	if err != nil {

@@ -59,7 +59,7 @@ func findScenario(name string) *script.Script {
 // is the user's cluster, or if the protocol has none.
 func (r *ruleSearch) newDefaultStart(s *Session) *searchplan.Start {
 	sys := s.Time.Start().World.System()
-	usual, err := Play(sys.Protocol().Name, "-"+r.rules[len(r.rules)-1], 0, engine.Registry{r.question.Protocol})
+	usual, err := Play(sys.Protocol().Name, "-"+r.rules[len(r.rules)-1], 0, script.Registry{r.question.Protocol})
 	if err != nil {
 		return nil
 	}

@@ -9,6 +9,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/engine/variant"
 	"synod/ui/internal/modelcheck/searchplan"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/session/debugger"
@@ -55,10 +56,10 @@ func (in *Inquiry) entriesAfterLine() []script.Entry {
 
 // EmptyScriptUnder returns a script without steps that has the run's header and configuration cfg, and
 // describes the change. It is a new run, so it has every correction. It fails if cfg is invalid.
-func (in *Inquiry) EmptyScriptUnder(cfg engine.Config, protocols engine.Registry) (sc *script.Script, change string, err error) {
+func (in *Inquiry) EmptyScriptUnder(cfg engine.Config, protocols script.Registry) (sc *script.Script, change string, err error) {
 	head := in.session.Script.Head
 	head.Config, head.Summary, head.Guided, head.Encoding, head.Comments = cfg, "", false, 0, nil
-	head.Config.Edition = engine.Edition{}
+	head.Config.Edition = variant.Edition{}
 	head.Lesson = script.Lesson{} // an exercise is only valid under its own configuration
 	head.End = 0
 	sc = &script.Script{Head: head}
@@ -70,12 +71,12 @@ func (in *Inquiry) EmptyScriptUnder(cfg engine.Config, protocols engine.Registry
 }
 
 // VariantUnder returns the run under configuration cfg. It fails if cfg is invalid.
-func (in *Inquiry) VariantUnder(cfg engine.Config, protocols engine.Registry) (*Variant, error) {
+func (in *Inquiry) VariantUnder(cfg engine.Config, protocols script.Registry) (*Variant, error) {
 	return in.newVariant(cfg, protocols, withShadows)
 }
 
 // newVariant implements VariantUnder, with a choice of translation.
-func (in *Inquiry) newVariant(cfg engine.Config, protocols engine.Registry, mode translationMode) (*Variant, error) {
+func (in *Inquiry) newVariant(cfg engine.Config, protocols script.Registry, mode translationMode) (*Variant, error) {
 	s := in.session
 	sc, change, err := in.EmptyScriptUnder(cfg, protocols)
 	if err != nil {
@@ -198,7 +199,7 @@ func ChangeLines(sys *engine.System, line string) []string {
 			words = append(words, p.Name+"="+c)
 		}
 	}
-	for _, n := range engine.Networks() {
+	for _, n := range script.Networks() {
 		words = append(words, "network="+n)
 	}
 	for _, id := range sys.Protocol().Switches() {

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/variant"
 	"synod/presets"
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/storage/recfile"
@@ -16,7 +17,7 @@ import (
 // file is nil, the built-in scenario that the recording names or that is called name. Changes of
 // its settings, before or during the run, are applied again. It returns nil if the script differs
 // in more than that and its prose, or cannot take the recorded steps.
-func SourceOf(recording, file *script.Script, name string, protocols engine.Registry) *script.Script {
+func SourceOf(recording, file *script.Script, name string, protocols script.Registry) *script.Script {
 	if file != nil && file.BuiltIn && recordsVariant(file) { // a playlist has adapted it, perhaps in another way than at the time
 		if p, ok := presets.Find(strings.TrimSuffix(file.File, ".synod")); ok {
 			file = p.Script
@@ -36,7 +37,7 @@ func SourceOf(recording, file *script.Script, name string, protocols engine.Regi
 	if file != nil && wasChangedFrom(recording, file) {
 		file = reapplyChanges(recording, file, protocols)
 	}
-	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > engine.EncodingVersion || !haveSameSystem(&recording.Head, &file.Head) {
+	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > variant.EncodingVersion || !haveSameSystem(&recording.Head, &file.Head) {
 		return nil
 	}
 	source := *file
@@ -91,7 +92,7 @@ func wasChangedFrom(recording, file *script.Script) bool {
 }
 
 // reapplyChanges returns a script as it was played in a recording with changed settings, or nil.
-func reapplyChanges(recording, unchanged *script.Script, protocols engine.Registry) *script.Script {
+func reapplyChanges(recording, unchanged *script.Script, protocols script.Registry) *script.Script {
 	file, _, err := unchanged.Under(recfile.OverridesOf(recording, unchanged), protocols)
 	if err != nil {
 		return nil
@@ -122,7 +123,7 @@ func reapplyChanges(recording, unchanged *script.Script, protocols engine.Regist
 }
 
 // findFollowed returns the first of the scripts that a recording follows furthest, or nil if there is none.
-func findFollowed(scripts []*script.Script, recording *script.Script, protocols engine.Registry) *script.Script {
+func findFollowed(scripts []*script.Script, recording *script.Script, protocols script.Registry) *script.Script {
 	if len(scripts) == 0 {
 		return nil
 	}
@@ -147,7 +148,7 @@ func findFollowed(scripts []*script.Script, recording *script.Script, protocols 
 }
 
 // listVariants returns each branch of a script under cfg, once for each mode.
-func listVariants(file *script.Script, cfg engine.Config, protocols engine.Registry, modes ...translationMode) (variants []*script.Script) {
+func listVariants(file *script.Script, cfg engine.Config, protocols script.Registry, modes ...translationMode) (variants []*script.Script) {
 	original, err := Open(file, protocols)
 	if err != nil {
 		return nil

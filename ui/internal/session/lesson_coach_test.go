@@ -123,7 +123,7 @@ func strayAndCancel(t *testing.T, n int64) (msg string, rests int64) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := Open(x, engine.Registry{enginetest.Lock()})
+	s, err := Open(x, script.Registry{enginetest.Lock()})
 	if err != nil {
 		t.Fatal(err)
 	}

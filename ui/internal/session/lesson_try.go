@@ -70,7 +70,7 @@ type Tried struct {
 
 // StartTrial returns the search for the "try" entry e, with its rule switched as e says. Run it in the
 // background and pass its result to StoreTrial.
-func (l *Lesson) StartTrial(e *script.Entry, protocols engine.Registry) (search func() Tried, err error) {
+func (l *Lesson) StartTrial(e *script.Entry, protocols script.Registry) (search func() Tried, err error) {
 	from := l.trialStart()
 	cfg := from.World.System().Config()
 	if rule, on := e.Rule(); rule != "" && cfg.On(rule) != on {

@@ -25,7 +25,7 @@ func (s *Session) Execute(line string) (msg, problem string) {
 
 	// The advice for files ignores the state, so it could suggest a step that is not possible now.
 	word, _, _ := strings.Cut(line, " ")
-	isStep := slices.Contains(engine.Verbs(), word) || word == "delay" || word == "release"
+	isStep := slices.Contains(script.Verbs(), word) || word == "delay" || word == "release"
 	if problem == "" || isStep {
 		return msg, narrate.Clean(problem)
 	}

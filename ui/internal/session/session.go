@@ -46,7 +46,7 @@ type Session struct {
 
 // Open returns a session for script s, at its initial state. Call Begin to start it. Open fails if
 // the script's header does not describe a valid system.
-func Open(s *script.Script, protocols engine.Registry) (*Session, error) {
+func Open(s *script.Script, protocols script.Registry) (*Session, error) {
 	w, err := s.World(protocols)
 	if err != nil {
 		return nil, err

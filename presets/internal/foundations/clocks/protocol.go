@@ -10,6 +10,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/checkplan"
+	"synod/engine/vocabulary"
 )
 
 var (
@@ -31,7 +32,7 @@ func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name: "clocks", Title: "Logical clocks",
 		About: "Processes A, B, C and so on stamp their events with a Lamport clock and a vector\nclock. B2 is the second event of B. A receive is an event of its own.\n",
-		Terms: engine.MustTerms(termsText), Rules: engine.MustRules(rulesText), Layout: engine.Columns, Build: buildSetup,
+		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{{Name: "processes", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 2, Max: 6}},
 		Roles: []engine.Role{{
 			ID: "process", Plural: "processes", Hub: true, Hue: true, Says: engine.Phrases("clock {lamport}", "{vector}"),
@@ -41,7 +42,7 @@ func Protocol() *engine.Protocol {
 				{Name: "send", Args: []engine.ArgSpec{{Name: "process"}}, Help: "send a message to another process", Refuse: validateSend},
 			},
 		}},
-		Kinds: []engine.Kind{{ID: kindMessage, Short: "msg", Name: "Message", Phase: "message", Plain: true}},
+		Kinds: []engine.Kind{{ID: kindMessage, Short: "msg", Name: "Message", Plain: true}},
 		Facts: []engine.FactKind{
 			{ID: factLamport, Says: "{key} has the Lamport timestamp {value}"},
 			{ID: factVector, Says: "{key} has the vector timestamp {value}"},

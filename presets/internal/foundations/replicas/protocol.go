@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/checkplan"
+	"synod/engine/vocabulary"
 )
 
 var (
@@ -39,7 +40,7 @@ func Protocol() *engine.Protocol {
 	copies := engine.Phrases("{copy}", "holds back {waiting}")
 	return &engine.Protocol{
 		Name: "replicas", Title: "Replicated registers", About: aboutText,
-		Terms: engine.MustTerms(termsText), Rules: engine.MustRules(rulesText), Layout: engine.Columns, Build: buildSetup,
+		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{
 			{Name: "processes", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 1, Max: 6},
 			{Name: "writes", Help: "where a write takes effect first: primary, at the server S, which orders all writes; local, in the writer's own copy",
@@ -54,10 +55,10 @@ func Protocol() *engine.Protocol {
 			{ID: "primary", Plural: "primaries", Column: 1, Hub: true, Says: copies},
 		},
 		Kinds: []engine.Kind{
-			{ID: kindWrite, Short: "write", Name: "Write", Phase: "write", Plain: true},
-			{ID: kindUpdate, Short: "update", Name: "Update", Phase: "write", Plain: true},
-			{ID: kindRead, Short: "read", Name: "Read", Phase: "read", Plain: true},
-			{ID: kindValue, Short: "value", Name: "Value", Phase: "read", Plain: true, Reply: true},
+			{ID: kindWrite, Short: "write", Name: "Write", Plain: true},
+			{ID: kindUpdate, Short: "update", Name: "Update", Plain: true},
+			{ID: kindRead, Short: "read", Name: "Read", Plain: true},
+			{ID: kindValue, Short: "value", Name: "Value", Plain: true, Reply: true},
 		},
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose/styled"
@@ -18,7 +17,7 @@ import (
 // Compare puts beside each panel the corresponding state of a second run, below the question that
 // the two answer differently. The second run is the script other, or else the branch or the change
 // of settings that words names.
-func (f *Figure) Compare(words string, other *script.Script, protocols engine.Registry) error {
+func (f *Figure) Compare(words string, other *script.Script, protocols script.Registry) error {
 	if f.Time != nil {
 		return errors.New("a sequence diagram shows one run; name single steps, such as --steps 3,7")
 	}

@@ -33,7 +33,7 @@ type Handout struct {
 
 // Compare adds to the answers a comparison of the end of r, one of h.Runs, with a second run; see
 // Figure.Compare.
-func (h *Handout) Compare(r *transcript.Run, words string, other *script.Script, protocols engine.Registry) error {
+func (h *Handout) Compare(r *transcript.Run, words string, other *script.Script, protocols script.Registry) error {
 	f, err := FigureOf(r, "")
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ func (o *Opening) Sets(s engine.Setting) bool { return o != nil && s.Name == o.P
 
 // WithOpening returns a copy of a cluster's script, which has no steps, with the opening that suits it. It returns the
 // script itself if there is none, or if the script sets that parameter itself.
-func WithOpening(cluster *script.Script, protocols engine.Registry) *script.Script {
+func WithOpening(cluster *script.Script, protocols script.Registry) *script.Script {
 	w, err := cluster.World(protocols)
 	if err != nil { // opening the script reports it
 		return cluster

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 )
 
 // System is a real system that runs as a cluster: a protocol with the system's defaults and labels.
@@ -75,19 +76,19 @@ func IsOffByDefault(sys *engine.System, rule string) bool {
 
 // CompareWithDefaults returns the defaults of the real system whose labels a cluster uses, starting with those
 // that the cluster departs from. It returns nil if no such system runs as a cluster.
-func CompareWithDefaults(sys *engine.System) []engine.Difference {
+func CompareWithDefaults(sys *engine.System) []vocabulary.Difference {
 	s := SystemOf(sys)
 	if s == nil {
 		return nil
 	}
 
-	var departures, kept []engine.Difference
+	var departures, kept []vocabulary.Difference
 	for _, d := range s.Defaults {
 		if actual := d.findDepartures(sys.Config()); actual != nil {
 			text := fmt.Sprintf("This run departs from a default, with %s. %s", strings.Join(actual, " and "), d.Text)
-			departures = append(departures, engine.Difference{Text: text, Source: d.Source})
+			departures = append(departures, vocabulary.Difference{Text: text, Source: d.Source})
 		} else {
-			kept = append(kept, engine.Difference{Text: "A default that this run keeps: " + d.Text, Source: d.Source})
+			kept = append(kept, vocabulary.Difference{Text: "A default that this run keeps: " + d.Text, Source: d.Source})
 		}
 	}
 	return append(departures, kept...)

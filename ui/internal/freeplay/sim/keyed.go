@@ -228,7 +228,7 @@ func ParseConditions(text string, sys *engine.System) Conditions {
 // holds. When the result is assigned to Sim.Delays, a banned step is only postponed until its ban ends.
 func CompileBans(lines []string, sys *engine.System) (menu engine.Menu, err error) {
 	for _, line := range lines {
-		ban, err := engine.ParseBan(line)
+		ban, err := script.ParseBan(line)
 		if err != nil {
 			return engine.Menu{}, err
 		}

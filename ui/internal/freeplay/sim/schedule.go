@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/relay"
 	"synod/ui/internal/narrate/delay"
 )
 
@@ -114,7 +115,7 @@ func (sc *schedule) updateHostClocks(c engine.Choice) {
 // recoverPanic turns a panic in a protocol's declarations into sc.err. It must be deferred directly.
 func (sc *schedule) recoverPanic() {
 	if p := recover(); p != nil {
-		sc.err = errors.New("the protocol cannot run in simulated time: its Workload or Suspends ends in " + engine.Panicked(p))
+		sc.err = errors.New("the protocol cannot run in simulated time: its Workload or Suspends ends in " + relay.Panicked(p))
 	}
 }
 

@@ -80,17 +80,17 @@ func (p *Proof) Verdict() Verdict {
 
 // Questions checks the answers of all questions of a script, in order. o limits the searches. It
 // fails if the script is invalid or a claim cannot be checked.
-func Questions(ctx context.Context, s *script.Script, protocols engine.Registry, o explore.Options) ([]Proof, error) {
+func Questions(ctx context.Context, s *script.Script, protocols script.Registry, o explore.Options) ([]Proof, error) {
 	return checkEntries(ctx, s, protocols, o, script.Ask)
 }
 
 // Narration is like Questions, for the claims of a script's narration.
-func Narration(ctx context.Context, s *script.Script, protocols engine.Registry, o explore.Options) ([]Proof, error) {
+func Narration(ctx context.Context, s *script.Script, protocols script.Registry, o explore.Options) ([]Proof, error) {
 	return checkEntries(ctx, s, protocols, o, script.Narrate)
 }
 
 // checkEntries checks the claims of all entries of one kind.
-func checkEntries(ctx context.Context, s *script.Script, protocols engine.Registry, o explore.Options, kind script.EntryKind) ([]Proof, error) {
+func checkEntries(ctx context.Context, s *script.Script, protocols script.Registry, o explore.Options, kind script.EntryKind) ([]Proof, error) {
 	w, err := s.World(protocols)
 	if err != nil {
 		return nil, err
@@ -115,7 +115,7 @@ func checkEntries(ctx context.Context, s *script.Script, protocols engine.Regist
 type checker struct {
 	ctx       context.Context
 	script    *script.Script
-	protocols engine.Registry
+	protocols script.Registry
 	start     *engine.World
 	time      *timeline.Timeline
 	options   explore.Options

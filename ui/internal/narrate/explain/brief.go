@@ -8,6 +8,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/engine/vocabulary"
 	"synod/ui/internal/narrate"
 )
 
@@ -53,12 +54,12 @@ func SimplifyViolation(t engine.Tally, w *engine.World) string {
 // NameByClient names the operations in a text about the state w by their clients, and removes a final full stop.
 // The text must have the names that the screen shows.
 func NameByClient(text string, w *engine.World) string {
-	var words []engine.OwnWord
+	var words []vocabulary.OwnWord
 	for _, op := range w.History().Ops() {
 		id, client := narrate.OnScreen(w.System(), op.ID), narrate.OnScreen(w.System(), string(op.Client))
-		words = append(words, engine.OwnWord{Plain: id + " " + op.Name, Own: client + "'s " + op.Name})
+		words = append(words, vocabulary.OwnWord{Plain: id + " " + op.Name, Own: client + "'s " + op.Name})
 	}
-	return strings.TrimSuffix(engine.Reword(text, words), ".")
+	return strings.TrimSuffix(vocabulary.Reword(text, words), ".")
 }
 
 // ViolationOf returns how the run to p has violated the promised property with the given name. It is zero if it has not.

@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/narrate/fault"
 )
 
 func TestEveryVerbIsOrdinaryOrHasAKind(t *testing.T) {
 	ordinary := []engine.Verb{engine.DeliverMsg, engine.CallOp, engine.Wait, engine.Assume}
-	for i := range engine.Verbs() {
+	for i := range script.Verbs() {
 		verb := engine.Verb(i + 1)
 		if got, want := fault.Of(verb) != nil, !slices.Contains(ordinary, verb); got != want {
 			t.Errorf("%s has a kind = %t, want %t", verb, got, want)

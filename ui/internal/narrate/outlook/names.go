@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/engine/vocabulary"
 )
 
 // Name returns the display name of a node or a host. The picture labels hosts, so a node normally has the name of its
@@ -34,8 +35,8 @@ func NamePart(sys *engine.System, id engine.NodeID) string {
 }
 
 // HostWords finds the nodes in text that are displayed under the name of their host. For each, it returns a
-// replacement of the node's ID by that name, for use with engine.Reword.
-func HostWords(sys *engine.System, text string) (replacements []engine.OwnWord) {
+// replacement of the node's ID by that name, for use with vocabulary.Reword.
+func HostWords(sys *engine.System, text string) (replacements []vocabulary.OwnWord) {
 	for _, n := range sys.Nodes() {
 		id := string(n.ID)
 		if id == string(n.Host) || !strings.Contains(text, id) {
@@ -45,7 +46,7 @@ func HostWords(sys *engine.System, text string) (replacements []engine.OwnWord) 
 		ownName := sys.Protocol().NodeName(n.ID)
 		displayName := Name(sys, n.ID) // either ownName or the host's name
 		if displayName != ownName {
-			replacements = append(replacements, engine.OwnWord{Plain: id, Own: displayName}) // Reword replaces Plain with Own
+			replacements = append(replacements, vocabulary.OwnWord{Plain: id, Own: displayName}) // Reword replaces Plain with Own
 		}
 	}
 	return replacements

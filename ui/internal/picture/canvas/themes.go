@@ -10,7 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // roleNames are the names of the roles after Plain, as used in the settings.
@@ -76,7 +76,7 @@ func (t *Theme) Sixteen() *Theme {
 func (t *Theme) With(role, value string) (*Theme, error) {
 	i := slices.Index(roleNames, role)
 	if i < 0 {
-		return nil, fmt.Errorf("there is no '%s' to colour; expected %s", role, engine.Nearest(role, roleNames))
+		return nil, fmt.Errorf("there is no '%s' to colour; expected %s", role, usertext.Nearest(role, roleNames))
 	}
 	c, err := parseColour(value)
 	if err != nil {

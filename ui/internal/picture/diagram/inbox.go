@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/ui/internal/narrate"
 )
 
@@ -113,7 +114,7 @@ func (sb *builder) rowOf(id engine.NodeID) int {
 // paperLabel is like messageLabel, but the full label uses the names of the selected paper, if any.
 func (sb *builder) paperLabel(e *engine.Message) (full, short string) {
 	full, short = sb.messageLabel(e)
-	if sb.sys.Labels() != engine.Plain {
+	if sb.sys.Labels() != vocabulary.Plain {
 		full = sb.cleanText(narrate.Label(sb.p, e))
 	}
 	return full, short

@@ -603,6 +603,6 @@ func (t *Time) AreUnconnected(a, b int) bool {
 	}
 	sys := t.builder.sys
 	role := sys.Role(t.Lanes[a].Nodes[0])
-	mayTalk := role.Peers || (!role.Client && sys.Protocol().Layout == engine.Ring)
+	mayTalk := role.Peers || (!role.Client && sys.Protocol().Ring)
 	return role.ID == sys.Role(t.Lanes[b].Nodes[0]).ID && !mayTalk
 }

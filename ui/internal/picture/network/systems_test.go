@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"synod/engine"
+	"synod/engine/vocabulary"
 	"synod/internal/testenv"
 	"synod/presets"
 	"synod/ui/internal/narrate"
@@ -104,7 +105,7 @@ func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
 		foreign := regexp.MustCompile(`(?i)\b(` + foreignTerms[system] + `)\b`)
 		sys := r.last.State().System()
 		for _, id := range sys.Config().Off { // a caption's spare rows explain them
-			text := engine.Reword(sys.Protocol().Rule(id).Off, sys.Protocol().LabelSet(sys.Labels()).Words)
+			text := vocabulary.Reword(sys.Protocol().Rule(id).Off, sys.Protocol().LabelSet(sys.Labels()).Words)
 			if term := foreign.FindString(text); term != "" && !slices.Contains(outlook.Vocabulary(sys).AbsentRules, id) {
 				t.Errorf("%s, rule %s: got %q in: %s", scenario.Name, id, term, text)
 			}

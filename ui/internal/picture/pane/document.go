@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/text/signs"
@@ -12,7 +13,7 @@ import (
 )
 
 // Document draws a protocol's custom panel, one block below the other.
-func Document(c *canvas.Canvas, doc engine.Doc, v *View) {
+func Document(c *canvas.Canvas, doc panel.Doc, v *View) {
 	p := docWriter{sheet{c: c, y: -max(0, v.Scroll)}}
 	if v.World != nil {
 		p.palette = newPalette(v.World.System())
@@ -29,29 +30,29 @@ func Document(c *canvas.Canvas, doc engine.Doc, v *View) {
 // docWriter draws the blocks of a document.
 type docWriter struct{ sheet }
 
-func (d *docWriter) drawBlock(b engine.Block) {
+func (d *docWriter) drawBlock(b panel.Block) {
 	switch b := b.(type) {
-	case engine.Text:
+	case panel.Text:
 		d.drawText(b)
-	case engine.Table:
-		d.drawTable(b.Head, len(b.Rows), func(i int) (engine.Span, []engine.Span) { return engine.Span{}, b.Rows[i] }, 0)
-	case engine.Grid:
-		d.drawTable(b.Columns, len(b.Rows), func(i int) (engine.Span, []engine.Span) { return b.Rows[i].Label, b.Rows[i].Cells }, 1)
-	case engine.Tree:
+	case panel.Table:
+		d.drawTable(b.Head, len(b.Rows), func(i int) (panel.Span, []panel.Span) { return panel.Span{}, b.Rows[i] }, 0)
+	case panel.Grid:
+		d.drawTable(b.Columns, len(b.Rows), func(i int) (panel.Span, []panel.Span) { return b.Rows[i].Label, b.Rows[i].Cells }, 1)
+	case panel.Tree:
 		d.drawTree(b, "", "")
-	case engine.Plot:
+	case panel.Plot:
 		d.drawPlot(b)
-	case engine.Bars:
+	case panel.Bars:
 		d.drawBars(b)
 	}
 }
 
 // drawSpan draws a span in at most maxWidth cells and returns the x after it. A span with a node
 // has that node's colour and click target.
-func (d *docWriter) drawSpan(x, maxWidth int, sp engine.Span) int {
+func (d *docWriter) drawSpan(x, maxWidth int, sp panel.Span) int {
 	c, st := d.c, canvas.Plain
 	if sp.Node != "" {
-		c, st = c.Aim(NodeTarget(sp.Node)), d.palette.styleOf(sp.Node)
+		c, st = c.Aim(NodeTarget(sp.Node)), d.palette.styleOf(engine.NodeID(sp.Node))
 	}
 	if sp.Bold {
 		st = st.Bold()
@@ -66,7 +67,7 @@ func (d *docWriter) drawSpan(x, maxWidth int, sp engine.Span) int {
 }
 
 // drawText draws a paragraph, wrapped at spaces.
-func (d *docWriter) drawText(t engine.Text) {
+func (d *docWriter) drawText(t panel.Text) {
 	w, _ := d.c.Size()
 	x, blank := 0, false
 	for _, sp := range t {
@@ -102,7 +103,7 @@ func wordEnd(s string) int {
 }
 
 // drawTable draws a header, a rule and n rows. labels is 1 if the rows have a label column, else 0.
-func (d *docWriter) drawTable(head []string, n int, row func(int) (label engine.Span, cells []engine.Span), labels int) {
+func (d *docWriter) drawTable(head []string, n int, row func(int) (label panel.Span, cells []panel.Span), labels int) {
 	widths := make([]int, labels+len(head))
 	for i, h := range head {
 		widths[labels+i] = canvas.Width(h)
@@ -168,7 +169,7 @@ func (d *docWriter) drawHeader(head []string, widths []int, labels int) {
 	d.y += 2
 }
 
-func (d *docWriter) drawRow(label engine.Span, cells []engine.Span, widths []int, labels int) {
+func (d *docWriter) drawRow(label panel.Span, cells []panel.Span, widths []int, labels int) {
 	x := 0
 	if labels > 0 {
 		d.drawSpan(0, widths[0], label)
@@ -181,7 +182,7 @@ func (d *docWriter) drawRow(label engine.Span, cells []engine.Span, widths []int
 }
 
 // drawTree draws t's label after the prefix first, and its subtrees after the prefix rest.
-func (d *docWriter) drawTree(t engine.Tree, first, rest string) {
+func (d *docWriter) drawTree(t panel.Tree, first, rest string) {
 	w, _ := d.c.Size()
 	x := d.c.Text(0, d.y, first, canvas.Frame)
 	d.drawSpan(x, w-x, t.Label)
@@ -200,7 +201,7 @@ var eighths = [...]string{" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", 
 const plotHeight = 6
 
 // drawPlot draws values as columns, scaled from zero to their maximum.
-func (d *docWriter) drawPlot(g engine.Plot) {
+func (d *docWriter) drawPlot(g panel.Plot) {
 	w, _ := d.c.Size()
 	if g.Title != "" {
 		d.c.Text(0, d.y, g.Title, canvas.Plain.Bold())
@@ -247,7 +248,7 @@ func (d *docWriter) drawPlotColumn(x int, v, top float64) {
 }
 
 // drawBars draws a horizontal bar chart.
-func (d *docWriter) drawBars(g engine.Bars) {
+func (d *docWriter) drawBars(g panel.Bars) {
 	w, _ := d.c.Size()
 	if g.Title != "" {
 		d.c.Text(0, d.y, g.Title, canvas.Plain.Bold())
@@ -265,7 +266,7 @@ func (d *docWriter) drawBars(g engine.Bars) {
 		if top > 0 && room > 0 {
 			n = int(b.Value/top*float64(room) + 0.5)
 		}
-		d.c.HLine(label+1, d.y, n, "█", d.palette.styleOf(b.Label.Node))
+		d.c.HLine(label+1, d.y, n, "█", d.palette.styleOf(engine.NodeID(b.Label.Node)))
 		d.c.Text(label+2+n, d.y, formatNumber(b.Value), canvas.Plain)
 		d.y++
 	}
@@ -275,18 +276,18 @@ func (d *docWriter) drawBars(g engine.Bars) {
 func formatNumber(v float64) string { return strconv.FormatFloat(v, 'g', 5, 64) }
 
 // Print renders a document as plain text of the given width.
-func Print(doc engine.Doc, width int, ascii bool) string {
+func Print(doc panel.Doc, width int, ascii bool) string {
 	var text strings.Builder
 	for i, b := range doc {
 		if i > 0 {
 			text.WriteString("\n")
 		}
 		switch b := b.(type) {
-		case engine.Table:
+		case panel.Table:
 			text.WriteString(printTable(b.Head, b.Rows, width, ascii))
 		default:
 			c := canvas.New(width, blockHeight(b, width, ascii), canvas.Mono(), ascii)
-			Document(c, engine.Doc{b}, &View{})
+			Document(c, panel.Doc{b}, &View{})
 			text.WriteString(c.String())
 		}
 	}
@@ -294,7 +295,7 @@ func Print(doc engine.Doc, width int, ascii bool) string {
 }
 
 // printTable renders a table as text, wrapping cells within their columns.
-func printTable(head []string, rows [][]engine.Span, width int, ascii bool) string {
+func printTable(head []string, rows [][]panel.Span, width int, ascii bool) string {
 	texts := make([][]string, len(rows))
 	for i, row := range rows {
 		for _, cell := range row {
@@ -312,7 +313,7 @@ func printTable(head []string, rows [][]engine.Span, width int, ascii bool) stri
 }
 
 // blockHeight returns the number of lines that a block needs.
-func blockHeight(b engine.Block, width int, ascii bool) int {
+func blockHeight(b panel.Block, width int, ascii bool) int {
 	p := docWriter{sheet{c: canvas.New(width, 0, canvas.Mono(), ascii)}}
 	p.drawBlock(b)
 	return p.y

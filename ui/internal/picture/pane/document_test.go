@@ -4,16 +4,16 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
+	"synod/engine/panel"
 	"synod/ui/internal/picture/pane"
 )
 
 // A document is printed in full and within the given width.
 func TestPrint(t *testing.T) {
-	doc := engine.Doc{
-		engine.Text{{Text: strings.Repeat("word ", 40)}},
-		engine.Table{Head: []string{"a", "b"}, Rows: [][]engine.Span{{{Text: "1"}, {Text: "2"}}, {{Text: "3"}, {Text: "4"}}}},
-		engine.Plot{Title: "rising", Values: []float64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, From: "0 ms", To: "9 ms"},
+	doc := panel.Doc{
+		panel.Text{{Text: strings.Repeat("word ", 40)}},
+		panel.Table{Head: []string{"a", "b"}, Rows: [][]panel.Span{{{Text: "1"}, {Text: "2"}}, {{Text: "3"}, {Text: "4"}}}},
+		panel.Plot{Title: "rising", Values: []float64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, From: "0 ms", To: "9 ms"},
 	}
 	for _, width := range []int{24, 40, 80} {
 		text := pane.Print(doc, width, false)

@@ -72,7 +72,7 @@ func (f *fixture) view() *pane.View {
 		v.Rows = append(v.Rows, pane.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name}, Prompt: true, Spec: &specs[0]})
 	}
 	for _, m := range p.World.Waiting() {
-		v.Rows = append(v.Rows, pane.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: m.Reason})
+		v.Rows = append(v.Rows, pane.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})
 	}
 	for i, r := range v.Rows {
 		if f.chosen != "" && strings.HasPrefix(r.Choice.Line(), f.chosen) {
@@ -180,7 +180,7 @@ func (f *fixture) playScript(t *testing.T, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := sc.World(engine.Registry{poll()})
+	w, err := sc.World(script.Registry{poll()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/engine"
+	"synod/engine/panel"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
 )
@@ -35,13 +35,13 @@ func TestNodeHintsAtOverflow(t *testing.T) {
 
 func TestDocument(t *testing.T) {
 	v := paxosRun(t)
-	doc := engine.Doc{
-		engine.Text{{Text: "R + W is 4, more than N: every read quorum meets "}, {Text: "P1", Node: "P1"}, {Text: "'s write quorum."}},
-		engine.Table{Head: []string{"replica", "cart"}, Rows: [][]engine.Span{{{Text: "A1", Node: "A1"}, {Text: "pear", Bold: true}}, {{Text: "A2", Node: "A2"}, {Text: "nothing"}}}},
-		engine.Grid{Columns: []string{"A1", "A2"}, Rows: []engine.GridRow{{Label: engine.Span{Text: "1.P1", Node: "P1"}, Cells: []engine.Span{{Text: "pear"}, {Text: "-"}}}}},
-		engine.Tree{Label: engine.Span{Text: "start"}, Below: []engine.Tree{{Label: engine.Span{Text: "a"}, Below: []engine.Tree{{Label: engine.Span{Text: "a1"}}}}, {Label: engine.Span{Text: "b"}}}},
-		engine.Plot{Title: "staleness", Values: []float64{0, 1, 2, 3, 5, 8, 5, 3}},
-		engine.Bars{Title: "load", Bars: []engine.Bar{{Label: engine.Span{Text: "P1", Node: "P1"}, Value: 3}, {Label: engine.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
+	doc := panel.Doc{
+		panel.Text{{Text: "R + W is 4, more than N: every read quorum meets "}, {Text: "P1", Node: "P1"}, {Text: "'s write quorum."}},
+		panel.Table{Head: []string{"replica", "cart"}, Rows: [][]panel.Span{{{Text: "A1", Node: "A1"}, {Text: "pear", Bold: true}}, {{Text: "A2", Node: "A2"}, {Text: "nothing"}}}},
+		panel.Grid{Columns: []string{"A1", "A2"}, Rows: []panel.GridRow{{Label: panel.Span{Text: "1.P1", Node: "P1"}, Cells: []panel.Span{{Text: "pear"}, {Text: "-"}}}}},
+		panel.Tree{Label: panel.Span{Text: "start"}, Below: []panel.Tree{{Label: panel.Span{Text: "a"}, Below: []panel.Tree{{Label: panel.Span{Text: "a1"}}}}, {Label: panel.Span{Text: "b"}}}},
+		panel.Plot{Title: "staleness", Values: []float64{0, 1, 2, 3, 5, 8, 5, 3}},
+		panel.Bars{Title: "load", Bars: []panel.Bar{{Label: panel.Span{Text: "P1", Node: "P1"}, Value: 3}, {Label: panel.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
 	}
 	c := canvas.New(44, 34, canvas.Mono(), false)
 	pane.Document(c, doc, v)

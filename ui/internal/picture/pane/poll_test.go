@@ -17,7 +17,7 @@ func poll() *engine.Protocol {
 			{ID: "voter", Plural: "voters", Column: 1, Hub: true},
 			{ID: "watcher", Plural: "watchers", Column: 2},
 		},
-		Kinds: []engine.Kind{{ID: "ask", Short: "a", Phase: "Asking", Plain: true}, {ID: "vote", Short: "v", Phase: "Voting"}},
+		Kinds: []engine.Kind{{ID: "ask", Short: "a", Plain: true}, {ID: "vote", Short: "v"}},
 		Facts: []engine.FactKind{
 			{ID: "vote", Says: "{node} voted for {value}"},
 			{ID: "elected", Glyph: "★", Milestone: true, Says: "elected: {value}"},

@@ -56,7 +56,7 @@ func (m stubMessage) Text() string { return m.text }
 
 // stubSystem declares how many nodes of each role there are.
 type stubSystem struct {
-	layout              engine.Layout
+	isRing              bool
 	left, hub, right    int
 	leftName, rightName string
 	fields              []engine.Field
@@ -71,11 +71,11 @@ func (sys stubSystem) world(t testing.TB) *engine.World {
 	}
 	leads := func(n engine.Node) bool { return n.Fields()[0].Text == "leads" }
 	p := &engine.Protocol{
-		Name: "props", Layout: sys.layout,
+		Name: "props", Ring: sys.isRing,
 		Roles: []engine.Role{
 			{ID: "left", Plural: "senders", Column: 0, Hue: true, Leads: leads, Calls: calls},
 			{ID: "hub", Plural: "keepers", Column: 1, Hub: true, Calls: calls},
-			{ID: "right", Plural: "hearers", Column: 2, Client: sys.layout == engine.Ring, Calls: calls},
+			{ID: "right", Plural: "hearers", Column: 2, Client: sys.isRing, Calls: calls},
 		},
 		Kinds: []engine.Kind{{ID: "ask", Short: "1a", Name: "Ask"}, {ID: "tell", Short: "2b", Name: "Tell"}, {ID: "put-ok"}},
 		Facts: []engine.FactKind{{ID: "set", Glyph: "★", Milestone: true, Says: "{node} was set to {key}"}},
@@ -143,7 +143,7 @@ func drawPicture(v *pane.View, w, h int) string {
 var (
 	paxosLike = stubSystem{left: 2, hub: 3, right: 2, leftName: "P", rightName: "L",
 		fields: []engine.Field{{ID: "promised", Text: "1.P1", Durable: true}, {ID: "heard", Text: "-"}}}
-	ringLike = stubSystem{layout: engine.Ring, left: 6, right: 2, leftName: "dev", rightName: "c",
+	ringLike = stubSystem{isRing: true, left: 6, right: 2, leftName: "dev", rightName: "c",
 		fields: []engine.Field{{ID: "foo/bar", Text: "v1 {dev2:1}", Durable: true}, {ID: "acks", Text: "2 of W 2"}}}
 )
 

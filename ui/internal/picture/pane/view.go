@@ -201,4 +201,4 @@ func pictureSection(sys *engine.System, id engine.NodeID) (at int) {
 }
 
 // Rings reports whether the protocol lays its nodes out on a ring.
-func (v *View) Rings() bool { return v.World.System().Protocol().Layout == engine.Ring }
+func (v *View) Rings() bool { return v.World.System().Protocol().Ring }

@@ -5,7 +5,7 @@ package probe
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/screen"
 	"synod/ui/internal/screen/lesson"
@@ -22,7 +22,7 @@ import (
 // The parameters and results of type any have types of package tui, which imports this package.
 var (
 	ShellOf        func(model any) Shell
-	NewModel       func(options any, protocols engine.Registry) (model any, err error)
+	NewModel       func(options any, protocols script.Registry) (model any, err error)
 	NewNotesScreen func(scenes any) (screen any, err error)
 	CanSuspend     *bool
 )

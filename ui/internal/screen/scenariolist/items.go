@@ -10,7 +10,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/feature/course/catalog"
@@ -74,7 +73,7 @@ func listItems(config Config) (items []item) {
 
 // lessonItems returns the lessons of the course by track, with the user's progress. Some lessons are followed by
 // a Decide round, an exercise in which the user plays the role of one node. The core ends with practice problems.
-func lessonItems(protocols engine.Registry) (items []item) {
+func lessonItems(protocols script.Registry) (items []item) {
 	progress, _ := userdata.ReadProgress() // empty if it cannot be read
 	for _, l := range catalog.LessonsByTrack() {
 		track, _ := tracks.Of(l.ID)
@@ -113,7 +112,7 @@ func practiceItem(p tracks.Practice, group string) item {
 }
 
 // lessonItem returns the list item for a lesson, with a check mark if the user has done it.
-func lessonItem(l presets.Lesson, group string, progress userdata.Progress, protocols engine.Registry) item {
+func lessonItem(l presets.Lesson, group string, progress userdata.Progress, protocols script.Registry) item {
 	title := narrate.Clean(l.Title())
 	if _, isDone := progress.Lessons[l.ID]; isDone {
 		title += " ✓"
@@ -134,7 +133,7 @@ func lessonItem(l presets.Lesson, group string, progress userdata.Progress, prot
 
 // describeLesson returns the paragraphs of a lesson's preview: those of its first scene, with the lesson's aim as
 // the summary, and the user's best result. It parses the whole lesson, so it is called only on selection.
-func describeLesson(id string, progress userdata.Progress, protocols engine.Registry) []string {
+func describeLesson(id string, progress userdata.Progress, protocols script.Registry) []string {
 	lesson, _ := presets.FindLesson(id)
 	paragraphs := describeScript(lesson.Scenes[0].Script, protocols)
 	paragraphs[summaryParagraph] = narrate.Clean(lesson.Aim())
@@ -163,7 +162,7 @@ func roleItem(role *roleplay.Role, group string) item {
 }
 
 // presetItems returns the built-in scenarios.
-func presetItems(protocols engine.Registry) (items []item) {
+func presetItems(protocols script.Registry) (items []item) {
 	for _, p := range catalog.BrowseOrder() {
 		items = append(items, presetItem(p, protocols))
 	}
@@ -171,7 +170,7 @@ func presetItems(protocols engine.Registry) (items []item) {
 }
 
 // presetItem returns the list item for a built-in scenario. The whole script is parsed only when it is selected.
-func presetItem(p catalog.Listed, protocols engine.Registry) item {
+func presetItem(p catalog.Listed, protocols script.Registry) item {
 	load := sync.OnceValue(func() *script.Script {
 		whole, _ := presets.Find(p.Name)
 		return whole.Script
@@ -199,7 +198,7 @@ func presetItem(p catalog.Listed, protocols engine.Registry) item {
 }
 
 // offeredItems returns an item for each scene. A scene named after a lesson becomes that lesson's item.
-func offeredItems(scenes []catalog.Scene, lessons []item, protocols engine.Registry) (items []item) {
+func offeredItems(scenes []catalog.Scene, lessons []item, protocols script.Registry) (items []item) {
 	for i, scene := range scenes {
 		if playlist.IsSlide(scene.Script) { // the lecture leads through it, but it is no scenario
 			continue
@@ -244,7 +243,7 @@ func showError(h Host, err error) tea.Cmd {
 
 // describeScript returns the title, summary and length of a script, then the property that it is
 // about and the rules that are off, if any.
-func describeScript(s *script.Script, protocols engine.Registry) []string {
+func describeScript(s *script.Script, protocols script.Registry) []string {
 	head := &s.Head
 	length := fmt.Sprintf("%d steps, then you choose.", s.Choices())
 	if head.Guided {
@@ -267,7 +266,7 @@ func describeScript(s *script.Script, protocols engine.Registry) []string {
 }
 
 // describeProperty states the property that a script is about; "" if there is none.
-func describeProperty(s *script.Script, protocols engine.Registry) string {
+func describeProperty(s *script.Script, protocols script.Registry) string {
 	w, err := s.World(protocols)
 	if err != nil {
 		return ""

@@ -2,7 +2,6 @@
 package adapt
 
 import (
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/session"
 	"synod/ui/internal/storage/recfile"
@@ -10,7 +9,7 @@ import (
 
 // Scenario returns changed, which is original with overrides, with its steps translated where they no longer fit.
 // A lesson stays as it is, and so does a user's file, whose author needs to see what fails.
-func Scenario(original, changed *script.Script, protocols engine.Registry) *script.Script {
+func Scenario(original, changed *script.Script, protocols script.Registry) *script.Script {
 	session, err := session.Open(original, protocols)
 	if err != nil || !original.BuiltIn || original.Head.Lesson.ID != "" {
 		return changed

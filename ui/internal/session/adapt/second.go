@@ -9,7 +9,7 @@ import (
 
 // FinishRequests gives the second run of a comparison steps of its own, if it repeats a built-in scenario under other
 // settings and would leave requests open that those steps finish. It returns their timeline, or else nil.
-func FinishRequests(first *session.Session, second *session.Second, protocols engine.Registry) *timeline.Timeline {
+func FinishRequests(first *session.Session, second *session.Second, protocols script.Registry) *timeline.Timeline {
 	scenario := first.Script
 	changed, _, err := scenario.Under(second.Words, protocols)
 	if err != nil || second.Run != nil || !scenario.BuiltIn {

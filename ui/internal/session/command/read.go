@@ -10,6 +10,7 @@ import (
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/session"
@@ -308,7 +309,7 @@ func (r reader) findRivals(word, rest string) []string {
 		}
 	}
 
-	closest := engine.Closest(word, slices.Concat(commands, script.Words(), script.HeadKeys(), r.listOperationNames()))
+	closest := usertext.Closest(word, slices.Concat(commands, script.Words(), script.HeadKeys(), r.listOperationNames()))
 	rivals := slices.DeleteFunc(closest, func(w string) bool { return !slices.Contains(commands, w) })
 	if len(rivals) == 0 {
 		return nil

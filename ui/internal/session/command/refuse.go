@@ -10,6 +10,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
 )
 
@@ -185,11 +186,11 @@ func (r reader) refuseWithHelp(problem string) Reading {
 func (r reader) looksLikeStep(text string) bool {
 	word, rest := cutWord(text)
 	if rest == "" {
-		return slices.Contains(engine.Verbs(), word)
+		return slices.Contains(script.Verbs(), word)
 	}
 
 	operand := strings.Fields(rest)[0]
-	return engine.Closest(word, engine.Verbs()) != nil && (strings.ContainsAny(operand, ">-0123456789") || r.namesNode(operand))
+	return usertext.Closest(word, script.Verbs()) != nil && (strings.ContainsAny(operand, ">-0123456789") || r.namesNode(operand))
 }
 
 // refuseUnknownPicture returns the refusal of "show" with something that is no picture, and reports whether rest is that.
@@ -211,14 +212,14 @@ func (r reader) refuseUnknownPicture(rest string) (refusal Reading, ok bool) {
 	})
 	switch {
 	case operands == "":
-		problem += "; expected " + engine.Nearest(abbreviate(word), drawn)
+		problem += "; expected " + usertext.Nearest(abbreviate(word), drawn)
 	case named >= 0:
 		problem += "; write show " + drawn[named]
 	default:
 		problem += "; show alone lists the pictures"
 	}
 
-	if operands != "" || engine.Closest(word, drawn) == nil { // it is no misspelling
+	if operands != "" || usertext.Closest(word, drawn) == nil { // it is no misspelling
 		problem = strings.TrimSuffix(problem, "?") + "; " + searchAdvice.in(r.entrance)
 	}
 	return Reading{Problem: problem, isAdvice: named >= 0}, true
@@ -373,7 +374,7 @@ func (r reader) listNearCommands(word string) []string {
 	for _, c := range table {
 		known = append(known, c.word)
 	}
-	return engine.Closest(word, slices.DeleteFunc(known, func(w string) bool { return len(w) <= 2 || slices.Contains(fileWords, w) }))
+	return usertext.Closest(word, slices.DeleteFunc(known, func(w string) bool { return len(w) <= 2 || slices.Contains(fileWords, w) }))
 }
 
 // fileWords are the keywords that only a file may use.

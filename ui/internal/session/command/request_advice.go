@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // This file finds what the user may mean by a request whose arguments do not fit, such as "write 5 to x on B". Each
@@ -108,8 +109,8 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 		return r.refuseOperation(spec)
 	}
 	for word := range strings.FieldsSeq(typed) {
-		if utf8.RuneCountInString(word) > engine.MaxWordLen {
-			return Reading{Problem: fmt.Sprintf("%s is too long; expected at most %d characters", quote(word), engine.MaxWordLen)}
+		if utf8.RuneCountInString(word) > usertext.MaxWordLen {
+			return Reading{Problem: fmt.Sprintf("%s is too long; expected at most %d characters", quote(word), usertext.MaxWordLen)}
 		}
 	}
 

@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/session"
 )
@@ -68,7 +69,7 @@ func ReadArguments(typed string, suggested engine.Choice, s *session.Session) (c
 		line = rephrased
 	}
 	call, err := engine.ParseChoice(line)
-	if syntax, ok := errors.AsType[*engine.SyntaxError](err); ok {
+	if syntax, ok := errors.AsType[*usertext.SyntaxError](err); ok {
 		syntax.Col = max(1, syntax.Col-hiddenColumns)
 	}
 	if err != nil {

@@ -145,7 +145,7 @@ func (r reader) formatSetting(name, value string) (override string, hasType bool
 	p := r.findParam(name)
 	switch {
 	case name == "network":
-		_, err := engine.ParseNetwork(lower)
+		_, err := script.ParseNetwork(lower)
 		return name + "=" + lower, err == nil
 	case p == nil && sign != "" && slices.Contains(r.sys.Protocol().Switches(), name):
 		return sign + name, true

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
 )
 
@@ -48,7 +49,7 @@ func (d *Debugger) parseBreakpoint(text string) (b breakpoint, problem string) {
 			}
 		}
 		if kinds := sys.Protocol().KindNames(); !slices.Contains(kinds, rest) {
-			return b, narrate.Clean("there is no message kind '" + rest + "'; expected " + engine.Nearest(rest, kinds))
+			return b, narrate.Clean("there is no message kind '" + rest + "'; expected " + usertext.Nearest(rest, kinds))
 		}
 		return breakpoint{"kind " + rest, func(p *timeline.Point) string { return matchKind(p, rest) }}, ""
 	case "node":

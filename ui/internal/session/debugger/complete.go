@@ -46,7 +46,7 @@ func commandWords() []string {
 	for word := range commands {
 		words = append(words, word+" ")
 	}
-	for _, v := range engine.Verbs() {
+	for _, v := range script.Verbs() {
 		words = append(words, v+" ")
 	}
 	slices.Sort(words)

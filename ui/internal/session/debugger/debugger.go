@@ -14,6 +14,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/internal/usertext"
 	"synod/ui/internal/modelcheck"
 	"synod/ui/internal/narrate"
 )
@@ -200,7 +201,7 @@ func (d *Debugger) cmdNever(line string) (msg, problem string) {
 	if line == "" {
 		return numberedList(noBans, banLines(d.Bans())), ""
 	}
-	b, err := engine.ParseBan(line)
+	b, err := script.ParseBan(line)
 	if err != nil {
 		return "", FormatLineError(err, len("never "))
 	}
@@ -222,7 +223,7 @@ func (d *Debugger) cmdNever(line string) (msg, problem string) {
 // cmdAllow lifts a ban or, without an argument, all of them.
 func (d *Debugger) cmdAllow(line string) (msg, problem string) {
 	all := slices.Clone(d.Bans())
-	if b, err := engine.ParseBan(line); line != "" && err == nil {
+	if b, err := script.ParseBan(line); line != "" && err == nil {
 		line = b.Line()
 	}
 	switch i, problem := findItem(line, banLines(all), "ruled out"); {
@@ -240,7 +241,7 @@ func (d *Debugger) cmdAllow(line string) (msg, problem string) {
 // FormatLineError formats an error in the part of a line that begins at byte from, with its column
 // in the whole line.
 func FormatLineError(err error, from int) string {
-	var bad *engine.SyntaxError
+	var bad *usertext.SyntaxError
 	if errors.As(err, &bad) {
 		return narrate.Clean(fmt.Sprintf("column %d: %s; expected %s", bad.Col+max(0, from), bad.Problem, bad.Expected))
 	}

@@ -14,6 +14,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/vocabulary"
 	"synod/presets"
 	"synod/ui/internal/storage/recfile"
 	"synod/ui/internal/storage/userdata"
@@ -50,7 +51,7 @@ func isBuiltInName(name string) bool {
 	_, isScenario := presets.Find(name)
 	_, isPlaylist := presets.FindPlaylist(name)
 	return isScenario || isPlaylist || slices.ContainsFunc(presets.Protocols(), func(p *engine.Protocol) bool {
-		isSystem := slices.ContainsFunc(p.Labels, func(set engine.LabelSet) bool { return set.Name == name })
+		isSystem := slices.ContainsFunc(p.Labels, func(set vocabulary.LabelSet) bool { return set.Name == name })
 		return p.Name == name || isSystem
 	})
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
@@ -33,7 +32,7 @@ type rehearsal struct {
 
 // PlayOut solves the challenge of a guided scenario by following its hints, and returns the resulting run as a script
 // with narration.
-func PlayOut(g playbook.Guided, protocols engine.Registry) (*script.Script, *playbook.Demonstration, error) {
+func PlayOut(g playbook.Guided, protocols script.Registry) (*script.Script, *playbook.Demonstration, error) {
 	lectured := *g.Challenge
 	lectured.Title = g.Title()
 	c := &lectured
@@ -99,7 +98,7 @@ func (r *rehearsal) toScript() (*script.Script, error) {
 
 // setUp opens the cluster of a challenge, plays its setup, and leaves it running in simulated time with a fixed
 // seed.
-func setUp(protocol string, c *playbook.Challenge, protocols engine.Registry) (*rehearsal, error) {
+func setUp(protocol string, c *playbook.Challenge, protocols script.Registry) (*rehearsal, error) {
 	setup, err := buildSetupScript(protocol, c, protocols)
 	if err != nil {
 		return nil, err
@@ -134,7 +133,7 @@ func withoutInstructions(c *playbook.Challenge) *playbook.Challenge {
 
 // buildSetupScript returns the script that leads to the start of a challenge. Its cluster is the protocol's default
 // one, with the challenge's own settings (c.With).
-func buildSetupScript(protocol string, c *playbook.Challenge, protocols engine.Registry) (*script.Script, error) {
+func buildSetupScript(protocol string, c *playbook.Challenge, protocols script.Registry) (*script.Script, error) {
 	cluster, err := session.Play(protocol, c.With, 0, protocols)
 	if err != nil {
 		return nil, err

@@ -16,7 +16,6 @@ import (
 	"github.com/adrg/xdg"
 	"github.com/goccy/go-yaml/ast"
 
-	"synod/engine"
 	"synod/internal/usertext"
 	"synod/internal/usertext/pairs"
 )
@@ -268,7 +267,7 @@ func (f *File) readSetting(e entry, names []string) error {
 			return nil
 		}
 	}
-	return f.errorAt(e.line, fmt.Errorf("there is no setting '%s'; expected %s", e.name, engine.Nearest(e.name, append([]string{"keys", "themes"}, names...))))
+	return f.errorAt(e.line, fmt.Errorf("there is no setting '%s'; expected %s", e.name, usertext.Nearest(e.name, append([]string{"keys", "themes"}, names...))))
 }
 
 func (f *File) readKeys(e entry) error {

@@ -11,6 +11,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/variant"
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/session/rundoc"
@@ -50,7 +51,7 @@ func checkStoredRun(t *testing.T, rule engine.Rule, text []byte, address, wantRe
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantEdition := engine.Edition{Encoding: rule.Corrected - 1, Missing: rule.ID}
+	wantEdition := variant.Edition{Encoding: rule.Corrected - 1, Missing: rule.ID}
 	if got := recording.Head.Config.Edition; got != wantEdition {
 		t.Errorf("edition = %v, want %v", got, wantEdition)
 	}
@@ -67,7 +68,7 @@ func checkStoredRun(t *testing.T, rule engine.Rule, text []byte, address, wantRe
 
 	// A link that states its encoding leaves no doubt, and neither does one that this release makes of the recording.
 	stated := *recording
-	stated.Head.Config.Edition = engine.Edition{}
+	stated.Head.Config.Edition = variant.Edition{}
 	stated.ChooseEditionOfLink(presets.Protocols())
 	if got := stated.Head.Config.Edition; got != wantEdition {
 		t.Errorf("edition of a link with the encoding %d = %v, want %v", recording.Head.Encoding, got, wantEdition)
@@ -129,7 +130,7 @@ func TestLinkOfTodayHasEveryCorrection(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := readLink(t, string(archive.Files[1].Data))
-	s.Head.Config.Edition = engine.Edition{}
+	s.Head.Config.Edition = variant.Edition{}
 
 	address, err := link.Of(s)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/variant"
 	"synod/ui/internal/storage/recfile"
 )
 
@@ -105,7 +105,7 @@ func (c Contents) printSteps(s *script.Script, include extras) string {
 // reduceHeader returns the fields of a script's header that a link carries.
 func (c Contents) reduceHeader(h script.Head, include extras) script.Head {
 	out := script.Head{Version: h.Version, Title: h.Title, Protocol: h.Protocol, Config: h.Config, Check: h.Check, Never: h.Never}
-	out.Encoding = engine.EncodingVersion // tells a later release which rules the steps need
+	out.Encoding = variant.EncodingVersion // tells a later release which rules the steps need
 	if h.Lesson.ID == "" {
 		out.Begin, out.End = h.Begin, h.End
 		out.Speed, out.NoPauses = h.Speed, h.NoPauses

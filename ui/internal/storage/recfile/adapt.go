@@ -3,7 +3,6 @@ package recfile
 import (
 	"slices"
 
-	"synod/engine"
 	"synod/engine/script"
 )
 
@@ -11,7 +10,7 @@ import (
 // itself if nothing in it fails, it ends alike and no rule is back on. variants has the translation of each branch, which
 // begins by naming the change, and ends with narration if it ends differently. The author's lines stay for as long as
 // they hold and the translation takes the same steps.
-func Adapt(original, changed *script.Script, variants []*script.Script, protocols engine.Registry) *script.Script {
+func Adapt(original, changed *script.Script, variants []*script.Script, protocols script.Registry) *script.Script {
 	events, branch, fails := playToFailure(changed, protocols)
 	if branch >= len(variants) {
 		return changed
@@ -74,7 +73,7 @@ func warnOfRuleBackOn(original, adapted *script.Script) bool {
 }
 
 // playToFailure returns the events of a script before the first that fails, and the number of jumps among them.
-func playToFailure(s *script.Script, protocols engine.Registry) (events []script.Event, jumps int, fails bool) {
+func playToFailure(s *script.Script, protocols script.Registry) (events []script.Event, jumps int, fails bool) {
 	start, err := s.World(protocols)
 	if err != nil {
 		return nil, 0, false

@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/engine/variant"
 	"synod/presets"
 )
 
@@ -34,7 +35,7 @@ func OfLink(s *script.Script) (_ *script.Script, lacksTiming bool) {
 	}
 
 	recording := *s
-	recording.Head.Encoding, recording.Entries = engine.EncodingVersion, slices.Clone(s.Entries)
+	recording.Head.Encoding, recording.Entries = variant.EncodingVersion, slices.Clone(s.Entries)
 	if followsScript {
 		recording.Head.From = UnknownOrigin
 	}

@@ -28,7 +28,7 @@ func IsGenerated(paragraph string) bool {
 
 // DropOutdatedNarration returns changed, which is original under other settings. If that is a built-in scenario, and now
 // has other servers or quorums, the result lacks its narration and questions, whose counts would be wrong.
-func DropOutdatedNarration(original, changed *script.Script, protocols engine.Registry) *script.Script {
+func DropOutdatedNarration(original, changed *script.Script, protocols script.Registry) *script.Script {
 	if !original.BuiltIn || keepsSizes(original, changed.Head.Config.Settings, protocols) {
 		return changed
 	}
@@ -43,7 +43,7 @@ func DropOutdatedNarration(original, changed *script.Script, protocols engine.Re
 
 // keepsSizes reports whether a script's cluster has as many servers, and the same quorums, with other settings. A protocol
 // declares its quorums in the status of the initial state.
-func keepsSizes(s *script.Script, settings []engine.Setting, protocols engine.Registry) bool {
+func keepsSizes(s *script.Script, settings []engine.Setting, protocols script.Registry) bool {
 	p := protocols.Find(s.Head.Protocol)
 	before, errBefore := engine.New(p, engine.Config{Network: s.Head.Config.Network, Settings: s.Head.Config.Settings})
 	after, errAfter := engine.New(p, engine.Config{Network: s.Head.Config.Network, Settings: settings})

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // Ranking follows BM25F: a rare word counts more than a common one, a word in a title more than one in
@@ -283,5 +283,5 @@ func (idx *Index) correctSpelling(word string) []string {
 			candidates = append(candidates, w)
 		}
 	}
-	return engine.Closest(word, candidates)
+	return usertext.Closest(word, candidates)
 }

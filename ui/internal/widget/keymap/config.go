@@ -10,7 +10,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // Config is what turns a default table into the one in force.
@@ -93,7 +93,7 @@ func listBindable(sections []Section) (names []string) {
 func (o Overrides) Check(action string, sections []Section) error {
 	names := listBindable(sections)
 	if !slices.Contains(names, cmp.Or(renamedActions[action], action)) {
-		return fmt.Errorf("there is no action '%s'; expected %s", action, engine.Nearest(action, names))
+		return fmt.Errorf("there is no action '%s'; expected %s", action, usertext.Nearest(action, names))
 	}
 	for _, key := range o[action] {
 		if !validKey.MatchString(key) {

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/presets"
 	"synod/ui/internal/freeplay/playbook"
@@ -54,7 +53,7 @@ func Lectures() []Lecture {
 }
 
 // Playlist returns the lecture's scenes.
-func (l Lecture) Playlist(protocols engine.Registry) (Playlist, error) {
+func (l Lecture) Playlist(protocols script.Registry) (Playlist, error) {
 	list := Playlist{IsLecture: true, Source: playlist.Source{Title: l.pageTitle()}}
 	for _, e := range l.listEntries() {
 		scene, err := e.load(protocols)
@@ -77,7 +76,7 @@ func (l Lecture) pageTitle() string {
 
 // FindDemonstration returns the playlist of a lecture, positioned at the scene that has an address such as
 // "present-raft-2".
-func FindDemonstration(address string, protocols engine.Registry) (Playlist, bool) {
+func FindDemonstration(address string, protocols script.Registry) (Playlist, bool) {
 	address = strings.TrimSuffix(address, playbook.NoContrastSuffix)
 	lecture, index := locate(address)
 	if index < 0 {
@@ -91,7 +90,7 @@ func FindDemonstration(address string, protocols engine.Registry) (Playlist, boo
 
 // FindScene returns the scene that has a name such as "present-raft-2", without playing the rest of its lecture.
 // A slide exists only within its lecture.
-func FindScene(name string, protocols engine.Registry) (Scene, bool) {
+func FindScene(name string, protocols script.Registry) (Scene, bool) {
 	e, ok := findEntry(name)
 	if !ok || e.slide != nil {
 		return Scene{}, false
@@ -102,7 +101,7 @@ func FindScene(name string, protocols engine.Registry) (Scene, bool) {
 
 // DemonstrationOf returns the demonstration of the given name, if s is its script. s may start at another step.
 // With other settings the summary may be untrue, so the result is nil.
-func DemonstrationOf(s *script.Script, name string, protocols engine.Registry) *playbook.Demonstration {
+func DemonstrationOf(s *script.Script, name string, protocols script.Registry) *playbook.Demonstration {
 	isUsersFile := s.File != "" && s.File != name
 	if isUsersFile {
 		return nil
@@ -141,7 +140,7 @@ func (e entry) format() string {
 }
 
 // load returns the entry's scene.
-func (e entry) load(protocols engine.Registry) (Scene, error) {
+func (e entry) load(protocols script.Registry) (Scene, error) {
 	if e.slide != nil {
 		s, err := e.slide.Script()
 		if err != nil {

@@ -54,7 +54,7 @@ type Decision struct {
 }
 
 // newDecision plays a random variation of a situation up to the door.
-func newDecision(role *Role, s *situation, random *rand.Rand, protocols engine.Registry) (*Decision, error) {
+func newDecision(role *Role, s *situation, random *rand.Rand, protocols script.Registry) (*Decision, error) {
 	v := role.vary(random, s)
 	d := &Decision{situation: s, role: role, words: strings.NewReplacer(v.words...)}
 	header := fmt.Sprintf("synod: 1\ntitle: %s\nprotocol: %s\n%s\nabout: %s\n---\n", role.Title, role.Protocol, v.header, role.property)

@@ -8,7 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"synod/engine"
+	"synod/engine/script"
 )
 
 // Role is a kind of node that the user can be.
@@ -76,7 +76,7 @@ type Round struct {
 
 	InBrowser bool // the user has no command line
 
-	protocols engine.Registry
+	protocols script.Registry
 	random    *rand.Rand
 	queue     []*situation // after Current
 	number    int          // of Current, from 1
@@ -85,7 +85,7 @@ type Round struct {
 }
 
 // NewRound returns a round at its first decision. Equal seeds give equal rounds.
-func NewRound(role *Role, seed uint64, protocols engine.Registry) (*Round, error) {
+func NewRound(role *Role, seed uint64, protocols script.Registry) (*Round, error) {
 	r := &Round{Role: role, protocols: protocols, random: rand.New(rand.NewPCG(seed, 0))}
 	for len(r.queue) < roundLength {
 		r.queue = append(r.queue, shuffled(r.random, role.situations...)...)

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"synod/engine"
+	"synod/internal/usertext"
 	"synod/ui/internal/feature/export"
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/narrate/explain"
@@ -97,7 +97,7 @@ func FindFormat(name, extension string) (*Format, error) {
 	case i >= 0:
 		return &Formats[i], nil
 	case name != "":
-		return nil, fmt.Errorf("there is no format '%s'; expected %s", name, engine.Nearest(name, FormatNames()))
+		return nil, fmt.Errorf("there is no format '%s'; expected %s", name, usertext.Nearest(name, FormatNames()))
 	case extension != "":
 		return nil, fmt.Errorf("no format has the extension '.%s'; pass --format with one of %s", extension, all)
 	}

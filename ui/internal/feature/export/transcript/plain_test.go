@@ -12,7 +12,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"synod/engine"
 	"synod/engine/enginetest"
 	"synod/engine/script"
 	"synod/ui/internal/feature/export/transcript"
@@ -30,7 +29,7 @@ func playLockScript(t *testing.T, more string) *transcript.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := transcript.Play(s, engine.Registry{enginetest.Lock()})
+	r, err := transcript.Play(s, script.Registry{enginetest.Lock()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,7 +27,7 @@ type Run struct {
 
 // Play plays a script. It returns a *script.Error if the header is invalid; later failures are in
 // Run.Err.
-func Play(s *script.Script, protocols engine.Registry) (*Run, error) {
+func Play(s *script.Script, protocols script.Registry) (*Run, error) {
 	w, err := s.World(protocols)
 	if err != nil {
 		return nil, err

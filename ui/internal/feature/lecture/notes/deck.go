@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"synod/engine"
 	"synod/engine/script"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
@@ -56,7 +55,7 @@ func (d *deck) lastStepOfBranch(i int) int {
 }
 
 // newDeck plays the part of a script that is presented, and collects its notes.
-func newDeck(s Scene, protocols engine.Registry) (deck, error) {
+func newDeck(s Scene, protocols script.Registry) (deck, error) {
 	w, err := s.Script.World(protocols)
 	if err != nil {
 		return deck{}, err
@@ -100,7 +99,7 @@ func (d *deck) addStop(shown rundoc.Stop) {
 
 // findStop returns the stop at which recording r ends: the one after the same number of moves, or
 // else any with the same state. found is false if the run has left the script.
-func (d *deck) findStop(r *script.Script, protocols engine.Registry) (at int, found bool) {
+func (d *deck) findStop(r *script.Script, protocols script.Registry) (at int, found bool) {
 	w, err := r.World(protocols)
 	if err != nil {
 		return 0, false
@@ -147,7 +146,7 @@ func (d *deck) nextWithNote(from int) int {
 }
 
 // Print writes the notes of all scenes as plain text, each under its step.
-func Print(out io.Writer, scenes []Scene, protocols engine.Registry) error {
+func Print(out io.Writer, scenes []Scene, protocols script.Registry) error {
 	for _, s := range scenes {
 		d, err := newDeck(s, protocols)
 		if err != nil {

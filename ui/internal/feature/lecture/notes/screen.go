@@ -7,7 +7,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/engine"
+	"synod/engine/script"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session"
 	"synod/ui/internal/storage/playlist"
@@ -31,7 +31,7 @@ const (
 // on this machine and shows the notes for its current step.
 type Screen struct {
 	decks     []deck
-	protocols engine.Registry
+	protocols script.Registry
 	canvas    *canvas.Canvas
 	theme     func(dark bool) *canvas.Theme
 	title     string
@@ -51,7 +51,7 @@ const pollInterval = 400 * time.Millisecond
 
 // New returns the notes screen for some scenes. theme returns the colours for a dark or a light
 // background, and title is the window's title.
-func New(scenes []Scene, theme func(dark bool) *canvas.Theme, ascii bool, title string, protocols engine.Registry) (*Screen, error) {
+func New(scenes []Scene, theme func(dark bool) *canvas.Theme, ascii bool, title string, protocols script.Registry) (*Screen, error) {
 	s := &Screen{protocols: protocols, theme: theme, title: title, canvas: canvas.New(0, 0, theme(true), ascii)}
 	for _, scene := range scenes {
 		d, err := newDeck(scene, protocols)

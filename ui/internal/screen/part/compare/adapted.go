@@ -2,12 +2,13 @@ package compare
 
 import (
 	"synod/engine"
+	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/ui/internal/session/adapt"
 )
 
 // FinishRequests gives the second run steps of its own, if adapt.FinishRequests does.
-func (c *Comparison) FinishRequests(protocols engine.Registry) {
+func (c *Comparison) FinishRequests(protocols script.Registry) {
 	c.adapted = adapt.FinishRequests(c.host.Run().Session, c.second, protocols)
 	c.view.Title[1] = c.second.Title
 }

@@ -30,7 +30,7 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runview.Open(s, "found.run", &runview.Env{Protocols: engine.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
+	r, err := runview.Open(s, "found.run", &runview.Env{Protocols: script.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/panel"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/presets"
@@ -34,7 +35,7 @@ import (
 
 // Env is what opening, drawing and recording a run depends on.
 type Env struct {
-	Protocols engine.Registry
+	Protocols script.Registry
 	Program   string // its name and version, for recordings
 	NoRecord  bool   // write neither recordings nor progress
 	Yield     func() // called often by a search, so that a browser stays responsive; may be nil
@@ -464,11 +465,11 @@ type cachedPanel struct {
 	index int
 	at    *timeline.Point
 	node  engine.NodeID
-	doc   engine.Doc
+	doc   panel.Doc
 }
 
 // Panel returns one of the protocol's panels for the current point and node.
-func (r *Run) Panel(index int) engine.Doc {
+func (r *Run) Panel(index int) panel.Doc {
 	v := &r.View
 	if p := &r.panel; p.at != v.Point || p.node != v.Node || p.index != index {
 		*p = cachedPanel{index, v.Point, v.Node, v.World.System().Panels()[index].Draw(v.World, v.Node)}

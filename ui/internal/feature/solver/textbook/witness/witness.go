@@ -105,7 +105,7 @@ func replay(text string) (*engine.World, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.World(engine.Registry{paxos.Protocol(), raft.Protocol(), quorum.Protocol()})
+	w, err := s.World(script.Registry{paxos.Protocol(), raft.Protocol(), quorum.Protocol()})
 	if err != nil {
 		return nil, err
 	}

@@ -40,7 +40,7 @@ func replay(t *testing.T, problem string, file witness.File, err error) {
 		s, err = script.Parse("witness.synod", []byte(file.Text))
 	}
 	if err == nil {
-		w, err = s.World(engine.Registry{paxos.Protocol(), raft.Protocol()})
+		w, err = s.World(script.Registry{paxos.Protocol(), raft.Protocol()})
 	}
 	if err != nil {
 		t.Fatalf("%s: %v", problem, err)

@@ -1,6 +1,6 @@
-package engine
-
-import "strconv"
+// Package panel has the documents that an engine.Panel or an engine.Tool returns: text, tables, trees and charts,
+// which every front end can render.
+package panel
 
 // Doc is a document that a protocol gives the UI to render: a list of blocks from top to bottom.
 type Doc []Block
@@ -12,7 +12,7 @@ type Block interface{ block() }
 // it selectable.
 type Span struct {
 	Text string
-	Node NodeID
+	Node string // the ID of a node
 	Bold bool
 	Mark bool // highlight: it has changed or is currently relevant
 }
@@ -80,12 +80,4 @@ func Cells(texts ...string) []Span {
 		spans[i].Text = t
 	}
 	return spans
-}
-
-// Digits formats x with three significant digits, or as an integer if it is at least 100.
-func Digits(x float64) string {
-	if x >= 100 {
-		return strconv.FormatFloat(x, 'f', 0, 64)
-	}
-	return strconv.FormatFloat(x, 'g', 3, 64)
 }

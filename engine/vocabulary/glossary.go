@@ -1,4 +1,4 @@
-package engine
+package vocabulary
 
 import (
 	"fmt"
@@ -78,17 +78,8 @@ func MustTerms(catalogues ...string) []Term {
 	return all
 }
 
-// Term returns the glossary entry for a role, message kind, field or word, and whether there is
-// one.
-func (p *Protocol) Term(of, id string) (Term, bool) {
-	i := slices.IndexFunc(p.Terms, func(t Term) bool { return t.Of == of && t.matchesID(id) })
-	if i < 0 {
-		return Term{}, false
-	}
-	return p.Terms[i], true
-}
-
-func (t *Term) matchesID(id string) bool {
+// Matches reports whether the entry describes the ID.
+func (t *Term) Matches(id string) bool {
 	if prefix, isPrefix := strings.CutSuffix(t.ID, "*"); isPrefix {
 		return strings.HasPrefix(id, prefix)
 	}
