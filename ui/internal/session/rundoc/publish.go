@@ -26,6 +26,7 @@ type Form struct {
 func (t *Tour) Script(form Form) *script.Script {
 	d := t.Doc
 	w := &tourWriter{writer: newWriter(d.Start()), tour: t, form: form}
+	w.entries = make([]script.Entry, 0, len(t.Stops)) // entries are large, so growing the slice is costly
 	w.placeOtherEntries()
 	w.writeSetup()
 	for i, stop := range t.Stops {

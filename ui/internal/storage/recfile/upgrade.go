@@ -122,9 +122,11 @@ func (u *upgrader) lacksAuthor(e script.Entry) bool {
 
 // hasSchedulerComment reports whether a step states its delayed messages, instead of inheriting them.
 func hasSchedulerComment(e script.Entry) bool {
-	const inherited = "?"
-	return e.Timing(&timeline.Point{Timing: timeline.Timing{Delayed: inherited}}).Delayed != inherited
+	return e.Timing(delayingPoint).Delayed != delayingPoint.Timing.Delayed
 }
+
+// delayingPoint has delays that no line can state.
+var delayingPoint = &timeline.Point{Timing: timeline.Timing{Delayed: "?"}}
 
 func (u *upgrader) warnf(line int, format string, args ...any) {
 	u.warnings = append(u.warnings, formatWarning(u.old, line, format, args...))
