@@ -294,12 +294,23 @@ func (m *historyModel) restore(last stepPath) {
 // trimInForce returns the trim that a file must have.
 func (m *historyModel) trimInForce() pathTrim {
 	switch {
-	case m.fates[m.trim.through] == cutStep:
+	case m.fates[m.trim.through] == cutStep, m.trim != (pathTrim{}) && m.trim.end == 0 && m.isAllCutAfter(m.trim.through):
 		return pathTrim{}
 	case slices.ContainsFunc(m.lifts, func(p stepPath) bool { return m.fates[p] == keptStep }):
 		return pathTrim{m.trim.begin, 0, m.trim.through.upTo(m.trim.begin)}
 	}
 	return m.trim
+}
+
+// isAllCutAfter reports whether some steps follow one, and the user has undone or removed them all.
+func (m *historyModel) isAllCutAfter(step stepPath) bool {
+	var fates []stepFate
+	for path, fate := range m.fates {
+		if path != step && step.leadsTo(path) {
+			fates = appendIfNew(fates, fate)
+		}
+	}
+	return slices.Equal(fates, []stepFate{cutStep})
 }
 
 // listNotes returns the notes and questions that are neither deleted nor on a cut step.

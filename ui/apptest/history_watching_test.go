@@ -114,9 +114,7 @@ func (h *historyTrial) checkTellings(file string, c *runContent) {
 	}
 	markdown, err := callCommand("", "export", file, "--format", "md")
 	if err != nil {
-		if !strings.Contains(err.Error(), "the trim is empty") { // the user has undone all steps after its start
-			h.judge(lawSaves, err.Error())
-		}
+		h.judge(lawSaves, err.Error())
 		return
 	}
 

@@ -148,8 +148,7 @@ func TestGivingALectureWithAWhatIfAndSavingItKeepsItsStops(t *testing.T) {
 	want := presentFile(t, "lecture.synod").listStops()
 
 	const closingPages = 2 // the summary, and both endings
-	// A what-if after the last step is left out: it is saved as the continuation of that ending.
-	for presses := range len(want) - closingPages - 1 {
+	for presses := range len(want) - closingPages {
 		if !testenv.Pick(presses == 5, true) {
 			continue
 		}

@@ -250,7 +250,7 @@ func (s *Session) ReturnToScript() string {
 	s.Free = false
 	if _, goesOn := s.History.Next(); goesOn {
 		s.Inputs.RunsOnFrom = nil // the script has more steps, so cancel any switch to simulated time
-	} else if at := s.Time.Cursor(); at.LeadsTo(end) { // the user's steps go on from its end
+	} else if at := s.Time.Cursor(); at.LeadsTo(end) && !s.History.Doc().IsWhatIf(end) { // the user's steps go on from its end
 		s.History.GoTo(end)
 		s.History.Seek(at.Step)
 	}

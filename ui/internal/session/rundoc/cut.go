@@ -7,6 +7,7 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
+	"synod/ui/internal/storage/recfile"
 )
 
 // A recording has all steps, and says what became of them:
@@ -24,6 +25,19 @@ func (d *Doc) IsCut(p *timeline.Point) bool { return d.cuts[p] != 0 }
 // PrecedesCut reports whether the move after a visit is a cut step.
 func (d *Doc) PrecedesCut(v *Visit) bool {
 	return v.ID+1 < len(d.visits) && d.visits[v.ID+1].IsStep && d.IsCut(d.visits[v.ID+1].At)
+}
+
+// countStepsFrom returns how many times the run takes a kept step from p, and a cut one.
+func (d *Doc) countStepsFrom(p *timeline.Point) (kept, cut int) {
+	for _, id := range d.visitsTo(p) {
+		switch {
+		case d.PrecedesCut(d.visits[id]):
+			cut++
+		case id+1 < len(d.visits) && d.visits[id+1].IsStep:
+			kept++
+		}
+	}
+	return kept, cut
 }
 
 // Status returns how the step to p is cut, or zero.
@@ -118,6 +132,7 @@ func (d *Doc) EndOfLine(p *timeline.Point) *timeline.Point {
 }
 
 // LineThrough returns the leaf after p that was visited last, among the points that are cut if p is, and otherwise kept.
+// A line through the last step of a script ends there, even if a what-if follows.
 func (d *Doc) LineThrough(p *timeline.Point) *timeline.Point {
 	isLeaf := map[*timeline.Point]bool{}
 	for _, later := range d.subtree(p) {
@@ -127,9 +142,13 @@ func (d *Doc) LineThrough(p *timeline.Point) *timeline.Point {
 	}
 
 	for _, v := range slices.Backward(d.visits) {
-		if isLeaf[v.At] {
-			return v.At
+		if !isLeaf[v.At] {
+			continue
 		}
+		if v.At != p && recfile.FollowsScriptEnd(d.FirstVisit(v.At.Up(v.At.Step-p.Step-1)).Inputs) {
+			return p
+		}
+		return v.At
 	}
 	return p
 }

@@ -42,7 +42,11 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 	isKnown := first != nil && e.IsRevealed(first)
 	isKept := isKnown && !e.doc.IsCut(p)
 	isByUser := (&Visit{Author: author, Inputs: inputs}).involvesUser()
-	if _, isRepeated := e.actions[p]; isByUser && (!isKept || !(isRepeated || first.IsOwn)) {
+
+	// Going on after a delay that the file has is no repetition of it.
+	_, isRepeated := e.actions[p]
+	isOwnAction := author == script.You || slices.ContainsFunc(inputs, isOwnInput)
+	if (isByUser && !isKept) || (isKept && isOwnAction && !isRepeated && !first.IsOwn) {
 		e.actions[p] = action{e.doc, e.fileEnd}
 	}
 
@@ -67,6 +71,9 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 func (e *Editor) Repeat(p *timeline.Point, author script.Author, inputs []script.Entry) {
 	e.setDoc(e.doc.Take(p, author, inputs))
 }
+
+// isOwnInput reports whether the user has made an input since the file was opened. It has no line number then.
+func isOwnInput(e script.Entry) bool { return e.Line == 0 && recfile.IsByUser(e) }
 
 func haveSameRequests(a, b []script.Entry) bool {
 	return recfile.Transition(recfile.OfKind(a, script.Queue), recfile.OfKind(b, script.Queue)) == nil

@@ -199,6 +199,38 @@ func TestFaultBeyondTheTrimLiftsItsEndUntilItIsUndone(t *testing.T) {
 	expectEnd(2)
 }
 
+func TestTrimRestsWhileAllItsStepsAreCut(t *testing.T) {
+	e := openText(t, recordingHeader+"begin: 1\n---\nyou call P1 propose pear\nyou crash A1\n")
+	fault := e.Doc().last().At
+	e.GoTo(fault)
+
+	e.Undo(fault)
+	if trim, err := e.Doc().Trim(), e.Doc().CheckTrim(); trim != (Trim{}) || err != nil {
+		t.Errorf("after the undo: got the trim %v and the error %v, want neither", trim, err)
+	}
+	crash(t, e, "A2")
+	if trim := e.Doc().Trim(); trim.Begin != 1 {
+		t.Errorf("after another step: got the trim %v, want it to begin at 1", trim)
+	}
+}
+
+func TestWhatIfAfterTheLastStepBelongsToALectureOnlyIfItWasSavedThere(t *testing.T) {
+	const lecture = recordingHeader + "---\nyou call P1 propose pear\nwhat-if\nyou crash A1\n"
+	for ending, want := range map[string]string{"": "0 1 2", "back 1\n": "0 1"} {
+		s, _, err := recfile.Load("run.synod", []byte(lecture+ending))
+		if err != nil {
+			t.Fatal(err)
+		}
+		recfile.EndAt(s, "")
+
+		for _, text := range []string{lecture + ending, s.Print()} {
+			if got := describeStops(openText(t, text).Doc().Tour(Lecture).Stops); got != want {
+				t.Errorf("got the tour %q, want %q, of\n%s", got, want, text)
+			}
+		}
+	}
+}
+
 func TestEachPrefixOfTheLogLoads(t *testing.T) {
 	e := openTwoEndings(t, "")
 	var log strings.Builder

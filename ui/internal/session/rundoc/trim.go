@@ -48,11 +48,12 @@ func withTrim(h script.Head, t Trim) script.Head {
 	return h
 }
 
-// Trim returns the trim that is in force. A trim rests while its step is cut. A fault or a request beyond its end lifts
-// that end, for as long as the step is kept.
+// Trim returns the trim that is in force. A trim rests while its last step is cut, or all its steps are. A fault or a request
+// beyond its end lifts that end, for as long as the step is kept.
 func (d *Doc) Trim() Trim {
+	kept, cut := d.countStepsFrom(d.trim.Through)
 	switch {
-	case d.IsCut(d.trim.Through):
+	case d.IsCut(d.trim.Through), d.trim.End == 0 && kept == 0 && cut > 0:
 		return Trim{}
 	case slices.ContainsFunc(d.lifts, d.Keeps):
 		return d.trim.withoutEnd()
@@ -80,7 +81,8 @@ func (d *Doc) shownTrim() Trim {
 // CheckTrim returns an error if the trim has no step.
 func (d *Doc) CheckTrim() error {
 	t := d.shownTrim()
-	if t.Through == nil || t.Through.Step > t.Begin || (t.End == 0 && d.LineThrough(t.Through).Step > t.Begin) {
+	kept, _ := d.countStepsFrom(t.Through)
+	if t.Through == nil || t.Through.Step > t.Begin || (t.End == 0 && kept > 0) {
 		return nil
 	}
 	return fmt.Errorf("the trim is empty: it starts after step %d, and the run ends at step %d; set an earlier start", t.Begin, t.Through.Step)

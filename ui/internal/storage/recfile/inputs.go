@@ -51,8 +51,13 @@ func lastIndexOf(entries []script.Entry, kind script.EntryKind) int {
 }
 
 // OfKind returns the entries of one kind.
-func OfKind(entries []script.Entry, kind script.EntryKind) []script.Entry {
-	return slices.DeleteFunc(slices.Clone(entries), func(e script.Entry) bool { return e.Kind != kind })
+func OfKind(entries []script.Entry, kind script.EntryKind) (selected []script.Entry) {
+	for i := range entries {
+		if entries[i].Kind == kind {
+			selected = append(selected, entries[i])
+		}
+	}
+	return selected
 }
 
 // WithoutKind returns the entries of all other kinds.
@@ -101,6 +106,11 @@ func formatBare(e script.Entry) string {
 // it repeats the delays too, but without their author.
 func IsByUser(e script.Entry) bool { return e.Author == script.You || e.Kind != script.Delay }
 
+// FollowsScriptEnd reports whether the inputs of a step begin a what-if after the last step of its script.
+func FollowsScriptEnd(inputs []script.Entry) bool {
+	return slices.ContainsFunc(inputs, func(e script.Entry) bool { return e.Kind == script.WhatIf && len(e.Rest) == 0 })
+}
+
 // ReplaceInputs returns the inputs of a step that had the old ones, and is taken again after the fresh ones. It keeps
 // its delays and its what-if, unless the user replaces them. It does not keep its requests, since those do not tell
 // branches apart.
@@ -144,7 +154,10 @@ func WhatIfOf(rest []script.Entry) script.Entry {
 }
 
 // IsTimed reports whether e is a step that was recorded with its simulated time.
-func IsTimed(e script.Entry) bool { return e.Timing(&timeline.Point{}).Timed() }
+func IsTimed(e script.Entry) bool { return e.Timing(untimedPoint).Timed() }
+
+// untimedPoint has no timing that a step could inherit.
+var untimedPoint = &timeline.Point{}
 
 // IsEvidentFault reports whether a step is a fault or a repair that no scheduler takes by itself. In simulated time, a
 // drop or a timeout may be either, and only the scheduler can tell.

@@ -35,6 +35,7 @@ type point struct {
 	delays       string       // the lines of the delays that precede that step
 	branch, step int
 	visits       []*visit
+	followsEnd   bool // see FollowsScriptEnd
 	isHidden     bool // its step was undone or removed, and has not been taken again
 }
 
@@ -180,6 +181,7 @@ func (o *outline) childOf(p *point, step script.Entry) *point {
 	}
 
 	child := &point{parent: p, arrival: step, delays: delays, branch: p.branch, step: p.step + 1}
+	child.followsEnd = FollowsScriptEnd(o.inputs)
 	if len(p.children) > 0 {
 		child.branch = o.branches
 		o.branches++
@@ -232,7 +234,7 @@ func EndAt(s *script.Script, id string) {
 }
 
 // branchEnd returns the end of the branch on which the recording stops. If it stops before a fork, that is the kept
-// branch that the user has visited last.
+// branch that the user has visited last. A what-if after the last step of a script is a branch of its own.
 func (o *outline) branchEnd() *point {
 	stop := o.current().at
 	isEnd := map[*point]bool{}
@@ -241,9 +243,13 @@ func (o *outline) branchEnd() *point {
 	}
 
 	for _, v := range slices.Backward(o.visits) {
-		if isEnd[v.at] {
-			return v.at
+		if !isEnd[v.at] {
+			continue
 		}
+		if v.at.ancestorAt(stop.step + 1).followsEnd {
+			return stop
+		}
+		return v.at
 	}
 	return stop
 }
