@@ -271,7 +271,7 @@ func TestChaptersLeaveRoomForTheKeys(t *testing.T) {
 	p := openFile(t, 80, 24, lecture, Options{}).expect("Setting up   tab history  _ edit  r save")
 	p.press("right").expect("next: A's put pear", "The outage   _ edit  r save")
 	p.press("down").expect("take this step", "The outage").expectNot("The outage   _ edit").press("esc") // a new title is shown even if the keys have to go
-	p.press("right").expect("next: A's put pear [1 0 0] to C is lost", "Two ways")                // the first ending
+	p.press("right").expect("next: A's put pear [1 0 0] to C is lost", "Two ways")                       // the first ending
 	p.press("]").runCommands("goto 4").expect("next: C restarts", "Two ways   _ edit  r save  1-9 answer")
 	p.press(showAnswer, "right", "right", "y").expect("r save  esc back")
 }
