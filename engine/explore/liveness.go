@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/internal/searchtally"
 )
 
 // Liveness cannot be decided from single states, because a run may go on forever without reaching
@@ -189,7 +188,7 @@ const firstCycleCheck = 1 << 16
 func (ls *livenessSearch) checkLiveness(ctx context.Context) (r *Report, err error) {
 	defer recoverPanic(&err)
 	r = ls.report
-	defer func() { searchtally.Add(ctx, ls.report.States) }()
+	defer func() { ls.opts.Tally.add(ls.report.States) }()
 	defer func() { ls.report.covered = ls.pool.coverage() }()
 	ls.control.began = time.Now()
 	defer ls.startMonitor(ctx)()

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/internal/searchtally"
 )
 
 // The menu's bounds only keep a liveness search finite; they are not part of the question. If they
@@ -156,7 +155,7 @@ func withoutBounds(w *engine.World) *engine.World {
 func searchAbstractly(ctx context.Context, w *engine.World, o *Options, fairness Fairness, withGraph bool) (r *Report, err error) {
 	defer recoverPanic(&err)
 	r = &Report{States: 1, Largest: 1, Workers: 1, Network: w.System().Config().Network, Course: &Course{Fairness: fairness}}
-	defer func(own *Report) { searchtally.Add(ctx, own.States) }(r)
+	defer func(own *Report) { o.Tally.add(own.States) }(r)
 	a := newAbstraction(w, o, r.Course)
 	found, err := a.searchPeriodic(ctx, w, o)
 	if err != nil || (found == nil && !withGraph) {

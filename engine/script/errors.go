@@ -10,7 +10,6 @@ import (
 	"unicode"
 
 	"synod/engine/variant"
-	"synod/internal/built"
 	"synod/internal/usertext"
 )
 
@@ -61,8 +60,8 @@ func (el *errorList) sortedChain(s *Script) *Error {
 	all := slices.Clone(el.errors)
 	slices.SortStableFunc(all, comparePositions)
 	hasLaterEncoding := s.Head.Encoding > variant.EncodingVersion
-	if len(all) > 0 && (hasLaterEncoding || built.Before(s.Head.Made)) {
-		evidence := "built on " + built.TimeOf(s.Head.Made).Format("2006-01-02")
+	if len(all) > 0 && (hasLaterEncoding || isLaterBuild(s.Head.Made)) {
+		evidence := "built on " + TimeOfVersion(s.Head.Made).Format("2006-01-02")
 		if hasLaterEncoding {
 			evidence = fmt.Sprintf("encoding %d; this one has %d", s.Head.Encoding, variant.EncodingVersion)
 		}

@@ -6,13 +6,12 @@ import (
 	"time"
 
 	"synod/engine/script"
-	"synod/internal/built"
 	"synod/presets"
 )
 
 func TestErrorInAFileFromALaterBuildSaysSo(t *testing.T) {
-	built.At = built.TimeOf("v1.0.0 aaaaaaaaaaaa 2027-01-01T12:00:00Z")
-	t.Cleanup(func() { built.At = time.Time{} })
+	script.BuiltAt = script.TimeOfVersion("v1.0.0 aaaaaaaaaaaa 2027-01-01T12:00:00Z")
+	t.Cleanup(func() { script.BuiltAt = time.Time{} })
 
 	for made, isLater := range map[string]bool{
 		"synod v1.1.0 bbbbbbbbbbbb 2027-03-01T12:00:00Z": true,

@@ -10,7 +10,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/callqueue"
 	"synod/internal/prose"
 )
 
@@ -188,7 +187,7 @@ func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engin
 		if inTurn {
 			since = from
 		}
-		c, ok := callqueue.FirstDue(queue, at.World)
+		c, ok := timeline.FirstDue(queue, at.World)
 		if !ok {
 			c, ok = Onward(at, since, menu)
 		}
@@ -198,7 +197,7 @@ func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engin
 		case len(steps) == MostUntil:
 			return nil, at, fmt.Sprintf("it is still not true after %d steps, of which most were %s", MostUntil, p.summarizeSteps(steps, at.World)), nil
 		}
-		queue = callqueue.After(queue, at.World, c)
+		queue = timeline.QueueAfter(queue, at.World, c)
 		if at, err = at.Preview(c); err != nil {
 			return nil, at, "", err
 		}

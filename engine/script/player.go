@@ -8,8 +8,6 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/engine/variant"
-	"synod/internal/built"
-	"synod/internal/callqueue"
 )
 
 // Event is the result of playing one entry.
@@ -43,7 +41,7 @@ type Player struct {
 	corrected bool // a step has differed from the file because a rule was corrected
 	failed    bool // an entry failed, so no more can be played
 
-	queue      callqueue.Tracker[*timeline.Point, engine.Choice]
+	queue      timeline.CallQueue
 	delays     []engine.Choice       // the deliveries that have been delayed since the last move
 	delayLines map[engine.Choice]int // the line that has last delayed each delivery
 	// skipsDelayed is set by the first Delay entry. A file of an earlier release has none, and its lines with "all"
@@ -401,7 +399,7 @@ func (p *Player) excuseIfOutdated(err error, ev *Event) error {
 // that made it, if known, and how to continue.
 func (p *Player) divergenceAdvice(e *Entry) string {
 	switch {
-	case built.Before(p.script.Head.Made) && p.script.overrides == "":
+	case isLaterBuild(p.script.Head.Made) && p.script.overrides == "":
 		return "; a newer synod wrote this file, so upgrade synod, or play the rest anyway with --go-on"
 	case !e.Printed || p.script.overrides != "":
 		return ""

@@ -28,6 +28,7 @@ import (
 	"synod/ui/internal/screen/probe"
 	"synod/ui/internal/session"
 	"synod/ui/internal/storage/userdata"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/prompt"
 	"synod/ui/tui"
@@ -356,7 +357,7 @@ func (p *program) locate(text string) (x, y int) {
 	p.t.Helper()
 	for y, line := range strings.Split(p.screenText(), "\n") {
 		if before, _, found := strings.Cut(line, text); found {
-			return canvas.Width(before), y
+			return textwidth.Cells(before), y
 		}
 	}
 	p.t.Fatalf("no %q on the screen:\n%s", text, p.screenText())
@@ -476,7 +477,7 @@ func (p *program) expectValidFrame() {
 		p.t.Fatalf("frame has %d rows, want at most %d", len(lines), p.height())
 	}
 	for _, line := range lines {
-		if canvas.Width(line) > p.width() || strings.ContainsFunc(line, unicode.IsControl) {
+		if textwidth.Cells(line) > p.width() || strings.ContainsFunc(line, unicode.IsControl) {
 			p.t.Fatalf("got row %q, want at most %d printable cells", line, p.width())
 		}
 	}

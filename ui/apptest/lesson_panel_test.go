@@ -8,6 +8,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session"
+	"synod/ui/internal/text/textwidth"
 )
 
 // findPanel returns the first row of the panel, which spans the window.
@@ -57,7 +58,7 @@ func TestAnswerDoesNotMoveItsQuestion(t *testing.T) {
 // expectQuestionStays gives a wrong and then the right answer.
 func (p *program) expectQuestionStays() {
 	p.t.Helper()
-	question := canvas.Wrap(p.reader().Card().Entry.Text, 30)[0]
+	question := textwidth.Wrap(p.reader().Card().Entry.Text, 30)[0]
 	_, want := p.locate(question)
 	for _, isRight := range []bool{false, true} {
 		if _, got := p.answerCard(isRight).locate(question); got != want {

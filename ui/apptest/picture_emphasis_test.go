@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/tui"
 )
 
@@ -69,7 +70,7 @@ func TestProjectorFillsOnlyTheMessageThatEnterWouldPick(t *testing.T) {
 	for _, label := range []string{"Promise 1.P1", "Prepare 1.P1"} {
 		for y := range 18 {
 			if x := strings.Index(p.row(y), label); x >= 0 {
-				if _, style := p.m.Canvas().Cell(canvas.Width(p.row(y)[:x]), y); style.IsReverse() {
+				if _, style := p.m.Canvas().Cell(textwidth.Cells(p.row(y)[:x]), y); style.IsReverse() {
 					filled = append(filled, label)
 				}
 			}

@@ -18,6 +18,7 @@ import (
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/tui"
 )
 
@@ -46,7 +47,7 @@ func (p *program) locateCards() map[engine.HostID]canvas.Rect {
 func (p *program) locateCursor() (x, y int) {
 	for y, line := range slices.Backward(strings.Split(p.screenText(), "\n")) {
 		if before, _, found := strings.Cut(line, "█"); found && strings.Contains(line, "step ") {
-			return canvas.Width(before), y
+			return textwidth.Cells(before), y
 		}
 	}
 	return -1, -1
@@ -59,7 +60,7 @@ func (p *program) locateBadge() int {
 	if at == nil {
 		return -1
 	}
-	return canvas.Width(line[:at[0]])
+	return textwidth.Cells(line[:at[0]])
 }
 
 // locateBadgeWhilePlaying is locateBadge for a paused script, which stays at its step.

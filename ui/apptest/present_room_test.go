@@ -13,9 +13,9 @@ import (
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/ui/internal/feature/lecture/live"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/screen/part/broadcast"
 	"synod/ui/internal/storage/playlist"
+	"synod/ui/internal/text/textwidth"
 )
 
 // windowRows returns the rows of the whole terminal, which may be larger than the canvas.
@@ -33,7 +33,7 @@ func TestLargeWindowKeepsThePresentationTogether(t *testing.T) {
 		rows := p.windowRows()
 		y = slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, text) })
 		before, _, _ := strings.Cut(rows[y], text)
-		return canvas.Width(before), y
+		return textwidth.Cells(before), y
 	}
 	left, top := locate("P1 wants")
 	right, bottom := locate("step 1 of")
@@ -270,7 +270,7 @@ func TestRandomKeysKeepALargeWindowFilled(t *testing.T) {
 		m.rightClick(m.random.IntN(w), m.random.IntN(h)).press("esc").expectValidFrame()
 
 		rows := m.windowRows()
-		if len(rows) != h || slices.ContainsFunc(rows, func(row string) bool { return canvas.Width(row) > w }) {
+		if len(rows) != h || slices.ContainsFunc(rows, func(row string) bool { return textwidth.Cells(row) > w }) {
 			t.Fatalf("got the frame\n%s\nwant %d rows of at most %d cells", strings.Join(rows, "\n"), h, w)
 		}
 	}

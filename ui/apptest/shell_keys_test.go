@@ -6,21 +6,21 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/screen/probe"
 	"synod/ui/internal/storage/playlist"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/tui"
 )
 
 func TestReboundKeysWorkAndAreShown(t *testing.T) {
-	keys := tui.Keys{"forward": {"f5"}, "drop": {"D", "ctrl+d"}, "page down": {"pgdown"}, "branch after": {"f6"}, "quit": {"f10"}}
+	keys := keymap.Overrides{"forward": {"f5"}, "drop": {"D", "ctrl+d"}, "page down": {"pgdown"}, "branch after": {"f6"}, "quit": {"f10"}}
 	for action := range keys {
-		if err := keys.Check(action); err != nil {
+		if err := tui.CheckKeys(keys, action); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if action, err := keys.Conflict(); err != nil {
+	if action, err := tui.FindKeyConflict(keys); err != nil {
 		t.Fatal(action, err)
 	}
 	p := openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys})
@@ -31,7 +31,7 @@ func TestReboundKeysWorkAndAreShown(t *testing.T) {
 }
 
 func TestInvalidKeySettingsAreRejected(t *testing.T) {
-	for want, keys := range map[string]tui.Keys{
+	for want, keys := range map[string]keymap.Overrides{
 		"there is no action 'dorp'; expected 'drop'?":                                        {"dorp": {"D"}},
 		"there is no key 'ctrl+' for drop; expected one such as D, ctrl+d, f5 or pgdown":     {"drop": {"ctrl+"}},
 		"there is no key 'two words' for drop; expected one such as D, ctrl+d, f5 or pgdown": {"drop": {"two words"}},
@@ -41,10 +41,10 @@ func TestInvalidKeySettingsAreRejected(t *testing.T) {
 	} {
 		var err error
 		for action := range keys {
-			err = keys.Check(action)
+			err = tui.CheckKeys(keys, action)
 		}
 		if err == nil {
-			_, err = keys.Conflict()
+			_, err = tui.FindKeyConflict(keys)
 		}
 		if err == nil || err.Error() != want {
 			t.Errorf("%v: got error %v, want %s", keys, err, want)
@@ -54,18 +54,18 @@ func TestInvalidKeySettingsAreRejected(t *testing.T) {
 
 // Settings stay valid when a release adds an action on a key that they already use.
 func TestNewKeyYieldsToSettings(t *testing.T) {
-	keys := tui.Keys{"drop": {"I"}}
-	if _, err := keys.Conflict(); err != nil {
+	keys := keymap.Overrides{"drop": {"I"}}
+	if _, err := tui.FindKeyConflict(keys); err != nil {
 		t.Error(err)
 	}
 	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I", "I").expect("You dropped").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
-	openPresetWith(t, 120, 40, "stale-read", Options{Keys: tui.Keys{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
+	openPresetWith(t, 120, 40, "stale-read", Options{Keys: keymap.Overrides{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
 }
 
 func TestPanesMentionReboundKeys(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "duelling-proposers", Options{Keys: tui.Keys{"fog": {"f7"}, "zoom": {"f8"}}}).stepTo(20)
+	p := openPresetWith(t, 80, 24, "duelling-proposers", Options{Keys: keymap.Overrides{"fog": {"f7"}, "zoom": {"f8"}}}).stepTo(20)
 	p.clickNode("A1").press("f7").expect("Only what A1 knows", "f7 see everything")
-	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Keys: tui.Keys{"fog": {"f7"}}}).repeat(7, "right")
+	p = openPresetWith(t, 120, 40, "chosen-but-unknown", Options{Keys: keymap.Overrides{"fog": {"f7"}}}).repeat(7, "right")
 	p.clickNode("P2").press("K").pressAndWait("enter").press("f7").expect("they differ: f7 leaves the local view")
 }
 
@@ -77,7 +77,7 @@ func TestArrowKeysAreWordsInASCII(t *testing.T) {
 func TestSuspendIsHiddenWhereUnsupported(t *testing.T) {
 	defer func(was bool) { *probe.CanSuspend = was }(*probe.CanSuspend)
 	for _, *probe.CanSuspend = range []bool{true, false} {
-		p := openFile(t, 120, 60, "testdata/lesson.synod", Options{Keys: tui.Keys{"suspend": {"f9"}}})
+		p := openFile(t, 120, 60, "testdata/lesson.synod", Options{Keys: keymap.Overrides{"suspend": {"f9"}}})
 		p.press("?", "/").typeText("susp")
 		if got := strings.Contains(p.screenText(), "f9"); got != *probe.CanSuspend {
 			t.Errorf("help offers suspend = %t, want %t\n%s", got, *probe.CanSuspend, p.screenText())
@@ -86,8 +86,8 @@ func TestSuspendIsHiddenWhereUnsupported(t *testing.T) {
 }
 
 func TestOldActionNameStillWorksInSettings(t *testing.T) {
-	keys := tui.Keys{"tour": {"f9"}}
-	if err := keys.Check("tour"); err != nil {
+	keys := keymap.Overrides{"tour": {"f9"}}
+	if err := tui.CheckKeys(keys, "tour"); err != nil {
 		t.Error(err)
 	}
 	start(t, 80, 24, Options{NoRecord: true, Keys: keys}).press("f9").expect("> Play")
@@ -102,7 +102,7 @@ func TestFooterKeysCanBeClicked(t *testing.T) {
 		if at < 0 {
 			t.Fatalf("there is no %s in %q", word, rows[39])
 		}
-		p.m.Update(tea.MouseClickMsg{X: canvas.Width(rows[39][:at]), Y: 39, Button: tea.MouseLeft})
+		p.m.Update(tea.MouseClickMsg{X: textwidth.Cells(rows[39][:at]), Y: 39, Button: tea.MouseLeft})
 	}
 	click("step")
 	p.expect("step 1 of")
@@ -130,7 +130,7 @@ func TestTransientFooterKeysDoNotMoveOthers(t *testing.T) {
 }
 
 func TestClickerKeysCanBeBound(t *testing.T) {
-	keys := tui.Keys{"on": {"down"}, "reveal": {"f5"}, keymap.ClickerBack: {"up"}}
+	keys := keymap.Overrides{"on": {"down"}, "reveal": {"f5"}, keymap.ClickerBack: {"up"}}
 	scenes := []tui.Scene{slideEntry(t, playlist.Slide{Title: "Welcome"}), builtInEntry(t, "one-round")}
 	p := start(t, 80, 24, Options{Open: scenes[0].Script, Name: scenes[0].Name, Playlist: scenes, Layout: "presenter", Keys: keys})
 

@@ -1,28 +1,28 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"runtime"
 	"time"
 
 	"synod/engine/explore"
-	"synod/internal/searchtally"
 	"synod/ui/internal/narrate"
 )
 
 // searchCost is what a verdict has cost. It may rest on many searches, and its report describes only one.
 type searchCost struct {
-	searchtally.Tally
+	explore.Tally
 	took  time.Duration
 	bytes uint64 // the growth of the heap
 }
 
-// measure runs a search and records its cost in the plan.
-func (p *searchPlan) measure(ctx context.Context, search func(context.Context) (*explore.Report, error)) (*explore.Report, error) {
+// measure runs a search with p.options, and records its cost in the plan.
+func (p *searchPlan) measure(search func() (*explore.Report, error)) (*explore.Report, error) {
 	heapBefore := heapBytes()
 	began := time.Now()
-	r, err := search(searchtally.NewContext(ctx, &p.cost.Tally))
+	p.options.Tally = &p.cost.Tally
+	r, err := search()
+	p.options.Tally = nil // the searches of smaller models, which may follow, are no part of the verdict
 
 	p.cost.took = time.Since(began)
 	heapAfter := heapBytes()

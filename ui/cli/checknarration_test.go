@@ -8,7 +8,7 @@ import (
 	"synod/engine"
 	"synod/engine/explore"
 	"synod/engine/script"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 func TestTerminalGetsCounterexampleInSentences(t *testing.T) {
@@ -39,7 +39,7 @@ deliver dev3>c2
 	if !strings.HasPrefix(text, "   1  A creates") || !strings.Contains(text, "stale read") || strings.Contains(text, "dev") {
 		t.Errorf("want sentences from A's write to the stale read, without IDs; got:\n%s", text)
 	}
-	if slices.ContainsFunc(lines, func(line string) bool { return canvas.Width(line) > width }) {
+	if slices.ContainsFunc(lines, func(line string) bool { return textwidth.Cells(line) > width }) {
 		t.Errorf("want at most %d columns; got:\n%s", width, text)
 	}
 }

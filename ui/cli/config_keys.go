@@ -13,17 +13,17 @@ import (
 )
 
 // resolveKeyBindings returns the configuration file's key bindings, and errors for invalid or conflicting ones.
-func (a *app) resolveKeyBindings(f *config.File) (tui.Keys, error) {
-	keys, line := tui.Keys{}, map[string]int{}
+func (a *app) resolveKeyBindings(f *config.File) (keymap.Overrides, error) {
+	keys, line := keymap.Overrides{}, map[string]int{}
 	var errs []error
 	for _, b := range f.Keys {
 		keys[b.Action], line[b.Action] = b.Keys, b.Line
-		if err := keys.Check(b.Action); err != nil {
+		if err := tui.CheckKeys(keys, b.Action); err != nil {
 			errs = append(errs, f.Refuse(b.Line, err))
 			delete(keys, b.Action)
 		}
 	}
-	if action, err := assignPrevious(keys).Conflict(); err != nil {
+	if action, err := tui.FindKeyConflict(assignPrevious(keys)); err != nil {
 		errs = append(errs, f.Refuse(cmp.Or(line[action], line["previous"]), err))
 	}
 	if errs != nil {
@@ -40,8 +40,8 @@ func (a *app) resolveKeyBindings(f *config.File) (tui.Keys, error) {
 
 // assignPrevious returns the bindings in force. The keys of "previous" open the previous scenario. If another action
 // of a run has one of them, they are a clicker's way back instead, which takes precedence only in a lecture.
-func assignPrevious(keys tui.Keys) tui.Keys {
-	if _, err := keys.Conflict(); err == nil || keys["previous"] == nil {
+func assignPrevious(keys keymap.Overrides) keymap.Overrides {
+	if _, err := tui.FindKeyConflict(keys); err == nil || keys["previous"] == nil {
 		return keys
 	}
 
@@ -55,7 +55,7 @@ var spellArrow = strings.NewReplacer("→", "right", "←", "left", "↑", "up",
 
 // spellArrows replaces the arrow signs among the keys of an action with the arrow keys. If that causes a conflict, it
 // returns the conflict, and the signs have no effect.
-func spellArrows(keys tui.Keys, action string) error {
+func spellArrows(keys keymap.Overrides, action string) error {
 	written := keys[action]
 	others := slices.DeleteFunc(slices.Clone(written), func(key string) bool { return spellArrow(key) != key })
 	if len(others) == len(written) {
@@ -63,14 +63,14 @@ func spellArrows(keys tui.Keys, action string) error {
 	}
 
 	keys[action] = prose.FormatEach(written, spellArrow)
-	_, conflict := assignPrevious(keys).Conflict()
+	_, conflict := tui.FindKeyConflict(assignPrevious(keys))
 	if conflict == nil {
 		return nil
 	}
 
 	// An action with no other key gets its default back, unless the file has given that away.
 	delete(keys, action)
-	if _, err := assignPrevious(keys).Conflict(); err != nil || len(others) > 0 {
+	if _, err := tui.FindKeyConflict(assignPrevious(keys)); err != nil || len(others) > 0 {
 		keys[action] = written
 	}
 	return conflict

@@ -12,7 +12,6 @@ import (
 
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/widget/keymap"
-	"synod/ui/tui"
 )
 
 // loadSettings applies a configuration file, and returns the resulting flags and the warnings.
@@ -62,7 +61,7 @@ func TestReleasedSettingsKeepTheirMeaning(t *testing.T) {
 		t.Fatalf("got error %v and warnings %q, want neither", err, warnings)
 	}
 
-	if want := (tui.Keys{"on": {"down"}, "reveal": {".", "f5"}}); !reflect.DeepEqual(got.keys, want) {
+	if want := (keymap.Overrides{"on": {"down"}, "reveal": {".", "f5"}}); !reflect.DeepEqual(got.keys, want) {
 		t.Errorf("got keys %v, want %v", got.keys, want)
 	}
 	hall, err := canvas.Named("light").With("good", "#007a3d")
@@ -80,7 +79,7 @@ func TestReleasedSettingsKeepTheirArrowKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, _, err := loadSettings(t, string(text))
-	want := tui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}, "drop": {"d", "f4"}}
+	want := keymap.Overrides{"on": {"down"}, keymap.ClickerBack: {"up"}, "drop": {"d", "f4"}}
 	if err != nil || got.theme != "seminar" || !reflect.DeepEqual(got.keys, want) {
 		t.Errorf("got theme %s, keys %v and error %v, want seminar and %v", got.theme, got.keys, err, want)
 	}
@@ -92,7 +91,7 @@ func TestReleasedSettingsKeepTheirMovedKeysAndHue(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, _, err := loadSettings(t, string(text))
-	want := tui.Keys{"faster": {"]"}, "branch after": {"f8"}, "script": {"end"}, "end": {"G"}}
+	want := keymap.Overrides{"faster": {"]"}, "branch after": {"f8"}, "script": {"end"}, "end": {"G"}}
 	if err != nil || got.theme != "lab" || !reflect.DeepEqual(got.keys, want) {
 		t.Errorf("got theme %s, keys %v and error %v, want lab and %v", got.theme, got.keys, err, want)
 	}
@@ -112,7 +111,7 @@ func TestReleasedSettingsKeepTheirFunctionKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, _, err := loadSettings(t, string(text))
-	want := tui.Keys{"beside": {"f6"}, "take back": {"f7"}}
+	want := keymap.Overrides{"beside": {"f6"}, "take back": {"f7"}}
 	if err != nil || got.theme != "hall" || !reflect.DeepEqual(got.keys, want) {
 		t.Errorf("got theme %s, keys %v and error %v, want hall and %v", got.theme, got.keys, err, want)
 	}
@@ -121,19 +120,19 @@ func TestReleasedSettingsKeepTheirFunctionKeys(t *testing.T) {
 func TestArrowSignsAndPreviousAreResolved(t *testing.T) {
 	for _, c := range []struct {
 		written, warning string
-		want             tui.Keys
+		want             keymap.Overrides
 	}{
-		{"on: ↓, forward: →", "", tui.Keys{"on": {"down"}, "forward": {"right"}}},
-		{"forward: ←, back: →, wider: ctrl+→", "", tui.Keys{"forward": {"left"}, "back": {"right"}, "wider": {"ctrl+right"}}},
-		{"on: down, previous: up", "", tui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}}},
-		{"on: ↓, previous: ↑", "", tui.Keys{"on": {"down"}, keymap.ClickerBack: {"up"}}},
+		{"on: ↓, forward: →", "", keymap.Overrides{"on": {"down"}, "forward": {"right"}}},
+		{"forward: ←, back: →, wider: ctrl+→", "", keymap.Overrides{"forward": {"left"}, "back": {"right"}, "wider": {"ctrl+right"}}},
+		{"on: down, previous: up", "", keymap.Overrides{"on": {"down"}, keymap.ClickerBack: {"up"}}},
+		{"on: ↓, previous: ↑", "", keymap.Overrides{"on": {"down"}, keymap.ClickerBack: {"up"}}},
 
 		// These have always loaded, and their keys keep working.
-		{"previous: f7", "", tui.Keys{"previous": {"f7"}}},
-		{"previous: up, select above: k", "", tui.Keys{"previous": {"up"}, "select above": {"k"}}},
-		{"back: ↑", "config.yaml:1: the key 'up' for back already belongs to select above", tui.Keys{}},
-		{"drop: [↓, f5]", "'down' for drop", tui.Keys{"drop": {"↓", "f5"}}},
-		{"drop: ↓, dup: d", "'down' for drop", tui.Keys{"drop": {"↓"}, "dup": {"d"}}},
+		{"previous: f7", "", keymap.Overrides{"previous": {"f7"}}},
+		{"previous: up, select above: k", "", keymap.Overrides{"previous": {"up"}, "select above": {"k"}}},
+		{"back: ↑", "config.yaml:1: the key 'up' for back already belongs to select above", keymap.Overrides{}},
+		{"drop: [↓, f5]", "'down' for drop", keymap.Overrides{"drop": {"↓", "f5"}}},
+		{"drop: ↓, dup: d", "'down' for drop", keymap.Overrides{"drop": {"↓"}, "dup": {"d"}}},
 	} {
 		got, warnings, err := loadSettings(t, "keys: {"+c.written+"}")
 		if err != nil || !reflect.DeepEqual(got.keys, c.want) {

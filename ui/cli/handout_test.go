@@ -11,7 +11,7 @@ import (
 
 	"synod/internal/testenv"
 	"synod/presets"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Every lesson's handout fits the page width and has each answer at the end and not earlier. Its
@@ -24,7 +24,7 @@ func TestEveryLessonHasAHandout(t *testing.T) {
 		}
 		page, steps := out.String(), regexp.MustCompile(`(?m)^ *\d+\. `)
 		for line := range strings.Lines(page) {
-			if n := canvas.Width(strings.TrimSuffix(line, "\n")); n > 78 {
+			if n := textwidth.Cells(strings.TrimSuffix(line, "\n")); n > 78 {
 				t.Errorf("%s: line has %d columns, want at most 78: %s", l.ID, n, line)
 			}
 		}

@@ -87,8 +87,8 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps, replacedCalls: ss.replacedCalls}
 
 	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
-	r, err := plan.measure(ctx, func(ctx context.Context) (*explore.Report, error) {
-		return modelcheck.Ever(ctx, w, plan.query.Goal, o, *plan.query.Fair)
+	r, err := plan.measure(func() (*explore.Report, error) {
+		return modelcheck.Ever(ctx, w, plan.query.Goal, plan.options, *plan.query.Fair)
 	})
 	if scriptErr := (*script.Error)(nil); errors.As(err, &scriptErr) {
 		return usageErrorf("--%s: %w", flag, err)

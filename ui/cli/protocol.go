@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/algorithm"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // protocolCommand returns synod protocol, which documents a protocol's algorithm, parameters, rules, calls,
@@ -110,7 +110,7 @@ func (rw *referenceWriter) writeParagraph(lead, text string, w int) {
 	}
 	for part := range strings.SplitSeq(wrapWords(text, w), "\n") {
 		fmt.Fprintln(rw.out, lead+rw.sanitize(part))
-		lead = strings.Repeat(" ", canvas.Width(lead))
+		lead = strings.Repeat(" ", textwidth.Cells(lead))
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/moments"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/tui"
 )
 
@@ -144,7 +144,7 @@ func narrateSample(r *transcript.Run, seed uint64) []string {
 		if m != nil {
 			lines = append(lines, fmt.Sprintf("%4d  %s", p.Step, m.Headline))
 			if (m.IsStop() && m.Reason != "") || m.ExplainsResponse() {
-				for _, part := range canvas.Wrap(m.Reason, width) {
+				for _, part := range textwidth.Wrap(m.Reason, width) {
 					lines = append(lines, indent+part)
 				}
 			}

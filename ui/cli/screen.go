@@ -19,6 +19,7 @@ import (
 	"synod/ui/internal/storage/runname"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/internal/text/shellword"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/tui"
 )
 
@@ -38,7 +39,7 @@ type screenFlags struct {
 	speed             float64
 	beside            *tui.Beside
 	userTheme         *canvas.Theme // the user-defined theme that theme names, if any
-	keys              tui.Keys
+	keys              keymap.Overrides
 	live              liveFlags
 	practice          *tui.Practice
 	links             string          // how the network draws its links: one of linkStyles

@@ -15,8 +15,8 @@ import (
 	"synod/engine/panel"
 	"synod/presets"
 	"synod/ui/internal/feature/export/transcript"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/tui"
 )
 
@@ -99,7 +99,7 @@ func addToolFlag(cmd *cobra.Command, p *engine.Param) *toolFlag {
 
 // wrapWords normalizes the whitespace in text and wraps it to w cells.
 func wrapWords(text string, w int) string {
-	return strings.Join(canvas.Wrap(strings.Join(strings.Fields(text), " "), w), "\n")
+	return strings.Join(textwidth.Wrap(strings.Join(strings.Fields(text), " "), w), "\n")
 }
 
 func (f *toolFlag) String() string {

@@ -5,13 +5,13 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"synod/internal/built"
+	"synod/engine/script"
 )
 
 // tag is the version of a release, set by the linker: -ldflags "-X synod/ui/cli.tag=v1.2.3".
 var tag string
 
-func init() { built.At = buildTime() }
+func init() { script.BuiltAt = buildTime() }
 
 // versionString returns the program's version and, if known, its commit.
 func versionString() string {

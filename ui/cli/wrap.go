@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file fits help and verdicts to a terminal. A line that is too wide is broken between words, and continues
@@ -35,7 +35,7 @@ func (a *app) wrap(lines ...string) (wrapped []string) {
 
 // wrapLine breaks a line that is wider than width. A width of 0 means no limit.
 func wrapLine(line string, width int) []string {
-	if width == 0 || canvas.Width(line) <= width || commandLine.MatchString(line) {
+	if width == 0 || textwidth.Cells(line) <= width || commandLine.MatchString(line) {
 		return []string{line}
 	}
 	if m := advice.FindStringSubmatch(line); m != nil {
@@ -44,7 +44,7 @@ func wrapLine(line string, width int) []string {
 
 	label := rowLabel.FindString(line)
 	text := line[len(label):]
-	indent := canvas.Width(label)
+	indent := textwidth.Cells(label)
 	if maxIndent := max(width-minTextWidth, 0); label == "" || indent > maxIndent {
 		text = strings.TrimLeft(line, " ")
 		label = line[:min(len(line)-len(text), maxIndent)]
@@ -54,7 +54,7 @@ func wrapLine(line string, width int) []string {
 		}
 	}
 
-	lines := canvas.Wrap(text, max(width-indent, minTextWidth))
+	lines := textwidth.Wrap(text, max(width-indent, minTextWidth))
 	for i := range lines {
 		lines[i] = label + lines[i]
 		label = strings.Repeat(" ", indent)

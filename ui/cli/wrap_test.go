@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 func TestHelpFitsTheTerminalAndKeepsItsWords(t *testing.T) {
@@ -19,7 +19,7 @@ func TestHelpFitsTheTerminalAndKeepsItsWords(t *testing.T) {
 
 			for line := range strings.SplitSeq(wrapped, "\n") {
 				isWholeExample := strings.HasPrefix(line, "  synod ") && strings.Contains(page, line+"\n")
-				if canvas.Width(line) > width && (width == 80 || !isWholeExample) {
+				if textwidth.Cells(line) > width && (width == 80 || !isWholeExample) {
 					t.Errorf("%s: got %q, want at most %d columns", name, line, width)
 				}
 			}
@@ -47,7 +47,7 @@ func TestWrappingKeepsParagraphsColumnsAndCommands(t *testing.T) {
 
 func TestDefinitionsFitANarrowTerminal(t *testing.T) {
 	for _, line := range wholeGlossary(60) {
-		if strings.HasPrefix(line, " ") && canvas.Width(line) > 60 {
+		if strings.HasPrefix(line, " ") && textwidth.Cells(line) > 60 {
 			t.Fatalf("got %q, want at most 60 columns", line)
 		}
 	}

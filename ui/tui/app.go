@@ -99,7 +99,7 @@ func newApp(o Options, protocols script.Registry) *app {
 		shell = *o.Shell
 	}
 	a.env = runview.Env{Protocols: protocols, Program: o.Program, NoRecord: o.NoRecord, Yield: shell.Rest, Motion: o.Motion, BoxLinks: o.BoxLinks, ASCII: o.ASCII}
-	a.keyConfig = keymap.Config{Overrides: keymap.Overrides(o.Keys), Globals: a.globalActions(), ASCII: o.ASCII, Browser: o.inBrowser(), CanSuspend: canSuspend}
+	a.keyConfig = keymap.Config{Overrides: o.Keys, Globals: a.globalActions(), ASCII: o.ASCII, Browser: o.inBrowser(), CanSuspend: canSuspend}
 	a.defaultKeys = []keymap.Table{a.Bind(runscreen.DefaultKeys()), a.Bind(scenariolist.DefaultKeys())}
 	a.prompts, a.animator = prompt.NewEditor(a), animation.New(a)
 	if o.Lecture != nil {

@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/emphasis"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
@@ -132,7 +133,7 @@ func (a *app) drawTooSmall() {
 	}
 
 	for i, text := range lines {
-		a.canvas.Text(max(0, (w-canvas.Width(text))/2), max(0, h/2-1+i), text, canvas.Plain)
+		a.canvas.Text(max(0, (w-textwidth.Cells(text))/2), max(0, h/2-1+i), text, canvas.Plain)
 	}
 }
 

@@ -61,15 +61,12 @@ func (a *app) globalActions() map[string]keymap.Handler {
 	}
 }
 
-// Keys maps the names of actions, as in KeyTable, to the keys that replace their defaults.
-type Keys map[string][]string
+// CheckKeys returns an error if the action does not exist or one of its keys is not a key name.
+func CheckKeys(k keymap.Overrides, action string) error { return k.Check(action, keySections()) }
 
-// Check returns an error if the action does not exist or one of its keys is not a key name.
-func (k Keys) Check(action string) error { return keymap.Overrides(k).Check(action, keySections()) }
-
-// Conflict returns an error, and the action in k that causes it, if a key would do two things on one screen.
-func (k Keys) Conflict() (action string, err error) {
-	return keymap.Overrides(k).Conflict(keySections())
+// FindKeyConflict returns an error, and the action in k that causes it, if a key would do two things on one screen.
+func FindKeyConflict(k keymap.Overrides) (action string, err error) {
+	return k.Conflict(keySections())
 }
 
 // KeyTable returns the plain-text reference of all default keys and the names of their actions.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"unicode"
 
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/screen/runscreen"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/keymap"
 )
 
@@ -25,7 +25,7 @@ func TestKeyTablesHaveUniqueKeysAndDescriptions(t *testing.T) {
 				}
 				actions[key] = b.Action
 			}
-			if c := b.Command(); c.Help == "" || canvas.Width(c.Name) > 34 || !unicode.IsUpper(rune(c.Name[0])) {
+			if c := b.Command(); c.Help == "" || textwidth.Cells(c.Name) > 34 || !unicode.IsUpper(rune(c.Name[0])) {
 				t.Errorf("%s: got title %q and sentence %q, want a capitalized title of at most 34 cells, and a line in actions.txt", b.Action, c.Name, c.Help)
 			}
 		}
@@ -42,9 +42,9 @@ func TestEveryActionThatTheManualNamesCanBeBound(t *testing.T) {
 			}
 
 			action := string(cells[nameColumn:])
-			keys := Keys{action: {"alt+f9"}}
-			_, conflict := keys.Conflict()
-			if err := errors.Join(keys.Check(action), conflict); err != nil {
+			keys := keymap.Overrides{action: {"alt+f9"}}
+			_, conflict := FindKeyConflict(keys)
+			if err := errors.Join(CheckKeys(keys, action), conflict); err != nil {
 				t.Errorf("binding %s: got %v, want no error", action, err)
 			}
 

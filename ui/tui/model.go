@@ -132,22 +132,13 @@ func (m *Model) Heard() (what, selected string, ok bool) {
 
 func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// Button is an action that a touch screen offers as a real button below the canvas.
-type Button struct {
-	Key  string // the key that it presses, as Bubble Tea names it
-	Text string
-	Line bool // it needs a row of its own: an answer or a step
-}
-
 // Buttons returns the buttons for the lesson or the round of decisions in front. It returns none on
 // other screens, or without Shell.Touch.
-func (m *Model) Buttons() (buttons []Button) {
+func (m *Model) Buttons() []screen.Button {
 	if s, ok := m.app.front.(screen.Touchable); ok && m.app.options.hasTouch() && !m.app.HasDialog() {
-		for _, b := range s.Buttons() {
-			buttons = append(buttons, Button(b))
-		}
+		return s.Buttons()
 	}
-	return buttons
+	return nil
 }
 
 // Least returns the fewest columns and rows that a browser should provide for the screen in front.

@@ -14,6 +14,7 @@ import (
 	"synod/ui/internal/storage/playlist"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/internal/text/fallback"
+	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 )
 
@@ -31,22 +32,22 @@ type Options struct {
 	ASCII    bool
 	NoColor  bool
 	NoMouse  bool
-	Image    bool          // Film draws an image for a viewer, without controls
-	Motion   bool          // animate steps, and move the messages of a running cluster
-	Playlist []Scene       // the scenes to go through
-	Scene    int           // the index of Open in Playlist
-	Layout   string        // one of Layouts; empty for the first
-	Theme    string        // the name of a canvas theme; "auto" or empty follows the terminal's background
-	Colours  *canvas.Theme // a custom theme, which overrides Theme
-	First    bool          // without Open, show the start screen; a student with a saved place always gets it
-	Item     string        // with First, the item of the start screen to open at once, such as "learn"
-	Keys     Keys          // the user's key bindings
-	Offer    []Scene       // if not nil, the list has these instead of all scenarios
-	Shell    *Shell        // nil in a terminal
-	Lecture  *Lecture      // where to publish the run for others to follow, or nil
-	Site     string        // the URL of a page that runs the program, for links; may be empty
-	Follows  bool          // follow a lecture, which arrives as Followed messages
-	Practice *Practice     // generated problems to ask instead of showing the list, or nil
+	Image    bool             // Film draws an image for a viewer, without controls
+	Motion   bool             // animate steps, and move the messages of a running cluster
+	Playlist []Scene          // the scenes to go through
+	Scene    int              // the index of Open in Playlist
+	Layout   string           // one of Layouts; empty for the first
+	Theme    string           // the name of a canvas theme; "auto" or empty follows the terminal's background
+	Colours  *canvas.Theme    // a custom theme, which overrides Theme
+	First    bool             // without Open, show the start screen; a student with a saved place always gets it
+	Item     string           // with First, the item of the start screen to open at once, such as "learn"
+	Keys     keymap.Overrides // the user's key bindings
+	Offer    []Scene          // if not nil, the list has these instead of all scenarios
+	Shell    *Shell           // nil in a terminal
+	Lecture  *Lecture         // where to publish the run for others to follow, or nil
+	Site     string           // the URL of a page that runs the program, for links; may be empty
+	Follows  bool             // follow a lecture, which arrives as Followed messages
+	Practice *Practice        // generated problems to ask instead of showing the list, or nil
 
 	Source   *script.Script    // if set, Open is a recording that goes on with this script; see session.SourceOf
 	Play     *Simulation       // if set, the cluster leaves Open at At and runs by itself

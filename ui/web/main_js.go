@@ -6,7 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"synod/internal/built"
+	"synod/engine/script"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/tui"
 	"synod/ui/web/rest"
@@ -26,7 +26,7 @@ func Main() {
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
 	host := js.Global().Get("synod")
-	built.At = built.TimeOf(host.Get("version").String())
+	script.BuiltAt = script.TimeOfVersion(host.Get("version").String())
 	o := tui.Options{Program: "synod " + host.Get("version").String(), Motion: !host.Get("still").Bool(), Theme: host.Get("theme").String(), Layout: host.Get("layout").String()}
 	for i, scenes := 0, host.Get("scenes"); i < scenes.Length(); i++ {
 		o.Offer = append(o.Offer, readScene(scenes.Index(i))...)

@@ -383,6 +383,7 @@ func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
 		Budget: max(growthProbe, a.report.States), // at least as many states as the first search
 		Reduce: g.Options.Reduce,
 		Rest:   g.Options.Rest,
+		Tally:  g.Options.Tally,
 	})
 	return err == nil && r.Found
 }

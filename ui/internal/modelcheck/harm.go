@@ -9,7 +9,6 @@ import (
 	"synod/engine/declare/checkplan"
 	"synod/engine/explore"
 	"synod/engine/timeline"
-	"synod/internal/searchtally"
 )
 
 // A search of all invariants finds the shortest counterexample, which often just restates a rule that is switched
@@ -73,12 +72,11 @@ func optionsForHarm(ctx context.Context, o explore.Options, harms []string) expl
 	o.Property, o.Invariants = "all", harms
 
 	_, hasTimeout := ctx.Deadline()
-	isHurried := searchtally.AcceptsAnyVerdict(ctx)
 	switch {
 	case o.Budget != 0 || o.MaxStates != 0: // the caller's limit applies
-	case isHurried && !needsExactSteps(o):
+	case o.Hurried && !needsExactSteps(o):
 		o.Budget = checkplan.StateBudget / optionalShare
-	case isHurried || !hasTimeout:
+	case o.Hurried || !hasTimeout:
 		o.MaxStates = checkplan.StateBudget
 	}
 

@@ -73,7 +73,7 @@ type Touchable interface {
 	Buttons() []Button
 }
 
-// Button is an action for a touch screen. It mirrors tui.Button.
+// Button is an action for a touch screen. It mirrors screen.Button.
 type Button struct {
 	Key  string
 	Text string

@@ -27,19 +27,8 @@ func (in *Inquiry) runDebugCommand(line string) (msg, problem string, handled bo
 	return narrate.Clean(msg), problem, handled
 }
 
-// Watch is a watched expression with its value at the cursor.
-type Watch struct {
-	Text, Value string
-	Fresh       bool // the last step changed it
-}
-
 // Watched returns the watched expressions with their values at the cursor.
-func (in *Inquiry) Watched() (watches []Watch) {
-	for _, w := range in.debug.Watched() {
-		watches = append(watches, Watch(w))
-	}
-	return watches
-}
+func (in *Inquiry) Watched() []debugger.Watch { return in.debug.Watched() }
 
 // CompleteLine returns the completions of a partial line for Say: possible choices, commands with their
 // arguments, and expressions.

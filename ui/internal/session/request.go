@@ -9,7 +9,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
-	"synod/internal/callqueue"
+	"synod/engine/timeline"
 )
 
 const (
@@ -176,7 +176,7 @@ func queueLine(call engine.Choice) script.Entry {
 
 // dueRequest returns the oldest queued call that its client can make now, or false if there is none.
 func (s *Session) dueRequest() (engine.Choice, bool) {
-	return callqueue.FirstDue(s.Queued(), s.Time.Cursor().World)
+	return timeline.FirstDue(s.Queued(), s.Time.Cursor().World)
 }
 
 // issueQueued issues every queued call whose client has become idle. It returns only the first problem for display: a

@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/text/fallback"
+	"synod/ui/internal/text/textwidth"
 )
 
 // markdownEscaper escapes text so that every Markdown renderer shows it as written, with URLs as
@@ -182,7 +182,7 @@ var blockPrefix = regexp.MustCompile(`^(> |- |\d+\. )?`)
 // wrapHanging wraps text with a hanging indent. The first line starts with first; the others start
 // with as many spaces or, in a block quote, with first again.
 func wrapHanging(first, text string) (lines []string) {
-	if canvas.Width(first+text) <= markdownWidth {
+	if textwidth.Cells(first+text) <= markdownWidth {
 		return []string{first + text}
 	}
 	rest := first
@@ -191,7 +191,7 @@ func wrapHanging(first, text string) (lines []string) {
 	}
 	line, empty := first, true
 	for _, word := range splitWords(text) {
-		if !empty && canvas.Width(line)+1+canvas.Width(word) >= markdownWidth {
+		if !empty && textwidth.Cells(line)+1+textwidth.Cells(word) >= markdownWidth {
 			lines, line, empty = append(lines, line), rest, true
 			word = escapeLineStart(word)
 		}
@@ -207,7 +207,7 @@ func wrapHanging(first, text string) (lines []string) {
 // Markdown renderers drop a line break between Chinese characters, which would lose the author's
 // space.
 func splitWords(text string) (words []string) {
-	isWide := func(r rune, _ int) bool { return r >= 0x80 && canvas.Width(string(r)) == 2 }
+	isWide := func(r rune, _ int) bool { return r >= 0x80 && textwidth.Cells(string(r)) == 2 }
 	for _, word := range strings.Fields(text) {
 		if n := len(words) - 1; n >= 0 && isWide(utf8.DecodeLastRuneInString(words[n])) && isWide(utf8.DecodeRuneInString(word)) {
 			words[n] += " " + word

@@ -20,7 +20,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/feature/export"
 	"synod/ui/internal/feature/export/transcript"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 var update = flag.Bool("update", false, "write the golden files")
@@ -198,7 +198,7 @@ func TestEveryPresetCanBeExported(t *testing.T) {
 		prose, _, _ := strings.Cut(page, "```synod")
 		for line := range strings.Lines(prose) {
 			line = strings.TrimSuffix(line, "\n")
-			if canvas.Width(line) > 78 && line[0] != '|' && line[0] != '#' && strings.Contains(strings.TrimSpace(line), " ") {
+			if textwidth.Cells(line) > 78 && line[0] != '|' && line[0] != '#' && strings.Contains(strings.TrimSpace(line), " ") {
 				t.Errorf("%s: wider than 78 columns: %s", p.Name, line)
 			}
 		}

@@ -16,8 +16,8 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/fault"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Diagram is a range of a run to be written as a Mermaid sequence diagram.
@@ -202,7 +202,7 @@ func (m *mermaidWriter) writeNote(texts []string, over ...int) {
 	}
 	var lines []string
 	for _, text := range texts {
-		for _, l := range canvas.Wrap(narrate.Clean(text), noteWidth) {
+		for _, l := range textwidth.Wrap(narrate.Clean(text), noteWidth) {
 			lines = append(lines, m.escapeText(l))
 		}
 	}

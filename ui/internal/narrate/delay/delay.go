@@ -16,17 +16,11 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/delayname"
 )
 
 // Set is a set of messages, in the notation of Timing.Delayed. Of several identical messages in flight,
 // it contains only the oldest.
 type Set string
-
-// identify returns the name of the message that c acts on.
-func identify(c engine.Choice) string {
-	return delayname.Of(string(c.From), string(c.To), c.Kind, c.Key, c.Text)
-}
 
 func (s Set) names() []string {
 	if s == "" {
@@ -37,7 +31,7 @@ func (s Set) names() []string {
 
 // Has reports whether the set contains the message that c acts on.
 func (s Set) Has(c engine.Choice) bool {
-	return s != "" && c.Verb.OfMessage() && slices.Contains(s.names(), identify(c))
+	return s != "" && c.Verb.OfMessage() && slices.Contains(s.names(), timeline.DelayName(c))
 }
 
 // With returns the set with the message that c acts on.
@@ -45,7 +39,7 @@ func (s Set) With(c engine.Choice) Set {
 	if s.Has(c) {
 		return s
 	}
-	return Set(strings.Join(append(s.names(), identify(c)), ","))
+	return Set(strings.Join(append(s.names(), timeline.DelayName(c)), ","))
 }
 
 // Without returns the messages that stay delayed after the step c. Delivering or dropping a message ends its delay.
@@ -56,7 +50,7 @@ func (s Set) Without(c engine.Choice) Set {
 		return s
 	}
 
-	removed := identify(c)
+	removed := timeline.DelayName(c)
 	rest := slices.DeleteFunc(s.names(), func(name string) bool { return name == removed })
 	return Set(strings.Join(rest, ","))
 }
@@ -65,7 +59,7 @@ func (s Set) Without(c engine.Choice) Set {
 func (s Set) In(w *engine.World) (messages []*engine.Message) {
 	for _, name := range s.names() {
 		for _, e := range w.Flight() {
-			if identify(e.Choice(engine.DeliverMsg)) == name {
+			if timeline.DelayName(e.Choice(engine.DeliverMsg)) == name {
 				messages = append(messages, e.Message)
 				break
 			}

@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/callqueue"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/delay"
 )
@@ -17,7 +16,7 @@ type InputTracker struct {
 	pending []statedInput                     // the lines since the last move
 	left    []statedInput                     // those that a jump has left since the last step
 	earlier map[*timeline.Point][]statedInput // those of the latest step from a point
-	queue   callqueue.Tracker[*timeline.Point, engine.Choice]
+	queue   timeline.CallQueue
 }
 
 // statedInput is a line that delays a message or queues a request.

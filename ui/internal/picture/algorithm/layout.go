@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/text/signs"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Options say how a page is laid out.
@@ -173,7 +174,7 @@ func (l *rowLayout) findValueColumn() int {
 
 	column := usual
 	for i := range l.rows {
-		column = max(column, gutterWidth+canvas.Width(l.spell(l.rows[i].text))+valueGap)
+		column = max(column, gutterWidth+textwidth.Cells(l.spell(l.rows[i].text))+valueGap)
 	}
 	if l.W-usual < minValueWidth {
 		return 2 * gutterWidth
@@ -191,8 +192,8 @@ func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 	text, value, valueStyle := l.spell(r.text), r.value, looks[r.mark].style
 	if value == "" && len(r.off) > 0 {
 		remark := prose.List(r.off) + prose.Plural(len(r.off), " is off", " are off")
-		room := max(l.W, IdealWidth)                                // a narrower column has the remark below its line
-		if gutterWidth+canvas.Width(text+remark)+valueGap <= room { // otherwise the flag is enough
+		room := max(l.W, IdealWidth)                                   // a narrower column has the remark below its line
+		if gutterWidth+textwidth.Cells(text+remark)+valueGap <= room { // otherwise the flag is enough
 			value, valueStyle = remark, styled.Danger
 		}
 	}
@@ -221,7 +222,7 @@ func (l *rowLayout) layOutRow(i, hidden int) []network.Line {
 
 // layOutSentence returns the lines of a text that is not code, in a pane of width w.
 func layOutSentence(text string, w int, style styled.Style) (lines []network.Line) {
-	for _, part := range canvas.Wrap(text, max(1, w-1)) {
+	for _, part := range textwidth.Wrap(text, max(1, w-1)) {
 		lines = append(lines, network.Line{{Text: " " + part, Style: style}})
 	}
 	return lines
@@ -275,14 +276,14 @@ func (l *rowLayout) formatGutter(i int) (gutter network.Line, style styled.Style
 
 // wrapCode breaks a line that is wider than w. The rest is indented further than its start.
 func wrapCode(text string, w int) []string {
-	if canvas.Width(text) <= w {
+	if textwidth.Cells(text) <= w {
 		return []string{text}
 	}
 
 	const hanging = "   "
 	code := strings.TrimLeft(text, " ")
 	indent := text[:len(text)-len(code)]
-	parts := canvas.Wrap(code, max(1, w-len(indent)-len(hanging)))
+	parts := textwidth.Wrap(code, max(1, w-len(indent)-len(hanging)))
 	for i := range parts {
 		if i > 0 {
 			parts[i] = hanging + parts[i]
@@ -314,7 +315,7 @@ func (l *rowLayout) addValue(lines []network.Line, value string, style styled.St
 	}
 
 	firstFree := lines[len(lines)-1].Width() + valueGap
-	if rightmost := l.W - canvas.Width(value); rightmost >= firstFree {
+	if rightmost := l.W - textwidth.Cells(value); rightmost >= firstFree {
 		put(max(firstFree, min(l.valueColumn, rightmost)), value)
 		return lines
 	}
@@ -322,7 +323,7 @@ func (l *rowLayout) addValue(lines []network.Line, value string, style styled.St
 	if l.valueColumn > 2*gutterWidth { // the column is narrow
 		value = strings.ReplaceAll(value, "; ", ";\n")
 	}
-	for i, part := range canvas.Wrap(value, max(1, l.W-l.valueColumn)) {
+	for i, part := range textwidth.Wrap(value, max(1, l.W-l.valueColumn)) {
 		if i > 0 || firstFree > l.valueColumn {
 			lines = append(lines, nil)
 		}

@@ -3,6 +3,7 @@ package canvas
 import (
 	"synod/ui/internal/text/fallback"
 	"synod/ui/internal/text/signs"
+	"synod/ui/internal/text/textwidth"
 )
 
 // ASCII returns s with each character replaced by its ASCII fallback, keeping its width.
@@ -16,7 +17,7 @@ func (c *Canvas) spellSigns(s string, maxWidth int) string {
 	if (!c.g.ascii && !c.g.spells) || !signs.Has(s) {
 		return s
 	}
-	if spelled := signs.Spell(s); Width(spelled) <= maxWidth {
+	if spelled := signs.Spell(s); textwidth.Cells(spelled) <= maxWidth {
 		return spelled
 	}
 	return signs.SpellTightly(s)

@@ -163,7 +163,7 @@ func (c *Canvas) TextMax(x, y, maxWidth int, s string, st Style) int {
 
 	s = c.spellSigns(s, maxWidth)
 	end := x + maxWidth
-	if len(s) > maxWidth && Width(s) > maxWidth {
+	if len(s) > maxWidth && textwidth.Cells(s) > maxWidth {
 		return c.drawTruncated(x, y, end, s, st)
 	}
 	return c.drawClipped(x, y, end, s, st)

@@ -36,8 +36,8 @@ func FuzzWidth(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		if got, want := Width(s), ansi.StringWidth(s); got != want {
-			t.Errorf("Width(%q) = %d, want %d", s, got, want)
+		if got, want := textwidth.Cells(s), ansi.StringWidth(s); got != want {
+			t.Errorf("textwidth.Cells(%q) = %d, want %d", s, got, want)
 		}
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/diagram/cells"
 	"synod/ui/internal/picture/diagram/vector"
+	"synod/ui/internal/text/textwidth"
 )
 
 // screens are typical sizes: a small terminal, a window, a projector, a wide screen and a phone.
@@ -159,7 +160,7 @@ func checkPlan(t *testing.T, name string, p *diagram.Plan, columnX map[string]in
 		if x.What == diagram.Value {
 			text = " " + text + " "
 		}
-		for i := range canvas.Width(text) {
+		for i := range textwidth.Cells(text) {
 			at := [2]int{x.X + i, x.Y}
 			if o, ok := taken[at]; ok || at[0] >= p.W || at[1] >= p.H {
 				t.Errorf("%s: %q touches %q or leaves the picture:\n%s", name, x.Text, o, c.String())

@@ -10,7 +10,10 @@
 // The pictures ask for the same levels with styled.Subject and styled.Tinted.
 package emphasis
 
-import "synod/ui/internal/picture/canvas"
+import (
+	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
+)
 
 // Warning is the colour of what is behind, different or at risk.
 const Warning = canvas.Fresh
@@ -79,7 +82,7 @@ func restyle(c *canvas.Canvas, change func(canvas.Style) canvas.Style) {
 			text, style := c.Cell(left+x, top+y)
 			if _, isNarrow := c.Patch(left+x, top+y, text, change(style)); !isNarrow {
 				c.Aim(c.At(left+x, top+y)).Text(x, y, text, change(style))
-				x += max(0, canvas.Width(text)-1) // its second half has changed too
+				x += max(0, textwidth.Cells(text)-1) // its second half has changed too
 			}
 		}
 	}

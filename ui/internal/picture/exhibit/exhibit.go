@@ -14,6 +14,7 @@ import (
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Exhibit is a view of a run, or of two that are compared, with its text.
@@ -155,7 +156,7 @@ func drawParagraphs(c *canvas.Canvas, y int, style canvas.Style, texts ...string
 		if text == "" {
 			continue
 		}
-		for _, line := range canvas.Wrap(text, w-2) {
+		for _, line := range textwidth.Wrap(text, w-2) {
 			c.Text(1, y, line, style)
 			y++
 		}

@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file chooses the words that What and Stage show for the last step: those of its key moment, or
@@ -216,7 +217,7 @@ func (v *View) addDate(lines []line, w int) []line {
 
 	date := "(as of step " + strconv.Itoa(m.Step) + ")"
 	last := len(lines) - 1
-	fitsOnLastLine := last >= 0 && lines[last].beside == nil && lines[last].x+canvas.Width(lines[last].text+" "+date) <= w
+	fitsOnLastLine := last >= 0 && lines[last].beside == nil && lines[last].x+textwidth.Cells(lines[last].text+" "+date) <= w
 	if m.Step >= v.Point.Step {
 		date = ""
 	}

@@ -8,6 +8,7 @@ import (
 	"synod/presets"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/text/textwidth"
 )
 
 // duelRun returns a run in which A3 is down, A2 is cut off from P1, and P2 has pre-empted P1.
@@ -29,7 +30,7 @@ func findText(t *testing.T, c *canvas.Canvas, text string) (x, y int) {
 	t.Helper()
 	for y, line := range strings.Split(c.String(), "\n") {
 		if before, _, ok := strings.Cut(line, text); ok {
-			return canvas.Width(before), y
+			return textwidth.Cells(before), y
 		}
 	}
 	t.Fatalf("missing %q:\n%s", text, c.String())

@@ -13,6 +13,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Beside is the input for drawing a comparison of two runs.
@@ -111,8 +112,8 @@ func (v *View) truncateLines(lines []line, n, w int) []line {
 	hint := " … " + prose.Count(len(lines)-n, "line", "lines") + " · " + v.keyOf("zoom")
 	lines = lines[:n:n]
 	last := &lines[n-1]
-	last.text = last.text[:canvas.Fitting(last.text, w-last.x-canvas.Width(hint))]
-	last.beside = &line{x: w - canvas.Width(hint), text: hint, ink: canvas.Select}
+	last.text = last.text[:textwidth.Fitting(last.text, w-last.x-textwidth.Cells(hint))]
+	last.beside = &line{x: w - textwidth.Cells(hint), text: hint, ink: canvas.Select}
 	return lines
 }
 

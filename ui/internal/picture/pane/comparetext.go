@@ -9,6 +9,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/emphasis"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file lays out the text of a comparison. Each run has its own between its title and its
@@ -174,7 +175,7 @@ func (a textArea) draw(c *canvas.Canvas, v *View) {
 		for i, l := range part.lines[:part.shown] {
 			if left := len(part.lines) - part.shown; left > 0 && i == part.shown-1 {
 				hint := " " + moreText(left) + " · " + v.keyOf("zoom")
-				l.text = truncateAtWord(l.text, w-l.x-canvas.Width(hint))
+				l.text = truncateAtWord(l.text, w-l.x-textwidth.Cells(hint))
 				drawRightAligned(c, y, hint, canvas.Select)
 			}
 			if l.word != nil {
@@ -305,7 +306,7 @@ func (b *Beside) answerLines(i, w int, large bool) (out []line) {
 	if a.Kind == narrate.Breach || b.Asks.Answers[1-i].Kind == narrate.Breach { // ✗ and ✓ are label enough
 		label = " " + a.Word + " "
 	}
-	first := line{mark: label, style: emphasis.Subject(ink), x: canvas.Width(label) + 1, text: a.Why}
+	first := line{mark: label, style: emphasis.Subject(ink), x: textwidth.Cells(label) + 1, text: a.Why}
 	wide := canvas.LettersWide(a.Word)
 	large = large && wide > 0 && wide+2+minReasonWidth <= w
 	if large {

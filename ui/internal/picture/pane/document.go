@@ -10,6 +10,7 @@ import (
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/text/signs"
 	"synod/ui/internal/text/table"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Document draws a protocol's custom panel, one block below the other.
@@ -78,7 +79,7 @@ func (d *docWriter) drawText(t panel.Text) {
 				blank = true
 				continue
 			}
-			switch n := canvas.Width(signs.Spell(word)); {
+			switch n := textwidth.Cells(signs.Spell(word)); {
 			case blank && x > 0 && x+1+n > w:
 				x, d.y = 0, d.y+1
 			case blank && x > 0:
@@ -106,15 +107,15 @@ func wordEnd(s string) int {
 func (d *docWriter) drawTable(head []string, n int, row func(int) (label panel.Span, cells []panel.Span), labels int) {
 	widths := make([]int, labels+len(head))
 	for i, h := range head {
-		widths[labels+i] = canvas.Width(h)
+		widths[labels+i] = textwidth.Cells(h)
 	}
 	for k := range n {
 		label, cells := row(k)
 		if labels > 0 {
-			widths[0] = max(widths[0], canvas.Width(label.Text))
+			widths[0] = max(widths[0], textwidth.Cells(label.Text))
 		}
 		for i := range min(len(cells), len(head)) {
-			widths[labels+i] = max(widths[labels+i], canvas.Width(cells[i].Text))
+			widths[labels+i] = max(widths[labels+i], textwidth.Cells(cells[i].Text))
 		}
 	}
 	d.shrinkColumns(widths)
@@ -222,7 +223,7 @@ func (d *docWriter) drawPlot(g panel.Plot) {
 	d.y += plotHeight
 	if g.From != "" || g.To != "" {
 		d.c.Text(x, d.y, g.From, canvas.Frame)
-		d.c.Text(max(x+canvas.Width(g.From)+1, x+points-canvas.Width(g.To)), d.y, g.To, canvas.Frame)
+		d.c.Text(max(x+textwidth.Cells(g.From)+1, x+points-textwidth.Cells(g.To)), d.y, g.To, canvas.Frame)
 		d.y++
 	}
 }
@@ -256,7 +257,7 @@ func (d *docWriter) drawBars(g panel.Bars) {
 	}
 	label, top := 0, 0.0
 	for _, b := range g.Bars {
-		label, top = max(label, canvas.Width(b.Label.Text)), max(top, b.Value)
+		label, top = max(label, textwidth.Cells(b.Label.Text)), max(top, b.Value)
 	}
 	label = min(label, w/3)
 	room := w - label - 10

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/emphasis"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Fog selects one node's local view. It hides the other nodes' state, the messages in flight, the
@@ -57,7 +58,7 @@ func (v *View) seenStepLines(s *timeline.Sight, w int) []line {
 func WhatSeen(c *canvas.Canvas, v *View) {
 	w, h := c.Size()
 	p := newPalette(v.World.System())
-	lines := canvas.Wrap(v.describeLocalStep(), w)
+	lines := textwidth.Wrap(v.describeLocalStep(), w)
 	if over := len(lines) - h; over > 0 {
 		lines = append(lines[:max(0, h-1)], moreText(over+1))
 	}
@@ -67,7 +68,7 @@ func WhatSeen(c *canvas.Canvas, v *View) {
 }
 
 // SeenHeight returns the number of lines that WhatSeen needs at width w.
-func SeenHeight(v *View, w int) int { return len(canvas.Wrap(v.describeLocalStep(), w)) }
+func SeenHeight(v *View, w int) int { return len(textwidth.Wrap(v.describeLocalStep(), w)) }
 
 // describeLocalStep describes the last step if the fog's node took part in it, and otherwise says
 // that it did not.
@@ -89,7 +90,7 @@ func SeenStage(c *canvas.Canvas, v *View) {
 	band := emphasis.Tint(canvas.Select.Bold())
 	c.HLine(0, 1, w, " ", band)
 	c.TextMax(1, 1, w-2, v.localViewBanner(), band)
-	for i, l := range canvas.Wrap(v.describeLocalStep(), w-2) {
+	for i, l := range textwidth.Wrap(v.describeLocalStep(), w-2) {
 		if y := 2 + i; y < h {
 			p.drawText(c, 1, y, w-2, l, canvas.Plain.Bold())
 		}
@@ -101,4 +102,4 @@ func (v *View) localViewBanner() string {
 }
 
 // SeenStageHeight returns the number of lines that SeenStage needs at width w.
-func SeenStageHeight(v *View, w int) int { return 2 + len(canvas.Wrap(v.describeLocalStep(), w-2)) }
+func SeenStageHeight(v *View, w int) int { return 2 + len(textwidth.Wrap(v.describeLocalStep(), w-2)) }

@@ -13,6 +13,7 @@ import (
 	"synod/internal/testenv"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/session"
 )
 
 // fixture is a run with the state that a screen would keep for it.
@@ -66,13 +67,13 @@ func (f *fixture) view() *pane.View {
 		v.Before = p.Parent.World
 	}
 	for _, c := range p.World.Enabled(&engine.Menu{}, nil) {
-		v.Rows = append(v.Rows, pane.Row{Choice: c})
+		v.Rows = append(v.Rows, session.Row{Choice: c})
 	}
 	if specs := p.World.System().CallSpecs("P2"); len(specs) > 0 {
-		v.Rows = append(v.Rows, pane.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name}, Prompt: true, Spec: &specs[0]})
+		v.Rows = append(v.Rows, session.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name}, Prompt: true, Spec: &specs[0]})
 	}
 	for _, m := range p.World.Waiting() {
-		v.Rows = append(v.Rows, pane.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})
+		v.Rows = append(v.Rows, session.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})
 	}
 	for i, r := range v.Rows {
 		if f.chosen != "" && strings.HasPrefix(r.Choice.Line(), f.chosen) {

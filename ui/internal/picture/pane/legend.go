@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Legend returns a line of at most maxWidth cells that explains the symbols in the picture and
@@ -15,7 +15,7 @@ func Legend(v *View, maxWidth int) string {
 	text := ""
 	add := func(more string) {
 		more = strings.TrimPrefix(text+"   "+more, "   ")
-		if canvas.Width(more) <= maxWidth {
+		if textwidth.Cells(more) <= maxWidth {
 			text = more
 		}
 	}

@@ -3,6 +3,7 @@ package pane
 import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Keys maps the actions that panes mention to their keys.
@@ -73,7 +74,7 @@ func (l line) withMark(mark string, markStyle canvas.Style, indent int) line {
 // set.
 func wrapLine(first line, w int, every bool) []line {
 	var out []line
-	for _, text := range canvas.Wrap(first.text, w-first.x) {
+	for _, text := range textwidth.Wrap(first.text, w-first.x) {
 		l := first
 		l.text = text
 		if len(out) > 0 && (!every || l.hasMarkOnce) {
@@ -90,7 +91,7 @@ func moreText(n int) string { return "… " + narrate.Count(n) + " more" }
 // drawRightAligned draws s at the right edge and returns the x at which it begins.
 func drawRightAligned(c *canvas.Canvas, y int, s string, st canvas.Style) int {
 	w, _ := c.Size()
-	x := max(0, w-canvas.Width(s))
+	x := max(0, w-textwidth.Cells(s))
 	c.Text(x, y, s, st)
 	return x
 }

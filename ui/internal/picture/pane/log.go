@@ -7,6 +7,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/emphasis"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Log draws the current line of the run, with the description and reason of each step, scrolled to
@@ -83,7 +84,7 @@ func highlightMatches(c *canvas.Canvas, l line, y int, found string) {
 			return
 		}
 		i += from
-		c.Text(l.x+canvas.Width(l.text[:i]), y, l.text[i:i+len(word)], emphasis.Subject(canvas.Select))
+		c.Text(l.x+textwidth.Cells(l.text[:i]), y, l.text[i:i+len(word)], emphasis.Subject(canvas.Select))
 		from = i + len(word)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file has the symbols for steps in the zoomed-out sequence diagram, and their legend.
@@ -108,7 +109,7 @@ func legendRank(glyph string) int {
 func drawLegendLine(c *canvas.Canvas, x, y int, marks []mark) {
 	w, _ := c.Size()
 	for _, m := range marks {
-		if x+canvas.Width(m.glyph)+1+canvas.Width(m.means) > w {
+		if x+textwidth.Cells(m.glyph)+1+textwidth.Cells(m.means) > w {
 			return
 		}
 		x = c.Text(x, y, m.glyph, m.style)

@@ -8,6 +8,8 @@ import (
 	"synod/engine/script"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/session"
+	"synod/ui/internal/text/textwidth"
 )
 
 // NextTitle returns the title of the Next pane, with the number of choices.
@@ -53,7 +55,7 @@ func Next(c *canvas.Canvas, v *View) {
 		x := l.draw(c, &p, y+i)
 		if left := len(preview) - below; left > 0 && i == below-1 {
 			hint := " " + moreText(left)
-			c.Text(min(x, w-canvas.Width(hint)), y+i, hint, canvas.Select)
+			c.Text(min(x, w-textwidth.Cells(hint)), y+i, hint, canvas.Select)
 		}
 	}
 	drawPhase(c, v, y+below-1, preview, below)
@@ -74,7 +76,7 @@ func drawNextSideBySide(c *canvas.Canvas, p *palette, v *View) {
 		x := l.draw(right, p, y)
 		if left := len(preview) - n; left > 0 && y == n-1 {
 			hint := " " + moreText(left)
-			right.Text(min(x, w-at-3-canvas.Width(hint)), y, hint, canvas.Select)
+			right.Text(min(x, w-at-3-textwidth.Cells(hint)), y, hint, canvas.Select)
 		}
 	}
 	drawPhase(right, v, n-1, preview, n)
@@ -117,7 +119,7 @@ func newPreview(v *View, w int) []line {
 	return wrapLine(line{text: "if taken: " + v.selectedPreview().text}, w, false)
 }
 
-func describePrompt(row *Row) string {
+func describePrompt(row *session.Row) string {
 	var names []string
 	for _, a := range row.Spec.Args {
 		if a.Optional {
@@ -141,13 +143,13 @@ func drawPhase(c *canvas.Canvas, v *View, y int, preview []line, below int) {
 	}
 	w, _ := c.Size()
 	s := v.selectedPreview().phase
-	if last := preview[below-1]; canvas.Width(last.text)+2+canvas.Width(s) <= w {
+	if last := preview[below-1]; textwidth.Cells(last.text)+2+textwidth.Cells(s) <= w {
 		drawRightAligned(c, y, s, canvas.Frame)
 	}
 }
 
 // Row returns the selected row, or nil.
-func (v *View) Row() *Row {
+func (v *View) Row() *session.Row {
 	if v.Selected < 0 || v.Selected >= len(v.Rows) {
 		return nil
 	}
@@ -209,7 +211,7 @@ func drawChoice(c *canvas.Canvas, p *palette, v *View, i, y, width int) {
 	room := width - 2 - len(prefix)
 	text := prefix + v.describeRow(r, room, room)
 	if r.Scripted {
-		width = drawScriptMark(c, y, width, 2+canvas.Width(text))
+		width = drawScriptMark(c, y, width, 2+textwidth.Cells(text))
 	}
 	p.drawText(c, 2, y, width-2, text, st)
 }
@@ -218,10 +220,10 @@ func drawChoice(c *canvas.Canvas, p *palette, v *View, i, y, width int) {
 // returns the remaining width.
 func drawScriptMark(c *canvas.Canvas, y, width, end int) int {
 	words := "○ script"
-	if end+2+canvas.Width(words) > width {
+	if end+2+textwidth.Cells(words) > width {
 		words = "○"
 	}
-	x := width - canvas.Width(words)
+	x := width - textwidth.Cells(words)
 	c.Text(x, y, words, canvas.Good.Bold())
 	return x - 1
 }
@@ -252,5 +254,5 @@ func (v *View) GoesBack() bool { return v.NextMove != nil && v.NextMove.Kind == 
 // deliveryRow returns the index of the row that delivers m, or -1.
 func (v *View) deliveryRow(m *engine.Message) int {
 	c := m.Choice(engine.DeliverMsg)
-	return slices.IndexFunc(v.Rows, func(r Row) bool { return r.Choice == c })
+	return slices.IndexFunc(v.Rows, func(r session.Row) bool { return r.Choice == c })
 }

@@ -8,6 +8,7 @@ import (
 	"synod/engine"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Node draws the details of the selected node: its fields, timers and pending operation, what a
@@ -130,7 +131,7 @@ func (s *sheet) addPadding() {
 // writeWrapped writes a paragraph, indented to x.
 func (s *sheet) writeWrapped(x int, text string, st canvas.Style) {
 	w, _ := s.c.Size()
-	for _, l := range canvas.Wrap(text, w-x) {
+	for _, l := range textwidth.Wrap(text, w-x) {
 		s.palette.drawText(s.c, x, s.y, w-x, l, st)
 		s.y++
 	}
@@ -162,7 +163,7 @@ func (s *sheet) drawFieldValue(f *fieldInfo, x, w int, st canvas.Style) {
 		st = st.Bold()
 	}
 	text := f.text
-	lines := canvas.Wrap(text, w-x-2)
+	lines := textwidth.Wrap(text, w-x-2)
 	for k, l := range lines {
 		end := s.palette.drawLabel(s.c, x, s.y, w-x, l, st)
 		if f.changed && k == len(lines)-1 {
@@ -179,9 +180,9 @@ func (s *sheet) drawOldValue(f *fieldInfo, x, w int) {
 	if f.was == "" {
 		return
 	}
-	if x+3+canvas.Width(text) > w {
+	if x+3+textwidth.Cells(text) > w {
 		s.y++
-		x = max(0, w-canvas.Width(text)-3)
+		x = max(0, w-textwidth.Cells(text)-3)
 	}
 	s.palette.drawLabel(s.c, x+3, s.y, w-x-3, text, canvas.Frame)
 }

@@ -9,6 +9,7 @@ import (
 	"synod/internal/prose"
 	"synod/internal/prose/ranked"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Pages returns the number of pages into which What divides its text in w by h cells. It returns 0 for
@@ -118,7 +119,7 @@ func paginateCaption(v *View, w, h int) [][]line {
 		freeRows++
 	}
 	fits := func(kept ranked.Text) bool {
-		return canvas.Width(kept.String()) <= freeRows*(w+1) && len(layOut(kept)) <= pages
+		return textwidth.Cells(kept.String()) <= freeRows*(w+1) && len(layOut(kept)) <= pages
 	}
 	return layOut(ranked.Join(content.blockage, content.reason).Fit(fits))
 }
@@ -185,7 +186,7 @@ func (p *paginator) runOn(paragraph line) bool {
 		return false
 	}
 
-	last.beside = &line{x: canvas.Width(last.text), text: strings.TrimPrefix(lines[0].text, last.text)}
+	last.beside = &line{x: textwidth.Cells(last.text), text: strings.TrimPrefix(lines[0].text, last.text)}
 	p.page = append(p.page, lines[1:]...)
 	return true
 }
@@ -232,7 +233,7 @@ func (p *paginator) addParagraph(paragraph line) {
 // fillLines fills the page without regard to punctuation, and returns the text that is left.
 func (p *paginator) fillLines(paragraph line) (rest string) {
 	for rest = paragraph.text; rest != "" && len(p.page) < p.h; {
-		n := canvas.Fitting(rest, p.w-paragraph.x)
+		n := textwidth.Fitting(rest, p.w-paragraph.x)
 		paragraph.text, rest = rest[:n], strings.TrimLeft(rest[n:], " ")
 		p.page = append(p.page, paragraph)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"synod/engine"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // palette maps the nodes that have their own colour to that colour.
@@ -93,7 +94,7 @@ func (p *palette) drawColoured(c *canvas.Canvas, x, y, maxWidth int, text string
 	if st.Role() != canvas.Plain || len(p.ids) == 0 {
 		return c.TextMax(x, y, maxWidth, text, st)
 	}
-	end, cut := x+maxWidth, canvas.Width(text) > maxWidth
+	end, cut := x+maxWidth, textwidth.Cells(text) > maxWidth
 	if cut {
 		end--
 	}
@@ -130,8 +131,8 @@ func (p *palette) drawColoured(c *canvas.Canvas, x, y, maxWidth int, text string
 
 // drawClipped draws as much of word as fits before column end, without an ellipsis.
 func drawClipped(c *canvas.Canvas, x, y, end int, word string, st canvas.Style) int {
-	if canvas.Width(word) > end-x {
-		for canvas.Width(word) > end-x && word != "" {
+	if textwidth.Cells(word) > end-x {
+		for textwidth.Cells(word) > end-x && word != "" {
 			word = word[:len(word)-1]
 		}
 		word = strings.ToValidUTF8(word, "")

@@ -9,6 +9,8 @@ import (
 	"synod/engine"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/session/debugger"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Properties draws the status of the promised properties: ✓ with the number of times exercised, ·
@@ -58,7 +60,7 @@ func (b *propertyBoard) drawStatement(c *canvas.Canvas) {
 	if !about.about {
 		return
 	}
-	lines := canvas.Wrap(about.Name+": "+about.Statement, w)
+	lines := textwidth.Wrap(about.Name+": "+about.Statement, w)
 	if len(lines) > h {
 		return
 	}
@@ -227,7 +229,7 @@ func (b *propertyBoard) flowEntries(c *canvas.Canvas, f form, w int) int {
 		m := &marks[i]
 		text, room := m.texts[f], w
 		if counted && y == canvasHeight(c)-1 {
-			room -= canvas.Width(b.v.overflowHint(len(marks) - i))
+			room -= textwidth.Cells(b.v.overflowHint(len(marks) - i))
 		}
 		label := ""
 		switch before := i > 0 && marks[i-1].Sometimes; {
@@ -236,7 +238,7 @@ func (b *propertyBoard) flowEntries(c *canvas.Canvas, f form, w int) int {
 		case before && !m.Sometimes:
 			label = "│ "
 		}
-		n := canvas.Width(label) + canvas.Width(text)
+		n := textwidth.Cells(label) + textwidth.Cells(text)
 		if x > 0 && x+2+n > room {
 			x, y = 0, y+1
 		} else if x > 0 {
@@ -263,7 +265,7 @@ func (v *View) drawOverflow(c *canvas.Canvas, y, left int) bool {
 	}
 	if h > 0 {
 		hint := v.overflowHint(left)
-		c.Text(max(0, w-canvas.Width(hint)), h-1, hint, canvas.Frame)
+		c.Text(max(0, w-textwidth.Cells(hint)), h-1, hint, canvas.Frame)
 	}
 	return true
 }
@@ -298,10 +300,10 @@ func drawQuery(c *canvas.Canvas, v *View) int {
 		hint = "  " + v.keyOf("take") + ": step through it"
 	}
 	text := v.Asked.Question + "  " + v.Asked.Answer
-	if canvas.Width(text)+x+2+canvas.Width(hint) > w {
+	if textwidth.Cells(text)+x+2+textwidth.Cells(hint) > w {
 		text = v.Asked.Answer
 	}
-	at := c.TextMax(x+2, h-1, w-x-2-canvas.Width(hint), text, st)
+	at := c.TextMax(x+2, h-1, w-x-2-textwidth.Cells(hint), text, st)
 	c.Text(at, h-1, hint, canvas.Select.Bold())
 	return 1
 }
@@ -333,12 +335,6 @@ func defaultQuestion(v *View) string {
 	return "can any invariant be violated from here?"
 }
 
-// Watch is a watched expression with its value at the cursor.
-type Watch struct {
-	Text, Value string
-	Fresh       bool // the last step changed it
-}
-
 // drawWatches draws the watches on the last lines of the pane and returns the number of lines used.
 func drawWatches(c *canvas.Canvas, v *View) int {
 	w, h := c.Size()
@@ -367,7 +363,7 @@ func flowWatches(c *canvas.Canvas, v *View, w int) int {
 		if it.Fresh {
 			text += " *"
 		}
-		n := min(w, canvas.Width(text)+2)
+		n := min(w, textwidth.Cells(text)+2)
 		if x > 0 && x+2+n > w {
 			x, y = 0, y+1
 		} else if x > 0 {
@@ -384,7 +380,7 @@ func flowWatches(c *canvas.Canvas, v *View, w int) int {
 	return y + 1
 }
 
-func drawWatch(c *canvas.Canvas, x, y int, it *Watch) {
+func drawWatch(c *canvas.Canvas, x, y int, it *debugger.Watch) {
 	x = c.Text(x, y, "= ", canvas.Select.Bold())
 	x = c.Text(x, y, it.Text+" ", canvas.Frame)
 	st := canvas.Plain

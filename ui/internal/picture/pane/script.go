@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session/quiz"
+	"synod/ui/internal/text/textwidth"
 )
 
 // cleanParagraphs is narrate.Clean for each line of text.
@@ -280,7 +281,7 @@ func (v *View) arrangeAnswers(e *script.Entry, answers []line, w int) (out []lin
 func arrangeItems(items []line, w int) []line {
 	end := 0
 	for i := range items {
-		end += items[i].x + canvas.Width(items[i].text) + 2
+		end += items[i].x + textwidth.Cells(items[i].text) + 2
 	}
 	var out []line
 	if end-2 > w || len(items) == 0 {
@@ -293,7 +294,7 @@ func arrangeItems(items []line, w int) []line {
 	for i := range items {
 		l := &items[i]
 		l.at, l.x = x, x+l.x
-		x = l.x + canvas.Width(l.text) + 2
+		x = l.x + textwidth.Cells(l.text) + 2
 		if i > 0 {
 			items[i-1].beside = l
 		}

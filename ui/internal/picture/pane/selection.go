@@ -9,7 +9,9 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/session"
 	"synod/ui/internal/text/shortword"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Selection replaces the Next pane on a screen whose picture already shows the possible steps. It draws the watched
@@ -93,7 +95,7 @@ func selectionPreview(v *View, w int) []line {
 
 // describeRow returns a possible step as a sentence without its full stop. If that is wider than w, its long
 // values are shortened, as in a label. If it has none, or exceeds even maxW, a message or a request has only its name.
-func (v *View) describeRow(row *Row, w, maxW int) string {
+func (v *View) describeRow(row *session.Row, w, maxW int) string {
 	p, c := v.World.Protocol(), row.Choice
 	name, whole := c.Kind, c.Kind
 	switch {
@@ -115,16 +117,16 @@ func (v *View) describeRow(row *Row, w, maxW int) string {
 		whole += " ×" + strconv.Itoa(row.Copies)
 	}
 	text := explain.DescribeChoice(v.World.System(), c, whole)
-	excess := canvas.Width(text) - w
+	excess := textwidth.Cells(text) - w
 	if excess <= 0 {
 		return narrate.Clean(text)
 	}
 
 	var words shortword.Set
 	words.Add(v.World)
-	short := words.Fit(whole, canvas.Width(whole)-excess)
+	short := words.Fit(whole, textwidth.Cells(whole)-excess)
 	text = explain.DescribeChoice(v.World.System(), c, short)
-	if short == whole || canvas.Width(text) > maxW {
+	if short == whole || textwidth.Cells(text) > maxW {
 		text = explain.DescribeChoice(v.World.System(), c, name)
 	}
 	return narrate.Clean(text)

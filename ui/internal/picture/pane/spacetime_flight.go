@@ -6,6 +6,7 @@ import (
 
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/diagram"
+	"synod/ui/internal/text/textwidth"
 )
 
 // footer is the text below the sequence diagram: the messages in flight, or the causal summary.
@@ -68,8 +69,8 @@ func (s *sequenceView) flightFooter(w, maxLines int) (f footer) {
 // endLastLineAt removes the words that would be overprinted from column x on. A part of "t=180" would be false.
 func (f *footer) endLastLineAt(x int) {
 	for i, item := range f.items {
-		if item.y == f.height-1 && item.x < x && item.x+canvas.Width(item.text) > x {
-			f.items[i].text = canvas.Wrap(item.text, x-item.x)[0]
+		if item.y == f.height-1 && item.x < x && item.x+textwidth.Cells(item.text) > x {
+			f.items[i].text = textwidth.Wrap(item.text, x-item.x)[0]
 		}
 	}
 }
@@ -83,7 +84,7 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.Parce
 	x, why := w, ""
 	put := func(text string, st canvas.Style, row int) {
 		f.items = append(f.items, footerItem{x, f.height - 1, text, st, row})
-		x += canvas.Width(text)
+		x += textwidth.Cells(text)
 	}
 	for i, p := range all {
 		if s.v.Label != nil {
@@ -93,12 +94,12 @@ func (s *sequenceView) appendParcels(f *footer, head string, all []diagram.Parce
 		if p.Why != why {
 			lead = p.Why + ": "
 		}
-		if x+canvas.Width(lead+text)+3 <= w {
+		if x+textwidth.Cells(lead+text)+3 <= w {
 			put(" · ", canvas.Frame, -1)
 		} else {
 			if f.height == maxLines {
 				text := " " + moreText(len(all)-i)
-				x = w - canvas.Width(text)
+				x = w - textwidth.Cells(text)
 				f.endLastLineAt(x)
 				put(text, canvas.Frame, -1)
 				return

@@ -12,6 +12,7 @@ import (
 	"synod/internal/testenv"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/session"
 )
 
 var update = flag.Bool("update", false, "regenerate the golden files")
@@ -115,7 +116,7 @@ func viewAfter(t testing.TB, w *engine.World, lines ...string) *pane.View {
 		v.Before, v.Step, v.World = v.World, s, s.World()
 	}
 	for _, c := range v.World.Enabled(&engine.Menu{}, nil) {
-		v.Rows = append(v.Rows, pane.Row{Choice: c})
+		v.Rows = append(v.Rows, session.Row{Choice: c})
 	}
 	v.Selected = -1
 	return v

@@ -8,6 +8,8 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/moments"
+	"synod/ui/internal/session"
+	"synod/ui/internal/session/debugger"
 )
 
 // View is everything that a frame is drawn from. The caller updates it when something changes, not
@@ -28,8 +30,8 @@ type View struct {
 	Step     *engine.Step    // the last step, explained; nil at the start
 	Before   *engine.World   // the state before Step; nil at the start
 
-	Rows     []Row // the possible next steps
-	Selected int   // index into Rows
+	Rows     []session.Row // the possible next steps
+	Selected int           // index into Rows
 	// IsSelection is set if stepping forward would not take the selected row.
 	IsSelection bool
 	Preview     *engine.Step    // the selected choice, explained; may be nil
@@ -45,13 +47,13 @@ type View struct {
 	Space  Space   // options of the sequence diagram
 	Travel *Travel // the running animation, or nil
 
-	Covered   Cover    // the parts hidden by the presenter
-	Held      bool     // hide the step's outcome, which might answer the open question
-	AsksLater bool     // a question is deferred, so reasons and previews are hidden
-	Leaves    bool     // the open question was skipped, to show the step's outcome
-	Titles    []string // the chapters that begin with this step
-	Quiz      bool     // quiz mode: each step is predicted first
-	Watches   []Watch  // the watched expressions
+	Covered   Cover            // the parts hidden by the presenter
+	Held      bool             // hide the step's outcome, which might answer the open question
+	AsksLater bool             // a question is deferred, so reasons and previews are hidden
+	Leaves    bool             // the open question was skipped, to show the step's outcome
+	Titles    []string         // the chapters that begin with this step
+	Quiz      bool             // quiz mode: each step is predicted first
+	Watches   []debugger.Watch // the watched expressions
 
 	Branch *timeline.Branch // the selection in the Branches pane, or nil
 
@@ -117,17 +119,6 @@ const (
 	OnTimeline
 	OnLog
 )
-
-// Row is an entry in the list of possible next steps. If Choice cannot be taken now, Blocked says
-// why.
-type Row struct {
-	Choice   engine.Choice
-	Blocked  string
-	Copies   int  // number of identical messages in flight, if more than one
-	Scripted bool // the script takes it next
-	Prompt   bool // a client call whose arguments the user must enter
-	Spec     *engine.CallSpec
-}
 
 // Click targets.
 type (

@@ -8,6 +8,7 @@ import (
 	"synod/internal/prose/ranked"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // What draws the "what just happened" pane: the narration at the cursor, the step in one sentence,
@@ -95,7 +96,7 @@ func (b block) draw(c *canvas.Canvas, v *View, colors *palette, top int) (end in
 
 	w, _ := c.Size()
 	hint := " " + moreText(b.omitted) + " · " + v.keyOf("zoom")
-	lastLine.text = truncateAtWord(lastLine.text, w-lastLine.x-canvas.Width(hint))
+	lastLine.text = truncateAtWord(lastLine.text, w-lastLine.x-textwidth.Cells(hint))
 	lastLine.draw(c, colors, top+last)
 	drawRightAligned(c, top+last, hint, canvas.Select)
 	return w
@@ -104,10 +105,10 @@ func (b block) draw(c *canvas.Canvas, v *View, colors *palette, top int) (end in
 // truncateAtWord returns the longest prefix of text that fits in width, ending at a space if
 // possible.
 func truncateAtWord(text string, width int) string {
-	if canvas.Width(text) <= width {
+	if textwidth.Cells(text) <= width {
 		return text
 	}
-	cut := text[:canvas.Fitting(text, max(0, width))]
+	cut := text[:textwidth.Fitting(text, max(0, width))]
 	if i := strings.LastIndexByte(cut, ' '); i > 0 && text[len(cut)] != ' ' {
 		return cut[:i]
 	}
@@ -139,7 +140,7 @@ func (wc *whatContent) citationFitsInline(w int) bool {
 	for i := blockCount - 1; i >= 0; i-- {
 		if lines := wc.blocks[i].lines; len(lines) > 0 {
 			last := lines[len(lines)-1]
-			return last.x+canvas.Width(last.text)+3+canvas.Width(wc.cite) <= w
+			return last.x+textwidth.Cells(last.text)+3+textwidth.Cells(wc.cite) <= w
 		}
 	}
 	return false
@@ -370,7 +371,7 @@ func (wc *whatContent) fillStart(v *View, w int) {
 // lastLineEnd. The citation shares that line if it fits there, and otherwise takes the next row, if there is one.
 func drawCitation(c *canvas.Canvas, citation string, textRows, lastLineEnd int) {
 	const gap = 3
-	citationWidth := canvas.Width(citation)
+	citationWidth := textwidth.Cells(citation)
 	if citationWidth == 0 {
 		return
 	}

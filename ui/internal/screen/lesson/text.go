@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/session"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget"
 )
 
@@ -37,8 +38,8 @@ func (b *textBlock) addParagraph(prefix, text string, style canvas.Style) {
 	if text == "" {
 		return
 	}
-	indent := canvas.Width(prefix)
-	for _, line := range canvas.Wrap(text, b.width-indent) {
+	indent := textwidth.Cells(prefix)
+	for _, line := range textwidth.Wrap(text, b.width-indent) {
 		b.rows = append(b.rows, textRow{text: prefix + line, style: style})
 		prefix = strings.Repeat(" ", indent)
 	}
@@ -190,7 +191,7 @@ func (s *Screen) DescribeWhatFollows() string {
 
 // maxTextRows returns the most rows that a card's text can take, whichever answer is picked.
 func maxTextRows(c session.Card, width int) int {
-	rowsOf := func(text string, width int) int { return len(canvas.Wrap(narrate.Clean(text), width)) }
+	rowsOf := func(text string, width int) int { return len(textwidth.Wrap(narrate.Clean(text), width)) }
 	if c.Verdict != "" {
 		return rowsOf(c.Text, width) + rowsOf(c.Verdict, width-2) + rowsOf(c.Explanation, width)
 	}

@@ -17,6 +17,7 @@ import (
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
 )
@@ -151,7 +152,7 @@ type row struct {
 // remain, followed by the reason.
 func (s *Screen) layoutText(width int) (rows []row) {
 	add := func(prefix, text string, style canvas.Style, option int) {
-		for _, line := range answer.Indent(prefix, strings.Repeat(" ", canvas.Width(prefix)), text, width) {
+		for _, line := range answer.Indent(prefix, strings.Repeat(" ", textwidth.Cells(prefix)), text, width) {
 			rows = append(rows, row{line, style, option})
 		}
 	}
@@ -203,7 +204,7 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	left, score := (w-width)/2, s.session.Score()
 	c.Text(left, 0, s.session.Title(), canvas.Plain.Bold())
 	if s.session.Number > 1 || s.isAnswered() {
-		c.Text(left+width-canvas.Width(score), 0, score, canvas.Plain)
+		c.Text(left+width-textwidth.Cells(score), 0, score, canvas.Plain)
 	}
 
 	drawing, rows := picture.Of(s.session.Question.Problem), s.layoutText(width)
@@ -226,6 +227,6 @@ func (s *Screen) Draw(c *canvas.Canvas) {
 	}
 	s.host.DrawStatusBar(c, bar)
 	if s.scroll < hidden && s.host.Status() == "" {
-		c.Text(left+width-canvas.Width(noteMore), bar.Status.Y, noteMore, canvas.Plain.Bold())
+		c.Text(left+width-textwidth.Cells(noteMore), bar.Status.Y, noteMore, canvas.Plain.Bold())
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"synod/ui/internal/picture/network"
 	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/screen"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 	"synod/ui/internal/widget/layout"
@@ -78,9 +79,9 @@ func (s *Screen) drawTitle(c *canvas.Canvas, w int) int {
 	if score := s.round.Score(); score != "" {
 		progress += " · " + score
 	}
-	c.Text(w-canvas.Width(progress)-1, 0, progress, canvas.Plain)
+	c.Text(w-textwidth.Cells(progress)-1, 0, progress, canvas.Plain)
 	who, what := s.title()
-	room := w - canvas.Width(progress) - 3
+	room := w - textwidth.Cells(progress) - 3
 	if w >= minOneRowTitleWidth {
 		c.TextMax(1, 0, room, who+" "+what, canvas.Plain.Bold())
 		return 1

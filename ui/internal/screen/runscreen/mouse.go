@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/picture/pane"
 	"synod/ui/internal/screen/part/compare"
 	"synod/ui/internal/screen/part/runview"
+	"synod/ui/internal/session"
 	"synod/ui/internal/widget/layout"
 )
 
@@ -223,7 +224,7 @@ func resolveTarget(v *pane.View, target canvas.Target) canvas.Target {
 	case t.Host != "":
 		return pane.NodeTarget(v.World.System().NodesOn(t.Host)[0])
 	}
-	isClicked := func(row pane.Row) bool {
+	isClicked := func(row session.Row) bool {
 		return row.Choice == t.Choice || (row.Prompt && row.Choice.From == t.Choice.From && row.Choice.Kind == t.Choice.Kind)
 	}
 	if i := slices.IndexFunc(v.Rows, isClicked); i >= 0 {

@@ -10,6 +10,7 @@ import (
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file draws the client operations up to the current step, as intervals with their responses.
@@ -62,8 +63,8 @@ func drawOperations(c *canvas.Canvas, v *pane.View) {
 			steps = fmt.Sprintf("%d–", iv.from)
 		}
 		bar := fmt.Sprintf("%-9s%s%s", steps, strings.Repeat(" ", from), strings.Repeat("━", 1+to-from))
-		for _, text := range canvas.Wrap(narrate.Outcome(at.World.Protocol(), outlook.AsOnCard(at.World, iv.op)), w-textX) {
-			lines = append(lines, bar+strings.Repeat(" ", textX-canvas.Width(bar))+text)
+		for _, text := range textwidth.Wrap(narrate.Outcome(at.World.Protocol(), outlook.AsOnCard(at.World, iv.op)), w-textX) {
+			lines = append(lines, bar+strings.Repeat(" ", textX-textwidth.Cells(bar))+text)
 			bar = ""
 		}
 	}

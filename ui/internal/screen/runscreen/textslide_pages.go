@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	playlistfile "synod/ui/internal/storage/playlist"
+	"synod/ui/internal/text/textwidth"
 )
 
 // textPages draws a slide of text, which it holds wrapped for one size of window.
@@ -23,17 +24,17 @@ func paginateSlide(slide playlistfile.Slide, w, h int) textPages {
 	const otherRows = 3 // a blank one below the title, the page's number, and the bar
 
 	width := max(1, captionWidth(w))
-	title := canvas.Wrap(narrate.Clean(slide.Title), width)
+	title := textwidth.Wrap(narrate.Clean(slide.Title), width)
 	paragraphs := prose.FormatEach(slide.Paragraphs, narrate.Clean)
 	if len(title) > maxTitleRows { // the text then has it in full
 		paragraphs = slices.Insert(paragraphs, 0, narrate.Clean(slide.Title))
-		title = []string{canvas.Wrap(narrate.Clean(slide.Title), max(1, width-1))[0] + "…"}
+		title = []string{textwidth.Wrap(narrate.Clean(slide.Title), max(1, width-1))[0] + "…"}
 	}
 
 	rows := max(1, h-len(title)-otherRows)
 	pages := [][]string{nil}
 	for _, paragraph := range paragraphs {
-		for lines := range slices.Chunk(canvas.Wrap(paragraph, width), rows) {
+		for lines := range slices.Chunk(textwidth.Wrap(paragraph, width), rows) {
 			switch last := &pages[len(pages)-1]; {
 			case *last == nil:
 				*last = lines
@@ -52,7 +53,7 @@ func (t textPages) measure() (w, h int) {
 	for _, page := range t.pages {
 		h = max(h, len(t.title)+1+len(page))
 		for _, line := range slices.Concat(t.title, page) {
-			w = max(w, canvas.Width(line)+2)
+			w = max(w, textwidth.Cells(line)+2)
 		}
 	}
 	return w, h
@@ -76,5 +77,5 @@ func (t textPages) draw(c *canvas.Canvas, page int, hint string) {
 		w -= len(number) + 1
 		c.Text(w, h-1, number, canvas.Muted)
 	}
-	c.Text(max(0, (w-canvas.Width(hint))/2), h-1, hint, canvas.Muted)
+	c.Text(max(0, (w-textwidth.Cells(hint))/2), h-1, hint, canvas.Muted)
 }

@@ -9,7 +9,6 @@ import (
 
 	"synod/engine"
 	"synod/engine/timeline"
-	"synod/internal/callqueue"
 	"synod/ui/internal/narrate/delay"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/moments"
@@ -167,7 +166,7 @@ func (p *Pacer) timedStepsAhead(yield func(*Step) bool) {
 
 	// The forecast knows nothing of the requests that the user has queued. At one, it ends as if the run jumped.
 	endsAt := func(at *timeline.Point) bool {
-		_, isDue := callqueue.FirstDue(s.Queued(), at.State())
+		_, isDue := timeline.FirstDue(s.Queued(), at.State())
 		if isDue {
 			yield(&Step{Point: at})
 		}

@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/callqueue"
 )
 
 // Request is a call of the user that waits until its client is idle.
@@ -54,5 +53,5 @@ func queueAfterStep(queue []Request, p *timeline.Point) []Request {
 	if len(queue) == 0 { // the usual case needs no state
 		return nil
 	}
-	return callqueue.AfterFunc(queue, func(r Request) engine.Choice { return r.Choice }, p.Parent.State(), p.Choice)
+	return timeline.QueueAfterFunc(queue, func(r Request) engine.Choice { return r.Choice }, p.Parent.State(), p.Choice)
 }

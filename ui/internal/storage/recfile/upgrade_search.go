@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/engine/script"
 	"synod/engine/timeline"
-	"synod/internal/delayname"
 )
 
 // This file finds what the comments of earlier releases only refer to.
@@ -15,7 +14,7 @@ import (
 func findNamed(w *engine.World, name string) (engine.Choice, bool) {
 	for _, m := range w.Flight() {
 		c := m.Choice(engine.DeliverMsg)
-		if delayname.Of(string(c.From), string(c.To), c.Kind, c.Key, c.Text) == name {
+		if timeline.DelayName(c) == name {
 			return c, true
 		}
 	}

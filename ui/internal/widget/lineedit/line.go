@@ -8,7 +8,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Longest is the maximum length of a line in runes. It keeps every key fast, whatever is pasted.
@@ -136,19 +136,19 @@ func isBlank(character string) bool { return strings.TrimSpace(character) == "" 
 // wider than the window.
 func (l *Line) Window(cells int) (text string, cursor int) {
 	cells = max(cells, 1)
-	from, hidden, cursor := 0, 0, canvas.Width(l.text[:l.at])
+	from, hidden, cursor := 0, 0, textwidth.Cells(l.text[:l.at])
 	if over := cursor - cells; over >= 0 {
 		half := max(1, cells/2)
 		for hide := (over/half+1)*half + 1; hidden < hide && from < l.at; {
 			c := firstCluster(l.text[from:])
-			from, hidden = from+len(c), hidden+canvas.Width(c)
+			from, hidden = from+len(c), hidden+textwidth.Cells(c)
 		}
 		text, cursor = "…", min(cursor-hidden+1, cells-1)
 	}
 	to := from
 	for seen := 0; to < len(l.text) && seen <= cells; {
 		c := firstCluster(l.text[to:])
-		to, seen = to+len(c), seen+canvas.Width(c)
+		to, seen = to+len(c), seen+textwidth.Cells(c)
 	}
 	return text + l.text[from:to], cursor
 }

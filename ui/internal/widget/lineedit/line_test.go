@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"synod/internal/testenv"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // parseLine returns a line with the cursor at the "|" in text.
@@ -102,7 +102,7 @@ func TestWindow(t *testing.T) {
 		l := parseLine(c.line)
 		text, cursor := l.Window(c.cells)
 		i := 0
-		for canvas.Width(text[:i]) < cursor {
+		for textwidth.Cells(text[:i]) < cursor {
 			i += len(firstCluster(text[i:]))
 		}
 		if got := text[:i] + "|" + text[i:]; got != c.want {
@@ -203,7 +203,7 @@ func TestRandomEditsMatchModel(t *testing.T) {
 				t.Fatalf("got %q, want %q", l.withCursor(), want)
 			}
 			cells := rapid.IntRange(-1, 30).Draw(t, "cells")
-			if text, cursor := l.Window(cells); cursor < 0 || cursor >= max(1, cells) || cursor > canvas.Width(text) {
+			if text, cursor := l.Window(cells); cursor < 0 || cursor >= max(1, cells) || cursor > textwidth.Cells(text) {
 				t.Fatalf("in %d cells the cursor of %q is at column %d, outside the window %q", cells, l.withCursor(), cursor, text)
 			}
 		}

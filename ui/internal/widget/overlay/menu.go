@@ -5,6 +5,7 @@ import (
 
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/keymap"
 )
 
@@ -53,10 +54,10 @@ func (m *Menu) Click(h Host, target canvas.Target) tea.Cmd {
 func (m *Menu) Draw(h Host, c *canvas.Canvas) {
 	keyWidth, nameWidth := 0, 0
 	for _, item := range m.Items {
-		keyWidth = max(keyWidth, canvas.Width(h.Legible(keymap.Label(item.Key)))+1)
-		nameWidth = max(nameWidth, canvas.Width(item.Name))
+		keyWidth = max(keyWidth, textwidth.Cells(h.Legible(keymap.Label(item.Key)))+1)
+		nameWidth = max(nameWidth, textwidth.Cells(item.Name))
 	}
-	w := max(canvas.Width(m.Title)+8, keyWidth+nameWidth+5)
+	w := max(textwidth.Cells(m.Title)+8, keyWidth+nameWidth+5)
 	maxW, maxH := c.Size()
 	r := canvas.Rect{W: min(w, maxW), H: min(len(m.Items)+2, maxH)}
 	r.X, r.Y = max(0, min(m.X+1, maxW-r.W)), max(0, min(m.Y+1, maxH-r.H))

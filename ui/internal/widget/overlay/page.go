@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/keymap"
 )
@@ -75,6 +76,6 @@ func (p *Page) Draw(_ Host, c *canvas.Canvas) {
 	widget.DrawStyled(inside, 1, 0, p.view.View())
 	if below := len(lines) - p.view.Height() - p.view.YOffset(); below > 0 {
 		hint := fmt.Sprintf(" ↓ more lines: %d ", below)
-		c.Text(r.X+r.W-2-canvas.Width(hint), r.Y+r.H-1, hint, canvas.Select.Bold())
+		c.Text(r.X+r.W-2-textwidth.Cells(hint), r.Y+r.H-1, hint, canvas.Select.Bold())
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/diagram/cells"
+	"synod/ui/internal/text/textwidth"
 )
 
 func TestVerdictHasDecisionRuleAndHarmUnderTheBlamedCell(t *testing.T) {
@@ -31,7 +32,7 @@ func TestVerdictHasDecisionRuleAndHarmUnderTheBlamedCell(t *testing.T) {
 			}
 			rows := 21 // of an 80×24 window, without the title, the headline and the keys
 			for _, part := range proof {
-				rows -= len(canvas.Wrap(part, 78))
+				rows -= len(textwidth.Wrap(part, 78))
 			}
 			c := canvas.New(80, rows, canvas.Mono(), false)
 			cells.Draw(c, d.History().Place(cells.Ruler, 80, rows), nil)

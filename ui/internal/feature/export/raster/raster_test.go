@@ -9,6 +9,7 @@ import (
 	"synod/ui/internal/feature/export/glyph"
 	"synod/ui/internal/feature/export/raster"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 func drawPicture(t testing.TB, w, h, scale int, draw func(*canvas.Canvas)) (*raster.Picture, *canvas.Shot) {
@@ -95,7 +96,7 @@ func TestCharactersDiffer(t *testing.T) {
 	seen := map[string]string{}
 	for _, text := range testenv.Sample(t, texts, 4) {
 		p, _ := drawPicture(t, 4, 3, 1, func(c *canvas.Canvas) { c.Text(1, 1, text, canvas.Plain) })
-		w := max(1, canvas.Width(text))
+		w := max(1, textwidth.Cells(text))
 		inside := image.Rect(glyph.W, glyph.H, (1+w)*glyph.W, 2*glyph.H)
 		ink := 0
 		for y := range p.Image.Rect.Max.Y {

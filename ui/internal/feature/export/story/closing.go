@@ -56,24 +56,24 @@ func (c *Closing) Text() string { return joinSentences(c.listRemarks()...) }
 func (c *Closing) Lines(width, rows int) (lines []string) {
 	var others []string
 	for _, headline := range c.others {
-		others = append(others, canvas.Wrap(headline, width)...)
+		others = append(others, textwidth.Wrap(headline, width)...)
 	}
 
-	rows -= len(canvas.Wrap(c.Headline, width)) + len(others)
+	rows -= len(textwidth.Wrap(c.Headline, width)) + len(others)
 	for _, form := range c.faultLines {
-		lines = canvas.Wrap(form, width)
+		lines = textwidth.Wrap(form, width)
 		if len(lines)+min(1, len(c.reasons)) <= rows {
 			break
 		}
 	}
 	if c.note != "" {
-		lines = append(lines, canvas.Wrap(c.note, width)...)
+		lines = append(lines, textwidth.Wrap(c.note, width)...)
 	}
 
 	sentences := prose.FormatEach(slices.Collect(prose.Sentences(joinSentences(c.reasons...))), strings.TrimSpace)
 	fits := func(line string) bool { return textwidth.Cells(line) <= width && !falseDecimal.MatchString(line) }
 	for _, text := range prose.Fill(sentences, fits) {
-		longer := append(lines, canvas.Wrap(text, width)...)
+		longer := append(lines, textwidth.Wrap(text, width)...)
 		if len(longer) > rows {
 			break
 		}

@@ -12,8 +12,8 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
-	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/text/fallback"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Options controls how a run is printed.
@@ -95,7 +95,7 @@ func (t *textPrinter) printWrapped(prefix, s string) { t.printHanging(prefix, pr
 
 // printHanging prints wrapped text, with the prefix first on its first line and rest on the others.
 func (t *textPrinter) printHanging(first, rest, s string) {
-	for _, part := range canvas.Wrap(narrate.Clean(s), wrapWidth-len(first)) {
+	for _, part := range textwidth.Wrap(narrate.Clean(s), wrapWidth-len(first)) {
 		t.printLine("%s%s", first, part)
 		first = rest
 	}

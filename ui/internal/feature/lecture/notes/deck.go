@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/session/quiz"
 	"synod/ui/internal/session/rundoc"
 	"synod/ui/internal/storage/playlist"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Scene is a script to show notes for.
@@ -248,7 +249,7 @@ func (r *remark) wrap(w int) []string {
 	}
 	var out []string
 	lead := strings.Repeat(" ", r.indent) + r.mark
-	for _, l := range canvas.Wrap(r.text, w-x) {
+	for _, l := range textwidth.Wrap(r.text, w-x) {
 		out = append(out, lead+strings.Repeat(" ", x-len(lead))+l)
 		lead = ""
 	}

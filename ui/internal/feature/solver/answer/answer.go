@@ -14,7 +14,7 @@ import (
 	"synod/ui/internal/feature/solver/picture"
 	"synod/ui/internal/feature/solver/textbook/notation"
 	"synod/ui/internal/feature/solver/textbook/witness"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Report holds the answers to the usual questions about a problem.
@@ -101,7 +101,7 @@ func (r *Report) Lines(width int) []string {
 	if other := r.Problem.Other; other != "" {
 		reading = fmt.Sprintf("Read as %s, not as %s (for that, add --kind %[2]s): %s.", r.Problem.Kind, other, r.Reading)
 	}
-	lines := canvas.Wrap(reading, width)
+	lines := textwidth.Wrap(reading, width)
 	for _, note := range r.Problem.Notes {
 		lines = append(lines, Indent("", "  ", note, width)...)
 	}
@@ -127,7 +127,7 @@ func (r *Report) Lines(width int) []string {
 
 // Indent wraps text to a width, with one prefix for its first line and another for the rest.
 func Indent(first, rest, text string, width int) []string {
-	lines := canvas.Wrap(text, max(width-max(canvas.Width(first), canvas.Width(rest)), 20))
+	lines := textwidth.Wrap(text, max(width-max(textwidth.Cells(first), textwidth.Cells(rest)), 20))
 	for i := range lines {
 		lines[i], first = first+lines[i], rest
 	}

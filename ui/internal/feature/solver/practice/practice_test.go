@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/feature/solver/picture"
 	"synod/ui/internal/feature/solver/textbook/notation"
 	"synod/ui/internal/feature/solver/textbook/witness"
-	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // solve returns what synod solve answers to the text of a question's problem.
@@ -59,7 +59,7 @@ func TestEveryQuestionHasOneKeyAndATrap(t *testing.T) {
 			if want := keyFrom(q, report.Sections); want != "" && !strings.EqualFold(key.Text, want) {
 				t.Errorf("%s%s: key = %q, want %q", problem, q.Prompt, key.Text, want)
 			}
-			if lines := picture.Of(q.Problem).Text(); slices.ContainsFunc(lines, func(l string) bool { return canvas.Width(l) > 76 }) {
+			if lines := picture.Of(q.Problem).Text(); slices.ContainsFunc(lines, func(l string) bool { return textwidth.Cells(l) > 76 }) {
 				t.Errorf("got a picture that does not fit 80 columns:\n%s", strings.Join(lines, "\n"))
 			}
 		}

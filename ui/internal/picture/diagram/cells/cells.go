@@ -5,23 +5,24 @@ import (
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/emphasis"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Ruler measures in terminal cells. A column consists of its edge, where a wall is drawn, and the
 // text between two brackets.
 var Ruler = &diagram.Ruler{
-	Text: canvas.Width, Say: canvas.Width, Line: 1, Lane: 1, Frame: 1, Air: 1, Edge: 1, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 40, Stars: true,
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 1, Frame: 1, Air: 1, Edge: 1, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 40, Stars: true,
 }
 
 // Large is a Ruler for projectors, with taller hosts and thicker walls.
 var Large = &diagram.Ruler{
-	Text: canvas.Width, Say: canvas.Width, Line: 1, Lane: 3, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 60, Stars: true,
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 3, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 60, Stars: true,
 }
 
 // Huge is like Large, with space to draw the value in focus in big letters.
 var Huge = &diagram.Ruler{
-	Text: canvas.Width, Say: canvas.Width, Line: 1, Lane: canvas.LettersHigh, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 90, Stars: true,
-	Value: func(s string) int { return max(canvas.Width(s), canvas.LettersWide(diagram.Unnumbered(s))) },
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: canvas.LettersHigh, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 90, Stars: true,
+	Value: func(s string) int { return max(textwidth.Cells(s), canvas.LettersWide(diagram.Unnumbered(s))) },
 }
 
 // Draw draws a plan at the top of a canvas. aim, which may be nil, returns the click target of an
@@ -214,7 +215,7 @@ func (b Brush) drawValue(c *canvas.Canvas, t *diagram.Placed) {
 		after = "*"
 	}
 	st = boldIf(st, h.New)
-	switch wide := canvas.Width(text) + 2; {
+	switch wide := textwidth.Cells(text) + 2; {
 	case !b.Loud || !t.Point:
 	case t.H >= canvas.LettersHigh && c.HasLetters(diagram.Unnumbered(text)):
 		text = diagram.Unnumbered(text)

@@ -7,6 +7,7 @@ import (
 
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/diagram"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Diagram draws a sequence diagram. If time runs down, each step is a row and its message a
@@ -73,7 +74,7 @@ func (d *Diagram) On(c *canvas.Canvas) int {
 		return h - 1
 	}
 	for _, l := range d.Lanes {
-		d.edge = max(d.edge, canvas.Width(l.Name))
+		d.edge = max(d.edge, textwidth.Cells(l.Name))
 	}
 	d.edge = min(d.edge, 8) + 1
 	d.pitch = max(minPitch, min(maxPitch, (h-1)/len(d.Lanes)))
@@ -109,7 +110,7 @@ func (d *Diagram) wrapNote(text string) []string {
 		return []string{text}
 	}
 	w, _ := d.c.Size()
-	return canvas.Wrap(text, max(maxLabelWidth, w-d.edge-2))
+	return textwidth.Wrap(text, max(maxLabelWidth, w-d.edge-2))
 }
 
 // Now returns the number of cells that the cursor and the selected next step take on the time axis.
@@ -147,10 +148,10 @@ func (d *Diagram) labelWidth(text string, limit int) int {
 	limit = max(minStepWidth, min(limit, w/3))
 	least := minStepWidth - 2
 	for word := range strings.FieldsSeq(text) {
-		least = max(least, canvas.Width(word))
+		least = max(least, textwidth.Cells(word))
 	}
 	for w := least; w < limit-2; w++ {
-		if len(canvas.Wrap(text, w)) < d.pitch {
+		if len(textwidth.Wrap(text, w)) < d.pitch {
 			return w + 2
 		}
 	}
@@ -280,11 +281,11 @@ func (d *Diagram) placeLanes(w int) {
 	gaps := make([]int, len(d.Lanes)) // after each lane; 0 for an equal share of the spare room
 	spare, shares := w-d.edge-2-margin, len(d.Lanes)-1
 	if d.Terse && shares > 0 {
-		spare += max(0, margin-canvas.Width(d.Lanes[shares].Name))
+		spare += max(0, margin-textwidth.Cells(d.Lanes[shares].Name))
 	}
 	isTight := d.Cell == 0 && spare < shares*labelGap
 	for i := 0; isTight && i+1 < len(d.Lanes); i++ {
-		if gap := max(canvas.Width(d.Lanes[i].Name), canvas.Width(d.Lanes[i+1].Name)) + 2; d.AreUnconnected(i, i+1) && shares > 1 && gap < spare/shares {
+		if gap := max(textwidth.Cells(d.Lanes[i].Name), textwidth.Cells(d.Lanes[i+1].Name)) + 2; d.AreUnconnected(i, i+1) && shares > 1 && gap < spare/shares {
 			gaps[i], spare, shares = gap, spare-gap, shares-1
 		}
 	}
@@ -367,7 +368,7 @@ func (d *Diagram) drawLanes() {
 
 	if d.Hidden > 0 {
 		text := " … " + strconv.Itoa(d.Hidden) + " more"
-		d.c.Text(w-canvas.Width(text), 0, text, canvas.Frame)
+		d.c.Text(w-textwidth.Cells(text), 0, text, canvas.Frame)
 	}
 }
 
@@ -392,7 +393,7 @@ func (d *Diagram) drawLaneName(i int) {
 		limitX = d.lane[i+1] - 1 // one cell before the next lane
 	}
 	maxWidth := limitX - laneX
-	nameWidth := min(canvas.Width(name), maxWidth)
+	nameWidth := min(textwidth.Cells(name), maxWidth)
 	nameX := max(0, laneX-(nameWidth-1)/2)
 	clickable.TextMax(nameX, 0, maxWidth, name, nameStyle)
 }

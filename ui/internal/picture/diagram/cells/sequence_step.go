@@ -7,6 +7,7 @@ import (
 
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/diagram"
+	"synod/ui/internal/text/textwidth"
 )
 
 // dotSymbols maps each kind of dot to its glyph and style.
@@ -210,7 +211,7 @@ func (d *Diagram) labelArrow(m *diagram.Moment, timeOffset int, st canvas.Style,
 
 	// The first place that fits is used. writeBeyond writes the label only if it returns true.
 	const minTruncatedWidth = 4
-	width := canvas.Width(m.Text)
+	width := textwidth.Cells(m.Text)
 	switch {
 	case atReceiver && d.writeBeyond(timeOffset, receiverX, forward, m.Text, st):
 	case width <= room:
@@ -219,7 +220,7 @@ func (d *Diagram) labelArrow(m *diagram.Moment, timeOffset int, st canvas.Style,
 	case d.writeBeyond(timeOffset, senderX, -forward, m.Text, st):
 	case d.writeBeyond(timeOffset, receiverX, forward, d.setOff(m.Text, receiverX, forward), st):
 		return // the label has taken the refusal's place
-	case canvas.Width(m.Short) <= room:
+	case textwidth.Cells(m.Short) <= room:
 		d.writePadded(timeOffset, freeLeft, room, m.Short, st)
 	case room >= minTruncatedWidth:
 		d.writePadded(timeOffset, freeLeft, room, m.Text, st)
@@ -295,7 +296,7 @@ func (d *Diagram) findClearest(first, last, width int) (best int) {
 // right. If the text does not fit there, it writes nothing and returns false.
 func (d *Diagram) writeBeyond(timeOffset, laneX, side int, text string, st canvas.Style) bool {
 	const padding = 1 // on each side of the text
-	width := canvas.Width(text)
+	width := textwidth.Cells(text)
 	x := laneX + 1
 	if side < 0 {
 		x = laneX - width - 2*padding
@@ -332,7 +333,7 @@ func (d *Diagram) writeBeside(timeOffset, stepWidth, laneOffset int, text string
 
 	marginWidth := d.edge
 	canvasWidth, _ := d.c.Size()
-	paddedWidth := canvas.Width(text) + 2
+	paddedWidth := textwidth.Cells(text) + 2
 
 	symbolOffset = laneOffset
 	var x int
@@ -352,7 +353,7 @@ func (d *Diagram) writeBeside(timeOffset, stepWidth, laneOffset int, text string
 
 // writeBelow wraps text below a lane, in long columns. Text that does not fit ends in an ellipsis.
 func (d *Diagram) writeBelow(at, long, lane int, text string, st canvas.Style) {
-	lines := canvas.Wrap(text, max(1, long-2))
+	lines := textwidth.Wrap(text, max(1, long-2))
 	if most := d.pitch - 1; len(lines) > most {
 		lines = lines[:most]
 		if most > 0 {

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/emphasis"
 	"synod/ui/internal/picture/pane"
+	"synod/ui/internal/text/textwidth"
 )
 
 // Moving things are patched over the finished frame and removed again, so that a frame of an
@@ -62,7 +63,7 @@ func (an *animation) patchCell(x, y int, text string, style canvas.Style) {
 }
 
 func (an *animation) patchText(at pane.Spot, text string, style canvas.Style) {
-	an.patches = an.canvas.Save(an.patches, canvas.Rect{X: at.X, Y: at.Y, W: canvas.Width(text), H: 1})
+	an.patches = an.canvas.Save(an.patches, canvas.Rect{X: at.X, Y: at.Y, W: textwidth.Cells(text), H: 1})
 	an.canvas.Text(at.X, at.Y, text, style)
 }
 

@@ -8,6 +8,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/picture/canvas"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file draws only what differs between two states, for a window in which two networks would not be
@@ -70,14 +71,14 @@ func drawDiffering(sides [2]*canvas.Canvas, rows []differingRow, moreKey string)
 	w, h := sides[0].Size()
 	indent := 0
 	for _, row := range rows {
-		indent = max(indent, canvas.Width(row.label)+1)
+		indent = max(indent, textwidth.Cells(row.label)+1)
 	}
 	if len(rows) == 0 {
 		sides[0].Text(0, 0, "No node or message differs now.", canvas.Muted)
 	}
 	y := 0
 	for n, row := range rows {
-		lines := [2][]string{canvas.Wrap(narrate.Clean(row.texts[0]), w-indent), canvas.Wrap(narrate.Clean(row.texts[1]), w-indent)}
+		lines := [2][]string{textwidth.Wrap(narrate.Clean(row.texts[0]), w-indent), textwidth.Wrap(narrate.Clean(row.texts[1]), w-indent)}
 		height := max(len(lines[0]), len(lines[1]))
 		if y+height+min(1, len(rows)-n-1) > h {
 			sides[1].Text(0, min(y, h-1), "… "+strconv.Itoa(len(rows)-n)+" more · "+moreKey, canvas.Select)

@@ -15,6 +15,7 @@ import (
 	"synod/ui/internal/picture/network/terminal"
 	"synod/ui/internal/picture/pane"
 	"synod/ui/internal/screen/part/runview"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget/layout"
 )
 
@@ -445,7 +446,7 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 // fitTitle returns the title of run i. If that is wider than w, the run is named after its settings.
 func (c *Comparison) fitTitle(i, w int) string {
 	view := c.view
-	if canvas.Width(view.SideTitle(i)) > w && (c.second.Run == nil || c.adapted != nil) && c.validAt == nil {
+	if textwidth.Cells(view.SideTitle(i)) > w && (c.second.Run == nil || c.adapted != nil) && c.validAt == nil {
 		view.Title = [2]string{cmp.Or(narrate.Alterations(view.View[0].World.System()), view.Title[0]), cmp.Or(c.second.Words, view.Title[1])}
 	}
 	return view.SideTitle(i)

@@ -7,6 +7,7 @@ import (
 	"synod/ui/internal/picture/history"
 	"synod/ui/internal/screen/part/runview"
 	"synod/ui/internal/session"
+	"synod/ui/internal/text/textwidth"
 )
 
 // This file has the contrast that closes a lecture or a replay with two endings.
@@ -96,13 +97,13 @@ func fitNote(note string, w, h int) []string {
 	if note == "" || h < 1 {
 		return nil
 	}
-	if lines := canvas.Wrap(note, w); len(lines) <= h {
+	if lines := textwidth.Wrap(note, w); len(lines) <= h {
 		return lines
 	}
 
 	const ellipsis = " …"
-	fits := func(kept string) bool { return len(canvas.Wrap(kept+ellipsis, w)) <= h }
-	lines := canvas.Wrap(prose.FitSentences(note, fits)+ellipsis, w)
+	fits := func(kept string) bool { return len(textwidth.Wrap(kept+ellipsis, w)) <= h }
+	lines := textwidth.Wrap(prose.FitSentences(note, fits)+ellipsis, w)
 	if len(lines) > h { // the first sentence alone is too long, so drawing will cut the last line
 		lines[h-1] += " " + lines[h] + ellipsis
 		lines = lines[:h]

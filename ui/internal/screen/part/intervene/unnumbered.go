@@ -6,6 +6,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/network"
+	"synod/ui/internal/text/textwidth"
 	"synod/ui/internal/widget"
 	"synod/ui/internal/widget/overlay"
 )
@@ -51,7 +52,7 @@ func (p *Picker) placeOptions(options []int, w int) []canvas.Rect {
 	const margin, gap = 2, 3
 	var widths []int
 	for _, option := range options {
-		widths = append(widths, canvas.Width(overlay.OptionKey(option)+" "+narrate.Clean(p.Options[option].Label)))
+		widths = append(widths, textwidth.Cells(overlay.OptionKey(option)+" "+narrate.Clean(p.Options[option].Label)))
 	}
 	return widget.Flow(widths, margin, margin, gap, w)
 }

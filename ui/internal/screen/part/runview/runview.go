@@ -243,10 +243,7 @@ func (r *Run) Refresh() {
 		v.Parts = append(v.Parts, pane.Part(p))
 	}
 	v.Asked = (*pane.Asked)(r.Inquiry.QueryAtCursor())
-	v.Watches = v.Watches[:0]
-	for _, w := range r.Inquiry.Watched() {
-		v.Watches = append(v.Watches, pane.Watch(w))
-	}
+	v.Watches = append(v.Watches[:0], r.Inquiry.Watched()...)
 	r.updateCover()
 	if r.turn == r.Turn {
 		return
@@ -263,11 +260,7 @@ func (r *Run) Refresh() {
 // listChoices fills View.Rows with the possible next steps, and discards the user's selection among them.
 func (r *Run) listChoices() {
 	v := &r.View
-	rows := r.ListNextSteps()
-	v.Rows = make([]pane.Row, 0, len(rows)+1) // selectUpcoming may add a row
-	for _, row := range rows {
-		v.Rows = append(v.Rows, pane.Row(row))
-	}
+	v.Rows = append([]session.Row{}, r.ListNextSteps()...) // a copy, because selectUpcoming may add a row
 
 	r.Browsing = false
 	r.selectUpcoming()
@@ -279,13 +272,13 @@ func (r *Run) selectUpcoming() {
 	v := &r.View
 	next, isDue := r.NextAction()
 	if !isDue {
-		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Scripted }))
+		v.Selected = max(0, slices.IndexFunc(v.Rows, func(row session.Row) bool { return row.Scripted }))
 		return
 	}
 
-	v.Selected = slices.IndexFunc(v.Rows, func(row pane.Row) bool { return row.Choice == next && !row.Prompt })
+	v.Selected = slices.IndexFunc(v.Rows, func(row session.Row) bool { return row.Choice == next && !row.Prompt })
 	if v.Selected < 0 { // a random loss or an automatic request has no row yet
-		v.Rows = slices.Insert(v.Rows, 0, pane.Row{Choice: next})
+		v.Rows = slices.Insert(v.Rows, 0, session.Row{Choice: next})
 		v.Selected = 0
 	}
 }
@@ -333,7 +326,7 @@ func (r *Run) updatePreview() {
 }
 
 // isUpcoming reports whether row, which may be nil, is the step that the run will take next.
-func (r *Run) isUpcoming(row *pane.Row) bool {
+func (r *Run) isUpcoming(row *session.Row) bool {
 	next, hasNext := r.NextAction()
 	if !hasNext || row == nil {
 		return false
