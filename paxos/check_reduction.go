@@ -9,6 +9,8 @@ import (
 // What the model checker may leave out of a state: fields that are kept only for display, and old
 // promises, whose combinations would multiply the states by a hundred.
 
+var _ engine.Pruner = learner{}
+
 // Prune implements [engine.Pruner]. A learner that has learnt a value counts no more votes.
 func (l learner) Prune() engine.Node {
 	if l.learnt != "" {
@@ -16,6 +18,8 @@ func (l learner) Prune() engine.Node {
 	}
 	return l
 }
+
+var _ engine.Pruner = proposer{}
 
 // Prune implements [engine.Pruner]. A proposer that knows the chosen value ignores all replies, and
 // its next call starts afresh.

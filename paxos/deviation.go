@@ -21,6 +21,8 @@ func (c *cluster) withDeviation(own Own) *cluster {
 	return &once
 }
 
+var _ engine.Deviator = acceptor{}
+
 // RefuseDeviation implements [engine.Deviator].
 func (a acceptor) RefuseDeviation(in engine.Input) string {
 	switch m := in.Body.(type) {
@@ -72,6 +74,8 @@ func (a acceptor) deviate(in engine.Input, fx *engine.Effects) acceptor {
 	a.c = c
 	return a
 }
+
+var _ engine.Deviator = proposer{}
 
 // RefuseDeviation implements [engine.Deviator].
 func (p proposer) RefuseDeviation(in engine.Input) string {

@@ -92,6 +92,3 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 	}
 	return items
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (a acceptor) VotesInMajorities() bool { return card.AreMajorities(a.c.quorum1, a.c.quorum2) }

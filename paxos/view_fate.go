@@ -9,19 +9,19 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// DescribeFate implements [progress.FateSource] for the whole cluster. It warns if any acceptor has forgotten
+// describeFate implements [declare.Display.DescribeFate]. It warns if any acceptor has forgotten
 // a vote or a promise. before and after are the states around one fault or repair, such as a crash. No
 // acceptor votes in such a step, so a vote that has changed was lost.
-func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
-	for _, id := range a.c.acceptors {
+func (c *cluster) describeFate(before, after *engine.World) progress.Fate {
+	for _, id := range c.acceptors {
 		was := before.Node(id).(acceptor)
 		now := after.Node(id).(acceptor)
 
 		switch {
 		case was.voted != now.voted:
 			isChosen := card.LatestChosen(after).Value == was.voted.Value
-			canBeMissed := a.c.canMiss(after, was.voted.Value)
-			return progress.Fate{Risk: a.c.describeLostVote(after, was.voted.Value), IsGrave: isChosen && canBeMissed}
+			canBeMissed := c.canMiss(after, was.voted.Value)
+			return progress.Fate{Risk: c.describeLostVote(after, was.voted.Value), IsGrave: isChosen && canBeMissed}
 		case now.promised.Less(was.promised):
 			return progress.Fate{Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk."}
 		}
@@ -29,13 +29,13 @@ func (a acceptor) DescribeFate(before, after *engine.World) progress.Fate {
 	return progress.Fate{}
 }
 
-// DescribeRisk implements [progress.RiskSource]. It warns while too few votes for the chosen value are left.
-func (a acceptor) DescribeRisk(now *engine.World) string {
+// describeRisk implements [declare.Display.DescribeRisk]. It warns while too few votes for the chosen value are left.
+func (c *cluster) describeRisk(now *engine.World) string {
 	value := card.LatestChosen(now).Value
-	if value == "" || !a.c.canMiss(now, value) {
+	if value == "" || !c.canMiss(now, value) {
 		return ""
 	}
-	return a.c.describeLostVote(now, value)
+	return c.describeLostVote(now, value)
 }
 
 // canMiss reports whether the acceptors without a vote for value form a Phase 1 quorum.

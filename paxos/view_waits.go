@@ -22,10 +22,9 @@ var (
 	voteNoun    = progress.Noun{One: "vote", Many: "votes"}
 )
 
-// Progress implements [progress.Source] for the whole cluster. The report covers what is chosen, who can reach
+// reportProgress implements [declare.Display.Progress]. The report covers what is chosen, who can reach
 // a quorum, and which replies each proposer and learner still waits for.
-func (a acceptor) Progress(w *engine.World) progress.Report {
-	c := a.c
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "quorum", IsBlocked: c.isBlocked(w), MayDecideAgain: mayChooseAgain(w)}
 	c.describeCapacity(w, &r)
 
@@ -428,9 +427,10 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 	}
 }
 
-// DescribeLoss implements [progress.LossSource]. It explains why the proposer can do without the lost reply m,
+// describeLossToProposer implements [declare.Role.DescribeLoss]. It explains why the proposer can do without the lost reply m,
 // or returns "" if the reply might have counted. A message's Key is its ballot.
-func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
+func describeLossToProposer(w *engine.World, m *engine.Message) string {
+	p := w.Node(m.To).(proposer)
 	switch {
 	case m.Kind == kindNack:
 		return fmt.Sprintf("A Nack only helps %s to pick its next ballot.", card.Name(w, m.To))
@@ -442,9 +442,10 @@ func (p proposer) DescribeLoss(w *engine.World, m *engine.Message) string {
 	return ""
 }
 
-// DescribeLoss implements [progress.LossSource]. It explains why the lost request m would have been useless, or
+// describeLossToAcceptor implements [declare.Role.DescribeLoss]. It explains why the lost request m would have been useless, or
 // returns "" if the request might have helped its ballot.
-func (a acceptor) DescribeLoss(w *engine.World, m *engine.Message) string {
+func describeLossToAcceptor(w *engine.World, m *engine.Message) string {
+	a := w.Node(m.To).(acceptor)
 	wouldRefuse := a.c.acceptance.CheckPromise && ballot.Parse(m.Key).Less(a.promised)
 	if wouldRefuse {
 		promised := w.System().Protocol().Named(a.promised.String())
@@ -457,8 +458,9 @@ func (a acceptor) DescribeLoss(w *engine.World, m *engine.Message) string {
 	return ""
 }
 
-// DescribeLoss implements [progress.LossSource].
-func (l learner) DescribeLoss(w *engine.World, m *engine.Message) string {
+// describeLossToLearner implements [declare.Role.DescribeLoss].
+func describeLossToLearner(w *engine.World, m *engine.Message) string {
+	l := w.Node(m.To).(learner)
 	if l.learnt == "" {
 		return ""
 	}

@@ -49,8 +49,8 @@ func (c *cluster) findChoosersBelow(n Ballot, facts engine.Facts) (choosers set)
 	return 0
 }
 
-// Revise implements [subject.Reviser]. It names the witness in the explanation of an adoption.
-func (proposer) Revise(s *engine.Step, why engine.Why) engine.Why {
+// revise implements [declare.Role.Revise]. It names the witness in the explanation of an adoption.
+func revise(s *engine.Step, why engine.Why) engine.Why {
 	const reporterArg = 5 // see whyAdopt
 	if why.Rule != "adopt-highest-vote" {
 		return why

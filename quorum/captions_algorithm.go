@@ -9,8 +9,10 @@ import (
 //go:embed algorithm.txt
 var algorithmText string
 
-// Algorithm returns the protocol's pseudocode, with a number in place of each shared argument, such as {merge.held}.
-func (replica) Algorithm() string {
+var numberedAlgorithm = numberSharedArgs()
+
+// numberSharedArgs returns the protocol's pseudocode, with a number in place of each shared argument, such as {merge.held}.
+func numberSharedArgs() string {
 	var pairs []string
 	addList := func(prefix string, args sharedArgs) {
 		for i, arg := range args {

@@ -1,19 +1,15 @@
 package quorum
 
 import (
-	"iter"
-
 	"synod/engine"
-	"synod/engine/declare/chart"
-	"synod/engine/declare/progress"
-	"synod/engine/declare/subject"
-	"synod/internal/prose/ranked"
+	"synod/engine/declare"
+	"synod/quorum/internal/calls"
 	"synod/quorum/internal/check"
+	"synod/quorum/internal/model"
 	"synod/quorum/internal/view"
 )
 
-// This file is all that connects the algorithm to internal/view. Front ends look for optional interfaces on a node, so
-// the nodes forward those methods.
+// This file is all that connects the algorithm to internal/view.
 
 // display is a node's link to what shows its store. No handler uses it.
 type display struct{ cluster *view.Cluster }
@@ -22,7 +18,31 @@ type display struct{ cluster *view.Cluster }
 func newDisplay(setup *engine.Setup, checker *check.Checker) display {
 	cluster := view.New(checker)
 	cluster.AddTo(setup)
+	setup.Display = addNodeDeclarations(cluster.Display(), checker.Settings)
 	return display{cluster}
+}
+
+// addNodeDeclarations adds to d what only the algorithm and its workload know, and returns it.
+func addNodeDeclarations(d *declare.Display, s *model.Settings) *declare.Display {
+	d.Algorithm = numberedAlgorithm
+
+	replicas, clients := d.Roles["replica"], d.Roles["client"]
+	replicas.Detects = detects
+	replicas.OwesRepair = owesRepair
+
+	clients.IsIndependent = areClientsIndependent(s)
+	clients.Routing = &declare.Routing{
+		ListServers: listServers,
+		FindServer: func(w *engine.World, call engine.Choice) engine.NodeID {
+			return w.Node(call.From).(client).findServer(call)
+		},
+		CanServe: canServe,
+	}
+	clients.Opening = &declare.Opening{JoinsNow: joinsNow, IsRunning: func(w *engine.World) bool {
+		_, isOpening := calls.ListOpening(s, w)
+		return isOpening
+	}}
+	return d
 }
 
 // withRoleViews returns the roles with their captions and the state grid.
@@ -42,55 +62,8 @@ func (r replica) Shown() view.Replica {
 	return view.Replica{Replica: r.Replica, Decisions: r, Cluster: r.cluster}
 }
 
-func (r replica) Card() engine.Card                           { return r.Shown().Card() }
-func (r replica) ChartNames() []string                        { return r.Shown().ChartNames() }
-func (r replica) Observe(start *engine.World) chart.Observer  { return r.Shown().Observe(start) }
-func (r replica) Progress(w *engine.World) progress.Report    { return r.Shown().Progress(w) }
-func (r replica) Subject(w *engine.World) subject.Subject     { return r.Shown().Subject(w) }
-func (r replica) Vocabulary(labels string) subject.Vocabulary { return r.Shown().Vocabulary(labels) }
-func (r replica) IsBehind(w *engine.World, key string) bool   { return r.Shown().IsBehind(w, key) }
-
-func (r replica) FindConcurrentMiss(w *engine.World, key string) (value string, isConcurrent bool) {
-	return r.Shown().FindConcurrentMiss(w, key)
-}
-
-func (r replica) DescribeDelay(w *engine.World, m *engine.Message) string {
-	return r.Shown().DescribeDelay(w, m)
-}
-
-func (r replica) DescribeLoss(w *engine.World, m *engine.Message) string {
-	return r.Shown().DescribeLoss(w, m)
-}
-
-func (r replica) DescribeFate(before, after *engine.World) progress.Fate {
-	return r.Shown().DescribeFate(before, after)
-}
-
-func (r replica) FindSurprise(before, after *engine.World) progress.Surprise {
-	return r.Shown().FindSurprise(before, after)
-}
-
-func (r replica) RemarkOn(s *engine.Step, rule string, recall func() progress.Recollection) ranked.Text {
-	return r.Shown().RemarkOn(s, rule, recall)
-}
-
-func (r replica) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
-	return r.Shown().TraceWrite(w, op, steps)
-}
-
 // Shown implements [view.ClientNode].
 func (c client) Shown() view.Client { return view.Client{Client: c.Client, Cluster: c.cluster} }
 
-func (c client) Card() engine.Card { return c.Shown().Card() }
-
-func (c client) DescribeLoss(w *engine.World, m *engine.Message) string {
-	return c.Shown().DescribeLoss(w, m)
-}
-
-func (d display) KeyOfMessage(w *engine.World, m *engine.Message) string {
-	return d.cluster.KeyOfMessage(w, m)
-}
-
-func (d display) PlaceKey(w *engine.World, key string) *engine.HashRing {
-	return d.cluster.PlaceKey(w, key)
-}
+func (r replica) Card() engine.Card { return r.Shown().Card() }
+func (c client) Card() engine.Card  { return c.Shown().Card() }

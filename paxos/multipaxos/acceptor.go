@@ -38,6 +38,8 @@ func (a acceptor) AppendTo(b []byte) []byte {
 
 func (a acceptor) Fields() []engine.Field { return a.fieldsFrom(0) }
 
+var _ subject.LongLog = acceptor{}
+
 // FieldsAgainst implements [subject.LongLog].
 func (a acceptor) FieldsAgainst(other engine.Node) []engine.Field {
 	return a.fieldsFrom(a.votes.LastShared(other.(acceptor).votes.Map) - subject.LogContext)
@@ -79,6 +81,8 @@ func (a acceptor) appendSlotFields(fields []engine.Field, firstSlot int) []engin
 	}
 	return fields
 }
+
+var _ engine.Growing = acceptor{}
 
 // Entries implements [engine.Growing].
 func (a acceptor) Entries() int { return a.votes.Len() }

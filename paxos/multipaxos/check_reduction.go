@@ -10,6 +10,8 @@ import (
 
 // What the model checker may leave out of a state: reports that a leader has used, and old promises.
 
+var _ engine.Pruner = server{}
+
 // Prune implements [engine.Pruner]. A vote that was reported for a slot no longer matters once the
 // server knows the slot or has proposed in it.
 func (s server) Prune() engine.Node {

@@ -105,11 +105,15 @@ func (s server) Fields() []engine.Field {
 		engine.Field{ID: "state", Text: s.state.String()})
 }
 
+var _ subject.LongLog = server{}
+
 // FieldsAgainst implements [subject.LongLog].
 func (s server) FieldsAgainst(other engine.Node) []engine.Field {
 	s.log.Map = s.log.Tail(s.log.LastShared(other.(server).log.Map) - subject.LogContext)
 	return s.Fields()
 }
+
+var _ engine.Growing = server{}
 
 // Entries implements [engine.Growing].
 func (s server) Entries() int { return s.log.Len() }

@@ -12,9 +12,9 @@ import (
 // openingCommands is the number of commands in the opening.
 const openingCommands = 2
 
-// IsOpening implements [progress.OpeningClient].
-func (cl client) IsOpening(w *engine.World) bool {
-	return cl.c.opensWithLog && countAnswered(w) < openingCommands && cl.c.isUndisturbed(w)
+// isOpening implements [declare.Opening.IsRunning].
+func (c *cluster) isOpening(w *engine.World) bool {
+	return c.opensWithLog && countAnswered(w) < openingCommands && c.isUndisturbed(w)
 }
 
 // countAnswered returns the number of commands that have got their response, up to openingCommands.
@@ -30,16 +30,10 @@ func countAnswered(w *engine.World) (n int) {
 	return n
 }
 
-// JoinsNow implements [progress.OpeningClient].
-func (client) JoinsNow(*engine.World) bool { return false }
-
-// WaitsNow implements [progress.OpeningPacer]. The clients take turns.
-func (cl client) WaitsNow(w *engine.World, self engine.NodeID) bool {
-	return len(w.History().AllPending()) > 0 || cl.c.clients[w.History().Len()%len(cl.c.clients)] != self
+// waitsNow implements [declare.Opening.WaitsNow]. The clients take turns.
+func (c *cluster) waitsNow(w *engine.World, self engine.NodeID) bool {
+	return len(w.History().AllPending()) > 0 || c.clients[w.History().Len()%len(c.clients)] != self
 }
-
-// PaceMessage implements [progress.OpeningPacer]. Any order of messages suits this opening.
-func (client) PaceMessage(*engine.World, *engine.Message) (percent int) { return 0 }
 
 // isUndisturbed reports whether all nodes are up and linked, no client is retrying, and at most one ballot has begun.
 // Heartbeats never cease, so the scheduler would not notice a client that waits for its turn in vain.

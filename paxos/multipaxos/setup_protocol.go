@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/guarded"
@@ -174,6 +175,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Facts:      d.facts,
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    c.declareDisplay(),
+		Checks:     checkplan.Fixed(checkplan.WithRead(checkplan.CompetingWrites(opPut+" "+checkplan.Key), opGet+" "+checkplan.Key)),
 		Card:       c.buildCard,
 		Schema:     schema(),
 		Moot:       c.mootProperties(len(cfg.Start) > 0),

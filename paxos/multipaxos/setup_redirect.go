@@ -5,16 +5,13 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// ListTargets implements [progress.Redirector].
-func (cl client) ListTargets(w *engine.World, call engine.Choice) []engine.NodeID {
+// listTargets implements [declare.Role.ListTargets].
+func listTargets(w *engine.World, call engine.Choice) []engine.NodeID {
 	var contenders []card.Contender
-	for _, id := range contactableServers(cl) {
+	for _, id := range contactableServers(w.Node(call.From)) {
 		if w.Up(id) {
 			contenders = append(contenders, w.Node(id).(server).asContender(w))
 		}
 	}
 	return card.ListTargets(w, call.From, contenders)
 }
-
-// LastServer implements [subject.Retrier].
-func (cl client) LastServer() engine.NodeID { return cl.server }

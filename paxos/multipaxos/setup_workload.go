@@ -2,7 +2,6 @@ package multipaxos
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -47,9 +46,4 @@ func (c *cluster) clockTick() int {
 		shortest = c.leaseTicks
 	}
 	return 1 + 79/int(max(1, shortest))
-}
-
-// TestCases implements [checkplan.Source].
-func (client) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.WithRead(checkplan.CompetingWrites(opPut+" "+checkplan.Key), opGet+" "+checkplan.Key)
 }

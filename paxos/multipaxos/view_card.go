@@ -168,14 +168,14 @@ func commandLabel(value string) string {
 	return cmd.words[0]
 }
 
-// LabelWithKey implements [subject.EntryLabeler].
-func (s server) LabelWithKey(value string) string {
+// labelWithKey implements [declare.Display.LabelWithKey].
+func (c *cluster) labelWithKey(value string) string {
 	switch cmd := parseCommand(value); {
 	case len(cmd.words) == 3 && cmd.words[0] == opPut:
 		return cmd.arg(0) + "=" + cmd.arg(1)
-	case cmd.words[0] == opConfig && s.c.shareHosts: // an acceptor's card has its server's name
-		for i, acceptor := range s.c.acceptors {
-			value = vocabulary.Reword(value, []vocabulary.OwnWord{{Plain: string(acceptor), Own: string(s.c.servers[i])}})
+	case cmd.words[0] == opConfig && c.shareHosts: // an acceptor's card has its server's name
+		for i, acceptor := range c.acceptors {
+			value = vocabulary.Reword(value, []vocabulary.OwnWord{{Plain: string(acceptor), Own: string(c.servers[i])}})
 		}
 	}
 	return stripRequestID(value)
@@ -301,9 +301,3 @@ func (m Forget) Chip() engine.Chip {
 func (m Snapshot) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"up to " + strconv.Itoa(m.UpTo)}}
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (server) VotesInMajorities() bool { return true }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() bool { return true }

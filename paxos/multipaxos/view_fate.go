@@ -12,15 +12,15 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// DescribeFate implements [progress.FateSource] for the whole cluster. before and after are the states around
+// describeFate implements [declare.Display.DescribeFate]. before and after are the states around
 // one fault or repair. If a server has restarted, the result describes what it has missed. If the leader is
 // lost, it describes how much of the log survives. Both claims rely on the protocol's safety proof.
-func (s server) DescribeFate(before, after *engine.World) progress.Fate {
+func (c *cluster) describeFate(before, after *engine.World) progress.Fate {
 	if !card.IsGuaranteed(after, oneValue) {
 		return progress.Fate{}
 	}
 
-	for _, id := range s.c.servers {
+	for _, id := range c.servers {
 		was := before.Node(id).(server)
 		now := after.Node(id).(server)
 
@@ -66,15 +66,16 @@ func (s server) describeSurvival(w *engine.World) progress.Fate {
 
 // describeLag says which chosen slots the server has not learned, or returns "".
 func (s server) describeLag(w *engine.World) string {
-	lag := s.FindLag(w)
+	lag := findLag(w, s.id)
 	if lag.Positions == "" {
 		return ""
 	}
 	return fmt.Sprintf("%s has not learned what is chosen in %s, and has to catch up.", card.Name(w, s.id), lag.Positions)
 }
 
-// FindLag implements [progress.LagSource].
-func (s server) FindLag(w *engine.World) progress.Lag {
+// findLag implements [declare.Role.FindLag].
+func findLag(w *engine.World, id engine.NodeID) progress.Lag {
+	s := w.Node(id).(server)
 	missing := slices.DeleteFunc(listChosenSlots(w), s.hasLearned)
 	if len(missing) == 0 || !card.IsGuaranteed(w, oneValue) {
 		return progress.Lag{}
@@ -102,9 +103,10 @@ func listChosenSlots(w *engine.World) (chosen []int) {
 
 func listSlots(slots []int) string { return card.ListPositions("slot", "slots", slots) }
 
-// DescribeLoss implements [progress.LossSource]. It explains why the server can do without the lost message m,
+// describeLoss implements [declare.Role.DescribeLoss]. It explains why the server can do without the lost message m,
 // or how it will catch up. It returns "" if there is no such reassurance.
-func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
+func describeLoss(w *engine.World, m *engine.Message) string {
+	s := w.Node(m.To).(server)
 	name := card.Name(w, s.id)
 	switch body := m.Body.(type) {
 	case Decide:
@@ -128,9 +130,4 @@ func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
 		}
 	}
 	return ""
-}
-
-// DescribeTimeout implements [progress.TimeoutSource].
-func (client) DescribeTimeout() string {
-	return "will time out, and resend the request with the same ID"
 }

@@ -11,13 +11,13 @@ import (
 
 // This file has the captions of the opening, which lead from one value to a log.
 
-// FindSurprise implements [progress.SurpriseSource].
-func (cl client) FindSurprise(before, after *engine.World) progress.Surprise {
-	if !cl.IsOpening(before) || !cl.c.isUndisturbed(after) {
+// findSurprise implements [declare.Display.FindSurprise].
+func (c *cluster) findSurprise(before, after *engine.World) progress.Surprise {
+	if !c.isOpening(before) || !c.isUndisturbed(after) {
 		return progress.Surprise{}
 	}
 
-	for _, id := range cl.c.servers {
+	for _, id := range c.servers {
 		if s := after.Node(id).(server); s.phase != following {
 			lesson := s.narrateOpening(before, after)
 			lesson.IsLesson = lesson.Headline != ""

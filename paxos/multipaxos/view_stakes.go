@@ -11,18 +11,18 @@ import (
 	"synod/paxos/internal/slots"
 )
 
-// DescribeStake implements [progress.StakeSource]. When a slot is chosen, it names another command that has a vote there.
+// describeStake implements [declare.Display.DescribeStake]. When a slot is chosen, it names another command that has a vote there.
 // It also explains why a server follows a leader that its card seems to rule out, and why one executes several slots.
-func (s server) DescribeStake(before, after *engine.World) string {
+func (c *cluster) describeStake(before, after *engine.World) string {
 	if after.Facts().Count(factChosen) == before.Facts().Count(factChosen) {
-		return cmp.Or(s.c.describeOutdatedHeartbeat(before, after), s.c.describeBacklog(before, after))
+		return cmp.Or(c.describeOutdatedHeartbeat(before, after), c.describeBacklog(before, after))
 	}
 	if after.System().Lacks(oneValue) || card.HasLeftModel(after) {
 		return ""
 	}
 
 	for chosen := range after.Facts().Of(factChosen) { // the newest is of this step
-		return s.c.describeBeatenVote(after, chosen)
+		return c.describeBeatenVote(after, chosen)
 	}
 	return ""
 }

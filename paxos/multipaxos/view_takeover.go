@@ -20,8 +20,9 @@ type report struct {
 	votes ballot.Votes
 }
 
-// Takeover implements [subject.TakeoverSource]. It covers the window, in which the server proposes at once.
-func (s server) Takeover() (slots []subject.OpenSlot) {
+// listOpenSlots implements [declare.Role.Takeover]. It covers the window, in which the server proposes at once.
+func listOpenSlots(n engine.Node) (slots []subject.OpenSlot) {
+	s := n.(server)
 	first := s.firstUnknown()
 	if s.phase == following || first <= s.truncatedElsewhere {
 		return nil
@@ -47,10 +48,11 @@ func (s server) Takeover() (slots []subject.OpenSlot) {
 	return slots
 }
 
-// RemarkOn implements [progress.RemarkSource]. It says why a leader gives up its ballot, and why a server refuses its
+// remarkOn implements [declare.Display.RemarkOn]. It says why a leader gives up its ballot, and why a server refuses its
 // own new one.
-func (s server) RemarkOn(step *engine.Step, _ string, _ func() progress.Recollection) ranked.Text {
-	if step.Choice.Verb != engine.FireTimer || step.Choice.Kind != leadTimer {
+func remarkOn(step *engine.Step, _ string, _ func() progress.Recollection) ranked.Text {
+	s, isServer := step.From.Node(step.Choice.Actor()).(server)
+	if !isServer || step.Choice.Verb != engine.FireTimer || step.Choice.Kind != leadTimer {
 		return nil
 	}
 

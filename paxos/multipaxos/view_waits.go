@@ -10,24 +10,24 @@ import (
 	"synod/paxos/members"
 )
 
-// Progress implements [progress.Source]: candidates wait for promises, and leaders for the votes in each
+// reportProgress implements [declare.Display.Progress]: candidates wait for promises, and leaders for the votes in each
 // open slot.
-func (s server) Progress(w *engine.World) progress.Report {
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "current election or commit"}
-	active := s.c.activeLeaders(w)
+	active := c.activeLeaders(w)
 	slices.SortFunc(active, func(a, b server) int { return b.tried.Compare(a.tried) })
 	for _, node := range active {
 		r.Waits = append(r.Waits, node.listWaits(w)...)
 	}
 
-	leadership := card.Leadership{World: w, Members: s.c.shownAcceptors(), Epoch: "ballot"}
+	leadership := card.Leadership{World: w, Members: c.shownAcceptors(), Epoch: "ballot"}
 	for _, node := range active {
-		if s.c.timeout > 0 && node.preventsElection(w) { // each heartbeat postpones its own timeout too
+		if c.timeout > 0 && node.preventsElection(w) { // each heartbeat postpones its own timeout too
 			leadership.Irremovable = node.id
 			leadership.IsRace = node.racesWithTimeout(w)
 		}
 	}
-	for _, id := range s.c.servers {
+	for _, id := range c.servers {
 		if w.Up(id) {
 			leadership.Contenders = append(leadership.Contenders, w.Node(id).(server).asContender(w))
 		}

@@ -12,9 +12,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// TraceWrite implements [progress.WriteSource] for a put. It never calls a put lost, because a client resends its
+// traceWrite implements [declare.Display.TraceWrite] for a put. It never calls a put lost, because a client resends its
 // request, and a server may propose it again in another slot.
-func (s server) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
+func (c *cluster) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
 	if op.Name != opPut || w.System().Lacks(oneValue) || card.HasLeftModel(w) {
 		return progress.Write{}
 	}
@@ -38,7 +38,7 @@ func (s server) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.St
 		return write
 	}
 
-	for _, id := range s.c.acceptors {
+	for _, id := range c.acceptors {
 		for slot, vote := range w.Node(id).(acceptor).votes.All() {
 			if isOfRequest(vote.Value) {
 				write := progress.NewWrite(progress.Undecided, value, "still possible")
@@ -50,8 +50,8 @@ func (s server) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.St
 	return progress.NewWrite(progress.Undecided, value, "on no acceptor")
 }
 
-// HasFailedCondition implements [progress.ConditionalClient] for a compare-and-set.
-func (client) HasFailedCondition(op *engine.Op) bool {
+// hasFailedCondition implements [declare.Role.HasFailedCondition] for a compare-and-set.
+func hasFailedCondition(op *engine.Op) bool {
 	return op.Name == opCAS && strings.HasPrefix(op.Value, keptPrefix)
 }
 

@@ -24,6 +24,8 @@ func (c *cluster) asymmetricRoles(cfg engine.Config) []string {
 	return nil
 }
 
+var _ engine.Renamer = server{}
+
 // Rename implements engine.Renamer for the model checker's symmetry reduction. It returns a copy of s with
 // every server ID mapped through to. The configuration needs no mapping, since it consists of all servers.
 func (s server) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
@@ -51,6 +53,8 @@ func (c *cluster) renameIndexes(indexes []int, to func(engine.NodeID) engine.Nod
 	}
 	return renamed
 }
+
+var _ engine.Renamer = client{}
 
 // Rename implements engine.Renamer.
 func (c client) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {

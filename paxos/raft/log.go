@@ -124,6 +124,8 @@ func (s server) historyText() string {
 	return s.cache.text.String()[1:]
 }
 
+var _ engine.Growing = server{}
+
 // Entries implements [engine.Growing].
 func (s server) Entries() int { return len(s.log) }
 

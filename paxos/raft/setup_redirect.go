@@ -7,8 +7,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// ListTargets implements [progress.Redirector]. The followers that would forward the call come after the leader.
-func (c client) ListTargets(w *engine.World, call engine.Choice) []engine.NodeID {
+// listTargets implements [declare.Role.ListTargets]. The followers that would forward the call come after the leader.
+func listTargets(w *engine.World, call engine.Choice) []engine.NodeID {
+	c := w.Node(call.From).(client)
 	var contenders []card.Contender
 	var holders []engine.NodeID // of a copy that the client can read
 	for _, id := range c.servers {

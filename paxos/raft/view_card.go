@@ -193,8 +193,8 @@ func commandLabel(value string) string {
 	return value
 }
 
-// LabelWithKey implements [subject.EntryLabeler].
-func (server) LabelWithKey(value string) string {
+// labelWithKey implements [declare.Display.LabelWithKey].
+func labelWithKey(value string) string {
 	command := parseEntry(value).value
 	if op := parseCommand(command); len(op) > 2 && op[0] == opPut {
 		return op.arg(0) + "=" + op.arg(1)
@@ -383,6 +383,3 @@ func (m clientReply) Chip() engine.Chip {
 	}
 	return engine.Chip{Name: "reply", Details: []string{describeResult(m.value)}}
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (server) VotesInMajorities() bool { return true }

@@ -10,9 +10,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// DescribeStake implements [progress.StakeSource]. When a leader first commits an entry of its own term, it names
+// describeStake implements [declare.Display.DescribeStake]. When a leader first commits an entry of its own term, it names
 // the earlier leaders' entries that this commits, and those that it displaces.
-func (s server) DescribeStake(before, after *engine.World) string {
+func describeStake(before, after *engine.World) string {
 	if after.Facts().Count(factCommitted) == before.Facts().Count(factCommitted) {
 		return ""
 	}

@@ -11,12 +11,12 @@ import (
 	"synod/quorum/sets"
 )
 
-// Progress implements [progress.Source]: candidates wait for votes, and leaders for their last entry to
+// reportProgress implements [declare.Display.Progress]: candidates wait for votes, and leaders for their last entry to
 // reach a majority.
-func (s server) Progress(w *engine.World) progress.Report {
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	r := progress.Report{Subject: "current election or commit"}
-	leadership := card.Leadership{World: w, Members: s.servers, Epoch: "term"}
-	for _, id := range s.servers {
+	leadership := card.Leadership{World: w, Members: c.servers, Epoch: "term"}
+	for _, id := range c.servers {
 		if !isRunning(w, id) {
 			continue
 		}
@@ -36,7 +36,7 @@ func (s server) Progress(w *engine.World) progress.Report {
 
 	// Describe knows only crashes and cut links, so it would give the wrong reason if a server has panicked.
 	hasPanicked := func(id engine.NodeID) bool { return w.Up(id) && !isRunning(w, id) }
-	if !slices.ContainsFunc(s.servers, hasPanicked) {
+	if !slices.ContainsFunc(c.servers, hasPanicked) {
 		leadership.Describe(&r)
 	}
 
@@ -44,7 +44,7 @@ func (s server) Progress(w *engine.World) progress.Report {
 	hasHalf := func(c card.Contender) bool {
 		return (c.Reached & c.Voters).Size() == quorumSize(c.Voters.Size(), false)
 	}
-	if r.LacksQuorum && (!s.voteMajority || !s.commitMajority) && slices.ContainsFunc(leadership.Contenders, hasHalf) {
+	if r.LacksQuorum && (!c.voteMajority || !c.commitMajority) && slices.ContainsFunc(leadership.Contenders, hasHalf) {
 		r.Capacity = ranked.New(ranked.Quorum, "No server reaches a majority, but a rule that requires one is off.")
 		r.LacksQuorum, r.IsBlocked, r.CapacityFirst = false, false, true
 	}
@@ -126,9 +126,10 @@ func (s server) countReplies(w *engine.World, counted, coming sets.Set, canFinis
 	return wait
 }
 
-// DescribeLoss implements [progress.LossSource]. It explains why the server can do without the lost message m,
+// describeLoss implements [declare.Role.DescribeLoss]. It explains why the server can do without the lost message m,
 // or how it will catch up. It returns "" if there is no such reassurance.
-func (s server) DescribeLoss(w *engine.World, m *engine.Message) string {
+func describeLoss(w *engine.World, m *engine.Message) string {
+	s := w.Node(m.To).(server)
 	name := card.Name(w, s.id)
 	switch body := m.Body.(type) {
 	case appendEntries:

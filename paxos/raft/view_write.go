@@ -10,9 +10,9 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// TraceWrite implements [progress.WriteSource]. A write is the entry that a leader has appended for its request,
+// traceWrite implements [declare.Display.TraceWrite]. A write is the entry that a leader has appended for its request,
 // because several requests may write the same value. A commit is final only under the protocol's safety proof.
-func (s server) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
+func (c *cluster) traceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) progress.Write {
 	value := writtenValue(op)
 	if value == "" || w.System().Lacks(guaranteeOneLog) || card.HasLeftModel(w) {
 		return progress.Write{}
@@ -29,7 +29,7 @@ func (s server) TraceWrite(w *engine.World, op *engine.Op, steps iter.Seq[*engin
 		}
 
 		appender := step.After(step.Taken.To).(server)
-		write = s.traceEntry(w, value, appender.id, appender.log.lastEntryID())
+		write = c.traceEntry(w, value, appender.id, appender.log.lastEntryID())
 		if write.Status == progress.Kept {
 			return write
 		}
@@ -67,7 +67,7 @@ func isRequestOf(m *engine.Message, op *engine.Op) bool {
 }
 
 // traceEntry returns the fate of the entry that the leader appender has created for value.
-func (s server) traceEntry(w *engine.World, value string, appender engine.NodeID, id entryID) (write progress.Write) {
+func (c *cluster) traceEntry(w *engine.World, value string, appender engine.NodeID, id entryID) (write progress.Write) {
 	// If the committed log is shorter, its last entry decides: no entry can follow one of a later term.
 	index := min(id.index, w.Node(appender).(server).clusterCommitIndex(w))
 	var firstCommit engine.Fact
@@ -75,7 +75,7 @@ func (s server) traceEntry(w *engine.World, value string, appender engine.NodeID
 		firstCommit = f
 	}
 	committedTerm := parseEntry(firstCommit.Value).term
-	isStored := slices.ContainsFunc(s.servers, func(other engine.NodeID) bool { return w.Node(other).(server).log.contains(id) })
+	isStored := slices.ContainsFunc(c.servers, func(other engine.NodeID) bool { return w.Node(other).(server).log.contains(id) })
 
 	switch {
 	case index == id.index && committedTerm == id.term:

@@ -4,14 +4,6 @@ package chart
 
 import "synod/engine"
 
-// Source is implemented by a node of a protocol that has a history.
-type Source interface {
-	// ChartNames returns the names of the protocol's charts, such as "ballots".
-	ChartNames() []string
-	// Observe returns the observer of a run that begins in start.
-	Observe(start *engine.World) Observer
-}
-
 // Observer remembers the past of a run, outside the nodes' states. It is immutable, and its size
 // does not grow with the run.
 type Observer interface {
@@ -23,7 +15,7 @@ type Observer interface {
 
 // Query selects a chart and limits what it may reveal.
 type Query struct {
-	Name   string // one of Source.ChartNames; "" selects the one that explains the latest events
+	Name   string // one of declare.History.Names; "" selects the one that explains the latest events
 	Key    string // the key of a store whose history is wanted; "" selects that of the latest events
 	Viewer string // if set, the chart has only what this node knows
 	Player string // the node whose decisions the user makes, or ""

@@ -7,25 +7,30 @@ package checkplan
 
 import "synod/engine"
 
-// Source is implemented by a node of a protocol that declares its test cases.
-type Source interface {
-	// TestCases returns the cases for a search from now. The first is the main case, which the model checker
-	// tries with ever more faults and ballots. Each further case is tried once, under the restrictions that it
-	// names. It exercises another invariant, or exposes a rule that is switched off.
-	TestCases(now *engine.World) []Case
+// Plan is what a protocol's Build stores in engine.Setup.Checks. All fields are optional.
+type Plan struct {
+	// Cases returns the test cases for a search from now. The first is the main case, which the model checker tries with
+	// ever more faults and ballots. Each further case is tried once, under the restrictions that it names. It exercises
+	// another invariant, or exposes a rule that is switched off. By default, the cases are inferred from the operations.
+	Cases func(now *engine.World) []Case
+	// Harms has the IDs of the invariants whose violation is harm. By default, that is the main invariant.
+	Harms []string
+	// SmallCase returns a question about a new cluster that takes about a second, and reports whether the cluster needs one
+	// because its main case may be too large for any verdict.
+	SmallCase func(start *engine.World) (SmallCase, bool)
 }
 
-// HarmSource is implemented by a node of a protocol in which more than the main invariant guards against harm.
-type HarmSource interface {
-	// HarmInvariants returns the IDs of the invariants whose violation is harm.
-	HarmInvariants() []string
+// Of returns the plan of a system, which is zero if its protocol declares none.
+func Of(sys *engine.System) Plan {
+	if _, checks := sys.Declarations(); checks != nil {
+		return *checks.(*Plan)
+	}
+	return Plan{}
 }
 
-// SmallSource is implemented by a node of a protocol whose main case may be too large for any verdict.
-type SmallSource interface {
-	// SmallCase returns a question about a new cluster that takes about a second, and reports whether the cluster
-	// needs one.
-	SmallCase(start *engine.World) (SmallCase, bool)
+// Fixed returns a plan whose cases are the same in every state.
+func Fixed(cases []Case) *Plan {
+	return &Plan{Cases: func(*engine.World) []Case { return cases }}
 }
 
 // SmallCase is a test case whose requests are made in turn, and in which nothing crashes.

@@ -54,10 +54,8 @@ func IsHarm(sys *engine.System, p *engine.Property) bool {
 	if p.OnHistory != nil {
 		return true
 	}
-	for _, n := range sys.Nodes() {
-		if source, ok := n.Node.(HarmSource); ok {
-			return slices.Contains(source.HarmInvariants(), p.ID)
-		}
+	if harms := Of(sys).Harms; harms != nil {
+		return slices.Contains(harms, p.ID)
 	}
 	return p.ID == MainInvariant(sys)
 }

@@ -50,11 +50,9 @@ func ExtraCases(w *engine.World, asked *engine.Property) (extras []ExtraCase) {
 
 // FindSmallCase returns the small case of the new cluster start, and its calls. The calls are nil if it has none.
 func FindSmallCase(start *engine.World) (SmallCase, []engine.Choice) {
-	for _, n := range start.System().Nodes() {
-		if source, ok := n.Node.(SmallSource); ok {
-			if small, isNeeded := source.SmallCase(start); isNeeded {
-				return small, newCalls(start, small.Requests, nil)
-			}
+	if plan := Of(start.System()); plan.SmallCase != nil {
+		if small, isNeeded := plan.SmallCase(start); isNeeded {
+			return small, newCalls(start, small.Requests, nil)
 		}
 	}
 	return SmallCase{}, nil
@@ -93,10 +91,8 @@ func testCases(w *engine.World, asked *engine.Property) []Case {
 
 // declaredCases returns the test cases that w's protocol declares, or else those inferred from its operations.
 func declaredCases(w *engine.World) []Case {
-	for _, n := range w.System().Nodes() {
-		if source, ok := n.Node.(Source); ok {
-			return source.TestCases(w)
-		}
+	if plan := Of(w.System()); plan.Cases != nil {
+		return plan.Cases(w)
 	}
 	return InferCases(w)
 }

@@ -11,19 +11,6 @@ import (
 	"synod/internal/prose/ranked"
 )
 
-// Source is implemented by a node of a protocol that declares its waits.
-type Source interface {
-	// Progress returns the report on the whole cluster.
-	Progress(now *engine.World) Report
-}
-
-// SurpriseSource is implemented by a node of a protocol that allows outcomes which its users may not expect.
-type SurpriseSource interface {
-	// FindSurprise returns the surprise in the step between two states, or the zero Surprise. It is
-	// called for every step, so it has to dismiss an ordinary one quickly.
-	FindSurprise(before, after *engine.World) Surprise
-}
-
 // Surprise is an outcome that is worth pointing out although it need not violate any promised property.
 type Surprise struct {
 	Mark     string // a word or two for a timeline, equal in surprises of the same kind; "" for a response that is worth no stop
@@ -43,8 +30,7 @@ type Surprise struct {
 	IsRepeat bool
 }
 
-// Recollection is implemented by a chart.Observer that remembers causes and outcomes which no single state shows. Its
-// chart.Source must be a SurpriseSource.
+// Recollection is what a chart.Observer remembers of causes and outcomes which no single state shows.
 type Recollection interface {
 	// ExplainSurprise returns why the observer's last step has had a Surprise with the given Property, or nil.
 	ExplainSurprise(now *engine.World, property string) ranked.Text
@@ -58,68 +44,10 @@ type Recovery struct {
 	Label, Short string // for the status line
 }
 
-// StakeSource is implemented by a node of a protocol that can name the value which an ordinary step decides against,
-// saves or leaves unharmed.
-type StakeSource interface {
-	// DescribeStake returns sentences about the step between two states, or "". It is called for every delivery,
-	// so it has to dismiss most of them quickly.
-	DescribeStake(before, after *engine.World) string
-}
-
-// RemarkSource is implemented by a node of a protocol whose captions need facts that the acting node does not know.
-type RemarkSource interface {
-	// RemarkOn returns sentences to add to the caption of a step, or nil. rule is the ID of the rule that has the
-	// caption's headline, if any. recall has to follow the whole run, so an ordinary step must not call it.
-	RemarkOn(s *engine.Step, rule string, recall func() Recollection) ranked.Text
-}
-
-// DelaySource is implemented by a node that can say what it lacks while a message to it is delayed.
-type DelaySource interface {
-	// DescribeDelay returns a sentence, or "" if the waits say all.
-	DescribeDelay(now *engine.World, m *engine.Message) string
-}
-
-// LossSource is implemented by a node that can say what it misses with a message.
-type LossSource interface {
-	// DescribeLoss returns a sentence about a lost message to this node, or "" if the waits say all.
-	DescribeLoss(now *engine.World, m *engine.Message) string
-}
-
-// SilenceSource is implemented by a node that may refuse a request without a reply.
-type SilenceSource interface {
-	// DescribeSilence returns a sentence on what the sender of m does, now that this node has refused m. It does not
-	// name this node, so that it also suits several refusals. If the node has replied, it may return "".
-	DescribeSilence(now *engine.World, m *engine.Message, hasReplied bool) string
-}
-
-// TimeoutSource is implemented by a client that declares no wait, and does not give up when it times out.
-type TimeoutSource interface {
-	// DescribeTimeout returns what the client does without a response. It completes "c1 …".
-	DescribeTimeout() string
-}
-
-// FateSource is implemented by a node of a protocol that can say what becomes of its data.
-type FateSource interface {
-	// DescribeFate is called for a crash, a restart or a change of the links between two states.
-	DescribeFate(before, after *engine.World) Fate
-}
-
-// LagSource is implemented by a server of a log whose Fate at a restart says what it has missed.
-type LagSource interface {
-	// FindLag returns what that Fate names, or the zero Lag.
-	FindLag(now *engine.World) Lag
-}
-
 // Lag is the part of a log that a server has missed.
 type Lag struct {
 	Positions string                         // such as "slots 1 to 3"
 	IsOver    func(later *engine.World) bool // reports whether the server has all of them
-}
-
-// RiskSource is implemented by a node of a protocol in which faults can leave a decision unprotected.
-type RiskSource interface {
-	// DescribeRisk returns a sentence about how a later request can overturn a decision, or "".
-	DescribeRisk(now *engine.World) string
 }
 
 // Fate is what an outage or a repair means for the data. Its fields are sentences, and may be empty.

@@ -1,24 +1,5 @@
 package progress
 
-import (
-	"iter"
-
-	"synod/engine"
-)
-
-// WriteSource is implemented by a node of a protocol that can trace a client's write.
-type WriteSource interface {
-	// TraceWrite returns what has become of the value that op writes. It is zero if op is no write, or if the
-	// protocol cannot tell. steps yields the explained steps from op's call up to the state now.
-	TraceWrite(now *engine.World, op *engine.Op, steps iter.Seq[*engine.Step]) Write
-}
-
-// ConditionalClient is implemented by a client whose card shows some responses as failures, although their outcome is OK.
-type ConditionalClient interface {
-	// HasFailedCondition reports whether op has such a response.
-	HasFailedCondition(op *engine.Op) bool
-}
-
 // Write is the fate of the value of one request.
 type Write struct {
 	Status    WriteStatus
@@ -57,10 +38,4 @@ func NewWrite(status WriteStatus, value, label string) Write {
 // NewDecidedWrite returns the fate of a value that consensus has decided. word is "chosen" or "committed".
 func NewDecidedWrite(value, word string) Write {
 	return Write{Status: Kept, Value: value, Label: "★ " + word, Predicate: "is " + word}
-}
-
-// Repairer is implemented by a node that may go on with a request after its client has the answer.
-type Repairer interface {
-	// OwesRepair reports whether the node has found stale copies, which it will repair by its timeout at the latest.
-	OwesRepair() bool
 }

@@ -2,7 +2,7 @@ package subject
 
 import "synod/engine"
 
-// Coordination is implemented by the chart.Observer of a store whose nodes coordinate the clients' requests. The picture
+// Coordination is what the chart.Observer of a store knows of the nodes that coordinate the clients' requests. The picture
 // may then draw that role on a card of its own. A node forgets a request that is over, but the observer remembers it.
 type Coordination interface {
 	// CoordinatorOf describes the node that serves a client's latest request. Its Node is "" if there is no such request.

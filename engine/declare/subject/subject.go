@@ -13,12 +13,6 @@ import (
 	"strings"
 )
 
-// Source is implemented by a node of a protocol that declares its subject.
-type Source interface {
-	// Subject describes the whole cluster. It must not depend on the state of the receiver.
-	Subject(now *engine.World) Subject
-}
-
 // Subject is what the picture of one state shows besides cards and messages. All fields are optional. A
 // pointer is nil either in all states of a run or in none, so that the picture can reserve its room.
 type Subject struct {
@@ -131,25 +125,6 @@ func MoreKeysOf(field string) (n int) {
 	return n
 }
 
-// AlgorithmSource is implemented by a node of a protocol that has pseudocode.
-type AlgorithmSource interface {
-	// Algorithm returns the text of algorithm.txt, or "" if it does not describe this system.
-	Algorithm() string
-}
-
-// ReadEvidence is implemented by the engine.Quorum.Evidence of a read that can find several values, such as siblings.
-type ReadEvidence interface {
-	// ValuesRead returns the values that the read quorum found.
-	ValuesRead() []string
-}
-
-// Reviser is implemented by a node whose explanations gain from what only an observer knows.
-type Reviser interface {
-	// Revise returns a rule that the node has applied in a step, with the arguments to display. They must be just as
-	// true as the node's own. Revise must not depend on the state of the receiver.
-	Revise(s *engine.Step, why engine.Why) engine.Why
-}
-
 // Rewording is, or is embedded in, the engine.Why.Evidence of a rule that only gives other words to these rules. Their
 // IDs are a released interface, so output for programs lists them in its place.
 type Rewording []string
@@ -168,38 +143,6 @@ type WrongEntries struct {
 // Lost and Disputed are the faults of entries that were committed. The picture adds the protocol's word for that.
 const Lost, Disputed = "lost", "disputed"
 
-// KeySource is implemented by a node that declares a Store. Its methods must not depend on the state of the receiver.
-type KeySource interface {
-	// KeyOfMessage returns the one key that a message reads or writes, or answers about, or else "".
-	KeyOfMessage(now *engine.World, m *engine.Message) string
-	// PlaceKey returns the hash ring with a key on it, or nil if every node stores every key.
-	PlaceKey(now *engine.World, key string) *engine.HashRing
-}
-
-// Copy is implemented by a node that declares a Store, and holds copies of its keys.
-type Copy interface {
-	Source
-	// IsBehind reports whether the node has missed an acknowledged write of a key. Only an observer knows that.
-	IsBehind(now *engine.World, key string) bool
-	// FindConcurrentMiss reports whether a node that is behind holds a version that no other has replaced, so that what
-	// it has missed is concurrent with it. value is a missed value, or "" if naming one would mislead.
-	FindConcurrentMiss(now *engine.World, key string) (value string, isConcurrent bool)
-}
-
-// FailureDetector is implemented by a node that suspects and trusts others when its timers fire. Such steps come in
-// rounds, which the screen shows as one.
-type FailureDetector interface {
-	// Detects returns the node that a timer suspects, or else trusts again. peer is "" for any other timer.
-	Detects(timer string) (peer string, isSuspicion bool)
-}
-
-// Numbered is implemented by a node whose log is not numbered from 1.
-type Numbered interface {
-	// EntryNumber returns the number by which texts refer to the entry at an index of its engine.Log, or
-	// "" if that depends on an entry that the node lacks.
-	EntryNumber(index int) string
-}
-
 // LongLog is implemented by a node that may keep its whole log, so that describing a step does not take longer as the
 // run grows.
 type LongLog interface {
@@ -212,31 +155,6 @@ type LongLog interface {
 
 // LogContext is a number of entries whose text is too long to be printed whole.
 const LogContext = 48
-
-// Leaseholder is implemented by a node that leads only while its lease lasts. A lease expires without any change
-// to the node's state, so engine.Role.Leads still holds afterwards.
-type Leaseholder interface {
-	// HasLostLease reports whether the node has stopped acting as leader by the time its own clock reads now.
-	HasLostLease(now int64) bool
-}
-
-// MajorityVoter is implemented by a node of a protocol whose quorums are normally majorities of such nodes.
-type MajorityVoter interface {
-	// VotesInMajorities reports whether they are in this cluster.
-	VotesInMajorities() bool
-}
-
-// Arbiter is implemented by a node that chooses the leader and its followers, as Kafka's controller does.
-type Arbiter interface {
-	// MayAppoint reports whether it may make the server the leader, so that the two need no majority.
-	MayAppoint(server engine.NodeID) bool
-}
-
-// Speaker is implemented by a node of a protocol whose pictures have words of their own.
-type Speaker interface {
-	// Vocabulary returns the words that go with a label set.
-	Vocabulary(labels string) Vocabulary
-}
 
 // Vocabulary is a system's own words for what the picture itself writes. All fields are optional.
 type Vocabulary struct {

@@ -257,6 +257,8 @@ func (cl client) phaseQuorum() sets.System {
 	return cl.c.writeQuorum
 }
 
+var _ engine.Renamer = client{}
+
 // Rename implements [engine.Renamer].
 func (cl client) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	cl.replies = cl.c.servers.Rename(cl.replies, to)

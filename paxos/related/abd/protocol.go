@@ -4,7 +4,10 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
+	"synod/paxos/internal/card"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
@@ -78,6 +81,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{UsesMajorities: card.AreMajorities(c.readQuorum, c.writeQuorum)},
+		Checks:     checkplan.Fixed(checkplan.Calls("write "+checkplan.Value, "read")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels: []engine.Panel{

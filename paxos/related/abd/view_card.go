@@ -88,6 +88,3 @@ func (m Update) Chip() engine.Chip { return stampedChip("", m.To) }
 
 // Chip leaves out the operation's ID.
 func (Ack) Chip() engine.Chip { return engine.Chip{} }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (s server) VotesInMajorities() bool { return card.AreMajorities(s.c.readQuorum, s.c.writeQuorum) }

@@ -272,6 +272,8 @@ func (p proposer) respond(outcome engine.Outcome, answer string, fx *engine.Effe
 	return done
 }
 
+var _ engine.Renamer = proposer{}
+
 // Rename implements [engine.Renamer].
 func (p proposer) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	p.replies = p.c.acceptors.Rename(p.replies, to)

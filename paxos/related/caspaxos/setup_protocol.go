@@ -4,8 +4,11 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
+	"synod/paxos/internal/card"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -94,6 +97,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Facts:      d.facts,
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{UsesMajorities: card.AreMajorities(c.quorum), RemarkOn: remarkOn},
+		Checks:     checkplan.Fixed(checkplan.CompetingWrites("set")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "states", Title: "the chain of states (observer)", Draw: c.drawStates}},

@@ -2,7 +2,6 @@ package caspaxos
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -25,9 +24,4 @@ func nextRequest(t engine.Turn) string {
 		return "cas " + last.Value + " " + t.Value
 	}
 	return "read"
-}
-
-// TestCases implements [checkplan.Source].
-func (proposer) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites("set")
 }

@@ -65,6 +65,3 @@ func (m Collect) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot.
 func (m Collected) Chip() engine.Chip { return card.Chip(m.N, "") }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (a acceptor) VotesInMajorities() bool { return card.AreMajorities(a.c.quorum) }

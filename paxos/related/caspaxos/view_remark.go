@@ -9,10 +9,15 @@ import (
 	"synod/internal/prose/ranked"
 )
 
-// RemarkOn implements [progress.RemarkSource]. It says that a compare-and-set fails, both when the proposer finds
+// remarkOn implements [declare.Display.RemarkOn]. It says that a compare-and-set fails, both when the proposer finds
 // another state and when it responds. The rules do not: to them it is a change like any other.
-func (p proposer) RemarkOn(step *engine.Step, _ string, _ func() progress.Recollection) ranked.Text {
+func remarkOn(step *engine.Step, _ string, _ func() progress.Recollection) ranked.Text {
 	id := step.Choice.Actor()
+	p, isProposer := step.From.Node(id).(proposer)
+	if !isProposer {
+		return nil
+	}
+
 	after := step.After(id).(proposer)
 	responds := slices.ContainsFunc(step.Whys, func(why engine.Why) bool { return why.Rule == "changed" })
 	switch {

@@ -222,6 +222,8 @@ func (co coordinator) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effe
 	return co
 }
 
+var _ engine.Renamer = coordinator{}
+
 // Rename implements [engine.Renamer].
 func (co coordinator) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	co.replies = co.c.acceptors.Rename(co.replies, to)

@@ -67,6 +67,8 @@ func (c *cluster) countVote(heard []tally, known string, from engine.NodeID, m A
 	return heard, m.Value
 }
 
+var _ engine.Renamer = learner{}
+
 // Rename implements [engine.Renamer].
 func (l learner) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	l.tallies = renameTallies(l.c, l.tallies, to)

@@ -87,6 +87,8 @@ func (p proposer) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects)
 	return p
 }
 
+var _ engine.Renamer = proposer{}
+
 // Rename implements [engine.Renamer].
 func (p proposer) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	p.tallies = renameTallies(p.c, p.tallies, to)

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/votes"
@@ -101,6 +102,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Facts:      d.facts,
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Checks:     checkplan.Fixed(checkplan.CompetingWrites("propose")),
 		Schema:     schema(),
 		Moot:       c.mootProperties(),
 		Needs:      c.progressNeeds(),

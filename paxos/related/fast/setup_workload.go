@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -29,9 +28,4 @@ func suspendsCoordinator(w *engine.World, id engine.NodeID, timer string) bool {
 		return !slices.ContainsFunc(co.c.proposers, func(p engine.NodeID) bool { return w.History().Pending(p) != nil })
 	}
 	return false
-}
-
-// TestCases implements [checkplan.Source].
-func (proposer) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites("propose")
 }

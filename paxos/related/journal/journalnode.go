@@ -92,6 +92,8 @@ func (j journalnode) onNewEpoch(from engine.NodeID, m newEpoch, fx *engine.Effec
 // lastSegmentTxID returns the first transaction ID of the last segment, or 0 if there is none.
 func (j journalnode) lastSegmentTxID() int { return j.segments.Last() }
 
+var _ engine.Growing = journalnode{}
+
 // Entries implements [engine.Growing].
 func (j journalnode) Entries() int { return j.segments.newest().lastTxID() }
 

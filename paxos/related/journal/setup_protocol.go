@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/members"
 )
@@ -121,6 +123,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{UsesMajorities: true, Progress: c.reportProgress, Vocabulary: chooseVocabulary},
+		Checks:     &checkplan.Plan{Cases: c.listTestCases},
 		Schema:     schema(),
 		Moot:       c.unreachableGoals(),
 		Needs:      c.progressNeeds(),

@@ -30,19 +30,19 @@ func nextRequest(t engine.Turn) string {
 	return opActive
 }
 
-// TestCases implements [checkplan.Source]. One NameNode writes an edit, and another takes over.
-func (n namenode) TestCases(w *engine.World) []checkplan.Case {
+// listTestCases implements [checkplan.Plan.Cases]. One NameNode writes an edit, and another takes over.
+func (c *cluster) listTestCases(w *engine.World) []checkplan.Case {
 	var main checkplan.Case
 	request := func(id engine.NodeID, call string) {
 		main.Requests = append(main.Requests, checkplan.Request{Node: string(id), Call: call})
 	}
 
-	writer := slices.IndexFunc(n.namenodes, func(id engine.NodeID) bool { return w.Node(id).(namenode).phase == phaseActive })
+	writer := slices.IndexFunc(c.namenodes, func(id engine.NodeID) bool { return w.Node(id).(namenode).phase == phaseActive })
 	if writer < 0 {
 		writer = 0
-		request(n.namenodes[writer], opActive)
+		request(c.namenodes[writer], opActive)
 	}
-	request(n.namenodes[writer], opEdit)
-	request(n.namenodes[(writer+1)%len(n.namenodes)], opActive)
+	request(c.namenodes[writer], opEdit)
+	request(c.namenodes[(writer+1)%len(c.namenodes)], opActive)
 	return []checkplan.Case{main}
 }

@@ -6,17 +6,17 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Progress implements [progress.Source]. It says which NameNode can write the edit log, or can take over.
-func (n namenode) Progress(w *engine.World) progress.Report {
+// reportProgress implements [declare.Display.Progress]. It says which NameNode can write the edit log, or can take over.
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	var sentences []string
 	canWrite := false
-	for _, id := range n.namenodes {
+	for _, id := range c.namenodes {
 		if !w.Up(id) {
 			continue
 		}
 
 		name := card.Name(w, id)
-		hasMajority := n.quorum.Has(n.journalnodes.Linked(w, id))
+		hasMajority := c.quorum.Has(c.journalnodes.Linked(w, id))
 		canWrite = canWrite || hasMajority
 		switch other := w.Node(id).(namenode); {
 		case other.isWriter() && !hasMajority:
@@ -27,7 +27,7 @@ func (n namenode) Progress(w *engine.World) progress.Report {
 			sentences = append(sentences, name+" reaches a majority of the JournalNodes, so it can write.")
 		case !hasMajority:
 			sentences = append(sentences, name+" reaches no majority of the JournalNodes, so it cannot take over.")
-		case n.useFencing && n.namenodes.Linked(w, id) != n.namenodes.All():
+		case c.useFencing && c.namenodes.Linked(w, id) != c.namenodes.All():
 			sentences = append(sentences, name+" cannot take over, because it has to fence a NameNode that it cannot reach.")
 		default:
 			sentences = append(sentences, name+" reaches a majority, so it could take over.")

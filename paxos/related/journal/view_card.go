@@ -6,8 +6,8 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Vocabulary implements [subject.Speaker].
-func (journalnode) Vocabulary(labels string) subject.Vocabulary {
+// chooseVocabulary implements [declare.Display.Vocabulary].
+func chooseVocabulary(labels string) subject.Vocabulary {
 	words := subject.Vocabulary{Leader: "active NameNode", Term: "epoch", Index: "txid", Committed: "finalized"}
 	if labels == "hdfs" {
 		words.System = "HDFS"
@@ -218,6 +218,3 @@ func (m startLogSegment) Chip() engine.Chip {
 func (m journalEdits) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"tx" + formatRange(m.first, m.first+m.n-1)}, Tint: epochTint(m.epoch)}
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (journalnode) VotesInMajorities() bool { return true }

@@ -253,6 +253,8 @@ func (co coordinator) respond(outcome engine.Outcome, answer string, fx *engine.
 	return coordinator{c: co.c, tried: co.tried, seen: co.seen, clock: co.clock, lastResponse: response}
 }
 
+var _ engine.Renamer = coordinator{}
+
 // Rename implements [engine.Renamer].
 func (co coordinator) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	for _, s := range []*set{&co.replies, &co.haveLatest, &co.readOnly, &co.haveOrdinary} {

@@ -5,7 +5,10 @@ import (
 	"errors"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
+	"synod/paxos/internal/card"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -89,6 +92,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{UsesMajorities: card.AreMajorities(c.quorum), Vocabulary: chooseVocabulary},
+		Checks:     checkplan.Fixed(checkplan.CompetingWrites("insert")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "instances", Title: "Paxos instances (observer)", Draw: c.drawInstances}},

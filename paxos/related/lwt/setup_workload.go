@@ -2,7 +2,6 @@ package lwt
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -23,9 +22,4 @@ func nextRequest(t engine.Turn) string {
 		return "update " + t.Last.Value + " " + t.Value
 	}
 	return opRead
-}
-
-// TestCases implements [checkplan.Source].
-func (coordinator) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites("insert")
 }

@@ -110,9 +110,9 @@ func (m Write) Chip() engine.Chip { return namedChip("Write", m.N, m.Value) }
 // Chip shows the timestamp.
 func (m Written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
 
-// Vocabulary implements [subject.Speaker]. It gives the messages short names, because Cassandra's own, such as
+// chooseVocabulary implements [declare.Display.Vocabulary]. It gives the messages short names, because Cassandra's own, such as
 // PAXOS_PREPARE_REQ and PAXOS_PREPARE_RSP, are hard to tell apart in a picture.
-func (replica) Vocabulary(labels string) subject.Vocabulary {
+func chooseVocabulary(labels string) subject.Vocabulary {
 	if labels == vocabulary.Plain {
 		return subject.Vocabulary{}
 	}
@@ -123,6 +123,3 @@ func (replica) Vocabulary(labels string) subject.Vocabulary {
 		"commit": "Commit", "committed": "Committed", "read": "Read", "row": "Row", "write": "Mutation", "written": "Ack",
 	}}
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (r replica) VotesInMajorities() bool { return card.AreMajorities(r.c.quorum) }

@@ -180,6 +180,8 @@ func (t tally) String() string {
 	return cmp.Or(counts, "-")
 }
 
+var _ engine.Renamer = client{}
+
 // Rename implements [engine.Renamer].
 func (cl client) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	votes := slices.Clone(cl.votes)

@@ -4,11 +4,16 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/internal/votes"
 	"synod/paxos/members"
 	"synod/quorum/sets"
 )
+
+//go:embed algorithm.txt
+var algorithmText string
 
 //go:embed about.txt
 var aboutText string
@@ -92,6 +97,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      specs,
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{Algorithm: algorithmText},
+		Checks:     checkplan.Fixed(checkplan.CompetingWrites("propose")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "majority", Title: "majorities, and P = n/k", Draw: c.drawMajority}},

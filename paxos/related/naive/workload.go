@@ -2,7 +2,6 @@ package naive
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -13,9 +12,4 @@ func proposeOnce(t engine.Turn) string {
 		return ""
 	}
 	return "propose " + t.Value
-}
-
-// TestCases implements [checkplan.Source].
-func (client) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites("propose")
 }

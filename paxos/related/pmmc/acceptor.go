@@ -25,6 +25,8 @@ func (a acceptor) Fields() []engine.Field {
 	return []engine.Field{{ID: "ballot_num", Text: a.ballot.String(), Durable: true}, {ID: "accepted", Text: accepted, Durable: true}}
 }
 
+var _ engine.Growing = acceptor{}
+
 // Entries implements [engine.Growing].
 func (a acceptor) Entries() int { return a.accepted.Len() }
 

@@ -133,6 +133,8 @@ func (cm commander) closePvalue(i int, fx *engine.Effects) commander {
 	return cm
 }
 
+var _ engine.Renamer = commander{}
+
 // Rename implements [engine.Renamer].
 func (cm commander) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	open := make([]pvalue, len(cm.open))

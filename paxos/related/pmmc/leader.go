@@ -34,6 +34,8 @@ func (l leader) Fields() []engine.Field {
 	}
 }
 
+var _ engine.Growing = leader{}
+
 // Entries implements [engine.Growing].
 func (l leader) Entries() int { return l.proposals.Len() }
 

@@ -59,6 +59,8 @@ func (r replica) formatState() string {
 	return cmp.Or(strings.TrimPrefix(r.state.String(), " "), "-")
 }
 
+var _ engine.Growing = replica{}
+
 // Entries implements [engine.Growing].
 func (r replica) Entries() int { return r.decisions.Len() }
 

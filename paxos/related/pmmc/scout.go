@@ -91,6 +91,8 @@ func (s scout) exit(outcome engine.Body, leader engine.NodeID, fx *engine.Effect
 	return scout{c: s.c, b: s.b, exited: true}
 }
 
+var _ engine.Renamer = scout{}
+
 // Rename implements [engine.Renamer].
 func (s scout) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	s.adoptedBy = s.c.acceptors.Rename(s.adoptedBy, to)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
 )
@@ -103,6 +105,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      c.nodeSpecs(),
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{UsesMajorities: true},
+		Checks:     checkplan.Fixed(checkplan.CompetingWrites("request")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "slots", Title: "slots (observer)", Draw: c.drawSlots}},

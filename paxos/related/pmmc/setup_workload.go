@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -17,9 +16,4 @@ func suspendsScout(w *engine.World, id engine.NodeID, _ string) bool {
 	return slices.ContainsFunc(w.Node(id).(leader).c.leaders, func(other engine.NodeID) bool {
 		return w.Connected(id, other) && w.Node(other).(leader).active
 	})
-}
-
-// TestCases implements [checkplan.Source].
-func (client) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites("request")
 }

@@ -104,6 +104,3 @@ func (m p2b) Chip() engine.Chip {
 	chip.Denied = m.adopted != m.asked
 	return chip
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (acceptor) VotesInMajorities() bool { return true }

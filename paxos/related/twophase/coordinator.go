@@ -134,6 +134,8 @@ func (co coordinator) onAsk(from engine.NodeID, fx *engine.Effects) coordinator 
 	return co
 }
 
+var _ engine.Renamer = coordinator{}
+
 // Rename implements [engine.Renamer].
 func (co coordinator) Rename(to func(engine.NodeID) engine.NodeID) engine.Node {
 	co.yes = co.c.databases.Rename(co.yes, to)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/members"
 	"synod/quorum/sets"
@@ -76,6 +78,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Nodes:      []engine.NodeSpec{{ID: coordinatorID, Role: "coordinator", Node: coordinator{c: c}}},
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    &declare.Display{Progress: c.reportProgress},
+		Checks:     checkplan.Fixed(checkplan.Calls("commit")),
 		Schema:     schema(),
 		Needs:      c.progressNeeds(),
 		Panels:     []engine.Panel{{ID: "outcome", Title: "who knows the outcome (observer)", Draw: c.drawOutcome}},

@@ -9,12 +9,12 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Progress implements [progress.Source]. It reports whether the transaction can still commit, and what each database
+// reportProgress implements [declare.Display.Progress]. It reports whether the transaction can still commit, and what each database
 // can do without the coordinator.
-func (co coordinator) Progress(w *engine.World) progress.Report {
-	co = w.Node(coordinatorID).(coordinator)
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
+	co := w.Node(coordinatorID).(coordinator)
 	r := progress.Report{CapacityFirst: true}
-	if co.decision != undecided && co.c.persistDecision {
+	if co.decision != undecided && c.persistDecision {
 		r.Decided = "The decision to " + co.decision.String() + " is final."
 	}
 	if w.Up(coordinatorID) && co.collecting {
@@ -22,9 +22,9 @@ func (co coordinator) Progress(w *engine.World) progress.Report {
 	}
 
 	sentences := []string{co.describeProspects(w, r.Waits)}
-	for _, id := range co.c.databases {
-		sentences = append(sentences, co.c.describeDatabase(w, id))
-		r.IsBlocked = r.IsBlocked || (co.c.waitInDoubt && co.c.describeBlocking(w, id) != "" && !co.c.canLearnInFlight(w, id))
+	for _, id := range c.databases {
+		sentences = append(sentences, c.describeDatabase(w, id))
+		r.IsBlocked = r.IsBlocked || (c.waitInDoubt && c.describeBlocking(w, id) != "" && !c.canLearnInFlight(w, id))
 	}
 	r.IsBlocked = r.IsBlocked && r.Waits == nil // a coordinator that collects votes will still answer its client
 	r.LacksQuorum = r.IsBlocked

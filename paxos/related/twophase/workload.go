@@ -2,7 +2,6 @@ package twophase
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -19,9 +18,4 @@ func commitOnce(t engine.Turn) string {
 // can reach the coordinator.
 func suspendsTimeout(w *engine.World, id engine.NodeID, _ string) bool {
 	return w.History().Len() == 0 && w.Connected(id, coordinatorID)
-}
-
-// TestCases implements [checkplan.Source].
-func (coordinator) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.Calls("commit")
 }

@@ -116,5 +116,7 @@ func (p peer) truncateHistory(n int) peer {
 	return p
 }
 
+var _ engine.Growing = peer{}
+
 // Entries implements [engine.Growing].
 func (p peer) Entries() int { return len(p.history) }

@@ -214,13 +214,14 @@ func (c lockClient) onExistsReply(value string, fx *engine.Effects) lockClient {
 	return c
 }
 
-// MayRetryAfter implements [progress.RetryingClient]. Before it asks for a lock again, a client may need a new session.
-func (lockClient) MayRetryAfter(_ *engine.World, failed, other *engine.Op) bool {
+// mayRetryAfter implements [declare.Role.MayRetryAfter]. Before it asks for a lock again, a client may need a new session.
+func mayRetryAfter(_ *engine.World, failed, other *engine.Op) bool {
 	return failed.Name == opLock && other.Name == opConnect
 }
 
-// WaitsInLine implements [progress.LockClient].
-func (c lockClient) WaitsInLine(w *engine.World) bool {
+// waitsInLine implements [declare.Role.WaitsInLine].
+func waitsInLine(w *engine.World, self engine.NodeID) bool {
+	c := w.Node(self).(lockClient)
 	return c.step == stepWait && slices.ContainsFunc(c.clients, func(id engine.NodeID) bool {
 		holder := w.Node(id).(lockClient)
 		return holder.locked && holder.lockPath == c.lockPath && w.Connected(id, holder.via)

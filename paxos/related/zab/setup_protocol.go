@@ -112,6 +112,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{
 		Properties: c.properties(),
 		Status:     c.summarize,
+		Display:    c.declareDisplay(),
+		Checks:     c.planChecks(),
 		Schema:     schema(),
 		Moot:       c.unreachableGoals(),
 		Timed:      c.timedProperties(),

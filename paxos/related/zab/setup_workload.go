@@ -84,13 +84,16 @@ func (p peer) isSyncingWith(from engine.NodeID, m engine.Body) bool {
 	return p.phase != phaseBroadcast && (p.isLeader() || from == p.leader)
 }
 
-// TestCases implements [checkplan.Source].
-func (client) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites(opWrite)
+// planChecks returns what the model checker tries by default.
+func (c *cluster) planChecks() *checkplan.Plan {
+	if c.hasTree {
+		return &checkplan.Plan{Cases: listLockCases}
+	}
+	return checkplan.Fixed(checkplan.CompetingWrites(opWrite))
 }
 
-// TestCases implements [checkplan.Source]. Two clients compete for a lock, each in a session.
-func (lockClient) TestCases(w *engine.World) []checkplan.Case {
+// listLockCases implements [checkplan.Plan.Cases]. Two clients compete for a lock, each in a session.
+func listLockCases(w *engine.World) []checkplan.Case {
 	const rivalCount = 2
 	var main checkplan.Case
 	rivals := 0

@@ -56,6 +56,8 @@ func (v vote) appendTo(b []byte) []byte {
 
 func (p peer) Fields() []engine.Field { return p.fieldsFrom(0) }
 
+var _ subject.LongLog = peer{}
+
 // FieldsAgainst implements [subject.LongLog].
 func (p peer) FieldsAgainst(other engine.Node) []engine.Field {
 	return p.fieldsFrom(max(0, persistent.CommonPrefix(p.history, other.(peer).history)-subject.LogContext))

@@ -189,6 +189,3 @@ func (m clientReply) Chip() engine.Chip {
 	value, _, _ := strings.Cut(m.value, "@") // a write is answered with its transaction
 	return engine.Chip{Name: "reply", Details: []string{value}}
 }
-
-// VotesInMajorities implements [subject.MajorityVoter].
-func (peer) VotesInMajorities() bool { return true }

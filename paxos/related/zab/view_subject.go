@@ -10,8 +10,8 @@ import (
 	"synod/paxos/internal/command"
 )
 
-// Vocabulary implements [subject.Speaker].
-func (peer) Vocabulary(labels string) subject.Vocabulary {
+// chooseVocabulary implements [declare.Display.Vocabulary].
+func chooseVocabulary(labels string) subject.Vocabulary {
 	words := subject.Vocabulary{Index: "zxid", Term: "epoch", IndexHasTerm: true}
 	if labels == "zookeeper" {
 		words.System = "ZooKeeper"
@@ -20,22 +20,23 @@ func (peer) Vocabulary(labels string) subject.Vocabulary {
 	return words
 }
 
-// EntryNumber implements [subject.Numbered].
-func (p peer) EntryNumber(index int) string {
+// numberEntry implements [declare.Role.EntryNumber].
+func numberEntry(n engine.Node, index int) string {
+	p := n.(peer)
 	if index < 1 || index > len(p.history) {
 		return ""
 	}
 	return p.history[index-1].zxid.String()
 }
 
-// Subject implements [subject.Source]. It returns the locks, or else the value of the single znode, which are
+// describeSubject implements [declare.Display.Subject]. It returns the locks, or else the value of the single znode, which are
 // drawn above the logs.
-func (p peer) Subject(w *engine.World) subject.Subject {
-	shown := p.mostCurrentPeer(w)
+func (c *cluster) describeSubject(w *engine.World) subject.Subject {
+	shown := c.mostCurrentPeer(w)
 	service := subject.Service{Title: "The znode", Lines: []subject.Line{{Label: "data"}}}
 	switch {
-	case p.hasTree:
-		service = p.lockService(w, shown.currentTree())
+	case c.hasTree:
+		service = c.lockService(w, shown.currentTree())
 	case shown.committed > 0:
 		last := shown.history[shown.committed-1]
 		service.Lines[0].Add(last.value, "set by zxid "+last.zxid.String())

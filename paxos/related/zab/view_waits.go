@@ -6,11 +6,11 @@ import (
 	"synod/paxos/internal/card"
 )
 
-// Progress implements [progress.Source]: a leader waits for a majority to log its last transaction.
-func (p peer) Progress(w *engine.World) progress.Report {
+// reportProgress implements [declare.Display.Progress]: a leader waits for a majority to log its last transaction.
+func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	var r progress.Report
-	leadership := card.Leadership{World: w, Members: p.peers, Epoch: "epoch"}
-	for _, id := range p.peers {
+	leadership := card.Leadership{World: w, Members: c.peers, Epoch: "epoch"}
+	for _, id := range c.peers {
 		if !w.Up(id) {
 			continue
 		}

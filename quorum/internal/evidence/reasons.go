@@ -6,7 +6,6 @@ import (
 	"synod/engine"
 	"synod/engine/declare/subject"
 	"synod/quorum/internal/model"
-	"synod/quorum/internal/wording"
 	"synod/quorum/version"
 )
 
@@ -54,9 +53,6 @@ type FormedQuorum struct {
 	Counted model.Responses
 	Epoch   int // of the coordinator's ring
 }
-
-// ValuesRead returns each sibling that a read quorum found. Quorum.Value has them only as one phrase.
-func (q *FormedQuorum) ValuesRead() []string { return wording.ValueNames(q.Object) }
 
 // FindsPurged reports whether write is a delete, and one of its members has told this read quorum that it holds nothing.
 func (q *FormedQuorum) FindsPurged(write engine.Quorum) bool {

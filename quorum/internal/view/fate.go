@@ -17,32 +17,32 @@ import (
 	"synod/quorum/version"
 )
 
-// DescribeFate implements [progress.FateSource]. It says what a crash, a restart or a change of the links means
+// describeFate implements [declare.Display.DescribeFate]. It says what a crash, a restart or a change of the links means
 // for the data: the gravest risk, and which replicas are behind. Lost values of any key are reported, and risks
 // for any key in use. The other sentences are about the key of the latest request.
-func (r Replica) DescribeFate(before, after *engine.World) progress.Fate {
-	v := r.LatestView(after)
-	write, read := r.typicalOperations(after)
+func (s *Cluster) describeFate(before, after *engine.World) progress.Fate {
+	v := s.LatestView(after)
+	write, read := s.typicalOperations(after)
 
 	newRisk := ""
-	for _, key := range calls.ListKeysInUse(r.Settings, after, v) {
-		newRisk = cmp.Or(newRisk, r.describeNewRisk(before, after, v, calls.WithKey(&write, key), calls.WithKey(&read, key)))
+	for _, key := range calls.ListKeysInUse(s.Settings, after, v) {
+		newRisk = cmp.Or(newRisk, s.describeNewRisk(before, after, v, calls.WithKey(&write, key), calls.WithKey(&read, key)))
 	}
 
 	lag := ""
-	canRead := calls.FindShortfall(r.Settings, after, v, read) == nil
+	canRead := calls.FindShortfall(s.Settings, after, v, read) == nil
 	if canRead {
-		lag = r.describeLag(after, v, write.Key)
+		lag = s.describeLag(after, v, write.Key)
 	}
 
 	lostData := ""
-	for _, id := range r.Shape.Nodes {
+	for _, id := range s.Shape.Nodes {
 		if before.Up(id) && !after.Up(id) {
-			lostData = cmp.Or(r.describeLostValues(before, after, id), lostData)
+			lostData = cmp.Or(s.describeLostValues(before, after, id), lostData)
 		}
 	}
 
-	gravest := cmp.Or(lostData, newRisk, r.describeHarmlessOutage(before, after, write.Key))
+	gravest := cmp.Or(lostData, newRisk, s.describeHarmlessOutage(before, after, write.Key))
 	return progress.Fate{Risk: gravest, State: lag}
 }
 

@@ -117,13 +117,10 @@ const (
 	versionsChart   = "versions"
 )
 
-// ChartNames implements [chart.Source].
-func (Replica) ChartNames() []string { return []string{versionsChart, operationsChart} }
-
-// Observe implements [chart.Source].
-func (r Replica) Observe(start *engine.World) chart.Observer {
-	h := &storeHistory{Cluster: r.Cluster, start: start}
-	if keys := r.StoredKeys(start); len(keys) > 0 {
+// observe implements [declare.History.Observe].
+func (s *Cluster) observe(start *engine.World) chart.Observer {
+	h := &storeHistory{Cluster: s, start: start}
+	if keys := s.StoredKeys(start); len(keys) > 0 {
 		h.key = keys[0]
 	}
 	return h

@@ -25,21 +25,21 @@ import (
 // run grows.
 const maxRecalledOps = 256
 
-// FindSurprise implements [progress.SurpriseSource]. It looks for an outcome of the last step that the store
+// findSurprise implements [declare.Display.FindSurprise]. It looks for an outcome of the last step that the store
 // allows but a student would not expect, such as a read that returns an older value than the previous read.
-func (r Replica) FindSurprise(before, after *engine.World) progress.Surprise {
-	return cmp.Or(r.findUnexpected(before, after), r.narrateOpening(before, after))
+func (s *Cluster) findSurprise(before, after *engine.World) progress.Surprise {
+	return cmp.Or(s.findUnexpected(before, after), s.narrateOpening(before, after))
 }
 
-// findUnexpected is FindSurprise without the captions of the opening.
-func (r Replica) findUnexpected(before, after *engine.World) progress.Surprise {
-	for _, id := range r.Shape.Nodes {
+// findUnexpected is findSurprise without the captions of the opening.
+func (s *Cluster) findUnexpected(before, after *engine.World) progress.Surprise {
+	for _, id := range s.Shape.Nodes {
 		if before.Up(id) && !after.Up(id) {
-			return r.findLostCopy(before, after, id)
+			return s.findLostCopy(before, after, id)
 		}
 	}
 
-	if surprise := cmp.Or(r.findCentreMove(before, after), r.findSurvival(before, after)); surprise.Headline != "" {
+	if surprise := cmp.Or(s.findCentreMove(before, after), s.findSurvival(before, after)); surprise.Headline != "" {
 		return surprise
 	}
 
@@ -53,11 +53,11 @@ func (r Replica) findUnexpected(before, after *engine.World) progress.Surprise {
 
 	switch op.Name {
 	case "put":
-		return cmp.Or(r.findLossBeforeAck(after, op), r.findDisjointWrite(after, op))
+		return cmp.Or(s.findLossBeforeAck(after, op), s.findDisjointWrite(after, op))
 	case "delete":
-		return r.findDisjointWrite(after, op)
+		return s.findDisjointWrite(after, op)
 	case "get":
-		return r.findReadSurprise(after, op)
+		return s.findReadSurprise(after, op)
 	}
 	return progress.Surprise{}
 }

@@ -7,8 +7,13 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
+	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 )
+
+//go:embed algorithm.txt
+var algorithmText string
 
 //go:embed about.txt
 var aboutText string
@@ -81,7 +86,11 @@ func build(cfg engine.Config) (engine.Setup, error) {
 	if len(cfg.Start) > 0 {
 		return engine.Setup{}, fmt.Errorf("the store starts empty; expected no start lines")
 	}
-	setup := engine.Setup{Schema: schema()}
+	setup := engine.Setup{
+		Schema:  schema(),
+		Display: &declare.Display{Algorithm: algorithmText},
+		Checks:  checkplan.Fixed(checkplan.Calls("put "+checkplan.Key+" "+checkplan.Value, "get "+checkplan.Key)),
+	}
 	for i := range cfg.Int("nodes") {
 		id := engine.NodeID("N" + strconv.Itoa(i+1))
 		c.nodes = append(c.nodes, id)

@@ -2,7 +2,6 @@ package naive
 
 import (
 	"synod/engine"
-	"synod/engine/declare/checkplan"
 )
 
 // This file declares how the protocol runs in simulated time.
@@ -13,9 +12,4 @@ func nextRequest(t engine.Turn) string {
 		return "get lunch"
 	}
 	return "put lunch " + t.Value
-}
-
-// TestCases implements [checkplan.Source].
-func (front) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.Calls("put "+checkplan.Key+" "+checkplan.Value, "get "+checkplan.Key)
 }

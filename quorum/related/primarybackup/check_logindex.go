@@ -4,6 +4,7 @@ import (
 	"hash/fnv"
 	"strconv"
 
+	"synod/engine"
 	"synod/internal/persistent"
 )
 
@@ -76,6 +77,8 @@ func (m member) logText(n int) string {
 // firstDuplicate returns the first value that occurs twice in the log, or "". The index keeps that value for every
 // prefix of the log, so no scan is needed.
 func (m member) firstDuplicate() string { return m.index.prefix(len(m.log)).repeated }
+
+var _ engine.Growing = member{}
 
 // Entries implements [engine.Growing].
 func (m member) Entries() int { return len(m.log) }

@@ -161,7 +161,7 @@ func (m member) readRefusal(req clientRead, now int64) string {
 		return reasonPaused
 	case !m.isLeader() && !m.followerReads:
 		return reasonNotLeader
-	case m.HasLostLease(now) && !(m.isSteady && m.followerReads): // where any member may answer, a read needs no lease
+	case m.hasLostLease(now) && !(m.isSteady && m.followerReads): // where any member may answer, a read needs no lease
 		return reasonLeaseOver
 	case req.epoch > m.epoch && m.refuseOldEpoch: // this copy may have missed writes
 		return reasonOldEpoch

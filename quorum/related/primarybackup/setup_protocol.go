@@ -68,6 +68,8 @@ func build(cfg engine.Config) (engine.Setup, error) {
 		Facts:      []engine.Fact{s.initialLeaderFact()},
 		Properties: s.properties(),
 		Status:     s.summarize,
+		Display:    s.declareDisplay(),
+		Checks:     s.planChecks(),
 		Card:       s.observedCard,
 		Notation:   recordNotation(labelSet(cfg.Labels)),
 		Format:     formatCaptionArg,

@@ -6,9 +6,10 @@ import (
 	"synod/engine"
 )
 
-// ListTargets implements [progress.Redirector]. A former leader that the client can reach is left to answer: it refuses
+// listTargets implements [declare.Role.ListTargets]. A former leader that the client can reach is left to answer: it refuses
 // and names its successor, or it shows what a stale leader does.
-func (c client) ListTargets(w *engine.World, _ engine.Choice) []engine.NodeID {
+func listTargets(w *engine.World, call engine.Choice) []engine.NodeID {
+	c := w.Node(call.From).(client)
 	for _, leader := range []engine.NodeID{c.conf.leader, w.Node(c.authority).(authority).conf.leader} {
 		if leader != "" && w.Connected(c.id, leader) {
 			return []engine.NodeID{leader}
@@ -17,9 +18,9 @@ func (c client) ListTargets(w *engine.World, _ engine.Choice) []engine.NodeID {
 	return nil
 }
 
-// Revise implements [subject.Reviser]. If a request has timed out at a former leader that the client still takes for
+// revise implements [declare.Role.Revise]. If a request has timed out at a former leader that the client still takes for
 // the leader, it names the way out. The client's local view has the same text, so it must not name the successor.
-func (client) Revise(s *engine.Step, why engine.Why) engine.Why {
+func revise(s *engine.Step, why engine.Why) engine.Why {
 	const adviceArg = 3 // see onTimeout
 	if why.Rule != "append-unknown" && why.Rule != "append-kept" && why.Rule != "read-failed" {
 		return why

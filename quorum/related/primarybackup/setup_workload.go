@@ -214,20 +214,22 @@ func (m member) isChainMoving(w *engine.World) bool {
 	})
 }
 
-// TestCases implements [checkplan.Source].
-func (client) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.CompetingWrites(opAppend)
+// planChecks returns what the model checker tries by default.
+func (s *settings) planChecks() *checkplan.Plan {
+	plan := checkplan.Fixed(checkplan.CompetingWrites(opAppend))
+	plan.SmallCase = s.makeSmallCase
+	return plan
 }
 
-// SmallCase implements [checkplan.SmallSource]. One record is appended, and the leader is replaced once.
-func (c client) SmallCase(*engine.World) (checkplan.SmallCase, bool) {
+// makeSmallCase implements [checkplan.Plan.SmallCase]. One record is appended, and the leader is replaced once.
+func (s *settings) makeSmallCase(*engine.World) (checkplan.SmallCase, bool) {
 	small := checkplan.SmallCase{
 		Requests: []checkplan.Request{{Call: opAppend + " " + checkplan.Value}},
 		Bounds:   []engine.Bound{{Limit: "epochs", N: 2}, {Limit: "changes", N: 0}, {Limit: "heartbeats", N: 0}},
 		IsLossy:  true,
 	}
-	if c.lease > 0 { // it must expire, for the leader and for the authority
-		small.Ticks, small.Leap = 2, int(c.lease)
+	if s.lease > 0 { // it must expire, for the leader and for the authority
+		small.Ticks, small.Leap = 2, int(s.lease)
 	}
 	return small, true
 }

@@ -21,15 +21,15 @@ type outlook struct {
 	lastLeader engine.NodeID
 }
 
-// Progress implements [progress.Source].
-func (m member) Progress(w *engine.World) progress.Report {
-	a := w.Node(m.authority).(authority)
-	o := outlook{m.settings, w, a.conf, a.eligible, a.lastLeader}
+// reportProgress implements [declare.Display.Progress].
+func (s *settings) reportProgress(w *engine.World) progress.Report {
+	a := w.Node(s.authority).(authority)
+	o := outlook{s, w, a.conf, a.eligible, a.lastLeader}
 	leader := o.conf.leader
 
 	var text string
 	var writers set // the members that can take appends, now or after an election
-	if leader != "" && w.Up(leader) && (!w.Up(m.authority) || w.Connected(m.authority, leader)) {
+	if leader != "" && w.Up(leader) && (!w.Up(s.authority) || w.Connected(s.authority, leader)) {
 		text, writers = o.describeLeader()
 	} else {
 		text, writers = o.describeSuccession()
@@ -48,7 +48,7 @@ func (m member) Progress(w *engine.World) progress.Report {
 	capacity := progress.RankCapacity(isBlocked, text)
 	report := progress.Report{Capacity: capacity, CapacityFirst: true, LacksQuorum: isBlocked, IsBlocked: isBlocked}
 	report.IsImpaired = o.hasLostClient(w)
-	if !w.Up(m.authority) {
+	if !w.Up(s.authority) {
 		report.Blockage = "the authority is down"
 	}
 	report.Stranded, report.StrandedNodes = o.describeStranded(writers)
@@ -100,7 +100,7 @@ func (o outlook) describeLeader() (text string, writers set) {
 	available &^= uninformed
 	waits := name + " waits for " + o.names(missing, "and")
 	lostJoiners := o.w.Node(leader).(member).findJoiners() &^ o.reachedBy(leader)
-	hasLostLease := o.w.Node(leader).(member).HasLostLease(o.w.Clock(engine.HostID(leader)))
+	hasLostLease := o.w.Node(leader).(member).hasLostLease(o.w.Clock(engine.HostID(leader)))
 
 	switch {
 	case o.chain && missing == 0 && o.findChainBreaks(o.w, o.conf) != 0: // only a steady leader times such a member out
@@ -214,7 +214,7 @@ func (s *settings) continuesAlone() bool {
 // canCommitAlone reports whether a member that acts as leader can commit without the authority.
 func (o outlook) canCommitAlone(id engine.NodeID) bool {
 	m := o.w.Node(id).(member)
-	if m.conf.inSync.Size() < o.minInSync || m.HasLostLease(o.w.Clock(engine.HostID(id))) {
+	if m.conf.inSync.Size() < o.minInSync || m.hasLostLease(o.w.Clock(engine.HostID(id))) {
 		return false
 	}
 

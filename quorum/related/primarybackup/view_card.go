@@ -40,7 +40,7 @@ func (s *settings) observedCard(w *engine.World, id engine.NodeID) engine.Card {
 
 	now := w.Clock(engine.HostID(id))
 	switch {
-	case m.HasLostLease(now):
+	case m.hasLostLease(now):
 		c.State = "lease expired"
 		c.Tint = engine.Tint{} // only an acting leader has a coloured frame
 	case m.isLeader() && m.lease > 0:

@@ -191,9 +191,10 @@ func (m member) explainOldEpoch(from engine.NodeID, kind string, epoch int, fx *
 	fx.Because(subject.Rewording{"refuse-old-epoch"})
 }
 
-// RemarkOn implements [progress.RemarkSource]. Without origins, ONCE cannot tell a retry from a second send.
-func (m member) RemarkOn(_ *engine.Step, rule string, _ func() progress.Recollection) ranked.Text {
-	if rule != "ONCE" || m.isSteady {
+// remarkOn implements [declare.Display.RemarkOn]. Without origins, ONCE cannot tell a retry from a second send.
+func (s *settings) remarkOn(step *engine.Step, rule string, _ func() progress.Recollection) ranked.Text {
+	_, isMember := step.From.Node(step.Choice.Actor()).(member)
+	if rule != "ONCE" || s.isSteady || !isMember {
 		return nil
 	}
 	return ranked.New(ranked.Risk, "The check counts a repeated value as a retry, even if it was sent twice on purpose.")

@@ -30,37 +30,37 @@ var vocabularies = map[string]subject.Vocabulary{
 	},
 }
 
-// Vocabulary implements [subject.Speaker].
-func (m member) Vocabulary(labels string) subject.Vocabulary {
+// chooseVocabulary implements [declare.Display.Vocabulary].
+func (s *settings) chooseVocabulary(labels string) subject.Vocabulary {
 	words := vocabularies[labels]
-	words.HasNoCommitIndex = m.inPlace
+	words.HasNoCommitIndex = s.inPlace
 	return words
 }
 
-// MayAppoint implements [subject.Arbiter]. In RabbitMQ's partition modes, the members decide for themselves.
-func (a authority) MayAppoint(server engine.NodeID) bool {
+// mayAppoint implements [declare.Role.MayAppoint]. In RabbitMQ's partition modes, the members decide for themselves.
+func mayAppoint(n engine.Node, server engine.NodeID) bool {
+	a := n.(authority)
 	isCandidate := (a.conf.inSync|a.eligible)&a.setOf(server) != 0
 	return a.partitionMode == "ask" && (isCandidate || !a.cleanElection)
 }
 
-// EntryNumber implements [subject.Numbered]: offsets start at 0.
-func (member) EntryNumber(index int) string { return strconv.Itoa(index - 1) }
+// numberEntry implements [declare.Role.EntryNumber]: offsets start at 0.
+func numberEntry(_ engine.Node, index int) string { return strconv.Itoa(index - 1) }
 
-// HasLostLease implements [subject.Leaseholder]. It reports whether the member was made leader, but now refuses
-// requests because its lease has expired.
-func (m member) HasLostLease(now int64) bool { return m.isLeader() && m.leaseExpired(now) }
+// hasLostLease reports whether the member was made leader, but now refuses requests because its lease has expired.
+func (m member) hasLostLease(now int64) bool { return m.isLeader() && m.leaseExpired(now) }
 
-// Subject implements [subject.Source]. It returns what the picture adds to the logs in the modelled system.
-func (m member) Subject(w *engine.World) subject.Subject {
+// describeSubject implements [declare.Display.Subject]. It returns what the picture adds to the logs in the modelled system.
+func (s *settings) describeSubject(w *engine.World) subject.Subject {
 	switch {
-	case m.chain: // HDFS
-		return subject.Subject{Links: m.chainLinks(w), Service: m.describeFile(w)}
-	case m.inPlace: // GFS
-		return subject.Subject{Links: m.primaryLinks(w), Service: m.describeFile(w)}
-	case m.push: // RabbitMQ
+	case s.chain: // HDFS
+		return subject.Subject{Links: s.chainLinks(w), Service: s.describeFile(w)}
+	case s.inPlace: // GFS
+		return subject.Subject{Links: s.primaryLinks(w), Service: s.describeFile(w)}
+	case s.push: // RabbitMQ
 		return subject.Subject{}
 	default: // Kafka
-		return subject.Subject{Position: m.highWatermark(w)}
+		return subject.Subject{Position: s.highWatermark(w)}
 	}
 }
 
@@ -146,7 +146,7 @@ func (s *settings) primaryLinks(w *engine.World) *subject.Links {
 	for _, id := range s.members {
 		m := w.Node(id).(member)
 		now := w.Clock(engine.HostID(id))
-		if !w.Up(id) || !m.isLeader() || m.HasLostLease(now) {
+		if !w.Up(id) || !m.isLeader() || m.hasLostLease(now) {
 			continue
 		}
 		for _, other := range s.idsOf(m.conf.inSync &^ s.setOf(id)) {

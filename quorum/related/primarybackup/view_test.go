@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/enginetest"
 )
 
@@ -30,7 +31,7 @@ func TestForecastNamesTheRightMembers(t *testing.T) {
 		{inChain + " steady=true members=4 copies=3", "fire auth lost-R3;cut R2 R3", "so it can commit. R4 can make a new copy."},
 	} {
 		w := playGroup(t, c.settings, c.steps)
-		if got := w.Node("R1").(member).Progress(w).Capacity.String(); !strings.Contains(got, c.want) {
+		if got := declare.Of(w.System()).Progress(w).Capacity.String(); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q in it", c.steps, got, c.want)
 		}
 	}
@@ -52,14 +53,14 @@ func TestOvertakenMemberIsASpare(t *testing.T) {
 
 func TestFileBoxAllowsForAStaleCopy(t *testing.T) {
 	w := playGroup(t, inChain+" steady=true members=2", "fire auth lost-R2;crash R1")
-	if got, want := w.Node("R1").(member).Subject(w).Service.Remark, "no current copy is up"; got != want {
+	if got, want := declare.Of(w.System()).Subject(w).Service.Remark, "no current copy is up"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestUncleanElectionIsNotRuledOutWhileAllMembersAreDown(t *testing.T) {
 	w, _ := playSteady(t, "", "crash R3\nfire auth lost-R3\ncrash R1\ncrash R2")
-	if got, want := w.Node("R1").(member).Progress(w).Capacity.String(), "reaches no member that could lead"; !strings.Contains(got, want) {
+	if got, want := declare.Of(w.System()).Progress(w).Capacity.String(), "reaches no member that could lead"; !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q in it", got, want)
 	}
 }

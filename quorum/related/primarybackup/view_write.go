@@ -10,18 +10,18 @@ import (
 	"synod/internal/prose"
 )
 
-// TraceWrite implements [progress.WriteSource] for an append. It counts the members whose logs have the value.
-func (m member) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
+// traceWrite implements [declare.Display.TraceWrite] for an append. It counts the members whose logs have the value.
+func (s *settings) traceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.Step]) progress.Write {
 	if op.Name != opAppend {
 		return progress.Write{}
 	}
 
 	write := progress.Write{Status: progress.Undecided, Value: op.Args[0]}
-	conf := w.Node(m.authority).(authority).conf
+	conf := w.Node(s.authority).(authority).conf
 	hasValue := func(r record) bool { return r.value == write.Value }
 	isSpreading := false
-	for _, id := range m.members {
-		log, isInSync := w.Node(id).(member).log, conf.inSync&m.setOf(id) != 0
+	for _, id := range s.members {
+		log, isInSync := w.Node(id).(member).log, conf.inSync&s.setOf(id) != 0
 		if i := slices.IndexFunc(log, hasValue); i >= 0 {
 			write.Copies++
 			write.IsRepeated = write.IsRepeated || (isInSync && slices.ContainsFunc(log[i+1:], hasValue))
@@ -30,7 +30,7 @@ func (m member) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.St
 		}
 	}
 	if !isSpreading {
-		write.Wanted = min(m.copies, len(m.members))
+		write.Wanted = min(s.copies, len(s.members))
 	}
 
 	if op.Outcome == engine.OK && write.Copies == 0 {
@@ -47,14 +47,14 @@ func (m member) TraceWrite(w *engine.World, op *engine.Op, _ iter.Seq[*engine.St
 	return write
 }
 
-// MayRetryAfter implements [progress.RetryingClient]. A client asks who leads before it tries again. A steady one also
+// mayRetryAfter implements [declare.Role.MayRetryAfter]. A client asks who leads before it tries again. A steady one also
 // keeps a record until it has resent it, whatever else it is asked to do.
-func (c client) MayRetryAfter(w *engine.World, failed, other *engine.Op) bool {
+func mayRetryAfter(w *engine.World, failed, other *engine.Op) bool {
 	if other.Name == opLocate || failed.Name != opAppend {
 		return other.Name == opLocate
 	}
 
-	value := failed.Args[0]
+	c, value := w.Node(other.Client).(client), failed.Args[0]
 	for op := range w.History().Recent() {
 		if op.ID == failed.ID {
 			break

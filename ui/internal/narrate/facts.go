@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
+	"synod/engine/declare"
 	"synod/ui/internal/narrate/outlook"
 )
 
@@ -116,7 +116,8 @@ func describeOutcome(w *engine.World, op *engine.Op) string {
 
 	// After a retry, "via" would credit a server that has not answered.
 	args, via := engine.SplitVia(op.Args)
-	if client, retries := w.Node(op.Client).(subject.Retrier); retries && op.Outcome == engine.OK && client.LastServer() != via {
+	lastServer := declare.RoleOf(w.System(), op.Client).LastServer
+	if lastServer != nil && op.Outcome == engine.OK && lastServer(w.Node(op.Client)) != via {
 		shown.Args = args
 	}
 	return nameHosts(w, Outcome(w.Protocol(), shown))

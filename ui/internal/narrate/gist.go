@@ -7,7 +7,6 @@ import (
 	"unicode"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate/outlook"
 )
@@ -260,7 +259,7 @@ func (f *gistFinder) findShownResponse() (Gist, bool) {
 	for _, op := range endedOps(f.Step.From, f.now) {
 		if op.Client == g.Node && op.Outcome == engine.OK && op.Value != "" {
 			g.Word = outlook.DeclaredRequest(f.now, op.Client).Response(op)
-			if client, ok := f.now.Node(op.Client).(progress.ConditionalClient); ok && client.HasFailedCondition(op) {
+			if outlook.HasFailedCondition(f.now, op) {
 				g.Word = "failed" // its details are too long for large letters
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
+	"synod/engine/declare"
 	"synod/internal/testenv"
 	"synod/quorum/version"
 )
@@ -63,7 +63,7 @@ func (o *lagOracle) observe(step *engine.Step, after *engine.World) {
 }
 
 func (o *lagOracle) isBehind(w *engine.World, id engine.NodeID, key string, servers []engine.NodeID) bool {
-	if ring := w.Node(id).(subject.KeySource).PlaceKey(w, key); ring != nil && !slices.Contains(ring.Replicas, id) {
+	if ring := declare.Of(w.System()).Store.PlaceKey(w, key); ring != nil && !slices.Contains(ring.Replicas, id) {
 		return false
 	}
 
@@ -126,8 +126,9 @@ func countLagMarks(t *testing.T, config string, seed uint64, hasFaults bool) (ma
 	c, random := play(t, config, seed), rand.New(rand.NewPCG(seed, 7))
 	c.Sim.Clients = false
 	var servers []engine.NodeID
-	for _, spec := range c.Time.Start().World.System().Nodes() {
-		if _, holdsCopies := spec.Node.(subject.Copy); holdsCopies {
+	sys := c.Time.Start().World.System()
+	for _, spec := range sys.Nodes() {
+		if declare.RoleOf(sys, spec.ID).IsBehind != nil {
 			servers = append(servers, spec.ID)
 		}
 	}
@@ -145,7 +146,7 @@ func countLagMarks(t *testing.T, config string, seed uint64, hasFaults bool) (ma
 		oracle.observe(p.Explain(), w)
 		for _, id := range servers {
 			for _, key := range lagKeys {
-				got, want := w.Node(id).(subject.Copy).IsBehind(w, key), oracle.isBehind(w, id, key, servers)
+				got, want := declare.RoleOf(sys, id).IsBehind(w, id, key), oracle.isBehind(w, id, key, servers)
 				if got != want {
 					t.Fatalf("seed %d, step %d (%s): %s is behind on %s = %v, want %v", seed, p.Step, p.Choice.Line(), id, key, got, want)
 				}

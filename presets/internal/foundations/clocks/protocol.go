@@ -64,6 +64,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	g := &group{[]engine.NodeID{"A", "B", "C", "D", "E", "F"}[:cfg.Int("processes")], cfg.On("take-maximum")}
 	setup := engine.Setup{
 		Clockless: true,
+		Checks:    checkplan.Fixed(checkplan.Calls("send "+string(g.ids[len(g.ids)-1]), "local")),
 		Schema:    engine.Schema{Fields: map[string]engine.FieldForms{"process": {"lamport": "{n}", "vector": engine.AnyText}}},
 		Properties: []engine.Property{{
 			ID: "CLOCK", Name: "the clock condition", Short: "clock", Breach: "a receive that is stamped no later than its send", Source: "Lamport 1978",
@@ -104,9 +105,4 @@ func nextEvent(t engine.Turn) string {
 		return "send " + string(to)
 	}
 	return "local"
-}
-
-// TestCases implements [checkplan.Source].
-func (p process) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.Calls("send "+string(p.ids[len(p.ids)-1]), "local")
 }

@@ -81,6 +81,7 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	setup := engine.Setup{Clockless: true, Status: g.summarize, Properties: properties(), Schema: engine.Schema{Fields: map[string]engine.FieldForms{
 		"process": {"copy": engine.AnyText, "waiting": engine.AnyText}, "primary": {"copy": engine.AnyText},
 	}, MessageKeys: "{op}"}}
+	setup.Checks = checkplan.Fixed(checkplan.Calls("write "+checkplan.Key+" "+checkplan.Value, "read "+checkplan.Key))
 	for i, id := range g.processes {
 		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: id, Role: "process", Node: process{group: g, index: i, applied: make([]int, len(g.processes))}})
 	}
@@ -132,9 +133,4 @@ func (r registers) String() string {
 	}
 	text := fmt.Sprint([]assignment(r))
 	return text[1 : len(text)-1]
-}
-
-// TestCases implements [checkplan.Source].
-func (process) TestCases(*engine.World) []checkplan.Case {
-	return checkplan.Calls("write "+checkplan.Key+" "+checkplan.Value, "read "+checkplan.Key)
 }

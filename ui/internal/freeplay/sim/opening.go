@@ -5,32 +5,25 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 )
 
 // IsOpening reports whether the automatic clients are still in the opening of their workload.
 func (s *Sim) IsOpening() bool {
 	sc := s.scheduleAtCursor()
 	return s.Clients && slices.ContainsFunc(sc.world.System().Nodes(), func(n engine.NodeSpec) bool {
-		opener := sc.findOpener(n.ID)
-		return opener != nil && opener.IsOpening(sc.world)
+		opening := sc.findOpening(n.ID)
+		return opening != nil && opening.IsRunning(sc.world)
 	})
 }
 
-// findOpener returns a client that may have an opening, or nil. A request of the user's ends the opening, although it
+// findOpening returns the opening that a client may have, or nil. A request of the user's ends the opening, although it
 // may look just like the one that was due.
-func (sc *schedule) findOpener(client engine.NodeID) progress.OpeningClient {
+func (sc *schedule) findOpening(client engine.NodeID) *declare.Opening {
 	if sc.hasOwnCalls {
 		return nil
 	}
-	opener, _ := sc.world.Node(client).(progress.OpeningClient)
-	return opener
-}
-
-// findPacer is findOpener for a client that also sets the pace.
-func (sc *schedule) findPacer(client engine.NodeID) progress.OpeningPacer {
-	pacer, _ := sc.findOpener(client).(progress.OpeningPacer)
-	return pacer
+	return declare.RoleOf(sc.world.System(), client).Opening
 }
 
 // maxUsualPercent is the longest random latency, in percent of the nominal one.
@@ -43,8 +36,8 @@ func (sc *schedule) paceMessage(m *engine.Message) (percent int) {
 		return 0
 	}
 	for _, n := range sc.world.System().Nodes() {
-		if pacer, ok := n.Node.(progress.OpeningPacer); ok {
-			return pacer.PaceMessage(sc.world, m)
+		if opening := sc.findOpening(n.ID); opening != nil && opening.PaceMessage != nil {
+			return opening.PaceMessage(sc.world, m)
 		}
 	}
 	return 0

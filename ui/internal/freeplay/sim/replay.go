@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 	"synod/ui/internal/narrate/delay"
 )
 
@@ -41,8 +41,8 @@ func (k KeptServers) With(call engine.Choice) KeptServers {
 // FindServer returns the server that a call goes to in w, or "" if it names none and its client does not tell.
 func FindServer(w *engine.World, call engine.Choice) engine.NodeID {
 	_, named := call.SplitVia()
-	if client, canChoose := w.Node(call.From).(progress.ServerLister); canChoose && named == "" {
-		return client.FindServer(call)
+	if routing := declare.RoleOf(w.System(), call.From).Routing; routing != nil && named == "" {
+		return routing.FindServer(w, call)
 	}
 	return named
 }
@@ -201,13 +201,13 @@ func (r *Replay) avoidCrashedServer(call engine.Choice, original *Fork) engine.C
 	w := r.World()
 	bare, _ := call.SplitVia()
 	server := FindServer(w, call)
-	client, canChoose := w.Node(call.From).(progress.ServerLister)
+	routing := declare.RoleOf(w.System(), call.From).Routing
 	isKept := r.KeepsServers.With(call) == r.KeepsServers
-	if !canChoose || isKept || w.Node(server) == nil || w.Up(server) || !original.World().Up(server) {
+	if routing == nil || isKept || w.Node(server) == nil || w.Up(server) || !original.World().Up(server) {
 		return call
 	}
 
-	if other := chooseServer(w, bare, server, nil); other != server && client.CanServe(w, bare, other) {
+	if other := chooseServer(w, bare, server, nil); other != server && routing.CanServe(w, bare, other) {
 		call.Key = strings.Join(append(bare.Args(), "via", string(other)), " ")
 	}
 	return call

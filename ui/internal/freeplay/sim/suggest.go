@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 )
 
 // suggestTries is how many random values Suggest gives a workload to produce the wanted operation.
@@ -36,12 +36,12 @@ func (s *Sim) ChooseServer(call engine.Choice, usual engine.NodeID, queued ...en
 }
 
 func chooseServer(w *engine.World, call engine.Choice, usual engine.NodeID, queued []engine.Choice) engine.NodeID {
-	client, ok := w.Node(call.From).(progress.ServerLister)
-	if !ok {
+	routing := declare.RoleOf(w.System(), call.From).Routing
+	if routing == nil {
 		return usual
 	}
 
-	servers := client.ListServers(w, call)
+	servers := routing.ListServers(w, call)
 	if len(servers) == 0 {
 		return usual
 	}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 )
 
 // request is the call that an idle client makes when its think time is over.
@@ -70,13 +70,13 @@ func (sc *schedule) planNextRequest(client engine.NodeID, workload engine.Worklo
 	lastOp := sc.lastOps[client]
 	isReady := sc.isReady(client, workload) // false while the client waits for its turn or for a leader
 
-	if opener := sc.findOpener(client); opener != nil && opener.JoinsNow(sc.world) {
+	opening := sc.findOpening(client)
+	if opening != nil && opening.JoinsNow != nil && opening.JoinsNow(sc.world, client) {
 		return request{choice: engine.Choice{From: client}, last: lastOp, ready: true, due: sc.now}
 	}
 
-	pacer := sc.findPacer(client)
-	isPaced := pacer != nil && pacer.IsOpening(sc.world)
-	isHeld := isReady && isPaced && pacer.WaitsNow(sc.world, client)
+	isPaced := opening.IsPacing(sc.world)
+	isHeld := isReady && isPaced && opening.WaitsNow(sc.world, client)
 	isReady = isReady && !isHeld
 
 	// Keep the client's earlier plan if its situation is the same. Otherwise every step would restart the think time.
@@ -103,7 +103,7 @@ func (sc *schedule) isReady(node engine.NodeID, workload engine.Workload) bool {
 	if sys.Role(node).Client && electsLeader(sys) && !hasLeader(sc.world) {
 		return false
 	}
-	if client, ok := sc.world.Node(node).(progress.IndependentClient); ok && client.IsIndependent() {
+	if declare.RoleOf(sys, node).IsIndependent {
 		return true
 	}
 	return workload.KeepsTurn == nil || sc.whoseTurn(sys.Role(node), workload) == node

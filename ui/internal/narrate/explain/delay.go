@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/internal/prose/ranked"
@@ -91,9 +92,9 @@ func DescribeDelay(w *engine.World, earlier delay.Set, c engine.Choice) string {
 
 // describeMissedContent returns the protocol's sentence on what the receiver lacks while the delivery c is delayed, or "".
 func describeMissedContent(w *engine.World, c engine.Choice) string {
-	receiver, ok := w.Node(c.To).(progress.DelaySource)
+	receiver := declare.RoleOf(w.System(), c.To)
 	messages := delay.Set("").With(c).In(w)
-	if !ok || len(messages) == 0 {
+	if receiver.DescribeDelay == nil || len(messages) == 0 {
 		return ""
 	}
 	return narrate.Clean(receiver.DescribeDelay(w, messages[0]))

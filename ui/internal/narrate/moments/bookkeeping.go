@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
@@ -40,8 +40,8 @@ func readDetection(w *engine.World, c engine.Choice) (d detection, ok bool) {
 	if c.Verb != engine.FireTimer {
 		return d, false
 	}
-	detector, ok := w.Node(c.From).(subject.FailureDetector)
-	if !ok {
+	detector := declare.RoleOf(w.System(), c.From)
+	if detector.Detects == nil {
 		return d, false
 	}
 	peer, isSuspicion := detector.Detects(c.Kind)

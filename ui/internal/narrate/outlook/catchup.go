@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 )
@@ -40,8 +41,8 @@ func followLags(before lagSummary, s *engine.Step, w *engine.World) (after lagSu
 		if s.Choice.Verb != engine.RestartHost || s.From.Up(n.ID) || !w.Up(n.ID) {
 			continue
 		}
-		if source, ok := w.Node(n.ID).(progress.LagSource); ok {
-			after.open = append(after.open, serverLag{source.FindLag(w), n.ID})
+		if role := declare.RoleOf(w.System(), n.ID); role.FindLag != nil {
+			after.open = append(after.open, serverLag{role.FindLag(w, n.ID), n.ID})
 		}
 	}
 	after.open = slices.DeleteFunc(after.open, func(lag serverLag) bool { return lag.IsOver == nil })
@@ -51,7 +52,8 @@ func followLags(before lagSummary, s *engine.Step, w *engine.World) (after lagSu
 // DescribeCatchUp returns a sentence and its server if the step to p ends an announced lag, and otherwise "".
 func DescribeCatchUp(p *timeline.Point) (sentence string, server engine.NodeID) {
 	w := p.State()
-	if _, hasLags := findSource(w).(progress.LagSource); !hasLags {
+	canLag := func(n engine.NodeSpec) bool { return declare.RoleOf(w.System(), n.ID).FindLag != nil }
+	if !slices.ContainsFunc(w.System().Nodes(), canLag) {
 		return "", ""
 	}
 

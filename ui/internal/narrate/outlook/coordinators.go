@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/subject"
 	"synod/engine/timeline"
 )
@@ -24,21 +25,15 @@ type Coordinators struct {
 
 // FindCoordinators returns those of the state w, or nil if its protocol has none. at is the point of w, or nil if unknown.
 func FindCoordinators(w *engine.World, at *timeline.Point) *Coordinators {
-	source := FindChartSource(w.System())
-	if source == nil {
+	history := declare.Of(w.System()).History
+	if history == nil || history.Coordination == nil {
 		return nil
 	}
 
-	cs := &Coordinators{world: w}
-	if at != nil {
-		cs.Coordination, _ = ObserverAt(at).(subject.Coordination)
-	} else {
-		cs.Coordination, _ = source.Observe(w).(subject.Coordination)
+	if at == nil {
+		return &Coordinators{Coordination: history.Coordination(history.Observe(w)), world: w}
 	}
-	if cs.Coordination == nil {
-		return nil
-	}
-	return cs
+	return &Coordinators{Coordination: history.Coordination(ObserverAt(at)), world: w}
 }
 
 // IsServing reports whether a coordinator has yet to answer, or a message that concerns it can arrive or just has.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/internal/prose/ranked"
 )
@@ -46,8 +47,8 @@ func (ch *change) describeDrop() Consequence {
 
 // describeMissedContent returns the protocol's own sentence on what the receiver of the dropped message misses, or "".
 func (ch *change) describeMissedContent() string {
-	receiver, ok := ch.after.Node(ch.message.To).(progress.LossSource)
-	if !ok {
+	receiver := declare.RoleOf(ch.after.System(), ch.message.To)
+	if receiver.DescribeLoss == nil {
 		return ""
 	}
 	return receiver.DescribeLoss(ch.after, ch.message)
@@ -112,8 +113,8 @@ func (ch *change) describeClientLoss() ranked.Text {
 // describeTimeout returns a sentence on what a client does when op gets no response. The protocol may word it.
 func (ch *change) describeTimeout(client engine.NodeID, op *engine.Op) string {
 	name := ch.name(string(client))
-	if source, ok := ch.after.Node(client).(progress.TimeoutSource); ok {
-		return name + " " + source.DescribeTimeout() + "."
+	if action := declare.RoleOf(ch.after.System(), client).OnTimeout; action != "" {
+		return name + " " + action + "."
 	}
 	return name + " waits until it times out, and cannot tell whether its " + op.Name + " has been carried out."
 }

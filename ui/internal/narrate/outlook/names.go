@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/subject"
 	"synod/engine/vocabulary"
 )
@@ -115,10 +116,8 @@ func LabelMessage(sys *engine.System, m *engine.Message) string {
 
 // Vocabulary returns the words that the protocol declares for the label set in use.
 func Vocabulary(sys *engine.System) subject.Vocabulary {
-	for _, node := range sys.Nodes() {
-		if speaker, declares := node.Node.(subject.Speaker); declares {
-			return speaker.Vocabulary(sys.Labels())
-		}
+	if display := declare.Of(sys); display.Vocabulary != nil {
+		return display.Vocabulary(sys.Labels())
 	}
 	return subject.Vocabulary{}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/internal/prose/ranked"
 )
@@ -29,11 +30,11 @@ func (ch *change) describeOutageOrRepair(blockage ranked.Text) (c Consequence) {
 // addEffectOnData adds to c what the protocol reports about the stored data: whether any is at risk, and what
 // survives or who has to catch up.
 func (ch *change) addEffectOnData(c Consequence) Consequence {
-	source, ok := findSource(ch.after).(progress.FateSource)
-	if !ok {
+	display := declare.Of(ch.after.System())
+	if display.DescribeFate == nil {
 		return c
 	}
-	data := source.DescribeFate(ch.before, ch.after)
+	data := display.DescribeFate(ch.before, ch.after)
 	c.Risk = relabel(ch.after, data.Risk)
 	c.IsGrave = data.IsGrave
 	if data.NeedsRoom {
@@ -53,8 +54,8 @@ func (ch *change) addEffectOnData(c Consequence) Consequence {
 
 // DescribeRisk returns a sentence about how a later request can overturn what has been decided in w, or "".
 func DescribeRisk(w *engine.World) string {
-	if source, ok := findSource(w).(progress.RiskSource); ok {
-		return relabel(w, source.DescribeRisk(w))
+	if display := declare.Of(w.System()); display.DescribeRisk != nil {
+		return relabel(w, display.DescribeRisk(w))
 	}
 	return ""
 }

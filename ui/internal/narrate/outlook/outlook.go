@@ -20,6 +20,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/internal/prose/ranked"
@@ -29,23 +30,14 @@ import (
 
 // Of returns the protocol's report on a state. It is zero if the protocol declares no waits.
 func Of(w *engine.World) progress.Report {
-	if source := findSource(w); source != nil {
-		return source.Progress(w)
+	if display := declare.Of(w.System()); display.Progress != nil {
+		return display.Progress(w)
 	}
 	return progress.Report{}
 }
 
-func findSource(w *engine.World) progress.Source {
-	for _, spec := range w.System().Nodes() {
-		if source, ok := spec.Node.(progress.Source); ok {
-			return source
-		}
-	}
-	return nil
-}
-
 // hasProgressReports reports whether w's protocol can report which requests are able to finish.
-func hasProgressReports(w *engine.World) bool { return findSource(w) != nil }
+func hasProgressReports(w *engine.World) bool { return declare.Of(w.System()).Progress != nil }
 
 // Consequence is what a step means. Its texts have the names of the picture.
 type Consequence struct {
@@ -125,14 +117,12 @@ func remarkOnCuts(before, after *engine.World, c engine.Choice) (remark ranked.T
 // FindSurprise asks the protocol whether the step between two states has an outcome that users may not expect, such
 // as a read that goes back in time. The result is zero for most steps.
 func FindSurprise(before, after *engine.World) progress.Surprise {
-	for _, spec := range after.System().Nodes() {
-		if source, ok := spec.Node.(progress.SurpriseSource); ok {
-			surprise := source.FindSurprise(before, after)
-			surprise.Headline = relabel(after, surprise.Headline)
-			surprise.Plural = relabel(after, surprise.Plural)
-			surprise.Reason = relabel(after, surprise.Reason)
-			return surprise
-		}
+	if display := declare.Of(after.System()); display.FindSurprise != nil {
+		surprise := display.FindSurprise(before, after)
+		surprise.Headline = relabel(after, surprise.Headline)
+		surprise.Plural = relabel(after, surprise.Plural)
+		surprise.Reason = relabel(after, surprise.Reason)
+		return surprise
 	}
 	return progress.Surprise{}
 }
@@ -143,11 +133,9 @@ func DescribeStake(before, after *engine.World, c engine.Choice) string {
 	if c.Verb != engine.DeliverMsg {
 		return ""
 	}
-	for _, spec := range after.System().Nodes() {
-		if source, ok := spec.Node.(progress.StakeSource); ok {
-			text := source.DescribeStake(before, after)
-			return relabel(after, after.Reword(text, HostWords(after.System(), text)))
-		}
+	if display := declare.Of(after.System()); display.DescribeStake != nil {
+		text := display.DescribeStake(before, after)
+		return relabel(after, after.Reword(text, HostWords(after.System(), text)))
 	}
 	return ""
 }
@@ -155,8 +143,8 @@ func DescribeStake(before, after *engine.World, c engine.Choice) string {
 // DescribeSilence returns the protocol's sentence on what the sender of m does in w, after the receiver has refused m.
 // It returns "" if the protocol has none.
 func DescribeSilence(w *engine.World, m *engine.Message, hasReplied bool) string {
-	if source, ok := w.Node(m.To).(progress.SilenceSource); ok {
-		return relabel(w, source.DescribeSilence(w, m, hasReplied))
+	if receiver := declare.RoleOf(w.System(), m.To); receiver.DescribeSilence != nil {
+		return relabel(w, receiver.DescribeSilence(w, m, hasReplied))
 	}
 	return ""
 }

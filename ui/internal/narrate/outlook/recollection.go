@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/chart"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
@@ -13,31 +14,19 @@ import (
 // This file asks a protocol's observer, which follows the steps of a run, for what no single state shows.
 
 var observers = &timeline.Fold[chart.Observer]{
-	Start: func(w *engine.World) chart.Observer { return FindChartSource(w.System()).Observe(w) },
+	Start: func(w *engine.World) chart.Observer { return declare.Of(w.System()).History.Observe(w) },
 	Add:   chart.Observer.After,
 }
 
-// FindChartSource returns the node that makes a system's observer, or nil.
-func FindChartSource(sys *engine.System) chart.Source {
-	for _, n := range sys.Nodes() {
-		if s, ok := n.Node.(chart.Source); ok {
-			return s
-		}
-	}
-	return nil
-}
-
-// ObserverAt returns the observer of the run up to p, whose system must have a chart.Source.
+// ObserverAt returns the observer of the run up to p, whose system must declare a history.
 func ObserverAt(p *timeline.Point) chart.Observer { return observers.At(p) }
 
-// recollectionAt returns the observer of the run up to p, or nil if that is no progress.Recollection. Following a run
-// takes time, so only a protocol that has surprises is asked.
+// recollectionAt returns what the observer of the run up to p remembers, or nil if the protocol declares no recollection.
 func recollectionAt(p *timeline.Point) progress.Recollection {
-	if _, hasSurprises := FindChartSource(p.State().System()).(progress.SurpriseSource); !hasSurprises {
-		return nil
+	if history := declare.Of(p.State().System()).History; history != nil && history.Recollect != nil {
+		return history.Recollect(ObserverAt(p))
 	}
-	recollection, _ := ObserverAt(p).(progress.Recollection)
-	return recollection
+	return nil
 }
 
 // FindSurpriseAt is FindSurprise for the step to p. It also returns the reason, with any cause that only the earlier
@@ -65,20 +54,17 @@ func Relabel(w *engine.World, text ranked.Text) ranked.Text {
 	return text.Map(func(sentence string) string { return relabel(w, sentence) })
 }
 
-// RemarkAt returns what the protocol adds to the caption of the step s, which led to p; see [progress.RemarkSource].
+// RemarkAt returns what the protocol adds to the caption of the step s, which led to p; see [declare.Display.RemarkOn].
 // The end of a lag comes first.
 func RemarkAt(p *timeline.Point, s *engine.Step, rule string) ranked.Text {
 	sentence, _ := DescribeCatchUp(p)
 	catchUp := ranked.New(ranked.Risk, sentence)
 
-	source, hasRemarks := FindChartSource(s.From.System()).(progress.RemarkSource)
-	if !hasRemarks { // a protocol without a history of its own
-		source, hasRemarks = s.From.Node(s.Choice.Actor()).(progress.RemarkSource)
-	}
-	if !hasRemarks {
+	display := declare.Of(s.From.System())
+	if display.RemarkOn == nil {
 		return catchUp
 	}
-	remark := source.RemarkOn(s, rule, func() progress.Recollection { return recollectionAt(p) })
+	remark := display.RemarkOn(s, rule, func() progress.Recollection { return recollectionAt(p) })
 	return ranked.Join(catchUp, Relabel(p.State(), remark))
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
+	"synod/engine/declare"
 )
 
 // WeighSide ranks the sides of a partition: the heaviest is the main one, and the others count as cut off. An arbiter
@@ -13,7 +13,7 @@ import (
 func WeighSide(w *engine.World, side []engine.HostID) int {
 	sys := w.System()
 	var voters []engine.NodeID
-	var arbiter subject.Arbiter
+	var mayAppoint func(server engine.NodeID) bool
 	for _, n := range sys.Nodes() {
 		if !slices.Contains(side, n.Host) {
 			continue
@@ -21,13 +21,13 @@ func WeighSide(w *engine.World, side []engine.HostID) int {
 		if IsVoter(sys, n.ID) {
 			voters = append(voters, n.ID)
 		}
-		if a, ok := w.Node(n.ID).(subject.Arbiter); ok {
-			arbiter = a
+		if role := declare.RoleOf(sys, n.ID); role.MayAppoint != nil {
+			mayAppoint = func(server engine.NodeID) bool { return role.MayAppoint(w.Node(n.ID), server) }
 		}
 	}
 
 	weight := len(voters)
-	if arbiter != nil && slices.ContainsFunc(voters, arbiter.MayAppoint) {
+	if mayAppoint != nil && slices.ContainsFunc(voters, mayAppoint) {
 		weight += len(sys.Nodes())
 	}
 	return weight*len(sys.Hosts()) + len(side)

@@ -50,7 +50,7 @@ func (s *summarizer) readResult(f Finding, n int) {
 		f.Kind, f.At = Waiting, s.called[op.ID]
 		s.add(f)
 	case f.At == nil: // it is on its way, or has ended before the line
-	case op.Outcome != engine.OK || hasFailedCondition(s.w, op):
+	case op.Outcome != engine.OK || outlook.HasFailedCondition(s.w, op):
 		f.Kind = Failed
 		s.add(f)
 	case r.HasFailed():
@@ -64,11 +64,6 @@ func (s *summarizer) readResult(f Finding, n int) {
 	}
 }
 
-func hasFailedCondition(w *engine.World, op *engine.Op) bool {
-	client, isConditional := w.Node(op.Client).(progress.ConditionalClient)
-	return isConditional && client.HasFailedCondition(op)
-}
-
 // readDuration adds how long a successful request has taken, if that can be compared with another run. The steps of a script
 // may have no times. And once a crashed client has left a lock's line, a run without the crash would have a longer line.
 func (s *summarizer) readDuration(f Finding) {
@@ -77,8 +72,7 @@ func (s *summarizer) readDuration(f Finding) {
 		call = cmp.Or(PointsSinceCall(s.line[0], f.Request[0])...)
 	}
 	hasLeftLine := func(n engine.NodeSpec) bool {
-		_, takesLocks := n.Node.(progress.LockClient)
-		return takesLocks && !call.State().Up(n.ID) && outlook.FindStakes(call.State())[string(n.ID)] == ""
+		return outlook.TakesLocks(s.w, n.ID) && !call.State().Up(n.ID) && outlook.FindStakes(call.State())[string(n.ID)] == ""
 	}
 
 	if call != nil && call.Timing.Timed() && !slices.ContainsFunc(s.w.System().Nodes(), hasLeftLine) {

@@ -177,10 +177,5 @@ func FindOnset(line []*timeline.Point, holds func(*engine.World) bool) *timeline
 
 // listMistakenHolders returns the clients that have lost a lock without knowing.
 func listMistakenHolders(w *engine.World) []engine.NodeID {
-	for _, n := range w.System().Nodes() {
-		if source, declares := n.Node.(subject.Source); declares {
-			return cmp.Or(source.Subject(w).Service, &subject.Service{}).MistakenHolders
-		}
-	}
-	return nil
+	return cmp.Or(outlook.FindSubject(w).Service, &subject.Service{}).MistakenHolders
 }

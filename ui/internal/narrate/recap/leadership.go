@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
 	"synod/internal/prose/natural"
 	"synod/ui/internal/narrate/outlook"
 )
@@ -49,11 +48,7 @@ func listElections(w *engine.World) (elections []election) {
 // ListActingLeaders returns the nodes that are up and act as the leader in w, including deposed ones.
 func ListActingLeaders(w *engine.World) (acting []engine.NodeID) {
 	for _, n := range w.System().Nodes() {
-		if !outlook.Leads(w, n.ID) {
-			continue
-		}
-		holder, hasLease := w.Node(n.ID).(subject.Leaseholder)
-		if !hasLease || !holder.HasLostLease(w.Clock(w.System().HostOf(n.ID))) {
+		if outlook.Leads(w, n.ID) && !outlook.HasLostLease(w, n.ID) {
 			acting = append(acting, n.ID)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/internal/prose"
@@ -47,7 +48,7 @@ func (r Request) Trace(end *timeline.Point) progress.Write {
 }
 
 // ListRequests returns the requests of w. A call is a retry if it repeats one of the same client that has not succeeded,
-// through whichever server. The protocol declares which calls may lie in between; see [progress.RetryingClient].
+// through whichever server. The protocol declares which calls may lie in between; see [declare.Role.MayRetryAfter].
 func ListRequests(w *engine.World) Requests {
 	requests, _ := groupAttempts(w)
 	return requests
@@ -66,13 +67,13 @@ func ListUnsettled(w *engine.World) Requests {
 func groupAttempts(w *engine.World) (requests Requests, repeatable map[engine.NodeID][]int) {
 	repeatable = map[engine.NodeID][]int{}
 	for _, op := range w.History().Ops() {
-		client, declares := w.Node(op.Client).(progress.RetryingClient)
+		client := declare.RoleOf(w.System(), op.Client)
 		index := len(requests)
 		var kept []int
 		for _, i := range repeatable[op.Client] {
 			if IsSameCall(CallOf(requests[i][0]), CallOf(op)) {
 				index = i
-			} else if declares && client.MayRetryAfter(w, requests[i][0], op) {
+			} else if client.MayRetryAfter != nil && client.MayRetryAfter(w, requests[i][0], op) {
 				kept = append(kept, i)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/progress"
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate/outlook"
@@ -16,25 +17,22 @@ const maxTracedSteps = 1600
 // if the protocol declares no fates.
 func TraceWrite(end *timeline.Point, op *engine.Op) progress.Write {
 	w := end.State()
-	for _, spec := range w.System().Nodes() {
-		source, ok := spec.Node.(progress.WriteSource)
-		if !ok {
-			continue
-		}
-
-		points := PointsSinceCall(end, op)
-		if points == nil {
-			break
-		}
-		return source.TraceWrite(w, op, func(yield func(*engine.Step) bool) {
-			for _, p := range points {
-				if step := p.Explain(); step != nil && !yield(step) {
-					return
-				}
-			}
-		})
+	trace := declare.Of(w.System()).TraceWrite
+	if trace == nil {
+		return progress.Write{}
 	}
-	return progress.Write{}
+
+	points := PointsSinceCall(end, op)
+	if points == nil {
+		return progress.Write{}
+	}
+	return trace(w, op, func(yield func(*engine.Step) bool) {
+		for _, p := range points {
+			if step := p.Explain(); step != nil && !yield(step) {
+				return
+			}
+		}
+	})
 }
 
 // PointsSinceCall returns the points from the call of op up to end. It returns nil if op is nil, or was not called

@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/declare/subject"
+	"synod/ui/internal/narrate/outlook"
 )
 
 // This file shows a takeover below the log of the new leader, down to its card's bottom edge. Each open slot gets two
@@ -19,8 +20,8 @@ import (
 
 // declaredTakeover returns the slots that a node has to settle, or nil.
 func (f *facts) declaredTakeover(id engine.NodeID) []subject.OpenSlot {
-	if source, takesOver := f.World.Node(id).(subject.TakeoverSource); takesOver && f.World.Up(id) {
-		return source.Takeover()
+	if f.World.Up(id) {
+		return outlook.ListOpenSlots(f.World, id)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 )
 
 // readHashRing returns the hash ring of a state with the first of the keys on it, or else with the key in use.
@@ -16,8 +17,8 @@ func (n *Network) readHashRing(v *View, keys ...string) (ring *engine.HashRing) 
 			ring = nil
 		}
 	}()
-	if source := findKeySource(n.sys); source != nil && len(keys) > 0 {
-		ring = source.PlaceKey(v.World, keys[0])
+	if store := declare.Of(n.sys).Store; store != nil && len(keys) > 0 {
+		ring = store.PlaceKey(v.World, keys[0])
 	} else {
 		ring = v.World.HashRing()
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/session"
 )
@@ -94,10 +94,10 @@ func (r reader) findBetterServer(call engine.Choice, spec *engine.CallSpec, usua
 // listAbleServers returns the servers that are worth sending a call to, the best first.
 func (r reader) listAbleServers(call engine.Choice, spec *engine.CallSpec) []engine.NodeID {
 	node := r.world.Node(call.From)
-	switch client := node.(type) {
-	case progress.ServerLister:
-		return client.ListServers(r.world, call)
-	case progress.Redirector:
+	switch client := declare.RoleOf(r.sys, call.From); {
+	case client.Routing != nil:
+		return client.Routing.ListServers(r.world, call)
+	case client.ListTargets != nil:
 		return client.ListTargets(r.world, call)
 	}
 

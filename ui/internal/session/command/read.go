@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/script"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/internal/usertext"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/session"
 	"synod/ui/internal/session/debugger"
 	"synod/ui/internal/storage/recfile"
@@ -100,7 +100,7 @@ func (r reader) checkPicture(reading Reading) Reading {
 	}
 
 	chart := strings.Replace(name, "vectors", "versions", 1) // the history of versions has the vectors
-	if source := outlook.FindChartSource(r.sys); r.entrance == Screen && source != nil && slices.Contains(source.ChartNames(), chart) {
+	if history := declare.Of(r.sys).History; r.entrance == Screen && history != nil && slices.Contains(history.Names, chart) {
 		reading.Picture = chart
 		return reading
 	}
@@ -113,8 +113,8 @@ func (r reader) checkPicture(reading Reading) Reading {
 // listPictures returns the arguments of "show" that draw something for this protocol.
 func (r reader) listPictures() []string {
 	names := []string{"network", "grid", "history", "algorithm"}
-	if source := outlook.FindChartSource(r.sys); source != nil {
-		names = append(names, source.ChartNames()...)
+	if history := declare.Of(r.sys).History; history != nil {
+		names = append(names, history.Names...)
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return name != "algorithm" && pictures[name] == "" })
 }

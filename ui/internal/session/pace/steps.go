@@ -107,8 +107,8 @@ func (st *Step) changesLeader() bool {
 
 // inheritsVote reports whether the step's node takes over a log with a slot in which a vote is reported.
 func (st *Step) inheritsVote() bool {
-	source, takesOver := st.Point.State().Node(st.Point.Choice.Actor()).(subject.TakeoverSource)
-	return takesOver && slices.ContainsFunc(source.Takeover(), func(slot subject.OpenSlot) bool { return slot.Highest.Text != "" })
+	slots := outlook.ListOpenSlots(st.Point.State(), st.Point.Choice.Actor())
+	return slices.ContainsFunc(slots, func(slot subject.OpenSlot) bool { return slot.Highest.Text != "" })
 }
 
 // stepReader turns the stops of a tour into steps, only as far as it is asked to.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/ui/internal/freeplay/sim"
 	"synod/ui/internal/narrate/delay"
@@ -105,8 +105,7 @@ func (s *side) findStoppedHolder() engine.NodeID {
 	}
 
 	for _, n := range w.System().Nodes() {
-		_, takesLocks := w.Node(n.ID).(progress.LockClient)
-		isIdle := takesLocks && w.Up(n.ID) && w.History().Pending(n.ID) == nil
+		isIdle := outlook.TakesLocks(w, n.ID) && w.Up(n.ID) && w.History().Pending(n.ID) == nil
 		if isIdle && !s.findUsersNextPoint().State().Up(n.ID) && hasStakeInLock(w, n.ID) {
 			return n.ID
 		}
@@ -151,8 +150,8 @@ func (s *side) mustPostpone(in *input) bool {
 // Among heartbeats alone, it waits for the turn of another client, whose call is a later input.
 func (s *side) isHeldByOpening(client engine.NodeID) bool {
 	w := s.World()
-	pacer, ok := w.Node(client).(progress.OpeningPacer)
-	isHeld := ok && pacer.IsOpening(w) && pacer.WaitsNow(w, client)
+	opening := declare.RoleOf(w.System(), client).Opening
+	isHeld := opening.IsPacing(w) && opening.WaitsNow(w, client)
 	return isHeld && (len(w.History().AllPending()) > 0 || isSettling(s.Fork))
 }
 
@@ -323,6 +322,5 @@ func (s *side) injectMatchingChoice(c engine.Choice, in *input) bool {
 
 // hasStakeInLock reports whether a client holds a lock in w, or has a place in its line.
 func hasStakeInLock(w *engine.World, client engine.NodeID) bool {
-	_, takesLocks := w.Node(client).(progress.LockClient)
-	return takesLocks && outlook.FindStakes(w)[string(client)] != ""
+	return outlook.TakesLocks(w, client) && outlook.FindStakes(w)[string(client)] != ""
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/ui/internal/freeplay/sim"
 	"synod/ui/internal/narrate"
@@ -88,8 +88,8 @@ func isRequestBlocked(w *engine.World, op *engine.Op) bool {
 
 // waitsInLine reports whether a pending request waits for a lock that another client holds.
 func waitsInLine(w *engine.World, op *engine.Op) bool {
-	client, takesLocks := w.Node(op.Client).(progress.LockClient)
-	return takesLocks && client.WaitsInLine(w)
+	client := declare.RoleOf(w.System(), op.Client)
+	return client.WaitsInLine != nil && client.WaitsInLine(w, op.Client)
 }
 
 // opsSince returns the operations of w, apart from those that had already ended in an earlier state of the same run.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/ui/internal/narrate/outlook"
 	"synod/ui/internal/narrate/recap"
@@ -216,8 +216,8 @@ func (s *side) previewSchedulerStep(h horizon) stepPreview {
 func (s *side) awaitsRepair() bool {
 	w := s.World()
 	return slices.ContainsFunc(w.System().Nodes(), func(n engine.NodeSpec) bool {
-		repairer, ok := w.Node(n.ID).(progress.Repairer)
-		return ok && w.Up(n.ID) && repairer.OwesRepair()
+		role := declare.RoleOf(w.System(), n.ID)
+		return role.OwesRepair != nil && w.Up(n.ID) && role.OwesRepair(w.Node(n.ID))
 	})
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"synod/engine"
-	"synod/engine/declare/progress"
+	"synod/engine/declare"
 )
 
 // A comparison traces every put, and each step of a trace is computed again. So a trace to the end of the run would
@@ -15,7 +15,7 @@ func TestTraceOfAPutStopsWhenItHasReachedItsReplicas(t *testing.T) {
 	end := s.Time.Cursor()
 	w, traced := end.State(), 0
 
-	write := w.Node("dev1").(progress.WriteSource).TraceWrite(w, w.History().Ops()[0], func(yield func(*engine.Step) bool) {
+	write := declare.Of(w.System()).TraceWrite(w, w.History().Ops()[0], func(yield func(*engine.Step) bool) {
 		for _, p := range end.Line()[1:] {
 			traced++
 			if !yield(p.Explain()) {

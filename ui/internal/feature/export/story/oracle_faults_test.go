@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"synod/engine"
-	"synod/engine/declare/subject"
+	"synod/engine/declare"
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
@@ -78,11 +78,12 @@ func findMinority(w *engine.World, side []string) []string {
 
 	isVoter := func(n engine.NodeSpec) bool { return sys.Role(n.ID).Hub || sys.Role(n.ID).Peers }
 	for _, n := range sys.Nodes() { // the side of a controller and a replica goes on
-		arbiter, ok := w.Node(n.ID).(subject.Arbiter)
+		mayAppoint := declare.RoleOf(sys, n.ID).MayAppoint
 		isBeside := func(v engine.NodeSpec) bool {
-			return isVoter(v) && arbiter.MayAppoint(v.ID) && slices.Contains(side, string(v.Host)) == slices.Contains(side, string(n.Host))
+			isOnSameSide := slices.Contains(side, string(v.Host)) == slices.Contains(side, string(n.Host))
+			return isVoter(v) && mayAppoint(w.Node(n.ID), v.ID) && isOnSameSide
 		}
-		if ok && slices.ContainsFunc(sys.Nodes(), isBeside) {
+		if mayAppoint != nil && slices.ContainsFunc(sys.Nodes(), isBeside) {
 			lead = map[bool]int{true: 1, false: -1}[slices.Contains(side, string(n.Host))]
 		}
 	}
