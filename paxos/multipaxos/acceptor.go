@@ -123,15 +123,15 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("recover-acceptor", members.Said(a.promised))
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Prepare:
+		case prepare:
 			return a.onPrepare(in.From, m, in.Now, fx)
-		case Accept:
+		case accept:
 			return a.onAccept(in.From, m, fx)
-		case Forget:
+		case forget:
 			return a.onForget(m, fx)
-		case Renew:
+		case renew:
 			return a.onRenew(in.From, m, in.Now, fx)
-		case Released:
+		case released:
 			return a.onReleased(m, in.Now, fx)
 		}
 	}
@@ -141,7 +141,7 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 // onPrepare is Phase 1(b) for all slots at once: promise only a ballot above every one promised so
 // far, and report the votes in the requested slots. A lease granted to another server blocks the
 // promise.
-func (a acceptor) onPrepare(from engine.NodeID, m Prepare, now int64, fx *engine.Effects) acceptor {
+func (a acceptor) onPrepare(from engine.NodeID, m prepare, now int64, fx *engine.Effects) acceptor {
 	if a.isLeasedToOther(from, now) {
 		return a.onBarredPrepare(from, m, now, fx)
 	}
@@ -161,12 +161,12 @@ func (a acceptor) onPrepare(from engine.NodeID, m Prepare, now int64, fx *engine
 	a.promised = m.N
 	a = a.grantLease(from, now)
 	fx.Fact(factPromise, m.N.String(), "")
-	fx.Send(from, Promise{m.N, reported, a.reportedTruncation()})
+	fx.Send(from, promise{m.N, reported, a.reportedTruncation()})
 	return a
 }
 
 // ignorePrepare handles a Prepare that is a duplicate or below the promise.
-func (a acceptor) ignorePrepare(from engine.NodeID, m Prepare, fx *engine.Effects) acceptor {
+func (a acceptor) ignorePrepare(from engine.NodeID, m prepare, fx *engine.Effects) acceptor {
 	if a.promised == m.N {
 		fx.Why("repeated-prepare", m.N.String(), string(from))
 		return a
@@ -178,7 +178,7 @@ func (a acceptor) ignorePrepare(from engine.NodeID, m Prepare, fx *engine.Effect
 
 // onAccept is Phase 2(b) in one slot: vote unless the slot is truncated or a higher ballot was
 // promised (P1a).
-func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
+func (a acceptor) onAccept(from engine.NodeID, m accept, fx *engine.Effects) acceptor {
 	if m.Slot <= a.reportedTruncation() {
 		fx.Why("cut-off", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), strconv.Itoa(a.truncated), strconv.Itoa(m.Slot))
 		return a
@@ -192,14 +192,14 @@ func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acc
 	a.votes = a.votes.With(m.Slot, a.c.acceptance.Keep(a.votes.Get(m.Slot), ballot.Vote{Ballot: m.N, Value: m.Value}))
 	a.promised = a.c.acceptance.Raise(a.promised, m.N)
 	fx.Fact(factVote, ballot.At(m.N, m.Slot), m.Value)
-	fx.Send(from, Accepted{m.N, m.Slot})
+	fx.Send(from, accepted{m.N, m.Slot})
 	return a.applyCommitIndex(from, m, fx)
 }
 
 // applyCommitIndex uses the commit index in an Accept: all lower slots are chosen. It passes to the
 // local server each vote there that is from the sender's ballot; a vote from another ballot may be
 // for a value that was not chosen.
-func (a acceptor) applyCommitIndex(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
+func (a acceptor) applyCommitIndex(from engine.NodeID, m accept, fx *engine.Effects) acceptor {
 	if m.First <= a.commitSeen+1 || from == a.server {
 		return a
 	}
@@ -208,10 +208,10 @@ func (a acceptor) applyCommitIndex(from engine.NodeID, m Accept, fx *engine.Effe
 		case slot >= m.First:
 		case !a.c.matchBallot:
 			fx.Why("mark-anyway", strconv.Itoa(slot), stripRequestID(e.Value), e.Ballot.String(), m.N.String(), strconv.Itoa(m.First))
-			fx.Send(a.server, Decide{slot, e.Value})
+			fx.Send(a.server, decide{slot, e.Value})
 		case e.Ballot == m.N:
 			fx.Why("commit-index", strconv.Itoa(slot), stripRequestID(e.Value), m.N.String(), strconv.Itoa(m.First))
-			fx.Send(a.server, Decide{slot, e.Value})
+			fx.Send(a.server, decide{slot, e.Value})
 		default:
 			fx.Why("match-ballot", strconv.Itoa(slot), stripRequestID(e.Value), e.Ballot.String(), m.N.String(), strconv.Itoa(m.First))
 		}
@@ -223,7 +223,7 @@ func (a acceptor) applyCommitIndex(from engine.NodeID, m Accept, fx *engine.Effe
 // maybeSendNack tells the sender that ballot n was rejected, if nacks are enabled.
 func (a acceptor) maybeSendNack(from engine.NodeID, n ballot.Ballot, fx *engine.Effects) {
 	if a.c.nacks {
-		fx.Send(from, Nack{n, a.promised})
+		fx.Send(from, nack{n, a.promised})
 	}
 }
 
@@ -260,7 +260,7 @@ func (a acceptor) promiseFromVotes() ballot.Ballot {
 }
 
 // whyPromise narrates a promise. Call it before the acceptor's state changes.
-func (a acceptor) whyPromise(from engine.NodeID, m Prepare, reported ballot.Votes, fx *engine.Effects) {
+func (a acceptor) whyPromise(from engine.NodeID, m prepare, reported ballot.Votes, fx *engine.Effects) {
 	if !fx.Explaining() {
 		return
 	}
@@ -284,7 +284,7 @@ func describeVotes(votes ballot.Votes) string {
 }
 
 // whyVote narrates a vote. Call it before the acceptor's state changes.
-func (a acceptor) whyVote(m Accept, fx *engine.Effects) {
+func (a acceptor) whyVote(m accept, fx *engine.Effects) {
 	slot, n, v, was := strconv.Itoa(m.Slot), m.N.String(), stripRequestID(m.Value), members.Said(a.promised)
 	switch {
 	case m.N.Less(a.promised):
@@ -298,7 +298,7 @@ func (a acceptor) whyVote(m Accept, fx *engine.Effects) {
 
 // whyRefuse narrates the refusal of an Accept. The screen has one name for an acceptor and its server, so a leader
 // may seem to refuse itself.
-func (a acceptor) whyRefuse(from engine.NodeID, m Accept, fx *engine.Effects) {
+func (a acceptor) whyRefuse(from engine.NodeID, m accept, fx *engine.Effects) {
 	remark := ""
 	if from == a.server {
 		remark = " The proposal is its own: in this model, a leader does not see its own acceptor's promise."

@@ -46,21 +46,21 @@ func renumberNode(n engine.Node, to func(int) int) engine.Node {
 
 func renumberBody(b engine.Body, to func(int) int) engine.Body {
 	switch m := b.(type) {
-	case Prepare:
+	case prepare:
 		m.N = m.N.Renumber(to)
 		return m
-	case Promise:
+	case promise:
 		m.N, m.Votes = m.N.Renumber(to), m.Votes.Renumber(to)
 		return m
-	case Accept:
+	case accept:
 		m.N = m.N.Renumber(to)
 		return m
-	case Accepted:
+	case accepted:
 		m.N = m.N.Renumber(to)
 		return m
-	case Nack:
-		return Nack{m.N.Renumber(to), m.Promised.Renumber(to)}
-	case Heartbeat:
+	case nack:
+		return nack{m.N.Renumber(to), m.Promised.Renumber(to)}
+	case heartbeat:
 		m.N = m.N.Renumber(to)
 		return m
 	}

@@ -72,9 +72,9 @@ func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		return client{c: cl.c, server: cl.c.servers[0]}
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Reply:
+		case clientReply:
 			return cl.onReply(in.From, m, fx)
-		case Heartbeat:
+		case heartbeat:
 			return cl.onNewLeader(in.From, m.N, fx)
 		case guarded.Wrote:
 			return cl.onWrote(m, fx)
@@ -99,7 +99,7 @@ func (cl client) onCall(op engine.Op, fx *engine.Effects) client {
 	}
 	fx.Why("ask", stripRequestID(cl.pending), string(cl.server), op.ID)
 	fx.Fact(factProposed, op.ID, cl.pending)
-	fx.Send(cl.server, Request{cl.pending})
+	fx.Send(cl.server, clientRequest{cl.pending})
 	return cl
 }
 
@@ -145,7 +145,7 @@ func (cl client) onRetryTimer(fx *engine.Effects) client {
 	next := cl.c.servers[(i+1)%len(cl.c.servers)]
 	fx.Why("ask-again", parseCommand(cl.pending).id, string(cl.server), string(next), stripRequestID(cl.pending))
 	cl.server = next
-	fx.Send(next, Request{cl.pending})
+	fx.Send(next, clientRequest{cl.pending})
 	return cl
 }
 
@@ -161,12 +161,12 @@ func (cl client) onNewLeader(from engine.NodeID, n ballot.Ballot, fx *engine.Eff
 	}
 	fx.Why("ask-leader", parseCommand(cl.pending).id, string(from), stripRequestID(cl.pending))
 	fx.Rearm(retryTimer)
-	fx.Send(from, Request{cl.pending})
+	fx.Send(from, clientRequest{cl.pending})
 	return cl
 }
 
 // onReply completes the operation. The responding server is contacted first from now on.
-func (cl client) onReply(from engine.NodeID, m Reply, fx *engine.Effects) client {
+func (cl client) onReply(from engine.NodeID, m clientReply, fx *engine.Effects) client {
 	if cl.pending == "" || parseCommand(cl.pending).id != m.ID {
 		fx.Why("late-reply", string(from), m.ID)
 		return cl

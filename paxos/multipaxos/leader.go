@@ -20,7 +20,7 @@ func (s server) prepare(now int64, fx *engine.Effects) server {
 	fx.Why("lead", s.tried.String(), s.unknownSlots().String())
 	s.resetElectionTimer(now, fx)
 	fx.Disarm(heartbeatTimer)
-	fx.Broadcast(s.c.acceptors.List(s.windowVoters()), Prepare{s.tried, s.unknownSlots()})
+	fx.Broadcast(s.c.acceptors.List(s.windowVoters()), prepare{s.tried, s.unknownSlots()})
 	return s
 }
 
@@ -40,9 +40,9 @@ func (s server) firstUnknown() int {
 }
 
 // unknownSlots returns the gaps in the server's log and all slots after its end.
-func (s server) unknownSlots() Slots {
+func (s server) unknownSlots() slotSet {
 	last := s.log.lastSlot(s.snapshotSlot)
-	u := Slots{From: last + 1}
+	u := slotSet{From: last + 1}
 	for slot := s.firstUnknown(); slot < last; slot++ {
 		if !s.knowsSlot(slot) {
 			u.Holes = append(u.Holes, slot)
@@ -64,7 +64,7 @@ func (s server) votersFor(slot int) set { return s.state.votersFor(s.c, slot) }
 
 // onPromise collects promises. Once it has a majority of the voters for the first unknown slot, it
 // becomes leader and proposes.
-func (s server) onPromise(from engine.NodeID, m Promise, now int64, fx *engine.Effects) server {
+func (s server) onPromise(from engine.NodeID, m promise, now int64, fx *engine.Effects) server {
 	switch {
 	case m.N != s.tried || s.phase == following:
 		fx.Why("stale-promise", string(from), m.N.String(), s.tried.String())
@@ -114,7 +114,7 @@ func (s server) becomeLeader(now int64, fx *engine.Effects) server {
 	isExpected := s.tried == ballot.Ballot{Round: 1, By: s.c.servers[0]} // clients start with the first server
 	if s.c.announces && !isExpected {
 		fx.Why("announce", s.tried.String())
-		fx.Broadcast(s.c.clients, Heartbeat{s.tried, s.firstUnknown()})
+		fx.Broadcast(s.c.clients, heartbeat{s.tried, s.firstUnknown()})
 	}
 	return s
 }
@@ -231,7 +231,7 @@ func (s server) startProposal(slot int, value, kind string, fx *engine.Effects) 
 
 // sendAccept sends a proposal to its voters, with the commit index if that is enabled.
 func (s server) sendAccept(p proposal, fx *engine.Effects) {
-	m := Accept{N: s.tried, Slot: p.slot, Value: p.value}
+	m := accept{N: s.tried, Slot: p.slot, Value: p.value}
 	if s.c.commitIndex {
 		m.First = s.firstUnknown()
 	}
@@ -243,13 +243,13 @@ func (s server) sendAccept(p proposal, fx *engine.Effects) {
 func (s server) prepareNewVoters(slot int, fx *engine.Effects) server {
 	missing := s.votersFor(slot) &^ s.promised
 	fx.Why("new-voters", strconv.Itoa(slot), s.c.acceptors.Names(s.votersFor(slot)), s.c.acceptors.Names(missing), s.tried.String())
-	fx.Broadcast(s.c.acceptors.List(missing), Prepare{s.tried, s.unknownSlots()})
+	fx.Broadcast(s.c.acceptors.List(missing), prepare{s.tried, s.unknownSlots()})
 	return s
 }
 
 // onRequest queues a client's command for the next free slot. A duplicate of an executed request,
 // or a read under a lease, is answered directly.
-func (s server) onRequest(m Request, now int64, fx *engine.Effects) server {
+func (s server) onRequest(m clientRequest, now int64, fx *engine.Effects) server {
 	id := m.Key()
 	last := s.state.sessionOf(parseCommand(m.Command).clientID())
 	switch {
@@ -287,7 +287,7 @@ func (s server) isProposing(slot int) bool {
 
 // onAccepted counts the votes for a slot. With a majority its value is chosen, and the window may
 // advance.
-func (s server) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) server {
+func (s server) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) server {
 	key := ballot.At(m.N, m.Slot)
 	i := slices.IndexFunc(s.proposals, func(p proposal) bool { return p.slot == m.Slot })
 	switch {
@@ -310,7 +310,7 @@ func (s server) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) s
 	}
 	fx.Why("know-chosen", strconv.Itoa(p.slot), stripRequestID(p.value), s.c.acceptors.Names(p.voted), m.N.String())
 	if s.c.sendDecides {
-		fx.Broadcast(s.c.servers.Others(s.id), Decide{p.slot, p.value})
+		fx.Broadcast(s.c.servers.Others(s.id), decide{p.slot, p.value})
 	}
 	return s.learn(p.slot, p.value, fx).propose(fx)
 }
@@ -323,7 +323,7 @@ func (s server) onHeartbeatTimer(now int64, fx *engine.Effects) server {
 		which = "is overdue"
 	}
 	fx.Why("heartbeat", s.tried.String(), strconv.Itoa(s.firstUnknown()), which)
-	fx.Broadcast(s.c.servers.Others(s.id), Heartbeat{s.tried, s.firstUnknown()})
+	fx.Broadcast(s.c.servers.Others(s.id), heartbeat{s.tried, s.firstUnknown()})
 	s = s.resendAccepts(fx)
 	if s.c.timeout > 0 { // otherwise suspendsElection decides whether it runs
 		s.resetElectionTimer(now, fx)
@@ -331,7 +331,7 @@ func (s server) onHeartbeatTimer(now int64, fx *engine.Effects) server {
 	s.armHeartbeatTimer(now+s.c.timeout/4, fx)
 	if s.c.leases {
 		s = s.startLeaseRound(now)
-		fx.Broadcast(s.c.acceptors.List(s.votersFor(s.firstUnknown())), Renew{s.tried, now})
+		fx.Broadcast(s.c.acceptors.List(s.votersFor(s.firstUnknown())), renew{s.tried, now})
 	}
 	return s
 }

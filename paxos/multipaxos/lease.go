@@ -53,9 +53,9 @@ func (a acceptor) isLeasedToOther(server engine.NodeID, now int64) bool {
 // onBarredPrepare handles a Prepare that a lease bars. A candidate's own acceptor is the first to grant it a lease, and
 // again with each retry, so two candidates would block each other. That acceptor therefore asks its server to give way
 // to a higher ballot. They share a host, so the answer comes within the same step.
-func (a acceptor) onBarredPrepare(from engine.NodeID, m Prepare, now int64, fx *engine.Effects) acceptor {
+func (a acceptor) onBarredPrepare(from engine.NodeID, m prepare, now int64, fx *engine.Effects) acceptor {
 	if a.mayAskForRelease(m.N) {
-		fx.Send(a.server, Release{from, m})
+		fx.Send(a.server, release{from, m})
 	} else {
 		a.whyLeaseBinds(from, m, now, fx)
 	}
@@ -72,8 +72,8 @@ func (a acceptor) mayAskForRelease(n ballot.Ballot) bool {
 // Reads stay safe, because a grant protects only the reads of the server that holds it. That server answers none before
 // it leads. By stepping down it forgets the grants that it has counted, and ignores the promises that are still on their
 // way. It can lead only in a new ballot, for which it counts grants from zero.
-func (s server) onRelease(from engine.NodeID, m Release, fx *engine.Effects) server {
-	fx.Send(from, Released{m, s.phase == leading})
+func (s server) onRelease(from engine.NodeID, m release, fx *engine.Effects) server {
+	fx.Send(from, released{m, s.phase == leading})
 	if s.phase != preparing {
 		return s
 	}
@@ -83,7 +83,7 @@ func (s server) onRelease(from engine.NodeID, m Release, fx *engine.Effects) ser
 }
 
 // onReleased answers the Prepare that the lease of the acceptor's own server has barred.
-func (a acceptor) onReleased(m Released, now int64, fx *engine.Effects) acceptor {
+func (a acceptor) onReleased(m released, now int64, fx *engine.Effects) acceptor {
 	if m.IsKept {
 		a.whyLeaseBinds(m.Candidate, m.Prepare, now, fx)
 		return a
@@ -94,20 +94,20 @@ func (a acceptor) onReleased(m Released, now int64, fx *engine.Effects) acceptor
 	return a.onPrepare(m.Candidate, m.Prepare, now, fx)
 }
 
-func (a acceptor) whyLeaseBinds(from engine.NodeID, m Prepare, now int64, fx *engine.Effects) {
+func (a acceptor) whyLeaseBinds(from engine.NodeID, m prepare, now int64, fx *engine.Effects) {
 	until := strconv.FormatInt(a.grant.until, 10)
 	fx.Why("lease-binds", m.N.String(), string(from), string(a.grant.to), until, strconv.FormatInt(now, 10), a.c.formatSender(a.server, from, fx))
 }
 
 // onRenew extends the lease if the sender's ballot is still the promised one.
-func (a acceptor) onRenew(from engine.NodeID, m Renew, now int64, fx *engine.Effects) acceptor {
+func (a acceptor) onRenew(from engine.NodeID, m renew, now int64, fx *engine.Effects) acceptor {
 	if m.N != a.promised {
 		fx.Why("no-renewal", string(from), m.N.String(), a.promised.String())
 		return a
 	}
 	a = a.grantLease(from, now)
 	fx.Why("renew", string(from), strconv.FormatInt(a.grant.until, 10))
-	fx.Send(from, Renewed(m))
+	fx.Send(from, renewed(m))
 	return a
 }
 
@@ -138,7 +138,7 @@ func (s server) countPromiseAsGrant(from engine.NodeID, fx *engine.Effects) serv
 }
 
 // onRenewed counts a grant that answers the latest Renew.
-func (s server) onRenewed(from engine.NodeID, m Renewed, fx *engine.Effects) server {
+func (s server) onRenewed(from engine.NodeID, m renewed, fx *engine.Effects) server {
 	if m.N != s.tried || s.phase != leading || m.Asked != s.lease.askedAt {
 		fx.Why("stale-renewal", string(from))
 		return s

@@ -100,13 +100,13 @@ func FuzzStart(f *testing.F) {
 
 func TestSlotsFormat(t *testing.T) {
 	for _, test := range []struct {
-		slots Slots
+		slots slotSet
 		want  string
 	}{
-		{Slots{From: 1}, "from 1"},
-		{Slots{Holes: []int{2}, From: 4}, "2 and from 4"},
-		{Slots{Holes: []int{135, 136, 137}, From: 140}, "135-137 and from 140"},
-		{Slots{Holes: []int{1, 3, 4}, From: 9}, "1, 3-4 and from 9"},
+		{slotSet{From: 1}, "from 1"},
+		{slotSet{Holes: []int{2}, From: 4}, "2 and from 4"},
+		{slotSet{Holes: []int{135, 136, 137}, From: 140}, "135-137 and from 140"},
+		{slotSet{Holes: []int{1, 3, 4}, From: 9}, "1, 3-4 and from 9"},
 	} {
 		if got := test.slots.String(); got != test.want {
 			t.Errorf("String() = %q, want %q", got, test.want)
@@ -149,7 +149,7 @@ func TestWritesAreShownAsOutcomesAndKeepTheirResults(t *testing.T) {
 	} {
 		w = enginetest.Play(t, w, "call c1 "+test.call+"\ndeliver c1>S1\ndeliver S1>A2 accept\ndeliver A2>S1 accepted")
 		replies := slices.DeleteFunc(slices.Clone(w.Flight()), func(m engine.Envelope) bool { return m.Kind != kindReply })
-		if got := replies[0].Body.(Reply); got.Text() != test.result || got.Chip().Details[0] != test.shown {
+		if got := replies[0].Body.(clientReply); got.Text() != test.result || got.Chip().Details[0] != test.shown {
 			t.Errorf("%s: reply = %q with the label %q, want %q with %q", test.call, got.Text(), got.Chip().Details, test.result, test.shown)
 		}
 

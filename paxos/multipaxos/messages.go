@@ -29,55 +29,55 @@ const (
 	kindReleased  = "released"
 )
 
-// Request asks a server to append a command to the log.
-type Request struct{ Command string }
+// clientRequest asks a server to append a command to the log.
+type clientRequest struct{ Command string }
 
-func (Request) Kind() string   { return kindRequest }
-func (m Request) Key() string  { return parseCommand(m.Command).id }
-func (m Request) Text() string { return parseCommand(m.Command).opText() }
+func (clientRequest) Kind() string   { return kindRequest }
+func (m clientRequest) Key() string  { return parseCommand(m.Command).id }
+func (m clientRequest) Text() string { return parseCommand(m.Command).opText() }
 
 // Says implements [engine.Spoken].
-func (m Request) Says() string { return "request " + captionValue(m.Command) }
+func (m clientRequest) Says() string { return "request " + captionValue(m.Command) }
 
-// Reply carries the result of a command to its client.
-type Reply struct {
+// clientReply carries the result of a command to its client.
+type clientReply struct {
 	ID, Result string
 	shown      string // Result as it is displayed; it is no part of the message's identity
 }
 
-func (Reply) Kind() string   { return kindReply }
-func (m Reply) Key() string  { return m.ID }
-func (m Reply) Text() string { return m.Result }
+func (clientReply) Kind() string   { return kindReply }
+func (m clientReply) Key() string  { return m.ID }
+func (m clientReply) Text() string { return m.Result }
 
 // Says implements [engine.Spoken].
-func (m Reply) Says() string { return "reply: " + cmp.Or(m.shown, m.Result) }
+func (m clientReply) Says() string { return "reply: " + cmp.Or(m.shown, m.Result) }
 
-// Prepare asks for a promise for all slots at once: Phase 1(a). Slots selects the votes to report.
-type Prepare struct {
+// prepare asks for a promise for all slots at once: Phase 1(a). Slots selects the votes to report.
+type prepare struct {
 	N     ballot.Ballot
-	Slots Slots
+	Slots slotSet
 }
 
-func (Prepare) Kind() string   { return kindPrepare }
-func (m Prepare) Key() string  { return m.N.String() }
-func (m Prepare) Text() string { return m.Slots.String() }
+func (prepare) Kind() string   { return kindPrepare }
+func (m prepare) Key() string  { return m.N.String() }
+func (m prepare) Text() string { return m.Slots.String() }
 
 // Says implements [engine.Spoken].
-func (m Prepare) Says() string { return "prepare " + m.N.String() }
+func (m prepare) Says() string { return "prepare " + m.N.String() }
 
-// Promise commits the sender to take part in no ballot below N in any slot, and reports its last
+// promise commits the sender to take part in no ballot below N in any slot, and reports its last
 // vote in each requested slot: Phase 1(b). Below, if set, is the slot up to which the sender has
 // truncated its votes; all those slots are chosen.
-type Promise struct {
+type promise struct {
 	N     ballot.Ballot
 	Votes ballot.Votes
 	Below int
 }
 
-func (Promise) Kind() string  { return kindPromise }
-func (m Promise) Key() string { return m.N.String() }
+func (promise) Kind() string  { return kindPromise }
+func (m promise) Key() string { return m.N.String() }
 
-func (m Promise) Text() string {
+func (m promise) Text() string {
 	if m.Below == 0 {
 		return m.Votes.String()
 	}
@@ -85,21 +85,21 @@ func (m Promise) Text() string {
 }
 
 // Says implements [engine.Spoken].
-func (m Promise) Says() string { return "promise " + m.N.String() }
+func (m promise) Says() string { return "promise " + m.N.String() }
 
-// Accept asks for a vote for Value in a slot: Phase 2(a). First, if set, is the
+// accept asks for a vote for Value in a slot: Phase 2(a). First, if set, is the
 // commit index: every slot below it is chosen.
-type Accept struct {
+type accept struct {
 	N     ballot.Ballot
 	Slot  int
 	Value string
 	First int
 }
 
-func (Accept) Kind() string  { return kindAccept }
-func (m Accept) Key() string { return ballot.At(m.N, m.Slot) }
+func (accept) Kind() string  { return kindAccept }
+func (m accept) Key() string { return ballot.At(m.N, m.Slot) }
 
-func (m Accept) Text() string {
+func (m accept) Text() string {
 	if m.First > 0 {
 		return m.Value + "; chosen below " + strconv.Itoa(m.First)
 	}
@@ -107,65 +107,65 @@ func (m Accept) Text() string {
 }
 
 // Says implements [engine.Spoken].
-func (m Accept) Says() string { return "accept " + strconv.Itoa(m.Slot) + ": " + captionValue(m.Value) }
+func (m accept) Says() string { return "accept " + strconv.Itoa(m.Slot) + ": " + captionValue(m.Value) }
 
-// Accepted reports that the sender has voted in the slot in ballot N: Phase 2(b).
-type Accepted struct {
+// accepted reports that the sender has voted in the slot in ballot N: Phase 2(b).
+type accepted struct {
 	N    ballot.Ballot
 	Slot int
 }
 
-func (Accepted) Kind() string   { return kindAccepted }
-func (m Accepted) Key() string  { return ballot.At(m.N, m.Slot) }
-func (m Accepted) Text() string { return "" }
+func (accepted) Kind() string   { return kindAccepted }
+func (m accepted) Key() string  { return ballot.At(m.N, m.Slot) }
+func (m accepted) Text() string { return "" }
 
 // Says implements [engine.Spoken].
-func (m Accepted) Says() string { return "accepted " + strconv.Itoa(m.Slot) }
+func (m accepted) Says() string { return "accepted " + strconv.Itoa(m.Slot) }
 
-// Nack reports that a request in ballot N was ignored because a higher ballot was promised. It is
+// nack reports that a request in ballot N was ignored because a higher ballot was promised. It is
 // an optimization and is not needed for safety.
-type Nack struct{ N, Promised ballot.Ballot }
+type nack struct{ N, Promised ballot.Ballot }
 
-func (Nack) Kind() string   { return kindNack }
-func (m Nack) Key() string  { return m.N.String() }
-func (m Nack) Text() string { return m.Promised.String() }
+func (nack) Kind() string   { return kindNack }
+func (m nack) Key() string  { return m.N.String() }
+func (m nack) Text() string { return m.Promised.String() }
 
-// Decide announces that a value is chosen in a slot.
-type Decide struct {
+// decide announces that a value is chosen in a slot.
+type decide struct {
 	Slot  int
 	Value string
 }
 
-func (Decide) Kind() string   { return kindDecide }
-func (m Decide) Key() string  { return strconv.Itoa(m.Slot) }
-func (m Decide) Text() string { return m.Value }
+func (decide) Kind() string   { return kindDecide }
+func (m decide) Key() string  { return strconv.Itoa(m.Slot) }
+func (m decide) Text() string { return m.Value }
 
 // Says implements [engine.Spoken].
-func (m Decide) Says() string {
+func (m decide) Says() string {
 	return "decide " + strconv.Itoa(m.Slot) + ": " + captionValue(m.Value)
 }
 
-// Heartbeat announces that the sender leads ballot N. First is the lowest slot that it does not
+// heartbeat announces that the sender leads ballot N. First is the lowest slot that it does not
 // know to be chosen.
-type Heartbeat struct {
+type heartbeat struct {
 	N     ballot.Ballot
 	First int
 }
 
-func (Heartbeat) Kind() string   { return kindHeartbeat }
-func (m Heartbeat) Key() string  { return m.N.String() }
-func (m Heartbeat) Text() string { return "chosen below " + strconv.Itoa(m.First) }
+func (heartbeat) Kind() string   { return kindHeartbeat }
+func (m heartbeat) Key() string  { return m.N.String() }
+func (m heartbeat) Text() string { return "chosen below " + strconv.Itoa(m.First) }
 
-// CatchUp asks for all chosen values from a slot onwards.
-type CatchUp struct{ From int }
+// catchUp asks for all chosen values from a slot onwards.
+type catchUp struct{ From int }
 
-func (CatchUp) Kind() string   { return kindCatchUp }
-func (m CatchUp) Key() string  { return strconv.Itoa(m.From) }
-func (m CatchUp) Text() string { return "" }
+func (catchUp) Kind() string   { return kindCatchUp }
+func (m catchUp) Key() string  { return strconv.Itoa(m.From) }
+func (m catchUp) Text() string { return "" }
 
-// Slots is the set of slots that a server does not know: the gaps in Holes, and all slots from From
+// slotSet is the set of slots that a server does not know: the gaps in Holes, and all slots from From
 // onwards.
-type Slots struct {
+type slotSet struct {
 	Holes []int
 	From  int
 }
@@ -179,7 +179,7 @@ func formatRange(from, to int) string {
 }
 
 // String formats the set, such as "135-137 and from 140".
-func (s Slots) String() string {
+func (s slotSet) String() string {
 	var parts []string
 	for i := 0; i < len(s.Holes); {
 		j := i
@@ -198,61 +198,61 @@ func (s Slots) String() string {
 // captionValue shortens a log value for a caption, by dropping the request ID and the word "put".
 func captionValue(value string) string { return strings.TrimPrefix(stripRequestID(value), opPut+" ") }
 
-// Renew asks an acceptor to extend the lease. Asked is the time of sending, which matches replies
+// renew asks an acceptor to extend the lease. Asked is the time of sending, which matches replies
 // to the request.
-type Renew struct {
+type renew struct {
 	N     ballot.Ballot
 	Asked int64
 }
 
-func (Renew) Kind() string   { return kindRenew }
-func (m Renew) Key() string  { return m.N.String() }
-func (m Renew) Text() string { return "asked at " + strconv.FormatInt(m.Asked, 10) }
+func (renew) Kind() string   { return kindRenew }
+func (m renew) Key() string  { return m.N.String() }
+func (m renew) Text() string { return "asked at " + strconv.FormatInt(m.Asked, 10) }
 
-// Renewed grants the extension that a [Renew] asked for.
-type Renewed Renew
+// renewed grants the extension that a [renew] asked for.
+type renewed renew
 
-func (Renewed) Kind() string   { return kindRenewed }
-func (m Renewed) Key() string  { return m.N.String() }
-func (m Renewed) Text() string { return "asked at " + strconv.FormatInt(m.Asked, 10) }
+func (renewed) Kind() string   { return kindRenewed }
+func (m renewed) Key() string  { return m.N.String() }
+func (m renewed) Text() string { return "asked at " + strconv.FormatInt(m.Asked, 10) }
 
-// Release asks the server on an acceptor's host to give up the lease that bars another candidate's Prepare.
-type Release struct {
+// release asks the server on an acceptor's host to give up the lease that bars another candidate's Prepare.
+type release struct {
 	Candidate engine.NodeID
-	Prepare   Prepare
+	Prepare   prepare
 }
 
-func (Release) Kind() string   { return kindRelease }
-func (m Release) Key() string  { return m.Prepare.Key() }
-func (m Release) Text() string { return "" }
+func (release) Kind() string   { return kindRelease }
+func (m release) Key() string  { return m.Prepare.Key() }
+func (m release) Text() string { return "" }
 
-// Released answers a [Release].
-type Released struct {
-	Release
+// released answers a [release].
+type released struct {
+	release
 	IsKept bool // the server leads, and keeps the lease
 }
 
-func (Released) Kind() string { return kindReleased }
-func (m Released) Text() string {
+func (released) Kind() string { return kindReleased }
+func (m released) Text() string {
 	if m.IsKept {
 		return "no"
 	}
 	return "yes"
 }
 
-// Forget tells an acceptor that all slots up to UpTo are in its server's snapshot.
-type Forget struct{ UpTo int }
+// forget tells an acceptor that all slots up to UpTo are in its server's snapshot.
+type forget struct{ UpTo int }
 
-func (Forget) Kind() string   { return kindForget }
-func (m Forget) Key() string  { return strconv.Itoa(m.UpTo) }
-func (m Forget) Text() string { return "" }
+func (forget) Kind() string   { return kindForget }
+func (m forget) Key() string  { return strconv.Itoa(m.UpTo) }
+func (m forget) Text() string { return "" }
 
-// Snapshot carries the state that results from executing all slots up to UpTo.
-type Snapshot struct {
+// snapshot carries the state that results from executing all slots up to UpTo.
+type snapshot struct {
 	UpTo  int
 	State machine
 }
 
-func (Snapshot) Kind() string   { return kindSnapshot }
-func (m Snapshot) Key() string  { return strconv.Itoa(m.UpTo) }
-func (m Snapshot) Text() string { return m.State.formatFull() }
+func (snapshot) Kind() string   { return kindSnapshot }
+func (m snapshot) Key() string  { return strconv.Itoa(m.UpTo) }
+func (m snapshot) Text() string { return m.State.formatFull() }

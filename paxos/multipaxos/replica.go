@@ -17,7 +17,7 @@ func (s server) knowsSlot(slot int) bool {
 }
 
 // onDecide learns a chosen value from another node.
-func (s server) onDecide(from engine.NodeID, m Decide, fx *engine.Effects) server {
+func (s server) onDecide(from engine.NodeID, m decide, fx *engine.Effects) server {
 	if s.knowsSlot(m.Slot) {
 		fx.Why("told-again", string(from), strconv.Itoa(m.Slot))
 		return s
@@ -118,13 +118,13 @@ func (s server) whyConfig(slot int, fx *engine.Effects) {
 // sendReply sends the result to the command's client, if that is a node of the cluster.
 func (s server) sendReply(cmd command, result string, fx *engine.Effects) {
 	if slices.Contains(s.c.clients, cmd.clientID()) {
-		fx.Send(cmd.clientID(), Reply{ID: cmd.id, Result: result, shown: describeResult(cmd, result)})
+		fx.Send(cmd.clientID(), clientReply{ID: cmd.id, Result: result, shown: describeResult(cmd, result)})
 	}
 }
 
 // onHeartbeat follows the sender unless its ballot is stale, and asks for any chosen slots that
 // this server lacks.
-func (s server) onHeartbeat(from engine.NodeID, m Heartbeat, now int64, fx *engine.Effects) server {
+func (s server) onHeartbeat(from engine.NodeID, m heartbeat, now int64, fx *engine.Effects) server {
 	if m.N.Less(ballot.Higher(s.tried, s.seen)) {
 		fx.Why("stale-heartbeat", string(from), m.N.String(), ballot.Higher(s.tried, s.seen).String())
 		s.maybeNackHeartbeat(from, m.N, fx)
@@ -138,7 +138,7 @@ func (s server) onHeartbeat(from engine.NodeID, m Heartbeat, now int64, fx *engi
 	s.resetElectionTimer(now, fx)
 	if s.firstUnknown() < m.First {
 		fx.Why("lag", string(from), strconv.Itoa(m.First), strconv.Itoa(s.firstUnknown()))
-		fx.Send(from, CatchUp{s.firstUnknown()})
+		fx.Send(from, catchUp{s.firstUnknown()})
 		return s
 	}
 	fx.Why("hear-leader", string(from), m.N.String())
@@ -155,21 +155,21 @@ func (s server) maybeNackHeartbeat(from engine.NodeID, n ballot.Ballot, fx *engi
 
 	if s.c.nacks && n.Less(successor) && s.c.edition.Has(11) {
 		fx.Why("nack-heartbeat", string(from), successor.String())
-		fx.Send(from, Nack{n, successor})
+		fx.Send(from, nack{n, successor})
 	}
 }
 
 // onCatchUp sends the chosen values from the requested slot onwards, preceded by the snapshot if
 // that covers some of them.
-func (s server) onCatchUp(from engine.NodeID, m CatchUp, fx *engine.Effects) server {
+func (s server) onCatchUp(from engine.NodeID, m catchUp, fx *engine.Effects) server {
 	if m.From <= s.snapshotSlot {
 		fx.Why("send-snapshot", string(from), strconv.Itoa(m.From), strconv.Itoa(s.snapshotSlot))
-		fx.Send(from, Snapshot{s.snapshotSlot, s.snapshot})
+		fx.Send(from, snapshot{s.snapshotSlot, s.snapshot})
 	} else {
 		fx.Why("help-up", string(from), strconv.Itoa(m.From))
 	}
 	for slot, value := range s.log.From(m.From) {
-		fx.Send(from, Decide{slot, value})
+		fx.Send(from, decide{slot, value})
 	}
 	return s
 }

@@ -151,25 +151,25 @@ func (s server) Step(in engine.Input, fx *engine.Effects) engine.Node {
 // onMessage dispatches a message to its handler.
 func (s server) onMessage(from engine.NodeID, body engine.Body, now int64, fx *engine.Effects) server {
 	switch m := body.(type) {
-	case Request:
+	case clientRequest:
 		return s.onRequest(m, now, fx)
-	case Promise:
+	case promise:
 		return s.onPromise(from, m, now, fx)
-	case Accepted:
+	case accepted:
 		return s.onAccepted(from, m, fx)
-	case Nack:
+	case nack:
 		return s.onNack(from, m.Promised, fx)
-	case Decide:
+	case decide:
 		return s.onDecide(from, m, fx)
-	case Heartbeat:
+	case heartbeat:
 		return s.onHeartbeat(from, m, now, fx)
-	case Snapshot:
+	case snapshot:
 		return s.onSnapshot(from, m, fx)
-	case Renewed:
+	case renewed:
 		return s.onRenewed(from, m, fx)
-	case Release:
+	case release:
 		return s.onRelease(from, m, fx)
-	case CatchUp:
+	case catchUp:
 		return s.onCatchUp(from, m, fx)
 	}
 	return s

@@ -29,7 +29,7 @@ func (s server) preventsElection(w *engine.World) bool {
 	}
 
 	bringsNews := func(e engine.Envelope) bool {
-		m, isHeartbeat := e.Body.(Heartbeat)
+		m, isHeartbeat := e.Body.(heartbeat)
 		return isHeartbeat && s.tried.Less(m.N) && w.Blocked(e.Message) == ""
 	}
 	return hasCandidate && !slices.ContainsFunc(w.Flight(), bringsNews)

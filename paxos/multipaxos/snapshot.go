@@ -21,7 +21,7 @@ func (s server) takeSnapshot(op string, fx *engine.Effects) server {
 	} else {
 		fx.Why("snapshot", strconv.Itoa(s.snapshotSlot), s.snapshot.String())
 	}
-	fx.Send(s.localAcceptor(), Forget{s.snapshotSlot})
+	fx.Send(s.localAcceptor(), forget{s.snapshotSlot})
 	fx.Return(op, engine.OK, "up to "+strconv.Itoa(s.snapshotSlot), "")
 	return s
 }
@@ -32,7 +32,7 @@ func (s server) localAcceptor() engine.NodeID {
 }
 
 // onForget discards the votes that the local server's snapshot covers.
-func (a acceptor) onForget(m Forget, fx *engine.Effects) acceptor {
+func (a acceptor) onForget(m forget, fx *engine.Effects) acceptor {
 	if m.UpTo <= a.truncated {
 		return a
 	}
@@ -58,12 +58,12 @@ func (s server) noteTruncation(from engine.NodeID, below int, fx *engine.Effects
 	}
 	s.truncatedElsewhere = max(s.truncatedElsewhere, below)
 	fx.Why("report-truncation", string(from), strconv.Itoa(below))
-	fx.Send(s.c.servers[s.c.acceptors.Index(from)], CatchUp{s.firstUnknown()})
+	fx.Send(s.c.servers[s.c.acceptors.Index(from)], catchUp{s.firstUnknown()})
 	return s
 }
 
 // onSnapshot installs the snapshot if it is ahead of the state machine.
-func (s server) onSnapshot(from engine.NodeID, m Snapshot, fx *engine.Effects) server {
+func (s server) onSnapshot(from engine.NodeID, m snapshot, fx *engine.Effects) server {
 	if m.UpTo <= s.applied {
 		fx.Why("old-snapshot", string(from), strconv.Itoa(m.UpTo))
 		return s

@@ -227,7 +227,7 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 }
 
 // Chip shows the command.
-func (m Request) Chip() engine.Chip {
+func (m clientRequest) Chip() engine.Chip {
 	words := parseCommand(m.Command).words
 	if words[0] == opConfig { // it lists acceptors, whose cards may have their servers' names
 		words = words[:1]
@@ -236,7 +236,7 @@ func (m Request) Chip() engine.Chip {
 }
 
 // Chip shows the result.
-func (m Reply) Chip() engine.Chip {
+func (m clientReply) Chip() engine.Chip {
 	shown := cmp.Or(m.shown, m.Result)
 	if strings.HasPrefix(m.Result, keptPrefix) {
 		return engine.Chip{Details: []string{shown, "failed"}}
@@ -245,10 +245,10 @@ func (m Reply) Chip() engine.Chip {
 }
 
 // Chip shows the ballot.
-func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot and the reported votes.
-func (m Promise) Chip() engine.Chip {
+func (m promise) Chip() engine.Chip {
 	chip := card.Chip(m.N, "")
 	switch {
 	case len(m.Votes) == 1:
@@ -261,43 +261,43 @@ func (m Promise) Chip() engine.Chip {
 }
 
 // Chip shows the ballot, the slot and the command.
-func (m Accept) Chip() engine.Chip { return slotChip(m.N, m.Slot, m.Value) }
+func (m accept) Chip() engine.Chip { return slotChip(m.N, m.Slot, m.Value) }
 
 // Chip shows the slot, in the colour of the ballot.
-func (m Accepted) Chip() engine.Chip {
+func (m accepted) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"slot " + strconv.Itoa(m.Slot)}, Tint: engine.Tint(m.N), Slot: m.Slot}
 }
 
 // Chip shows the rejected ballot and the promised one.
-func (m Nack) Chip() engine.Chip { return card.Nack(m.N, m.Promised) }
+func (m nack) Chip() engine.Chip { return card.Nack(m.N, m.Promised) }
 
 // Chip shows the slot and the command.
-func (m Decide) Chip() engine.Chip { return slotChip(ballot.Ballot{}, m.Slot, m.Value) }
+func (m decide) Chip() engine.Chip { return slotChip(ballot.Ballot{}, m.Slot, m.Value) }
 
 // Chip marks the message as routine.
-func (m Heartbeat) Chip() engine.Chip {
+func (m heartbeat) Chip() engine.Chip {
 	return engine.Chip{Name: "heartbeat", Tint: engine.Tint(m.N), Quiet: true}
 }
 
 // Chip shows the first slot that is asked for.
-func (m CatchUp) Chip() engine.Chip {
+func (m catchUp) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"from " + strconv.Itoa(m.From)}, Reply: true}
 }
 
 // Chip marks the message as routine.
-func (m Renew) Chip() engine.Chip {
+func (m renew) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"lease"}, Tint: engine.Tint(m.N), Quiet: true}
 }
 
 // Chip marks the message as routine.
-func (m Renewed) Chip() engine.Chip { return engine.Chip{Tint: engine.Tint(m.N), Quiet: true} }
+func (m renewed) Chip() engine.Chip { return engine.Chip{Tint: engine.Tint(m.N), Quiet: true} }
 
 // Chip shows the last slot to forget.
-func (m Forget) Chip() engine.Chip {
+func (m forget) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"up to " + strconv.Itoa(m.UpTo)}}
 }
 
 // Chip shows the last slot in the snapshot.
-func (m Snapshot) Chip() engine.Chip {
+func (m snapshot) Chip() engine.Chip {
 	return engine.Chip{Details: []string{"up to " + strconv.Itoa(m.UpTo)}}
 }

@@ -108,7 +108,7 @@ func serverStrip() *engine.Strip {
 			return []engine.Mark{{Key: strconv.Itoa(n.(server).applied), Behind: true, Settles: true, Volatile: true}}
 		},
 		Lands: func(m *engine.Message) []engine.Cell {
-			if d, is := m.Body.(Decide); is {
+			if d, is := m.Body.(decide); is {
 				return []engine.Cell{slotCell(d.Slot, d.Value)}
 			}
 			return nil
@@ -123,7 +123,7 @@ func acceptorStrip() *engine.Strip {
 		Axis: slotAxis, Log: true,
 		Cells: func(n engine.Node) []engine.Cell { return n.(acceptor).LastCells(math.MaxInt) },
 		Lands: func(m *engine.Message) []engine.Cell {
-			if a, is := m.Body.(Accept); is {
+			if a, is := m.Body.(accept); is {
 				return []engine.Cell{slotCell(a.Slot, a.Value)}
 			}
 			return nil

@@ -109,19 +109,19 @@ func describeLoss(w *engine.World, m *engine.Message) string {
 	s := w.Node(m.To).(server)
 	name := card.Name(w, s.id)
 	switch body := m.Body.(type) {
-	case Decide:
+	case decide:
 		if !s.hasLearned(body.Slot) {
 			return fmt.Sprintf("Slot %d is already chosen. %s can ask for it after a later heartbeat.", body.Slot, name)
 		}
-	case Accepted:
+	case accepted:
 		if s.hasLearned(body.Slot) {
 			return fmt.Sprintf("%s already knows that slot %d is chosen.", name, body.Slot)
 		}
-	case Promise:
+	case promise:
 		if s.phase == leading && body.N == s.tried {
 			return name + " already has promises from a majority."
 		}
-	case Heartbeat:
+	case heartbeat:
 		sender := w.Node(m.From).(server)
 		knowsHigherBallot := body.N.Less(s.seen) || body.N.Less(s.tried)
 		isFromCurrentLeader := sender.asContender(w).CanCommit() && !knowsHigherBallot

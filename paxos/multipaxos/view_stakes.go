@@ -37,8 +37,8 @@ func (c *cluster) describeOutdatedHeartbeat(before, after *engine.World) string 
 		}
 
 		isFollowed := func(e engine.Envelope) bool {
-			heartbeat, ok := e.Body.(Heartbeat)
-			return ok && e.To == id && heartbeat.N == now.seen
+			beat, ok := e.Body.(heartbeat)
+			return ok && e.To == id && beat.N == now.seen
 		}
 		if countMessages(after, isFollowed) < countMessages(before, isFollowed) {
 			return fmt.Sprintf("%s has promised %s, but in this model a server does not see its own acceptor's promise.", id, promised)

@@ -140,10 +140,10 @@ func (s server) projectReplies(w *engine.World) (promised set, voted map[int]set
 	})
 	voted = map[int]set{}
 	for _, m := range delivered {
-		if promise, ok := m.Body.(Promise); ok && promise.N == s.tried {
+		if reply, ok := m.Body.(promise); ok && reply.N == s.tried {
 			promised |= s.c.acceptors.Bit(m.From)
 		}
-		if vote, ok := m.Body.(Accepted); ok && vote.N == s.tried {
+		if vote, ok := m.Body.(accepted); ok && vote.N == s.tried {
 			voted[vote.Slot] |= s.c.acceptors.Bit(m.From)
 		}
 	}

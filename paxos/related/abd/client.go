@@ -86,9 +86,9 @@ func (cl client) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		cl.whyLastStamp("recover-client", fx)
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case QueryReply:
+		case queryReply:
 			return cl.onQueryReply(in, m, fx)
-		case Ack:
+		case ack:
 			return cl.onAck(in.Self, in.From, m, fx)
 		}
 	}
@@ -119,14 +119,14 @@ func (cl client) onCall(in engine.Input, fx *engine.Effects) client {
 	}
 	fx.Why("query-" + cl.opName())
 	cl.phase, cl.replies = querying, 0
-	fx.Broadcast(cl.c.servers, Query{cl.op})
+	fx.Broadcast(cl.c.servers, query{cl.op})
 	return cl
 }
 
 // onQueryReply collects values until it has a read quorum. That includes the last write completed
 // before the operation began, or a newer one. A writer then picks its timestamp, and a reader
 // writes the newest value back.
-func (cl client) onQueryReply(in engine.Input, m QueryReply, fx *engine.Effects) client {
+func (cl client) onQueryReply(in engine.Input, m queryReply, fx *engine.Effects) client {
 	if !cl.shouldCountReply(querying, in.From, m.Op, fx) {
 		return cl
 	}
@@ -177,13 +177,13 @@ func (cl client) stampAndUpdate(self engine.NodeID, rule string, fx *engine.Effe
 // sendUpdate starts the update phase with the value in best.
 func (cl client) sendUpdate(fx *engine.Effects) client {
 	cl.phase, cl.replies = updating, 0
-	fx.Broadcast(cl.c.servers, Update{cl.op, cl.best})
+	fx.Broadcast(cl.c.servers, update{cl.op, cl.best})
 	return cl
 }
 
 // onAck completes the operation once a write quorum has acknowledged. Every later read quorum
 // intersects it.
-func (cl client) onAck(self, from engine.NodeID, m Ack, fx *engine.Effects) client {
+func (cl client) onAck(self, from engine.NodeID, m ack, fx *engine.Effects) client {
 	if !cl.shouldCountReply(updating, from, m.Op, fx) {
 		return cl
 	}

@@ -11,36 +11,36 @@ const (
 // The key of each message is the ID of the client's operation, so that a reply cannot be attributed
 // to another operation.
 
-// Query asks a server for its value.
-type Query struct{ Op string }
+// query asks a server for its value.
+type query struct{ Op string }
 
-func (Query) Kind() string  { return kindQuery }
-func (m Query) Key() string { return m.Op }
-func (Query) Text() string  { return "" }
+func (query) Kind() string  { return kindQuery }
+func (m query) Key() string { return m.Op }
+func (query) Text() string  { return "" }
 
-// QueryReply reports a server's value and timestamp.
-type QueryReply struct {
+// queryReply reports a server's value and timestamp.
+type queryReply struct {
 	Op   string
 	Held Stamped
 }
 
-func (QueryReply) Kind() string   { return kindQueryReply }
-func (m QueryReply) Key() string  { return m.Op }
-func (m QueryReply) Text() string { return m.Held.String() }
+func (queryReply) Kind() string   { return kindQueryReply }
+func (m queryReply) Key() string  { return m.Op }
+func (m queryReply) Text() string { return m.Held.String() }
 
-// Update asks a server to store a value, unless it has a newer one.
-type Update struct {
+// update asks a server to store a value, unless it has a newer one.
+type update struct {
 	Op string
 	To Stamped
 }
 
-func (Update) Kind() string   { return kindUpdate }
-func (m Update) Key() string  { return m.Op }
-func (m Update) Text() string { return m.To.String() }
+func (update) Kind() string   { return kindUpdate }
+func (m update) Key() string  { return m.Op }
+func (m update) Text() string { return m.To.String() }
 
-// Ack confirms that the server has the value of an [Update], or a newer one.
-type Ack struct{ Op string }
+// ack confirms that the server has the value of an [update], or a newer one.
+type ack struct{ Op string }
 
-func (Ack) Kind() string  { return kindAck }
-func (m Ack) Key() string { return m.Op }
-func (Ack) Text() string  { return "" }
+func (ack) Kind() string  { return kindAck }
+func (m ack) Key() string { return m.Op }
+func (ack) Text() string  { return "" }

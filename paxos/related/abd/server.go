@@ -22,9 +22,9 @@ func (s server) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("recover-server", formatStamped(s.held))
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Query:
+		case query:
 			return s.onQuery(in.From, m, fx)
-		case Update:
+		case update:
 			return s.onUpdate(in.From, m, fx)
 		}
 	}
@@ -32,15 +32,15 @@ func (s server) Step(in engine.Input, fx *engine.Effects) engine.Node {
 }
 
 // onQuery replies with the stored value.
-func (s server) onQuery(from engine.NodeID, m Query, fx *engine.Effects) server {
+func (s server) onQuery(from engine.NodeID, m query, fx *engine.Effects) server {
 	fx.Why("report", string(from), formatStamped(s.held))
-	fx.Send(from, QueryReply{m.Op, s.held})
+	fx.Send(from, queryReply{m.Op, s.held})
 	return s
 }
 
 // onUpdate keeps the newer of the two values and acknowledges either way: an Ack only promises that
 // the server holds nothing older.
-func (s server) onUpdate(from engine.NodeID, m Update, fx *engine.Effects) server {
+func (s server) onUpdate(from engine.NodeID, m update, fx *engine.Effects) server {
 	switch {
 	case s.held.Ballot.Less(m.To.Ballot):
 		fx.Why("store", m.To.Value, m.To.Ballot.String(), string(from), formatStamp(s.held))
@@ -55,7 +55,7 @@ func (s server) onUpdate(from engine.NodeID, m Update, fx *engine.Effects) serve
 	if s.held == m.To {
 		fx.Fact(factStored, m.To.Ballot.String(), m.To.Value)
 	}
-	fx.Send(from, Ack{m.Op})
+	fx.Send(from, ack{m.Op})
 	return s
 }
 

@@ -78,13 +78,13 @@ func stampedChip(name string, v Stamped) engine.Chip {
 }
 
 // Chip leaves out the operation's ID.
-func (Query) Chip() engine.Chip { return engine.Chip{} }
+func (query) Chip() engine.Chip { return engine.Chip{} }
 
 // Chip shows the server's value.
-func (m QueryReply) Chip() engine.Chip { return stampedChip("Reply", m.Held) }
+func (m queryReply) Chip() engine.Chip { return stampedChip("Reply", m.Held) }
 
 // Chip shows the new value.
-func (m Update) Chip() engine.Chip { return stampedChip("", m.To) }
+func (m update) Chip() engine.Chip { return stampedChip("", m.To) }
 
 // Chip leaves out the operation's ID.
-func (Ack) Chip() engine.Chip { return engine.Chip{} }
+func (ack) Chip() engine.Chip { return engine.Chip{} }

@@ -30,7 +30,7 @@ func serverStrip() *engine.Strip {
 			return nil
 		},
 		Lands: func(m *engine.Message) []engine.Cell {
-			if u, ok := m.Body.(Update); ok {
+			if u, ok := m.Body.(update); ok {
 				return cell(u.To)
 			}
 			return nil

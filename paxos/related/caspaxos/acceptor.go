@@ -31,11 +31,11 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("recover-acceptor", members.Said(a.promised), members.Said(a.voted))
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Prepare:
+		case prepare:
 			return a.onPrepare(in.From, m, fx)
-		case Accept:
+		case accept:
 			return a.onAccept(in.From, m, fx)
-		case Collect:
+		case collect:
 			return a.onCollect(in.From, m, fx)
 		}
 	}
@@ -44,10 +44,10 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 
 // onPrepare promises a ballot above the current promise and reports the last vote. It replies to
 // any other with a Conflict.
-func (a acceptor) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) acceptor {
+func (a acceptor) onPrepare(from engine.NodeID, m prepare, fx *engine.Effects) acceptor {
 	if !a.promised.Less(m.N) {
 		fx.Why("ignore-prepare", m.N.String(), string(from), a.promised.String())
-		fx.Send(from, Conflict{m.N, a.promised})
+		fx.Send(from, conflict{m.N, a.promised})
 		return a
 	}
 	if a.voted.Cast() {
@@ -57,17 +57,17 @@ func (a acceptor) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) a
 	}
 	a.promised = m.N
 	fx.Fact(factPromise, m.N.String(), "")
-	fx.Send(from, Promise{m.N, a.voted})
+	fx.Send(from, promise{m.N, a.voted})
 	return a
 }
 
 // onAccept votes for a state unless a higher ballot was promised (P1a). It also promises m.Next, if
 // that is set.
-func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
+func (a acceptor) onAccept(from engine.NodeID, m accept, fx *engine.Effects) acceptor {
 	switch {
 	case m.N.Less(a.promised) && a.c.checkPromise:
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, a.promised.String())
-		fx.Send(from, Conflict{m.N, a.promised})
+		fx.Send(from, conflict{m.N, a.promised})
 		return a
 	case m.N.Less(a.promised):
 		fx.Why("vote-unchecked", m.Value, m.N.String(), a.promised.String())
@@ -82,12 +82,12 @@ func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acc
 	if a.promised == m.Next {
 		fx.Fact(factPromise, m.Next.String(), "")
 	}
-	fx.Send(from, Accepted{m.N})
+	fx.Send(from, accepted{m.N})
 	return a
 }
 
 // onCollect removes the register if it was deleted in ballot m.N and has not changed since.
-func (a acceptor) onCollect(from engine.NodeID, m Collect, fx *engine.Effects) acceptor {
+func (a acceptor) onCollect(from engine.NodeID, m collect, fx *engine.Effects) acceptor {
 	switch {
 	case a.voted.Ballot.Less(m.N) && a.voted.Cast():
 		fx.Why("no-tombstone", m.N.String(), a.voted.Value, a.voted.Ballot.String())
@@ -97,7 +97,7 @@ func (a acceptor) onCollect(from engine.NodeID, m Collect, fx *engine.Effects) a
 	default:
 		a = a.removeRegister(m.N, fx)
 	}
-	fx.Send(from, Collected(m))
+	fx.Send(from, collected(m))
 	return a
 }
 

@@ -21,7 +21,7 @@ func (p proposer) countTombstoneVote(from engine.NodeID, fx *engine.Effects) pro
 	}
 	p.whyCollect(fx)
 	p.phase, p.replies = collecting, 0
-	fx.Broadcast(p.c.acceptors, Collect{p.ballot})
+	fx.Broadcast(p.c.acceptors, collect{p.ballot})
 	return p
 }
 
@@ -52,7 +52,7 @@ func (p proposer) whyCollect(fx *engine.Effects) {
 }
 
 // onCollected completes the operation once enough acceptors have removed the register.
-func (p proposer) onCollected(from engine.NodeID, m Collected, fx *engine.Effects) proposer {
+func (p proposer) onCollected(from engine.NodeID, m collected, fx *engine.Effects) proposer {
 	if !p.shouldCountReply(collecting, from, m.N, fx) {
 		return p
 	}

@@ -13,27 +13,27 @@ const (
 
 // The key of each message is its ballot.
 
-// Prepare asks for a promise.
-type Prepare struct{ N Ballot }
+// prepare asks for a promise.
+type prepare struct{ N Ballot }
 
-func (Prepare) Kind() string  { return kindPrepare }
-func (m Prepare) Key() string { return m.N.String() }
-func (Prepare) Text() string  { return "" }
+func (prepare) Kind() string  { return kindPrepare }
+func (m prepare) Key() string { return m.N.String() }
+func (prepare) Text() string  { return "" }
 
 // Says implements [engine.Spoken].
-func (m Prepare) Says() string { return "prepare " + m.Key() }
+func (m prepare) Says() string { return "prepare " + m.Key() }
 
-// Promise commits the sender to take part in no ballot below N, and reports the last state that it
+// promise commits the sender to take part in no ballot below N, and reports the last state that it
 // voted for.
-type Promise struct {
+type promise struct {
 	N     Ballot
 	Voted Vote
 }
 
-func (Promise) Kind() string  { return kindPromise }
-func (m Promise) Key() string { return m.N.String() }
+func (promise) Kind() string  { return kindPromise }
+func (m promise) Key() string { return m.N.String() }
 
-func (m Promise) Text() string {
+func (m promise) Text() string {
 	if !m.Voted.Cast() {
 		return ""
 	}
@@ -41,25 +41,25 @@ func (m Promise) Text() string {
 }
 
 // Says implements [engine.Spoken].
-func (m Promise) Says() string {
+func (m promise) Says() string {
 	if m.Text() == "" {
 		return "promise " + m.Key()
 	}
 	return "promise " + m.Key() + " (" + m.Text() + ")"
 }
 
-// Accept asks for a vote for the state Value in ballot N and, if Next is set, for a promise of that
+// accept asks for a vote for the state Value in ballot N and, if Next is set, for a promise of that
 // ballot.
-type Accept struct {
+type accept struct {
 	N     Ballot
 	Value string
 	Next  Ballot
 }
 
-func (Accept) Kind() string  { return kindAccept }
-func (m Accept) Key() string { return m.N.String() }
+func (accept) Kind() string  { return kindAccept }
+func (m accept) Key() string { return m.N.String() }
 
-func (m Accept) Text() string {
+func (m accept) Text() string {
 	if m.Next == (Ballot{}) {
 		return m.Value
 	}
@@ -67,36 +67,36 @@ func (m Accept) Text() string {
 }
 
 // Says implements [engine.Spoken].
-func (m Accept) Says() string { return "accept " + m.Key() + " " + m.Text() }
+func (m accept) Says() string { return "accept " + m.Key() + " " + m.Text() }
 
-// Accepted reports that the sender voted in ballot N and made any promise requested with it.
-type Accepted struct{ N Ballot }
+// accepted reports that the sender voted in ballot N and made any promise requested with it.
+type accepted struct{ N Ballot }
 
-func (Accepted) Kind() string  { return kindAccepted }
-func (m Accepted) Key() string { return m.N.String() }
-func (Accepted) Text() string  { return "" }
+func (accepted) Kind() string  { return kindAccepted }
+func (m accepted) Key() string { return m.N.String() }
+func (accepted) Text() string  { return "" }
 
 // Says implements [engine.Spoken].
-func (m Accepted) Says() string { return "accepted " + m.Key() }
+func (m accepted) Says() string { return "accepted " + m.Key() }
 
-// Conflict reports that a request in ballot N was rejected because of the promise Promised. It is
+// conflict reports that a request in ballot N was rejected because of the promise Promised. It is
 // an optimization and is not needed for safety.
-type Conflict struct{ N, Promised Ballot }
+type conflict struct{ N, Promised Ballot }
 
-func (Conflict) Kind() string   { return kindConflict }
-func (m Conflict) Key() string  { return m.N.String() }
-func (m Conflict) Text() string { return m.Promised.String() }
+func (conflict) Kind() string   { return kindConflict }
+func (m conflict) Key() string  { return m.N.String() }
+func (m conflict) Text() string { return m.Promised.String() }
 
-// Collect asks an acceptor to remove the register if it was deleted in ballot N.
-type Collect struct{ N Ballot }
+// collect asks an acceptor to remove the register if it was deleted in ballot N.
+type collect struct{ N Ballot }
 
-func (Collect) Kind() string  { return kindCollect }
-func (m Collect) Key() string { return m.N.String() }
-func (Collect) Text() string  { return "" }
+func (collect) Kind() string  { return kindCollect }
+func (m collect) Key() string { return m.N.String() }
+func (collect) Text() string  { return "" }
 
-// Collected reports that the sender no longer holds the tombstone of ballot N.
-type Collected struct{ N Ballot }
+// collected reports that the sender no longer holds the tombstone of ballot N.
+type collected struct{ N Ballot }
 
-func (Collected) Kind() string  { return kindCollected }
-func (m Collected) Key() string { return m.N.String() }
-func (Collected) Text() string  { return "" }
+func (collected) Kind() string  { return kindCollected }
+func (m collected) Key() string { return m.N.String() }
+func (collected) Text() string  { return "" }

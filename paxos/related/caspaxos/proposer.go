@@ -82,13 +82,13 @@ func (p proposer) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		p.whyLastBallot("recover-proposer", fx)
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Promise:
+		case promise:
 			return p.onPromise(in.From, m, fx)
-		case Accepted:
+		case accepted:
 			return p.onAccepted(in.From, m, fx)
-		case Conflict:
+		case conflict:
 			return p.onConflict(in.From, m, fx)
-		case Collected:
+		case collected:
 			return p.onCollected(in.From, m, fx)
 		}
 	}
@@ -115,7 +115,7 @@ func (p proposer) onCall(in engine.Input, fx *engine.Effects) proposer {
 	p.tried = p.nextBallot(in.Self)
 	p.ballot, p.phase, p.replies, p.best = p.tried, preparing, 0, Vote{}
 	fx.Why("start", p.ballot.String(), p.change)
-	fx.Broadcast(p.c.acceptors, Prepare{p.ballot})
+	fx.Broadcast(p.c.acceptors, prepare{p.ballot})
 	return p
 }
 
@@ -125,7 +125,7 @@ func (p proposer) nextBallot(self engine.NodeID) Ballot {
 }
 
 // onPromise collects promises, and proposes the changed state once it has a quorum.
-func (p proposer) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) proposer {
+func (p proposer) onPromise(from engine.NodeID, m promise, fx *engine.Effects) proposer {
 	if !p.shouldCountReply(preparing, from, m.N, fx) {
 		return p
 	}
@@ -182,7 +182,7 @@ func (p proposer) proposeChange(fx *engine.Effects) proposer {
 	fx.Fact(factParent, n, p.best.Ballot.String())
 	fx.Fact(factState, n, p.value)
 	p.phase, p.replies = accepting, 0
-	m := Accept{N: p.ballot, Value: p.value}
+	m := accept{N: p.ballot, Value: p.value}
 	if p.c.piggyback && p.change != opCollect {
 		p.tried = Ballot{Round: max(p.ballot.Round, p.tried.Round) + 1, By: p.ballot.By}
 		m.Next = p.tried
@@ -210,7 +210,7 @@ func (p proposer) whyProposeChange(was string, fx *engine.Effects) {
 
 // onAccepted counts votes, and responds to the client once the new state is chosen. A collect
 // operation continues until every acceptor has voted.
-func (p proposer) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) proposer {
+func (p proposer) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) proposer {
 	if !p.shouldCountReply(accepting, from, m.N, fx) {
 		return p
 	}
@@ -231,7 +231,7 @@ func (p proposer) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects)
 }
 
 // onConflict notes the higher ballot. The change continues, since other acceptors may still reply.
-func (p proposer) onConflict(from engine.NodeID, m Conflict, fx *engine.Effects) proposer {
+func (p proposer) onConflict(from engine.NodeID, m conflict, fx *engine.Effects) proposer {
 	p.seen = ballot.Higher(p.seen, m.Promised)
 	switch {
 	case m.Promised == m.N:

@@ -46,22 +46,22 @@ func (c *cluster) summarize(w *engine.World) []engine.Status {
 }
 
 // Chip shows the ballot.
-func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot and the reported vote.
-func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
+func (m promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
 
 // Chip shows the ballot and the new state.
-func (m Accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
+func (m accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
-func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m accepted) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the rejected ballot and the promised one.
-func (m Conflict) Chip() engine.Chip { return card.Nack(m.N, m.Promised) }
+func (m conflict) Chip() engine.Chip { return card.Nack(m.N, m.Promised) }
 
 // Chip shows the ballot.
-func (m Collect) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m collect) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot.
-func (m Collected) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m collected) Chip() engine.Chip { return card.Chip(m.N, "") }

@@ -34,13 +34,13 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("recover-acceptor", members.Said(a.promised), members.Said(a.voted))
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Prepare:
+		case prepare:
 			return a.onPrepare(in.From, m, fx)
-		case Any:
+		case acceptAny:
 			return a.onAny(m, fx)
-		case Propose:
+		case propose:
 			return a.onPropose(in.From, m, fx)
-		case Accept:
+		case accept:
 			return a.onAccept(in.From, m, fx)
 		}
 	}
@@ -49,7 +49,7 @@ func (a acceptor) Step(in engine.Input, fx *engine.Effects) engine.Node {
 
 // onPrepare is Phase 1(b), as in Paxos: promise only a ballot above the current promise, and report
 // the last vote.
-func (a acceptor) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) acceptor {
+func (a acceptor) onPrepare(from engine.NodeID, m prepare, fx *engine.Effects) acceptor {
 	if !a.promised.Less(m.N) {
 		fx.Why("ignore-prepare", m.N.String(), string(from), a.promised.String())
 		return a
@@ -61,12 +61,12 @@ func (a acceptor) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) a
 	}
 	a.promised = m.N
 	fx.Fact(factPromise, m.N.String(), "")
-	fx.Send(from, Promise{m.N, a.voted})
+	fx.Send(from, promise{m.N, a.voted})
 	return a
 }
 
 // onAny opens a fast ballot: the acceptor will vote for the first proposal that arrives.
-func (a acceptor) onAny(m Any, fx *engine.Effects) acceptor {
+func (a acceptor) onAny(m acceptAny, fx *engine.Effects) acceptor {
 	switch {
 	case m.N.Less(a.promised):
 		fx.Why("stale-any", m.N.String(), a.promised.String())
@@ -81,7 +81,7 @@ func (a acceptor) onAny(m Any, fx *engine.Effects) acceptor {
 }
 
 // whyHasVoted narrates that a proposal gets the acceptor's earlier vote as its answer.
-func (a acceptor) whyHasVoted(from engine.NodeID, m Propose, fx *engine.Effects) {
+func (a acceptor) whyHasVoted(from engine.NodeID, m propose, fx *engine.Effects) {
 	if m.Value == a.voted.Value {
 		fx.Why("repeat-vote", m.Value, string(from), a.voted.Ballot.String())
 		return
@@ -91,14 +91,14 @@ func (a acceptor) whyHasVoted(from engine.NodeID, m Propose, fx *engine.Effects)
 
 // onPropose is Phase 2(b) of a fast ballot: vote for the first proposal. Later proposers are told
 // about that vote.
-func (a acceptor) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) acceptor {
+func (a acceptor) onPropose(from engine.NodeID, m propose, fx *engine.Effects) acceptor {
 	switch {
 	case !a.mayAnswerProposal():
 		fx.Why("not-open", m.Value, string(from), members.Said(a.promised))
 		return a
 	case a.hasVoted(m):
 		a.whyHasVoted(from, m, fx)
-		fx.Send(from, Accepted{a.voted.Ballot, a.voted.Value})
+		fx.Send(from, accepted{a.voted.Ballot, a.voted.Value})
 		return a
 	case a.voted.Ballot == a.opened:
 		fx.Why("vote-twice", m.Value, a.opened.String(), a.voted.Value)
@@ -121,7 +121,7 @@ func (a acceptor) mayAnswerProposal() bool {
 
 // hasVoted reports whether the acceptor has used its vote in the open ballot. With vote-once
 // switched off, a vote there for another value does not count.
-func (a acceptor) hasVoted(m Propose) bool {
+func (a acceptor) hasVoted(m propose) bool {
 	if !a.c.voteOnce {
 		return a.voted.Value == m.Value || a.opened.Less(a.voted.Ballot)
 	}
@@ -130,7 +130,7 @@ func (a acceptor) hasVoted(m Propose) bool {
 
 // onAccept is Phase 2(b) for a coordinator's value, as in Paxos: vote unless a higher ballot was
 // promised (P1a).
-func (a acceptor) onAccept(from engine.NodeID, m Accept, fx *engine.Effects) acceptor {
+func (a acceptor) onAccept(from engine.NodeID, m accept, fx *engine.Effects) acceptor {
 	switch {
 	case m.N.Less(a.promised) && a.c.checkPromise:
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, a.promised.String())
@@ -150,8 +150,8 @@ func (a acceptor) castVote(from engine.NodeID, v Vote, fx *engine.Effects) accep
 		a.promised = v.Ballot
 	}
 	fx.Fact(factVote, v.Ballot.String(), v.Value)
-	fx.Send(from, Accepted{v.Ballot, v.Value})
-	fx.Broadcast(a.c.learners, Accepted{v.Ballot, v.Value})
+	fx.Send(from, accepted{v.Ballot, v.Value})
+	fx.Broadcast(a.c.learners, accepted{v.Ballot, v.Value})
 	return a
 }
 

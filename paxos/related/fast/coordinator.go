@@ -71,9 +71,9 @@ func (co coordinator) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Arm(recoverTimer)
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Promise:
+		case promise:
 			return co.onPromise(in.From, m, fx)
-		case Accepted:
+		case accepted:
 			return co.onAccepted(in.From, m, fx)
 		}
 	}
@@ -108,7 +108,7 @@ func nextBallot(tried Ballot, self engine.NodeID, timer string) Ballot {
 func (co coordinator) prepare(n Ballot, fx *engine.Effects) coordinator {
 	fx.Why("start-"+ballotKind(n), n.String())
 	co = coordinator{c: co.c, tried: n, phase: preparing}
-	fx.Broadcast(co.c.acceptors, Prepare{n})
+	fx.Broadcast(co.c.acceptors, prepare{n})
 	fx.Arm(openTimer)
 	fx.Arm(recoverTimer)
 	fx.Disarm(chooseTimer)
@@ -117,7 +117,7 @@ func (co coordinator) prepare(n Ballot, fx *engine.Effects) coordinator {
 
 // onPromise collects promises until it has a quorum, and keeps collecting while the reports are
 // ambiguous.
-func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) coordinator {
+func (co coordinator) onPromise(from engine.NodeID, m promise, fx *engine.Effects) coordinator {
 	who := co.c.acceptors.Bit(from)
 	switch {
 	case m.N != co.tried || co.phase == idle:
@@ -165,7 +165,7 @@ func (co coordinator) chooseProposal(fx *engine.Effects) coordinator {
 		fx.Fact(factOpen, n, "")
 		co.phase, co.replies, co.reports = opened, 0, reports{}
 		fx.Disarm(chooseTimer)
-		fx.Broadcast(co.c.acceptors, Any{co.tried})
+		fx.Broadcast(co.c.acceptors, acceptAny{co.tried})
 		return co
 	case co.reports.anyValue() == "":
 		fx.Why("nothing-to-propose", who, n)
@@ -192,13 +192,13 @@ func (co coordinator) whyBound(who, n, counts, value string, fx *engine.Effects)
 func (co coordinator) sendAccept(value string, fx *engine.Effects) coordinator {
 	co.value, co.phase, co.replies, co.reports = value, accepting, 0, reports{}
 	fx.Disarm(chooseTimer)
-	fx.Broadcast(co.c.acceptors, Accept{co.tried, value})
+	fx.Broadcast(co.c.acceptors, accept{co.tried, value})
 	return co
 }
 
 // onAccepted counts the votes for the coordinator's own Accept. Votes in an open ballot go to the
 // proposers and learners instead.
-func (co coordinator) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) coordinator {
+func (co coordinator) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) coordinator {
 	who := co.c.acceptors.Bit(from)
 	switch {
 	case m.N != co.tried || co.phase != accepting:

@@ -45,7 +45,7 @@ func (p proposer) Step(in engine.Input, fx *engine.Effects) engine.Node {
 	case engine.Restart:
 		fx.Why("recover-proposer")
 	case engine.Deliver:
-		return p.onAccepted(in.From, in.Body.(Accepted), fx)
+		return p.onAccepted(in.From, in.Body.(accepted), fx)
 	}
 	return p
 }
@@ -65,14 +65,14 @@ func (p proposer) onCall(op engine.Op, fx *engine.Effects) proposer {
 
 // sendProposal sends the client's value to all acceptors and arms the retry timer.
 func (p proposer) sendProposal(fx *engine.Effects) proposer {
-	fx.Broadcast(p.c.acceptors, Propose{p.clientValue})
+	fx.Broadcast(p.c.acceptors, propose{p.clientValue})
 	fx.Arm(retryTimer)
 	return p
 }
 
 // onAccepted counts a vote and responds to the client once a value is chosen, which may be another
 // proposer's.
-func (p proposer) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) proposer {
+func (p proposer) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) proposer {
 	heard, value := p.c.countVote(p.tallies, p.learnt, from, m, fx)
 	p.tallies = heard
 	if value == "" {

@@ -107,19 +107,19 @@ func (c *cluster) awaitsCoordinator(w *engine.World) bool {
 }
 
 // Chip shows the ballot.
-func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot and the reported vote.
-func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
+func (m promise) Chip() engine.Chip { return card.Promise(m.N, m.Voted) }
 
 // Chip shows the ballot that is opened.
-func (m Any) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m acceptAny) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the value.
-func (m Propose) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
+func (m propose) Chip() engine.Chip { return engine.Chip{Payload: []string{m.Value}} }
 
 // Chip shows the ballot and the value.
-func (m Accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
+func (m accept) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot and the value.
-func (m Accepted) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
+func (m accepted) Chip() engine.Chip { return card.Payload(m.N, m.Value) }

@@ -139,17 +139,17 @@ func (co coordinator) dispatch(in engine.Input, fx *engine.Effects) coordinator 
 		co.whyLastBallot("recover-coordinator", fx)
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Promise:
+		case promise:
 			return co.onPromise(in.From, m, fx)
-		case Row:
+		case readReply:
 			return co.onRow(in.From, m, fx)
-		case Accepted:
+		case accepted:
 			return co.onAccepted(in.From, m, fx)
-		case Committed:
+		case committed:
 			return co.onCommitted(in.From, m, fx)
-		case Refused:
+		case refused:
 			return co.onRefused(in.From, m, fx)
-		case Written:
+		case written:
 			return co.onWritten(in.From, m, fx)
 		}
 	}
@@ -182,7 +182,7 @@ func (co coordinator) prepare(self engine.NodeID, rule string, fx *engine.Effect
 	co = coordinator{c: co.c, tried: co.tried, seen: co.seen, clock: co.clock, now: co.now, op: co.op, change: co.change, ballot: co.tried, phase: preparing}
 	fx.Why(rule, co.ballot.String(), co.change, co.c.replicas.Names(co.c.recipients(co.ballot)))
 	fx.Arm(retryTimer)
-	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), Prepare{co.ballot, co.c.version2 && !co.isRead()})
+	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), prepare{co.ballot, co.c.version2 && !co.isRead()})
 	return co
 }
 
@@ -217,7 +217,7 @@ func (co coordinator) shouldCountReply(from engine.NodeID, n Ballot, fx *engine.
 }
 
 // onRefused notes the higher ballot. The operation continues, since other replicas may still reply.
-func (co coordinator) onRefused(from engine.NodeID, m Refused, fx *engine.Effects) coordinator {
+func (co coordinator) onRefused(from engine.NodeID, m refused, fx *engine.Effects) coordinator {
 	co.seen = ballot.Higher(co.seen, m.Promised)
 	fx.Why("overtaken", string(from), m.N.String(), m.Promised.String())
 	return co

@@ -8,7 +8,7 @@ import (
 )
 
 // onPromise collects promises and their reports until it has a quorum.
-func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effects) coordinator {
+func (co coordinator) onPromise(from engine.NodeID, m promise, fx *engine.Effects) coordinator {
 	if !co.shouldCountReply(from, m.N, fx, preparing) {
 		return co
 	}
@@ -26,7 +26,7 @@ func (co coordinator) onPromise(from engine.NodeID, m Promise, fx *engine.Effect
 }
 
 // recordPromise counts a replica's promise, and merges what it reports with the earlier promises' reports.
-func (co coordinator) recordPromise(from engine.NodeID, m Promise, fx *engine.Effects) coordinator {
+func (co coordinator) recordPromise(from engine.NodeID, m promise, fx *engine.Effects) coordinator {
 	sender := co.c.replicas.Bit(from)
 	co.replies |= sender
 
@@ -110,7 +110,7 @@ func (co coordinator) refreshCommit(fx *engine.Effects) coordinator {
 	lacking := co.c.replicas.List(co.replies &^ co.haveLatest)
 	fx.Why("commit-before-next", co.latestCommit.Value, co.latestCommit.Ballot.String(), co.c.replicas.Names(co.replies&^co.haveLatest))
 	co.phase, co.replies = refreshing, 0
-	fx.Broadcast(lacking, Commit{co.latestCommit.Ballot, co.latestCommit.Value, co.ballot})
+	fx.Broadcast(lacking, commit{co.latestCommit.Ballot, co.latestCommit.Value, co.ballot})
 	return co
 }
 
@@ -135,13 +135,13 @@ func (co coordinator) readRow(fx *engine.Effects) coordinator {
 	co.replies = 0
 
 	recipients := co.c.replicas.List(co.c.recipients(co.ballot))
-	fx.Broadcast(recipients, Read{co.ballot})
+	fx.Broadcast(recipients, read{co.ballot})
 	return co
 }
 
 // onRow collects the replies to a read until it has a quorum. Each replica reports its latest Paxos commit, and
 // any newer ordinary write, which has bypassed Paxos. The coordinator keeps the newest of each kind.
-func (co coordinator) onRow(from engine.NodeID, m Row, fx *engine.Effects) coordinator {
+func (co coordinator) onRow(from engine.NodeID, m readReply, fx *engine.Effects) coordinator {
 	if replyBallot := m.N; !co.shouldCountReply(from, replyBallot, fx, reading) {
 		return co
 	}
@@ -230,7 +230,7 @@ func (co coordinator) canSkipProposal() bool {
 // incompletePromise returns the update promise reported in m, or the zero Ballot if the sender has
 // a commit or proposal at or above it. With each-voter switched off it always returns the promise,
 // for canSkipProposal to compare with the maximum over the quorum.
-func (co coordinator) incompletePromise(m Promise) Ballot {
+func (co coordinator) incompletePromise(m promise) Ballot {
 	end := ballot.Higher(m.Committed.Ballot, m.Accepted.Ballot)
 	if co.c.eachVoter && !end.Less(m.Written) {
 		return Ballot{}
@@ -275,13 +275,13 @@ func (co coordinator) propose(purpose proposalKind, value string, base Ballot, f
 	if co.updateProposed {
 		fx.Disarm(retryTimer)
 	}
-	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), Propose{co.ballot, value})
+	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), propose{co.ballot, value})
 	return co
 }
 
 // onAccepted counts acceptances until the proposal is decided. An update is then committed; the
 // empty proposal changes nothing and needs no commit.
-func (co coordinator) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effects) coordinator {
+func (co coordinator) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) coordinator {
 	if !co.shouldCountReply(from, m.N, fx, proposing) {
 		return co
 	}
@@ -306,7 +306,7 @@ func (co coordinator) onAccepted(from engine.NodeID, m Accepted, fx *engine.Effe
 // once, since the next operation would finish the commit.
 func (co coordinator) commit(fx *engine.Effects) coordinator {
 	fx.Why("decided", co.value, co.ballot.String(), co.c.replicas.Names(co.replies))
-	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), Commit{co.ballot, co.value, co.ballot})
+	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), commit{co.ballot, co.value, co.ballot})
 	if co.proposalKind == ownUpdate && !co.c.awaitCommit {
 		fx.Why("applied-early", co.change)
 		return co.respond(engine.OK, Applied, fx)
@@ -316,7 +316,7 @@ func (co coordinator) commit(fx *engine.Effects) coordinator {
 }
 
 // onCommitted collects acknowledgements of a commit or refresh until it has a quorum.
-func (co coordinator) onCommitted(from engine.NodeID, m Committed, fx *engine.Effects) coordinator {
+func (co coordinator) onCommitted(from engine.NodeID, m committed, fx *engine.Effects) coordinator {
 	if !co.shouldCountReply(from, m.For, fx, committing, refreshing) {
 		return co
 	}

@@ -20,28 +20,28 @@ const (
 // The key of each message is the ballot of the request: For in messages that have that field,
 // otherwise N.
 
-// Prepare asks for a promise. Write marks it as being for an update; only version 2 distinguishes
+// prepare asks for a promise. Write marks it as being for an update; only version 2 distinguishes
 // those from promises for a read.
-type Prepare struct {
+type prepare struct {
 	N     Ballot
 	Write bool
 }
 
-func (Prepare) Kind() string  { return kindPrepare }
-func (m Prepare) Key() string { return m.N.String() }
+func (prepare) Kind() string  { return kindPrepare }
+func (m prepare) Key() string { return m.N.String() }
 
-func (m Prepare) Text() string {
+func (m prepare) Text() string {
 	if m.Write {
 		return "to write"
 	}
 	return ""
 }
 
-// Promise commits the sender to accept nothing below N. It reports the proposal that the sender has
+// promise commits the sender to accept nothing below N. It reports the proposal that the sender has
 // accepted but not seen committed, and its most recent commit. Version 2 adds Written, its highest
 // earlier promise for an update; ReadOnly, if this promise permits only reading; and Plain, the
 // ordinary write that is its row, if any.
-type Promise struct {
+type promise struct {
 	N                   Ballot
 	Accepted, Committed Vote
 	Written             Ballot
@@ -49,10 +49,10 @@ type Promise struct {
 	Plain               Vote
 }
 
-func (Promise) Kind() string  { return kindPromise }
-func (m Promise) Key() string { return m.N.String() }
+func (promise) Kind() string  { return kindPromise }
+func (m promise) Key() string { return m.N.String() }
 
-func (m Promise) Text() string {
+func (m promise) Text() string {
 	var parts []string
 	if m.ReadOnly {
 		parts = append(parts, "to read only")
@@ -72,25 +72,25 @@ func (m Promise) Text() string {
 	return strings.Join(parts, ", ")
 }
 
-// Read asks for the row.
-type Read struct{ N Ballot }
+// read asks for the row.
+type read struct{ N Ballot }
 
-func (Read) Kind() string  { return kindRead }
-func (m Read) Key() string { return m.N.String() }
-func (Read) Text() string  { return "" }
+func (read) Kind() string  { return kindRead }
+func (m read) Key() string { return m.N.String() }
+func (read) Text() string  { return "" }
 
-// Row is the reply to a [Read]: the most recent commit, and in Plain any ordinary write that
+// readReply is the reply to a [read]: the most recent commit, and in Plain any ordinary write that
 // supersedes it.
-type Row struct {
+type readReply struct {
 	N     Ballot
 	Row   Vote
 	Plain Vote
 }
 
-func (Row) Kind() string  { return kindRow }
-func (m Row) Key() string { return m.N.String() }
+func (readReply) Kind() string  { return kindRow }
+func (m readReply) Key() string { return m.N.String() }
 
-func (m Row) Text() string {
+func (m readReply) Text() string {
 	var parts []string
 	if m.Row.Cast() {
 		parts = append(parts, m.Row.String())
@@ -101,68 +101,68 @@ func (m Row) Text() string {
 	return strings.Join(parts, ", ")
 }
 
-// Propose asks a replica to accept an update or the empty proposal.
-type Propose struct {
+// propose asks a replica to accept an update or the empty proposal.
+type propose struct {
 	N     Ballot
 	Value string
 }
 
-func (Propose) Kind() string   { return kindPropose }
-func (m Propose) Key() string  { return m.N.String() }
-func (m Propose) Text() string { return m.Value }
+func (propose) Kind() string   { return kindPropose }
+func (m propose) Key() string  { return m.N.String() }
+func (m propose) Text() string { return m.Value }
 
-// Accepted reports that the sender has accepted the proposal of ballot N.
-type Accepted struct{ N Ballot }
+// accepted reports that the sender has accepted the proposal of ballot N.
+type accepted struct{ N Ballot }
 
-func (Accepted) Kind() string  { return kindAccepted }
-func (m Accepted) Key() string { return m.N.String() }
-func (Accepted) Text() string  { return "" }
+func (accepted) Kind() string  { return kindAccepted }
+func (m accepted) Key() string { return m.N.String() }
+func (accepted) Text() string  { return "" }
 
-// Refused reports that a request in ballot N was rejected because of the promise Promised. It is an
+// refused reports that a request in ballot N was rejected because of the promise Promised. It is an
 // optimization and is not needed for safety.
-type Refused struct{ N, Promised Ballot }
+type refused struct{ N, Promised Ballot }
 
-func (Refused) Kind() string   { return kindRefused }
-func (m Refused) Key() string  { return m.N.String() }
-func (m Refused) Text() string { return m.Promised.String() }
+func (refused) Kind() string   { return kindRefused }
+func (m refused) Key() string  { return m.N.String() }
+func (m refused) Text() string { return m.Promised.String() }
 
-// Commit asks a replica to write the update decided in ballot N. For is the sender's current
+// commit asks a replica to write the update decided in ballot N. For is the sender's current
 // ballot.
-type Commit struct {
+type commit struct {
 	N     Ballot
 	Value string
 	For   Ballot
 }
 
-func (Commit) Kind() string   { return kindCommit }
-func (m Commit) Key() string  { return m.For.String() }
-func (m Commit) Text() string { return Vote{Ballot: m.N, Value: m.Value}.String() }
+func (commit) Kind() string   { return kindCommit }
+func (m commit) Key() string  { return m.For.String() }
+func (m commit) Text() string { return Vote{Ballot: m.N, Value: m.Value}.String() }
 
-// Committed reports that the sender has written the update of ballot N, or a later one.
-type Committed struct{ N, For Ballot }
+// committed reports that the sender has written the update of ballot N, or a later one.
+type committed struct{ N, For Ballot }
 
-func (Committed) Kind() string   { return kindCommitted }
-func (m Committed) Key() string  { return m.For.String() }
-func (m Committed) Text() string { return m.N.String() }
+func (committed) Kind() string   { return kindCommitted }
+func (m committed) Key() string  { return m.For.String() }
+func (m committed) Text() string { return m.N.String() }
 
-// Write asks a replica to store an ordinary write or deletion whose timestamp is the round of N.
+// write asks a replica to store an ordinary write or deletion whose timestamp is the round of N.
 // For is N or, in a repair, the sender's current ballot.
-type Write struct {
+type write struct {
 	N     Ballot
 	Value string
 	For   Ballot
 }
 
-func (Write) Kind() string   { return kindWrite }
-func (m Write) Key() string  { return m.For.String() }
-func (m Write) Text() string { return Vote{Ballot: m.N, Value: m.Value}.String() }
+func (write) Kind() string   { return kindWrite }
+func (m write) Key() string  { return m.For.String() }
+func (m write) Text() string { return Vote{Ballot: m.N, Value: m.Value}.String() }
 
-// Written reports that the sender has stored the write with timestamp N, or has a newer value.
-type Written struct{ N, For Ballot }
+// written reports that the sender has stored the write with timestamp N, or has a newer value.
+type written struct{ N, For Ballot }
 
-func (Written) Kind() string   { return kindWritten }
-func (m Written) Key() string  { return m.For.String() }
-func (m Written) Text() string { return m.N.String() }
+func (written) Kind() string   { return kindWritten }
+func (m written) Key() string  { return m.For.String() }
+func (m written) Text() string { return m.N.String() }
 
 // ordinaryPrefix marks, in message text, a value written without Paxos.
 const ordinaryPrefix = "ordinary "

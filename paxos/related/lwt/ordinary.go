@@ -38,12 +38,12 @@ func (co coordinator) startOrdinaryWrite(self engine.NodeID, value string, fx *e
 	co.clock, co.ballot, co.value, co.phase = at.Round+1, at, value, writing
 	asked := co.c.recipients(Ballot{Round: at.Round + 1, By: self})
 	fx.Why("write", co.change, strconv.Itoa(at.Round), co.c.replicas.Names(asked))
-	fx.Broadcast(co.c.replicas.List(asked), Write{at, value, at})
+	fx.Broadcast(co.c.replicas.List(asked), write{at, value, at})
 	return co
 }
 
 // onWritten collects acknowledgements of an ordinary write or a repair until it has a quorum.
-func (co coordinator) onWritten(from engine.NodeID, m Written, fx *engine.Effects) coordinator {
+func (co coordinator) onWritten(from engine.NodeID, m written, fx *engine.Effects) coordinator {
 	if !co.shouldCountReply(from, m.For, fx, writing, repairing) {
 		return co
 	}
@@ -88,13 +88,13 @@ func (co coordinator) rowIsOrdinaryWrite() bool {
 func (co coordinator) repairRow(lacking set, fx *engine.Effects) coordinator {
 	fx.Why("repair-row", co.ordinary.Value, co.c.replicas.Names(lacking))
 	co.phase, co.replies = repairing, 0
-	fx.Broadcast(co.c.replicas.List(lacking), Write{co.ordinary.Ballot, co.ordinary.Value, co.ballot})
+	fx.Broadcast(co.c.replicas.List(lacking), write{co.ordinary.Ballot, co.ordinary.Value, co.ballot})
 	return co
 }
 
 // onWrite stores an ordinary write unless the replica has a newer value, and acknowledges it either
 // way.
-func (r replica) onWrite(from engine.NodeID, m Write, fx *engine.Effects) replica {
+func (r replica) onWrite(from engine.NodeID, m write, fx *engine.Effects) replica {
 	v, held := Vote{Ballot: m.N, Value: m.Value}, effectiveWrite(r.committed, r.ordinary)
 	switch {
 	case v == r.ordinary:
@@ -106,12 +106,12 @@ func (r replica) onWrite(from engine.NodeID, m Write, fx *engine.Effects) replic
 		r.ordinary = v
 		fx.Fact(factWrite, m.N.String(), m.Value)
 	}
-	fx.Send(from, Written{m.N, m.For})
+	fx.Send(from, written{m.N, m.For})
 	return r
 }
 
 // supersedeOrdinaryWrite drops the replica's ordinary write if it is older than the commit m.
-func (r replica) supersedeOrdinaryWrite(m Commit, fx *engine.Effects) replica {
+func (r replica) supersedeOrdinaryWrite(m commit, fx *engine.Effects) replica {
 	if v := (Vote{Ballot: m.N, Value: m.Value}); effectiveWrite(v, r.ordinary) != v {
 		fx.Why("older-commit", m.N.String(), m.Value, r.currentRow(), strconv.Itoa(r.ordinary.Ballot.Round))
 		return r

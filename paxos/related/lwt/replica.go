@@ -47,16 +47,16 @@ func (r replica) Step(in engine.Input, fx *engine.Effects) engine.Node {
 		fx.Why("recover-replica", members.Said(r.promised), members.Said(r.accepted), members.Said(r.committed))
 	case engine.Deliver:
 		switch m := in.Body.(type) {
-		case Prepare:
+		case prepare:
 			return r.onPrepare(in.From, m, fx)
-		case Read:
+		case read:
 			fx.Why("tell-row", string(in.From), r.currentRow())
-			fx.Send(in.From, Row{m.N, r.committed, r.ordinary})
-		case Propose:
+			fx.Send(in.From, readReply{m.N, r.committed, r.ordinary})
+		case propose:
 			return r.onPropose(in.From, m, fx)
-		case Commit:
+		case commit:
 			return r.onCommit(in.From, m, fx)
-		case Write:
+		case write:
 			return r.onWrite(in.From, m, fx)
 		}
 	}
@@ -66,8 +66,8 @@ func (r replica) Step(in engine.Input, fx *engine.Effects) engine.Node {
 // onPrepare promises a ballot above the current promise, and reports the proposal in progress and
 // the most recent commit. Version 2 also grants a read-only promise below a promise made for
 // another read, since reads need no order among themselves.
-func (r replica) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) replica {
-	reply := Promise{N: m.N, Accepted: r.accepted, Committed: r.committed}
+func (r replica) onPrepare(from engine.NodeID, m prepare, fx *engine.Effects) replica {
+	reply := promise{N: m.N, Accepted: r.accepted, Committed: r.committed}
 	if r.c.version2 {
 		reply.Written, reply.Plain = r.writePromise, r.ordinary
 	}
@@ -84,7 +84,7 @@ func (r replica) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) re
 		reply.ReadOnly = true
 	default:
 		fx.Why("refuse-prepare", m.N.String(), string(from), r.promised.String())
-		fx.Send(from, Refused{m.N, r.promised})
+		fx.Send(from, refused{m.N, r.promised})
 		return r
 	}
 	fx.Send(from, reply)
@@ -92,7 +92,7 @@ func (r replica) onPrepare(from engine.NodeID, m Prepare, fx *engine.Effects) re
 }
 
 // whyPromise narrates a promise.
-func (r replica) whyPromise(from engine.NodeID, m Prepare, fx *engine.Effects) {
+func (r replica) whyPromise(from engine.NodeID, m prepare, fx *engine.Effects) {
 	rule := "promise"
 	if r.accepted.Cast() {
 		rule = "promise-in-progress"
@@ -102,11 +102,11 @@ func (r replica) whyPromise(from engine.NodeID, m Prepare, fx *engine.Effects) {
 
 // onPropose accepts a proposal unless a higher ballot was promised (P1a). It need not have promised
 // this ballot.
-func (r replica) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) replica {
+func (r replica) onPropose(from engine.NodeID, m propose, fx *engine.Effects) replica {
 	breaksPromise := m.N.Less(r.promised)
 	if breaksPromise && r.c.checkPromise {
 		fx.Why("check-promise", m.N.String(), string(from), m.Value, r.promised.String())
-		fx.Send(from, Refused{m.N, r.promised})
+		fx.Send(from, refused{m.N, r.promised})
 		return r
 	}
 
@@ -123,13 +123,13 @@ func (r replica) onPropose(from engine.NodeID, m Propose, fx *engine.Effects) re
 	r.accepted = Vote{Ballot: m.N, Value: m.Value}
 	r.promised = ballot.Higher(r.promised, m.N)
 	fx.Fact(factVote, m.N.String(), m.Value)
-	fx.Send(from, Accepted{m.N})
+	fx.Send(from, accepted{m.N})
 	return r
 }
 
 // onCommit writes a decided update regardless of any promise, unless it has a later commit.
 // Proposals accepted up to that ballot are no longer in progress.
-func (r replica) onCommit(from engine.NodeID, m Commit, fx *engine.Effects) replica {
+func (r replica) onCommit(from engine.NodeID, m commit, fx *engine.Effects) replica {
 	if !r.committed.Ballot.Less(m.N) {
 		fx.Why("committed-already", m.N.String(), r.committed.String())
 	} else {
@@ -141,6 +141,6 @@ func (r replica) onCommit(from engine.NodeID, m Commit, fx *engine.Effects) repl
 	if !m.N.Less(r.accepted.Ballot) {
 		r.accepted = Vote{}
 	}
-	fx.Send(from, Committed{m.N, m.For})
+	fx.Send(from, committed{m.N, m.For})
 	return r
 }

@@ -72,43 +72,43 @@ func namedChip(name string, b Ballot, value string) engine.Chip {
 }
 
 // Chip shows the ballot.
-func (m Prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m prepare) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the ballot and the proposal in progress.
-func (m Promise) Chip() engine.Chip { return card.Promise(m.N, m.Accepted) }
+func (m promise) Chip() engine.Chip { return card.Promise(m.N, m.Accepted) }
 
 // Chip shows the ballot.
-func (m Read) Chip() engine.Chip { return namedChip("Read", m.N, "") }
+func (m read) Chip() engine.Chip { return namedChip("Read", m.N, "") }
 
 // Chip shows the row.
-func (m Row) Chip() engine.Chip {
+func (m readReply) Chip() engine.Chip {
 	return engine.Chip{Name: "Row", Payload: []string{rowValue(effectiveWrite(m.Row, m.Plain))}, Tint: engine.Tint(m.N)}
 }
 
 // Chip shows the ballot and the update.
-func (m Propose) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
+func (m propose) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
-func (m Accepted) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m accepted) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the rejected ballot and the promised one.
-func (m Refused) Chip() engine.Chip {
+func (m refused) Chip() engine.Chip {
 	chip := card.Nack(m.N, m.Promised)
 	chip.Name = "Refused"
 	return chip
 }
 
 // Chip shows the ballot and the update.
-func (m Commit) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
+func (m commit) Chip() engine.Chip { return card.Payload(m.N, m.Value) }
 
 // Chip shows the ballot.
-func (m Committed) Chip() engine.Chip { return card.Chip(m.N, "") }
+func (m committed) Chip() engine.Chip { return card.Chip(m.N, "") }
 
 // Chip shows the timestamp and the value.
-func (m Write) Chip() engine.Chip { return namedChip("Write", m.N, m.Value) }
+func (m write) Chip() engine.Chip { return namedChip("Write", m.N, m.Value) }
 
 // Chip shows the timestamp.
-func (m Written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
+func (m written) Chip() engine.Chip { return namedChip("Written", m.N, "") }
 
 // chooseVocabulary implements [declare.Display.Vocabulary]. It gives the messages short names, because Cassandra's own, such as
 // PAXOS_PREPARE_REQ and PAXOS_PREPARE_RSP, are hard to tell apart in a picture.

@@ -235,7 +235,7 @@ func (m incomplete) Text() string {
 type readOK struct {
 	id   string
 	log  entries
-	text string // multipaxos.String(), unless isDiverged
+	text string // log.String(), unless isDiverged
 
 	isDiverged bool          // the log lacks records that the consumer has read
 	resumeAt   fetchPosition // where the consumer then continues
