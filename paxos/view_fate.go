@@ -23,7 +23,9 @@ func (c *cluster) describeFate(before, after *engine.World) progress.Fate {
 			canBeMissed := c.canMiss(after, was.voted.Value)
 			return progress.Fate{Risk: c.describeLostVote(after, was.voted.Value), IsGrave: isChosen && canBeMissed}
 		case now.promised.Less(was.promised):
-			return progress.Fate{Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk."}
+			return progress.Fate{
+				Risk: "Once it restarts, " + card.Name(after, id) + " no longer refuses lower ballots, which puts agreement at risk.",
+			}
 		}
 	}
 	return progress.Fate{}

@@ -205,7 +205,8 @@ func (c *cluster) learnerWaits(w, end *engine.World, delivered []*engine.Message
 		}
 
 		if !wait.CanFinish && c.isCutOff(w, id) {
-			wait.Obstacle = card.Name(w, id) + " is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
+			wait.Obstacle = card.Name(w, id) +
+				" is cut off from every quorum, so it cannot learn from a new ballot. A value can be chosen without any learner."
 		}
 		waits = append(waits, wait)
 	}
@@ -415,13 +416,16 @@ func (c *cluster) describeCapacity(w *engine.World, r *progress.Report) {
 		}
 		r.LacksQuorum = true
 	case unable != nil:
-		r.Capacity = ranked.New(ranked.Quorum, fmt.Sprintf("%s connected to a quorum, but %s not.", listWithVerb(able), listWithVerb(unable)))
+		r.Capacity = ranked.New(ranked.Quorum,
+			fmt.Sprintf("%s connected to a quorum, but %s not.", listWithVerb(able), listWithVerb(unable)))
 		if spoiler, victim := c.findSpoiler(w); spoiler != "" {
-			r.Capacity = r.Capacity.Add(ranked.Request, fmt.Sprintf("Yet %s's retries can keep preempting %s.", card.Name(w, spoiler), card.Name(w, victim)))
+			r.Capacity = r.Capacity.Add(ranked.Request,
+				fmt.Sprintf("Yet %s's retries can keep preempting %s.", card.Name(w, spoiler), card.Name(w, victim)))
 		}
 		r.CapacityFirst = true // the sides of a partition matter more to the user than any one ballot
 	case len(w.Cuts()) == 0 && up != c.acceptors.All(): // the only faults are crashes, so name the surviving acceptors
-		r.Capacity = ranked.New(ranked.Forecast, fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")))
+		r.Capacity = ranked.New(ranked.Forecast,
+			fmt.Sprintf("%s %s up, which is a quorum.", list(c.acceptors.List(up)), prose.Plural(up.Size(), "is", "are")))
 	default:
 		r.Capacity = ranked.New(ranked.Forecast, listWithVerb(able)+" connected to a quorum.")
 	}
@@ -435,7 +439,8 @@ func describeLossToProposer(w *engine.World, m *engine.Message) string {
 	case m.Kind == kindNack:
 		return fmt.Sprintf("A Nack only helps %s to pick its next ballot.", card.Name(w, m.To))
 	case m.Key != p.tried.String() || p.phase == idle:
-		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.", card.Name(w, m.To), w.System().Protocol().Named(m.Key))
+		return fmt.Sprintf("%s is not running ballot %s, so it does not need this reply.",
+			card.Name(w, m.To), w.System().Protocol().Named(m.Key))
 	case p.phase == done, p.phase == accepting && m.Kind == kindPromise:
 		return fmt.Sprintf("%s already has its quorum, so it does not need this reply.", card.Name(w, m.To))
 	}

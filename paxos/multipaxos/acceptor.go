@@ -77,7 +77,8 @@ func (a acceptor) appendSlotFields(fields []engine.Field, firstSlot int) []engin
 		if v.Ballot != last {
 			last, lastText = v.Ballot, v.Ballot.String()
 		}
-		fields = append(fields, engine.Field{ID: join("slot", strconv.Itoa(slot)), Text: join(lastText, stripRequestID(v.Value)), Durable: a.c.persistVote})
+		fields = append(fields,
+			engine.Field{ID: join("slot", strconv.Itoa(slot)), Text: join(lastText, stripRequestID(v.Value)), Durable: a.c.persistVote})
 	}
 	return fields
 }
@@ -229,7 +230,15 @@ func (a acceptor) maybeSendNack(from engine.NodeID, n ballot.Ballot, fx *engine.
 
 // onCrash keeps the durable state.
 func (a acceptor) onCrash(fx *engine.Effects) acceptor {
-	durable := acceptor{c: a.c, server: a.server, promised: a.promised, votes: a.votes, truncated: a.truncated, grant: a.grant, initial: a.initial}
+	durable := acceptor{
+		c:         a.c,
+		server:    a.server,
+		promised:  a.promised,
+		votes:     a.votes,
+		truncated: a.truncated,
+		grant:     a.grant,
+		initial:   a.initial,
+	}
 	if !a.c.persistVote {
 		durable.votes = a.initial.votes.Above(a.truncated)
 	}
@@ -303,5 +312,6 @@ func (a acceptor) whyRefuse(from engine.NodeID, m accept, fx *engine.Effects) {
 	if from == a.server {
 		remark = " The proposal is its own: in this model, a leader does not see its own acceptor's promise."
 	}
-	fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value), a.promised.String(), m.N.String(), strconv.Itoa(m.Slot), remark)
+	fx.Why("check-promise", ballot.At(m.N, m.Slot), string(from), stripRequestID(m.Value),
+		a.promised.String(), m.N.String(), strconv.Itoa(m.Slot), remark)
 }

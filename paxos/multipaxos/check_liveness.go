@@ -25,7 +25,13 @@ func (c *cluster) numbering() *engine.Numbering {
 	if c.leases {
 		return nil
 	}
-	return &engine.Numbering{Name: "ballots", Node: renumberNode, Body: renumberBody, Fact: renumberFact, Premises: []string{factVote, factVoters}}
+	return &engine.Numbering{
+		Name:     "ballots",
+		Node:     renumberNode,
+		Body:     renumberBody,
+		Fact:     renumberFact,
+		Premises: []string{factVote, factVoters},
+	}
 }
 
 func renumberNode(n engine.Node, to func(int) int) engine.Node {

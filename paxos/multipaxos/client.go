@@ -215,7 +215,8 @@ func validateArgs(count int) func(engine.Node, []string) string {
 		case len(rest) != count:
 			return "it takes " + strconv.Itoa(count) + " words, optionally followed by 'via' and a server; got " + strconv.Itoa(len(args))
 		case server != "" && c.serverIndex(string(server)) < 0:
-			return "there is no server " + string(server) + "; expected " + usertext.Nearest(string(server), c.servers.Words(c.servers.All()))
+			return "there is no server " + string(server) + "; expected " +
+				usertext.Nearest(string(server), c.servers.Words(c.servers.All()))
 		}
 		return ""
 	}

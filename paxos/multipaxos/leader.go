@@ -305,7 +305,8 @@ func (s server) onAccepted(from engine.NodeID, m accepted, fx *engine.Effects) s
 	s.proposals[i].voted |= s.c.acceptors.Bit(from)
 	p := s.proposals[i]
 	if !isMajority(p.voted, p.voters) {
-		fx.Why("count-accepted", formatCount(p.voted, p.voters), key, stripRequestID(p.value), string(from), strconv.Itoa(p.slot), s.c.formatSender(s.id, from, fx))
+		fx.Why("count-accepted", formatCount(p.voted, p.voters), key, stripRequestID(p.value),
+			string(from), strconv.Itoa(p.slot), s.c.formatSender(s.id, from, fx))
 		return s
 	}
 	fx.Why("know-chosen", strconv.Itoa(p.slot), stripRequestID(p.value), s.c.acceptors.Names(p.voted), m.N.String())

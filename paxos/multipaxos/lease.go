@@ -96,7 +96,8 @@ func (a acceptor) onReleased(m released, now int64, fx *engine.Effects) acceptor
 
 func (a acceptor) whyLeaseBinds(from engine.NodeID, m prepare, now int64, fx *engine.Effects) {
 	until := strconv.FormatInt(a.grant.until, 10)
-	fx.Why("lease-binds", m.N.String(), string(from), string(a.grant.to), until, strconv.FormatInt(now, 10), a.c.formatSender(a.server, from, fx))
+	fx.Why("lease-binds", m.N.String(), string(from), string(a.grant.to), until,
+		strconv.FormatInt(now, 10), a.c.formatSender(a.server, from, fx))
 }
 
 // onRenew extends the lease if the sender's ballot is still the promised one.

@@ -40,11 +40,14 @@ func TestCostOfACommand(t *testing.T) {
 		}
 		for i := range 3 {
 			cost = enginetest.Deliver(t, enginetest.Play(t, cost.World, fmt.Sprintf("call c1 put lunch %d\ndeliver c1>S1", i)))
-			if cost.Messages(kindAccept, kindAccepted) != test.accepts || cost.Kinds[kindPrepare] != 0 || cost.Kinds[kindDecide] != test.decides {
-				t.Errorf("%v: a command: %v; want %d accepts and answers and %d decides", test.settings, cost.Kinds, test.accepts, test.decides)
+			accepts := cost.Messages(kindAccept, kindAccepted)
+			if accepts != test.accepts || cost.Kinds[kindPrepare] != 0 || cost.Kinds[kindDecide] != test.decides {
+				t.Errorf("%v: a command: %v; want %d accepts and answers and %d decides",
+					test.settings, cost.Kinds, test.accepts, test.decides)
 			}
 			if cost.Delays != 3 {
-				t.Errorf("%v: %d delays; want 2 until the leader knows, and one more until the client and the others do", test.settings, cost.Delays)
+				t.Errorf("%v: %d delays; want 2 until the leader knows, and one more until the client and the others do",
+					test.settings, cost.Delays)
 			}
 		}
 		if op := cost.World.History().Last(); op == nil || op.Value != "2" {
@@ -95,7 +98,8 @@ func FuzzParse(f *testing.F) {
 
 func FuzzStart(f *testing.F) {
 	enginetest.FuzzStart(f, Protocol(), enginetest.Setup{},
-		"A1 voted 3 1.S1 put lunch soup", "A1 promised 2.S2", "S1 tried 3.S1", "S2 knows 1 c9.1 config A2", "S1 snapshot 134", "S1 knows 1 add", "A1", "", "S9 x y")
+		"A1 voted 3 1.S1 put lunch soup", "A1 promised 2.S2", "S1 tried 3.S1", "S2 knows 1 c9.1 config A2",
+		"S1 snapshot 134", "S1 knows 1 add", "A1", "", "S9 x y")
 }
 
 func TestSlotsFormat(t *testing.T) {
@@ -150,7 +154,8 @@ func TestWritesAreShownAsOutcomesAndKeepTheirResults(t *testing.T) {
 		w = enginetest.Play(t, w, "call c1 "+test.call+"\ndeliver c1>S1\ndeliver S1>A2 accept\ndeliver A2>S1 accepted")
 		replies := slices.DeleteFunc(slices.Clone(w.Flight()), func(m engine.Envelope) bool { return m.Kind != kindReply })
 		if got := replies[0].Body.(clientReply); got.Text() != test.result || got.Chip().Details[0] != test.shown {
-			t.Errorf("%s: reply = %q with the label %q, want %q with %q", test.call, got.Text(), got.Chip().Details, test.result, test.shown)
+			t.Errorf("%s: reply = %q with the label %q, want %q with %q", test.call,
+				got.Text(), got.Chip().Details, test.result, test.shown)
 		}
 
 		w = enginetest.Deliver(t, w).World

@@ -91,13 +91,15 @@ func (s server) Fields() []engine.Field {
 		f = append(f, engine.Field{ID: "reported", Text: s.reports.String()})
 	}
 	for _, p := range s.proposals {
-		f = append(f, engine.Field{ID: "slot " + strconv.Itoa(p.slot), Text: stripRequestID(p.value) + ", " + formatCount(p.voted, p.voters) + " votes"})
+		f = append(f, engine.Field{ID: "slot " + strconv.Itoa(p.slot),
+			Text: stripRequestID(p.value) + ", " + formatCount(p.voted, p.voters) + " votes"})
 	}
 	for _, v := range s.queue {
 		f = append(f, engine.Field{ID: "queued", Text: stripRequestID(v)})
 	}
 	if s.snapshotSlot > 0 {
-		f = append(f, engine.Field{ID: "snapshot", Text: "slots 1-" + strconv.Itoa(s.snapshotSlot) + ": " + s.snapshot.String(), Durable: true})
+		f = append(f, engine.Field{ID: "snapshot",
+			Text: "slots 1-" + strconv.Itoa(s.snapshotSlot) + ": " + s.snapshot.String(), Durable: true})
 	}
 	return append(f,
 		engine.Field{ID: "log", Text: s.log.String(), Durable: true},
@@ -178,7 +180,17 @@ func (s server) onMessage(from engine.NodeID, body engine.Body, now int64, fx *e
 // onCrash keeps the durable state and resets the state machine to the snapshot.
 func (s server) onCrash(fx *engine.Effects) server {
 	fx.Why("crash-server", members.Said(s.tried))
-	return server{c: s.c, id: s.id, tried: s.tried, snapshotSlot: s.snapshotSlot, snapshot: s.snapshot, log: s.log, knownPrefix: s.knownPrefix, applied: s.snapshotSlot, state: s.snapshot}
+	return server{
+		c:            s.c,
+		id:           s.id,
+		tried:        s.tried,
+		snapshotSlot: s.snapshotSlot,
+		snapshot:     s.snapshot,
+		log:          s.log,
+		knownPrefix:  s.knownPrefix,
+		applied:      s.snapshotSlot,
+		state:        s.snapshot,
+	}
 }
 
 // onRestart replays the log. The server is a follower, so no client is sent a reply.

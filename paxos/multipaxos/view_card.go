@@ -54,12 +54,14 @@ func (s server) cardAt(now int64) engine.Card {
 	switch s.phase {
 	case preparing:
 		c.State, c.Tint = "candidate", engine.Tint(s.tried)
-		c.Rows = []engine.Row{{Label: "promises", Value: card.Tally(s.c.acceptors, s.promised, s.votersFor(s.firstUnknown())), Tint: c.Tint, Inline: true}}
+		c.Rows = []engine.Row{{Label: "promises", Value: card.Tally(s.c.acceptors, s.promised, s.votersFor(s.firstUnknown())),
+			Tint: c.Tint, Inline: true}}
 	case leading:
 		c.State, c.Tint = "leader", engine.Tint(s.tried)
 		if len(s.proposals) > 0 {
 			p := s.proposals[0]
-			c.Rows = []engine.Row{{Label: "slot " + strconv.Itoa(p.slot), Value: card.Tally(s.c.acceptors, p.voted, p.voters), Tint: c.Tint, Inline: true, Rank: 1}}
+			c.Rows = []engine.Row{{Label: "slot " + strconv.Itoa(p.slot),
+				Value: card.Tally(s.c.acceptors, p.voted, p.voters), Tint: c.Tint, Inline: true, Rank: 1}}
 		}
 	}
 	if s.lease.until > 0 {
@@ -75,7 +77,12 @@ func (s server) cardAt(now int64) engine.Card {
 	if !s.c.executeInOrder { // the state then does not follow from the log
 		c.Rows = append(c.Rows, card.Text("state", "state", s.state.String()))
 	}
-	log := engine.Log{First: s.snapshotSlot + 1, Last: max(s.log.lastSlot(s.snapshotSlot), s.reports.Last()), Chosen: factChosen, At: s.cardEntry}
+	log := engine.Log{
+		First:  s.snapshotSlot + 1,
+		Last:   max(s.log.lastSlot(s.snapshotSlot), s.reports.Last()),
+		Chosen: factChosen,
+		At:     s.cardEntry,
+	}
 	c.Rows = append(c.Rows, engine.Row{Label: "log", Value: log})
 	return c
 }
@@ -111,7 +118,8 @@ func (c *cluster) buildCard(w *engine.World, id engine.NodeID) engine.Card {
 
 	own := w.Node(c.acceptors[c.servers.Index(id)]).(acceptor)
 	if s.snapshotSlot > 0 && max(s.log.Last(), own.votes.Last()) <= s.snapshotSlot+1 { // a longer log needs the room
-		shown.Rows = append(shown.Rows, card.Ranked(card.SecondaryRank, card.Text("snapshot", "snapshot", "up to "+strconv.Itoa(s.snapshotSlot))))
+		shown.Rows = append(shown.Rows,
+			card.Ranked(card.SecondaryRank, card.Text("snapshot", "snapshot", "up to "+strconv.Itoa(s.snapshotSlot))))
 	}
 
 	switch {

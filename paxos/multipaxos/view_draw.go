@@ -50,7 +50,8 @@ func (c *cluster) slotRow(w *engine.World, slot int, selected engine.NodeID) pan
 	row := panel.GridRow{Label: panel.Span{Text: strconv.Itoa(slot)}}
 	for i, id := range c.servers {
 		s, a := w.Node(id).(server), w.Node(c.acceptors[i]).(acceptor)
-		row.Cells = append(row.Cells, panel.Span{Text: c.formatSlotCell(s, a, slot), Node: string(id), Mark: id == selected || c.acceptors[i] == selected})
+		row.Cells = append(row.Cells,
+			panel.Span{Text: c.formatSlotCell(s, a, slot), Node: string(id), Mark: id == selected || c.acceptors[i] == selected})
 	}
 	var values []string
 	for f := range w.Facts().With(factChosen, strconv.Itoa(slot)) {

@@ -36,15 +36,17 @@ func (s server) narrateOpening(before, after *engine.World) progress.Surprise {
 		return progress.Surprise{
 			Mark:     n,
 			Headline: name + " starts Phase 1 for a log: a row of numbered slots.",
-			Reason:   "Each slot is one Paxos, which chooses one command of a client. Every server is a proposer, an acceptor and a learner.",
+			Reason: "Each slot is one Paxos, which chooses one command of a client. Every server is a proposer, " +
+				"an acceptor and a learner.",
 		}
 	}
 	if promise, isNew := card.FindNewFact(before, after, factPromise); isNew && s.phase == preparing {
 		return progress.Surprise{
-			Mark:     "promised",
-			Headline: card.Name(after, s.c.servers[s.c.acceptors.Index(promise.Node)]) + " promises ballot " + n + ", for every slot at once.",
-			Plural:   "{node} promise ballot " + n + ", for every slot at once.",
-			Reason:   "Prepare carries no value, so it need not wait for the commands.",
+			Mark: "promised",
+			Headline: card.Name(after, s.c.servers[s.c.acceptors.Index(promise.Node)]) +
+				" promises ballot " + n + ", for every slot at once.",
+			Plural: "{node} promise ballot " + n + ", for every slot at once.",
+			Reason: "Prepare carries no value, so it need not wait for the commands.",
 		}
 	}
 	if proposed, isNew := card.FindNewFact(before, after, factFree); isNew && old.phase == leading {

@@ -105,11 +105,14 @@ func (s server) whyTakeOffice(fx *engine.Effects) {
 	case len(adopted) > 1:
 		outcome, reason = leads+"must propose the highest votes in "+nameSlots(adopted), s.explainAdopted(adopted)
 	case len(adopted) == 1:
-		outcome, reason = leads+"must propose the highest vote in "+nameSlots(adopted)+": "+quoteVote(adopted[0].Vote), s.explainAdopted(adopted)
+		outcome, reason = leads+"must propose the highest vote in "+nameSlots(adopted)+": "+quoteVote(adopted[0].Vote),
+			s.explainAdopted(adopted)
 	case hasGap:
-		outcome, reason = leads+"fills slot "+strconv.Itoa(gap)+" with a no-op", "No promise reports a vote there, and later slots wait for this gap"
+		outcome, reason = leads+"fills slot "+strconv.Itoa(gap)+" with a no-op",
+			"No promise reports a vote there, and later slots wait for this gap"
 	case unknown >= 0:
-		reason = "A promise reports " + quoteVote(s.reports[unknown].Vote) + " in slot " + strconv.Itoa(s.reports[unknown].Slot) + ", which may be chosen"
+		reason = "A promise reports " + quoteVote(s.reports[unknown].Vote) + " in slot " +
+			strconv.Itoa(s.reports[unknown].Slot) + ", which may be chosen"
 	}
 	if adopted != nil && hasGap {
 		reason += ". Slot " + strconv.Itoa(gap) + " is a gap without a vote, so a no-op fills it"

@@ -136,7 +136,8 @@ func (s server) asContender(w *engine.World) card.Contender {
 // server in its current ballot.
 func (s server) projectReplies(w *engine.World) (promised set, voted map[int]set) {
 	_, delivered := w.Drain(func(m *engine.Message) bool {
-		return (m.From == s.id && (m.Kind == kindPrepare || m.Kind == kindAccept)) || (m.To == s.id && (m.Kind == kindPromise || m.Kind == kindAccepted))
+		return (m.From == s.id && (m.Kind == kindPrepare || m.Kind == kindAccept)) ||
+			(m.To == s.id && (m.Kind == kindPromise || m.Kind == kindAccepted))
 	})
 	voted = map[int]set{}
 	for _, m := range delivered {

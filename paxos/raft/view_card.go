@@ -146,7 +146,12 @@ func (s server) cardLog() engine.Log {
 	log := engine.Log{First: s.snapshot.index + 1, Last: len(s.log), Chosen: factCommitted}
 	log.At = func(index int) engine.Entry {
 		e := s.log[index-1]
-		return engine.Entry{Text: commandLabel(e.value), Value: e.String(), Tint: engine.Tint{Round: e.term}, Committed: index <= s.commitIndex}
+		return engine.Entry{
+			Text:      commandLabel(e.value),
+			Value:     e.String(),
+			Tint:      engine.Tint{Round: e.term},
+			Committed: index <= s.commitIndex,
+		}
 	}
 
 	// With a key-value store or a queue, the picture is about the clients, and match indexes would be clutter.

@@ -71,7 +71,8 @@ func (s server) describeDisplaced(w *engine.World, known int) string {
 	if displaced == nil {
 		return ""
 	}
-	return "That displaces " + listCommands(displaced) + " on " + prose.List(card.Names(w, slices.Compact(holders))) + ", which can no longer be committed."
+	return "That displaces " + listCommands(displaced) + " on " + prose.List(card.Names(w, slices.Compact(holders))) +
+		", which can no longer be committed."
 }
 
 // listCommands names the first few commands, and counts the rest.

@@ -47,7 +47,8 @@ func (cl client) Fields() []engine.Field {
 	case cl.phase == idle:
 		f = []engine.Field{{ID: "phase", Text: "idle"}}
 	case cl.phase == querying:
-		f = []engine.Field{{ID: "asking", Text: "to " + cl.opName()}, {ID: "replies", Text: cl.formatReplies()}, {ID: "newest", Text: cl.best.String()}}
+		f = []engine.Field{{ID: "asking", Text: "to " + cl.opName()}, {ID: "replies", Text: cl.formatReplies()},
+			{ID: "newest", Text: cl.best.String()}}
 	case cl.isWrite:
 		f = []engine.Field{{ID: "writing", Text: cl.best.String()}, {ID: "acks", Text: cl.formatReplies()}}
 	default:

@@ -15,13 +15,15 @@ func (cl client) Card() engine.Card {
 	switch {
 	case cl.phase == querying:
 		c.State = "query"
-		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("newest", "newest", cl.best)), card.Count("replies", "replies", cl.replies, cl.phaseQuorum(), Stamp{}))
+		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("newest", "newest", cl.best)),
+			card.Count("replies", "replies", cl.replies, cl.phaseQuorum(), Stamp{}))
 	case cl.phase == updating:
 		c.State = "write back"
 		if cl.isWrite {
 			c.State = "update"
 		}
-		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("value", "", cl.best)), card.Count("acks", "acks", cl.replies, cl.phaseQuorum(), Stamp{}))
+		c.Rows = append(c.Rows, card.Ranked(1, card.Vote("value", "", cl.best)),
+			card.Count("acks", "acks", cl.replies, cl.phaseQuorum(), Stamp{}))
 	}
 	return c
 }

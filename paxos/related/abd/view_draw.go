@@ -81,7 +81,8 @@ func (cl client) statusRow(id engine.NodeID, mark bool) []panel.Span {
 	if told == "" {
 		told = "-"
 	}
-	return []panel.Span{{Text: string(id), Node: string(id), Mark: mark}, {Text: doing, Mark: mark}, {Text: answers, Mark: mark}, {Text: told, Mark: mark}}
+	return []panel.Span{{Text: string(id), Node: string(id), Mark: mark}, {Text: doing, Mark: mark},
+		{Text: answers, Mark: mark}, {Text: told, Mark: mark}}
 }
 
 // heldRow returns the grid row for one write.

@@ -56,7 +56,8 @@ func (p proposer) Fields() []engine.Field {
 		f = append(f, engine.Field{ID: "preparing", Text: p.change}, engine.Field{ID: "promises", Text: p.c.formatCount(p.replies)},
 			engine.Field{ID: "reported", Text: p.best.String()})
 	case accepting:
-		f = append(f, engine.Field{ID: "accepting", Text: p.value + " (" + p.change + ")"}, engine.Field{ID: "accepted", Text: p.formatProgress()})
+		f = append(f, engine.Field{ID: "accepting", Text: p.value + " (" + p.change + ")"},
+			engine.Field{ID: "accepted", Text: p.formatProgress()})
 	case collecting:
 		f = append(f, engine.Field{ID: "collecting", Text: p.ballot.String()}, engine.Field{ID: "removed", Text: p.formatProgress()})
 	}
@@ -263,7 +264,14 @@ func (p proposer) onGiveUpTimer(fx *engine.Effects) proposer {
 func (p proposer) respond(outcome engine.Outcome, answer string, fx *engine.Effects) proposer {
 	fx.Return(p.op, outcome, answer, p.ballot.String())
 	fx.Disarm(giveUpTimer)
-	done := proposer{c: p.c, tried: p.tried, seen: p.seen, next: p.next, nextBase: p.nextBase, lastResponse: p.change + ": " + outcome.String()}
+	done := proposer{
+		c:            p.c,
+		tried:        p.tried,
+		seen:         p.seen,
+		next:         p.next,
+		nextBase:     p.nextBase,
+		lastResponse: p.change + ": " + outcome.String(),
+	}
 	if outcome == engine.OK {
 		done.lastResponse = p.change + ": " + answer
 	} else {

@@ -23,7 +23,8 @@ func (p proposer) Card() engine.Card {
 		}
 	case accepting:
 		c.State = "phase 2"
-		c.Rows = append(c.Rows, card.Ranked(1, card.Text("state", "", p.value)), card.Count("accepts", "accepted", p.replies, quorum, p.ballot))
+		c.Rows = append(c.Rows, card.Ranked(1, card.Text("state", "", p.value)),
+			card.Count("accepts", "accepted", p.replies, quorum, p.ballot))
 	case collecting:
 		c.State = "collecting"
 		c.Rows = append(c.Rows, card.Count("removed", "removed", p.replies, quorum, p.ballot))

@@ -53,7 +53,8 @@ func (co coordinator) Fields() []engine.Field {
 	case opened:
 		return append(f, engine.Field{ID: "phase", Text: "open to all"})
 	case accepting:
-		return append(f, engine.Field{ID: "accepting", Text: co.value}, engine.Field{ID: "accepted", Text: co.c.formatCount(co.replies, co.tried)})
+		return append(f, engine.Field{ID: "accepting", Text: co.value},
+			engine.Field{ID: "accepted", Text: co.c.formatCount(co.replies, co.tried)})
 	}
 	return append(f, engine.Field{ID: "knows", Text: co.value})
 }

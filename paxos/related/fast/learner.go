@@ -44,7 +44,9 @@ func (l learner) Step(in engine.Input, fx *engine.Effects) engine.Node {
 // countVote adds a vote to the tallies of a proposer or learner, unless that node already knows the
 // outcome. It returns the new tallies, and the value if this vote completes a quorum: a fast quorum
 // in a fast ballot. Votes for different ballots or values never add up.
-func (c *cluster) countVote(heard []tally, known string, from engine.NodeID, m accepted, fx *engine.Effects) (updated []tally, learnt string) {
+func (c *cluster) countVote(
+	heard []tally, known string, from engine.NodeID, m accepted, fx *engine.Effects,
+) (updated []tally, learnt string) {
 	vote := Vote{Ballot: m.N, Value: m.Value}
 	by := votersOf(heard, vote)
 	switch who := c.acceptors.Bit(from); {

@@ -47,19 +47,23 @@ func paramSpecs() []engine.Param {
 		{Name: "acceptors", Help: "number of acceptors", Kind: engine.Int, Default: "4", Min: 1, Max: members.Most},
 		{Name: "learners", Help: "number of learners", Kind: engine.Int, Default: "1", Max: members.Most},
 		{Name: "classic", Help: "quorums of Phase 1 and of classic ballots: " + sets.Forms, Kind: engine.Words, Default: "majority"},
-		{Name: "fast", Help: "fast quorums, in the same notation; 'enough': the smallest size at which any classic quorum intersects any two fast quorums", Kind: engine.Words, Default: smallestFastQuorums},
-		{Name: "wait", Help: "a coordinator with a quorum of promises waits for more until its timer fires", Kind: engine.Bool, Default: "false"},
+		{Name: "fast", Kind: engine.Words, Default: smallestFastQuorums,
+			Help: "fast quorums, in the same notation; 'enough': " +
+				"the smallest size at which any classic quorum intersects any two fast quorums"},
+		{Name: "wait", Kind: engine.Bool, Default: "false",
+			Help: "a coordinator with a quorum of promises waits for more until its timer fires"},
 	}
 }
 
 // roleSpecs declares the node roles with their client operations and timers.
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: "coordinator", Plural: "coordinators", Suspends: suspendsCoordinator, Early: engine.BeforeCalls, Column: 0, Hue: true, Says: coordinatorSays(), Timers: []engine.TimerSpec{
-			{Name: openTimer, Ticks: [2]int{30, 50}, Help: "start a fast ballot, open to all proposals"},
-			{Name: recoverTimer, Ticks: [2]int{80, 120}, Bar: true, Help: "start a classic ballot to recover from a collision"},
-			{Name: chooseTimer, Ticks: [2]int{6, 6}, Help: "stop waiting for promises and use those received"},
-		}},
+		{ID: "coordinator", Plural: "coordinators", Suspends: suspendsCoordinator, Early: engine.BeforeCalls,
+			Column: 0, Hue: true, Says: coordinatorSays(), Timers: []engine.TimerSpec{
+				{Name: openTimer, Ticks: [2]int{30, 50}, Help: "start a fast ballot, open to all proposals"},
+				{Name: recoverTimer, Ticks: [2]int{80, 120}, Bar: true, Help: "start a classic ballot to recover from a collision"},
+				{Name: chooseTimer, Ticks: [2]int{6, 6}, Help: "stop waiting for promises and use those received"},
+			}},
 		{ID: "proposer", Plural: "proposers", Workload: engine.Workload{Think: [2]int{55, 70}, Next: proposeOnce}, Column: 0, Hue: true,
 			Says: engine.Phrases("wants {proposes}", "accepted: {heard}", "learned {knows} ✓"),
 			Calls: []engine.CallSpec{{

@@ -21,7 +21,8 @@ func (co coordinator) Card() engine.Card {
 		c.Rows = append(c.Rows, card.Text("value", "", "any"))
 	case accepting:
 		c.State = "phase 2"
-		c.Rows = append(c.Rows, card.Text("value", "", co.value), card.Count("accepts", "accepted", co.replies, co.c.quorumFor(co.tried), co.tried))
+		c.Rows = append(c.Rows, card.Text("value", "", co.value),
+			card.Count("accepts", "accepted", co.replies, co.c.quorumFor(co.tried), co.tried))
 	case done:
 		c.State = "done"
 		c.Rows = append(c.Rows, card.Text("chosen", "knows", co.value))

@@ -151,7 +151,15 @@ func (j journalnode) refuseCall(to engine.NodeID, r callID, call, reason string,
 
 // onCrash keeps only the durable state.
 func (j journalnode) onCrash(fx *engine.Effects) journalnode {
-	durable := journalnode{cluster: j.cluster, id: j.id, lastPromisedEpoch: j.lastPromisedEpoch, lastWriterEpoch: j.lastWriterEpoch, segments: j.segments, recoveries: j.recoveries, initial: j.initial}
+	durable := journalnode{
+		cluster:           j.cluster,
+		id:                j.id,
+		lastPromisedEpoch: j.lastPromisedEpoch,
+		lastWriterEpoch:   j.lastWriterEpoch,
+		segments:          j.segments,
+		recoveries:        j.recoveries,
+		initial:           j.initial,
+	}
 	durable, lost := durable.loseUnpersisted(j.openSegment, fx)
 	if !lost {
 		fx.Why("down", j.segments.String())

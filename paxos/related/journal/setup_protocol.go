@@ -32,26 +32,34 @@ func Protocol() *engine.Protocol {
 		Params: []engine.Param{
 			{Name: "namenodes", Help: "NameNodes", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 			{Name: "journalnodes", Help: "JournalNodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
-			{Name: "begin", Help: "active: NN1 is the writer of epoch 1, with its first segment open; standby: there is no writer", Kind: engine.Word, Default: "active", Choices: []string{"active", "standby"}},
-			{Name: "fencing", Help: "kill: a NameNode kills the others before it becomes active, as sshfence does; none: it does not, as with shell(/bin/true)", Kind: engine.Word, Default: "none", Choices: []string{"none", "kill"}},
+			{Name: "begin", Kind: engine.Word, Default: "active", Choices: []string{"active", "standby"},
+				Help: "active: NN1 is the writer of epoch 1, with its first segment open; standby: there is no writer"},
+			{Name: "fencing", Kind: engine.Word, Default: "none", Choices: []string{"none", "kill"},
+				Help: "kill: a NameNode kills the others before it becomes active, as sshfence does; none: it does not, " +
+					"as with shell(/bin/true)"},
 		},
 		Roles:  roleSpecs(),
 		Kinds:  messageKinds(),
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Labels: vocabulary.MustLabels(labelsText),
-		Limits: []engine.Limit{{Name: "recovery", Help: "the last phase a NameNode may reach while becoming active: 2 newEpoch, 3 prepareRecovery, 4 acceptRecovery, 5 finalizeLogSegment, 6 startLogSegment", Over: exceedsRecovery}},
-		Build:  buildSetup,
+		Limits: []engine.Limit{{Name: "recovery",
+			Help: "the last phase a NameNode may reach while becoming active: 2 newEpoch, 3 prepareRecovery, 4 acceptRecovery, " +
+				"5 finalizeLogSegment, 6 startLogSegment", Over: exceedsRecovery}},
+		Build: buildSetup,
 	}
 }
 
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: "namenode", Name: "NameNode", Plural: "NameNodes", Workload: engine.Workload{Think: [2]int{10, 40}, Next: nextRequest}, Column: 0, Hue: true, Summary: []string{"role", "epoch", "answers"},
-			Says:   engine.Phrases("{role}", "epoch {epoch}", "replies {answers}", "durable {durable}", "result: {told}"),
-			Leads:  func(n engine.Node) bool { return n.(namenode).isWriter() },
-			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{70, 70}, Bar: true, Help: "stop waiting for a majority; the process exits"}}, Calls: callSpecs()},
-		{ID: "journalnode", Name: "JournalNode", Plural: "JournalNodes", Column: 1, Hub: true, Summary: []string{"lastPromisedEpoch", "segments"}, Strip: editLogStrip(),
+		{ID: "namenode", Name: "NameNode", Plural: "NameNodes", Workload: engine.Workload{Think: [2]int{10, 40}, Next: nextRequest},
+			Column: 0, Hue: true, Summary: []string{"role", "epoch", "answers"},
+			Says:  engine.Phrases("{role}", "epoch {epoch}", "replies {answers}", "durable {durable}", "result: {told}"),
+			Leads: func(n engine.Node) bool { return n.(namenode).isWriter() },
+			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{70, 70}, Bar: true,
+				Help: "stop waiting for a majority; the process exits"}}, Calls: callSpecs()},
+		{ID: "journalnode", Name: "JournalNode", Plural: "JournalNodes", Column: 1, Hub: true,
+			Summary: []string{"lastPromisedEpoch", "segments"}, Strip: editLogStrip(),
 			Says: engine.Phrases("promised {lastPromisedEpoch|0}", "accepted {accepted}")},
 	}
 }
@@ -59,7 +67,8 @@ func roleSpecs() []engine.Role {
 func callSpecs() []engine.CallSpec {
 	return []engine.CallSpec{
 		{Name: opActive, Help: "become the active NameNode, restarting it if it has stopped", Refuse: validateTransition},
-		{Name: opEdit, Args: []engine.ArgSpec{{Name: "number", Optional: true}}, Help: "write a batch of one or more edits", Refuse: validateEdit},
+		{Name: opEdit, Args: []engine.ArgSpec{{Name: "number", Optional: true}},
+			Help: "write a batch of one or more edits", Refuse: validateEdit},
 		{Name: opRoll, Help: "finalize the segment and start the next", Refuse: validateIsActive},
 		{Name: opList, Help: "list the files; the reply names the last edit that it reflects", Refuse: validateIsActive},
 	}

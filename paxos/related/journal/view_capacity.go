@@ -37,5 +37,10 @@ func (c *cluster) reportProgress(w *engine.World) progress.Report {
 	if sentences == nil {
 		sentences = []string{"No NameNode is running."}
 	}
-	return progress.Report{Capacity: progress.RankCapacity(!canWrite, sentences...), CapacityFirst: true, LacksQuorum: !canWrite, IsBlocked: !canWrite}
+	return progress.Report{
+		Capacity:      progress.RankCapacity(!canWrite, sentences...),
+		CapacityFirst: true,
+		LacksQuorum:   !canWrite,
+		IsBlocked:     !canWrite,
+	}
 }

@@ -80,13 +80,15 @@ func (co coordinator) Fields() []engine.Field {
 	if co.phase == idle {
 		f = append(f, engine.Field{ID: "phase", Text: "idle"})
 	} else {
-		f = append(f, engine.Field{ID: "operation", Text: co.change}, engine.Field{ID: co.phaseFieldID(), Text: co.c.formatCount(co.countedReplies())})
+		f = append(f, engine.Field{ID: "operation", Text: co.change},
+			engine.Field{ID: co.phaseFieldID(), Text: co.c.formatCount(co.countedReplies())})
 	}
 	if co.phase == proposing || co.phase == committing || co.phase == writing {
 		f = append(f, engine.Field{ID: "proposal", Text: co.value})
 	}
 	if co.phase != idle && co.phase != writing {
-		f = append(f, engine.Field{ID: "in-progress", Text: co.accepted.String()}, engine.Field{ID: "latest", Text: co.latestCommit.String()})
+		f = append(f, engine.Field{ID: "in-progress", Text: co.accepted.String()},
+			engine.Field{ID: "latest", Text: co.latestCommit.String()})
 	}
 	if co.ordinary.Cast() {
 		f = append(f, engine.Field{ID: "ordinary", Text: co.ordinary.String()})
@@ -179,7 +181,17 @@ func (co coordinator) onCall(in engine.Input, fx *engine.Effects) coordinator {
 // prepare starts a Paxos instance in a new ballot, and narrates that with the given rule.
 func (co coordinator) prepare(self engine.NodeID, rule string, fx *engine.Effects) coordinator {
 	co.tried = co.nextBallot(self)
-	co = coordinator{c: co.c, tried: co.tried, seen: co.seen, clock: co.clock, now: co.now, op: co.op, change: co.change, ballot: co.tried, phase: preparing}
+	co = coordinator{
+		c:      co.c,
+		tried:  co.tried,
+		seen:   co.seen,
+		clock:  co.clock,
+		now:    co.now,
+		op:     co.op,
+		change: co.change,
+		ballot: co.tried,
+		phase:  preparing,
+	}
 	fx.Why(rule, co.ballot.String(), co.change, co.c.replicas.Names(co.c.recipients(co.ballot)))
 	fx.Arm(retryTimer)
 	fx.Broadcast(co.c.replicas.List(co.c.recipients(co.ballot)), prepare{co.ballot, co.c.version2 && !co.isRead()})

@@ -15,7 +15,8 @@ func (co coordinator) onPromise(from engine.NodeID, m promise, fx *engine.Effect
 
 	co = co.recordPromise(from, m, fx)
 	if !co.c.quorum.Has(co.replies) {
-		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted), members.Said(co.latestCommit), co.change, string(from))
+		fx.Why("count-promise", co.c.formatCount(co.replies), m.N.String(), members.Said(co.accepted),
+			members.Said(co.latestCommit), co.change, string(from))
 		return co
 	}
 

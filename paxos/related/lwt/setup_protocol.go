@@ -40,14 +40,18 @@ func Protocol() *engine.Protocol {
 			{Name: "coordinators", Help: "number of coordinators", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 			{Name: "replicas", Help: "number of replicas of the partition", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 			{Name: "quorum", Help: "quorums: " + sets.Forms, Kind: engine.Words, Default: "majority"},
-			{Name: "contact", Help: "which replicas a coordinator sends to: all, or one quorum, a different one in each round", Kind: engine.Word, Default: "all", Choices: []string{"all", "quorum"}, Most: "all"},
-			{Name: "version", Help: "protocol variant: v1 reads the row in a separate round; in v2 the promise carries the row, which can complete a read",
+			{Name: "contact", Kind: engine.Word, Default: "all", Choices: []string{"all", "quorum"}, Most: "all",
+				Help: "which replicas a coordinator sends to: all, or one quorum, a different one in each round"},
+			{Name: "version", Help: "protocol variant: v1 reads the row in a separate round; in v2 the promise carries the row, " +
+				"which can complete a read",
 				Kind: engine.Word, Default: "v1", Choices: []string{"v1", "v2"}},
-			{Name: "commit", Help: "when the client is told that its update is applied: once a quorum has written it, or as soon as it is decided",
+			{Name: "commit", Help: "when the client is told that its update is applied: once a quorum has written it, " +
+				"or as soon as it is decided",
 				Kind: engine.Word, Default: "quorum", Choices: []string{"quorum", "any"}},
 		},
 		Roles: []engine.Role{
-			{ID: "coordinator", Plural: "coordinators", Workload: coordinatorWorkload(), Column: 0, Hue: true, Clock: true, Calls: callSpecs(),
+			{ID: "coordinator", Plural: "coordinators", Workload: coordinatorWorkload(),
+				Column: 0, Hue: true, Clock: true, Calls: callSpecs(),
 				Timers: []engine.TimerSpec{
 					{Name: retryTimer, Ticks: [2]int{110, 200}, Help: "retry with a higher ballot"},
 					{Name: timeoutTimer, Ticks: [2]int{400, 400}, Bar: true, Help: "stop waiting and report the outcome to the client"},
@@ -58,8 +62,9 @@ func Protocol() *engine.Protocol {
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Labels: vocabulary.MustLabels(labelsText),
-		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a coordinator may use, counted from its clock", Default: 3, Over: exceedsRoundLimit}},
-		Build:  buildSetup,
+		Limits: []engine.Limit{{Name: "ballots", Help: "the highest round a coordinator may use, counted from its clock",
+			Default: 3, Over: exceedsRoundLimit}},
+		Build: buildSetup,
 	}
 }
 

@@ -53,7 +53,8 @@ func paramSpecs() []engine.Param {
 	return []engine.Param{
 		{Name: "nodes", Help: "number of nodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 		{Name: "clients", Help: "number of clients", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
-		{Name: "decide", Help: "what decides: the first node that accepts, or the most votes among those the client has received", Kind: engine.Word, Default: "first", Choices: []string{"first", "most"}},
+		{Name: "decide", Kind: engine.Word, Default: "first", Choices: []string{"first", "most"},
+			Help: "what decides: the first node that accepts, or the most votes among those the client has received"},
 	}
 }
 

@@ -71,7 +71,8 @@ func (a acceptor) onP2a(from engine.NodeID, m p2a, fx *engine.Effects) acceptor 
 	if m.b == a.ballot {
 		fx.Why("accept", ballot.At(m.b, m.slot), m.Command.String(), strconv.Itoa(m.slot), m.Op, m.b.String())
 	} else {
-		fx.Why("accept-equal-ballot", ballot.At(m.b, m.slot), m.Command.String(), members.Said(a.ballot), m.Op, m.b.String(), strconv.Itoa(m.slot))
+		fx.Why("accept-equal-ballot", ballot.At(m.b, m.slot), m.Command.String(),
+			members.Said(a.ballot), m.Op, m.b.String(), strconv.Itoa(m.slot))
 	}
 	a.ballot = a.c.acceptance.Raise(a.ballot, m.b)
 	vote := ballot.Vote{Ballot: m.b, Value: m.Command.String()}

@@ -109,7 +109,8 @@ func (cm commander) onP2b(in engine.Input, m p2b, fx *engine.Effects) commander 
 		fx.Why("p2b", string(in.From), ballot.At(p.b, p.slot), cm.c.formatCount(p.acceptedBy), strconv.Itoa(p.slot))
 		return cm
 	}
-	fx.Why("p2b-majority", string(in.From), ballot.At(p.b, p.slot), cm.c.acceptors.Names(p.acceptedBy), p.Command.String(), strconv.Itoa(p.slot), p.Op)
+	fx.Why("p2b-majority", string(in.From), ballot.At(p.b, p.slot), cm.c.acceptors.Names(p.acceptedBy),
+		p.Command.String(), strconv.Itoa(p.slot), p.Op)
 	fx.Quorum(cm.c.acceptors.List(p.acceptedBy)...)
 	fx.Broadcast(cm.c.replicas, decision{p.slot, p.Command})
 	return cm.closePvalue(i, fx)

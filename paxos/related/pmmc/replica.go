@@ -103,7 +103,8 @@ func (r replica) onRequest(m request, fx *engine.Effects) replica {
 func (r replica) propose(fx *engine.Effects) replica {
 	for len(r.requests) > 0 {
 		if r.slotIn >= r.slotOut+r.c.window {
-			fx.Why("window-full", r.requests[0].String(), strconv.Itoa(r.slotIn), strconv.Itoa(r.slotOut), strconv.Itoa(r.c.window), r.requests[0].Op)
+			fx.Why("window-full", r.requests[0].String(), strconv.Itoa(r.slotIn),
+				strconv.Itoa(r.slotOut), strconv.Itoa(r.c.window), r.requests[0].Op)
 			return r
 		}
 		if r.decisions.commandAt(r.slotIn) == (Command{}) {

@@ -50,10 +50,13 @@ func Protocol() *engine.Protocol {
 // paramSpecs declares the protocol's configuration parameters.
 func paramSpecs() []engine.Param {
 	return []engine.Param{
-		{Name: "failures", Help: "failures tolerated, f: there are f+1 replicas, f+1 leaders and 2f+1 acceptors", Kind: engine.Int, Default: "1", Min: 1, Max: 3},
+		{Name: "failures", Kind: engine.Int, Default: "1", Min: 1, Max: 3,
+			Help: "failures tolerated, f: there are f+1 replicas, f+1 leaders and 2f+1 acceptors"},
 		{Name: "clients", Help: "number of clients", Kind: engine.Int, Default: "1", Min: 1, Max: 3},
-		{Name: "window", Help: "WINDOW: how many slots a replica may propose beyond those it has performed", Kind: engine.Int, Default: "5", Min: 1, Max: 9},
-		{Name: "scouting", Help: "when a preempted leader spawns a new scout: when its timer fires, or immediately, as in the paper's first version", Kind: engine.Word, Default: "by-timer", Choices: []string{"by-timer", "at-once"}},
+		{Name: "window", Kind: engine.Int, Default: "5", Min: 1, Max: 9,
+			Help: "WINDOW: how many slots a replica may propose beyond those it has performed"},
+		{Name: "scouting", Kind: engine.Word, Default: "by-timer", Choices: []string{"by-timer", "at-once"},
+			Help: "when a preempted leader spawns a new scout: when its timer fires, or immediately, as in the paper's first version"},
 	}
 }
 
@@ -63,14 +66,21 @@ func roleSpecs() []engine.Role {
 		return []engine.TimerSpec{{Name: resendTimer, Periodic: true, Ticks: [2]int{ticks, ticks}, Help: help}}
 	}
 	return []engine.Role{
-		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Client: true, Says: engine.Phrases("pending: {waiting}", "result: {told}"), Timers: resendTimers(100, "resend the command to the replicas"),
-			Calls: []engine.CallSpec{{Name: "request", Args: []engine.ArgSpec{{Name: "op"}}, Help: "send a command to all replicas", Refuse: validateRequest}}},
-		{ID: roleReplica, Plural: "replicas", Column: 1, Summary: []string{"slot_out", "proposals", "state"}, Strip: replicaStrip(), Says: engine.Phrases("proposes {proposals}"), Timers: resendTimers(70, "resend undecided proposals to the leaders")},
-		{ID: roleLeader, Plural: "leaders", Suspends: suspendsScout, Early: suspendsScout, Column: 2, Hue: true, Leads: isActiveLeader, Says: leaderSays,
+		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Client: true,
+			Says: engine.Phrases("pending: {waiting}", "result: {told}"), Timers: resendTimers(100, "resend the command to the replicas"),
+			Calls: []engine.CallSpec{{Name: "request", Args: []engine.ArgSpec{{Name: "op"}},
+				Help: "send a command to all replicas", Refuse: validateRequest}}},
+		{ID: roleReplica, Plural: "replicas", Column: 1, Summary: []string{"slot_out", "proposals", "state"}, Strip: replicaStrip(),
+			Says: engine.Phrases("proposes {proposals}"), Timers: resendTimers(70, "resend undecided proposals to the leaders")},
+		{ID: roleLeader, Plural: "leaders", Suspends: suspendsScout, Early: suspendsScout,
+			Column: 2, Hue: true, Leads: isActiveLeader, Says: leaderSays,
 			Timers: []engine.TimerSpec{{Name: scoutTimer, Ticks: [2]int{50, 100}, Bar: true, Help: "spawn a scout with a higher ballot"}}},
-		{ID: roleScout, Plural: "scouts", Column: 2, Says: engine.Phrases("scout {scout}"), Timers: resendTimers(40, "resend p1a to acceptors that have not replied")},
-		{ID: roleCommander, Plural: "commanders", Column: 2, Says: engine.Phrases("commander {commander}"), Timers: resendTimers(40, "resend p2a to acceptors that have not replied")},
-		{ID: roleAcceptor, Plural: "acceptors", Column: 3, Hub: true, Alike: true, Strip: acceptorStrip(), Says: engine.Phrases("promised {ballot_num}")},
+		{ID: roleScout, Plural: "scouts", Column: 2, Says: engine.Phrases("scout {scout}"),
+			Timers: resendTimers(40, "resend p1a to acceptors that have not replied")},
+		{ID: roleCommander, Plural: "commanders", Column: 2, Says: engine.Phrases("commander {commander}"),
+			Timers: resendTimers(40, "resend p2a to acceptors that have not replied")},
+		{ID: roleAcceptor, Plural: "acceptors", Column: 3, Hub: true, Alike: true,
+			Strip: acceptorStrip(), Says: engine.Phrases("promised {ballot_num}")},
 	}
 }
 

@@ -21,7 +21,10 @@ func (r replica) Card() engine.Card {
 		}
 		return engine.Entry{Text: r.proposals.commandAt(slot).Op}
 	}}
-	return engine.Card{Width: 16, Rows: []engine.Row{card.Text("slot_out", "slot_out", strconv.Itoa(r.slotOut)), {Label: "log", Value: log}}}
+	return engine.Card{
+		Width: 16,
+		Rows:  []engine.Row{card.Text("slot_out", "slot_out", strconv.Itoa(r.slotOut)), {Label: "log", Value: log}},
+	}
 }
 
 // Card shows the leader's ballot, and whether a majority has adopted it.

@@ -37,10 +37,14 @@ func Protocol() *engine.Protocol {
 		},
 		Roles: []engine.Role{
 			{ID: "coordinator", Plural: "coordinators", Workload: engine.Workload{Next: commitOnce}, Column: 0,
-				Calls:  []engine.CallSpec{{Name: "commit", Help: "commit the transaction at all databases, or at none", Refuse: validateCommit}},
-				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{50, 50}, Bar: true, Help: "stop waiting for votes and abort"}}},
-			{ID: "database", Plural: "databases", Suspends: suspendsTimeout, Early: engine.BeforeCalls, Column: 1, Hub: true, Alike: true, Strip: databaseStrip(),
-				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{70, 90}, Bar: true, Help: "before voting: abort; in doubt: ask the other nodes for the outcome"}}},
+				Calls: []engine.CallSpec{{Name: "commit",
+					Help: "commit the transaction at all databases, or at none", Refuse: validateCommit}},
+				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{50, 50},
+					Bar: true, Help: "stop waiting for votes and abort"}}},
+			{ID: "database", Plural: "databases", Suspends: suspendsTimeout, Early: engine.BeforeCalls,
+				Column: 1, Hub: true, Alike: true, Strip: databaseStrip(),
+				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{70, 90}, Bar: true,
+					Help: "before voting: abort; in doubt: ask the other nodes for the outcome"}}},
 		},
 		Kinds: []engine.Kind{
 			{ID: kindPrepare, Short: "prepare", Name: "Prepare"},
@@ -71,7 +75,8 @@ func validateCommit(n engine.Node, _ []string) string {
 // buildSetup returns the initial nodes, the properties and the panels for a configuration.
 func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	for _, line := range cfg.Start {
-		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s'; this protocol begins before any vote", line)}
+		err := fmt.Errorf("'%s'; this protocol begins before any vote", line)
+		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: err}
 	}
 	c := newCluster(cfg)
 	setup := engine.Setup{

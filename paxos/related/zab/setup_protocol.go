@@ -39,7 +39,8 @@ func Protocol() *engine.Protocol {
 		Limits: []engine.Limit{
 			{Name: "rounds", Help: "the highest election round a peer may start", Default: 1, Over: exceedsRounds},
 			{Name: "misses", Help: "how many sessions a leader may expire, counted in its history", Default: 1, Over: exceedsExpiries},
-			{Name: "reconnects", Help: "how many connections a client may lose while acquiring a lock", Default: 1, Over: exceedsReconnects},
+			{Name: "reconnects", Default: 1, Over: exceedsReconnects,
+				Help: "how many connections a client may lose while acquiring a lock"},
 			{Name: "epochs", Help: "from this epoch on, no peer abandons its leader", Default: 2, Over: exceedsEpochs},
 		},
 		Play:  engine.Config{Network: engine.Fifo},
@@ -51,22 +52,33 @@ func paramSpecs() []engine.Param {
 	return []engine.Param{
 		{Name: "peers", Help: "servers", Kind: engine.Int, Default: "3", Min: 1, Max: maxGroupSize},
 		{Name: "clients", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxGroupSize},
-		{Name: "begin", Help: "led: p1 leads epoch 1 and all peers follow it; looking: there is no leader yet", Kind: engine.Word, Default: "led", Choices: []string{"led", "looking"}},
-		{Name: "election", Help: "votes: the peers elect the one with the most recent history, as ZooKeeper does; oracle: the first peer to look becomes leader, as Zab does not specify elections", Kind: engine.Word, Default: "votes", Choices: []string{"votes", "oracle"}},
-		{Name: "catch-up", Help: "how a follower drops transactions that the leader lacks: trunc truncates them; snap fetches the whole history; zookeeper picks as ZooKeeper does", Kind: engine.Word, Default: "trunc", Choices: []string{byTrunc, bySnap, asZooKeeper}},
-		{Name: "tree", Help: "servers keep a tree of znodes (here only lock nodes), and clients have sessions", Kind: engine.Bool, Default: "false"},
+		{Name: "begin", Kind: engine.Word, Default: "led", Choices: []string{"led", "looking"},
+			Help: "led: p1 leads epoch 1 and all peers follow it; looking: there is no leader yet"},
+		{Name: "election", Kind: engine.Word, Default: "votes", Choices: []string{"votes", "oracle"},
+			Help: "votes: the peers elect the one with the most recent history, as ZooKeeper does; oracle: " +
+				"the first peer to look becomes leader, as Zab does not specify elections"},
+		{Name: "catch-up", Kind: engine.Word, Default: "trunc", Choices: []string{byTrunc, bySnap, asZooKeeper},
+			Help: "how a follower drops transactions that the leader lacks: trunc truncates them; " +
+				"snap fetches the whole history; zookeeper picks as ZooKeeper does"},
+		{Name: "tree", Kind: engine.Bool, Default: "false",
+			Help: "servers keep a tree of znodes (here only lock nodes), and clients have sessions"},
 		{Name: "resource", Help: "add a resource, D1, that the lock protects", Kind: engine.Bool, Default: "false"},
-		{Name: "committed-log", Help: "with catch-up: zookeeper, how many recent transactions a leader keeps in memory", Kind: engine.Int, Default: "500", Min: 1, Max: 500},
+		{Name: "committed-log", Kind: engine.Int, Default: "500", Min: 1, Max: 500,
+			Help: "with catch-up: zookeeper, how many recent transactions a leader keeps in memory"},
 	}
 }
 
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: "client", Plural: "clients", Workload: clientWorkload(), Suspends: suspendsTimeout, Column: 0, Hue: true, Client: true, Calls: append(registerCallSpecs(), lockCallSpecs()...),
-			Says:   clientCaption,
-			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true, Help: "stop waiting for a reply; with tree: true, connect to the next server"}}},
+		{ID: "client", Plural: "clients", Workload: clientWorkload(), Suspends: suspendsTimeout, Column: 0, Hue: true,
+			Client: true, Calls: append(registerCallSpecs(), lockCallSpecs()...),
+			Says: clientCaption,
+			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true,
+				Help: "stop waiting for a reply; with tree: true, connect to the next server"}}},
 		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},
-		{ID: "peer", Plural: "peers", Suspends: suspendsTimer, Early: suspendsTimer, Column: 1, Peers: true, Hub: true, Summary: []string{"history", "tree", "delivered", "role"}, Strip: historyStrip(), Says: engine.Phrases("{role}"), Leads: isEstablishedLeader,
+		{ID: "peer", Plural: "peers", Suspends: suspendsTimer, Early: suspendsTimer, Column: 1, Peers: true, Hub: true,
+			Summary: []string{"history", "tree", "delivered", "role"}, Strip: historyStrip(),
+			Says: engine.Phrases("{role}"), Leads: isEstablishedLeader,
 			Timers: []engine.TimerSpec{
 				{Name: timerLook, Ticks: [2]int{35, 60}, Bar: true, Help: "start a leader election"},
 				{Name: timerLost, Ticks: [2]int{40, 55}, Bar: true, Help: "no contact for too long: abandon the leader, or step down"},
@@ -126,7 +138,8 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: id, Role: "client", Node: c.newClient(id)})
 	}
 	if c.resource {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: guarded.ID, Role: "resource", Node: guarded.Resource{CheckToken: c.checkToken}})
+		setup.Nodes = append(setup.Nodes,
+			engine.NodeSpec{ID: guarded.ID, Role: "resource", Node: guarded.Resource{CheckToken: c.checkToken}})
 	}
 	timer := timerLook
 	if c.startsWithLeader {

@@ -23,7 +23,8 @@ func (p peer) AppendTo(b []byte) []byte {
 	}
 	b = engine.AppendInt(b, int64(len(p.phases)))
 	for i := range p.phases {
-		for _, n := range []int{int(p.phases[i]), p.acceptedEpochs[i], p.lastZxids[i].epoch, p.lastZxids[i].counter, p.sent[i], p.logged[i]} {
+		last := p.lastZxids[i]
+		for _, n := range []int{int(p.phases[i]), p.acceptedEpochs[i], last.epoch, last.counter, p.sent[i], p.logged[i]} {
 			b = engine.AppendInt(b, int64(n))
 		}
 	}
@@ -73,7 +74,8 @@ func (p peer) fieldsFrom(first int) []engine.Field {
 		{ID: "role", Text: p.roleText()},
 	}
 	if p.hasTree {
-		fields = append(fields, engine.Field{ID: "tree", Text: p.currentTree().String()}, engine.Field{ID: "watches", Text: p.watchesText()})
+		fields = append(fields, engine.Field{ID: "tree", Text: p.currentTree().String()},
+			engine.Field{ID: "watches", Text: p.watchesText()})
 	}
 	if p.isLeader() {
 		fields = append(fields, engine.Field{ID: "others", Text: p.followersText()})

@@ -70,7 +70,12 @@ func (p peer) cardLog() engine.Log {
 	log := engine.Log{First: 1, Last: len(p.history), Chosen: factDelivered}
 	log.At = func(index int) engine.Entry {
 		t := p.history[index-1]
-		return engine.Entry{Text: cmp.Or(created[index], p.entryLabel(t)), Value: t.String(), Tint: engine.Tint{Round: t.epoch}, Committed: index <= p.committed}
+		return engine.Entry{
+			Text:      cmp.Or(created[index], p.entryLabel(t)),
+			Value:     t.String(),
+			Tint:      engine.Tint{Round: t.epoch},
+			Committed: index <= p.committed,
+		}
 	}
 	return log
 }

@@ -91,7 +91,8 @@ func (c *cluster) lockService(w *engine.World, t dataTree) subject.Service {
 		isLowest := i == 0 || t.nodes[i-1].lock != n.lock
 		if isLowest {
 			holders.Add(client, "("+name+")")
-			stakes[client] += "Unless " + client + " has released the lock, the next in line must wait until " + client + "'s session expires. "
+			stakes[client] += "Unless " + client + " has released the lock, the next in line must wait until " +
+				client + "'s session expires. "
 		} else {
 			waiters.Add(client, "("+name+")"+c.describeWatch(w, n))
 			stakes[client] += client + " keeps its place in line for the lock until its session expires. "

@@ -33,7 +33,13 @@ func (p peer) asContender(w *engine.World) card.Contender {
 			reached &^= p.peers.Bit(id)
 		}
 	}
-	return card.Contender{ID: p.id, Voters: p.peers.All(), Reached: reached, Leads: isEstablishedLeader(p), IsElectable: p.quorum.Has(reached)}
+	return card.Contender{
+		ID:          p.id,
+		Voters:      p.peers.All(),
+		Reached:     reached,
+		Leads:       isEstablishedLeader(p),
+		IsElectable: p.quorum.Has(reached),
+	}
 }
 
 // commitWait returns the leader's wait for the acks of its last transaction.

@@ -13,7 +13,8 @@ import (
 
 // The explanation tries strict quorums, and must do so on a copy of the settings.
 func TestExplainingAStaleReadKeepsTheQuorumSloppy(t *testing.T) {
-	w := enginetest.Setup{Settings: "nodes=6 ring=riak stand-in=fallback", Start: "dev5 suspects dev2 dev3 dev4"}.World(t, quorum.Protocol())
+	w := enginetest.Setup{Settings: "nodes=6 ring=riak stand-in=fallback",
+		Start: "dev5 suspects dev2 dev3 dev4"}.World(t, quorum.Protocol())
 	history := declare.Of(w.System()).History.Observe(w)
 	const steps = "call c1 put foo/bar v via dev5; deliver c1>dev5; deliver dev5>dev6; deliver dev6>dev5; deliver dev5>c1; " +
 		"call c2 get foo/bar via dev2; deliver c2>dev2; deliver dev2>dev3; deliver dev3>dev2; deliver dev2>c2"

@@ -201,7 +201,8 @@ func (s *Cluster) describeHiddenWrite(w *engine.World, v model.Membership, read 
 	}
 
 	return fmt.Sprintf("The acknowledged %s is only on %s, so a read%s via %s can miss it.",
-		nameAckedWrite(lastWrite), prose.List(displayNames(w, holders)), s.nameKey(v, "of", read.Key), prose.ListWith(displayNames(w, cutOff), "or"))
+		nameAckedWrite(lastWrite), prose.List(displayNames(w, holders)), s.nameKey(v, "of", read.Key),
+		prose.ListWith(displayNames(w, cutOff), "or"))
 }
 
 // findLastAckedWrite returns the newest successful put or delete of key among the recent operations, or nil.
@@ -259,7 +260,9 @@ func (s *Cluster) describeLag(w *engine.World, v model.Membership, key string) s
 
 	// A deleted value is no write to catch up on, even if it wins the merge because its tombstone is gone.
 	merged := newest
-	newest.Siblings = slices.DeleteFunc(slices.Clone(merged.Siblings), func(x version.Sibling) bool { return s.findDeleteOf(w, key, merged, x) != nil })
+	newest.Siblings = slices.DeleteFunc(slices.Clone(merged.Siblings), func(x version.Sibling) bool {
+		return s.findDeleteOf(w, key, merged, x) != nil
+	})
 	replicas = slices.DeleteFunc(replicas, func(id engine.NodeID) bool { return !w.Up(id) || canWriteArrive(w, id, key) })
 	if newest.Live() == version.Nothing {
 		if text := s.describeDeletedCopies(w, replicas, key); text != "" || check.WasDropped(w.Facts(), key) {

@@ -176,7 +176,8 @@ func (h *storeHistory) recordCalls(s *engine.Step, next *engine.World) {
 				}
 			}
 		case op.Outcome == engine.Pending && s.Choice.Verb == engine.CallOp && s.Choice.From == op.Client:
-			h.requests = append(h.requests, &requestRecord{id: op.ID, op: op, past: h.pastOf(next, op), parts: make([]part, len(h.Shape.Nodes))})
+			h.requests = append(h.requests,
+				&requestRecord{id: op.ID, op: op, past: h.pastOf(next, op), parts: make([]part, len(h.Shape.Nodes))})
 			h.key, h.current = op.Args[0], op.ID
 		}
 	}
@@ -427,7 +428,9 @@ func (h *storeHistory) recordLosses(s *engine.Step, after *engine.World) {
 
 // stores reports whether a node has the version of a put, or one that replaces it.
 func (h *storeHistory) stores(w *engine.World, id engine.NodeID, r *requestRecord) bool {
-	return slices.ContainsFunc(model.ReplicaOf(w.Node(id)).Store.OfKey(r.key()), func(e model.Entry) bool { return h.includes(w, e.Object, r) })
+	return slices.ContainsFunc(model.ReplicaOf(w.Node(id)).Store.OfKey(r.key()), func(e model.Entry) bool {
+		return h.includes(w, e.Object, r)
+	})
 }
 
 // includes reports whether o has the version of a put, or one that replaces it in the store's own order.

@@ -88,9 +88,11 @@ func (s *Cluster) findCentreMove(before, after *engine.World) progress.Surprise 
 		if isLocalLevel(call.Level) && isLocalLevel(previous.Level) && s.Shape.Centre(call.Via) != s.Shape.Centre(previous.Via) {
 			client, coordinator := displayName(after, id), displayName(after, call.Via)
 			return progress.Surprise{
-				Mark:     "other centre",
-				Headline: fmt.Sprintf("%s moves to another data centre, and sends its %s of %s to %s.", client, op.Name, call.Key, coordinator),
-				Reason:   call.Level + " now counts the replicas there. By default, Cassandra's Java driver would stay in its own data centre.",
+				Mark: "other centre",
+				Headline: fmt.Sprintf("%s moves to another data centre, and sends its %s of %s to %s.",
+					client, op.Name, call.Key, coordinator),
+				Reason: call.Level +
+					" now counts the replicas there. By default, Cassandra's Java driver would stay in its own data centre.",
 			}
 		}
 	}
@@ -121,7 +123,9 @@ func listReadsAndWrites(h engine.History) []*engine.Op {
 // findFresherRead looks for an earlier get that saw a value that lastGet has missed. For example, if c1 got soup and
 // lastResult has only the older tea, it returns c1's get and "soup". It returns nil if it finds no such get.
 // earlierOps is ordered newest first, and only the most recent get of each client is compared.
-func (s *Cluster) findFresherRead(lastGet *engine.Op, lastResult version.Object, earlierOps []*engine.Op) (fresherGet *engine.Op, missedValue string) {
+func (s *Cluster) findFresherRead(
+	lastGet *engine.Op, lastResult version.Object, earlierOps []*engine.Op,
+) (fresherGet *engine.Op, missedValue string) {
 	// A truncated vector or a purged tombstone no longer shows which values it has replaced.
 	if s.Truncate > 0 || slices.ContainsFunc(earlierOps, isDelete) {
 		return nil, ""
@@ -185,9 +189,10 @@ func findUnknownPutRead(w *engine.World, read *engine.Op, earlier []*engine.Op) 
 			written = value
 		}
 		return progress.Surprise{
-			Mark:     "unacked read",
-			Headline: fmt.Sprintf("%s reads %s, although %s's put of %s was never acknowledged.", reader, wording.ListWords(read.Value), writer, written),
-			Reason:   "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
+			Mark: "unacked read",
+			Headline: fmt.Sprintf("%s reads %s, although %s's put of %s was never acknowledged.",
+				reader, wording.ListWords(read.Value), writer, written),
+			Reason: "A put with an unknown outcome is not rolled back: the replicas that stored it keep it.",
 		}
 	}
 	return progress.Surprise{}

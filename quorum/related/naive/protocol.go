@@ -45,7 +45,8 @@ func Protocol() *engine.Protocol {
 			{Name: "k", Help: "k in the description's formula Q = n/k; used by the arithmetic panel", Default: "2", Min: 1, Max: 9},
 		},
 		Roles: []engine.Role{
-			{ID: "front", Plural: "fronts", Workload: engine.Workload{Think: [2]int{10, 60}, Next: nextRequest}, Column: 0, Hue: true, Says: engine.Phrases("{work}"),
+			{ID: "front", Plural: "fronts", Workload: engine.Workload{Think: [2]int{10, 60}, Next: nextRequest},
+				Column: 0, Hue: true, Says: engine.Phrases("{work}"),
 				Timers: []engine.TimerSpec{{Name: nextWriteTimer, Ticks: [2]int{5, 10}, Help: "write to the next node"}},
 				Calls: []engine.CallSpec{
 					{Name: "put", Args: []engine.ArgSpec{{Name: "key"}, {Name: "value"}}, Help: "write a value", Refuse: validatePut},
@@ -101,6 +102,7 @@ func build(cfg engine.Config) (engine.Setup, error) {
 	}
 	setup.Properties, setup.Status = c.properties(), c.summarize
 	setup.Panels = []engine.Panel{{ID: "formula", Title: "formula", Draw: c.drawFormula}}
-	setup.Notes = []string{"There are no versions and no acknowledgements: a node keeps whichever write arrives last, and the sender never learns what arrived."}
+	setup.Notes = []string{"There are no versions and no acknowledgements: a node keeps whichever write arrives last, " +
+		"and the sender never learns what arrived."}
 	return setup, nil
 }

@@ -24,7 +24,8 @@ func (m member) onClientAppend(from engine.NodeID, req clientAppend, now int64, 
 
 	newRecord := record{value: req.value, epoch: m.conf.epoch}
 	if m.isSteady {
-		newRecord.origin = cmp.Or(req.repeats, req.id)                                       // an original is looked up too: its resend may have overtaken it
+		// an original is looked up too: its resend may have overtaken it
+		newRecord.origin = cmp.Or(req.repeats, req.id)
 		if offset, isKnown := m.index.find(m.log, newRecord.origin); isKnown && !m.inPlace { // GFS does not look
 			return m.onKnownRecord(pendingAppend{id: req.id, offset: offset}, fx)
 		}

@@ -43,7 +43,8 @@ func Protocol() *engine.Protocol {
 		Facts:  factKinds(),
 		Rules:  engine.MustRules(rulesText),
 		Limits: []engine.Limit{
-			{Name: "epochs", Help: "the highest epoch that the authority may start after suspecting a failure", Default: 2, Over: overEpochs},
+			{Name: "epochs", Default: 2, Over: overEpochs,
+				Help: "the highest epoch that the authority may start after suspecting a failure"},
 			{Name: "changes", Help: "how many times the in-sync set may change within an epoch", Default: 2, Over: overChanges},
 			{Name: "heartbeats", Help: "0: members send no heartbeats", Default: 1, Over: overHeartbeats},
 		},
@@ -135,25 +136,32 @@ func (s *settings) nodeSpecs() []engine.NodeSpec {
 func roles() []engine.Role {
 	authorityTimers := []engine.TimerSpec{
 		{Name: expireTimer, Help: "the previous leader's lease has expired: elect another"},
-		{Name: lostPrefix + engine.AnyNode, Ticks: [2]int{50, 60}, Bar: true, Help: engine.AnyNode + " has been silent for too long: consider it lost"},
+		{Name: lostPrefix + engine.AnyNode, Ticks: [2]int{50, 60}, Bar: true,
+			Help: engine.AnyNode + " has been silent for too long: consider it lost"},
 	}
 	memberTimers := []engine.TimerSpec{
 		{Name: fetchTimer, Periodic: true, Ticks: [2]int{25, 35}, Help: "fetch new records from the leader"},
 		{Name: pushTimer, Ticks: [2]int{45, 45}, Help: "send each member the records it may be missing"},
 		{Name: alterTimer, Ticks: [2]int{40, 40}, Help: "resend the request to the authority"},
 		{Name: heartbeatTimer, Periodic: true, Ticks: [2]int{30, 30}, Help: "send a heartbeat to the authority"},
-		{Name: reconnectTimer, Ticks: [2]int{30, 30}, Help: "resume the heartbeats, which the model leaves out while they would change nothing"},
+		{Name: reconnectTimer, Ticks: [2]int{30, 30},
+			Help: "resume the heartbeats, which the model leaves out while they would change nothing"},
 		{Name: flushTimer, Ticks: [2]int{5, 10}, Help: "flush unwritten data to disk"},
-		{Name: lagPrefix + engine.AnyNode, Ticks: [2]int{70, 80}, Bar: true, Help: engine.AnyNode + " has lagged for too long: ask the authority to remove it"},
+		{Name: lagPrefix + engine.AnyNode, Ticks: [2]int{70, 80}, Bar: true,
+			Help: engine.AnyNode + " has lagged for too long: ask the authority to remove it"},
 	}
 	return []engine.Role{
-		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Hue: true, Client: true, Calls: clientCalls(),
+		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest},
+			Column: 0, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   engine.Phrases("pending: {waits}", "result: {told}"),
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
-		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly, Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
+		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly,
+			Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
 			Losses:  []engine.Loss{{ID: lossDisk, Help: "the disk is replaced by an empty one"}},
-			Summary: []string{"log", "committed", "role"}, Says: engine.Phrases("{role}", "in sync: {in-sync}"), Strip: newStrip(), Leads: func(n engine.Node) bool { return n.(member).isLeader() }},
-		{ID: roleAuthority, Plural: "authority", Suspends: suspendsAuthorityTimer, Early: isEarly, Column: 2, Clock: true, Timers: authorityTimers,
+			Summary: []string{"log", "committed", "role"}, Says: engine.Phrases("{role}", "in sync: {in-sync}"), Strip: newStrip(),
+			Leads: func(n engine.Node) bool { return n.(member).isLeader() }},
+		{ID: roleAuthority, Plural: "authority", Suspends: suspendsAuthorityTimer,
+			Early: isEarly, Column: 2, Clock: true, Timers: authorityTimers,
 			Summary: []string{"config", "leader", "in-sync"},
 			Says:    engine.Phrases("leader: {leader}", "in sync: {in-sync}", "lost: {lost|none}")},
 	}
@@ -200,27 +208,36 @@ func params() []engine.Param {
 	return []engine.Param{
 		{Name: "members", Help: "number of members", Kind: engine.Int, Default: "3", Min: 1, Max: maxNodes},
 		{Name: "clients", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes},
-		{Name: "copies", Help: "replication factor: the initial and maximum number of members in sync; the others start empty; 0: all", Kind: engine.Int, Default: "0", Max: maxNodes, Most: "0"},
-		{Name: "min-in-sync", Help: "minimum number of members in sync for an append to be accepted", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes},
-		{Name: "replication", Help: "followers pull records from the leader, or the leader pushes them to all followers or to the head of a chain",
+		{Name: "copies", Kind: engine.Int, Default: "0", Max: maxNodes, Most: "0",
+			Help: "replication factor: the initial and maximum number of members in sync; the others start empty; 0: all"},
+		{Name: "min-in-sync", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes,
+			Help: "minimum number of members in sync for an append to be accepted"},
+		{Name: "replication", Help: "followers pull records from the leader, " +
+			"or the leader pushes them to all followers or to the head of a chain",
 			Kind: engine.Word, Default: "pull", Choices: []string{"pull", "push", "chain"}},
 		{Name: "on-failure", Help: "a record that a member failed to store is resent, or is reported to the client and left in place",
 			Kind: engine.Word, Default: "repeat", Choices: []string{"repeat", "report"}},
-		{Name: "epochs", Help: "a new epoch starts with each new leader, or with each change of the in-sync set, as it always does in a chain",
+		{Name: "epochs", Help: "a new epoch starts with each new leader, or with each change of the in-sync set, " +
+			"as it always does in a chain",
 			Kind: engine.Word, Default: "leader", Choices: []string{"leader", "change"}},
-		{Name: "stale", Help: "a copy that is out of sync catches up, restarts empty, or is deleted if it is from an old epoch; only one that catches up stays eligible to lead",
+		{Name: "stale", Help: "a copy that is out of sync catches up, restarts empty, or is deleted if it is from an old epoch; " +
+			"only one that catches up stays eligible to lead",
 			Kind: engine.Word, Default: "catch-up", Choices: []string{"catch-up", "empty", "delete"}},
 		{Name: "partitions", Help: "what a leader does when it loses contact with members: asks the authority; continues without them, " +
 			"even when they return; continues, and yields when they return; asks, and pauses when it sees no majority",
 			Kind: engine.Word, Default: "ask", Choices: []string{"ask", "ignore", "autoheal", "pause-minority"}},
-		{Name: "replacement", Help: "while copies are missing, when a member that has caught up is admitted: always; if half of them are missing, or something was acknowledged; never",
+		{Name: "replacement", Help: "while copies are missing, when a member that has caught up is admitted: always; " +
+			"if half of them are missing, or something was acknowledged; never",
 			Kind: engine.Word, Default: "always", Choices: []string{"always", "half-or-acked", "never"}},
-		{Name: "reads", Help: "which members serve reads: the leader, or any", Kind: engine.Word, Default: "leader", Choices: []string{"leader", "any"}},
-		{Name: "steady", Help: "clients resend an append whose outcome is unknown, and a broken chain is repaired; with stale: delete, idle timers rest and the file is shown",
+		{Name: "reads", Kind: engine.Word, Default: "leader", Choices: []string{"leader", "any"},
+			Help: "which members serve reads: the leader, or any"},
+		{Name: "steady", Help: "clients resend an append whose outcome is unknown, and a broken chain is repaired; with stale: " +
+			"delete, idle timers rest and the file is shown",
 			Kind: engine.Bool, Default: "false"},
 		{Name: "member-names", Help: "prefix of the members' names", Kind: engine.Word, Default: "R"},
 		{Name: "authority-name", Help: "name of the authority", Kind: engine.Word, Default: "auth"},
-		{Name: "lease", Help: "how many ticks a leader may lead without hearing from the authority; 0: no leases", Kind: engine.Int, Default: "0", Max: 99, Ticks: true},
+		{Name: "lease", Kind: engine.Int, Default: "0", Max: 99, Ticks: true,
+			Help: "how many ticks a leader may lead without hearing from the authority; 0: no leases"},
 	}
 }
 

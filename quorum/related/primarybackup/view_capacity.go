@@ -136,7 +136,8 @@ func (o outlook) describeLeader() (text string, writers set) {
 	case o.lease > 0 && o.epochPerChange && o.inPlace:
 		text = "Appends fail until " + name + "'s lease expires. The next lease leaves out " + o.names(missing, "and") + "."
 	default:
-		text = waits + " until a timeout shrinks the in-sync set to " + o.names(o.conf.inSync&^missing, "and") + ". Then it can commit again."
+		text = waits + " until a timeout shrinks the in-sync set to " +
+			o.names(o.conf.inSync&^missing, "and") + ". Then it can commit again."
 	}
 	return text, o.setOf(leader)
 }
@@ -184,7 +185,8 @@ func (o outlook) describeSuccession() (text string, writers set) {
 	case successors != 0:
 		return "The authority can choose " + o.names(successors, "or") + " as the leader" + when + ".", successors
 	case reached != 0 && !o.cleanElection:
-		return "The authority can choose only " + o.names(reached, "or") + " as the leader, and acknowledged records may then be lost.", reached
+		return "The authority can choose only " + o.names(reached, "or") +
+			" as the leader, and acknowledged records may then be lost.", reached
 	case !o.cleanElection:
 		return "The authority reaches no member that could lead.", 0
 	case o.conf.inSync|o.eligible == 0:

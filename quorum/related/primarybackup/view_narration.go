@@ -108,7 +108,8 @@ func (a authority) explainElection(rule string, leader engine.NodeID, before con
 	if before.leader != "" && a.lost&a.setOf(before.leader) != 0 {
 		remark = string(before.leader) + " has been silent for too long. "
 	}
-	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync), a.formatSet(a.lost), a.formatSet(a.conf.inSync), remark)
+	fx.Why(rule, string(leader), strconv.Itoa(a.conf.epoch), a.formatSet(before.inSync),
+		a.formatSet(a.lost), a.formatSet(a.conf.inSync), remark)
 }
 
 // explainRestart narrates that the member restarts, and what its disk holds.
@@ -155,7 +156,8 @@ func (m member) explainAck(w pendingAppend, fx *engine.Effects) {
 
 	acked := m.log[w.offset]
 	inSync := m.effectiveISR()
-	reason := "Every member in sync (" + m.formatInOrder(m.id, inSync) + ") has stored it. That is required because any of them may take over"
+	reason := "Every member in sync (" + m.formatInOrder(m.id, inSync) +
+		") has stored it. That is required because any of them may take over"
 	if inSync.Size() == 1 {
 		reason = string(m.id) + " counts no other member as in sync, so it waits for no second copy"
 	}

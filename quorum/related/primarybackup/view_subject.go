@@ -19,7 +19,8 @@ var vocabularies = map[string]subject.Vocabulary{
 	"gfs": {System: "GFS", Leader: "primary", Committed: "on all", AbsentRules: kafkaOnlyRules},
 	"hdfs": {
 		System: "HDFS", Leader: "first datanode", Committed: "on all", AbsentRules: kafkaOnlyRules,
-		Messages: map[string]string{"recruit": "add a datanode", "alter": "update pipeline", "config": "pipeline", "heartbeat": "block report"},
+		Messages: map[string]string{"recruit": "add a datanode", "alter": "update pipeline",
+			"config": "pipeline", "heartbeat": "block report"},
 	},
 	"rabbitmq-mirrored": {
 		System: "RabbitMQ", Index: "position", Committed: "confirmed", AbsentRules: kafkaOnlyRules,

@@ -21,7 +21,8 @@ func TestForecastNamesTheRightMembers(t *testing.T) {
 	for _, c := range []struct{ settings, steps, want string }{
 		{inPlace + " lease=2", "crash R3;cut R1 R2", "R1 waits for R2, which the authority still reaches"},
 		{inPlace + " lease=2", "wait 3;crash R3", "R1's lease has expired, so appends fail until the authority grants another."},
-		{"members=2", "fire auth lost-R2;deliver auth>R1;fire R2 fetch;deliver R2>R1;crash R2", "R1 waits for R2, which it has asked to add."},
+		{"members=2", "fire auth lost-R2;deliver auth>R1;fire R2 fetch;deliver R2>R1;crash R2",
+			"R1 waits for R2, which it has asked to add."},
 		{"min-in-sync=2", r1IsAlone, "R1 can commit again once R2 or R3 has caught up."},
 		{"min-in-sync=2", r1IsAlone + "crash R1;restart R1", "R1 has restarted, so the authority will choose the leader again."},
 		{inChain, "crash auth;crash R3;restart R3", "R1 waits for R3, and only the authority can change the in-sync set."},
@@ -60,7 +61,8 @@ func TestFileBoxAllowsForAStaleCopy(t *testing.T) {
 
 func TestUncleanElectionIsNotRuledOutWhileAllMembersAreDown(t *testing.T) {
 	w, _ := playSteady(t, "", "crash R3\nfire auth lost-R3\ncrash R1\ncrash R2")
-	if got, want := declare.Of(w.System()).Progress(w).Capacity.String(), "reaches no member that could lead"; !strings.Contains(got, want) {
+	got, want := declare.Of(w.System()).Progress(w).Capacity.String(), "reaches no member that could lead"
+	if !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q in it", got, want)
 	}
 }

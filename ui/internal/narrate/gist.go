@@ -66,7 +66,11 @@ func GistOf(at *timeline.Point) Gist {
 // Gist returns the gist of the account's step, which must have led to at.
 func (a *Account) Gist(at *timeline.Point) Gist {
 	f := &gistFinder{a, at.State(), at.State().System()}
-	for _, rule := range []func() (Gist, bool){f.findViolation, f.findDecision, f.findLoss, f.findShownResponse, f.findRejection, f.findRefusal, f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther} {
+	rules := []func() (Gist, bool){
+		f.findViolation, f.findDecision, f.findLoss, f.findShownResponse, f.findRejection, f.findRefusal,
+		f.findFault, f.findMilestone, f.findMovedBound, f.findWrite, f.findCountedReply, f.findCall, f.findOther,
+	}
+	for _, rule := range rules {
 		if g, ok := rule(); ok {
 			g.Word = Clean(f.now.Protocol().Named(g.Word))
 			return g
@@ -99,7 +103,8 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 	}
 	actor := Actor(f.sys, f.Step.Choice)
 	out := Gist{Word: string(actor), Node: actor}
-	for _, about := range []func() (Gist, bool){f.findResponse, f.findDecision, f.findMilestone, f.findWrite, f.findAnyRemoval, f.findProposal} {
+	finders := []func() (Gist, bool){f.findResponse, f.findDecision, f.findMilestone, f.findWrite, f.findAnyRemoval, f.findProposal}
+	for _, about := range finders {
 		if g, ok := about(); ok && g.isSingleValue() && strings.Contains(e.Text, g.Value) {
 			out = g
 			break
@@ -111,7 +116,8 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 
 // isSingleValue reports whether g is about one value, rather than a list or a number.
 func (g *Gist) isSingleValue() bool {
-	return g.Key != "" || g.Kind == Answers || (strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ") && g.Value != "nothing")
+	return g.Key != "" || g.Kind == Answers ||
+		(strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ") && g.Value != "nothing")
 }
 
 func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }
@@ -294,7 +300,15 @@ func (f *gistFinder) findRejection() (Gist, bool) {
 	for _, c := range s.Lands(m) {
 		for _, k := range f.marksOf(s, f.now, m.To) {
 			if k.Key != "" && s.Order(c.Key, k.Key) < 0 {
-				return Gist{Kind: Refuses, Word: c.Key + " < " + k.Key, Node: m.To, Key: k.Key, Held: Cell(s, c), Value: c.Same(), From: c.Key}, true
+				return Gist{
+					Kind:  Refuses,
+					Word:  c.Key + " < " + k.Key,
+					Node:  m.To,
+					Key:   k.Key,
+					Held:  Cell(s, c),
+					Value: c.Same(),
+					From:  c.Key,
+				}, true
 			}
 		}
 	}

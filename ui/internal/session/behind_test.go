@@ -93,7 +93,8 @@ func pickStoreInput(random *rand.Rand, servers []engine.NodeID, n int, hasFaults
 		fmt.Sprintf("call c%d delete %s via %s", client, key, node),
 	}
 	if hasFaults && random.IntN(3) == 0 {
-		lines = []string{"crash " + string(node), "restart " + string(node), "restart " + string(node), "partition " + string(node), "heal", "drop all put"}
+		lines = []string{"crash " + string(node), "restart " + string(node), "restart " + string(node),
+			"partition " + string(node), "heal", "drop all put"}
 	}
 	return lines[random.IntN(len(lines))]
 }

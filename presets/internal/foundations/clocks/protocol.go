@@ -31,7 +31,8 @@ const (
 func Protocol() *engine.Protocol {
 	return &engine.Protocol{
 		Name: "clocks", Title: "Logical clocks",
-		About: "Processes A, B, C and so on stamp their events with a Lamport clock and a vector\nclock. B2 is the second event of B. A receive is an event of its own.\n",
+		About: "Processes A, B, C and so on stamp their events with a Lamport clock and a vector\nclock. " +
+			"B2 is the second event of B. A receive is an event of its own.\n",
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{{Name: "processes", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 2, Max: 6}},
 		Roles: []engine.Role{{
@@ -59,7 +60,8 @@ type group struct {
 
 func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	for _, line := range cfg.Start {
-		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s'; all clocks start at 0, so leave the line out", line)}
+		err := fmt.Errorf("'%s'; all clocks start at 0, so leave the line out", line)
+		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: err}
 	}
 	g := &group{[]engine.NodeID{"A", "B", "C", "D", "E", "F"}[:cfg.Int("processes")], cfg.On("take-maximum")}
 	setup := engine.Setup{
@@ -67,9 +69,11 @@ func buildSetup(cfg engine.Config) (engine.Setup, error) {
 		Checks:    checkplan.Fixed(checkplan.Calls("send "+string(g.ids[len(g.ids)-1]), "local")),
 		Schema:    engine.Schema{Fields: map[string]engine.FieldForms{"process": {"lamport": "{n}", "vector": engine.AnyText}}},
 		Properties: []engine.Property{{
-			ID: "CLOCK", Name: "the clock condition", Short: "clock", Breach: "a receive that is stamped no later than its send", Source: "Lamport 1978",
-			Statement: "If one event happens before another, its Lamport timestamp is smaller. Within a process that always holds, so it is checked for each send and its receive.",
-			Reads:     []string{factReceived}, OnFact: checkClockCondition,
+			ID: "CLOCK", Name: "the clock condition", Short: "clock",
+			Breach: "a receive that is stamped no later than its send", Source: "Lamport 1978",
+			Statement: "If one event happens before another, its Lamport timestamp is smaller. " +
+				"Within a process that always holds, so it is checked for each send and its receive.",
+			Reads: []string{factReceived}, OnFact: checkClockCondition,
 		}},
 	}
 	for i, id := range g.ids {
@@ -84,7 +88,8 @@ func checkClockCondition(before engine.Facts, received engine.Fact) engine.Verdi
 	for sent := range before.With(factLamport, received.Key) {
 		from, _ := strconv.Atoi(sent.Value)
 		if to, _ := strconv.Atoi(received.Value); to <= from {
-			return engine.Breaks(fmt.Sprintf("the send %s has timestamp %d, and its receive at %s has timestamp %d", sent.Key, from, received.Node, to))
+			return engine.Breaks(fmt.Sprintf("the send %s has timestamp %d, and its receive at %s has timestamp %d",
+				sent.Key, from, received.Node, to))
 		}
 	}
 	return engine.Holds()

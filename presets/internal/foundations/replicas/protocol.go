@@ -43,13 +43,16 @@ func Protocol() *engine.Protocol {
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{
 			{Name: "processes", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 1, Max: 6},
-			{Name: "writes", Help: "where a write takes effect first: primary, at the server S, which orders all writes; local, in the writer's own copy",
+			{Name: "writes", Help: "where a write takes effect first: primary, at the server S, which orders all writes; local, " +
+				"in the writer's own copy",
 				Kind: engine.Word, Default: writesAtPrimary, Choices: []string{writesAtPrimary, writesLocal}},
 		},
 		Roles: []engine.Role{
-			{ID: "process", Plural: "processes", Hue: true, Says: copies, Workload: engine.Workload{Think: [2]int{30, 120}, Next: nextRequest},
+			{ID: "process", Plural: "processes", Hue: true, Says: copies,
+				Workload: engine.Workload{Think: [2]int{30, 120}, Next: nextRequest},
 				Calls: []engine.CallSpec{
-					{Name: opWrite, Args: []engine.ArgSpec{{Name: "key"}, {Name: "value"}}, Help: "write a value to a register", Refuse: validateWrite},
+					{Name: opWrite, Args: []engine.ArgSpec{{Name: "key"}, {Name: "value"}},
+						Help: "write a value to a register", Refuse: validateWrite},
 					{Name: opRead, Args: []engine.ArgSpec{{Name: "key"}}, Help: "read a register"},
 				}},
 			{ID: "primary", Plural: "primaries", Column: 1, Hub: true, Says: copies},
@@ -71,22 +74,26 @@ type group struct {
 
 func buildSetup(cfg engine.Config) (engine.Setup, error) {
 	for _, line := range cfg.Start {
-		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: fmt.Errorf("'%s'; all registers start at 0, so leave the line out", line)}
+		err := fmt.Errorf("'%s'; all registers start at 0, so leave the line out", line)
+		return engine.Setup{}, &engine.ConfigError{Key: "start", Item: line, Err: err}
 	}
 	g := &group{hasPrimary: cfg.Word("writes") == writesAtPrimary, waitForCauses: cfg.On("wait-for-causes")}
 	g.readAtPrimary = g.hasPrimary && cfg.On("read-at-primary")
 	for i := range cfg.Int("processes") {
 		g.processes = append(g.processes, engine.NodeID("P"+strconv.Itoa(i+1)))
 	}
-	setup := engine.Setup{Clockless: true, Status: g.summarize, Properties: properties(), Schema: engine.Schema{Fields: map[string]engine.FieldForms{
-		"process": {"copy": engine.AnyText, "waiting": engine.AnyText}, "primary": {"copy": engine.AnyText},
-	}, MessageKeys: "{op}"}}
+	setup := engine.Setup{Clockless: true, Status: g.summarize, Properties: properties(),
+		Schema: engine.Schema{Fields: map[string]engine.FieldForms{
+			"process": {"copy": engine.AnyText, "waiting": engine.AnyText}, "primary": {"copy": engine.AnyText},
+		}, MessageKeys: "{op}"}}
 	setup.Checks = checkplan.Fixed(checkplan.Calls("write "+checkplan.Key+" "+checkplan.Value, "read "+checkplan.Key))
 	for i, id := range g.processes {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: id, Role: "process", Node: process{group: g, index: i, applied: make([]int, len(g.processes))}})
+		setup.Nodes = append(setup.Nodes,
+			engine.NodeSpec{ID: id, Role: "process", Node: process{group: g, index: i, applied: make([]int, len(g.processes))}})
 	}
 	if g.hasPrimary {
-		setup.Nodes = append(setup.Nodes, engine.NodeSpec{ID: primaryID, Role: "primary", Node: primary{group: g, taken: make([]int, len(g.processes))}})
+		setup.Nodes = append(setup.Nodes,
+			engine.NodeSpec{ID: primaryID, Role: "primary", Node: primary{group: g, taken: make([]int, len(g.processes))}})
 	}
 	return setup, nil
 }

@@ -94,7 +94,14 @@ func (sc *schedule) planNextRequest(client engine.NodeID, workload engine.Worklo
 
 	// The workload chooses the operation with this number. Its 31 bits fit an int on every platform.
 	callSeed := int(sc.random.Uint64() >> (64 - 31))
-	return request{choice: engine.Choice{From: client}, last: lastOp, ready: isReady, isHeld: isHeld, due: sc.now + thinkTime, random: callSeed}
+	return request{
+		choice: engine.Choice{From: client},
+		last:   lastOp,
+		ready:  isReady,
+		isHeld: isHeld,
+		due:    sc.now + thinkTime,
+		random: callSeed,
+	}
 }
 
 // isReady reports whether an idle node may issue its request without the user.

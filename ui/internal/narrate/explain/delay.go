@@ -58,7 +58,8 @@ func DelayMoment(w *engine.World, earlier delay.Set, c engine.Choice) Moment {
 	return Moment{
 		Kind: Fault, ID: delayID, Mark: kind + " " + fault.Delay.Past, IsDeclared: true,
 		Headline: newDelayEvent(w, fault.Delay, c).Text, Reason: reason,
-		byUser: &userWording{headline: "You " + fault.Delay.Past + " " + name + ". It waits until you release it.", reason: ranked.New(ranked.Reason, reason)},
+		byUser: &userWording{headline: "You " + fault.Delay.Past + " " + name + ". It waits until you release it.",
+			reason: ranked.New(ranked.Reason, reason)},
 	}
 }
 

@@ -93,7 +93,8 @@ func (ch *change) describeConnectivity() Consequence {
 		quorumText = ranked.Join(ch.aboutCluster("New requests reach no quorum."), quorumText)
 	}
 
-	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage && !ch.report.IsPerKey && !ch.report.LacksQuorum && !isBlocked(ch.after, ch.report)
+	unblocksCluster := ch.oldReport.IsBlocked && !ch.isOutage && !ch.report.IsPerKey &&
+		!ch.report.LacksQuorum && !isBlocked(ch.after, ch.report)
 	if unblocksCluster && !ch.isAttemptMainNews() && !ch.strandsAllClients() {
 		return Consequence{Sentences: ranked.Join(ch.aboutCluster("The cluster is no longer blocked."), quorumText, decidedText)}
 	}

@@ -244,7 +244,10 @@ func (ch *change) describeBlocking(blockage ranked.Text) Consequence {
 
 	// No single message explains the blockage, so describe the cluster: what stays decided, and who stops leading.
 	decidedText := ch.describeDecided()
-	return Consequence{Sentences: ranked.Join(decidedText, blockage).Add(ranked.Forecast, DescribeLostLeader(ch.before, ch.after)), Blocks: true}
+	return Consequence{
+		Sentences: ranked.Join(decidedText, blockage).Add(ranked.Forecast, DescribeLostLeader(ch.before, ch.after)),
+		Blocks:    true,
+	}
 }
 
 // IsDecision reports whether facts of a kind decide a value, as "chosen" does in Paxos. Protocols mark these kinds

@@ -333,7 +333,13 @@ func execute(typed, line string) Reading {
 }
 
 // pictures has the arguments of "show" that name something to look at. The session only records such a line.
-var pictures = map[string]string{"network": "network", "grid": "grid", "history": "grid", "versions": "versions", "operations": "operations"}
+var pictures = map[string]string{
+	"network":    "network",
+	"grid":       "grid",
+	"history":    "grid",
+	"versions":   "versions",
+	"operations": "operations",
+}
 
 // interpret returns the line that guess makes of a typed one, such as "crash A1" for "kill A1", or "". A request that
 // names no client goes to the first idle one, and by default to the server that the scheduler suggests.

@@ -41,7 +41,9 @@ func (o *oracle) tellFault(p *timeline.Point) string {
 		return "drop"
 	case engine.PartitionHosts:
 		side, _, _ := strings.Cut(c.Key, " |")
-		names := prose.FormatEach(findMinority(p.State(), strings.Fields(side)), func(host string) string { return o.name(engine.NodeID(host)) })
+		names := prose.FormatEach(findMinority(p.State(), strings.Fields(side)), func(host string) string {
+			return o.name(engine.NodeID(host))
+		})
 		text := prose.List(names) + prose.Plural(len(names), " was", " were") + " cut off"
 		if slices.ContainsFunc(later, func(p *timeline.Point) bool { return len(p.State().Cuts()) == 0 }) {
 			return text + " for a while"
@@ -145,7 +147,9 @@ func (o *oracle) checkFaults() (problems []string) {
 		if !o.areClausesOf(append(expandClauses(m[4]), named...), o.faults) {
 			problems = append(problems, fmt.Sprintf("%q differs from the faults %q", line, prose.FormatEach(o.faults, o.tellFault)))
 		}
-		dated := slices.DeleteFunc(slices.Clone(o.faults), func(p *timeline.Point) bool { return !slices.Contains(splitList(m[3]), narrate.Count(p.Step)) })
+		dated := slices.DeleteFunc(slices.Clone(o.faults), func(p *timeline.Point) bool {
+			return !slices.Contains(splitList(m[3]), narrate.Count(p.Step))
+		})
 		if m[3] != "" && !o.areClausesOf(named, dated) {
 			problems = append(problems, fmt.Sprintf("%q has the steps of other faults", line))
 		}
@@ -161,11 +165,15 @@ func (o *oracle) isHarmed(end *timeline.Point) bool {
 	w, worst := end.State(), o.closing.Statements[0].Findings[0]
 	switch worst.Kind {
 	case recap.Violation, recap.LesserViolation:
-		return end.Score[slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool { return p.ID == worst.Subject })].Broken != ""
+		return end.Score[slices.IndexFunc(w.System().Properties(), func(p engine.Property) bool {
+			return p.ID == worst.Subject
+		})].Broken != ""
 	case recap.Blocked:
 		return lacksQuorum(w)
 	case recap.Failed, recap.Retried:
-		return slices.ContainsFunc(w.History().Ops(), func(op *engine.Op) bool { return op.Outcome == engine.Failed || op.Outcome == engine.Unknown })
+		return slices.ContainsFunc(w.History().Ops(), func(op *engine.Op) bool {
+			return op.Outcome == engine.Failed || op.Outcome == engine.Unknown
+		})
 	}
 	return recap.Summarize(end.Line(), delay.After(end)).Has(worst.Kind)
 }
