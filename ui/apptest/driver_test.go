@@ -76,10 +76,37 @@ func startWithHolds(t *testing.T, w, h int, o Options) *program {
 	return (&program{t, m, []tea.Cmd{m.Init()}}).resize(w, h)
 }
 
-// send delivers a message and keeps the resulting command for wait.
+// send delivers a message and keeps the resulting command for wait. The program does long work in slices of real time,
+// so it depends on the machine's load whether one is enough. Like a user, send waits until the progress message is gone.
 func (p *program) send(msg tea.Msg) {
+	earlier := p.pending
+	p.pending = nil
+	p.update(msg)
+	for len(p.pending) > 0 && strings.HasSuffix(p.m.app.Status(), " {close} stops.") {
+		p.runNextCommand()
+	}
+	p.pending = append(earlier, p.pending...)
+}
+
+func (p *program) update(msg tea.Msg) {
 	if _, cmd := p.m.Update(msg); cmd != nil {
 		p.pending = append(p.pending, cmd)
+	}
+}
+
+// runNextCommand runs the first pending command, and delivers its message.
+func (p *program) runNextCommand() {
+	cmd := p.pending[0]
+	p.pending = p.pending[1:]
+	if cmd == nil {
+		return
+	}
+
+	msg := cmd()
+	if batch, ok := msg.(tea.BatchMsg); ok {
+		p.pending = append(p.pending, batch...)
+	} else {
+		p.update(msg)
 	}
 }
 
@@ -87,17 +114,7 @@ func (p *program) send(msg tea.Msg) {
 func (p *program) wait(d time.Duration) *program {
 	end := time.Now().Add(d)
 	for len(p.pending) > 0 && time.Now().Before(end) {
-		cmd := p.pending[0]
-		p.pending = p.pending[1:]
-		if cmd == nil {
-			continue
-		}
-		msg := cmd()
-		if batch, ok := msg.(tea.BatchMsg); ok {
-			p.pending = append(p.pending, batch...)
-		} else {
-			p.send(msg)
-		}
+		p.runNextCommand()
 	}
 	time.Sleep(time.Until(end))
 	return p
@@ -250,8 +267,10 @@ func (p *program) turnPages() *program {
 
 // pressAndWait presses a key and delivers the result of the search that it starts.
 func (p *program) pressAndWait(key string) *program {
-	_, cmd := p.m.Update(keyMsg(key))
-	p.deliverResult(cmd)
+	earlier := p.pending
+	p.pending = nil
+	p.press(key).deliverResult(tea.Batch(p.pending...))
+	p.pending = earlier
 	return p
 }
 
@@ -310,7 +329,8 @@ func (p *program) paste(text string) *program {
 	return p
 }
 
-// stepTo presses the forward key until the run is at a step.
+// stepTo presses the forward key until the run is at a step. TestForwardKeyDoesWhatTheScreenAnnounces accounts for the
+// presses that take none.
 func (p *program) stepTo(step int) *program {
 	p.t.Helper()
 	for n := 0; p.step() < step; n++ {

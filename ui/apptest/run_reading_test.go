@@ -192,3 +192,19 @@ func TestJumpToTheEndOfAWhatIfSaysThatItEnds(t *testing.T) {
 func TestPromptForASecondRunSaysWhatItIsFor(t *testing.T) {
 	openPresetWith(t, 80, 24, "basic-paxos", Options{NoRecord: true}).press("B").expect("Compare this run with", "network=set")
 }
+
+// A press of the forward key that takes no step must turn an announced page, ask an announced question, or deal with the
+// open one.
+func TestForwardKeyDoesWhatTheScreenAnnounces(t *testing.T) {
+	for _, preset := range samplePresets(t, 120) {
+		p := openPreset(t, 80, 24, preset.Name)
+		for n := 0; n < 40 && p.session().NextUnrevealedMove() != nil; n++ {
+			before, at, isAsking := p.screenText(), p.session().Time.Cursor(), p.session().Lesson.HasOpenQuestion()
+			isAnnounced := strings.Contains(before, "→ read on (") || strings.Contains(before, "→ a question about this step")
+			after := p.press("right").screenText()
+			if hasMoved := p.session().Time.Cursor() != at; after == before || !(hasMoved || isAnnounced || isAsking) {
+				t.Errorf("%s: got a press without a step or a reason, from\n%s\nto\n%s", preset.Name, before, after)
+			}
+		}
+	}
+}
