@@ -103,7 +103,7 @@ func stageLines(v *View, w, h, preferredRows int) []line {
 
 	out := slices.Concat(titleLines(v, w), s.headline())
 	if s.author.isAsking {
-		return slices.Concat(out, s.author.note, s.author.question)
+		return slices.Concat(out, s.author.solution, s.author.note, s.author.question)
 	}
 
 	withHeadline := s.appendOutcomes(out)
@@ -218,7 +218,7 @@ type authorLines struct {
 	isAsking bool
 	question []line // only while isAsking
 
-	solution     []line // of the last question, unless isAsking
+	solution     []line // of the last answered question
 	instructions []line // of an exercise; they follow the solution
 }
 
@@ -339,11 +339,12 @@ func (v *View) stageAuthorLines(content *whatContent, w int) authorLines {
 	}
 
 	// Normally the step's outcome and the note get a screen of their own before the question opens, so the note is
-	// not repeated. If the outcome is withheld because it might answer the question, there was no such screen.
+	// not repeated. If the outcome is withheld because it might answer the question, there was no such screen. Nor was
+	// there one for the solution of a question just before.
 	if !v.withholdsOutcome() {
-		note = nil
+		return authorLines{isAsking: true, question: task}
 	}
-	return authorLines{note: note, isAsking: true, question: task}
+	return authorLines{solution: solutionLines(v, w), note: note, isAsking: true, question: task}
 }
 
 // titleLines renders the titles of the chapters that begin at the cursor.
