@@ -29,3 +29,10 @@ func TestGotoStopsAtAnOpenQuestion(t *testing.T) {
 		p.press("2").runCommands("goto 9").expect("step 9 of")
 	})
 }
+
+// This test has no fake clock, on which a goto of any length would be done in its first slice.
+func TestPastedLineWaitsForTheGotoBeforeIt(t *testing.T) {
+	useTempDataFolder(t)
+	p := view(t, newAuthor(t, "quorum").stepTo(300).text(), Options{NoRecord: true})
+	p.press(":").paste("goto 290\ncrash dev2\n").expectAtStep(291)
+}
