@@ -5,13 +5,18 @@
 // such as "promises only rise", are only the means of preventing harm.
 package checkplan
 
-import "synod/engine"
+import (
+	"slices"
+
+	"synod/engine"
+)
 
 // Plan is what a protocol's Build stores in engine.Setup.Checks. All fields are optional.
 type Plan struct {
 	// Cases returns the test cases for a search from now. The first is the main case, which the model checker tries with
 	// ever more faults and ballots. Each further case is tried once, under the restrictions that it names. It exercises
-	// another invariant, or exposes a rule that is switched off. By default, the cases are inferred from the operations.
+	// another invariant, or exposes a rule that is switched off. The caller may change the result.
+	// By default, the cases are inferred from the operations.
 	Cases func(now *engine.World) []Case
 	// Harms has the IDs of the invariants whose violation is harm. By default, that is the main invariant.
 	Harms []string
@@ -30,7 +35,13 @@ func Of(sys *engine.System) Plan {
 
 // Fixed returns a plan whose cases are the same in every state.
 func Fixed(cases []Case) *Plan {
-	return &Plan{Cases: func(*engine.World) []Case { return cases }}
+	return &Plan{Cases: func(*engine.World) []Case {
+		copies := slices.Clone(cases)
+		for i := range copies {
+			copies[i].Requests = slices.Clone(copies[i].Requests)
+		}
+		return copies
+	}}
 }
 
 // SmallCase is a test case whose requests are made in turn, and in which nothing crashes.
