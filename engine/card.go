@@ -2,6 +2,7 @@ package engine
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -61,6 +62,11 @@ type Vote struct {
 // Count is progress towards a quorum. If size alone does not decide what a quorum is, Need is 0
 // until the replies form one.
 type Count struct{ Have, Need int }
+
+// Field returns a field that shows the count, with a text such as "1 of 2".
+func (c Count) Field(id string, durable bool) Field {
+	return Field{ID: id, Text: strconv.Itoa(c.Have) + " of " + strconv.Itoa(c.Need), Durable: durable, Count: c}
+}
 
 // Replies is a Count that names the nodes, such as the voters in an election.
 type Replies struct {
@@ -168,6 +174,7 @@ type Chip struct {
 	// the details, and is kept when they and the name have to shrink.
 	Payload     []string
 	PayloadTint Tint      // by default, Tint
+	VoteBallot  string    // if the payload reports a vote, its ballot: the first or the last word, which a short label leaves out
 	Versions    []Version // a payload that is shown in the run's notation for version vectors
 	Denied      bool      // it is a denial or a rejection, and is drawn hollow
 }

@@ -24,6 +24,9 @@ const (
 	CallOp
 	Wait
 	Assume
+
+	// OneWay is the value of Choice.N for a CutLink or HealLink in one direction only.
+	OneWay = 1
 )
 
 var verbWords = [...]string{"", "deliver", "drop", "dup", "crash", "restart", "fire", "cut", "heal", "partition", "clock", "call", "wait", "assume"}
@@ -48,9 +51,6 @@ type Choice struct {
 	// Deviation, if set, names how the receiver of a delivery breaks its rules this once; see [Deviator].
 	Deviation string
 }
-
-// OneWay is the value of Choice.N for a cut or heal in one direction only.
-const OneWay = 1
 
 // Words of the .synod language that the engine handles for every protocol.
 const (

@@ -42,6 +42,8 @@ type Param struct {
 	Most string
 	// Ticks marks a duration that is measured by host clocks.
 	Ticks bool
+	// Singular is the noun for one of the nodes that it counts, as in the model checker's suggestion "with 1 server".
+	Singular string
 }
 
 // Setting is the value of one parameter. A list parameter has several values.

@@ -50,6 +50,9 @@ func (op *Op) HappensBefore(other *Op) bool {
 // Behind returns the number of operations that had returned when op was called.
 func (op *Op) Behind() int { return op.returnedBefore }
 
+// Title returns the operation as a violation names it, such as "c1.2 get". A counterexample rewords that as "c1's get".
+func (op *Op) Title() string { return op.ID + " " + op.Name }
+
 // ReturnIndex returns the position of op among the returned operations, from 1, or 0 if it is
 // pending. op happens before the operations whose [Op.Behind] is at least that.
 func (op *Op) ReturnIndex() int { return op.returnIndex }

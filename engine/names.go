@@ -137,6 +137,7 @@ func (sys *System) hostDisplayName(h int) string { return sys.protocol.NodeName(
 
 // Shown returns the fields with their text as it is displayed.
 func (p *Protocol) Shown(fields []Field) []Field {
+	fields = withCounts(fields)
 	if p.nameReplacer == nil && p.format == nil {
 		return fields
 	}

@@ -29,6 +29,7 @@ type Field struct {
 	ID      string // such as "promised"; label sets and expressions refer to it
 	Text    string // canonical ASCII text; "-" for no value
 	Durable bool   // survives a Volatile crash
+	Count   Count  // if set, the node's details draw it as ●○ in place of the text; see [Count.Field]
 }
 
 // Body is the content of a message. Kind and Key are part of the message's address, and Text is the

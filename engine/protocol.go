@@ -48,6 +48,8 @@ type Protocol struct {
 	// IsNoOp, if set, reports whether the value of a Cell or Fact is a log entry without a command.
 	// Headlines and comparisons call such a value "no-op".
 	IsNoOp func(value string) bool
+	// NoValue is the value that stands for none, such as the result of reading an absent key. The default is "nothing".
+	NoValue string
 	// fieldLabels is set by Labelled.
 	fieldLabels []vocabulary.Label
 	// displayNames is set in the protocol of a system that has Config.Names.
@@ -204,7 +206,8 @@ type CallSpec struct {
 	Name string
 	Args []ArgSpec
 	Help string
-	// Refuse, if set, returns the reason why the node cannot accept the call now, or "" if it can.
+	// Refuse, if set, returns the reason why the node cannot accept the call now, or "" if it can. A remedy
+	// may follow after "; ".
 	Refuse func(n Node, args []string) string
 	// Via, if set, returns the nodes that the caller n may send the request to. The operation must
 	// accept 'via NODE' as its last arguments. With Menu.AnyVia, a call that names no node is
@@ -229,6 +232,7 @@ type TimerSpec struct {
 	// Periodic marks a timer that only polls or retransmits, such as a heartbeat. If no timeout fires
 	// early, a liveness check fires other timers only once the periodic ones have no further effect.
 	Periodic bool
+	Timeout  bool // when it fires, the node "times out", and the timer's name is left out
 	Bar      bool // the remaining time is worth drawing, as for an election timeout
 	// Arg, if set, names a positive number that a script may give the timer, such as the round in
 	// "fire P1 retry 5". Searches and simulated time give none.
@@ -271,6 +275,9 @@ type FactKind struct {
 	Milestone bool   // gets its own line in a sequence diagram
 	Says      string // template with {node}, {key} and {value}, such as "chosen: {value} in {key}"
 	Done      string // optional past participle: "chosen", as in "nothing was chosen"
+	// Predicate, if set, is a template like Says for what a decided value is: "chosen in slot {key}". A comparison then
+	// says "pear is chosen in slot 1".
+	Predicate string
 	// Decision, if set, is the word with which the network view highlights the quorums of a step that
 	// records such a fact: "chosen", "elected". See Quorum and Effects.Quorum.
 	Decision string

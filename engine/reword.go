@@ -35,7 +35,7 @@ func (p *Protocol) rewordTexts(own []vocabulary.OwnWord) {
 	}
 	for i := range p.Facts {
 		k := &p.Facts[i]
-		for _, text := range []*string{&k.Says, &k.Headline, &k.Reason, &k.Mark} {
+		for _, text := range []*string{&k.Says, &k.Predicate, &k.Headline, &k.Reason, &k.Mark} {
 			*text = words.Replace(*text)
 		}
 	}

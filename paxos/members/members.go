@@ -121,6 +121,14 @@ func (g Group) Missing(id engine.NodeID, linked sets.Set, q sets.System, purpose
 // CountForm is the form of the texts that [Count] returns.
 const CountForm engine.Form = "{n} of {n}|{n} (quorum)|{n} (no quorum)"
 
+// CountField returns a field with the text of [Count].
+func CountField(id string, s sets.Set, q sets.System) engine.Field {
+	if minSize, bySize := q.Least(); bySize {
+		return engine.Count{Have: s.Size(), Need: minSize}.Field(id, false)
+	}
+	return engine.Field{ID: id, Text: Count(s, q)}
+}
+
 // Count formats the progress of s towards a quorum, such as "1 of 2". If quorums are not defined by
 // size alone, it returns the size and whether s is a quorum.
 func Count(s sets.Set, q sets.System) string {

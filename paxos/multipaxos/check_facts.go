@@ -41,7 +41,7 @@ func factKinds() []engine.FactKind {
 		{ID: factBound, Done: "proposed", Milestone: true, Says: "{node} must propose {value} in {key}", FormatValue: stripRequestID},
 		{ID: factVoters, Says: "{value} vote in {key}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}", FormatValue: stripRequestID, Less: isInLowerBallot},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers, DescribeQuorum: acceptQuorum, Says: "chosen in slot {key}: {value}", FormatValue: stripRequestID,
+		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers, DescribeQuorum: acceptQuorum, Says: "chosen in slot {key}: {value}", Predicate: "chosen in slot {key}", FormatValue: stripRequestID,
 			Headline: "'{value}' is chosen in slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.", Mark: "★ slot {key}"},
 		{ID: factLearnt, Done: "learnt", Says: "{node} has learned that {value} is chosen in slot {key}", FormatValue: stripRequestID},
 		{ID: factApplied, Done: "executed", Glyph: "✓", Says: "{node} executed slot {key}: {value}", FormatValue: stripRequestID},

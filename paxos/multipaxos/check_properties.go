@@ -104,8 +104,8 @@ func (c *cluster) checkAgreement(before engine.Facts, fresh engine.Fact) engine.
 		if first == second { // only their request IDs tell them apart
 			first, second = f.Value, fresh.Value
 		}
-		return engine.Breaks(fmt.Sprintf("in slot %d, '%s' is chosen (%s) and '%s' (%s)", slot,
-			first, c.describeChoosers(before, slot, f.Value), second, c.describeChoosers(before, slot, fresh.Value)))
+		return engine.Breaks(fmt.Sprintf("'%s' is chosen (%s) and '%s' (%s)",
+			first, c.describeChoosers(before, slot, f.Value), second, c.describeChoosers(before, slot, fresh.Value))).At("in slot " + strconv.Itoa(slot))
 	}
 	return engine.Holds()
 }
@@ -179,7 +179,7 @@ func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verd
 		switch {
 		case f.Value == snapshotValue || fresh.Value == snapshotValue:
 		case f.Value != fresh.Value:
-			return engine.Breaks(fmt.Sprintf("in slot %s, %s executed '%s' but %s executed '%s'", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("%s executed '%s' but %s executed '%s'", f.Node, f.Value, fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
 		default:
 			verdict = engine.Holds()
 		}
@@ -192,7 +192,7 @@ func checkExactlyOnce(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factEffect, fresh.Key) {
 		if f.Node == fresh.Node && f.Value != fresh.Value {
 			slot, _ := strconv.Atoi(fresh.Value)
-			verdict := engine.Breaks(fmt.Sprintf("at %s, request %s took effect in slot %s and again in slot %d", fresh.Node, fresh.Key, f.Value, slot))
+			verdict := engine.Breaks(fmt.Sprintf("request %s took effect in slot %s and again in slot %d", fresh.Key, f.Value, slot)).At("at " + string(fresh.Node))
 			verdict.Evidence = subject.WrongEntries{First: slot, Last: slot, Fault: "a duplicate"}
 			return verdict
 		}

@@ -261,7 +261,7 @@ func (m promise) Chip() engine.Chip {
 	switch {
 	case len(m.Votes) == 1:
 		vote := m.Votes[0]
-		chip.Payload, chip.PayloadTint = card.WithBallot(slotPayload(vote.Slot, vote.Value), vote.Ballot), engine.Tint(vote.Ballot)
+		return card.SlotPromise(m.N, slotPayload(vote.Slot, vote.Value), vote.Ballot)
 	case len(m.Votes) > 1:
 		chip.Payload = listVoteWordings(m.Votes)
 	}

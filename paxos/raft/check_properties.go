@@ -334,7 +334,7 @@ func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verd
 	verdict := engine.Verdict{}
 	for f := range before.With(factApplied, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at index %s, %s applied %s and %s applies %s", fresh.Key, f.Node, parseEntry(f.Value).describe(), fresh.Node, parseEntry(fresh.Value).describe()))
+			return engine.Breaks(fmt.Sprintf("%s applied %s and %s applies %s", f.Node, parseEntry(f.Value).describe(), fresh.Node, parseEntry(fresh.Value).describe())).At("at index " + fresh.Key)
 		}
 		verdict = engine.Holds()
 	}

@@ -87,7 +87,7 @@ func (s server) Fields() []engine.Field {
 		{ID: "term", Text: itoa(s.term), Durable: s.persistTerm},
 		{ID: "voted", Text: voted, Durable: s.persistVote && s.persistTerm},
 		{ID: "log", Text: s.logText(), Durable: s.persistLog},
-		{ID: "committed", Text: fmt.Sprintf("%d of %d", s.commitIndex, len(s.log)), Durable: s.configEffective == configOnCommit},
+		engine.Count{Have: s.commitIndex, Need: len(s.log)}.Field("committed", s.configEffective == configOnCommit),
 		{ID: "role", Text: s.roleText()},
 	}
 	if s.reconfigurable {

@@ -106,7 +106,7 @@ func checkLog(h engine.History) engine.Verdict {
 	}
 	switch {
 	case problem != "":
-		return engine.Breaks(fmt.Sprintf("in log %s, %s", last.Args[0], problem))
+		return engine.Breaks(problem).At("in log " + last.Args[0])
 	case last.Outcome != engine.OK || len(records) == 0:
 		return engine.Verdict{}
 	}

@@ -55,8 +55,8 @@ func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 		Name: Name, Title: "Your own programs, written for Maelstrom", Outside: true, Rules: engine.MustRules(rules), Terms: vocabulary.MustTerms(terms),
 		About: "The nodes are programs that synod own starts. Without them, a recording plays as far as it was recorded.",
 		Params: []engine.Param{
-			{Name: "nodes", Help: "the number of programs: n0, n1 and so on", Default: "3", Min: 1, Max: 25},
-			{Name: "clients", Help: "the number of clients; c1 sends to n0, c2 to n1 and so on", Default: "2", Min: 1, Max: 25},
+			{Name: "nodes", Singular: "node", Help: "the number of programs: n0, n1 and so on", Default: "3", Min: 1, Max: 25},
+			{Name: "clients", Singular: "client", Help: "the number of clients; c1 sends to n0, c2 to n1 and so on", Default: "2", Min: 1, Max: 25},
 			{Name: "servers", Help: "the node that each client sends to, if that differs: n2-n0 for c1 to n2 and c2 to n0", Kind: engine.Word, Default: inTurn},
 			{Name: "workload", Help: "the requests of clients, and the properties to check", Kind: engine.Word, Default: "broadcast", Choices: Workloads()},
 			{Name: "topology", Help: "the neighbours that broadcast nodes are given", Kind: engine.Word, Default: "total", Choices: topologies},
@@ -66,7 +66,7 @@ func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 			{Name: "revision", Help: "the version of this model: synod own writes 2, and 1 replays older recordings", Default: "1", Min: 1, Max: 2},
 		},
 		Roles: []engine.Role{
-			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest}, Timers: []engine.TimerSpec{{Name: timeoutTimer, Help: "the client gives up; its request may still take effect"}}},
+			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest}, Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Help: "the client gives up; its request may still take effect"}}},
 			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Leads: reportsLeading, Timers: []engine.TimerSpec{{Name: timerName, Help: "time passes until the program sends a message, for at most ten seconds"}}},
 			{ID: "service", Plural: "services", Column: 2, Client: true, Timers: []engine.TimerSpec{{Name: refreshTimerPrefix + engine.AnyNode, Help: engine.AnyNode + " sees the latest writes"}}},
 		},

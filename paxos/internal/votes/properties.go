@@ -27,10 +27,10 @@ func P1a(before engine.Facts, fresh engine.Fact) engine.Verdict {
 func OneValue(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(Vote, fresh.Key) {
 		if f.Value != fresh.Value && f.Node == fresh.Node {
-			return engine.Breaks(fmt.Sprintf("in %s, %s accepted both %s and %s", fresh.Key, f.Node, quoteIfSpaced(f.Value), quoteIfSpaced(fresh.Value)))
+			return engine.Breaks(fmt.Sprintf("%s accepted both %s and %s", f.Node, quoteIfSpaced(f.Value), quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
 		}
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("in %s, %s accepted %s but %s accepted %s", fresh.Key, f.Node, quoteIfSpaced(f.Value), fresh.Node, quoteIfSpaced(fresh.Value)))
+			return engine.Breaks(fmt.Sprintf("%s accepted %s but %s accepted %s", f.Node, quoteIfSpaced(f.Value), fresh.Node, quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
 		}
 	}
 	return engine.Holds()

@@ -47,12 +47,12 @@ func (cl client) Fields() []engine.Field {
 	case cl.phase == idle:
 		f = []engine.Field{{ID: "phase", Text: "idle"}}
 	case cl.phase == querying:
-		f = []engine.Field{{ID: "asking", Text: "to " + cl.opName()}, {ID: "replies", Text: cl.formatReplies()},
+		f = []engine.Field{{ID: "asking", Text: "to " + cl.opName()}, members.CountField("replies", cl.replies, cl.phaseQuorum()),
 			{ID: "newest", Text: cl.best.String()}}
 	case cl.isWrite:
-		f = []engine.Field{{ID: "writing", Text: cl.best.String()}, {ID: "acks", Text: cl.formatReplies()}}
+		f = []engine.Field{{ID: "writing", Text: cl.best.String()}, members.CountField("acks", cl.replies, cl.phaseQuorum())}
 	default:
-		f = []engine.Field{{ID: "back", Text: cl.best.String()}, {ID: "acks", Text: cl.formatReplies()}}
+		f = []engine.Field{{ID: "back", Text: cl.best.String()}, members.CountField("acks", cl.replies, cl.phaseQuorum())}
 	}
 	if cl.lastResponse != "" {
 		f = append(f, engine.Field{ID: "told", Text: cl.lastResponse})

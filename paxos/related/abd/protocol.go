@@ -30,10 +30,10 @@ func Protocol() *engine.Protocol {
 		Title: "The ABD register", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
-			{Name: "writers", Kind: engine.Int, Default: "1", Min: 1, Max: members.Most,
+			{Name: "writers", Singular: "writer", Kind: engine.Int, Default: "1", Min: 1, Max: members.Most,
 				Help: "number of writers; a single writer skips the query phase"},
-			{Name: "readers", Help: "number of readers", Kind: engine.Int, Default: "2", Max: members.Most},
-			{Name: "servers", Help: "number of servers", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
+			{Name: "readers", Singular: "reader", Help: "number of readers", Kind: engine.Int, Default: "2", Max: members.Most},
+			{Name: "servers", Singular: "server", Help: "number of servers", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 			{Name: "read", Help: "read quorums: " + sets.Forms, Kind: engine.Words, Default: "majority"},
 			{Name: "write", Help: "write quorums, in the same notation", Kind: engine.Words, Default: "majority"},
 		},

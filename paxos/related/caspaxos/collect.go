@@ -1,9 +1,8 @@
 package caspaxos
 
 import (
-	"strconv"
-
 	"synod/engine"
+	"synod/paxos/members"
 )
 
 // This file has the proposer's side of garbage collection. A deletion sets the state to Nothing, a
@@ -34,12 +33,12 @@ func (p proposer) hasEnoughForCollect() bool {
 	return p.replies == p.c.acceptors.All()
 }
 
-// formatProgress formats the replies received and required in this phase, such as "2 of 3".
-func (p proposer) formatProgress() string {
+// progressField shows the replies received and required in this phase, such as "2 of 3".
+func (p proposer) progressField(id string) engine.Field {
 	if p.change == opCollect && p.c.tombstoneEverywhere {
-		return strconv.Itoa(p.replies.Size()) + " of " + strconv.Itoa(len(p.c.acceptors))
+		return engine.Count{Have: p.replies.Size(), Need: len(p.c.acceptors)}.Field(id, false)
 	}
-	return p.c.formatCount(p.replies)
+	return members.CountField(id, p.replies, p.c.quorum)
 }
 
 // whyCollect narrates why the tombstone may now be removed.

@@ -53,13 +53,13 @@ func (p proposer) Fields() []engine.Field {
 	case idle:
 		f = append(f, engine.Field{ID: "phase", Text: "idle"})
 	case preparing:
-		f = append(f, engine.Field{ID: "preparing", Text: p.change}, engine.Field{ID: "promises", Text: p.c.formatCount(p.replies)},
+		f = append(f, engine.Field{ID: "preparing", Text: p.change}, members.CountField("promises", p.replies, p.c.quorum),
 			engine.Field{ID: "reported", Text: p.best.String()})
 	case accepting:
 		f = append(f, engine.Field{ID: "accepting", Text: p.value + " (" + p.change + ")"},
-			engine.Field{ID: "accepted", Text: p.formatProgress()})
+			p.progressField("accepted"))
 	case collecting:
-		f = append(f, engine.Field{ID: "collecting", Text: p.ballot.String()}, engine.Field{ID: "removed", Text: p.formatProgress()})
+		f = append(f, engine.Field{ID: "collecting", Text: p.ballot.String()}, p.progressField("removed"))
 	}
 	if p.lastResponse != "" {
 		f = append(f, engine.Field{ID: "told", Text: p.lastResponse})

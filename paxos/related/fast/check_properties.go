@@ -94,7 +94,7 @@ func checkOneClassicValue(before engine.Facts, fresh engine.Fact) engine.Verdict
 func checkOneVote(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factVote, fresh.Key) {
 		if f.Node == fresh.Node && f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("in %s, %s voted for %s and then for %s", fresh.Key, fresh.Node, f.Value, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("%s voted for %s and then for %s", fresh.Node, f.Value, fresh.Value)).At("in " + fresh.Key)
 		}
 	}
 	return engine.Holds()

@@ -48,13 +48,13 @@ func (co coordinator) Fields() []engine.Field {
 	case idle:
 		return append(f, engine.Field{ID: "phase", Text: "idle"})
 	case preparing:
-		return append(f, engine.Field{ID: "promises", Text: members.Count(co.replies, co.c.classicQuorum)},
+		return append(f, members.CountField("promises", co.replies, co.c.classicQuorum),
 			engine.Field{ID: "reported", Text: co.c.formatTallies(co.reports.tallies)})
 	case opened:
 		return append(f, engine.Field{ID: "phase", Text: "open to all"})
 	case accepting:
 		return append(f, engine.Field{ID: "accepting", Text: co.value},
-			engine.Field{ID: "accepted", Text: co.c.formatCount(co.replies, co.tried)})
+			members.CountField("accepted", co.replies, co.c.quorumFor(co.tried)))
 	}
 	return append(f, engine.Field{ID: "knows", Text: co.value})
 }

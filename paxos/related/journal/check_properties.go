@@ -28,12 +28,12 @@ func factKinds() []engine.FactKind {
 	return []engine.FactKind{
 		{ID: factPromise, Says: "{node} promised epoch {key}", Less: votes.ByBallot},
 		{ID: factEpoch, Glyph: "◆", Milestone: true, Decision: "promised", Says: "{node} is the writer of epoch {key}"},
-		{ID: factDurable, Done: "made durable", Decision: "durable", Glyph: "✓", Says: "durable: {value}"},
+		{ID: factDurable, Done: "made durable", Decision: "durable", Glyph: "✓", Says: "durable: {value}", Predicate: "durable"},
 		{ID: factAccepted, Says: "{node} accepted {value} in {key}"},
 		{ID: factFinalized, Says: "{node} finalized {value}"},
 		{ID: factDropped, Milestone: true, Says: "{node} drops {value}"},
 		{ID: factRead, Done: "read", Says: "{node} answers a read with {value}"},
-		{ID: factDecided, Done: "decided", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value}"},
+		{ID: factDecided, Done: "decided", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value}", Predicate: "decided"},
 	}
 }
 

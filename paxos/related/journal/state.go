@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"synod/engine"
+	"synod/paxos/members"
 )
 
 func (j journalnode) AppendTo(b []byte) []byte {
@@ -67,7 +68,7 @@ func (n namenode) Fields() []engine.Field {
 		fields[1].Text = itoa(n.epoch)
 	}
 	if n.isWaiting() && n.phase != phaseFencing {
-		fields[2].Text = n.quorumProgressText(n.succeeded)
+		fields[2] = members.CountField("answers", n.succeeded, n.quorum)
 	}
 	if n.segment > 0 {
 		fields[3].Text = "from " + itoa(n.segment)

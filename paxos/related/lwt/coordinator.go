@@ -5,6 +5,7 @@ import (
 
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/members"
 )
 
 // phase is the stage of a coordinator's current operation.
@@ -81,7 +82,7 @@ func (co coordinator) Fields() []engine.Field {
 		f = append(f, engine.Field{ID: "phase", Text: "idle"})
 	} else {
 		f = append(f, engine.Field{ID: "operation", Text: co.change},
-			engine.Field{ID: co.phaseFieldID(), Text: co.c.formatCount(co.countedReplies())})
+			members.CountField(co.phaseFieldID(), co.countedReplies(), co.c.quorum))
 	}
 	if co.phase == proposing || co.phase == committing || co.phase == writing {
 		f = append(f, engine.Field{ID: "proposal", Text: co.value})

@@ -51,8 +51,8 @@ func Protocol() *engine.Protocol {
 // paramSpecs declares the protocol's configuration parameters.
 func paramSpecs() []engine.Param {
 	return []engine.Param{
-		{Name: "nodes", Help: "number of nodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
-		{Name: "clients", Help: "number of clients", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
+		{Name: "nodes", Singular: "node", Help: "number of nodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
+		{Name: "clients", Singular: "client", Help: "number of clients", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 		{Name: "decide", Kind: engine.Word, Default: "first", Choices: []string{"first", "most"},
 			Help: "what decides: the first node that accepts, or the most votes among those the client has received"},
 	}

@@ -70,7 +70,7 @@ func reachedReproposal(before engine.Facts, fresh engine.Fact) engine.Verdict {
 func checkReplicasAgree(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factDecided, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("in slot %s, %s has %s but %s has %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("%s has %s but %s has %s", f.Node, f.Value, fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
 		}
 	}
 	return engine.Holds()

@@ -3,6 +3,7 @@ package pmmc
 import (
 	"synod/engine"
 	"synod/paxos/ballot"
+	"synod/paxos/members"
 	"synod/quorum/sets"
 )
 
@@ -29,7 +30,7 @@ func (s scout) Fields() []engine.Field {
 	case s.exited:
 		return []engine.Field{{ID: "scout", Text: s.b.String() + " exited"}}
 	}
-	return []engine.Field{{ID: "scout", Text: s.b.String()}, {ID: "adopted", Text: s.c.formatCount(s.adoptedBy)}}
+	return []engine.Field{{ID: "scout", Text: s.b.String()}, members.CountField("adopted", s.adoptedBy, s.c.quorum)}
 }
 
 func (s scout) Step(in engine.Input, fx *engine.Effects) engine.Node {

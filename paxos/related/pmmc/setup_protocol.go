@@ -52,7 +52,7 @@ func paramSpecs() []engine.Param {
 	return []engine.Param{
 		{Name: "failures", Kind: engine.Int, Default: "1", Min: 1, Max: 3,
 			Help: "failures tolerated, f: there are f+1 replicas, f+1 leaders and 2f+1 acceptors"},
-		{Name: "clients", Help: "number of clients", Kind: engine.Int, Default: "1", Min: 1, Max: 3},
+		{Name: "clients", Singular: "client", Help: "number of clients", Kind: engine.Int, Default: "1", Min: 1, Max: 3},
 		{Name: "window", Kind: engine.Int, Default: "5", Min: 1, Max: 9,
 			Help: "WINDOW: how many slots a replica may propose beyond those it has performed"},
 		{Name: "scouting", Kind: engine.Word, Default: "by-timer", Choices: []string{"by-timer", "at-once"},

@@ -88,7 +88,7 @@ func (m p1b) Chip() engine.Chip {
 	switch {
 	case len(m.accepted) == 1:
 		v := m.accepted[0]
-		chip.Payload, chip.PayloadTint = card.WithBallot(slotPayload(v.Slot, describeCommand(v.Value)), v.Ballot), engine.Tint(v.Ballot)
+		return card.SlotPromise(m.b, slotPayload(v.Slot, describeCommand(v.Value)), v.Ballot)
 	case len(m.accepted) > 1:
 		chip.Payload = []string{strconv.Itoa(len(m.accepted)) + " pvalues"}
 	}

@@ -23,7 +23,7 @@ func (co coordinator) AppendTo(b []byte) []byte {
 
 func (co coordinator) Fields() (f []engine.Field) {
 	if co.collecting {
-		f = append(f, engine.Field{ID: "yes", Text: co.formatVotes()})
+		f = append(f, members.CountField("yes", co.yes, co.c.commitQuorum))
 	}
 	return append(f, engine.Field{ID: "decision", Text: co.decision.String(), Durable: co.c.persistDecision})
 }

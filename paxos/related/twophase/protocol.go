@@ -33,17 +33,17 @@ func Protocol() *engine.Protocol {
 		Title: "Two-phase commit", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
-			{Name: "databases", Help: "number of participating databases", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
+			{Name: "databases", Singular: "database", Help: "number of participating databases", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 		},
 		Roles: []engine.Role{
 			{ID: "coordinator", Plural: "coordinators", Workload: engine.Workload{Next: commitOnce}, Column: 0,
 				Calls: []engine.CallSpec{{Name: "commit",
 					Help: "commit the transaction at all databases, or at none", Refuse: validateCommit}},
-				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{50, 50},
+				Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{50, 50},
 					Bar: true, Help: "stop waiting for votes and abort"}}},
 			{ID: "database", Plural: "databases", Suspends: suspendsTimeout, Early: engine.BeforeCalls,
 				Column: 1, Hub: true, Alike: true, Strip: databaseStrip(),
-				Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{70, 90}, Bar: true,
+				Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{70, 90}, Bar: true,
 					Help: "before voting: abort; in doubt: ask the other nodes for the outcome"}}},
 		},
 		Kinds: []engine.Kind{

@@ -110,7 +110,7 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factDelivered, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at position %s, %s delivered %s but %s delivers %s", fresh.Key, f.Node, describeText(f.Value), fresh.Node, describeText(fresh.Value)))
+			return engine.Breaks(fmt.Sprintf("%s delivered %s but %s delivers %s", f.Node, describeText(f.Value), fresh.Node, describeText(fresh.Value))).At("at position " + fresh.Key)
 		}
 		if f.Node != fresh.Node {
 			verdict = engine.Holds()
@@ -269,7 +269,7 @@ func checkOneZnodePerSession(id engine.NodeID, before, after engine.Node) engine
 	for i, n := range nodes {
 		for _, o := range nodes[:i] {
 			if n.session == o.session && n.lock == o.lock {
-				return engine.Breaks(fmt.Sprintf("at %s, session %s has %s and %s", id, n.session, o.path(), n.path()))
+				return engine.Breaks(fmt.Sprintf("session %s has %s and %s", n.session, o.path(), n.path())).At("at " + string(id))
 			}
 		}
 	}

@@ -50,8 +50,8 @@ func Protocol() *engine.Protocol {
 
 func paramSpecs() []engine.Param {
 	return []engine.Param{
-		{Name: "peers", Help: "servers", Kind: engine.Int, Default: "3", Min: 1, Max: maxGroupSize},
-		{Name: "clients", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxGroupSize},
+		{Name: "peers", Singular: "peer", Help: "servers", Kind: engine.Int, Default: "3", Min: 1, Max: maxGroupSize},
+		{Name: "clients", Singular: "client", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxGroupSize},
 		{Name: "begin", Kind: engine.Word, Default: "led", Choices: []string{"led", "looking"},
 			Help: "led: p1 leads epoch 1 and all peers follow it; looking: there is no leader yet"},
 		{Name: "election", Kind: engine.Word, Default: "votes", Choices: []string{"votes", "oracle"},
@@ -73,7 +73,7 @@ func roleSpecs() []engine.Role {
 		{ID: "client", Plural: "clients", Workload: clientWorkload(), Suspends: suspendsTimeout, Column: 0, Hue: true,
 			Client: true, Calls: append(registerCallSpecs(), lockCallSpecs()...),
 			Says: clientCaption,
-			Timers: []engine.TimerSpec{{Name: timerTimeout, Ticks: [2]int{80, 80}, Bar: true,
+			Timers: []engine.TimerSpec{{Name: timerTimeout, Timeout: true, Ticks: [2]int{80, 80}, Bar: true,
 				Help: "stop waiting for a reply; with tree: true, connect to the next server"}}},
 		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},
 		{ID: "peer", Plural: "peers", Suspends: suspendsTimer, Early: suspendsTimer, Column: 1, Peers: true, Hub: true,

@@ -70,7 +70,7 @@ func (p peer) fieldsFrom(first int) []engine.Field {
 		{ID: p.historyFieldID(), Text: p.history[first:].String(), Durable: p.persistHistory},
 		{ID: "accepted", Text: itoa(p.acceptedEpoch), Durable: p.persistEpoch},
 		{ID: "current", Text: itoa(p.currentEpoch), Durable: true},
-		{ID: "delivered", Text: fmt.Sprintf("%d of %d", p.committed, len(p.history))},
+		engine.Count{Have: p.committed, Need: len(p.history)}.Field("delivered", false),
 		{ID: "role", Text: p.roleText()},
 	}
 	if p.hasTree {

@@ -25,7 +25,7 @@ func Tool() engine.Tool {
 		{Name: "t", Help: "times after the write to report, in ms, such as 1,10,100; default: where the result changes", Kind: engine.Words},
 		{Name: "trials", Help: "number of trials", Kind: engine.Int, Default: "1000000", Min: 1, Max: 1e9},
 		{Name: "seed", Help: "random seed; the same seed gives the same result", Kind: engine.Int, Default: "1", Max: math.MaxInt},
-		{Name: "workers", Help: "number of parallel workers; 0: one per processor. It does not affect the result", Kind: engine.Int, Default: "0", Max: 1024},
+		{Name: "workers", Singular: "worker", Help: "number of parallel workers; 0: one per processor. It does not affect the result", Kind: engine.Int, Default: "0", Max: 1024},
 	}}
 }
 

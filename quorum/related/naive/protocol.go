@@ -38,7 +38,7 @@ func Protocol() *engine.Protocol {
 		Title: "A quorum store as popularly described", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
-			{Name: "nodes", Help: "nodes", Default: "3", Min: 1, Max: 9},
+			{Name: "nodes", Singular: "node", Help: "nodes", Default: "3", Min: 1, Max: 9},
 			{Name: "fronts", Help: "the nodes that receive puts and gets", Default: "2", Min: 1, Max: 5},
 			{Name: "take", Help: "a get returns the first reply, or the reply with the smallest hash",
 				Kind: engine.Word, Default: "first", Choices: []string{"first", "smallest"}},

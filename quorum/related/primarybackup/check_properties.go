@@ -38,7 +38,7 @@ func factKinds() []engine.FactKind {
 		{ID: factJoined, Says: "admitted, with its previous epoch: {value}"},
 		{ID: factLeads, Says: "{node} leads epoch {key} with the log {value}"},
 		{ID: factCommitted, Done: "committed", Says: "{node} knows that {value} is committed, at {key}"},
-		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at offset {key}"},
+		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at offset {key}", Predicate: "acknowledged"},
 		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} truncates its log at offset {key}, dropping {value}",
 			Headline: "{node} truncates its log at offset {key}.", Reason: "It drops {value}, to be sure that it holds nothing that its leader lacks.", Mark: "truncate"},
 		{ID: factFenced, Glyph: "⊘", Milestone: true, Says: "{node} refuses {value}, which is still in epoch {key}"},
@@ -188,10 +188,10 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factCommitted, fresh.Key) {
 		if f.Value != fresh.Value && f.Node == fresh.Node {
-			return engine.Breaks(fmt.Sprintf("at offset %s, %s considered %s committed, but now has %s", fresh.Key, f.Node, f.Value, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("%s considered %s committed, but now has %s", f.Node, f.Value, fresh.Value)).At("at offset " + fresh.Key)
 		}
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("at offset %s, %s considers %s committed, but %s has %s", fresh.Key, f.Node, f.Value, fresh.Node, fresh.Value))
+			return engine.Breaks(fmt.Sprintf("%s considers %s committed, but %s has %s", f.Node, f.Value, fresh.Node, fresh.Value)).At("at offset " + fresh.Key)
 		}
 		verdict = engine.Holds()
 	}
@@ -337,8 +337,8 @@ func (s *settings) checkSameCopies(w *engine.World) engine.Verdict {
 			n := min(len(m.log), len(other.log))
 			if m.index.prefix(n).digest != other.index.prefix(n).digest {
 				offset := persistent.CommonPrefix(m.log, other.log)
-				why := fmt.Sprintf("at offset %d, %s has %s but %s has %s", offset, other.id, other.log[offset], id, m.log[offset])
-				return breaksAt(offset, record{}, "the copies differ", why)
+				why := fmt.Sprintf("%s has %s but %s has %s", other.id, other.log[offset], id, m.log[offset])
+				return breaksAt(offset, record{}, "the copies differ", why).At(fmt.Sprint("at offset ", offset))
 			}
 			if n > 0 {
 				verdict = engine.Holds()

@@ -317,13 +317,13 @@ func (m member) markAccepted(id string) member {
 func (m member) Fields() []engine.Field {
 	fields := []engine.Field{{ID: "log", Text: m.logText(len(m.log)), Durable: m.flushBeforeAck}}
 	if !m.inPlace {
-		fields = append(fields, engine.Field{ID: "committed", Text: fmt.Sprintf("%d of %d", m.committed, len(m.log)), Durable: true})
+		fields = append(fields, engine.Count{Have: m.committed, Need: len(m.log)}.Field("committed", true))
 	}
 	fields = append(fields,
 		engine.Field{ID: "epoch", Text: strconv.Itoa(m.epoch), Durable: true},
 		engine.Field{ID: "role", Text: m.describeRole()})
 	if !m.flushBeforeAck {
-		fields = append(fields, engine.Field{ID: "flushed", Text: fmt.Sprintf("%d of %d", m.flushed, len(m.log)), Durable: true})
+		fields = append(fields, engine.Count{Have: m.flushed, Need: len(m.log)}.Field("flushed", true))
 	}
 	if m.isLeader() {
 		fields = append(fields,

@@ -154,7 +154,7 @@ func roles() []engine.Role {
 		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest},
 			Column: 0, Hue: true, Client: true, Calls: clientCalls(),
 			Says:   engine.Phrases("pending: {waits}", "result: {told}"),
-			Timers: []engine.TimerSpec{{Name: timeoutTimer, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
+			Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
 		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly,
 			Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
 			Losses:  []engine.Loss{{ID: lossDisk, Help: "the disk is replaced by an empty one"}},
@@ -206,9 +206,9 @@ func labelSet(name string) vocabulary.LabelSet {
 
 func params() []engine.Param {
 	return []engine.Param{
-		{Name: "members", Help: "number of members", Kind: engine.Int, Default: "3", Min: 1, Max: maxNodes},
-		{Name: "clients", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes},
-		{Name: "copies", Kind: engine.Int, Default: "0", Max: maxNodes, Most: "0",
+		{Name: "members", Singular: "member", Help: "number of members", Kind: engine.Int, Default: "3", Min: 1, Max: maxNodes},
+		{Name: "clients", Singular: "client", Help: "clients", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes},
+		{Name: "copies", Singular: "copy", Kind: engine.Int, Default: "0", Max: maxNodes, Most: "0",
 			Help: "replication factor: the initial and maximum number of members in sync; the others start empty; 0: all"},
 		{Name: "min-in-sync", Kind: engine.Int, Default: "1", Min: 1, Max: maxNodes,
 			Help: "minimum number of members in sync for an append to be accepted"},

@@ -129,7 +129,7 @@ func fewerNodes(sys *engine.System) (out []Change) {
 			continue
 		}
 		if less, err := engine.New(sys.Protocol(), cfg); err == nil && len(less.System().Nodes()) < len(sys.Nodes()) {
-			out = append(out, Change{What: phrase("with", prose.Count(n-1, strings.TrimSuffix(p.Name, "s"), p.Name)), Flags: []Flag{{Name: "with", Value: words}}, settings: words})
+			out = append(out, Change{What: phrase("with", prose.Count(n-1, p.SingularName(), p.Name)), Flags: []Flag{{Name: "with", Value: words}}, settings: words})
 		}
 	}
 	return out

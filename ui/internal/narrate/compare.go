@@ -234,18 +234,19 @@ func findDecision(decided map[string]Answer, value string) (Answer, bool) {
 	return Answer{}, false
 }
 
-// describeDecision rewords a decision such as "chosen in slot 1: c9.1 put x b" with the value's
-// display name: "b is chosen in slot 1."
-func describeDecision(value string, m Milestone, kind *engine.FactKind) string {
-	opening, _, hasColon := strings.Cut(kind.Says, ": ")
-	isPassive := hasColon && kind.Done != "" && !strings.Contains(opening, "{node}")
-	if !isPassive { // such as "S1 commits index 1: milk"
+// describeDecision words a decision such as "chosen in slot 1: c9.1 put x b" with the value's display name: "b is chosen
+// in slot 1."
+func describeDecision(w *engine.World, value string, m Milestone) string {
+	predicate := w.Protocol().Fact(m.Fact.Kind).PredicateTemplate()
+	if predicate == "" { // such as "S1 commits index 1: milk"
 		return m.Text
 	}
-
-	what, _, _ := strings.Cut(m.Text, ": ")
-	return value + " is " + what + "."
+	predicate = OnScreenIn(w, fillFact(w.Protocol(), predicate, m.Fact))
+	return value + " is " + strings.TrimPrefix(predicate, m.Glyph+" ") + "."
 }
+
+// EmptyValue is what Side.Call returns for an entry without a value.
+const EmptyValue = "empty"
 
 // decidedValues returns the values that the run has decided, by display name. Each has an answer for the comparison
 // screen, such as "b is chosen in slot 1."
@@ -254,9 +255,8 @@ func (s *Side) decidedValues() map[string]Answer {
 	for _, decision := range listDecisions(s.world()) {
 		gist := gistOfDecision(s.world(), decision)
 		name := s.displayName(gist.Word)
-		if name != "empty" && name != "" { // an entry without a value is displayed as "empty"
-			kind := s.world().System().Protocol().Fact(decision.Fact.Kind)
-			decided[name] = Answer{Gist: gist, Why: describeDecision(name, decision, kind)}
+		if name != EmptyValue && name != "" {
+			decided[name] = Answer{Gist: gist, Why: describeDecision(s.world(), name, decision)}
 		}
 	}
 	return decided
@@ -354,7 +354,7 @@ func compareLeaderLogs(sides [2]Side) (c Comparison, differ bool) {
 	for _, key := range slices.Sorted(maps.Keys(held[0])) {
 		a, b := held[0][key], held[1][key]
 		one, two := sides[0].Call(a.Word), sides[1].Call(b.Word)
-		if b.Word == "" || carries(one, two) || carries(two, one) || one == "empty" || two == "empty" {
+		if b.Word == "" || carries(one, two) || carries(two, one) || one == EmptyValue || two == EmptyValue {
 			continue
 		}
 		a.Word, b.Word = one, two

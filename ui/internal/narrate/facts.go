@@ -15,17 +15,21 @@ func Fact(p *engine.Protocol, f engine.Fact) string { return p.Named(formatFact(
 
 // formatFact is Fact without the user's names for the nodes in its key and its value.
 func formatFact(p *engine.Protocol, f engine.Fact) string {
-	f.Value = p.Format("fact "+f.Kind, f.Key, f.Value)
-	f.Node = engine.NodeID(p.NodeName(f.Node))
-	k := p.Fact(f.Kind)
-	if k == nil || k.Says == "" {
-		return strings.Join(slices.DeleteFunc([]string{string(f.Node), f.Kind, f.Key, f.Value},
-			func(s string) bool { return s == "" }), " ")
+	if k := p.Fact(f.Kind); k != nil && k.Says != "" {
+		return fillFact(p, k.Says, f)
 	}
-	return Braces(k.Says, func(name string) (string, bool) {
+	words := []string{p.NodeName(f.Node), f.Kind, f.Key, p.Format("fact "+f.Kind, f.Key, f.Value)}
+	return strings.Join(slices.DeleteFunc(words, func(s string) bool { return s == "" }), " ")
+}
+
+// fillFact fills a template with a fact of a declared kind.
+func fillFact(p *engine.Protocol, template string, f engine.Fact) string {
+	f.Value = p.Format("fact "+f.Kind, f.Key, f.Value)
+	k := p.Fact(f.Kind)
+	return Braces(template, func(name string) (string, bool) {
 		switch name {
 		case "node":
-			return string(f.Node), true
+			return p.NodeName(f.Node), true
 		case "key":
 			return f.Key, true
 		case "value":

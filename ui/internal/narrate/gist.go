@@ -105,7 +105,7 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 	out := Gist{Word: string(actor), Node: actor}
 	finders := []func() (Gist, bool){f.findResponse, f.findDecision, f.findMilestone, f.findWrite, f.findAnyRemoval, f.findProposal}
 	for _, about := range finders {
-		if g, ok := about(); ok && g.isSingleValue() && strings.Contains(e.Text, g.Value) {
+		if g, ok := about(); ok && g.isSingleValue(f.sys.Protocol()) && strings.Contains(e.Text, g.Value) {
 			out = g
 			break
 		}
@@ -115,9 +115,9 @@ func (f *gistFinder) findViolation() (Gist, bool) {
 }
 
 // isSingleValue reports whether g is about one value, rather than a list or a number.
-func (g *Gist) isSingleValue() bool {
-	return g.Key != "" || g.Kind == Answers ||
-		(strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ") && g.Value != "nothing")
+func (g *Gist) isSingleValue(p *engine.Protocol) bool {
+	isWord := strings.ContainsFunc(g.Value, unicode.IsLetter) && !strings.Contains(g.Value, " ")
+	return g.Key != "" || g.Kind == Answers || (isWord && !p.IsNoValue(g.Value))
 }
 
 func isNoOp(g Gist) bool { return strings.HasPrefix(g.Held, "-") }
@@ -204,8 +204,8 @@ func (f *gistFinder) findAnyRemoval() (Gist, bool) {
 // entries do not count.
 func (f *gistFinder) findRemoval(isLoss func(s *engine.Strip, fresh []engine.Cell) bool) (g Gist, ok bool) {
 	f.eachChangedStrip(func(id engine.NodeID, s *engine.Strip, before, after []engine.Cell) bool {
-		for _, c := range subtractCells(before, after) {
-			if f.isDecidedPrefix(s, id, c.Key) || !isLoss(s, subtractCells(after, before)) {
+		for _, c := range f.subtractCells(before, after) {
+			if f.isDecidedPrefix(s, id, c.Key) || !isLoss(s, f.subtractCells(after, before)) {
 				continue
 			}
 			g, ok = Gist{Kind: TakesAway, Node: id, Lost: true}.withCell(s, c), true
@@ -218,7 +218,7 @@ func (f *gistFinder) findRemoval(isLoss func(s *engine.Strip, fresh []engine.Cel
 
 // subtractCells returns the non-empty cells whose key and value do not occur in other. Forgotten
 // cells count as absent.
-func subtractCells(cells, other []engine.Cell) []engine.Cell {
+func (f *gistFinder) subtractCells(cells, other []engine.Cell) []engine.Cell {
 	present := make(map[[2]string]bool, len(other))
 	for _, o := range other {
 		if !o.Gone {
@@ -226,7 +226,7 @@ func subtractCells(cells, other []engine.Cell) []engine.Cell {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(cells), func(c engine.Cell) bool {
-		return c.Gone || c.Same() == "" || c.Same() == "nothing" || present[[2]string{c.Key, c.Same()}]
+		return c.Gone || c.Same() == "" || f.sys.Protocol().IsNoValue(c.Same()) || present[[2]string{c.Key, c.Same()}]
 	})
 }
 
@@ -360,7 +360,7 @@ func (f *gistFinder) findMovedBound() (Gist, bool) {
 
 func (f *gistFinder) findWrite() (g Gist, ok bool) {
 	f.eachChangedStrip(func(id engine.NodeID, s *engine.Strip, before, after []engine.Cell) bool {
-		if fresh := subtractCells(after, before); len(fresh) > 0 {
+		if fresh := f.subtractCells(after, before); len(fresh) > 0 {
 			g, ok = Gist{Kind: Writes, Node: id}.withCell(s, fresh[len(fresh)-1]), true
 		}
 		return ok
@@ -409,7 +409,7 @@ func Cell(s *engine.Strip, c engine.Cell) string {
 	if !s.InTime || c.Is == "" {
 		return c.Text
 	}
-	if strings.HasPrefix(c.Text, "for ") {
+	if c.IsHint() {
 		return c.Is + " " + c.Text
 	}
 	return c.Is

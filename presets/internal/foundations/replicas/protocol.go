@@ -42,7 +42,7 @@ func Protocol() *engine.Protocol {
 		Name: "replicas", Title: "Replicated registers", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{
-			{Name: "processes", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 1, Max: 6},
+			{Name: "processes", Singular: "process", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 1, Max: 6},
 			{Name: "writes", Help: "where a write takes effect first: primary, at the server S, which orders all writes; local, " +
 				"in the writer's own copy",
 				Kind: engine.Word, Default: writesAtPrimary, Choices: []string{writesAtPrimary, writesLocal}},

@@ -47,16 +47,10 @@ func (f *Failure) listOpenings() []string {
 
 	harm := f.describeViolation(violated) + "."
 	named := explain.NameViolation(violated) + ": " + harm
-	return []string{named + "\n", named + " ", capitalize(harm) + " "}
-}
-
-// capitalize gives a capital to a sentence that begins with a place, such as "at index 1". Any other begins with a
-// node's name or a value, which keep their case.
-func capitalize(sentence string) string {
-	if strings.HasPrefix(sentence, "at ") || strings.HasPrefix(sentence, "in ") {
-		return narrate.Capital(sentence)
+	if explain.ViolationOf(f.end, violated.Name).Place != "" { // a node's name or a value would keep its case
+		harm = narrate.Capital(harm)
 	}
-	return sentence
+	return []string{named + "\n", named + " ", harm + " "}
 }
 
 // listClosingSentences returns the scenario's own ending if that explains the harm, and otherwise what the protocol

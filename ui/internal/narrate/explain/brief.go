@@ -56,8 +56,9 @@ func SimplifyViolation(t engine.Tally, w *engine.World) string {
 func NameByClient(text string, w *engine.World) string {
 	var words []vocabulary.OwnWord
 	for _, op := range w.History().Ops() {
-		id, client := narrate.OnScreen(w.System(), op.ID), narrate.OnScreen(w.System(), string(op.Client))
-		words = append(words, vocabulary.OwnWord{Plain: id + " " + op.Name, Own: client + "'s " + op.Name})
+		shown := engine.Op{ID: narrate.OnScreen(w.System(), op.ID), Name: op.Name}
+		client := narrate.OnScreen(w.System(), string(op.Client))
+		words = append(words, vocabulary.OwnWord{Plain: shown.Title(), Own: client + "'s " + op.Name})
 	}
 	return strings.TrimSuffix(vocabulary.Reword(text, words), ".")
 }

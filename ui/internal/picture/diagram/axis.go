@@ -256,7 +256,7 @@ func (a *Axis) ShortName(value string) string {
 	value = a.trimAffixes(narrate.Clean(value))
 	switch {
 	case value == "-":
-		return "empty"
+		return narrate.EmptyValue
 	case a.isNoOp != nil && a.isNoOp(value):
 		return "no-op"
 	}

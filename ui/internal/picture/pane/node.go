@@ -70,7 +70,7 @@ func (v *View) describeNode(id engine.NodeID) *nodeInfo {
 		before = p.Shown(v.Before.Node(id).Fields())
 	}
 	for _, f := range p.Shown(v.World.Node(id).Fields()) {
-		one := fieldInfo{name: p.FieldName(f.ID), text: countToDots(narrate.Empty(f.Text)), durable: f.Durable}
+		one := fieldInfo{name: p.FieldName(f.ID), text: formatField(f), durable: f.Durable}
 		if touched {
 			one.was, one.changed = previousText(before, f)
 		}
@@ -91,15 +91,13 @@ func previousText(before []engine.Field, f engine.Field) (was string, changed bo
 // maxDots is the largest count that is drawn as dots.
 const maxDots = 5
 
-// countToDots returns a count such as "1 of 2" as dots, "●○", and any other text unchanged.
-func countToDots(text string) string {
-	have, all, ok := strings.Cut(text, " of ")
-	n, err := strconv.Atoi(have)
-	m, other := strconv.Atoi(all)
-	if !ok || err != nil || other != nil || n < 0 || m < 1 || m > maxDots || n > m {
-		return text
+// formatField returns a field's text, or dots such as "●○" for a small count.
+func formatField(f engine.Field) string {
+	have, need := f.Count.Have, f.Count.Need
+	if have < 0 || need < 1 || need > maxDots || have > need {
+		return narrate.Empty(f.Text)
 	}
-	return strings.Repeat("●", n) + strings.Repeat("○", m-n)
+	return strings.Repeat("●", have) + strings.Repeat("○", need-have)
 }
 
 // storageMark returns the symbol that shows whether a field is durable or volatile.

@@ -94,7 +94,7 @@ func (r reader) findMeantOperation(line string) *engine.CallSpec {
 	if findNodes(word, r.sys) != nil {
 		word = firstWord(rest)
 	}
-	if spec := r.findOperation(word); spec != nil && r.findObstacle(spec) == "" {
+	if spec := r.findOperation(word); spec != nil && !r.hasObstacle(spec) {
 		return spec
 	}
 
@@ -389,7 +389,7 @@ func (r reader) refuseMisspelt(typed string, near []string) Reading {
 		return refusal
 	}
 
-	if spec := r.findOperation(near[0]); spec != nil && r.findObstacle(spec) == "" {
+	if spec := r.findOperation(near[0]); spec != nil && !r.hasObstacle(spec) {
 		return Reading{Problem: problem + "; the form is " + formatRequest(spec)}
 	}
 	if form := forms[near[0]]; form != "" {

@@ -159,37 +159,43 @@ func (r reader) findOperation(name string) *engine.CallSpec {
 // listRequestForms returns the usage of the first n operations that have no obstacle, such as "put KEY VALUE".
 func (r reader) listRequestForms(n int) (forms []string) {
 	for _, spec := range r.listOperations() {
-		if len(forms) < n && r.findObstacle(&spec) == "" {
+		if len(forms) < n && !r.hasObstacle(&spec) {
 			forms = append(forms, formatRequest(&spec))
 		}
 	}
 	return forms
 }
 
-// findObstacle returns why no client would call an operation now, or "". A protocol lists the operations of all its
-// configurations. A reason that changes with the arguments or the client is no obstacle.
-func (r reader) findObstacle(spec *engine.CallSpec) (obstacle string) {
+// hasObstacle reports whether no client would call an operation now.
+func (r reader) hasObstacle(spec *engine.CallSpec) bool {
+	obstacle, _ := r.findObstacle(spec)
+	return obstacle != ""
+}
+
+// findObstacle returns why no client would call an operation now, or "", and the protocol's remedy. A protocol lists the
+// operations of all its configurations. A reason that changes with the arguments or the client is no obstacle.
+func (r reader) findObstacle(spec *engine.CallSpec) (obstacle, remedy string) {
 	for _, client := range outlook.ListClients(r.sys) {
 		own := findSpec(engine.Choice{Verb: engine.CallOp, From: client, Kind: spec.Name}, r.sys)
 		if own == nil {
 			continue
 		}
-		if own.Refuse == nil {
-			return ""
-		}
 
 		required, _ := SplitArgs(own)
-		refuse := func(arg string) string {
-			return own.Refuse(r.world.Node(client), slices.Repeat([]string{arg}, len(required)))
+		refuse := func(arg string) (string, string) {
+			return own.Refusal(r.world.Node(client), slices.Repeat([]string{arg}, len(required)))
 		}
-		reason := refuse("1")
+		reason, advice := refuse("1")
+		otherReason, otherAdvice := refuse("x")
 		sentence := "the " + r.sys.Role(client).Label() + " cannot " + spec.Name + ": " + r.sys.Protocol().Named(reason)
-		obstacle = cmp.Or(obstacle, sentence)
-		if reason == "" || reason != refuse("x") || sentence != obstacle {
-			return ""
+		if obstacle == "" {
+			obstacle, remedy = sentence, advice
+		}
+		if reason == "" || reason != otherReason || advice != otherAdvice || sentence != obstacle || advice != remedy {
+			return "", ""
 		}
 	}
-	return obstacle
+	return obstacle, r.sys.Protocol().Named(remedy)
 }
 
 // formatRequest returns an operation with its required arguments, such as "put KEY VALUE".

@@ -59,7 +59,7 @@ const oneWordEach = ", with one word of letters or digits for each argument"
 // checkOperation refuses a request whose operation has an obstacle. After "call", the session gives the reason.
 func (r reader) checkOperation(typed string, reading Reading) Reading {
 	_, spec := r.parseCall(reading.Line)
-	if spec == nil || isCall(typed) || r.isAcceptedCall(reading.Line) || r.findObstacle(spec) == "" {
+	if spec == nil || isCall(typed) || r.isAcceptedCall(reading.Line) || !r.hasObstacle(spec) {
 		return reading
 	}
 
@@ -73,14 +73,16 @@ func (r reader) checkOperation(typed string, reading Reading) Reading {
 // refuseOperation returns the refusal of an operation with an obstacle. This cluster's requests replace the protocol's
 // remedy if that is an impossible setting, or if the user only wants to read or write.
 func (r reader) refuseOperation(spec *engine.CallSpec) Reading {
-	problem := r.findObstacle(spec)
-	reason, remedy, _ := strings.Cut(problem, "; ")
+	problem, remedy := r.findObstacle(spec)
 	setting, isSetting := r.findSetting(strings.TrimPrefix(remedy, "set "), true)
 	isImpossible := isSetting && CheckSetting(setting, r.sys) != nil
 	isBasic := slices.Contains([]string{"put", "get", "read", "write"}, spec.Name)
 
 	if forms := r.listRequestForms(maxForms); forms != nil && (isImpossible || isBasic) {
-		problem = reason + "; try " + prose.ListWith(forms, "or")
+		remedy = "try " + prose.ListWith(forms, "or")
+	}
+	if remedy != "" {
+		problem += "; " + remedy
 	}
 	return Reading{Problem: problem}
 }
@@ -105,7 +107,7 @@ func (r reader) refuseArguments(typed string, spec *engine.CallSpec) Reading {
 	if refusal, ok := r.suggest(problem, [][]string{lines}); ok {
 		return refusal
 	}
-	if r.findObstacle(spec) != "" {
+	if r.hasObstacle(spec) {
 		return r.refuseOperation(spec)
 	}
 	for word := range strings.FieldsSeq(typed) {
