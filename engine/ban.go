@@ -63,7 +63,7 @@ func (w *World) removeBanned(m *Menu, out []Choice) []Choice {
 		for _, i := range m.Fits(c) {
 			if holds[i] == 0 {
 				holds[i] = -1
-				if m.Never[i].Now(w) {
+				if m.Never[i].isInForce(w) {
 					holds[i] = 1
 				}
 			}
@@ -80,11 +80,11 @@ func (w *World) Bars(m *Menu, c Choice) bool {
 	if !w.rest().InTurn(m, w.history, c) {
 		return true
 	}
-	return slices.ContainsFunc(m.Fits(c), func(i int) bool { return m.Never[i].Now(w) })
+	return slices.ContainsFunc(m.Fits(c), func(i int) bool { return m.Never[i].isInForce(w) })
 }
 
-// Now reports whether the ban is in force in w. A condition that fails to evaluate counts as false.
-func (b *Ban) Now(w *World) bool {
+// isInForce reports whether the ban is in force in w. A condition that fails to evaluate counts as false.
+func (b *Ban) isInForce(w *World) bool {
 	if b.Holds == nil {
 		return true
 	}

@@ -270,7 +270,7 @@ func (p Param) validateValues(values []string) error {
 			return fmt.Errorf("'%s' is not a boolean; expected true or false", v)
 		case len(p.Choices) > 0 && !slices.Contains(p.Choices, v):
 			return fmt.Errorf("unknown value '%s'; expected %s", v, usertext.Nearest(v, p.Choices))
-		case !IsWord(v):
+		case !usertext.IsWord(v):
 			return fmt.Errorf("'%s' is not %s", v, wordSyntax)
 		}
 	}

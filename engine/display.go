@@ -7,6 +7,7 @@ import (
 
 	"synod/internal/persistent"
 	"synod/internal/prose"
+	"synod/internal/usertext"
 )
 
 // Files, fields, messages and facts name nodes by their IDs, in a notation on which fingerprints depend.
@@ -141,7 +142,7 @@ func (w *World) isInUserWord(text string, at int) bool {
 	if w == nil {
 		return false
 	}
-	isWordRune := func(r rune) bool { return isAlphanumeric(r) || strings.ContainsRune(wordSigns, r) }
+	isWordRune := func(r rune) bool { return usertext.IsAlphanumeric(r) || strings.ContainsRune(usertext.WordSigns, r) }
 	from := len(strings.TrimRightFunc(text[:at], isWordRune))
 	to := len(text) - len(strings.TrimLeftFunc(text[at:], isWordRune))
 	// The word may be one part of put:key:value or of a path, and may end a sentence.

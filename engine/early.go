@@ -15,9 +15,3 @@ func (w *World) IsEarly(c Choice) bool {
 	}
 	return !slices.ContainsFunc(w.sys.cfg.Menu.Never, maySilence) && role.Early(w, c.From, c.Kind)
 }
-
-// BeforeCalls is a Role.Early for timers that make no sense before a client has asked for anything.
-// It reports whether no operation has been called, and the fault model offers one now.
-func BeforeCalls(w *World, _ NodeID, _ string) bool {
-	return w.history.Len() == 0 && slices.ContainsFunc(w.Enabled(&w.sys.cfg.Menu, nil), func(c Choice) bool { return c.Verb == CallOp })
-}

@@ -121,8 +121,3 @@ func (s *Step) collectQuorums() {
 		s.Quorums = append(s.Quorums, q)
 	}
 }
-
-// InQuorum reports whether the node belongs to a quorum that formed in the step.
-func (s *Step) InQuorum(id NodeID) bool {
-	return slices.ContainsFunc(s.Quorums, func(q Quorum) bool { return slices.Contains(q.Nodes, id) })
-}

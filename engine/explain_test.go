@@ -31,7 +31,6 @@ func TestExplainedStepListsQuorums(t *testing.T) {
 		quorums = append(quorums, fmt.Sprintf("%s:%v", q.By, q.Nodes))
 	}
 	checkEqual(t, "quorums", fmt.Sprint(quorums), "[b:[a c] :[b a]]")
-	checkEqual(t, "who is in one", fmt.Sprint(s.InQuorum("a"), s.InQuorum("b"), s.InQuorum("d")), "true true false")
 	var plain engine.Step
 	if err := w.Try(c, &plain); err != nil || len(plain.Quorums) > 0 {
 		t.Errorf("without Explain: got quorums %v and error %v, want none", plain.Quorums, err)

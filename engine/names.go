@@ -165,9 +165,6 @@ func (p *Protocol) namedAsWritten(text string) string {
 	return p.nameReplacer.ReplaceWords(text)
 }
 
-// Unnamed replaces display names in text with node IDs.
-func (p *Protocol) Unnamed(text string) string { return vocabulary.Unnamed(text, p.displayNames) }
-
 // Nearest returns a suggestion for a mistyped node or host, to follow "expected" in an error message. As with the
 // function [Nearest], that is either a single guess, such as "'A1'?", or a list, such as "one of A1, A2". The
 // candidates are the given IDs and their display names.

@@ -42,7 +42,7 @@ func firstInvalidColumn(line string) int {
 	col := 0
 	for _, r := range line {
 		col++
-		if (r < ' ' || r > '~') && r != '\t' && !isAlphanumeric(r) {
+		if (r < ' ' || r > '~') && r != '\t' && !usertext.IsAlphanumeric(r) {
 			return col
 		}
 	}
@@ -231,7 +231,7 @@ func (p *parser) parseCall(c Choice) (Choice, error) {
 	for p.skipBlanks(); p.pos < len(p.line); p.skipBlanks() {
 		start := p.pos
 		w := p.nextWord()
-		if !IsWord(w) {
+		if !usertext.IsWord(w) {
 			p.pos = start
 			return c, p.syntaxError("'"+w+"'", wordSyntax)
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 var goodLines = []string{
@@ -107,7 +108,7 @@ func TestWordsOfAnyScript(t *testing.T) {
 		"pear": true, "梨": true, "ナシ": true, "груша": true, "poire-é": true, "배": true, "αχλάδι/2": true, "٣": true, strings.Repeat("梨", 24): true,
 		"हिन्दी": true, "ไทย": true, "தமிழ்": true, "\u093fक": false, "a\u034f": false, "a\ufe0f": false, "": false, strings.Repeat("梨", 25): false, "e\u0301": false, "\u3164": false, "\u1107\u1162": false, "a\u200db": false, "★": false, "🍐": false, "\xff": false, "a b": false,
 	} {
-		if engine.IsWord(word) != want {
+		if usertext.IsWord(word) != want {
 			t.Errorf("IsWord(%q) = %v, want %v", word, !want, want)
 		}
 	}

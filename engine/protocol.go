@@ -189,7 +189,7 @@ type Role struct {
 	// Strip, if set, draws the nodes as rows of a state grid instead of boxes of fields.
 	Strip *Strip
 	// Says describes what a node is doing in a few short phrases for pictures, such as "1.P1 asks
-	// for pear"; see Phrases. If it is nil, pictures show the Summary fields that the Strip does
+	// for pear"; see declare.Phrases. If it is nil, pictures show the Summary fields that the Strip does
 	// not.
 	Says func(n Node) []string
 }

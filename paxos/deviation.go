@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // A deviation replaces one function of [Own] for a single delivery, as in "deliver P1>A2 deviate=accept".
@@ -80,7 +81,7 @@ var _ engine.Deviator = proposer{}
 // RefuseDeviation implements [engine.Deviator].
 func (p proposer) RefuseDeviation(in engine.Input) string {
 	value, isProposal := strings.CutPrefix(in.Deviation, deviatePropose)
-	if !isProposal || !engine.IsWord(value) {
+	if !isProposal || !usertext.IsWord(value) {
 		return "a proposer has no such deviation; expected " + deviatePropose + "VALUE"
 	}
 	in.Deviation = ""

@@ -20,7 +20,7 @@ func (Prepare) Kind() string  { return kindPrepare }
 func (m Prepare) Key() string { return m.N.String() }
 func (Prepare) Text() string  { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Prepare) Says() string { return "prepare " + m.Key() }
 
 // Promise commits the sender to take part in no ballot below N, and reports its last vote, if any:
@@ -40,7 +40,7 @@ func (m Promise) Text() string {
 	return m.Voted.String()
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Promise) Says() string {
 	if m.Text() == "" {
 		return "promise " + m.Key()
@@ -58,7 +58,7 @@ func (Accept) Kind() string   { return kindAccept }
 func (m Accept) Key() string  { return m.N.String() }
 func (m Accept) Text() string { return m.Value }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Accept) Says() string { return "accept " + m.Key() + " " + m.Text() }
 
 // Accepted reports that the sender voted for Value in ballot N: Phase 2(b).
@@ -71,7 +71,7 @@ func (Accepted) Kind() string   { return kindAccepted }
 func (m Accepted) Key() string  { return m.N.String() }
 func (m Accepted) Text() string { return m.Value }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Accepted) Says() string { return "accepted " + m.Key() + " " + m.Text() }
 
 // Nack reports that a request in ballot N was ignored because a higher ballot was promised. It is

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/ballot"
 )
 
@@ -66,7 +67,7 @@ func (c *cluster) parseStartLine(d *startState, words []string) error {
 		d.noteTried(c, b)
 	case a >= 0 && what == "promised" && len(words) == 3:
 		d.addPromise(c, a, b)
-	case a >= 0 && what == "voted" && len(words) == 4 && engine.IsWord(words[3]):
+	case a >= 0 && what == "voted" && len(words) == 4 && usertext.IsWord(words[3]):
 		return d.addVote(c, a, Vote{Ballot: b, Value: words[3]})
 	default:
 		return fmt.Errorf("'%s'; expected %s", strings.Join(words, " "), startLineExamples)

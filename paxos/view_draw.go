@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 	"synod/quorum/calculator/arithmetic"
@@ -82,5 +83,5 @@ func acceptorHeld(n engine.Node) votes.Held {
 
 // learnerSays returns the caption of a learner.
 func learnerSays() func(engine.Node) []string {
-	return engine.Phrases("accepted {heard}", "learned {learnt} ✓")
+	return declare.Phrases("accepted {heard}", "learned {learnt} ✓")
 }

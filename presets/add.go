@@ -7,6 +7,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/usertext"
 	"synod/paxos"
 	"synod/presets/maelstrom"
 )
@@ -22,7 +23,7 @@ func Add(extra []*engine.Protocol, scenarios []Preset) error {
 	updated := slices.Clone(protocols)
 	for _, p := range extra {
 		switch {
-		case p == nil || !engine.IsWord(p.Name):
+		case p == nil || !usertext.IsWord(p.Name):
 			errs = append(errs, errors.New("a protocol without a name; expected a word such as 'register'"))
 		case p.Mistakes() != nil:
 			errs = append(errs, p.Mistakes())

@@ -76,8 +76,8 @@ func ClaimWords() []string {
 	return all
 }
 
-// Searches reports whether checking the claim needs the model checker.
-func (c *Claim) Searches() bool { return (c.Way >= Can && c.Way <= CannotKnow) || c.Way == Will }
+// needsSearch reports whether checking the claim needs the model checker.
+func (c *Claim) needsSearch() bool { return (c.Way >= Can && c.Way <= CannotKnow) || c.Way == Will }
 
 // OfAllRuns reports whether the claim is a liveness claim.
 func (c *Claim) OfAllRuns() bool { return c.Way == Must || c.Way == Will }
@@ -182,11 +182,11 @@ func cutKeywords(text, keywords string) (rest string, ok bool) {
 func (c *Claim) parseKnower(text string) (rest string) {
 	node, after, _ := strings.Cut(text, " ")
 	after = strings.TrimLeft(after, " \t")
-	if rest, ok := cutKeywords(after, wordsKnows); ok && engine.IsWord(node) {
+	if rest, ok := cutKeywords(after, wordsKnows); ok && usertext.IsWord(node) {
 		c.Way, c.Node = Knows, node
 		return rest
 	}
-	if rest, ok := cutKeywords(after, wordsCannotKnow); ok && engine.IsWord(node) {
+	if rest, ok := cutKeywords(after, wordsCannotKnow); ok && usertext.IsWord(node) {
 		c.Way, c.Node = CannotKnow, node
 		return rest
 	}
@@ -308,7 +308,7 @@ func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols Registry, wo
 	if err != nil {
 		return err
 	}
-	if c.Searches() && x.needsRun {
+	if c.needsSearch() && x.needsRun {
 		return &Error{Problem: "held() and broken() need a whole run, but the model checker evaluates single states; use can break PROPERTY or cannot break PROPERTY"}
 	}
 	return x.checkKeys(words)

@@ -11,6 +11,7 @@ import (
 	"synod/engine"
 	"synod/engine/timeline"
 	"synod/engine/variant"
+	"synod/internal/usertext"
 )
 
 // A correction of a protocol's rule must not change a stored run, so such a run is played under the newest
@@ -209,7 +210,7 @@ func (r *headerReader) readEdition(n ast.Node) error {
 
 	number, missing, _ := strings.Cut(value, " ")
 	encoding, err := strconv.Atoi(number)
-	if err != nil || encoding < 1 || (missing != "" && !engine.IsWord(missing)) {
+	if err != nil || encoding < 1 || (missing != "" && !usertext.IsWord(missing)) {
 		return r.errorAt(n, "edition is '%s'; expected an encoding and a rule, such as 9 new-chain", abbreviate(value))
 	}
 	r.h.Config.Edition = variant.Edition{Encoding: encoding, Missing: missing}

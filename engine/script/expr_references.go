@@ -164,7 +164,7 @@ func (c *referenceChecker) checkLearner(s *ast.StringNode) {
 
 func (c *referenceChecker) checkFactKey(kind string, key *ast.StringNode) {
 	switch form := c.sys.Schema().FactKeys[kind]; {
-	case form == "{key}" && engine.IsWord(key.Value):
+	case form == "{key}" && usertext.IsWord(key.Value):
 		c.keys = append(c.keys, keyReference{key.Value, key.Location().From + 1, nil})
 	case form.Matches(c.sys, resolveName(c.sys, argAny, key.Value)):
 	case form == engine.NoKey:

@@ -8,6 +8,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // The screen shows some values in another notation than expressions have: the siblings "a b" as "a, b",
@@ -98,7 +99,7 @@ func (c *referenceChecker) resolveArguments(call *ast.CallNode, kinds []argKind)
 // hasPunctuation reports whether s contains punctuation, such as the comma in "a, b" or the colon in "A:1".
 func hasPunctuation(s string) bool {
 	return slices.ContainsFunc(strings.Fields(s), func(word string) bool {
-		return !engine.IsWord(word) || strings.Contains(word, ":") // IsWord allows colons
+		return !usertext.IsWord(word) || strings.Contains(word, ":") // IsWord allows colons
 	})
 }
 

@@ -324,14 +324,14 @@ func (r *headerReader) readBool(n ast.Node, what string) (bool, error) {
 
 // attachComments assigns each comment of the header to the key above which it will be printed.
 func (r *headerReader) attachComments(tokens token.Tokens) {
-	var all []HeadComment
+	var all []headComment
 	for _, t := range tokens {
 		if t.Type != token.CommentType {
 			continue
 		}
 		line := t.Position.Line
 		alone := line <= len(r.p.lines) && strings.HasPrefix(r.p.lines[line-1], "#")
-		all = append(all, HeadComment{r.commentOwner(line, alone), commentText(t.Value)})
+		all = append(all, headComment{r.commentOwner(line, alone), commentText(t.Value)})
 	}
 	for _, k := range append(r.keys, headerKey{}) {
 		for _, c := range all {

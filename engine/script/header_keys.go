@@ -78,7 +78,7 @@ func (r *headerReader) forEachPair(n ast.Node, what, key string, read func(name 
 
 func (r *headerReader) readParams(n ast.Node) error {
 	return r.forEachPair(n, "params", "params", func(name string, v *ast.MappingValueNode) error {
-		if !engine.IsWord(name) {
+		if !usertext.IsWord(name) {
 			return r.errorAt(v.Key, "'%s' is not a valid name for a parameter; expected a single word", abbreviate(name))
 		}
 		values, _, err := r.readList(v.Value, "'"+name+"'")
@@ -309,7 +309,7 @@ func (r *menuReader) readCalls(n ast.Node) error {
 
 func (r *menuReader) readLimits(n ast.Node) error {
 	return r.forEachPair(n, "limits", r.key+".limits", func(name string, v *ast.MappingValueNode) error {
-		if !engine.IsWord(name) {
+		if !usertext.IsWord(name) {
 			return r.errorAt(v.Key, "'%s' is not a valid name for a limit; expected a single word", abbreviate(name))
 		}
 		limit, err := r.readInt(v.Value, "'"+name+"'", 0, maxBound)

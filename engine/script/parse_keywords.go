@@ -278,7 +278,7 @@ func (l *lineParser) parseTry() error {
 	l.e.Kind, l.e.Text = Try, collapseSpaces(l.rest)
 	how, rule, _ := strings.Cut(l.e.Text, " ")
 	switch {
-	case how == "check" && rule == "", (how == "on" || how == "off") && engine.IsWord(rule):
+	case how == "check" && rule == "", (how == "on" || how == "off") && usertext.IsWord(rule):
 		return nil
 	case how == "crash":
 		l.text, l.e.Text, l.e.ByUser = l.rest, "", true

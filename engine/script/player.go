@@ -30,9 +30,8 @@ type Player struct {
 	script    *Script
 	timeline  *timeline.Timeline
 	at        *timeline.Point
-	next      int  // index of the next entry
-	remaining int  // choices before the next back entry or the end
-	goesBack  bool // a back entry follows those choices
+	next      int // index of the next entry
+	remaining int // choices before the next back entry or the end
 	points    *Names
 	marks     map[string]*timeline.Point
 	shown     map[*timeline.Point]bool // points after the exercise's start that only the script has reached
@@ -61,15 +60,15 @@ func newPlayer(s *Script, w *engine.World) *Player {
 	return p
 }
 
-// countRemaining updates remaining and goesBack for the current position.
+// countRemaining updates remaining for the current position.
 func (p *Player) countRemaining() {
-	p.remaining, p.goesBack = 0, false
-	for i := p.next; i < len(p.script.Entries) && !p.goesBack; i++ {
+	p.remaining = 0
+	for i := p.next; i < len(p.script.Entries); i++ {
 		switch p.script.Entries[i].Kind {
 		case Choose:
 			p.remaining++
 		case Back:
-			p.goesBack = true
+			return
 		}
 	}
 }
@@ -129,34 +128,10 @@ func (p *Player) Menu() engine.Menu { return p.menu }
 // Left returns the number of choices before the script goes back or ends.
 func (p *Player) Left() int { return p.remaining }
 
-// Turns reports whether the script goes back after the choices that Left counts.
-func (p *Player) Turns() bool { return p.goesBack }
-
 // Upcoming returns the next entry, or nil at the end.
 func (p *Player) Upcoming() *Entry {
 	if p.next < len(p.script.Entries) {
 		return &p.script.Entries[p.next]
-	}
-	return nil
-}
-
-// Returns looks up the point that the next entry goes back to, or nil if it is not a valid back
-// entry.
-func (p *Player) Returns() *timeline.Point {
-	if e := p.Upcoming(); e != nil && e.Kind == Back {
-		if to, err := p.backTarget(e); err == nil {
-			return to
-		}
-	}
-	return nil
-}
-
-// UpcomingChoice returns the next entry that is a choice, or nil if there is none.
-func (p *Player) UpcomingChoice() *Entry {
-	for i := p.next; i < len(p.script.Entries); i++ {
-		if p.script.Entries[i].Kind == Choose {
-			return &p.script.Entries[i]
-		}
 	}
 	return nil
 }
@@ -182,7 +157,7 @@ func (p *Player) Next() (Event, bool) {
 	ev.Point = p.at
 	switch {
 	case ev.Err != nil && e.Kind != Expect:
-		p.next, p.remaining, p.goesBack, p.failed = len(p.script.Entries), 0, false, true
+		p.next, p.remaining, p.failed = len(p.script.Entries), 0, true
 	case e.Kind == Back:
 		p.countRemaining()
 	}

@@ -100,8 +100,8 @@ func TestDetourDoesNotMoveTheScript(t *testing.T) {
 		}
 		tl.Mark("here")
 	}
-	if p.Left() != 1 || !p.Turns() || p.UpcomingChoice().String() != "deliver C1>V1" {
-		t.Errorf("Left = %d, Turns = %v, next choice %v; want 1, true, deliver C1>V1", p.Left(), p.Turns(), p.UpcomingChoice())
+	if p.Left() != 1 {
+		t.Errorf("Left = %d, want 1", p.Left())
 	}
 	var legs []int
 	for ev, ok := p.Next(); ok; ev, ok = p.Next() {
@@ -112,8 +112,8 @@ func TestDetourDoesNotMoveTheScript(t *testing.T) {
 			legs = append(legs, p.Left())
 		}
 	}
-	if !slices.Equal(legs, []int{1, 1, 0}) || p.Turns() {
-		t.Errorf("Left after each back = %v, want [1 1 0] and no further turn", legs)
+	if !slices.Equal(legs, []int{1, 1, 0}) {
+		t.Errorf("Left after each back = %v, want [1 1 0]", legs)
 	}
 	if got := p.At().Choice.Line(); got != "deliver C1>V2 ask C1.1 (pear)" || p.At().Name != "here" {
 		t.Errorf("the script ends at %s, marked %q; want the delivery to V2, marked \"here\"", got, p.At().Name)

@@ -118,10 +118,10 @@ const (
 // PromiseEnd adds a comment to a recording's header which says that the file ends with End, so that
 // truncation can be detected.
 func (h *Head) PromiseEnd() {
-	h.Comments = append(slices.DeleteFunc(slices.Clone(h.Comments), isEndPromise), HeadComment{Text: endPromise})
+	h.Comments = append(slices.DeleteFunc(slices.Clone(h.Comments), isEndPromise), headComment{Text: endPromise})
 }
 
-func isEndPromise(c HeadComment) bool { return c.Text == endPromise || c.Text == oldEndPromise }
+func isEndPromise(c headComment) bool { return c.Text == endPromise || c.Text == oldEndPromise }
 
 // End returns the comment that ends a complete recording.
 func End() Entry { return Entry{Kind: Comment, Text: endMark} }

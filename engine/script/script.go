@@ -61,7 +61,7 @@ type Head struct {
 	// A script cannot be played while it is set.
 	Continues string
 	Lesson    Lesson
-	Comments  []HeadComment
+	Comments  []headComment
 }
 
 // Lesson holds the header keys of a file that is part of a course. All are optional.
@@ -82,8 +82,8 @@ type Lesson struct {
 	Sources  []string
 }
 
-// HeadComment is a comment in the header. It is printed above a key.
-type HeadComment struct {
+// headComment is a comment in the header. It is printed above a key.
+type headComment struct {
 	Key  string // "" for after the last key
 	Text string
 }

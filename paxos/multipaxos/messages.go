@@ -36,7 +36,7 @@ func (clientRequest) Kind() string   { return kindRequest }
 func (m clientRequest) Key() string  { return parseCommand(m.Command).id }
 func (m clientRequest) Text() string { return parseCommand(m.Command).opText() }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m clientRequest) Says() string { return "request " + captionValue(m.Command) }
 
 // clientReply carries the result of a command to its client.
@@ -49,7 +49,7 @@ func (clientReply) Kind() string   { return kindReply }
 func (m clientReply) Key() string  { return m.ID }
 func (m clientReply) Text() string { return m.Result }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m clientReply) Says() string { return "reply: " + cmp.Or(m.shown, m.Result) }
 
 // prepare asks for a promise for all slots at once: Phase 1(a). Slots selects the votes to report.
@@ -62,7 +62,7 @@ func (prepare) Kind() string   { return kindPrepare }
 func (m prepare) Key() string  { return m.N.String() }
 func (m prepare) Text() string { return m.Slots.String() }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m prepare) Says() string { return "prepare " + m.N.String() }
 
 // promise commits the sender to take part in no ballot below N in any slot, and reports its last
@@ -84,7 +84,7 @@ func (m promise) Text() string {
 	return strings.TrimSuffix("snapshot up to "+strconv.Itoa(m.Below)+"; "+m.Votes.String(), "; ")
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m promise) Says() string { return "promise " + m.N.String() }
 
 // accept asks for a vote for Value in a slot: Phase 2(a). First, if set, is the
@@ -106,7 +106,7 @@ func (m accept) Text() string {
 	return m.Value
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accept) Says() string { return "accept " + strconv.Itoa(m.Slot) + ": " + captionValue(m.Value) }
 
 // accepted reports that the sender has voted in the slot in ballot N: Phase 2(b).
@@ -119,7 +119,7 @@ func (accepted) Kind() string   { return kindAccepted }
 func (m accepted) Key() string  { return ballot.At(m.N, m.Slot) }
 func (m accepted) Text() string { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accepted) Says() string { return "accepted " + strconv.Itoa(m.Slot) }
 
 // nack reports that a request in ballot N was ignored because a higher ballot was promised. It is
@@ -140,7 +140,7 @@ func (decide) Kind() string   { return kindDecide }
 func (m decide) Key() string  { return strconv.Itoa(m.Slot) }
 func (m decide) Text() string { return m.Value }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m decide) Says() string {
 	return "decide " + strconv.Itoa(m.Slot) + ": " + captionValue(m.Value)
 }

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
@@ -108,7 +109,7 @@ func roleSpecs() []engine.Role {
 		{ID: roleClient, Plural: "clients", Workload: clientWorkload(), Column: 0, Client: true,
 			Timers:  []engine.TimerSpec{{Name: retryTimer, Ticks: [2]int{55, 55}, Bar: true, Help: "retry at another server"}},
 			Summary: []string{"waits", "told"},
-			Says:    engine.Phrases("pending: {waits}", "result: {told}", "holds {token}"),
+			Says:    declare.Phrases("pending: {waits}", "result: {told}", "holds {token}"),
 			Calls: []engine.CallSpec{
 				{Name: opPut, Args: append([]engine.ArgSpec{{Name: "key"}, {Name: "value"}}, viaArgs...),
 					Help: "set a key to a value", Refuse: validateArgs(2), Via: contactableServers},
@@ -144,7 +145,7 @@ func roleSpecs() []engine.Role {
 			Calls:   []engine.CallSpec{{Name: "snapshot", Help: "take a snapshot and truncate the log"}}},
 		{ID: roleAcceptor, Plural: "acceptors", Column: 2, Hub: true, Clock: true,
 			Summary: []string{"promised", "votes"}, Strip: acceptorStrip(),
-			Says: engine.Phrases("promised {promised}", "lease: {lease}")},
+			Says: declare.Phrases("promised {promised}", "lease: {lease}")},
 		{ID: roleResource, Plural: "resources", Column: 3, Strip: guarded.Strip(slotAxis)},
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/ballot"
 )
 
@@ -46,7 +47,7 @@ func (c *cluster) parseStart(lines []string) (startState, error) {
 // parseStartLine applies one start line, split into words, to the start state.
 func (c *cluster) parseStartLine(d *startState, words []string) error {
 	for _, w := range words {
-		if !engine.IsWord(w) {
+		if !usertext.IsWord(w) {
 			return fmt.Errorf("%q is not a valid word; expected letters, digits and . _ - / : +", w)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/quorum/sets"
 )
 
@@ -124,7 +125,7 @@ func (s server) missingEntryError(index int, verb string) error {
 func (s server) withLog(words []string) (server, error) {
 	for _, word := range words {
 		e := parseEntry(word)
-		if e.String() != word || !engine.IsWord(e.value) || e.term < max(1, s.log.termAt(len(s.log))) {
+		if e.String() != word || !usertext.IsWord(e.value) || e.term < max(1, s.log.termAt(len(s.log))) {
 			return s, fmt.Errorf("'%s' is not a valid next entry; expected a value and a term that does not decrease, such as x@1", word)
 		}
 		s = s.appendEntry(e)

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // body is the body of a Maelstrom message. kind is its type, key its message numbers, such as
@@ -170,7 +171,7 @@ func formatFields(all map[string]any) string {
 
 // formatValue formats a value as JSON, but omits the quotes of an unambiguous word.
 func formatValue(v any) string {
-	if s, ok := v.(string); ok && engine.IsWord(s) && escapeToASCII(s) == s && !json.Valid([]byte(s)) && !strings.Contains(s, ":") {
+	if s, ok := v.(string); ok && usertext.IsWord(s) && escapeToASCII(s) == s && !json.Valid([]byte(s)) && !strings.Contains(s, ":") {
 		return s
 	}
 	return canonicalJSON(v)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // program is a node that is backed by the user's program.
@@ -100,7 +101,7 @@ func (p program) reportedFields() (fields []engine.Field) {
 				continue
 			}
 			for _, name := range slices.Sorted(maps.Keys(all)) {
-				if engine.IsWord(name) && escapeToASCII(name) == name {
+				if usertext.IsWord(name) && escapeToASCII(name) == name {
 					fields = append(fields, engine.Field{ID: name, Text: strings.Trim(sanitize(string(all[name])), `"`)})
 				}
 			}

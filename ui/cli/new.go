@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"synod/engine"
+	"synod/internal/usertext"
 	"synod/ui/internal/feature/lab/starter"
 	"synod/ui/internal/storage/userdata"
 	"synod/ui/site"
@@ -36,7 +36,7 @@ func addSourceFlag(cmd *cobra.Command, from *string) {
 // tells the user what to do there.
 func (a *app) createModule(dir, from string, force bool, files func(name string, source fs.FS) ([][2]string, error), next string) error {
 	name := strings.ToLower(filepath.Base(filepath.Clean(dir)))
-	if !engine.IsWord(name) || name == "synod" {
+	if !usertext.IsWord(name) || name == "synod" {
 		return usageErrorf("'%s' is not a valid module name; expected a folder name such as register", name)
 	}
 	source, err := findSynodSource(from)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/internal/command"
 )
 
@@ -12,7 +12,7 @@ func FuzzSplitUndoesJoin(f *testing.F) {
 	f.Add("time", "12:30:0")
 	f.Add(":", "::3A")
 	f.Fuzz(func(t *testing.T, key, value string) {
-		if !engine.IsWord(key) || !engine.IsWord(value) {
+		if !usertext.IsWord(key) || !usertext.IsWord(value) {
 			t.Skipf("the key %q or the value %q is not a word, so no command can hold it", key, value)
 		}
 		want := []string{"put", key, value}

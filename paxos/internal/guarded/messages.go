@@ -21,7 +21,7 @@ func (Write) Kind() string   { return kindWrite }
 func (m Write) Key() string  { return m.ID }
 func (m Write) Text() string { return m.Value + ", " + TokenText(m.Token) }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Write) Says() string { return "write " + m.Text() }
 
 // Wrote reports whether the resource accepted a [Write].
@@ -40,7 +40,7 @@ func (m Wrote) Text() string {
 	return "refused"
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m Wrote) Says() string { return "reply: " + m.Text() }
 
 const tokenPrefix = "token-"

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/declare"
 )
 
 // Strip returns the resource's row in the state grid of the log that grants the locks. A token is
@@ -37,5 +38,5 @@ func Strip(axis string) *engine.Strip {
 
 // Says returns the resource's caption, for protocols whose tokens are not log positions.
 func Says() func(engine.Node) []string {
-	return engine.Phrases("holds {holds}", "last saw {seen}")
+	return declare.Phrases("holds {holds}", "last saw {seen}")
 }

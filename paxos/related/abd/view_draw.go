@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/panel"
 	"synod/paxos/ballot"
 	"synod/paxos/internal/votes"
@@ -107,5 +108,5 @@ func (c *cluster) heldRow(w *engine.World, write engine.Fact, selected engine.No
 
 // clientSays returns the caption of a writer or reader.
 func clientSays() func(engine.Node) []string {
-	return engine.Phrases("{phase}", "queries {asking}", "writes {writing}", "writes back {back}", "{replies}", "{acks}", "result: {told}")
+	return declare.Phrases("{phase}", "queries {asking}", "writes {writing}", "writes back {back}", "{replies}", "{acks}", "result: {told}")
 }

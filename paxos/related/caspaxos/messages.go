@@ -20,7 +20,7 @@ func (prepare) Kind() string  { return kindPrepare }
 func (m prepare) Key() string { return m.N.String() }
 func (prepare) Text() string  { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m prepare) Says() string { return "prepare " + m.Key() }
 
 // promise commits the sender to take part in no ballot below N, and reports the last state that it
@@ -40,7 +40,7 @@ func (m promise) Text() string {
 	return m.Voted.String()
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m promise) Says() string {
 	if m.Text() == "" {
 		return "promise " + m.Key()
@@ -66,7 +66,7 @@ func (m accept) Text() string {
 	return m.Value + ", next " + m.Next.String()
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accept) Says() string { return "accept " + m.Key() + " " + m.Text() }
 
 // accepted reports that the sender voted in ballot N and made any promise requested with it.
@@ -76,7 +76,7 @@ func (accepted) Kind() string  { return kindAccepted }
 func (m accepted) Key() string { return m.N.String() }
 func (accepted) Text() string  { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accepted) Says() string { return "accepted " + m.Key() }
 
 // conflict reports that a request in ballot N was rejected because of the promise Promised. It is

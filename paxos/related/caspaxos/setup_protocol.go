@@ -40,7 +40,7 @@ func Protocol() *engine.Protocol {
 		},
 		Roles: []engine.Role{
 			{ID: "proposer", Plural: "proposers", Workload: proposerWorkload(), Column: 0, Hue: true, Calls: callSpecs(),
-				Says: engine.Phrases("{phase}", "{tried} wants {preparing}", "{tried} proposes {accepting}", "removes {collecting}",
+				Says: declare.Phrases("{phase}", "{tried} wants {preparing}", "{tried} proposes {accepting}", "removes {collecting}",
 					"promises {promises}", "accepted {accepted}", "removed {removed}", "result: {told}"),
 				Timers: []engine.TimerSpec{{Name: giveUpTimer, Ticks: [2]int{70, 70}, Bar: true,
 					Help: "stop waiting and report the outcome to the client"}}},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 	"synod/paxos/ballot"
 )
 
@@ -53,7 +54,7 @@ func (c *cluster) parseStartLine(d *startState, words []string) error {
 		d.acceptors[a].voted = Vote{}
 		d.addFact(c, a, factVote, b, Nothing)
 		d.addFact(c, a, factCollected, b, "")
-	case a >= 0 && what == "voted" && len(words) == 4 && engine.IsWord(words[3]):
+	case a >= 0 && what == "voted" && len(words) == 4 && usertext.IsWord(words[3]):
 		d.acceptors[a].voted = ballot.Highest(d.acceptors[a].voted, Vote{Ballot: b, Value: words[3]})
 		d.addFact(c, a, factVote, b, words[3])
 	default:

@@ -19,7 +19,7 @@ func (prepare) Kind() string  { return kindPrepare }
 func (m prepare) Key() string { return m.N.String() }
 func (prepare) Text() string  { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m prepare) Says() string { return "prepare " + m.Key() }
 
 // promise commits the sender to take part in no ballot below N, and reports its last vote: Phase
@@ -39,7 +39,7 @@ func (m promise) Text() string {
 	return m.Voted.String()
 }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m promise) Says() string {
 	if m.Text() == "" {
 		return "promise " + m.Key()
@@ -55,7 +55,7 @@ func (acceptAny) Kind() string  { return kindAny }
 func (m acceptAny) Key() string { return m.N.String() }
 func (acceptAny) Text() string  { return "" }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m acceptAny) Says() string { return m.Key() + " is open to all" }
 
 // propose sends a proposer's value directly to an acceptor.
@@ -75,7 +75,7 @@ func (accept) Kind() string   { return kindAccept }
 func (m accept) Key() string  { return m.N.String() }
 func (m accept) Text() string { return m.Value }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accept) Says() string { return "accept " + m.Key() + " " + m.Text() }
 
 // accepted reports that the sender voted for Value in ballot N: Phase 2(b).
@@ -88,5 +88,5 @@ func (accepted) Kind() string   { return kindAccepted }
 func (m accepted) Key() string  { return m.N.String() }
 func (m accepted) Text() string { return m.Value }
 
-// Says implements [engine.Spoken].
+// Says implements [declare.Spoken].
 func (m accepted) Says() string { return "accepted " + m.Key() + " " + m.Text() }

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 	"synod/paxos/ballot"
@@ -58,14 +59,14 @@ func paramSpecs() []engine.Param {
 // roleSpecs declares the node roles with their client operations and timers.
 func roleSpecs() []engine.Role {
 	return []engine.Role{
-		{ID: "coordinator", Plural: "coordinators", Suspends: suspendsCoordinator, Early: engine.BeforeCalls,
+		{ID: "coordinator", Plural: "coordinators", Suspends: suspendsCoordinator, Early: declare.BeforeCalls,
 			Column: 0, Hue: true, Says: coordinatorSays(), Timers: []engine.TimerSpec{
 				{Name: openTimer, Ticks: [2]int{30, 50}, Help: "start a fast ballot, open to all proposals"},
 				{Name: recoverTimer, Ticks: [2]int{80, 120}, Bar: true, Help: "start a classic ballot to recover from a collision"},
 				{Name: chooseTimer, Ticks: [2]int{6, 6}, Help: "stop waiting for promises and use those received"},
 			}},
 		{ID: "proposer", Plural: "proposers", Workload: engine.Workload{Think: [2]int{55, 70}, Next: proposeOnce}, Column: 0, Hue: true,
-			Says: engine.Phrases("wants {proposes}", "accepted: {heard}", "learned {knows} ✓"),
+			Says: declare.Phrases("wants {proposes}", "accepted: {heard}", "learned {knows} ✓"),
 			Calls: []engine.CallSpec{{
 				Name: "propose",
 				Args: []engine.ArgSpec{{Name: "value"}},
@@ -73,9 +74,9 @@ func roleSpecs() []engine.Role {
 			}},
 			Timers: []engine.TimerSpec{{Name: retryTimer, Ticks: [2]int{40, 60}, Bar: true, Help: "resend the value"}}},
 		{ID: "acceptor", Plural: "acceptors", Column: 1, Hub: true, Alike: true, Strip: votes.Strip(acceptorHeld, "promised", "voted"),
-			Says: engine.Phrases("{open} is open")},
+			Says: declare.Phrases("{open} is open")},
 		{ID: "learner", Plural: "learners", Column: 2, Sink: true, SinkFacts: []string{factLearnt}, Alike: true,
-			Says: engine.Phrases("accepted: {heard}", "learned {learnt} ✓")},
+			Says: declare.Phrases("accepted: {heard}", "learned {learnt} ✓")},
 	}
 }
 

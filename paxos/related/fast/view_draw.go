@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/panel"
 	"synod/paxos/internal/votes"
 )
@@ -78,5 +79,5 @@ func acceptorHeld(n engine.Node) votes.Held {
 
 // coordinatorSays returns the caption of a coordinator.
 func coordinatorSays() func(engine.Node) []string {
-	return engine.Phrases("{tried} {phase|idle}", "proposes {accepting}", "promises {promises}", "accepted {accepted}", "reported {reported}")
+	return declare.Phrases("{tried} {phase|idle}", "proposes {accepting}", "promises {promises}", "accepted {accepted}", "reported {reported}")
 }

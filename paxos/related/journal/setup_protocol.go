@@ -54,13 +54,13 @@ func roleSpecs() []engine.Role {
 	return []engine.Role{
 		{ID: "namenode", Name: "NameNode", Plural: "NameNodes", Workload: engine.Workload{Think: [2]int{10, 40}, Next: nextRequest},
 			Column: 0, Hue: true, Summary: []string{"role", "epoch", "answers"},
-			Says:  engine.Phrases("{role}", "epoch {epoch}", "replies {answers}", "durable {durable}", "result: {told}"),
+			Says:  declare.Phrases("{role}", "epoch {epoch}", "replies {answers}", "durable {durable}", "result: {told}"),
 			Leads: func(n engine.Node) bool { return n.(namenode).isWriter() },
 			Timers: []engine.TimerSpec{{Name: timerTimeout, Timeout: true, Ticks: [2]int{70, 70}, Bar: true,
 				Help: "stop waiting for a majority; the process exits"}}, Calls: callSpecs()},
 		{ID: "journalnode", Name: "JournalNode", Plural: "JournalNodes", Column: 1, Hub: true,
 			Summary: []string{"lastPromisedEpoch", "segments"}, Strip: editLogStrip(),
-			Says: engine.Phrases("promised {lastPromisedEpoch|0}", "accepted {accepted}")},
+			Says: declare.Phrases("promised {lastPromisedEpoch|0}", "accepted {accepted}")},
 	}
 }
 

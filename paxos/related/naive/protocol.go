@@ -63,7 +63,7 @@ func roleSpecs() []engine.Role {
 	return []engine.Role{
 		{
 			ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: proposeOnce}, Column: 0, Hue: true, Client: true,
-			Says: engine.Phrases("wants {asks}", "votes: {votes}", "decided {told} ✓"),
+			Says: declare.Phrases("wants {asks}", "votes: {votes}", "decided {told} ✓"),
 			Calls: []engine.CallSpec{{
 				Name: "propose", Args: []engine.ArgSpec{{Name: "value"}},
 				Help: "ask all nodes to decide on a value",

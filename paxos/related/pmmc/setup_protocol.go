@@ -67,20 +67,20 @@ func roleSpecs() []engine.Role {
 	}
 	return []engine.Role{
 		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest}, Column: 0, Client: true,
-			Says: engine.Phrases("pending: {waiting}", "result: {told}"), Timers: resendTimers(100, "resend the command to the replicas"),
+			Says: declare.Phrases("pending: {waiting}", "result: {told}"), Timers: resendTimers(100, "resend the command to the replicas"),
 			Calls: []engine.CallSpec{{Name: "request", Args: []engine.ArgSpec{{Name: "op"}},
 				Help: "send a command to all replicas", Refuse: validateRequest}}},
 		{ID: roleReplica, Plural: "replicas", Column: 1, Summary: []string{"slot_out", "proposals", "state"}, Strip: replicaStrip(),
-			Says: engine.Phrases("proposes {proposals}"), Timers: resendTimers(70, "resend undecided proposals to the leaders")},
+			Says: declare.Phrases("proposes {proposals}"), Timers: resendTimers(70, "resend undecided proposals to the leaders")},
 		{ID: roleLeader, Plural: "leaders", Suspends: suspendsScout, Early: suspendsScout,
 			Column: 2, Hue: true, Leads: isActiveLeader, Says: leaderSays,
 			Timers: []engine.TimerSpec{{Name: scoutTimer, Ticks: [2]int{50, 100}, Bar: true, Help: "spawn a scout with a higher ballot"}}},
-		{ID: roleScout, Plural: "scouts", Column: 2, Says: engine.Phrases("scout {scout}"),
+		{ID: roleScout, Plural: "scouts", Column: 2, Says: declare.Phrases("scout {scout}"),
 			Timers: resendTimers(40, "resend p1a to acceptors that have not replied")},
-		{ID: roleCommander, Plural: "commanders", Column: 2, Says: engine.Phrases("commander {commander}"),
+		{ID: roleCommander, Plural: "commanders", Column: 2, Says: declare.Phrases("commander {commander}"),
 			Timers: resendTimers(40, "resend p2a to acceptors that have not replied")},
 		{ID: roleAcceptor, Plural: "acceptors", Column: 3, Hub: true, Alike: true,
-			Strip: acceptorStrip(), Says: engine.Phrases("promised {ballot_num}")},
+			Strip: acceptorStrip(), Says: declare.Phrases("promised {ballot_num}")},
 	}
 }
 

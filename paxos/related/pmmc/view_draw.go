@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/panel"
 )
 
@@ -129,7 +130,7 @@ func slotCell(slot int, value string) engine.Cell {
 // leaderSays returns a leader's caption: its ballot, and whether it is active.
 func leaderSays(n engine.Node) []string {
 	if isActiveLeader(n) {
-		return engine.Phrases("leads {ballot_num}")(n)
+		return declare.Phrases("leads {ballot_num}")(n)
 	}
-	return engine.Phrases("tries {ballot_num}")(n)
+	return declare.Phrases("tries {ballot_num}")(n)
 }

@@ -41,7 +41,7 @@ func Protocol() *engine.Protocol {
 					Help: "commit the transaction at all databases, or at none", Refuse: validateCommit}},
 				Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{50, 50},
 					Bar: true, Help: "stop waiting for votes and abort"}}},
-			{ID: "database", Plural: "databases", Suspends: suspendsTimeout, Early: engine.BeforeCalls,
+			{ID: "database", Plural: "databases", Suspends: suspendsTimeout, Early: declare.BeforeCalls,
 				Column: 1, Hub: true, Alike: true, Strip: databaseStrip(),
 				Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{70, 90}, Bar: true,
 					Help: "before voting: abort; in doubt: ask the other nodes for the outcome"}}},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/vocabulary"
 	"synod/paxos/internal/guarded"
 )
@@ -78,7 +79,7 @@ func roleSpecs() []engine.Role {
 		{ID: "resource", Plural: "resources", Column: 2, Says: guarded.Says()},
 		{ID: "peer", Plural: "peers", Suspends: suspendsTimer, Early: suspendsTimer, Column: 1, Peers: true, Hub: true,
 			Summary: []string{"history", "tree", "delivered", "role"}, Strip: historyStrip(),
-			Says: engine.Phrases("{role}"), Leads: isEstablishedLeader,
+			Says: declare.Phrases("{role}"), Leads: isEstablishedLeader,
 			Timers: []engine.TimerSpec{
 				{Name: timerLook, Ticks: [2]int{35, 60}, Bar: true, Help: "start a leader election"},
 				{Name: timerLost, Ticks: [2]int{40, 55}, Bar: true, Help: "no contact for too long: abandon the leader, or step down"},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 const startLineHint = "a line such as 'p1 logged tea@1.1'"
@@ -57,7 +58,7 @@ func (c *cluster) applyStartLine(line string, specs []engine.NodeSpec) (txn, err
 	t := parseTxn(words[2])
 	i := slices.IndexFunc(specs, func(s engine.NodeSpec) bool { return s.ID == engine.NodeID(words[0]) })
 	p := specs[i].Node.(peer)
-	if t.String() != words[2] || !engine.IsWord(t.value) || t.counter < 1 || t.epoch < 1 || t.compare(p.history.lastZxid()) <= 0 {
+	if t.String() != words[2] || !usertext.IsWord(t.value) || t.counter < 1 || t.epoch < 1 || t.compare(p.history.lastZxid()) <= 0 {
 		return txn{}, fmt.Errorf("'%s' is not a transaction that follows %s; expected a value and a zxid, such as tea@1.1", words[2], p.history.lastZxid())
 	}
 	p = p.appendTxns(t)

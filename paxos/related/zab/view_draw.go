@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/panel"
 )
 
@@ -77,5 +78,5 @@ func clientCaption(n engine.Node) []string {
 	if c, ok := n.(lockClient); ok && c.step == stepWait {
 		waits = "waiting {waits}"
 	}
-	return engine.Phrases(waits, "result: {told}", "{node}")(n)
+	return declare.Phrases(waits, "result: {told}", "{node}")(n)
 }

@@ -46,7 +46,7 @@ func Protocol() *engine.Protocol {
 		},
 		Roles: []engine.Role{
 			{ID: "front", Plural: "fronts", Workload: engine.Workload{Think: [2]int{10, 60}, Next: nextRequest},
-				Column: 0, Hue: true, Says: engine.Phrases("{work}"),
+				Column: 0, Hue: true, Says: declare.Phrases("{work}"),
 				Timers: []engine.TimerSpec{{Name: nextWriteTimer, Ticks: [2]int{5, 10}, Help: "write to the next node"}},
 				Calls: []engine.CallSpec{
 					{Name: "put", Args: []engine.ArgSpec{{Name: "key"}, {Name: "value"}}, Help: "write a value", Refuse: validatePut},

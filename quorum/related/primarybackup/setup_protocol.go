@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/vocabulary"
 )
 
@@ -153,17 +154,17 @@ func roles() []engine.Role {
 	return []engine.Role{
 		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest},
 			Column: 0, Hue: true, Client: true, Calls: clientCalls(),
-			Says:   engine.Phrases("pending: {waits}", "result: {told}"),
+			Says:   declare.Phrases("pending: {waits}", "result: {told}"),
 			Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
 		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly,
 			Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
 			Losses:  []engine.Loss{{ID: lossDisk, Help: "the disk is replaced by an empty one"}},
-			Summary: []string{"log", "committed", "role"}, Says: engine.Phrases("{role}", "in sync: {in-sync}"), Strip: newStrip(),
+			Summary: []string{"log", "committed", "role"}, Says: declare.Phrases("{role}", "in sync: {in-sync}"), Strip: newStrip(),
 			Leads: func(n engine.Node) bool { return n.(member).isLeader() }},
 		{ID: roleAuthority, Plural: "authority", Suspends: suspendsAuthorityTimer,
 			Early: isEarly, Column: 2, Clock: true, Timers: authorityTimers,
 			Summary: []string{"config", "leader", "in-sync"},
-			Says:    engine.Phrases("leader: {leader}", "in sync: {in-sync}", "lost: {lost|none}")},
+			Says:    declare.Phrases("leader: {leader}", "in sync: {in-sync}", "lost: {lost|none}")},
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 )
@@ -36,7 +37,7 @@ func Protocol() *engine.Protocol {
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
 		Params: []engine.Param{{Name: "processes", Singular: "process", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 2, Max: 6}},
 		Roles: []engine.Role{{
-			ID: "process", Plural: "processes", Hub: true, Hue: true, Says: engine.Phrases("clock {lamport}", "{vector}"),
+			ID: "process", Plural: "processes", Hub: true, Hue: true, Says: declare.Phrases("clock {lamport}", "{vector}"),
 			Workload: engine.Workload{Think: [2]int{20, 80}, Next: nextEvent},
 			Calls: []engine.CallSpec{
 				{Name: "local", Help: "a local event"},

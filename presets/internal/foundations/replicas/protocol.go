@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/declare/checkplan"
 	"synod/engine/vocabulary"
 )
@@ -37,7 +38,7 @@ const (
 
 // Protocol returns the protocol.
 func Protocol() *engine.Protocol {
-	copies := engine.Phrases("{copy}", "holds back {waiting}")
+	copies := declare.Phrases("{copy}", "holds back {waiting}")
 	return &engine.Protocol{
 		Name: "replicas", Title: "Replicated registers", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,

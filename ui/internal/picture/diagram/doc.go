@@ -4,7 +4,7 @@
 // values, such as clients, are rows of text above the grid.
 //
 // Everything is derived from what a protocol declares: engine.Strip, engine.Role.Says and
-// engine.Spoken. The layout is independent of cells and pixels. A renderer supplies a Ruler and
+// declare.Spoken. The layout is independent of cells and pixels. A renderer supplies a Ruler and
 // receives positioned, typed elements, which also serve hit testing, animation and screen readers.
 //
 //	axis := diagram.Measure(line)                       // once per run

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/engine/declare"
 	"synod/engine/vocabulary"
 	"synod/ui/internal/narrate"
 )
@@ -126,7 +127,7 @@ func (sb *builder) messageLabel(e *engine.Message) (full, short string) {
 	if k := sb.p.Kind(e.Kind); k != nil && k.Short != "" {
 		short = k.Short
 	}
-	if b, ok := e.Body.(engine.Spoken); ok {
+	if b, ok := e.Body.(declare.Spoken); ok {
 		full = sb.cleanText(sb.p.Named(b.Says()))
 		short, _, _ = strings.Cut(full, " ")
 		return full, strings.TrimRight(short, ":,")

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"synod/engine"
+	"synod/internal/usertext"
 )
 
 // action is a step in a form that stays meaningful when other steps are removed. A call names the
@@ -303,7 +304,7 @@ func (r *runner) renumberClients(cfg engine.Config) engine.Config {
 	switch list := strings.Join(servers, "-"); {
 	case inTurn:
 		cfg.Settings = slices.DeleteFunc(slices.Clone(cfg.Settings), func(s engine.Setting) bool { return s.Name == "servers" })
-	case engine.IsWord(list):
+	case usertext.IsWord(list):
 		cfg = withSetting(cfg, "servers", list)
 	default:
 		return cfg // the list is too long for a parameter

@@ -9,7 +9,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"synod/engine"
 	"synod/internal/usertext"
 	"synod/ui/internal/feature/solver/textbook/acceptors"
 )
@@ -253,7 +252,7 @@ func (row *paxosRow) readVote(tokens []string) error {
 	default:
 		return errUnreadable("a ballot", tokens[0])
 	}
-	if !engine.IsWord(row.value) {
+	if !usertext.IsWord(row.value) {
 		return errUnreadable("a value of at most 24 letters and digits", row.value)
 	}
 	return nil
@@ -387,7 +386,7 @@ func (r *paxosReader) buildAcceptor(row paxosRow, values *spellings, p *Problem)
 		HasPromise: row.promised != "", Unknown: row.isUnknown}
 	for _, e := range row.entries {
 		e.Vote = vote(e.ballot, r.spellValue(e, p))
-		if e.Value != "" && !engine.IsWord(e.Value) {
+		if e.Value != "" && !usertext.IsWord(e.Value) {
 			return a, row.errorf("%v", errUnreadable("a value of at most 24 letters and digits", e.Value))
 		}
 		switch reply := a.Receive(e.Entry); {

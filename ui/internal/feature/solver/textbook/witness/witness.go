@@ -13,6 +13,7 @@ import (
 
 	"synod/engine"
 	"synod/engine/script"
+	"synod/internal/usertext"
 	"synod/paxos"
 	"synod/paxos/raft"
 	"synod/quorum"
@@ -30,7 +31,7 @@ const maxShorthandSteps = 15_000
 // isDisplayName reports whether a header can give the name to a node.
 func isDisplayName(name string) bool {
 	first, _ := utf8.DecodeRuneInString(name)
-	return engine.IsWord(name) && unicode.IsLetter(first) && !strings.HasSuffix(name, ".")
+	return usertext.IsWord(name) && unicode.IsLetter(first) && !strings.HasSuffix(name, ".")
 }
 
 // File is a .synod file with one chapter for each run.

@@ -1,10 +1,11 @@
-package engine_test
+package declare_test
 
 import (
 	"slices"
 	"testing"
 
 	"synod/engine"
+	"synod/engine/declare"
 )
 
 type fixedFields struct{ engine.Node }
@@ -14,7 +15,7 @@ func (fixedFields) Fields() []engine.Field {
 }
 
 func TestPhrasesOmitTemplatesWithEmptyFields(t *testing.T) {
-	says := engine.Phrases("{tried} asks for {asks}", "told {told}", "lacks {it}", "{role|follows}", "{role|leads}")
+	says := declare.Phrases("{tried} asks for {asks}", "told {told}", "lacks {it}", "{role|follows}", "{role|leads}")
 	if got, want := says(fixedFields{}), []string{"1.P1 asks for pear", "follows"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

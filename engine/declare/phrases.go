@@ -1,12 +1,16 @@
-package engine
+package declare
 
-import "strings"
+import (
+	"strings"
 
-// Phrases returns a function for Role.Says that fills templates with a node's fields, such as
+	"synod/engine"
+)
+
+// Phrases returns a function for engine.Role.Says that fills templates with a node's fields, such as
 // "{tried} asks for {accepting}". A template is omitted if one of its fields is missing, empty or
 // "-". {role|follows} also omits it if the field role is "follows".
-func Phrases(templates ...string) func(Node) []string {
-	return func(n Node) (says []string) {
+func Phrases(templates ...string) func(engine.Node) []string {
+	return func(n engine.Node) (says []string) {
 		fields := n.Fields()
 		for _, t := range templates {
 			if s := fillPhrase(t, fields); s != "" {
@@ -18,7 +22,7 @@ func Phrases(templates ...string) func(Node) []string {
 }
 
 // fillPhrase fills a template with fields, or returns "" if one has no text to show.
-func fillPhrase(template string, fields []Field) string {
+func fillPhrase(template string, fields []engine.Field) string {
 	var b strings.Builder
 	for {
 		before, rest, more := strings.Cut(template, "{")
@@ -38,7 +42,7 @@ func fillPhrase(template string, fields []Field) string {
 
 // phraseFieldText returns the text for a placeholder "id" or "id|omitted". It returns "" if the
 // field is missing, is "-" or has the omitted value.
-func phraseFieldText(name string, fields []Field) string {
+func phraseFieldText(name string, fields []engine.Field) string {
 	id, omitted, _ := strings.Cut(name, "|")
 	for _, f := range fields {
 		if f.ID == id && f.Text != "-" && f.Text != omitted {
@@ -48,7 +52,7 @@ func phraseFieldText(name string, fields []Field) string {
 	return ""
 }
 
-// Spoken is implemented by a [Body] that has a short description for pictures, such as "accept 2:
+// Spoken is implemented by a [engine.Body] that has a short description for pictures, such as "accept 2:
 // soup". Other bodies are shown as their kind, key and text.
 type Spoken interface {
 	Says() string
