@@ -11,7 +11,8 @@ import (
 // Banned choices are not enabled, and wildcards match anything.
 func TestBansRemoveMatchingChoices(t *testing.T) {
 	does := reactions{"a a.1 put x": func(fx *engine.Effects) { fx.Arm("retry"); send("b m", "c m", "c n")(fx) }}
-	full := "deliver a>b m, deliver a>c m, deliver a>c n, fire a retry, crash a, crash b, crash c, drop a>b m, drop a>c m, drop a>c n, cut a b, cut a c, cut b c"
+	full := "deliver a>b m, deliver a>c m, deliver a>c n, fire a retry, crash a, crash b, crash c, " +
+		"drop a>b m, drop a>c m, drop a>c n, cut a b, cut a c, cut b c"
 	for _, c := range []struct{ never, gone string }{
 		{"crash a", "crash a"},
 		{"crash", "crash a, crash b, crash c"},
@@ -34,7 +35,8 @@ func TestBansRemoveMatchingChoices(t *testing.T) {
 			t.Errorf("%s is written as %s, which is read as %s, %v", c.never, b.Line(), again.Line(), err)
 		}
 		m := engine.Menu{Crashes: 1, Drops: 1, Cuts: 1, Never: []engine.Ban{b}}
-		w := play(t, newWorld(t, newProbes(does, "a", "b", "c"), engine.Config{Menu: engine.Menu{Crashes: 1, Drops: 1, Cuts: 1}}), "call a put x")
+		w := play(t, newWorld(t, newProbes(does, "a", "b", "c"), engine.Config{Menu: engine.Menu{Crashes: 1, Drops: 1, Cuts: 1}}),
+			"call a put x")
 		if w, err = w.Under(m); err != nil {
 			t.Fatal(err)
 		}
@@ -66,7 +68,8 @@ func TestInvalidBansAreRejected(t *testing.T) {
 		}
 	}
 	w := newWorld(t, newProbes(nil, "a", "b"), engine.Config{})
-	for line, want := range map[string]string{"crash x": "there is no node x", "deliver a>x": "there is no node x", "call a get k via x": "there is no node x"} {
+	for line, want := range map[string]string{"crash x": "there is no node x", "deliver a>x": "there is no node x",
+		"call a get k via x": "there is no node x"} {
 		b, err := script.ParseBan(line)
 		if err != nil {
 			t.Fatal(err)

@@ -29,7 +29,8 @@ const (
 	OneWay = 1
 )
 
-var verbWords = [...]string{"", "deliver", "drop", "dup", "crash", "restart", "fire", "cut", "heal", "partition", "clock", "call", "wait", "assume"}
+var verbWords = [...]string{"", "deliver", "drop", "dup", "crash", "restart", "fire", "cut",
+	"heal", "partition", "clock", "call", "wait", "assume"}
 
 func (v Verb) String() string { return verbWords[v] }
 

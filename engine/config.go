@@ -244,11 +244,13 @@ func (c Config) validate(p *Protocol) error {
 	}
 	for _, id := range c.Off {
 		if r := p.Rule(id); r == nil || !r.Switch {
-			return configErrorf("off", id, "protocol %s has no rule '%s' that can be switched off; expected %s", p.Name, id, usertext.Nearest(id, p.Switches()))
+			return configErrorf("off", id, "protocol %s has no rule '%s' that can be switched off; expected %s",
+				p.Name, id, usertext.Nearest(id, p.Switches()))
 		}
 	}
 	if len(c.Mutations) > 0 && len(p.Mutable) == 0 {
-		return configErrorf("mutate", "", "protocol %s has no values that can be mutated; switch one of its rules off with 'off:' instead", p.Name)
+		return configErrorf("mutate", "", "protocol %s has no values that can be mutated; switch one of its rules off with 'off:' instead",
+			p.Name)
 	}
 	return nil
 }

@@ -130,7 +130,8 @@ func (w *World) isUserWord(word string) bool {
 		isInitial := func(f First) bool { return f.Key == word || f.Value == word }
 		isOpen := func(op Op) bool { return isArgument(&op) }
 		isProposed := func(f Fact) bool { return f.Kind == "proposed" && f.Value == word }
-		return slices.ContainsFunc(start.First, isInitial) || slices.ContainsFunc(start.Open, isOpen) || slices.ContainsFunc(start.Facts, isProposed)
+		return slices.ContainsFunc(start.First, isInitial) || slices.ContainsFunc(start.Open, isOpen) ||
+			slices.ContainsFunc(start.Facts, isProposed)
 	}
 	isAssumed := w.history.start != nil && isAtStart(w.history.start)
 	return isAssumed || isAtStart(&w.sys.setup) || slices.ContainsFunc(w.history.pending, isArgument) || w.sys.userWords(w.history, word)

@@ -11,7 +11,8 @@ import (
 )
 
 func TestParseTerms(t *testing.T) {
-	terms, err := vocabulary.ParseTerms("# a remark\nword big word: Two: words\n  over two lines. | A book\nsource: A paper\nkind hello: A greeting.\nfield slot *: What is in it. | \n")
+	terms, err := vocabulary.ParseTerms("# a remark\nword big word: Two: words\n  over two lines. | A book\nsource: A paper\n" +
+		"kind hello: A greeting.\nfield slot *: What is in it. | \n")
 	if err != nil {
 		t.Fatal(err)
 	}

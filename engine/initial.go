@@ -71,9 +71,11 @@ func (s *Setup) applyAcknowledged(line string) error {
 		return nil
 	}
 	if len(known) == 0 {
-		return configErrorf("start", line, "'%s': the initial state has no value that could have been acknowledged; add a line that gives a node that value", line)
+		return configErrorf("start", line,
+			"'%s': the initial state has no value that could have been acknowledged; add a line that gives a node that value", line)
 	}
-	return configErrorf("start", line, "'%s': no node has that value in the initial state; expected %s", line, usertext.Nearest(what, known))
+	return configErrorf("start", line, "'%s': no node has that value in the initial state; expected %s",
+		line, usertext.Nearest(what, known))
 }
 
 // keyAndValue formats the value as an Acknowledged line names it.

@@ -36,7 +36,8 @@ func (p *Protocol) Labelled(name string) (*Protocol, error) {
 		return p, nil
 	}
 	if !slices.Contains(p.LabelNames(), name) {
-		return nil, configErrorf("labels", "", "protocol %s has no label set '%s'; expected %s", p.Name, name, usertext.Nearest(name, p.LabelNames()))
+		return nil, configErrorf("labels", "", "protocol %s has no label set '%s'; expected %s",
+			p.Name, name, usertext.Nearest(name, p.LabelNames()))
 	}
 	q, set := *p, p.LabelSet(name)
 	q.Roles, q.Kinds, q.Rules = slices.Clone(p.Roles), slices.Clone(p.Kinds), slices.Clone(p.Rules)

@@ -44,7 +44,8 @@ func TestLabelsChangeOnlyDisplayNames(t *testing.T) {
 		p.Kind("m").Name, p.Kind("m").Short, p.Kind("n").Short, p.FieldName("paper"), p.FieldName("stone"), old.System().Labels(),
 	}
 	checkEqual(t, "names", strings.Join(got, " "), "scribe scribes client Missive Missive N sheet stone old")
-	checkEqual(t, "its own", plain.System().Protocol().FieldName("paper")+" "+plain.System().Role("a").Label()+" "+plain.System().Labels(), "paper plain plain")
+	checkEqual(t, "its own", plain.System().Protocol().FieldName("paper")+" "+plain.System().Role("a").Label()+" "+plain.System().Labels(),
+		"paper plain plain")
 }
 
 func TestRelabelKeepsFingerprints(t *testing.T) {
@@ -108,12 +109,15 @@ func TestLabelWordsApplyToAllTexts(t *testing.T) {
 	build := p.Build
 	p.Build = func(cfg engine.Config) (engine.Setup, error) {
 		setup, err := build(cfg)
-		setup.Properties = []engine.Property{{ID: "ONE", Name: "one scribe", Statement: "There is one scribe.", OnWorld: func(*engine.World) engine.Verdict { return engine.Breaks("a scribe too many") }}}
-		setup.Needs = []engine.Need{{ID: "n", Statement: "a scribe", Missing: func(*engine.World) []string { return []string{"no scribe"} }}}
+		setup.Properties = []engine.Property{{ID: "ONE", Name: "one scribe", Statement: "There is one scribe.",
+			OnWorld: func(*engine.World) engine.Verdict { return engine.Breaks("a scribe too many") }}}
+		setup.Needs = []engine.Need{{ID: "n", Statement: "a scribe",
+			Missing: func(*engine.World) []string { return []string{"no scribe"} }}}
 		setup.Notes = []string{"scribe"}
 		setup.Panels = []engine.Panel{{Title: "scribes, scribe by scribe", Draw: func(*engine.World, engine.NodeID) panel.Doc {
 			return panel.Doc{
-				panel.Text{{Text: "One scribe, called "}, {Text: "scribe", Node: "n"}}, panel.Table{Head: []string{"scribe"}, Rows: [][]panel.Span{panel.Cells("scribe")}},
+				panel.Text{{Text: "One scribe, called "}, {Text: "scribe", Node: "n"}},
+				panel.Table{Head: []string{"scribe"}, Rows: [][]panel.Span{panel.Cells("scribe")}},
 				panel.Grid{Columns: []string{"scribe"}}, panel.Plot{Title: "scribe"},
 			}
 		}}}
@@ -123,7 +127,8 @@ func TestLabelWordsApplyToAllTexts(t *testing.T) {
 	texts := func(w *engine.World) string {
 		sys := w.System()
 		q, r, n := sys.Properties()[0], sys.Protocol().Rule("r"), sys.Needs()[0]
-		return strings.Join([]string{r.Did, r.Off, sys.Protocol().Fact("f").Says, q.Name, q.Statement, n.Statement, n.Missing(w)[0], sys.Notes()[0]}, " · ")
+		return strings.Join([]string{r.Did, r.Off, sys.Protocol().Fact("f").Says, q.Name, q.Statement,
+			n.Statement, n.Missing(w)[0], sys.Notes()[0]}, " · ")
 	}
 	overridden := func(w *engine.World) string {
 		r := w.System().Protocol().Rule("s")
@@ -139,8 +144,10 @@ func TestLabelWordsApplyToAllTexts(t *testing.T) {
 	checkEqual(t, "the rule of all", overridden(plain[0]), "A scribe writes. · Each scribe writes. · ")
 	checkEqual(t, "plain", texts(plain[0]), strings.ReplaceAll(texts(w), "monk", "scribe"))
 	for at, want := range map[*engine.World]string{
-		w:        "scribes, monk by monk [[{One monk, called   false false} {scribe n false false}] {[monk] [[{scribe  false false}]]} {[monk] []} {scribe []  }]",
-		plain[0]: "scribes, scribe by scribe [[{One scribe, called   false false} {scribe n false false}] {[scribe] [[{scribe  false false}]]} {[scribe] []} {scribe []  }]",
+		w: "scribes, monk by monk [[{One monk, called   false false} {scribe n false false}] {[monk] " +
+			"[[{scribe  false false}]]} {[monk] []} {scribe []  }]",
+		plain[0]: "scribes, scribe by scribe [[{One scribe, called   false false} {scribe n false false}] {[scribe] " +
+			"[[{scribe  false false}]]} {[scribe] []} {scribe []  }]",
 	} {
 		p := at.System().Panels()[0]
 		checkEqual(t, "panel", fmt.Sprint(p.Title, " ", p.Draw(at, "")), want)

@@ -189,14 +189,17 @@ func (sys *System) checkMenu() error {
 		case c.Verb != CallOp:
 			return configErrorf("menu.calls", c.Line(), "'calls' contains '%s'; expected a call", c.Line())
 		case role == nil:
-			return configErrorf("menu.calls", c.Line(), "'calls' refers to %s, which does not exist; expected %s", c.From, usertext.Nearest(string(c.From), sys.callableNodes()))
+			return configErrorf("menu.calls", c.Line(), "'calls' refers to %s, which does not exist; expected %s",
+				c.From, usertext.Nearest(string(c.From), sys.callableNodes()))
 		case role.findCall(c.Kind) == nil:
-			return configErrorf("menu.calls", c.Line(), "'calls' refers to the operation '%s' of %s, which has no such operation", c.Kind, c.From)
+			return configErrorf("menu.calls", c.Line(),
+				"'calls' refers to the operation '%s' of %s, which has no such operation", c.Kind, c.From)
 		}
 	}
 	for _, loss := range m.Losses {
 		if known := sys.allLosses(); loss != "" && !slices.Contains(known, loss) {
-			return configErrorf("menu.losses", loss, "'losses' contains the unknown loss '%s'; expected %s", loss, usertext.Nearest(loss, known))
+			return configErrorf("menu.losses", loss, "'losses' contains the unknown loss '%s'; expected %s",
+				loss, usertext.Nearest(loss, known))
 		}
 	}
 	return cmp.Or(sys.checkBounds(), sys.checkBans())
@@ -209,7 +212,8 @@ func (sys *System) checkBounds() error {
 	}
 	for _, b := range sys.cfg.Menu.Bounds {
 		if !slices.Contains(known, b.Limit) {
-			return configErrorf("menu.limits", b.Limit, "protocol %s has no limit '%s'; expected %s", sys.protocol.Name, b.Limit, usertext.Nearest(b.Limit, known))
+			return configErrorf("menu.limits", b.Limit, "protocol %s has no limit '%s'; expected %s",
+				sys.protocol.Name, b.Limit, usertext.Nearest(b.Limit, known))
 		}
 	}
 	return nil

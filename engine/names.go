@@ -23,9 +23,12 @@ func (sys *System) checkNames() error {
 		_, node := sys.byNode[NodeID(n.ID)]
 		switch {
 		case !host && !node:
-			return configErrorf("names", n.ID, "cannot name '%s' %s: there is no such node; expected %s", n.ID, n.Name, usertext.Nearest(n.ID, sys.NodeNames()))
+			return configErrorf("names", n.ID, "cannot name '%s' %s: there is no such node; expected %s",
+				n.ID, n.Name, usertext.Nearest(n.ID, sys.NodeNames()))
 		case !isDisplayName(n.Name):
-			return configErrorf("names", n.ID, "'%s' is not a valid name for %s; expected one word of at most 24 letters, digits or . - _ that begins with a letter", n.Name, n.ID)
+			return configErrorf("names", n.ID,
+				"'%s' is not a valid name for %s; expected one word of at most 24 letters, digits or . - _ that begins with a letter",
+				n.Name, n.ID)
 		case taken[n.Name]:
 			return configErrorf("names", n.ID, "'%s' is already the name of another node or host", n.Name)
 		}

@@ -11,12 +11,14 @@ import (
 // Display names appear in text and are accepted as input, but choices and fingerprints use the IDs.
 func TestDisplayNamesDoNotChangeTheState(t *testing.T) {
 	plain := play(t, newWorld(t, labelledProbes(), engine.Config{}), "call a put x")
-	w := play(t, newWorld(t, labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "db-eu-2"}, {ID: "b", Name: "a1"}}}), "call a put x")
+	w := play(t, newWorld(t, labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "db-eu-2"}, {ID: "b", Name: "a1"}}}),
+		"call a put x")
 	if plain.Fingerprint() != w.Fingerprint() {
 		t.Error("display names changed the fingerprint")
 	}
 	p := w.System().Protocol()
-	checkEqual(t, "said", p.Named("a sends to b; 1.a is its ballot, x.a stays, so does band. b"), "db-eu-2 sends to a1; 1.db-eu-2 is its ballot, x.a stays, so does band. a1")
+	checkEqual(t, "said", p.Named("a sends to b; 1.a is its ballot, x.a stays, so does band. b"),
+		"db-eu-2 sends to a1; 1.db-eu-2 is its ballot, x.a stays, so does band. a1")
 	checkEqual(t, "written", vocabulary.Unnamed("deliver db-eu-2>a1 m", w.System().Config().Names), "deliver a>b m")
 	checkEqual(t, "names", string(p.NodeName("a")+" "+p.NodeName("b")+" "+p.NodeName("c")), "db-eu-2 a1 c")
 	relabelled, err := w.Relabel("old")
@@ -38,11 +40,14 @@ func TestInvalidDisplayNamesAreRejected(t *testing.T) {
 			t.Errorf("naming %s %q: got error %v, want %q", test.id, test.name, err, test.want)
 		}
 	}
-	if _, err := engine.New(labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "db"}, {ID: "db", Name: "db-2"}}}); err == nil || !strings.Contains(err.Error(), "cannot name 'db'") {
+	if _, err := engine.New(labelledProbes(),
+		engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "db"}, {ID: "db", Name: "db-2"}}}); err == nil ||
+		!strings.Contains(err.Error(), "cannot name 'db'") {
 		t.Errorf("naming a display name: got error %v, want an unknown node", err)
 	}
 	two := []vocabulary.Name{{ID: "a", Name: "db"}, {ID: "b", Name: "db"}}
-	if _, err := engine.New(labelledProbes(), engine.Config{Names: two}); err == nil || !strings.Contains(err.Error(), "already the name of another") {
+	if _, err := engine.New(labelledProbes(), engine.Config{Names: two}); err == nil ||
+		!strings.Contains(err.Error(), "already the name of another") {
 		t.Errorf("using a name twice: got error %v, want that it is taken", err)
 	}
 }
@@ -60,7 +65,8 @@ func TestMessagesResolveFromScreenText(t *testing.T) {
 		"deliver a>b o text":         "2 messages match; write deliver db>b n or deliver db>b more",
 		"deliver a>b Hello":          "2 messages match; write deliver db>b m k (in db) or deliver db>b m k (out)",
 		"deliver a>b Hello ~2":       "deliver a>b m k (out)",
-		"deliver a>b p":              "no p from db to b is in flight, only db>b m k (in db), db>b m k (out), db>b n 1 (text), db>b more (text)",
+		"deliver a>b p": "no p from db to b is in flight, only db>b m k (in db), " +
+			"db>b m k (out), db>b n 1 (text), db>b more (text)",
 	} {
 		c, err := engine.ParseChoice(line)
 		if err == nil {
@@ -90,7 +96,8 @@ func TestNamesOfAnyScript(t *testing.T) {
 			t.Errorf("%s resolves to %v, %v, want node b", name, full, err)
 		}
 	}
-	if _, err := engine.New(labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "New York"}}}); err == nil || !strings.Contains(err.Error(), "expected one word") {
+	if _, err := engine.New(labelledProbes(), engine.Config{Names: []vocabulary.Name{{ID: "a", Name: "New York"}}}); err == nil ||
+		!strings.Contains(err.Error(), "expected one word") {
 		t.Errorf("a name with a space: got error %v, want that one word is expected", err)
 	}
 }

@@ -344,7 +344,8 @@ func (p *parser) syntaxError(problem, expected string) error {
 	case strings.HasPrefix(problem, "'") && !strings.HasPrefix(problem, "'(' "):
 		problem = "unexpected " + problem
 	}
-	return &usertext.SyntaxError{Col: utf8.RuneCountInString(p.line[:p.pos]) + 1, Problem: strings.ReplaceAll(problem, "\t", " "), Expected: expected}
+	return &usertext.SyntaxError{Col: utf8.RuneCountInString(p.line[:p.pos]) + 1,
+		Problem: strings.ReplaceAll(problem, "\t", " "), Expected: expected}
 }
 
 // parseAssume parses the operands of assume: a message, or a node followed by start lines.

@@ -10,11 +10,14 @@ import (
 
 var goodLines = []string{
 	"deliver A2>P2", "deliver A2>P2 promise", "deliver A2>P2 promise 2.P2", "deliver A2>P2 promise 2.P2 (1.P1 pear)",
-	"deliver A2>P2 promise 2.P2 (1.P1 pear) ~2", "deliver A2>P2 (pear)", "deliver A2>P2 ~3", "drop c1>dev2 put", "dup c1>dev2 put k (v (old))",
-	"crash A1", "crash A1 lose=disk", "restart A1", "fire P1 retry", "fire P1 retry 5", "cut A1 A2", "cut A1>A2", "heal", "heal A1 A2", "heal A1>A2",
+	"deliver A2>P2 promise 2.P2 (1.P1 pear) ~2", "deliver A2>P2 (pear)", "deliver A2>P2 ~3",
+	"drop c1>dev2 put", "dup c1>dev2 put k (v (old))",
+	"crash A1", "crash A1 lose=disk", "restart A1", "fire P1 retry", "fire P1 retry 5",
+	"cut A1 A2", "cut A1>A2", "heal", "heal A1 A2", "heal A1>A2",
 	"partition A1 A2 | A3", "partition A1 | A2 | A3", "partition A1", "clock A1 +5", "wait 1000000", "call c1 get",
 	"call P1 propose 梨",
-	"assume S2 wiped", "assume S2 log x@1 y@2; term 3", "assume dev1 holds tea mint {dev1:1}", "assume A2>P2 promise 2.P2 (1.P1 pear) ~2", "assume A2>P2", "deliver A2>P2 promise 2.P2 (1.P1 груша)", "call c1 put foo/bar v2 {}",
+	"assume S2 wiped", "assume S2 log x@1 y@2; term 3", "assume dev1 holds tea mint {dev1:1}", "assume A2>P2 promise 2.P2 (1.P1 pear) ~2",
+	"assume A2>P2", "deliver A2>P2 promise 2.P2 (1.P1 груша)", "call c1 put foo/bar v2 {}",
 }
 
 func TestLinesPrintAndParseBack(t *testing.T) {
@@ -105,8 +108,11 @@ func TestBadLinesAreRefusedWithTheirColumn(t *testing.T) {
 // Words may use any script, but no invisible characters or alternative spellings.
 func TestWordsOfAnyScript(t *testing.T) {
 	for word, want := range map[string]bool{
-		"pear": true, "梨": true, "ナシ": true, "груша": true, "poire-é": true, "배": true, "αχλάδι/2": true, "٣": true, strings.Repeat("梨", 24): true,
-		"हिन्दी": true, "ไทย": true, "தமிழ்": true, "\u093fक": false, "a\u034f": false, "a\ufe0f": false, "": false, strings.Repeat("梨", 25): false, "e\u0301": false, "\u3164": false, "\u1107\u1162": false, "a\u200db": false, "★": false, "🍐": false, "\xff": false, "a b": false,
+		"pear": true, "梨": true, "ナシ": true, "груша": true, "poire-é": true, "배": true,
+		"αχλάδι/2": true, "٣": true, strings.Repeat("梨", 24): true,
+		"हिन्दी": true, "ไทย": true, "தமிழ்": true, "\u093fक": false, "a\u034f": false, "a\ufe0f": false, "": false,
+		strings.Repeat("梨", 25): false, "e\u0301": false, "\u3164": false, "\u1107\u1162": false,
+		"a\u200db": false, "★": false, "🍐": false, "\xff": false, "a b": false,
 	} {
 		if usertext.IsWord(word) != want {
 			t.Errorf("IsWord(%q) = %v, want %v", word, !want, want)

@@ -59,7 +59,8 @@ func (w *World) All(pattern Choice) ([]Choice, error) {
 			continue
 		}
 		why := w.Blocked(e.Message)
-		if pattern.Verb == DeliverMsg && why != "" && w.sys.cfg.Network != Fifo { // on a FIFO link it may only be waiting for its predecessors
+		if pattern.Verb == DeliverMsg && why != "" && w.sys.cfg.Network != Fifo {
+			// on a FIFO link it may only be waiting for its predecessors
 			reason = "the messages in flight are blocked: " + why
 			continue
 		}

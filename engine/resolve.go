@@ -129,7 +129,8 @@ func (w *World) resolveMessage(c Choice) (*Message, error) {
 			return nil, refusalf(m.Choice(c.Verb), "%s", reason)
 		}
 	case network == SentSet:
-		return nil, refusalf(m.Choice(c.Verb), "on this network a sent message can be delivered any number of times or never, so drop and dup are unnecessary")
+		return nil, refusalf(m.Choice(c.Verb),
+			"on this network a sent message can be delivered any number of times or never, so drop and dup are unnecessary")
 	case network == Fifo && (c.Verb != DropMsg || !w.isOverflowing(m)):
 		return nil, refusalf(m.Choice(c.Verb), "a fifo link neither loses nor duplicates messages; cut the link instead")
 	}

@@ -23,7 +23,8 @@ func (p *Protocol) rewordTexts(own []vocabulary.OwnWord) {
 	p.Rules, p.Facts, p.Limits = slices.Clone(p.Rules), slices.Clone(p.Facts), slices.Clone(p.Limits)
 	for i := range p.Rules {
 		r := &p.Rules[i]
-		for _, text := range []*string{&r.Name, &r.Did, &r.Why, &r.Off, &r.Breaks, &r.Decision, &r.Refusal, &r.Headline, &r.Reason, &r.Mark} {
+		for _, text := range []*string{&r.Name, &r.Did, &r.Why, &r.Off, &r.Breaks,
+			&r.Decision, &r.Refusal, &r.Headline, &r.Reason, &r.Mark} {
 			*text = words.Replace(*text)
 		}
 		r.Instead = r.Instead.FilterCopy(func(in *variant.Instead) bool {

@@ -159,7 +159,8 @@ func parseRules(catalogue string) ([]Rule, error) {
 			flushField()
 			header := strings.Fields(strings.Trim(trimmed, "[]"))
 			has := func(word string) bool { return slices.Contains(header[1:], word) }
-			rules = append(rules, Rule{ID: header[0], Topic: topic, Switch: has("switch"), Classic: has("classic"), Prominent: has("prominent"), Recalls: has("recalls")})
+			rules = append(rules, Rule{ID: header[0], Topic: topic, Switch: has("switch"), Classic: has("classic"),
+				Prominent: has("prominent"), Recalls: has("recalls")})
 		case line[0] == ' ' && field != nil:
 			lines = append(lines, trimmed)
 		case len(rules) > 0 && strings.HasPrefix(line, "corrected:"):
@@ -167,7 +168,8 @@ func parseRules(catalogue string) ([]Rule, error) {
 			text := strings.TrimSpace(strings.TrimPrefix(line, "corrected:"))
 			version, err := strconv.Atoi(text)
 			if err != nil || version < 1 || version > variant.EncodingVersion {
-				return nil, fmt.Errorf("line %d: corrected is '%s'; expected an encoding version from 1 to %d", i+1, text, variant.EncodingVersion)
+				return nil, fmt.Errorf("line %d: corrected is '%s'; expected an encoding version from 1 to %d",
+					i+1, text, variant.EncodingVersion)
 			}
 			rules[len(rules)-1].Corrected = version
 		case len(rules) > 0:

@@ -22,7 +22,8 @@ func (w *World) findByScreenText(c Choice) []Envelope {
 		var found []Envelope
 		near, dupes := w.flight.candidates(w.sys.linkID(c), "", ""), duplicateFinder{}
 		for i, e := range near {
-			if c.From == e.From && c.To == e.To && !dupes.isDuplicate(near, i) && w.matchesScreenText(e.Message, names(e.Kind), c.Kind, typed) {
+			if c.From == e.From && c.To == e.To && !dupes.isDuplicate(near, i) &&
+				w.matchesScreenText(e.Message, names(e.Kind), c.Kind, typed) {
 				found = append(found, e)
 			}
 		}

@@ -100,7 +100,8 @@ func (sys *System) selectProperties() error {
 	for _, id := range wanted {
 		switch i := slices.Index(ids, id); {
 		case i < 0:
-			return configErrorf("properties", id, "protocol %s has no property '%s'; expected %s", sys.protocol.Name, id, usertext.Nearest(id, ids))
+			return configErrorf("properties", id, "protocol %s has no property '%s'; expected %s",
+				sys.protocol.Name, id, usertext.Nearest(id, ids))
 		case sys.Moot(id) && id != sys.cfg.About && (all[i].Off == "" || sys.cfg.Promised == nil):
 			moot = append(moot, all[i])
 		default:
@@ -111,7 +112,8 @@ func (sys *System) selectProperties() error {
 		sys.properties = moot
 	}
 	if about := sys.cfg.About; about != "" && !slices.Contains(wanted, about) {
-		return configErrorf("about", "", "'about' names '%s', which is not among the scenario's properties; expected %s", about, usertext.Nearest(about, wanted))
+		return configErrorf("about", "", "'about' names '%s', which is not among the scenario's properties; expected %s",
+			about, usertext.Nearest(about, wanted))
 	}
 	return nil
 }
@@ -119,7 +121,8 @@ func (sys *System) selectProperties() error {
 func (sys *System) initialWorld() (w *World, err error) {
 	f := validator{protocolName: sys.protocol.Name}
 	defer f.recoverPanic(&err, "the initial state")
-	w = &World{sys: sys, slots: make([]slot, len(sys.nodes)), hosts: make([]hostState, len(sys.hosts)), facts: Facts{protocol: sys.protocol}}
+	w = &World{sys: sys, slots: make([]slot, len(sys.nodes)), hosts: make([]hostState, len(sys.hosts)),
+		facts: Facts{protocol: sys.protocol}}
 	w.flight = newMessageQueue(sys.cfg.Network, nil)
 	var scratch []byte
 	for i, spec := range sys.nodes {

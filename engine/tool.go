@@ -45,7 +45,8 @@ func (t *Tool) Ask(settings []Setting, report func(done float64) bool) (ToolAnsw
 	for i, s := range settings {
 		p := t.Param(s.Name)
 		if p == nil {
-			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s", t.Name, s.Name, usertext.Nearest(s.Name, paramNames(t.Params)))
+			return ToolAnswer{}, configErrorf("params", s.Name, "%s has no parameter '%s'; expected %s",
+				t.Name, s.Name, usertext.Nearest(s.Name, paramNames(t.Params)))
 		}
 		if slices.ContainsFunc(settings[:i], func(o Setting) bool { return o.Name == s.Name }) {
 			return ToolAnswer{}, configErrorf("params", s.Name, "it is given twice")

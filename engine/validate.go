@@ -65,8 +65,10 @@ func (p *Protocol) validateDeclaration() *validator {
 		}
 	}
 	for _, r := range p.Roles {
-		v.checkIDs("operation of the role "+r.ID, prose.FormatEach(r.Calls, func(c CallSpec) string { return c.Name }), isIdentifier, identifierSyntax)
-		v.checkIDs("loss of the role "+r.ID, prose.FormatEach(r.Losses, func(l Loss) string { return l.ID }), isIdentifier, identifierSyntax)
+		v.checkIDs("operation of the role "+r.ID, prose.FormatEach(r.Calls, func(c CallSpec) string { return c.Name }),
+			isIdentifier, identifierSyntax)
+		v.checkIDs("loss of the role "+r.ID, prose.FormatEach(r.Losses, func(l Loss) string { return l.ID }),
+			isIdentifier, identifierSyntax)
 		v.checkTiming(&r)
 	}
 	return v
@@ -126,7 +128,8 @@ func (v *validator) checkSetup(p *Protocol, s *Setup) {
 	facts := prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })
 	for _, fact := range s.Facts {
 		if !isDeclared(facts, fact.Kind) {
-			v.errorf("a fact at the start is of the kind '%s', which is not declared; expected %s", fact.Kind, usertext.Nearest(fact.Kind, facts))
+			v.errorf("a fact at the start is of the kind '%s', which is not declared; expected %s",
+				fact.Kind, usertext.Nearest(fact.Kind, facts))
 		}
 	}
 	v.checkProperties(s.Properties, facts)
@@ -150,7 +153,8 @@ func (v *validator) checkProperties(all []Property, facts []string) {
 		}
 		for _, kind := range p.Reads {
 			if !isDeclared(facts, kind) {
-				v.errorf("the property %s reads facts of the kind '%s', which is not declared; expected %s", p.ID, kind, usertext.Nearest(kind, facts))
+				v.errorf("the property %s reads facts of the kind '%s', which is not declared; expected %s",
+					p.ID, kind, usertext.Nearest(kind, facts))
 			}
 		}
 	}
@@ -229,7 +233,8 @@ func (s *Step) describeInvalidEffects(next Node) string {
 	p := s.From.sys.declared
 	for _, f := range s.fx.facts {
 		if len(p.Facts) > 0 && p.Fact(f.Kind) == nil {
-			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind, usertext.Nearest(f.Kind, prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })))
+			return fmt.Sprintf("records a fact of the kind '%s', which is not declared; expected %s", f.Kind,
+				usertext.Nearest(f.Kind, prose.FormatEach(p.Facts, func(k FactKind) string { return k.ID })))
 		}
 	}
 	return ""
@@ -245,7 +250,8 @@ func (sys *System) describeInvalidMessage(m *Message) string {
 	if m.Key != "" && !isToken(m.Key) {
 		return fmt.Sprintf("%s with the key '%s'; expected one word, and the rest in Text", m.Kind, m.Key)
 	}
-	return fmt.Sprintf("a message of the kind '%s', which is not declared; expected %s", m.Kind, usertext.Nearest(m.Kind, sys.declared.KindNames()))
+	return fmt.Sprintf("a message of the kind '%s', which is not declared; expected %s",
+		m.Kind, usertext.Nearest(m.Kind, sys.declared.KindNames()))
 }
 
 // lookupChecker records errors when Build looks up an undeclared parameter or rule in its Config.
@@ -264,7 +270,8 @@ func (lc *lookupChecker) checkParam(name string, kinds ...ParamKind) {
 	i := slices.IndexFunc(lc.protocol.Params, func(p Param) bool { return p.Name == name })
 	switch {
 	case i < 0:
-		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s", name, usertext.Nearest(name, paramNames(lc.protocol.Params)))
+		lc.errorfOnce("Build asks for the parameter '%s', which is not declared; expected %s",
+			name, usertext.Nearest(name, paramNames(lc.protocol.Params)))
 	case len(kinds) > 0 && !slices.Contains(kinds, lc.protocol.Params[i].Kind):
 		lc.errorfOnce("Build reads the parameter '%s' as a different type than it is declared with", name)
 	}

@@ -32,7 +32,8 @@ func (c *cluster) drawRounds(w *engine.World, _ engine.NodeID) panel.Doc {
 			{Text: c.describeProgress(facts, b)},
 		})
 	}
-	return panel.Doc{panel.Text{{Text: strconv.Itoa(c.countUndecided(w)) + " of " + strconv.Itoa(len(all)) + " ballots without a decision"}}, table}
+	return panel.Doc{panel.Text{{Text: strconv.Itoa(c.countUndecided(w)) + " of " +
+		strconv.Itoa(len(all)) + " ballots without a decision"}}, table}
 }
 
 // describeProgress describes how far a ballot has come: open, promised by a quorum, pre-empted, or

@@ -113,7 +113,8 @@ func checkSources(t *testing.T, p presets.Preset) {
 		t.Fatal(err)
 	}
 	set := w.System().Protocol().LabelSet(w.System().Labels())
-	general := vocabulary.LabelSet{Cites: []string{"Herlihy & Wing 1990", "Terry et al. 1994", "Lamport 1986", "Burrows, The Chubby lock service"}}
+	general := vocabulary.LabelSet{Cites: []string{"Herlihy & Wing 1990", "Terry et al. 1994",
+		"Lamport 1986", "Burrows, The Chubby lock service"}}
 	for _, q := range w.System().Properties() {
 		if len(set.Cites) > 0 && !citesOnly(set, q.Source) && !citesOnly(general, q.Source) {
 			t.Errorf("%s: property %s cites %s", p.Name, q.ID, q.Source)

@@ -27,8 +27,10 @@ import (
 
 // transcriptFolders has the folder of each protocol's package.
 var transcriptFolders = map[string]string{
-	"paxos": "paxos", "abd": "paxos/related/abd", "caspaxos": "paxos/related/caspaxos", "fast-paxos": "paxos/related/fast", "journal": "paxos/related/journal",
-	"multi-paxos": "paxos/multipaxos", "lightweight-transactions": "paxos/related/lwt", "naive-paxos": "paxos/related/naive", "pmmc": "paxos/related/pmmc",
+	"paxos": "paxos", "abd": "paxos/related/abd", "caspaxos": "paxos/related/caspaxos",
+	"fast-paxos": "paxos/related/fast", "journal": "paxos/related/journal",
+	"multi-paxos": "paxos/multipaxos", "lightweight-transactions": "paxos/related/lwt",
+	"naive-paxos": "paxos/related/naive", "pmmc": "paxos/related/pmmc",
 	"raft": "paxos/raft", "two-phase-commit": "paxos/related/twophase", "zab": "paxos/related/zab",
 	"quorum": "quorum", "write-all": "quorum/related/primarybackup", "naive-quorum": "quorum/related/naive",
 	"clocks": "presets/internal/foundations/clocks", "replicas": "presets/internal/foundations/replicas",

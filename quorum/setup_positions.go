@@ -37,8 +37,9 @@ func setPositions(shape *ring.Shape, cfg engine.Config) error {
 		case name != "" && shape.Kind == ring.Hash && err == nil && percent >= 0 && percent <= 99:
 			shape.Fixed[vocabulary.ID(cfg.Names, name)] = percent
 		default:
-			return &engine.ConfigError{Key: "params", Item: "positions", Err: fmt.Errorf("cannot place '%s'; expected a key and a node of the ring, "+
-				"such as k:%s, or with ring: hash, a node or key and a number from 0 to 99, such as dev1:25", word, exampleNode)}
+			return &engine.ConfigError{Key: "params", Item: "positions",
+				Err: fmt.Errorf("cannot place '%s'; expected a key and a node of the ring, "+
+					"such as k:%s, or with ring: hash, a node or key and a number from 0 to 99, such as dev1:25", word, exampleNode)}
 		}
 	}
 	return nil

@@ -114,7 +114,8 @@ func (c *checker) checkStep(w *engine.World, choice engine.Choice) (next *engine
 	}
 	again, _, err := w.Take(choice)
 	if err != nil || again.Fingerprint() != next.Fingerprint() {
-		return nil, fmt.Sprintf("%s leads to two different states; Step may depend only on the node and the input%s", choice.Line(), describeFieldDifference(next, again, step.Changed()))
+		return nil, fmt.Sprintf("%s leads to two different states; Step may depend only on the node and the input%s",
+			choice.Line(), describeFieldDifference(next, again, step.Changed()))
 	}
 	if problem := checkMessagesParse(next, choice); problem != "" {
 		return nil, problem
@@ -155,7 +156,8 @@ func (c *checker) checkSymmetry(w *engine.World, choice engine.Choice, step *eng
 	if err != nil || lab.Even(c.renamings[1+c.symmetryChecks%(len(c.renamings)-1)], i, h, choice, step.Taken, &local) {
 		return ""
 	}
-	return fmt.Sprintf("%s has a different result when nodes that are Alike are renamed; a node that refers to another must be a Renamer, and none may be special", choice.Line())
+	return fmt.Sprintf("%s has a different result when nodes that are Alike are renamed; "+
+		"a node that refers to another must be a Renamer, and none may be special", choice.Line())
 }
 
 // checkEncoding repeats the step with earlier host states that have the same encoding. A different
@@ -174,7 +176,8 @@ func (c *checker) checkEncoding(w, next *engine.World, choice engine.Choice, ste
 		parts.Hosts[i] = old.Checker().HostAt(i)
 		there, _, err := w.Checker().Build(parts).Take(choice)
 		if err != nil || there.Fingerprint() != next.Fingerprint() {
-			return fmt.Sprintf("two values of %s with equal encodings behave differently at %s; AppendTo omits part of the state%s", n, choice.Line(), describeFieldDifference(old, w, sys.NodesOn(sys.Hosts()[i])))
+			return fmt.Sprintf("two values of %s with equal encodings behave differently at %s; AppendTo omits part of the state%s",
+				n, choice.Line(), describeFieldDifference(old, w, sys.NodesOn(sys.Hosts()[i])))
 		}
 	}
 	return ""
@@ -208,7 +211,8 @@ func checkAtRest(w *engine.World, choice engine.Choice) string {
 			atRest = w.Checker().Build(engine.Parts{Hosts: parts.Hosts, Facts: parts.Facts, History: parts.History})
 		}
 		if p.OnWorld(w).State != p.OnWorld(atRest).State {
-			return fmt.Sprintf("after %s the property %s judges otherwise once nothing is in flight or cut; AtRest says that it looks at nodes, facts and the history only", choice.Line(), p.ID)
+			return fmt.Sprintf("after %s the property %s judges otherwise once nothing is in flight or cut; "+
+				"AtRest says that it looks at nodes, facts and the history only", choice.Line(), p.ID)
 		}
 	}
 	return ""
@@ -227,7 +231,8 @@ func checkMessagesParse(w *engine.World, choice engine.Choice) string {
 			read, err = w.Resolve(read)
 		}
 		if err != nil || read != c {
-			return fmt.Sprintf("after %s the message '%s' cannot be read back: Kind, Key and Text of its body have to say everything, in plain words (%v)", choice.Line(), c.Line(), err)
+			return fmt.Sprintf("after %s the message '%s' cannot be read back: Kind, "+
+				"Key and Text of its body have to say everything, in plain words (%v)", choice.Line(), c.Line(), err)
 		}
 	}
 	return ""

@@ -42,13 +42,14 @@ var globalToggle int // global state that a Step must not read
 // onAsk returns a mutation that runs do when the keeper receives a message.
 func onAsk(do func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node) func(*engine.Protocol, *engine.Setup) {
 	return func(_ *engine.Protocol, s *engine.Setup) {
-		s.Nodes[2].Node = buggyKeeper{Node: s.Nodes[2].Node, seen: []int{0}, does: func(s buggyKeeper, in engine.Input, fx *engine.Effects) (engine.Node, bool) {
-			if in.Kind != engine.Deliver {
-				return nil, false
-			}
-			next := do(s, in, fx)
-			return next, next != nil || in.Body == nil
-		}}
+		s.Nodes[2].Node = buggyKeeper{Node: s.Nodes[2].Node, seen: []int{0},
+			does: func(s buggyKeeper, in engine.Input, fx *engine.Effects) (engine.Node, bool) {
+				if in.Kind != engine.Deliver {
+					return nil, false
+				}
+				next := do(s, in, fx)
+				return next, next != nil || in.Body == nil
+			}}
 	}
 }
 
@@ -68,63 +69,80 @@ var mistakes = []struct {
 		s.Properties[0].OnWorld = func(*engine.World) engine.Verdict { return engine.Holds() }
 	}},
 	{"reads nothing", "New", "Reads is empty", func(_ *engine.Protocol, s *engine.Setup) { s.Properties[0].Reads = nil }},
-	{"reads an unknown fact", "New", "'grantd', which is not declared; expected 'granted'?", func(_ *engine.Protocol, s *engine.Setup) { s.Properties[0].Reads = []string{"grantd"} }},
-	{"an unknown role", "New", "K has the role 'keepr', which is not declared; expected 'keeper'?", func(_ *engine.Protocol, s *engine.Setup) { s.Nodes[2].Role = "keepr" }},
+	{"reads an unknown fact", "New", "'grantd', which is not declared; expected 'granted'?",
+		func(_ *engine.Protocol, s *engine.Setup) { s.Properties[0].Reads = []string{"grantd"} }},
+	{"an unknown role", "New", "K has the role 'keepr', which is not declared; expected 'keeper'?",
+		func(_ *engine.Protocol, s *engine.Setup) { s.Nodes[2].Role = "keepr" }},
 	{"one name twice", "New", "there is a duplicate node 'c1'", func(_ *engine.Protocol, s *engine.Setup) { s.Nodes[1].ID = "c1" }},
-	{"a kind twice", "New", "there is a duplicate kind of message 'ask'", func(p *engine.Protocol, _ *engine.Setup) { p.Kinds = append(p.Kinds, p.Kinds[0]) }},
-	{"a rule twice", "New", "there is a duplicate rule 'one-holder'", func(p *engine.Protocol, _ *engine.Setup) { p.Rules = append(p.Rules, p.Rules[0]) }},
-	{"an impossible default", "New", "the default of the parameter 'clients': '9' is not a number from 1 to 3", func(p *engine.Protocol, _ *engine.Setup) {
-		p.Params = []engine.Param{{Name: "clients", Default: "9", Min: 1, Max: 3}}
-	}},
-	{"a panic in Build", "New", "Build ends in a panic at mistakes_test.go:", func(p *engine.Protocol, s *engine.Setup) { s.Nodes[7].ID = "c8" }},
+	{"a kind twice", "New", "there is a duplicate kind of message 'ask'",
+		func(p *engine.Protocol, _ *engine.Setup) { p.Kinds = append(p.Kinds, p.Kinds[0]) }},
+	{"a rule twice", "New", "there is a duplicate rule 'one-holder'",
+		func(p *engine.Protocol, _ *engine.Setup) { p.Rules = append(p.Rules, p.Rules[0]) }},
+	{"an impossible default", "New", "the default of the parameter 'clients': '9' is not a number from 1 to 3",
+		func(p *engine.Protocol, _ *engine.Setup) {
+			p.Params = []engine.Param{{Name: "clients", Default: "9", Min: 1, Max: 3}}
+		}},
+	{"a panic in Build", "New", "Build ends in a panic at mistakes_test.go:",
+		func(p *engine.Protocol, s *engine.Setup) { s.Nodes[7].ID = "c8" }},
 	{"a parameter that is not declared", "New", "Build asks for the parameter 'clints', which is not declared", nil},
 	{"a rule that is not declared", "New", "Build asks for the rule 'one-holdr', which is not declared; expected 'one-holder'?", nil},
-	{"a kind that is not declared", "Check", "K sends a message of the kind 'grnt', which is not declared; expected 'grant'?", onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
-		fx.Send(in.From, testBody{kind: "grnt"})
-		return s
-	})},
-	{"a fact that is not declared", "Check", "K records a fact of the kind 'grnted', which is not declared", onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
-		fx.Fact("grnted", "", "c1")
-		return s
-	})},
-	{"a key of two words", "Check", "K sends grant with the key 'the lock'; expected one word", onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
-		fx.Send(in.From, testBody{kind: "grant", key: "the lock"})
-		return s
-	})},
-	{"a reason that is not declared", "Check", "K applies the rule 'one-holdr', which is not declared", onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
-		fx.Why("one-holdr")
-		return s
-	})},
-	{"a receiver that is not there", "Check", "K sends to c3, which does not exist", onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
-		fx.Send("c3", testBody{kind: "grant"})
-		return s
-	})},
+	{"a kind that is not declared", "Check", "K sends a message of the kind 'grnt', which is not declared; expected 'grant'?",
+		onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
+			fx.Send(in.From, testBody{kind: "grnt"})
+			return s
+		})},
+	{"a fact that is not declared", "Check", "K records a fact of the kind 'grnted', which is not declared",
+		onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
+			fx.Fact("grnted", "", "c1")
+			return s
+		})},
+	{"a key of two words", "Check", "K sends grant with the key 'the lock'; expected one word",
+		onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
+			fx.Send(in.From, testBody{kind: "grant", key: "the lock"})
+			return s
+		})},
+	{"a reason that is not declared", "Check", "K applies the rule 'one-holdr', which is not declared",
+		onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
+			fx.Why("one-holdr")
+			return s
+		})},
+	{"a receiver that is not there", "Check", "K sends to c3, which does not exist",
+		onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
+			fx.Send("c3", testBody{kind: "grant"})
+			return s
+		})},
 	{"no next value", "Check", "K returns no Node", func(_ *engine.Protocol, s *engine.Setup) {
-		s.Nodes[2].Node = buggyKeeper{Node: s.Nodes[2].Node, does: func(buggyKeeper, engine.Input, *engine.Effects) (engine.Node, bool) { return nil, true }}
+		s.Nodes[2].Node = buggyKeeper{Node: s.Nodes[2].Node,
+			does: func(buggyKeeper, engine.Input, *engine.Effects) (engine.Node, bool) { return nil, true }}
 	}},
-	{"a panic in a step", "Check", "a panic at mistakes_test.go:", onAsk(func(s buggyKeeper, _ engine.Input, _ *engine.Effects) engine.Node { s.seen[5]++; return s })},
-	{"a step that looks elsewhere", "Check", "Step may depend only on the node and the input", onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
-		globalToggle++
-		if globalToggle%2 == 0 {
-			fx.Fact("granted", "", "c1")
-		}
-		return s
-	})},
-	{"a field that AppendTo leaves out", "Check", "AppendTo omits part of the state: look at the field 'told' of K", onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
-		if s.told == "" {
-			fx.Fact("granted", "", string(in.From))
-		}
-		s.told = string(in.From)
-		return s
-	})},
-	{"a judge that looks further than it says", "Check", "the property MUTEX judges otherwise once nothing is in flight", func(_ *engine.Protocol, s *engine.Setup) {
-		s.Properties[0] = engine.Property{ID: "MUTEX", Name: "one message", AtRest: true, OnWorld: func(w *engine.World) engine.Verdict {
-			if len(w.Flight()) > 1 {
-				return engine.Breaks("two messages")
+	{"a panic in a step", "Check", "a panic at mistakes_test.go:",
+		onAsk(func(s buggyKeeper, _ engine.Input, _ *engine.Effects) engine.Node { s.seen[5]++; return s })},
+	{"a step that looks elsewhere", "Check", "Step may depend only on the node and the input",
+		onAsk(func(s buggyKeeper, _ engine.Input, fx *engine.Effects) engine.Node {
+			globalToggle++
+			if globalToggle%2 == 0 {
+				fx.Fact("granted", "", "c1")
 			}
-			return engine.Holds()
-		}}
-	}},
+			return s
+		})},
+	{"a field that AppendTo leaves out", "Check", "AppendTo omits part of the state: look at the field 'told' of K",
+		onAsk(func(s buggyKeeper, in engine.Input, fx *engine.Effects) engine.Node {
+			if s.told == "" {
+				fx.Fact("granted", "", string(in.From))
+			}
+			s.told = string(in.From)
+			return s
+		})},
+	{"a judge that looks further than it says", "Check", "the property MUTEX judges otherwise once nothing is in flight",
+		func(_ *engine.Protocol, s *engine.Setup) {
+			s.Properties[0] = engine.Property{ID: "MUTEX", Name: "one message", AtRest: true,
+				OnWorld: func(w *engine.World) engine.Verdict {
+					if len(w.Flight()) > 1 {
+						return engine.Breaks("two messages")
+					}
+					return engine.Holds()
+				}}
+		}},
 	{"a judge that panics", "Search", "a panic at mistakes_test.go:", func(_ *engine.Protocol, s *engine.Setup) {
 		s.Properties[0].OnFact = func(_ engine.Facts, f engine.Fact) engine.Verdict {
 			return []engine.Verdict{engine.Holds()}[len(f.Value)]
@@ -167,7 +185,8 @@ func TestProtocolBugsAreReported(t *testing.T) {
 			} else {
 				stage, message = "Check", enginetest.FindBug(w, 1)
 				r, err := explore.Search(context.Background(), w, explore.Options{Workers: 1})
-				harmless := strings.Contains(message, "applies the rule") || strings.Contains(message, "judges otherwise") // only narration is missing, or no two states here differ only in messages and cuts
+				// only narration is missing, or no two states here differ only in messages and cuts
+				harmless := strings.Contains(message, "applies the rule") || strings.Contains(message, "judges otherwise")
 				if err == nil && !harmless {
 					t.Errorf("the search returned a verdict (%d states, violation %v), want an error", r.States, r.Broken)
 				} else if message == "" {
@@ -206,7 +225,8 @@ func TestDisplayPanicsAreRecovered(t *testing.T) {
 		t.Errorf("panel and need: got %s, want two panic locations", got)
 	}
 	tl := timeline.New(enginetest.Play(t, w, "call c1 lock"))
-	if _, err := tl.Take(enginetest.Choice(t, "deliver c1>K ask")); err == nil || !strings.Contains(err.Error(), "a panic at mistakes_test.go:") {
+	if _, err := tl.Take(enginetest.Choice(t, "deliver c1>K ask")); err == nil ||
+		!strings.Contains(err.Error(), "a panic at mistakes_test.go:") {
 		t.Errorf("Fields panics: got error %v, want the panic location", err)
 	}
 }

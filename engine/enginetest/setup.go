@@ -36,7 +36,8 @@ func (s Setup) World(t testing.TB, p *engine.Protocol) *engine.World {
 
 func (s Setup) buildConfig(t testing.TB) engine.Config {
 	t.Helper()
-	cfg := engine.Config{Settings: Settings(s.Settings), Off: strings.Fields(s.Off), Start: splitItems(s.Start), Network: s.Network, Menu: s.Menu, About: s.About}
+	cfg := engine.Config{Settings: Settings(s.Settings), Off: strings.Fields(s.Off), Start: splitItems(s.Start),
+		Network: s.Network, Menu: s.Menu, About: s.About}
 	cfg.Mutations = parseMutations(s.Mutate)
 	if s.Promised != "" {
 		cfg.Promised = strings.Fields(s.Promised)

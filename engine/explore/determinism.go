@@ -75,11 +75,13 @@ func (wk *worker) stepChecked(host uint32, c engine.Choice, step func(engine.Hos
 		return result, err
 	}
 	if !slices.Equal(before, wk.pool.checker.AppendHost(nil, h.host, h.value)) {
-		return result, fmt.Errorf("%s modifies its input node; Step must return a modified copy, and must copy a slice before changing it", c.Line())
+		return result, fmt.Errorf("%s modifies its input node; Step must return a modified copy, and must copy a slice before changing it",
+			c.Line())
 	}
 	again, err := step(h.value)
 	if err != nil || !wk.sameOutcome(h.host, result, again) {
-		return result, fmt.Errorf("%s is not deterministic; Step may depend only on the node and the input%s", c.Line(), wk.describeDifference(h.host, result.Host, again.Host))
+		return result, fmt.Errorf("%s is not deterministic; Step may depend only on the node and the input%s",
+			c.Line(), wk.describeDifference(h.host, result.Host, again.Host))
 	}
 	var id uint32
 	id, wk.scratch = wk.pool.internHost(wk.lab, h.host, result.Host, wk.scratch)
@@ -93,7 +95,8 @@ func (wk *worker) stepChecked(host uint32, c engine.Choice, step func(engine.Hos
 // interchangeable nodes, as symmetry reduction requires. m is the delivered message, or nil.
 func (wk *worker) checkSymmetry(host uint32, c engine.Choice, m *engine.Message, result *engine.Local) error {
 	s, h := wk.symmetry, wk.pool.hosts.at(host)
-	if s == nil || !wk.checker.isSampled() || (wk.checker.inputs > symmetryFirstInputs && wk.checker.inputs%symmetryInputEvery != 0 && !wk.checker.checkAll) {
+	if s == nil || !wk.checker.isSampled() ||
+		(wk.checker.inputs > symmetryFirstInputs && wk.checker.inputs%symmetryInputEvery != 0 && !wk.checker.checkAll) {
 		return nil
 	}
 	renaming := s.renamings[1+wk.checker.inputs%(len(s.renamings)-1)]
@@ -112,7 +115,8 @@ func (wk *worker) verifyEncodings() error {
 	for _, t := range wk.checker.duplicates {
 		h := wk.pool.hosts.at(t.interned)
 		for _, c := range h.choices {
-			if err := wk.compareDuplicate(h, t.value, c, func(v engine.Host) (engine.Local, error) { return wk.lab.Take(h.host, v, c) }); err != nil {
+			if err := wk.compareDuplicate(h, t.value, c,
+				func(v engine.Host) (engine.Local, error) { return wk.lab.Take(h.host, v, c) }); err != nil {
 				return err
 			}
 		}
@@ -120,7 +124,8 @@ func (wk *worker) verifyEncodings() error {
 		for _, pk := range *wk.pool.packets.vals.Load() {
 			if m := pk.queue[0]; pk.to == h.host && !h.down && left > 0 {
 				left--
-				if err := wk.compareDuplicate(h, t.value, m.Choice(engine.DeliverMsg), func(v engine.Host) (engine.Local, error) { return wk.lab.Deliver(h.host, v, m) }); err != nil {
+				if err := wk.compareDuplicate(h, t.value, m.Choice(engine.DeliverMsg),
+					func(v engine.Host) (engine.Local, error) { return wk.lab.Deliver(h.host, v, m) }); err != nil {
 					return err
 				}
 			}
@@ -131,13 +136,15 @@ func (wk *worker) verifyEncodings() error {
 
 // compareDuplicate gives one input to an interned value and to its duplicate, and returns an error
 // if the outcomes differ.
-func (wk *worker) compareDuplicate(kept *hostValue, value engine.Host, c engine.Choice, step func(engine.Host) (engine.Local, error)) error {
+func (wk *worker) compareDuplicate(kept *hostValue, value engine.Host, c engine.Choice,
+	step func(engine.Host) (engine.Local, error)) error {
 	one, err := step(kept.value)
 	other, otherErr := step(value)
 	if (err == nil) == (otherErr == nil) && (err != nil || wk.sameOutcome(kept.host, one, other)) {
 		return nil
 	}
-	return fmt.Errorf("%s behaves differently on two states with equal encodings; AppendTo omits part of the state%s", c.Line(), wk.describeDifference(kept.host, kept.value, value))
+	return fmt.Errorf("%s behaves differently on two states with equal encodings; AppendTo omits part of the state%s",
+		c.Line(), wk.describeDifference(kept.host, kept.value, value))
 }
 
 // sameOutcome reports whether two steps of host i agree on the new value, the messages, the facts

@@ -86,7 +86,8 @@ func Eventually(ctx context.Context, w *engine.World, o Options, fairness Fairne
 		return nil, errors.New("a liveness check needs a goal")
 	}
 	if w.System().Config().Network == engine.SentSet {
-		return nil, fmt.Errorf("liveness cannot be checked on network %s, which redelivers old messages forever; expected %s or %s", engine.SentSet, engine.Bag, engine.Fifo)
+		return nil, fmt.Errorf("liveness cannot be checked on network %s, which redelivers old messages forever; expected %s or %s",
+			engine.SentSet, engine.Bag, engine.Fifo)
 	}
 	if err := checkClockReads(w.System(), &o); err != nil {
 		return nil, err
@@ -105,7 +106,8 @@ func checkClockReads(sys *engine.System, o *Options) error {
 	menu := sys.Config().Menu
 	for _, h := range declaredReads(&menu, o).Clocks {
 		if !slices.ContainsFunc(sys.NodesOn(h), func(id engine.NodeID) bool { return sys.Role(id).Clock }) {
-			return fmt.Errorf("a liveness check does not follow the clock of %s, because no node there reads it; expected a host that uses its clock", sys.Protocol().NodeName(engine.NodeID(h)))
+			return fmt.Errorf("a liveness check does not follow the clock of %s, "+
+				"because no node there reads it; expected a host that uses its clock", sys.Protocol().NodeName(engine.NodeID(h)))
 		}
 	}
 	return nil

@@ -167,7 +167,8 @@ type abstractSearch struct {
 
 // searchAbstract expands up to maxStates abstract states from start. It returns the graph, and
 // whether that is complete.
-func (a *abstraction) searchAbstract(ctx context.Context, start *engine.World, o *Options, maxStates int) (s *abstractSearch, complete bool, err error) {
+func (a *abstraction) searchAbstract(ctx context.Context, start *engine.World, o *Options,
+	maxStates int) (s *abstractSearch, complete bool, err error) {
 	s = &abstractSearch{abstraction: a, stateGraph: newStateGraph(a.course.Fairness, addressObligation)}
 	v := a.viewOf(start)
 	if _, err := s.addAbstract(a.represent(&v, v.gaps()), 0, 0); err != nil {

@@ -92,7 +92,9 @@ func (f *fairRules) withheldAmong(w *engine.World, choices []engine.Choice) (hel
 func (f *fairRules) earlyTimeouts(w *engine.World, choices []engine.Choice) (early withheld) {
 	advancing := sync.OnceValue(func() bool {
 		all := w.Enabled(&f.menu, nil)
-		return !slices.ContainsFunc(all, isDelivery) && slices.ContainsFunc(all, func(c engine.Choice) bool { return isPeriodic(w, c) && f.makesProgress(w, c) })
+		return !slices.ContainsFunc(all, isDelivery) && slices.ContainsFunc(all, func(c engine.Choice) bool {
+			return isPeriodic(w, c) && f.makesProgress(w, c)
+		})
 	})
 	for _, c := range choices {
 		switch {

@@ -313,7 +313,8 @@ func (d *delayReduction) withoutOmittedFaults(w *engine.World) *engine.World {
 // the move should be taken. An unobserved crash with no restart is not.
 func (wk *worker) mergeCrashAsDelay(r row, mv *move) (taken bool) {
 	p := wk.pool
-	if e := mv.effect; e.stopMask != 0 || (e.clientEvents != 0 && wk.updateHistory(r[rowHistory], e.clientEvents).history != r[rowHistory]) {
+	if e := mv.effect; e.stopMask != 0 ||
+		(e.clientEvents != 0 && wk.updateHistory(r[rowHistory], e.clientEvents).history != r[rowHistory]) {
 		return true // observable by a property or a client
 	}
 	wk.mergeRestart(mv)
@@ -337,7 +338,8 @@ func (wk *worker) restartChangesNodes(mv *move) bool {
 	p := wk.pool
 	down, up := p.hosts.at(mv.effect.host), p.hosts.at(mv.followUp.host)
 	differs := func(id engine.NodeID) bool {
-		return !slices.Equal(p.checker.NodeIn(down.host, down.value, id).AppendTo(nil), p.checker.NodeIn(up.host, up.value, id).AppendTo(nil))
+		return !slices.Equal(p.checker.NodeIn(down.host, down.value, id).AppendTo(nil),
+			p.checker.NodeIn(up.host, up.value, id).AppendTo(nil))
 	}
 	changes := !mv.followUp.isSilent() || slices.ContainsFunc(p.sys.NodesOn(p.sys.Hosts()[down.host]), differs)
 	return *wk.restarts.put(mv.effect.host, mv.followUp.host, changes)

@@ -52,7 +52,8 @@ var wayKeywords = []struct {
 	way   Way
 	words string
 }{
-	{CanBreak, "can break"}, {CannotBreak, "cannot break"}, {Can, "can"}, {Cannot, "cannot"}, {Always, "always"}, {Must, "must"}, {Will, "will"},
+	{CanBreak, "can break"}, {CannotBreak, "cannot break"}, {Can, "can"}, {Cannot, "cannot"},
+	{Always, "always"}, {Must, "must"}, {Will, "will"},
 	{Next, "next"}, {Later, "later"}, {TrueBy, "true by"}, {FalseBy, "false by"},
 	{NoClaim, "no claim because"},
 }
@@ -196,7 +197,8 @@ func (c *Claim) parseKnower(text string) (rest string) {
 // checkClauses rejects clauses that contradict the claim's modality.
 func (c *Claim) checkClauses(p *parser, line int) error {
 	if (len(c.After) > 0 || c.Start) && (c.Way == Next || c.Way == Later) {
-		return p.errorf(line, 0, "'next' and 'later' refer to the script's own steps, so they cannot be combined with 'after' or 'from the start'")
+		return p.errorf(line, 0,
+			"'next' and 'later' refer to the script's own steps, so they cannot be combined with 'after' or 'from the start'")
 	}
 	return nil
 }
@@ -293,7 +295,8 @@ func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols Registry, wo
 	switch c.Way {
 	case CanBreak, CannotBreak:
 		if ids := propertyIDs(sys); !slices.Contains(ids, c.Test) {
-			return &Error{Problem: "there is no property '" + abbreviate(c.Test) + "'; expected " + usertext.Nearest(abbreviate(c.Test), ids)}
+			return &Error{Problem: "there is no property '" + abbreviate(c.Test) + "'; expected " + usertext.Nearest(abbreviate(c.Test),
+				ids)}
 		}
 		return nil
 	case Knows, CannotKnow:
@@ -309,7 +312,8 @@ func (s *Script) checkClaim(c *Claim, sys *engine.System, protocols Registry, wo
 		return err
 	}
 	if c.needsSearch() && x.needsRun {
-		return &Error{Problem: "held() and broken() need a whole run, but the model checker evaluates single states; use can break PROPERTY or cannot break PROPERTY"}
+		return &Error{Problem: "held() and broken() need a whole run, but the model checker evaluates single states; " +
+			"use can break PROPERTY or cannot break PROPERTY"}
 	}
 	return x.checkKeys(words)
 }

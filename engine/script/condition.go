@@ -128,7 +128,8 @@ func (c *Condition) setPlaceholders(y engine.Why) {
 // otherwise it reads the state after said.
 func (c *Condition) Holds(said, now *Moment, y engine.Why) (bool, error) {
 	if len(y.Args) < c.numArgs {
-		return false, &Error{Problem: fmt.Sprintf("the condition uses {%d}, but the rule was applied with %d arguments", c.numArgs, len(y.Args))}
+		return false, &Error{Problem: fmt.Sprintf("the condition uses {%d}, but the rule was applied with %d arguments",
+			c.numArgs, len(y.Args))}
 	}
 	c.setPlaceholders(y)
 	*c.before = view{w: said.World, moment: said, budget: evalBudget, trusted: true}

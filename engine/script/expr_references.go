@@ -224,7 +224,8 @@ func (c *referenceChecker) checkField(nodes []engine.NodeSpec, id *ast.StringNod
 	case len(forms) == 0 && shown >= 0:
 		c.failAt(id, "the field shown as '%s' is called '%s' in expressions", abbreviate(id.Value), named[shown])
 	case len(forms) == 0:
-		c.failAt(id, "%s has no field '%s'; expected %s", c.describeNodes(nodes), abbreviate(id.Value), nearestOfForm(c.sys, id.Value, form))
+		c.failAt(id, "%s has no field '%s'; expected %s", c.describeNodes(nodes),
+			abbreviate(id.Value), nearestOfForm(c.sys, id.Value, form))
 	case len(keyed) > 0 && !form.Matches(c.sys, resolveName(c.sys, argAny, id.Value)):
 		key, _, _ := strings.Cut(id.Value, " ")
 		literal := slices.DeleteFunc(named, func(s string) bool { return strings.Contains(s, "{") })
@@ -268,7 +269,8 @@ func (c *referenceChecker) checkTimer(nodes []engine.NodeSpec, timer *ast.String
 	case len(names) == 0:
 		c.failAt(timer, "%s has no timers", c.describeNodes(nodes))
 	default:
-		c.failAt(timer, "%s has no timer '%s'; expected %s", c.describeNodes(nodes), abbreviate(timer.Value), usertext.Nearest(abbreviate(timer.Value), names))
+		c.failAt(timer, "%s has no timer '%s'; expected %s", c.describeNodes(nodes), abbreviate(timer.Value),
+			usertext.Nearest(abbreviate(timer.Value), names))
 	}
 }
 

@@ -79,7 +79,8 @@ func (g *Grader) Run(run *Script) (Grade, Taken, error) {
 // Exercise plays the script and returns the exercise that it defines.
 func (s *Script) Exercise(protocols Registry) (*Exercise, error) {
 	if s.Head.Lesson.Goal == "" {
-		return nil, &Error{File: s.File, Problem: `the head sets no exercise; expected lines such as goal: chosen() == "pear" and begins: begin`}
+		return nil, &Error{File: s.File,
+			Problem: `the head sets no exercise; expected lines such as goal: chosen() == "pear" and begins: begin`}
 	}
 	w, err := s.World(protocols)
 	if err != nil {
@@ -149,7 +150,9 @@ func (s *Script) findMatchingPoint(want, start *timeline.Point) (*timeline.Point
 	for _, p := range want.Line()[1:] {
 		i := slices.IndexFunc(at.Children(), func(c *timeline.Point) bool { return c.Choice == p.Choice })
 		if i < 0 {
-			return nil, &Error{File: s.File, Problem: fmt.Sprintf("the run never reaches the point where the exercise begins: after step %d the exercise takes '%s'", at.Step, p.Choice.Line())}
+			return nil, &Error{File: s.File,
+				Problem: fmt.Sprintf("the run never reaches the point where the exercise begins: after step %d the exercise takes '%s'",
+					at.Step, p.Choice.Line())}
 		}
 		at = at.Children()[i]
 	}

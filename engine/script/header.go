@@ -29,7 +29,8 @@ func headerKeys() []headerKey {
 		textKey("summary", func(h *Head) *string { return &h.Summary }),
 		textKey("protocol", func(h *Head) *string { return &h.Protocol }),
 		{"params", (*headerReader).readParams, printParams},
-		{"off", listReader("off", "an item", func(h *Head) *[]string { return &h.Config.Off }), func(h *Head) string { return flowUnlessEmpty(h.Config.Off) }},
+		{"off", listReader("off", "an item", func(h *Head) *[]string { return &h.Config.Off }),
+			func(h *Head) string { return flowUnlessEmpty(h.Config.Off) }},
 		{"mutate", (*headerReader).readMutations, printMutations},
 		{"network", (*headerReader).readNetwork, printNetwork},
 		menuKey("menu", userMenu),
@@ -37,7 +38,8 @@ func headerKeys() []headerKey {
 		{"never", (*headerReader).readNever, printNever},
 		{"properties", listReader("properties", "an item", func(h *Head) *[]string { return &h.Config.Promised }), printPromised},
 		textKey("about", func(h *Head) *string { return &h.Config.About }),
-		{"start", listReader("start", "a line", func(h *Head) *[]string { return &h.Config.Start }), func(h *Head) string { return blockList("  ", h.Config.Start) }},
+		{"start", listReader("start", "a line", func(h *Head) *[]string { return &h.Config.Start }),
+			func(h *Head) string { return blockList("  ", h.Config.Start) }},
 		textKey("labels", func(h *Head) *string { return &h.Config.Labels }),
 		{"names", (*headerReader).readNames, printNames},
 		textKey("twin", func(h *Head) *string { return &h.Twin }),
@@ -154,7 +156,8 @@ func (r *headerReader) rejectOutdented(values []*ast.MappingValueNode) (others [
 		case known:
 			above = ""
 		case above != "":
-			err := r.errorAt(v.Key, "'%s' is not indented; indent it by two spaces so that it belongs to %s", abbreviate(name), above).(*Error)
+			err := r.errorAt(v.Key, "'%s' is not indented; indent it by two spaces so that it belongs to %s",
+				abbreviate(name), above).(*Error)
 			err.Fix = "  " + strings.TrimSpace(r.p.lines[err.Line-1])
 			r.p.add(err)
 			others = slices.DeleteFunc(others, func(o *ast.MappingValueNode) bool { return keyName(o) == above })

@@ -90,7 +90,8 @@ func (r *headerReader) readParams(n ast.Node) error {
 func (r *headerReader) readMutations(n ast.Node) error {
 	return r.forEachPair(n, "mutate", "mutate", func(name string, v *ast.MappingValueNode) error {
 		if strings.Count(name, ")") > strings.Count(name, "(") {
-			return r.errorAt(v.Key, "a comma ends the mutation before '%s'; put its expression in quotes, or on a line of its own", abbreviate(name))
+			return r.errorAt(v.Key, "a comma ends the mutation before '%s'; put its expression in quotes, or on a line of its own",
+				abbreviate(name))
 		}
 		if !mutationName.MatchString(name) {
 			return r.errorAt(v.Key, "'%s' is not a valid name for a mutation; expected SITE.VALUE, such as commit.index", abbreviate(name))
@@ -168,7 +169,8 @@ func (r *headerReader) readEncoding(n ast.Node) (err error) {
 }
 
 // menuKeys lists the keys of a menu in canonical order.
-var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "leap", "fire", "repair", "idle", "concurrent", "losses", "calls", "limits"}
+var menuKeys = []string{"crashes", "drops", "dups", "cuts", "ticks", "leap", "fire",
+	"repair", "idle", "concurrent", "losses", "calls", "limits"}
 
 // MenuKeys returns the keys of a menu (fault model) in canonical order.
 func MenuKeys() []string { return slices.Clone(menuKeys) }
@@ -208,7 +210,8 @@ func (r *menuReader) readMenu(n ast.Node) error {
 		name := strings.ToLower(keyName(v))
 		switch {
 		case !slices.Contains(menuKeys, name):
-			r.p.add(r.errorAt(v.Key, "unknown key '%s' in %s; expected %s", abbreviate(name), r.key, usertext.Nearest(abbreviate(name), menuKeys)))
+			r.p.add(r.errorAt(v.Key, "unknown key '%s' in %s; expected %s", abbreviate(name),
+				r.key, usertext.Nearest(abbreviate(name), menuKeys)))
 		case slices.Contains(seen, name):
 			r.p.add(r.errorAt(v.Key, "'%s' is given twice", name))
 		default:
@@ -325,7 +328,8 @@ func (r *headerReader) readNever(n ast.Node) error {
 		b, err := ParseBan(t)
 		if err != nil {
 			s := err.(*usertext.SyntaxError)
-			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1), "%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
+			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1),
+				"%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
 			continue
 		}
 		r.p.s.positions["never."+b.Line()] = positions[i]

@@ -45,7 +45,8 @@ func lessonKeys() []headerKey {
 
 func (r *headerReader) readBegins(n ast.Node) (err error) {
 	if r.h.Lesson.Begins, err = r.readScalar(n, "begins"); err == nil && !timeline.IsMark(r.h.Lesson.Begins) {
-		err = r.errorAt(n, "'%s' is not a valid name for a mark; expected the NAME of the line 'mark NAME' at which the exercise starts", abbreviate(r.h.Lesson.Begins))
+		err = r.errorAt(n, "'%s' is not a valid name for a mark; expected the NAME of the line 'mark NAME' at which the exercise starts",
+			abbreviate(r.h.Lesson.Begins))
 	}
 	return err
 }
@@ -82,7 +83,8 @@ func (r *headerReader) readSolution(n ast.Node) error {
 		c, err := engine.ParseChoice(t)
 		if err != nil {
 			s := err.(*usertext.SyntaxError)
-			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1), "%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
+			r.p.add(r.p.errorf(positions[i].line, positions[i].col+max(0, s.Col-1),
+				"%s; expected %s", abbreviateProblem(s.Problem), s.Expected))
 			continue
 		}
 		r.h.Lesson.Solution = append(r.h.Lesson.Solution, c.ByID(r.h.Config.Names))
@@ -188,7 +190,8 @@ func (r *headerReader) readStructuredItems(n ast.Node, key string, next func() (
 		for _, v := range pairs {
 			k := slices.Index(names, keyName(v))
 			if k < 0 {
-				r.p.add(r.errorAt(v.Key, "unknown key '%s' in an item of %s; expected %s", abbreviate(keyName(v)), key, usertext.Nearest(abbreviate(keyName(v)), names)))
+				r.p.add(r.errorAt(v.Key, "unknown key '%s' in an item of %s; expected %s", abbreviate(keyName(v)),
+					key, usertext.Nearest(abbreviate(keyName(v)), names)))
 				continue
 			}
 			if *parts[k], err = r.readScalar(v.Value, keyName(v)); err != nil {

@@ -95,7 +95,9 @@ func (e *Error) suggestHeaderFix(line string) {
 func isParamLine(sys *engine.System, line string) bool {
 	end := strings.IndexAny(line, ":=")
 	return sys != nil && end > 0 && !startsHeaderKey(line) &&
-		slices.ContainsFunc(sys.Protocol().Params, func(p engine.Param) bool { return strings.EqualFold(p.Name, strings.TrimRight(line[:end], " ")) })
+		slices.ContainsFunc(sys.Protocol().Params, func(p engine.Param) bool {
+			return strings.EqualFold(p.Name, strings.TrimRight(line[:end], " "))
+		})
 }
 
 // maxSuggestedLines is the most lines that an error offers as alternatives.
@@ -201,7 +203,8 @@ func (e *Error) explainTimer(sys *engine.System, line string) bool {
 		if words := strings.Fields(l); len(withTimerNames(l, sys)) > 0 {
 			names := timerNames(sys, engine.NodeID(sys.ID(words[1])))
 			others := strings.Join(names[1:min(len(names), 1+maxNamedTimers)], ", ")
-			e.Problem = "no timer is named; write fire " + words[1] + " " + names[0] + "; other timers of " + words[1] + " include " + others
+			e.Problem = "no timer is named; write fire " + words[1] + " " + names[0] +
+				"; other timers of " + words[1] + " include " + others
 			return true
 		}
 	}

@@ -195,7 +195,8 @@ func (p *Player) runUntil(x *Expr, menu engine.Menu, inTurn bool) (steps []engin
 		case !ok:
 			return nil, at, fmt.Sprintf("it is not true after %d steps, and no further step is possible", len(steps)), nil
 		case len(steps) == MostUntil:
-			return nil, at, fmt.Sprintf("it is still not true after %d steps, of which most were %s", MostUntil, p.summarizeSteps(steps, at.World)), nil
+			return nil, at, fmt.Sprintf("it is still not true after %d steps, of which most were %s",
+				MostUntil, p.summarizeSteps(steps, at.World)), nil
 		}
 		queue = timeline.QueueAfter(queue, at.World, c)
 		if at, err = at.Preview(c); err != nil {

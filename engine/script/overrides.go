@@ -86,7 +86,8 @@ func joinListValues(p *engine.Protocol, words []string) (overrides []string) {
 func checkMutateOverride(cfg engine.Config, value string) error {
 	switch {
 	case value != "none":
-		return fmt.Errorf("'mutate=%s' is not a change; expected mutate=none, or lines below 'mutate:' in the file's header", abbreviate(value))
+		return fmt.Errorf("'mutate=%s' is not a change; expected mutate=none, or lines below 'mutate:' in the file's header",
+			abbreviate(value))
 	case len(cfg.Mutations) == 0:
 		return errors.New("there are no mutations for mutate=none to remove")
 	}

@@ -57,7 +57,9 @@ func fitNames(sys *engine.System, cfg engine.Config, given []vocabulary.Name) []
 			cfg.Names = append(cfg.Names, n)
 		}
 	}
-	return withoutRefused(sys.Protocol(), cfg, func(e *engine.ConfigError) bool { return e.Key == "names" && !hasName(given, e.Item) }).Names
+	return withoutRefused(sys.Protocol(), cfg, func(e *engine.ConfigError) bool {
+		return e.Key == "names" && !hasName(given, e.Item)
+	}).Names
 }
 
 // withNames returns a copy of names that ends with newer, which replace any for the same nodes.

@@ -236,7 +236,8 @@ func (p *parser) parseEntryAt(i int) (Entry, int, error) {
 	case l[0] == '@':
 		e.Kind, e.Text = Evidence, collapseSpaces(l[1:])
 		if how, _, _ := strings.Cut(e.Text, " "); !slices.Contains(evidenceWords, how) {
-			return e, 1, p.errorf(i+1, 0, "unexpected '@ %s'; expected @ assumed, or @ observed with an optional time and note", abbreviate(e.Text))
+			return e, 1, p.errorf(i+1, 0, "unexpected '@ %s'; expected @ assumed, or @ observed with an optional time and note",
+				abbreviate(e.Text))
 		}
 	case l[0] == '>':
 		return p.parseProse(e, Narrate, i, ">")
@@ -252,7 +253,8 @@ func (p *parser) parseEntryAt(i int) (Entry, int, error) {
 			return e, 1, p.errorf(i+1, 0, "the chapter has no title; expected == title")
 		}
 	case strings.HasPrefix(l, restSign):
-		return e, 1, p.errorf(i+1, 0, "a line that starts with '%s' is a step of a what-if; expected it directly below the line what-if", restSign)
+		return e, 1, p.errorf(i+1, 0, "a line that starts with '%s' is a step of a what-if; expected it directly below the line what-if",
+			restSign)
 	default:
 		if err := p.parseLine(&e, i+1, p.lines[i]); err != nil || e.Kind != WhatIf {
 			return e, 1, err
@@ -368,7 +370,8 @@ func (p *parser) parseQuestion(e Entry, i int) (Entry, int, error) {
 	switch {
 	case err != nil:
 	case len(e.Answers) < 2 || right == 0:
-		err = p.errorf(i+1, 0, "the question needs at least two answers, one of them right (it has %d, %d right); add lines such as '- wrong answer' and '+ right answer' below it", len(e.Answers), right)
+		err = p.errorf(i+1, 0, "the question needs at least two answers, one of them right (it has %d, %d right); "+
+			"add lines such as '- wrong answer' and '+ right answer' below it", len(e.Answers), right)
 	case len(e.Answers) > maxAnswers:
 		err = p.errorf(i+1, 0, "the question has %d answers; expected at most %d", len(e.Answers), maxAnswers)
 	}

@@ -151,7 +151,8 @@ func (p *parser) parseRest(e *Entry, i int) (used int, err error) {
 		switch {
 		case err != nil:
 		case !isStepOrDelay || step.Author != 0:
-			err = p.errorf(step.Line, 0, "a what-if lists only what its script does; expected a single step or a delay after '%s'", restSign)
+			err = p.errorf(step.Line, 0, "a what-if lists only what its script does; expected a single step or a delay after '%s'",
+				restSign)
 		case steps > maxRest:
 			err = p.errorf(step.Line, 0, "the what-if has too many steps; expected at most %d", maxRest)
 		}

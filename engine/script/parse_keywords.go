@@ -38,7 +38,8 @@ func (p *parser) cutLineComments(e *Entry, lineNumber int, line string) (string,
 	code, comment := cutComment(line, isExpression, isRecording)
 	commentWithSign := line[len(code):]
 	if isHashAttachedToValue(code, commentWithSign) {
-		return "", p.errorf(lineNumber, utf8.RuneCountInString(code)+1, "a value cannot contain '#'; if it starts a comment, put a space before it")
+		return "", p.errorf(lineNumber, utf8.RuneCountInString(code)+1,
+			"a value cannot contain '#'; if it starts a comment, put a space before it")
 	}
 	e.Comment = comment
 	if isRecording && comment != "" && startsWithWord(code, Verbs()...) {
@@ -116,7 +117,8 @@ func (p *parser) parseKeywordLine(e *Entry, lineNumber int, line string) error {
 	case "what-if":
 		return l.parseBareKeyword(WhatIf)
 	case authorWords[You], authorWords[Scripted]:
-		return l.errorf(l.col, "unexpected '%s'; expected a step after '%s', such as crash A1, or narration that starts with '>'", abbreviate(l.rest), l.word)
+		return l.errorf(l.col, "unexpected '%s'; expected a step after '%s', such as crash A1, or narration that starts with '>'",
+			abbreviate(l.rest), l.word)
 	case "unlock":
 		return l.parseUnlock()
 	case "try":
@@ -201,7 +203,8 @@ func (l *lineParser) cutFingerprint(indent int) (string, error) {
 	fingerprint, ok := parseFingerprint(digits)
 	if !ok {
 		column := indent + len(step) + 1
-		return "", l.errorf(column, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment", abbreviate("#"+suffix))
+		return "", l.errorf(column, "invalid fingerprint '%s'; expected 16 lower-case hex digits, or a space after # to start a comment",
+			abbreviate("#"+suffix))
 	}
 	l.e.Print = fingerprint
 	l.e.Printed = true
@@ -268,7 +271,8 @@ func (l *lineParser) parseBack() error {
 	}
 	l.e.Text = l.rest
 	if _, _, ok := parsePointID(l.rest); !ok && !timeline.IsMark(l.rest) {
-		return l.errorf(l.col, "unexpected '%s'; expected a number of steps, the name of a mark, or a point such as a11", abbreviate(l.rest))
+		return l.errorf(l.col, "unexpected '%s'; expected a number of steps, the name of a mark, or a point such as a11",
+			abbreviate(l.rest))
 	}
 	return nil
 }
@@ -310,7 +314,8 @@ func (l *lineParser) parseUnlock() error {
 	}
 	n, err := strconv.Atoi(count)
 	if err != nil || n < 1 || n > maxBound {
-		return l.errorf(l.col+len(l.rest)-len(count), "unexpected '%s'; expected a number from 1 to %d, or any", abbreviate(count), maxBound)
+		return l.errorf(l.col+len(l.rest)-len(count), "unexpected '%s'; expected a number from 1 to %d, or any",
+			abbreviate(count), maxBound)
 	}
 	l.e.N = n
 	return nil

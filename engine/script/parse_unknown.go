@@ -51,7 +51,8 @@ func (l *lineParser) unknownWordError(col int) error {
 	case len(near) == 1 && !strings.HasSuffix(l.text, ".") && len(strings.Fields(l.text)) < 3:
 		return l.errorf(col, "unknown keyword '%s'; expected '%s'?", word, near[0])
 	case len(strings.Fields(l.text)) > 2 || strings.HasSuffix(l.text, "."):
-		return l.errorf(col, "unknown keyword '%s'; narration starts with '>', a comment with '#', and a step with a keyword such as deliver, call or crash", word)
+		return l.errorf(col, "unknown keyword '%s'; narration starts with '>', a comment with '#', "+
+			"and a step with a keyword such as deliver, call or crash", word)
 	}
 	return l.errorf(col, "unknown keyword '%s'; expected one of %s", word, strings.Join(Words(), ", "))
 }
@@ -66,7 +67,8 @@ func (p *parser) missingSeparatorError() error {
 	first := slices.IndexFunc(p.lines, func(l string) bool { return strings.TrimSpace(l) != "" && l[0] != '#' })
 	top := p.lines[:min(len(p.lines), maxHeaderLines)]
 	if first >= 0 && !slices.ContainsFunc(top, startsHeaderKey) {
-		return p.errorf(first+1, 0, "the file has no header; add 'synod: %d', a line such as 'protocol: paxos', and '%s' above this line", LanguageVersion, separator)
+		return p.errorf(first+1, 0, "the file has no header; add 'synod: %d', a line such as 'protocol: paxos', and '%s' above this line",
+			LanguageVersion, separator)
 	}
 	for i, l := range top {
 		switch trimmed := strings.TrimSpace(l); {

@@ -18,7 +18,8 @@ func ParseBan(line string) (engine.Ban, error) {
 	pattern, while, conditional := strings.Cut(line, " while ")
 	while = strings.TrimSpace(while)
 	if conditional && while == "" {
-		return engine.Ban{}, &usertext.SyntaxError{Col: len(line) + 1, Problem: "nothing after 'while'", Expected: `an expression, such as up("A1")`}
+		return engine.Ban{}, &usertext.SyntaxError{Col: len(line) + 1, Problem: "nothing after 'while'",
+			Expected: `an expression, such as up("A1")`}
 	}
 	c, err := parsePattern(pattern)
 	return engine.Ban{Choice: c, While: while}, err
@@ -47,7 +48,8 @@ func ParseAll(line string) (pattern engine.Choice, ok bool, err error) {
 	}
 	pattern, err = parsePattern(strings.Join(words, " "))
 	if syntaxErr, ok := err.(*usertext.SyntaxError); ok {
-		err = &usertext.SyntaxError{Col: len(words[0]) + 2, Problem: syntaxErr.Problem, Expected: "a message kind or a link, such as deliver all prepare or deliver all P1>*"}
+		err = &usertext.SyntaxError{Col: len(words[0]) + 2, Problem: syntaxErr.Problem,
+			Expected: "a message kind or a link, such as deliver all prepare or deliver all P1>*"}
 	}
 	return pattern, true, err
 }
@@ -64,7 +66,8 @@ var patternDefaults = map[string][]string{
 func parsePattern(line string) (engine.Choice, error) {
 	words := strings.Fields(line)
 	if len(words) == 0 {
-		return engine.Choice{}, &usertext.SyntaxError{Col: 1, Problem: "nothing", Expected: "a step to exclude, such as 'crash A1' or 'fire * election'"}
+		return engine.Choice{}, &usertext.SyntaxError{Col: 1, Problem: "nothing",
+			Expected: "a step to exclude, such as 'crash A1' or 'fire * election'"}
 	}
 	rest := patternDefaults[words[0]]
 	hasArrow := words[0] == "cut" && len(words) > 1 && strings.Contains(words[1], ">")
@@ -81,7 +84,8 @@ func parsePattern(line string) (engine.Choice, error) {
 		return c, err
 	}
 	if c.Deviation != "" || c.Verb == engine.PartitionHosts || c.Verb == engine.Wait || (c.Verb == engine.HealLink && c.From != "") {
-		return c, &usertext.SyntaxError{Col: 1, Problem: "'" + c.Line() + "' is not a step that the model checker takes", Expected: "one of deliver drop dup crash restart fire cut heal clock call"}
+		return c, &usertext.SyntaxError{Col: 1, Problem: "'" + c.Line() + "' is not a step that the model checker takes",
+			Expected: "one of deliver drop dup crash restart fire cut heal clock call"}
 	}
 	for _, id := range []*engine.NodeID{&c.From, &c.To} {
 		if *id == placeholderName {

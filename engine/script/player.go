@@ -54,7 +54,8 @@ func NewPlayer(s *Script, w *engine.World) *Player { return newPlayer(s.expandMu
 
 func newPlayer(s *Script, w *engine.World) *Player {
 	t := timeline.New(w)
-	p := &Player{script: s, timeline: t, at: t.Start(), points: NewNames(t.Start()), marks: map[string]*timeline.Point{}, menu: s.Head.Config.Menu}
+	p := &Player{script: s, timeline: t, at: t.Start(), points: NewNames(t.Start()),
+		marks: map[string]*timeline.Point{}, menu: s.Head.Config.Menu}
 	p.delayLines = map[engine.Choice]int{}
 	p.countRemaining()
 	return p
@@ -82,7 +83,8 @@ func (p *Player) Script() *Script { return p.script }
 // Notice returns what a user should know about the whole script, or "": that it may not play as it was recorded.
 func (p *Player) Notice() string {
 	if encoding := p.script.Head.Encoding; encoding > variant.EncodingVersion {
-		return fmt.Sprintf("the file's fingerprints use encoding %d and this program uses %d, so they are not compared", encoding, variant.EncodingVersion)
+		return fmt.Sprintf("the file's fingerprints use encoding %d and this program uses %d, so they are not compared",
+			encoding, variant.EncodingVersion)
 	}
 	return p.script.Notice
 }
@@ -295,9 +297,11 @@ func (p *Player) reportDivergence(e *Entry, q *timeline.Point, ev *Event) error 
 		p.corrected = true
 		ev.Notice = fmt.Sprintf("line %d, %s", e.Line, describeCorrection(rule, q))
 	case p.isOutdated():
-		ev.Notice = fmt.Sprintf("line %d, step %d: a rule was corrected after this was recorded, so the run differs from here on", e.Line, q.Step)
+		ev.Notice = fmt.Sprintf("line %d, step %d: a rule was corrected after this was recorded, so the run differs from here on",
+			e.Line, q.Step)
 	case p.script.GoOn:
-		ev.Notice = fmt.Sprintf("line %d: step %d now leads to a different state: the file says #%016x, this run has #%016x", e.Line, q.Step, e.Print, got)
+		ev.Notice = fmt.Sprintf("line %d: step %d now leads to a different state: the file says #%016x, this run has #%016x",
+			e.Line, q.Step, e.Print, got)
 	default:
 		return p.errorf(e, "step %d diverged: the file says #%016x, this run has #%016x%s", q.Step, e.Print, got, p.divergenceAdvice(e))
 	}

@@ -52,11 +52,12 @@ type Head struct {
 	End      int          // the last step of a trimmed run, where replays and exports stop; 0 if it has none
 	Speed    float64      // how fast replays and exports play; 0 means 1
 	NoPauses bool         // replays and exports do not stop at key moments
-	Figure   string       // the steps that the default figure shows, after an optional picture such as network; "" leaves the choice to the export
-	Guided   bool         // offer only the script's next step, until it ends
-	Encoding int          // version of the recorded fingerprints; 0 if there are none
-	Made     string       // the program and version that made the recording
-	From     string       // the scenario that the recording started from, with its digest
+	// the steps that the default figure shows, after an optional picture such as network; "" leaves the choice to the export
+	Figure   string
+	Guided   bool   // offer only the script's next step, until it ends
+	Encoding int    // version of the recorded fingerprints; 0 if there are none
+	Made     string // the program and version that made the recording
+	From     string // the scenario that the recording started from, with its digest
 	// Continues is the file, in the same folder, that holds the earlier entries of a long recording.
 	// A script cannot be played while it is set.
 	Continues string

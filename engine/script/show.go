@@ -15,7 +15,8 @@ import (
 // that its cards can draw instead of the state, the two pictures of the state, the two forms of the
 // quorum store's grid, and the algorithm.
 func Panes() []string {
-	return []string{"next", "time", "check", "node", "ballots", "events", "lamport", "vectors", "history", "grid", "network", "versions", "operations", "algorithm"}
+	return []string{"next", "time", "check", "node", "ballots", "events", "lamport", "vectors",
+		"history", "grid", "network", "versions", "operations", "algorithm"}
 }
 
 var (

@@ -35,7 +35,9 @@ func election() *engine.Protocol {
 func buildElection(cfg engine.Config) (engine.Setup, error) {
 	n := cfg.Int("voters")
 	s := engine.Setup{
-		Properties: []engine.Property{{ID: "ONE", Reads: []string{"chosen"}, OnFact: oneChosen}, {ID: "SOME", Sometimes: true, Reads: []string{"chosen"}, OnFact: func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }}},
+		Properties: []engine.Property{{ID: "ONE", Reads: []string{"chosen"}, OnFact: oneChosen},
+			{ID: "SOME", Sometimes: true, Reads: []string{"chosen"},
+				OnFact: func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }}},
 		Derive: func(before engine.Facts, fresh engine.Fact, conclude func(engine.Fact)) {
 			votes := 1
 			for range before.With("voted", fresh.Key) {

@@ -55,10 +55,12 @@ func Check(file string, src []byte, protocols Registry) error {
 // *Error, with further errors chained by Next.
 func (s *Script) World(protocols Registry) (*engine.World, error) {
 	if s.Head.Continues != "" {
-		return nil, s.errorAtKey("continues", fmt.Errorf("the earlier steps are in '%s'; open this file from the folder that has both", s.Head.Continues))
+		return nil, s.errorAtKey("continues",
+			fmt.Errorf("the earlier steps are in '%s'; open this file from the folder that has both", s.Head.Continues))
 	}
 	if s.Head.End > 0 && s.Head.End <= s.Head.Begin {
-		return nil, s.errorAtKey("end", fmt.Errorf("the end is step %d; expected a step after begin, which is %d", s.Head.End, s.Head.Begin))
+		return nil, s.errorAtKey("end",
+			fmt.Errorf("the end is step %d; expected a step after begin, which is %d", s.Head.End, s.Head.Begin))
 	}
 	var errs errorList
 	w := s.buildWorld(protocols, &errs)
@@ -97,11 +99,15 @@ func (s *Script) entryTextAt(no int) string {
 func (s *Script) buildWorld(protocols Registry, errs *errorList) *engine.World {
 	p := protocols.Find(s.Head.Protocol)
 	if name, rest, _ := strings.Cut(s.Head.Protocol, " "); p == nil && protocols.Find(strings.TrimRight(name, ",")) != nil {
-		errs.add(s.errorAtKey("protocol", fmt.Errorf("unexpected '%s' after the protocol's name; parameters go in a line 'params:', and a comment starts with '#'", abbreviate(rest))))
+		errs.add(s.errorAtKey("protocol",
+			fmt.Errorf("unexpected '%s' after the protocol's name; parameters go in a line 'params:', and a comment starts with '#'",
+				abbreviate(rest))))
 		return nil
 	}
 	if p == nil {
-		errs.add(s.errorAtKey("protocol", fmt.Errorf("unknown protocol '%s'; expected %s", abbreviate(s.Head.Protocol), usertext.Nearest(abbreviate(s.Head.Protocol), protocols.Names()))))
+		errs.add(s.errorAtKey("protocol",
+			fmt.Errorf("unknown protocol '%s'; expected %s", abbreviate(s.Head.Protocol),
+				usertext.Nearest(abbreviate(s.Head.Protocol), protocols.Names()))))
 		near := usertext.Closest(s.Head.Protocol, protocols.Names())
 		if len(near) != 1 {
 			return nil
@@ -116,7 +122,8 @@ func (s *Script) buildWorld(protocols Registry, errs *errorList) *engine.World {
 	for removed := true; err != nil; w, err = engine.New(p, cfg) {
 		for _, e := range splitJoined(err) {
 			key := s.blamedKey(e)
-			if _, given := s.positions[key]; given || !strings.HasPrefix(key, "params.") || len(errs.errors) == 0 { // otherwise it follows from another error
+			if _, given := s.positions[key]; given || !strings.HasPrefix(key, "params.") || len(errs.errors) == 0 {
+				// otherwise it follows from another error
 				errs.add(s.errorAtKey(key, e))
 			}
 		}
@@ -213,7 +220,8 @@ func (s *Script) checkCompare(sys *engine.System) error {
 	}
 	question, answer := s.Head.Comparison()
 	if question == "" {
-		return s.errorAtKey("compare", errors.New("compare has no question; expected a question and an expression, such as Who leads? fact(\"leads\", \"5\")"))
+		return s.errorAtKey("compare",
+			errors.New("compare has no question; expected a question and an expression, such as Who leads? fact(\"leads\", \"5\")"))
 	}
 	if _, err := compileExpr(answer, sys, s.Head.Encoding == 0); err != nil {
 		return s.exprErrorAtKey("compare", err)
@@ -239,7 +247,9 @@ func (s *Script) checkExpectations(sys *engine.System, errs *errorList) {
 		e := &s.Entries[i]
 		if rule, _ := e.Rule(); e.Kind == Try && rule != "" {
 			if r := sys.Protocol().Rule(rule); r == nil || !r.Switch {
-				errs.add(&Error{File: s.File, Line: e.Line, Problem: "protocol " + sys.Protocol().Name + " has no rule '" + abbreviate(rule) + "' that can be switched; expected " + usertext.Nearest(rule, sys.Protocol().Switches())})
+				errs.add(&Error{File: s.File, Line: e.Line,
+					Problem: "protocol " + sys.Protocol().Name + " has no rule '" + abbreviate(rule) + "' that can be switched; expected " +
+						usertext.Nearest(rule, sys.Protocol().Switches())})
 			}
 		}
 		if e.Kind != Expect && e.Kind != Until {

@@ -104,7 +104,8 @@ func (r *Replacer) matchAt(text string, at int) *OwnWord {
 
 // isWordRune reports whether c continues an adjacent word, so that there is no word boundary.
 func (r *Replacer) isWordRune(c rune) bool {
-	return unicode.IsLetter(c) || unicode.IsDigit(c) || usertext.IsMark(c) || c == '-' || c == '_' || (!r.replacesNodes && (c == '{' || c == '}'))
+	return unicode.IsLetter(c) || unicode.IsDigit(c) || usertext.IsMark(c) || c == '-' ||
+		c == '_' || (!r.replacesNodes && (c == '{' || c == '}'))
 }
 
 func capitalize(text string) string {

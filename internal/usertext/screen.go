@@ -23,7 +23,8 @@ func FromScreen(line string) string {
 	return line
 }
 
-var arrowReplacer = strings.NewReplacer("▸", ">", "►", ">", "▶", ">", "→", ">", "⇒", ">", "➔", ">", "➜", ">", "⟶", ">", "◂", "<", "◄", "<", "◀", "<", "←", "<")
+var arrowReplacer = strings.NewReplacer("▸", ">", "►", ">", "▶", ">", "→", ">", "⇒", ">", "➔",
+	">", "➜", ">", "⟶", ">", "◂", "<", "◄", "<", "◀", "<", "←", "<")
 
 // normalizeWire converts a message drawn as a wire, P1─1a 1.P1▸A1 or P1◂1b 1.P1─A1, to the form
 // with sender>receiver first. ▼ is the arrowhead at a host that is down.

@@ -32,7 +32,8 @@ func Nearest(word string, candidates []string) string {
 	case len(containing) > 1 && len(containing) <= maxSuggestions:
 		return "one of " + strings.Join(containing, ", ")
 	case len(candidates) > maxSuggestions:
-		return "one of " + strings.Join(byDistance[:fewSuggestions], ", ") + " or " + strconv.Itoa(len(candidates)-fewSuggestions) + " others"
+		return "one of " + strings.Join(byDistance[:fewSuggestions],
+			", ") + " or " + strconv.Itoa(len(candidates)-fewSuggestions) + " others"
 	}
 	return "one of " + strings.Join(candidates, ", ")
 }
@@ -44,7 +45,8 @@ func maxTypos(word string) int { return min(2, max(1, (len(word)+1)/3)) }
 // Closest if the two start alike.
 func isTypoOf(word, candidate string) bool {
 	n := editDistance(word, candidate)
-	return n <= maxTypos(word) || (n == 2 && word != "" && (strings.HasPrefix(candidate, word) || (len(word) > 3 && strings.HasPrefix(candidate, word[:1]))))
+	return n <= maxTypos(word) ||
+		(n == 2 && word != "" && (strings.HasPrefix(candidate, word) || (len(word) > 3 && strings.HasPrefix(candidate, word[:1]))))
 }
 
 // Closest returns the candidates with the smallest edit distance to a misspelt word, ignoring case.

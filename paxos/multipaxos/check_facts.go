@@ -41,8 +41,11 @@ func factKinds() []engine.FactKind {
 		{ID: factBound, Done: "proposed", Milestone: true, Says: "{node} must propose {value} in {key}", FormatValue: stripRequestID},
 		{ID: factVoters, Says: "{value} vote in {key}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}", FormatValue: stripRequestID, Less: isInLowerBallot},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers, DescribeQuorum: acceptQuorum, Says: "chosen in slot {key}: {value}", Predicate: "chosen in slot {key}", FormatValue: stripRequestID,
-			Headline: "'{value}' is chosen in slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.", Mark: "★ slot {key}"},
+		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Quorum: slotChoosers,
+			DescribeQuorum: acceptQuorum, Says: "chosen in slot {key}: {value}",
+			Predicate: "chosen in slot {key}", FormatValue: stripRequestID,
+			Headline: "'{value}' is chosen in slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.",
+			Mark: "★ slot {key}"},
 		{ID: factLearnt, Done: "learnt", Says: "{node} has learned that {value} is chosen in slot {key}", FormatValue: stripRequestID},
 		{ID: factApplied, Done: "executed", Glyph: "✓", Says: "{node} executed slot {key}: {value}", FormatValue: stripRequestID},
 		{ID: factEffect, Done: "executed", Says: "at {node}, request {key} took effect in slot {value}"},
@@ -76,7 +79,8 @@ func (c *cluster) describeChoosers(facts engine.Facts, slot int, value string) s
 	for f := range slots.VotesIn(facts, slot) {
 		n, _ := ballot.ParseAt(f.Key)
 		part := c.acceptors.Names(votes.For(c.acceptors, facts, f.Key, value)) + " in " + n.String()
-		if f.Value == value && isMajority(votes.For(c.acceptors, facts, f.Key, value), c.proposalVoters(facts, f.Key)) && !slices.Contains(parts, part) {
+		if f.Value == value && isMajority(votes.For(c.acceptors, facts, f.Key, value), c.proposalVoters(facts, f.Key)) &&
+			!slices.Contains(parts, part) {
 			parts = append(parts, part)
 		}
 	}

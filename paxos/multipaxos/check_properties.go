@@ -34,18 +34,23 @@ func (c *cluster) consensusProperties() []engine.Property {
 			Reads: []string{factChosen}, OnFact: c.checkAgreement},
 		{ID: "VALID", Name: "validity", Source: pms, Statement: "Only no-ops and commands that a client requested are chosen.",
 			Reads: []string{factChosen}, OnFact: checkValidity},
-		{ID: "LEARN", Name: "learned is chosen", Short: "learnt", Source: pms, Statement: "No server learns a value for a slot unless it was chosen in that slot.",
-			Reads: []string{factLearnt}, OnFact: checkLearntIsChosen},
+		{ID: "LEARN", Name: "learned is chosen", Short: "learnt", Source: pms,
+			Statement: "No server learns a value for a slot unless it was chosen in that slot.",
+			Reads:     []string{factLearnt}, OnFact: checkLearntIsChosen},
 		{ID: "PROMISE-MONO", Name: "promises only rise", Short: "promises", Source: pmsDisk,
-			Statement: "An acceptor's promised ballot never decreases, even across a crash and restart.", OnNode: votes.PromiseMono(promisedBallot)},
+			Statement: "An acceptor's promised ballot never decreases, even across a crash and restart.",
+			OnNode:    votes.PromiseMono(promisedBallot)},
 		{ID: "ONE-VALUE-PER-BALLOT", Name: "one value per ballot", Short: "one value", Source: pmsVote,
-			Statement: "All proposals accepted in one ballot for one slot have the same value.", Reads: []string{factVote}, OnFact: votes.OneValue},
+			Statement: "All proposals accepted in one ballot for one slot have the same value.",
+			Reads:     []string{factVote}, OnFact: votes.OneValue},
 		{ID: "P1a", Name: "P1a", Breach: "a broken promise (P1a)", Source: pmsVote,
-			Statement: "No acceptor accepts a proposal after it has promised a higher ballot.", Reads: []string{factVote}, OnFact: votes.P1a,
+			Statement: "No acceptor accepts a proposal after it has promised a higher ballot.",
+			Reads:     []string{factVote}, OnFact: votes.P1a,
 			Needs: isNeededForP1a, Stricter: checkVotesAscend},
 		{ID: "P2c", Name: "P2c", Breach: "an unsafe proposal (P2c)", Source: pmsVote,
-			Statement: "For every proposal there is a majority that has accepted nothing for that slot in a lower ballot, or whose highest-numbered accepted proposal there has the same value.",
-			Reads:     []string{factFree, factBound}, OnFact: c.checkP2c},
+			Statement: "For every proposal there is a majority that has accepted nothing for that slot in a lower ballot, " +
+				"or whose highest-numbered accepted proposal there has the same value.",
+			Reads: []string{factFree, factBound}, OnFact: c.checkP2c},
 	}
 }
 
@@ -55,9 +60,11 @@ func (c *cluster) replicaProperties() []engine.Property {
 		{ID: "PREFIX", Name: "in order", Source: "Paxos Made Moderately Complex, R2 and R3",
 			Statement: "A server executes a slot only after all slots before it.", Reads: []string{factApplied}, OnFact: checkInOrder},
 		{ID: "SMS", Name: "one command per slot", Short: "one command", Source: "Ongaro & Ousterhout 2014, State Machine Safety",
-			Statement: "No two servers execute different commands in one slot.", Reads: []string{factApplied}, OnFact: checkStateMachineSafety},
+			Statement: "No two servers execute different commands in one slot.",
+			Reads:     []string{factApplied}, OnFact: checkStateMachineSafety},
 		{ID: "EXACTLY-ONCE", Name: "exactly once", Source: "Paxos Made Moderately Complex §2.1",
-			Statement: "No request takes effect twice at a server, however often it was sent and chosen.", Reads: []string{factEffect}, OnFact: checkExactlyOnce},
+			Statement: "No request takes effect twice at a server, however often it was sent and chosen.",
+			Reads:     []string{factEffect}, OnFact: checkExactlyOnce},
 	}
 }
 
@@ -82,7 +89,8 @@ func reachabilityProperties() []engine.Property {
 		{ID: "SOME-EXECUTED", Name: "a command is executed", Short: "executed", Sometimes: true, Source: pmsLog,
 			Statement: "A server executes a slot.", Reads: []string{factApplied}, OnFact: votes.Reached},
 		{ID: "SOME-BOUND", Name: "a value is proposed again", Short: "bound", Sometimes: true, Source: pmsVote,
-			Statement: "A new leader must propose a previously accepted value in a slot.", Reads: []string{factBound}, OnFact: votes.Reached},
+			Statement: "A new leader must propose a previously accepted value in a slot.",
+			Reads:     []string{factBound}, OnFact: votes.Reached},
 		{ID: "SOME-GAP", Name: "a gap", Sometimes: true, Source: pmsLog,
 			Statement: "A value is chosen in a slot while the previous slot has none.", Reads: []string{factChosen}, OnFact: reachedGap},
 		{ID: "SOME-NO-OP", Name: "a no-op fills a gap", Short: "no-op", Sometimes: true, Source: pmsLog,
@@ -105,7 +113,8 @@ func (c *cluster) checkAgreement(before engine.Facts, fresh engine.Fact) engine.
 			first, second = f.Value, fresh.Value
 		}
 		return engine.Breaks(fmt.Sprintf("'%s' is chosen (%s) and '%s' (%s)",
-			first, c.describeChoosers(before, slot, f.Value), second, c.describeChoosers(before, slot, fresh.Value))).At("in slot " + strconv.Itoa(slot))
+			first, c.describeChoosers(before, slot, f.Value), second,
+			c.describeChoosers(before, slot, fresh.Value))).At("in slot " + strconv.Itoa(slot))
 	}
 	return engine.Holds()
 }
@@ -148,7 +157,8 @@ func (c *cluster) checkP2c(before engine.Facts, proposal engine.Fact) engine.Ver
 			return engine.Holds()
 		}
 	}
-	return engine.Breaks(fmt.Sprintf("%s proposes '%s' in %s, but in every majority the highest-numbered proposal accepted below it has another value",
+	return engine.Breaks(fmt.Sprintf("%s proposes '%s' in %s, but in every majority the highest-numbered "+
+		"proposal accepted below it has another value",
 		proposal.Node, proposal.Value, proposal.Key))
 }
 
@@ -179,7 +189,8 @@ func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verd
 		switch {
 		case f.Value == snapshotValue || fresh.Value == snapshotValue:
 		case f.Value != fresh.Value:
-			return engine.Breaks(fmt.Sprintf("%s executed '%s' but %s executed '%s'", f.Node, f.Value, fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s executed '%s' but %s executed '%s'", f.Node,
+				f.Value, fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
 		default:
 			verdict = engine.Holds()
 		}
@@ -192,7 +203,8 @@ func checkExactlyOnce(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factEffect, fresh.Key) {
 		if f.Node == fresh.Node && f.Value != fresh.Value {
 			slot, _ := strconv.Atoi(fresh.Value)
-			verdict := engine.Breaks(fmt.Sprintf("request %s took effect in slot %s and again in slot %d", fresh.Key, f.Value, slot)).At("at " + string(fresh.Node))
+			verdict := engine.Breaks(fmt.Sprintf("request %s took effect in slot %s and again in slot %d",
+				fresh.Key, f.Value, slot)).At("at " + string(fresh.Node))
 			verdict.Evidence = subject.WrongEntries{First: slot, Last: slot, Fault: "a duplicate"}
 			return verdict
 		}

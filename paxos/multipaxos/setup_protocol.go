@@ -61,7 +61,8 @@ func playSettings() []engine.Setting {
 // paramSpecs declares the protocol's configuration parameters.
 func paramSpecs() []engine.Param {
 	return []engine.Param{
-		{Name: "servers", Singular: "server", Help: "number of servers, each with an acceptor", Kind: engine.Int, Default: "3", Min: 1, Max: maxNodes},
+		{Name: "servers", Singular: "server", Help: "number of servers, each with an acceptor",
+			Kind: engine.Int, Default: "3", Min: 1, Max: maxNodes},
 		{Name: "clients", Singular: "client", Help: "number of clients", Kind: engine.Int, Default: "2", Min: 1, Max: maxNodes},
 		{Name: "candidates", Singular: "candidate", Kind: engine.Int, Default: "0", Max: maxNodes, Most: "0",
 			Help: "number of servers that may try to lead; 0: all"},

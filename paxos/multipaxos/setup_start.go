@@ -20,7 +20,8 @@ type startState struct {
 	facts     []engine.Fact
 }
 
-const startLineExamples = "a line such as 'A1 voted 3 1.S1 put lunch soup', 'A1 promised 2.S2', 'S1 tried 3.S1', 'S2 knows 1 put lunch soup' or 'S1 snapshot 134'"
+const startLineExamples = "a line such as 'A1 voted 3 1.S1 put lunch soup', 'A1 promised 2.S2', 'S1 tried 3.S1', " +
+	"'S2 knows 1 put lunch soup' or 'S1 snapshot 134'"
 
 // maxStartNumber is the highest round or slot allowed in a start line.
 const maxStartNumber = 1000
@@ -181,10 +182,12 @@ func (st *startState) seedHistory(setup *engine.Setup) {
 	var asked []string
 	for _, f := range st.facts {
 		cmd := parseCommand(f.Value)
-		if done := cmd.id != "" && cmd.seqNum() <= furthest.state.sessionOf(cmd.clientID()).seqNum; f.Kind != factProposed || done || slices.Contains(asked, f.Value) {
+		if done := cmd.id != "" && cmd.seqNum() <= furthest.state.sessionOf(cmd.clientID()).seqNum; f.Kind != factProposed ||
+			done || slices.Contains(asked, f.Value) {
 			continue
 		}
 		asked = append(asked, f.Value)
-		setup.Open = append(setup.Open, engine.Op{ID: cmp.Or(cmd.id, "start"), Client: cmd.clientID(), Name: cmd.words[0], Args: cmd.words[1:]})
+		setup.Open = append(setup.Open,
+			engine.Op{ID: cmp.Or(cmd.id, "start"), Client: cmd.clientID(), Name: cmd.words[0], Args: cmd.words[1:]})
 	}
 }

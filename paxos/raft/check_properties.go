@@ -34,9 +34,11 @@ func factKinds() []engine.FactKind {
 	return append([]engine.FactKind{
 		{ID: factLeads, Glyph: "♛", Milestone: true, Decision: "elected", Says: "{node} is elected leader of term {key}", Less: byTerm},
 		{ID: factStored, Done: "written", Says: "{node} stores {value}", FormatValue: describeLastEntry},
-		{ID: factCommitted, Done: "committed", Glyph: "★", Milestone: true, Decision: "committed", Says: "{node} commits index {key}: {value}", FormatValue: describeLastEntry},
+		{ID: factCommitted, Done: "committed", Glyph: "★", Milestone: true, Decision: "committed",
+			Says: "{node} commits index {key}: {value}", FormatValue: describeLastEntry},
 		{ID: factApplied, Done: "applied", Says: "{node} applies index {key}: {value}", FormatValue: describeLastEntry},
-		{ID: factAcked, Done: "acknowledged", Glyph: "✓", Says: "{node} acknowledges index {key} to a client: {value}", FormatValue: describeLastEntry},
+		{ID: factAcked, Done: "acknowledged", Glyph: "✓", Says: "{node} acknowledges index {key} to a client: {value}",
+			FormatValue: describeLastEntry},
 		{ID: factOwner, Says: "{value}, {key}, is the oldest key"},
 		{ID: factHolds, Glyph: "⚿", Milestone: true, Says: "{node} believes that it holds the lock, with {value} and {key}"},
 		{ID: factDelivered, Done: "delivered", Milestone: true, Says: "{node} receives {key}, with delivery tag {value}"},
@@ -55,9 +57,11 @@ const figure3Source = "Ongaro & Ousterhout 2014, figure 3"
 func (c *cluster) properties() []engine.Property {
 	all := append(c.figure3Properties(), c.stateMachineProperties()...)
 	if c.reconfigurable {
-		all = append(all, engine.Property{ID: "QUORUM-KEPT", Name: "a change leaves a majority", Breach: "a lost majority", Short: "majority left", Source: "etcd documentation, FAQ",
-			Statement: "A leader changes the configuration only if the servers that it has heard from are a majority of the new one, or if it adds a second voter.",
-			OnNode:    checkQuorumKept})
+		all = append(all, engine.Property{ID: "QUORUM-KEPT", Name: "a change leaves a majority", Breach: "a lost majority",
+			Short: "majority left", Source: "etcd documentation, FAQ",
+			Statement: "A leader changes the configuration only if the servers that it has heard from are a " +
+				"majority of the new one, or if it adds a second voter.",
+			OnNode: checkQuorumKept})
 	}
 	all = append(all, noPanicProperty())
 	if c.resource {
@@ -65,8 +69,10 @@ func (c *cluster) properties() []engine.Property {
 	}
 	return append(all,
 		reachabilityGoal("SOME-LEADER", "a leader is elected", figure3Source, "Some server wins an election.", factLeads, votes.Reached),
-		reachabilityGoal("SOME-COMMITTED", "an entry is committed", figure3Source, "Some entry is committed.", factCommitted, votes.Reached),
-		reachabilityGoal("SOME-LATER", "a later leader is elected", figure3Source, "A server wins an election after an entry has been committed.", factLeads,
+		reachabilityGoal("SOME-COMMITTED", "an entry is committed", figure3Source,
+			"Some entry is committed.", factCommitted, votes.Reached),
+		reachabilityGoal("SOME-LATER", "a later leader is elected", figure3Source,
+			"A server wins an election after an entry has been committed.", factLeads,
 			func(before engine.Facts, _ engine.Fact) engine.Verdict {
 				if before.Count(factCommitted) > 0 {
 					return engine.Holds()
@@ -108,7 +114,8 @@ func (c *cluster) figure3Properties() []engine.Property {
 		{ID: "SMS", Name: "state machine safety", Short: "same entries", Source: figure3Source,
 			Statement: "No two servers apply different entries at one index.",
 			Lacking:   "no two servers applied the same index", Reads: []string{factApplied}, OnFact: checkStateMachineSafety},
-		{ID: "ACK-DURABLE", Name: "acknowledged entries are durable", Breach: "a lost write", Short: "durable", Source: "Ongaro & Ousterhout 2014, extended version, §8",
+		{ID: "ACK-DURABLE", Name: "acknowledged entries are durable", Breach: "a lost write", Short: "durable",
+			Source:    "Ongaro & Ousterhout 2014, extended version, §8",
 			Statement: "Once an entry is acknowledged to a client, every leader of a later term has it.",
 			Lacking:   "no leader was elected after an entry was acknowledged",
 			Reads:     []string{factLeads, factAcked}, OnFact: c.checkAckDurable},
@@ -120,7 +127,8 @@ func (c *cluster) leaseProperties() []engine.Property {
 	if !c.checksLeaseDuration() {
 		return nil
 	}
-	return []engine.Property{{ID: "LEASE-KEPT", Name: "a lease lasts its TTL", Breach: "an early revocation", Short: "lease kept", Source: "etcd documentation, Lease API",
+	return []engine.Property{{ID: "LEASE-KEPT", Name: "a lease lasts its TTL", Breach: "an early revocation",
+		Short: "lease kept", Source: "etcd documentation, Lease API",
 		Statement: "A leader revokes no lease before the expiry time that it has granted.",
 		Reads:     []string{factLeaseRevoked}, OnFact: checkLeaseKept}}
 }
@@ -130,10 +138,12 @@ func (c *cluster) stateMachineProperties() []engine.Property {
 	switch c.machine {
 	case machineKeys:
 		return append(c.leaseProperties(), []engine.Property{
-			{ID: "LOCK-OWNER", Name: "the oldest key holds the lock", Breach: "a false lock holder", Short: "oldest key", Source: "etcd, client/v3/concurrency",
+			{ID: "LOCK-OWNER", Name: "the oldest key holds the lock", Breach: "a false lock holder",
+				Short: "oldest key", Source: "etcd, client/v3/concurrency",
 				Statement: "A client that believes it holds a lock has had the oldest key for it at some time.",
 				Reads:     []string{factHolds}, OnFact: checkLockOwner},
-			reachabilityGoal("SOME-LOCKED", "a lock is acquired", "etcd, client/v3/concurrency", "A client acquires a lock.", factHolds, votes.Reached),
+			reachabilityGoal("SOME-LOCKED", "a lock is acquired", "etcd, client/v3/concurrency",
+				"A client acquires a lock.", factHolds, votes.Reached),
 		}...)
 	case machineQueue:
 		const source = "RabbitMQ documentation, Consumer Acknowledgements and Publisher Confirms"
@@ -141,8 +151,10 @@ func (c *cluster) stateMachineProperties() []engine.Property {
 			{ID: "AT-LEAST-ONCE", Name: "at-least-once processing", Breach: "a lost message", Short: "processed", Source: source,
 				Statement: "A message is removed from the queue only after a consumer has processed it.",
 				Reads:     []string{factRemoved}, OnFact: checkAtLeastOnce},
-			reachabilityGoal("SOME-AGAIN", "a message is redelivered", source, "A message is delivered a second time.", factDelivered, checkRedelivered),
-			reachabilityGoal("SOME-DONE", "a message is removed", source, "A message is removed from the queue.", factRemoved, votes.Reached),
+			reachabilityGoal("SOME-AGAIN", "a message is redelivered", source,
+				"A message is delivered a second time.", factDelivered, checkRedelivered),
+			reachabilityGoal("SOME-DONE", "a message is removed", source,
+				"A message is removed from the queue.", factRemoved, votes.Reached),
 		}
 	}
 	return nil
@@ -166,7 +178,8 @@ func checkQuorumKept(id engine.NodeID, before, after engine.Node) engine.Verdict
 	if isMajority(heard, voters) || (was.config.Size() == 1 && voters.Size() == 2) {
 		return engine.Holds()
 	}
-	return engine.Breaks(fmt.Sprintf("%s changes the voters to %s, but has heard only from %s", id, was.servers.Names(voters), was.servers.Names(heard)))
+	return engine.Breaks(fmt.Sprintf("%s changes the voters to %s, but has heard only from %s",
+		id, was.servers.Names(voters), was.servers.Names(heard)))
 }
 
 func checkLockOwner(before engine.Facts, fresh engine.Fact) engine.Verdict {
@@ -175,7 +188,8 @@ func checkLockOwner(before engine.Facts, fresh engine.Fact) engine.Verdict {
 			return engine.Holds()
 		}
 	}
-	return engine.Breaks(fmt.Sprintf("%s believes that it holds the lock, with %s and %s, which was never the oldest key", fresh.Node, fresh.Value, fresh.Key))
+	return engine.Breaks(fmt.Sprintf("%s believes that it holds the lock, with %s and %s, which was never the oldest key",
+		fresh.Node, fresh.Value, fresh.Key))
 }
 
 // checkAtLeastOnce counts, because the same text can be published more than once: each copy that
@@ -222,7 +236,8 @@ func checkLeaderAppendOnly(id engine.NodeID, before, after engine.Node) engine.V
 	case !ok || was.role != leader || now.role != leader || was.term != now.term:
 		return engine.Verdict{}
 	case persistent.CommonPrefix(was.log, now.log) < len(was.log):
-		return engine.Breaks(fmt.Sprintf("%s leads term %d, but removes %s from its own log", id, was.term, was.log[persistent.CommonPrefix(was.log, now.log):].describe()))
+		return engine.Breaks(fmt.Sprintf("%s leads term %d, but removes %s from its own log", id, was.term,
+			was.log[persistent.CommonPrefix(was.log, now.log):].describe()))
 	case len(now.log) == len(was.log):
 		return engine.Verdict{}
 	}
@@ -248,7 +263,8 @@ func describeLogDifference(a, b engine.Fact) string {
 		i++
 	}
 	return fmt.Sprintf("%s and %s both have an entry of term %d at index %d, but at index %d %s has %s and %s has %s",
-		a.Node, b.Node, parseEntry(logA[len(logA)-1]).term, len(logA), i+1, a.Node, parseEntry(logA[i]).describe(), b.Node, parseEntry(logB[i]).describe())
+		a.Node, b.Node, parseEntry(logA[len(logA)-1]).term, len(logA), i+1, a.Node,
+		parseEntry(logA[i]).describe(), b.Node, parseEntry(logB[i]).describe())
 }
 
 func (c *cluster) checkLeaderCompleteness(before engine.Facts, fresh engine.Fact) engine.Verdict {
@@ -294,7 +310,8 @@ func (c *cluster) reportLostEntry(lost engine.Fact, why string) engine.Verdict {
 	if lost.Kind == factAcked && !c.waitForCommit {
 		index, _ := strconv.Atoi(lost.Key)
 		e := parseEntry(lost.Value)
-		verdict.Evidence = subject.WrongEntries{First: index, Last: index, Text: commandLabel(e.value), Term: e.term, Fault: "acknowledged, but lost"}
+		verdict.Evidence = subject.WrongEntries{First: index, Last: index, Text: commandLabel(e.value),
+			Term: e.term, Fault: "acknowledged, but lost"}
 	}
 	return verdict
 }
@@ -334,7 +351,8 @@ func checkStateMachineSafety(before engine.Facts, fresh engine.Fact) engine.Verd
 	verdict := engine.Verdict{}
 	for f := range before.With(factApplied, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("%s applied %s and %s applies %s", f.Node, parseEntry(f.Value).describe(), fresh.Node, parseEntry(fresh.Value).describe())).At("at index " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s applied %s and %s applies %s", f.Node, parseEntry(f.Value).describe(),
+				fresh.Node, parseEntry(fresh.Value).describe())).At("at index " + fresh.Key)
 		}
 		verdict = engine.Holds()
 	}
@@ -351,7 +369,8 @@ func checkLeaseKept(known engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range known.With(factLeaseExtended, fresh.Key) {
 		until, _ := strconv.Atoi(f.Value)
 		if now, _ := strconv.Atoi(fresh.Value); f.Node == fresh.Node && until > now {
-			return engine.Breaks(string(fresh.Node) + " revokes lease " + fresh.Key + " when its clock reads " + fresh.Value + ", but had extended it until " + f.Value)
+			return engine.Breaks(string(fresh.Node) + " revokes lease " + fresh.Key + " when its clock reads " +
+				fresh.Value + ", but had extended it until " + f.Value)
 		}
 	}
 	return engine.Holds()

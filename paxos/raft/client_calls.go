@@ -52,7 +52,8 @@ type opSpec struct {
 var operations = []opSpec{
 	{opAppend, machineLast, []string{"value"}, "", "append a value, through S1 or via S2"},
 	{opRead, machineLast, nil, "", "read the last committed value, through S1 or via S2"},
-	{opPut, machineKeys, []string{"key", "value"}, "owner", "put a value under a key; owner: only if the client's key for its lock is still there"},
+	{opPut, machineKeys, []string{"key", "value"}, "owner",
+		"put a value under a key; owner: only if the client's key for its lock is still there"},
 	{opGet, machineKeys, []string{"key"}, "", "get the value of a key"},
 	{opPeek, machineKeys, []string{"key"}, "", "get the value of a key as one server has it; it may be stale, so LIN does not check it"},
 	{opGrant, machineKeys, nil, "", "request a lease"},

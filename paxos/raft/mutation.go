@@ -55,7 +55,8 @@ func (c *cluster) compileMutations(lines []variant.Mutation) (*mutationSet, erro
 		return nil, nil
 	}
 	if len(lines) > maxMutations {
-		return nil, &engine.ConfigError{Key: "mutate", Err: fmt.Errorf("there are %d mutations; expected at most %d", len(lines), maxMutations)}
+		return nil, &engine.ConfigError{Key: "mutate",
+			Err: fmt.Errorf("there are %d mutations; expected at most %d", len(lines), maxMutations)}
 	}
 	set := &mutationSet{}
 	if err := set.declareExtras(c, lines); err != nil {
@@ -113,7 +114,8 @@ func (set *mutationSet) compile(c *cluster, line variant.Mutation) (m mutation, 
 	m.site, m.value, _ = strings.Cut(line.Name, ".")
 	at := findSite(m.site)
 	if at == nil {
-		return m, fmt.Errorf("there is no site '%s'; expected %s (synod protocol raft lists them)", m.site, usertext.Nearest(m.site, siteNames()))
+		return m, fmt.Errorf("there is no site '%s'; expected %s (synod protocol raft lists them)",
+			m.site, usertext.Nearest(m.site, siteNames()))
 	}
 	if err := set.resolveValue(&m, at); err != nil {
 		return m, err
@@ -139,7 +141,8 @@ func (set *mutationSet) resolveValue(m *mutation, at *site) error {
 			m.kind, m.variable = v.kind, &v
 			return nil
 		case v.name == m.value:
-			return fmt.Errorf("%s cannot be set in the middle of a step; expected step.%s, or a handler such as onAppendEntries.%s", v.name, v.name, v.name)
+			return fmt.Errorf("%s cannot be set in the middle of a step; expected step.%s, or a handler such as onAppendEntries.%s",
+				v.name, v.name, v.name)
 		case at.assigns >= v.needs:
 			names = append(names, v.name)
 		}
@@ -275,7 +278,8 @@ func (c *cluster) mootProperties() []string {
 }
 
 func noPanicProperty() engine.Property {
-	return engine.Property{ID: propertyNoPanic, Name: "no server panics", Short: "no panic", Breach: "a server panics", Source: "the mutations in the file's header",
+	return engine.Property{ID: propertyNoPanic, Name: "no server panics", Short: "no panic",
+		Breach: "a server panics", Source: "the mutations in the file's header",
 		Statement: "No mutation makes a server panic, or gives it an index or a term that is out of range.",
 		OnNode: func(id engine.NodeID, before, after engine.Node) engine.Verdict {
 			if now, ok := after.(server); ok && now.isHalted() && !before.(server).isHalted() {

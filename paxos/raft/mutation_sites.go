@@ -44,7 +44,8 @@ func number(name, help string) siteValue   { return siteValue{name, formula.Numb
 
 // The values that several sites have.
 var (
-	valuePanics      = decision("panics", "the server halts, as on a failed assertion; tested before a handler, and at the end of another site")
+	valuePanics = decision("panics",
+		"the server halts, as on a failed assertion; tested before a handler, and at the end of another site")
 	valueHandled     = decision("handled", "the handler runs; otherwise the message or timeout is ignored")
 	valueResetsTimer = decision("resetsTimer", "the election timer starts again")
 	valueAdoptsTerm  = decision("adoptsTerm", "the server enters the message's term as a follower that has not voted")
@@ -52,7 +53,8 @@ var (
 )
 
 func messageHandler(message string, values ...siteValue) site {
-	return site{name: "on" + message, help: "a server receives it", receives: message, did: "receives " + message, values: values, assigns: assignsAll}
+	return site{name: "on" + message, help: "a server receives it", receives: message,
+		did: "receives " + message, values: values, assigns: assignsAll}
 }
 
 func eventHandler(name, did string, values ...siteValue) site {
@@ -69,9 +71,11 @@ func handlerSites() []site {
 		decision("granted", "the vote is granted"),
 	}
 	counted := decision("counted", "the reply is added to votes")
-	current, stepsDown := decision("current", "the sender's term is not stale"), decision("stepsDown", "a candidate or leader becomes a follower")
+	current, stepsDown := decision("current", "the sender's term is not stale"),
+		decision("stepsDown", "a candidate or leader becomes a follower")
 	return []site{
-		eventHandler("onElectionTimeout", "reaches its election timeout", decision("campaigns", "it starts an election or a pre-vote"), decision("preVotes", "it starts with a pre-vote")),
+		eventHandler("onElectionTimeout", "reaches its election timeout", decision("campaigns", "it starts an election or a pre-vote"),
+			decision("preVotes", "it starts with a pre-vote")),
 		messageHandler("RequestVote", voter...),
 		messageHandler("RequestVoteReply", counted),
 		messageHandler("PreVote", voter...),
@@ -95,7 +99,8 @@ func handlerSites() []site {
 		eventHandler("onCheckQuorum", "checks that it still hears from a majority"),
 		eventHandler("onLeaseEvent", "handles a client's lease or subscription"),
 		{name: "onBackground", did: "does its background work", assigns: assignsAll,
-			help: "happens at any time and does nothing by itself; for work that lags, such as a disk write or applying entries, or for a fault that comes and goes"},
+			help: "happens at any time and does nothing by itself; for work that lags, " +
+				"such as a disk write or applying entries, or for a fault that comes and goes"},
 		eventHandler("onCrash", "crashes"),
 		eventHandler("onRestart", "restarts"),
 		{name: "step", help: "any handler has ended", assigns: assignsAll},
@@ -109,22 +114,31 @@ func procedureSites() []site {
 		{name: "becomeLeader", help: "a new leader has initialized nextIndex and matchIndex", assigns: assignsFields,
 			values: []siteValue{decision("noop", "it appends a no-op"), decision("replicates", "it sends AppendEntries at once")}},
 		{name: "propose", help: "a leader appends a client's entry", assigns: assignsFields,
-			values: []siteValue{{"term", formula.Term, "the entry's term"}, decision("commits", "it tries to commit at once"), decision("replicates", "it sends AppendEntries at once")}},
-		{name: "replicate", help: "a leader sends entries or a snapshot to peer; afterwards index is the last index sent", assigns: assignsFields, locals: []string{"index"},
-			values: []siteValue{decision("snapshot", "it sends its snapshot"), number("firstIndex", "the first entry sent"), number("lastIndex", "the last entry sent")}},
+			values: []siteValue{{"term", formula.Term, "the entry's term"}, decision("commits", "it tries to commit at once"),
+				decision("replicates", "it sends AppendEntries at once")}},
+		{name: "replicate", help: "a leader sends entries or a snapshot to peer; afterwards index is the last index sent",
+			assigns: assignsFields, locals: []string{"index"},
+			values: []siteValue{decision("snapshot", "it sends its snapshot"), number("firstIndex", "the first entry sent"),
+				number("lastIndex", "the last entry sent")}},
 		{name: "appendAccepted", help: "a leader has raised matchIndex and nextIndex", assigns: assignsFields,
 			values: []siteValue{decision("continues", "it sends the next batch"), decision("commits", "it tries to commit")}},
 		{name: "appendRejected", help: "a leader has lowered nextIndex", assigns: assignsFields,
 			values: []siteValue{decision("retries", "it sends AppendEntries again at once")}},
 		{name: "commit", help: "a leader tries to commit up to index", locals: []string{"index"},
-			values: []siteValue{number("index", "the highest index that a majority stores"), decision("allowed", "that entry is of the current term"), decision("stepsDown", "it steps down, because its removal is committed")}},
-		{name: "apply", help: "a server is about to apply the entry at index; config is the members that the entry names, if any", assigns: assignsExtras, locals: []string{"index", "config"},
-			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue"), decision("answered", "a waiting client gets its reply")}},
+			values: []siteValue{number("index", "the highest index that a majority stores"),
+				decision("allowed", "that entry is of the current term"),
+				decision("stepsDown", "it steps down, because its removal is committed")}},
+		{name: "apply", help: "a server is about to apply the entry at index; config is the members that the entry names, if any",
+			assigns: assignsExtras, locals: []string{"index", "config"},
+			values: []siteValue{decision("applied", "it reaches the state machine of machine: keys or queue"),
+				decision("answered", "a waiting client gets its reply")}},
 		{name: "quorum", help: "a server asks whether acks, the servers that have agreed, are enough", locals: []string{"acks", "index"},
-			values: []siteValue{decision("any", "for any of the following"), decision("election", "to win an election or a pre-vote"), decision("commit", "to commit index"),
+			values: []siteValue{decision("any", "for any of the following"), decision("election", "to win an election or a pre-vote"),
+				decision("commit", "to commit index"),
 				decision("read", "to answer a read"), decision("check", "to pass the check of check-quorum")}},
 		{name: "read", help: "a server serves a read",
-			values: []siteValue{decision("ready", "the leader has committed an entry of its term"), decision("local", "it answers at once, as under a lease"),
+			values: []siteValue{decision("ready", "the leader has committed an entry of its term"),
+				decision("local", "it answers at once, as under a lease"),
 				number("index", "the entry after which the state machine is read, on any server")}},
 		{name: "changeConfig", help: "a leader is asked to change the members",
 			values: []siteValue{decision("pending", "another change may be in progress"), decision("allowed", "it proposes the change")}},
@@ -207,7 +221,8 @@ func mutationHelp() (help []variant.MutationHelp) {
 	add(shared, "."+valueResetsTimer.name, "handlers of a server's message: "+valueResetsTimer.help)
 	add(shared, "."+valueSent.name, "messages: "+valueSent.help)
 	add(shared, "."+valuePanics.name, "sites that have extra variables, but onCrash: "+valuePanics.help)
-	add(shared, ".$NAME", "handlers, messages, and "+listProcedures(assignsExtras)+": an extra variable; 0, false or none at first and after a crash")
+	add(shared, ".$NAME", "handlers, messages, and "+listProcedures(assignsExtras)+
+		": an extra variable; 0, false or none at first and after a crash")
 	return append(help, variableHelp()...)
 }
 

@@ -18,13 +18,17 @@ import (
 // mutationSetups reach every site between them.
 var mutationSetups = []enginetest.Setup{
 	{Settings: "compact-every=1 batch=1 fast-backup=true", Calls: appendCalls},
-	{Settings: "servers=5 members=3 learners=1 pre-vote=true compact-every=2", Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 leads", Calls: learnerCalls},
+	{Settings: "servers=5 members=3 learners=1 pre-vote=true compact-every=2",
+		Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 leads", Calls: learnerCalls},
 	{Settings: "machine=keys clients=3 resource=true compact-every=2", Start: "S1 term 1, S1 leads", Calls: lockCalls},
-	{Settings: "clients=2 check-quorum=true reads=lease forward=true", Start: "S1 log -@1, S2 log -@1, S1 snapshot 1, S1 leads", Calls: leaseCalls},
-	{Settings: "pre-vote=true", Start: "S1 log a@2, S3 log x@1 y@1, S1 snapshot 1, S1 leads", Before: "fire S1 beat\ndeliver S1>S3\ndeliver S3>S1\nfire S3 election", Calls: appendCalls},
+	{Settings: "clients=2 check-quorum=true reads=lease forward=true",
+		Start: "S1 log -@1, S2 log -@1, S1 snapshot 1, S1 leads", Calls: leaseCalls},
+	{Settings: "pre-vote=true", Start: "S1 log a@2, S3 log x@1 y@1, S1 snapshot 1, S1 leads",
+		Before: "fire S1 beat\ndeliver S1>S3\ndeliver S3>S1\nfire S3 election", Calls: appendCalls},
 	{Settings: "servers=1 machine=keys compact-every=1", Start: "S1 log put:k:a@1 put:k:b@1, S1 leads", Calls: "c1 put k c, c1 get k"},
 	{Settings: "servers=1", Start: "S1 term 1, S1 leads", Calls: "c1 append a, c1 read"},
-	{Start: "S1 log a@1 b@1, S2 log a@1 b@1, S3 log a@1 b@1, S1 snapshot 1, S1 leads", Settings: "compact-every=1", Calls: "c1 transfer S2"},
+	{Start: "S1 log a@1 b@1, S2 log a@1 b@1, S3 log a@1 b@1, S1 snapshot 1, S1 leads",
+		Settings: "compact-every=1", Calls: "c1 transfer S2"},
 }
 
 // playRandomly calls visit for each state of a random run. A step that panics fails the test.
@@ -152,7 +156,8 @@ func TestEveryMutableValueHasAnEffect(t *testing.T) {
 	samples, identity := sampleSteps(t), mustCompile(t, variant.Mutation{Name: "step.role", Expression: "correct"})
 	for _, v := range mutableValues() {
 		if _, name, _ := strings.Cut(v.name, "."); name == "nextIndex" || name == "matchIndex" {
-			if at := findSite(strings.TrimSuffix(v.name, "."+name)); at.assigns == assignsAll || at.name == "becomeFollower" || at.name == "becomeCandidate" {
+			if at := findSite(strings.TrimSuffix(v.name, "."+name)); at.assigns == assignsAll ||
+				at.name == "becomeFollower" || at.name == "becomeCandidate" {
 				continue // only a leader has them
 			}
 		}
@@ -190,7 +195,9 @@ func TestMutatingToTheCorrectValueChangesNothing(t *testing.T) {
 func TestRandomMutationsDoNotBreakTheSimulator(t *testing.T) {
 	values := mutableValues()
 	ownValues := slices.DeleteFunc(slices.Clone(values), func(v siteValue) bool {
-		return strings.HasSuffix(v.name, ".panics") || slices.ContainsFunc(stateVariables(), func(s stateVariable) bool { return strings.HasSuffix(v.name, "."+s.name) })
+		return strings.HasSuffix(v.name, ".panics") || slices.ContainsFunc(stateVariables(), func(s stateVariable) bool {
+			return strings.HasSuffix(v.name, "."+s.name)
+		})
 	})
 	for seed := range uint64(testenv.Pick(8, 1000)) {
 		random, setup := enginetest.Dice(seed), mutationSetups[int(seed)%len(mutationSetups)]
@@ -235,7 +242,8 @@ func TestTermsAreRenumberedUnlessAMutationComputesWithThem(t *testing.T) {
 			t.Errorf("%s: renumbered = %v, want %v", mutate, got, want)
 		}
 	}
-	w := enginetest.Setup{Mutate: "becomeCandidate.$term: currentTerm; becomeCandidate.$count: $count + 1", Before: "fire S1 election"}.World(t, Protocol())
+	w := enginetest.Setup{Mutate: "becomeCandidate.$term: currentTerm; becomeCandidate.$count: $count + 1",
+		Before: "fire S1 election"}.World(t, Protocol())
 	fields := renumberNode(w.Node("S1"), func(n int) int { return 5 * n }).Fields()
 	if got, want := fields[len(fields)-1].Text, "$term=5 $count=1"; got != want {
 		t.Errorf("after renumbering, extra = %s, want %s", got, want)
@@ -252,7 +260,8 @@ func TestMutatedStatesAreNotMerged(t *testing.T) {
 	} {
 		var states, messages []string
 		for _, expression := range []string{c.one, c.other} {
-			setup := enginetest.Setup{Settings: "servers=1 machine=keys compact-every=1", Start: "S1 log put:k:a@1 put:k:b@1", Mutate: c.name + ": " + expression, Before: compacts}
+			setup := enginetest.Setup{Settings: "servers=1 machine=keys compact-every=1", Start: "S1 log put:k:a@1 put:k:b@1",
+				Mutate: c.name + ": " + expression, Before: compacts}
 			if strings.HasSuffix(c.name, ".panics") {
 				setup.Before = "fire S1 election"
 			}
@@ -281,8 +290,10 @@ func TestEarlyTimeoutsFollowTheMutations(t *testing.T) {
 		{"AppendEntriesReply.sent: false", true, false},
 		{"onAppendEntriesReply.active: old.active", true, false},
 	} {
-		w := enginetest.Setup{Settings: "check-quorum=true", Mutate: c.mutate, Start: "S1 term 1, S1 leads", Before: "fire S1 check-quorum"}.World(t, Protocol())
-		if election, check := isEarly(w, "S2", timerElection), isEarly(w, "S1", timerCheckQuorum); election != c.election || check != c.checkQuorum {
+		w := enginetest.Setup{Settings: "check-quorum=true", Mutate: c.mutate, Start: "S1 term 1, S1 leads",
+			Before: "fire S1 check-quorum"}.World(t, Protocol())
+		if election, check := isEarly(w, "S2", timerElection), isEarly(w, "S1", timerCheckQuorum); election != c.election ||
+			check != c.checkQuorum {
 			t.Errorf("%s: early election and quorum check = %v, %v; want %v, %v", c.mutate, election, check, c.election, c.checkQuorum)
 		}
 	}

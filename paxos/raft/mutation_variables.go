@@ -59,20 +59,24 @@ func assignableVariables() []stateVariable {
 	atEnd := func(v stateVariable) stateVariable { v.needs = assignsAll; return v }
 	return []stateVariable{
 		field("currentTerm", "the server's term", formula.Term, func(s *server, _ int) int { return s.term }, server.assignTerm),
-		field("votedFor", "a server, or none", formula.Set, func(s *server, _ int) int { return int(s.servers.Bit(s.votedFor)) }, server.assignVote),
+		field("votedFor", "a server, or none", formula.Set,
+			func(s *server, _ int) int { return int(s.servers.Bit(s.votedFor)) }, server.assignVote),
 		field("votes", "the servers that have voted for a candidate", formula.Set, func(s *server, _ int) int { return int(s.votes) },
 			func(s server, _, v int) server { s.votes = sets.Set(v); return s }),
-		perPeer(field("nextIndex", "a leader's, for peer", formula.Number, func(s *server, peer int) int { return indexOrZero(s.nextIndex, peer) },
+		perPeer(field("nextIndex", "a leader's, for peer", formula.Number,
+			func(s *server, peer int) int { return indexOrZero(s.nextIndex, peer) },
 			func(s server, peer, v int) server {
 				s.nextIndex = withIndex(s.nextIndex, peer, s.requireRange("nextIndex", v, 1, maxMutatedValue))
 				return s
 			})),
-		perPeer(field("matchIndex", "a leader's, for peer", formula.Number, func(s *server, peer int) int { return indexOrZero(s.matchIndex, peer) },
+		perPeer(field("matchIndex", "a leader's, for peer", formula.Number,
+			func(s *server, peer int) int { return indexOrZero(s.matchIndex, peer) },
 			func(s server, peer, v int) server {
 				s.matchIndex = withIndex(s.matchIndex, peer, s.requireRange("matchIndex", v, 0, maxMutatedValue))
 				return s
 			})),
-		field("voters", "the voting members; an assignment lasts until the next configuration entry or crash", formula.Set, func(s *server, _ int) int { return int(s.config) },
+		field("voters", "the voting members; an assignment lasts until the next configuration entry or crash",
+			formula.Set, func(s *server, _ int) int { return int(s.config) },
 			func(s server, _, v int) server {
 				return s.overrideConfig(configuration{sets.Set(v), s.learners &^ sets.Set(v)})
 			}),
@@ -80,22 +84,31 @@ func assignableVariables() []stateVariable {
 			func(s server, _, v int) server {
 				return s.overrideConfig(configuration{s.config &^ sets.Set(v), sets.Set(v)})
 			}),
-		field("heardLeader", "a leader has made contact since the last election timeout", formula.Bool, func(s *server, _ int) int { return formula.FromBool(s.heardLeader) },
+		field("heardLeader", "a leader has made contact since the last election timeout", formula.Bool,
+			func(s *server, _ int) int { return formula.FromBool(s.heardLeader) },
 			func(s server, _, v int) server { s.heardLeader = v != 0; return s }),
-		field("active", "the servers that a leader has heard from since its last quorum check", formula.Set, func(s *server, _ int) int { return int(s.recentlyActive) },
+		field("active", "the servers that a leader has heard from since its last quorum check", formula.Set,
+			func(s *server, _ int) int { return int(s.recentlyActive) },
 			func(s server, _, v int) server { s.recentlyActive = sets.Set(v); return s }),
-		atEnd(field("role", "follower, preCandidate, candidate or leader", kindRole, func(s *server, _ int) int { return int(s.role) }, server.assignRole)),
-		atEnd(field("commitIndex", "entries are applied as soon as it rises, and undone if it falls", formula.Number, func(s *server, _ int) int { return s.commitIndex }, server.assignCommitIndex)),
-		atEnd(field("lastLogIndex", "lowering it truncates the log, and discards a snapshot that reaches further", formula.Number, func(s *server, _ int) int { return len(s.log) }, server.assignLastIndex)),
+		atEnd(field("role", "follower, preCandidate, candidate or leader", kindRole,
+			func(s *server, _ int) int { return int(s.role) }, server.assignRole)),
+		atEnd(field("commitIndex", "entries are applied as soon as it rises, and undone if it falls", formula.Number,
+			func(s *server, _ int) int { return s.commitIndex }, server.assignCommitIndex)),
+		atEnd(field("lastLogIndex", "lowering it truncates the log, and discards a snapshot that reaches further", formula.Number,
+			func(s *server, _ int) int { return len(s.log) }, server.assignLastIndex)),
 	}
 }
 
 func readOnlyVariables() []stateVariable {
 	return []stateVariable{
-		{name: "lastLogTerm", help: "the term of the last entry", kind: formula.Term, read: func(s *server, _ int) int { return s.log.termAt(len(s.log)) }},
-		{name: "snapshotIndex", help: "the last entry in the snapshot, or 0", kind: formula.Number, read: func(s *server, _ int) int { return s.snapshot.index }},
-		{name: "configIndex", help: "the last configuration entry, or 0", kind: formula.Number, read: func(s *server, _ int) int { return s.lastConfigIndex(len(s.log)) }},
-		{name: "transferee", help: "the target of a leadership transfer, or none", kind: formula.Set, read: func(s *server, _ int) int { return int(s.servers.Bit(s.transferee)) }},
+		{name: "lastLogTerm", help: "the term of the last entry", kind: formula.Term,
+			read: func(s *server, _ int) int { return s.log.termAt(len(s.log)) }},
+		{name: "snapshotIndex", help: "the last entry in the snapshot, or 0", kind: formula.Number,
+			read: func(s *server, _ int) int { return s.snapshot.index }},
+		{name: "configIndex", help: "the last configuration entry, or 0", kind: formula.Number,
+			read: func(s *server, _ int) int { return s.lastConfigIndex(len(s.log)) }},
+		{name: "transferee", help: "the target of a leadership transfer, or none", kind: formula.Set,
+			read: func(s *server, _ int) int { return int(s.servers.Bit(s.transferee)) }},
 	}
 }
 
@@ -152,7 +165,8 @@ func readableFields(at *site) (all []variable) {
 	for _, m := range messageTypes {
 		for _, field := range m.fields {
 			if m.name == at.sends {
-				all = append(all, variable{Name: "out." + field.name, Kind: field.kind, Read: func(f *frame) int { return field.read(f.s, f.out) }})
+				all = append(all, variable{Name: "out." + field.name, Kind: field.kind,
+					Read: func(f *frame) int { return field.read(f.s, f.out) }})
 			}
 			name := "msg." + field.name
 			if (m.name == at.receives || at.did == "") && !slices.ContainsFunc(all, func(v variable) bool { return v.Name == name }) {
@@ -244,10 +258,12 @@ func variableHelp() (help []variant.MutationHelp) {
 	for _, entry := range [][2]string{
 		{"correct", "the value without this mutation"},
 		{"old.NAME", "a state variable or an extra variable before the step"},
-		{"msg.NAME", "a field of the message that is being handled; also entries, the number in an AppendEntries; lastIncludedIndex and lastIncludedTerm of InstallSnapshot; and read, add, remove, transfer and server of a ClientRequest"},
+		{"msg.NAME", "a field of the message that is being handled; also entries, the number in an AppendEntries; " +
+			"lastIncludedIndex and lastIncludedTerm of InstallSnapshot; and read, add, remove, transfer and server of a ClientRequest"},
 		{"out.NAME", "a field of the message that is being sent"},
 		{"self, none, servers, S1", "sets of servers, for +, -, in, len(A) and intersect(A, B)"},
-		{"peer", "the receiver, or the sender of msg; becomeLeader, propose, step and handlers without a sender set nextIndex and matchIndex for each other server in turn"},
+		{"peer", "the receiver, or the sender of msg; becomeLeader, propose, step and handlers without a sender set " +
+			"nextIndex and matchIndex for each other server in turn"},
 		{"event", "the handler that is running, as in event == onRestart"},
 		{"min(A, B), max(A, B)", "the smaller and the larger number"},
 		{"termAt(I)", "the term of the entry at index I, or 0"},

@@ -95,7 +95,8 @@ func (c *cluster) applyStartLine(words []string, specs []engine.NodeSpec) error 
 		case s.isWitness(s.id):
 			return fmt.Errorf("%s is a witness, which cannot lead; choose another server", s.id)
 		case hasTimedLeases:
-			return errors.New("with a ttl there is no initial leader, because leases are timed from an election; let the server win one in the run")
+			return errors.New("with a ttl there is no initial leader, because leases are timed from an " +
+				"election; let the server win one in the run")
 		case len(args) > 0:
 			return errMalformed
 		case s.term == 0:
@@ -170,7 +171,8 @@ func startFacts(specs []engine.NodeSpec) (facts []engine.Fact) {
 				facts = append(facts, engine.Fact{Kind: factLeads, Node: s.id, Key: itoa(s.term), Value: s.historyText()})
 			}
 			for i, e := range s.log {
-				facts = append(facts, engine.Fact{Kind: factStored, Node: s.id, Key: itoa(i+1) + "." + itoa(e.term), Value: s.log[:i+1].String()})
+				facts = append(facts, engine.Fact{Kind: factStored, Node: s.id,
+					Key: itoa(i+1) + "." + itoa(e.term), Value: s.log[:i+1].String()})
 				if i < s.commitIndex {
 					facts = append(facts, engine.Fact{Kind: factApplied, Node: s.id, Key: itoa(i + 1), Value: e.String()})
 				}

@@ -20,23 +20,28 @@ func kafkaWorkload() *workload {
 		name: "kafka", checkCalls: calls[:3], menuCalls: calls,
 		ops: []operation{
 			{
-				name: "send", help: "append a message to a log", fields: []string{"key", "msg"}, resultField: "offset", checkResult: expectJSON[int]("an integer"),
+				name: "send", help: "append a message to a log", fields: []string{"key", "msg"},
+				resultField: "offset", checkResult: expectJSON[int]("an integer"),
 				encode: func(args []string) map[string]any { return map[string]any{"key": args[0], "msg": wordToJSON(args[1])} },
 			},
 			{
 				name: "poll", help: "read a log from an offset on", fields: []string{"key", "offset"}, resultField: "msgs",
-				encode: offsets, checkArgs: checkOffsetArg, checkResult: expectJSON[pollResult]("a map from keys to lists of [offset, message]"),
+				encode: offsets, checkArgs: checkOffsetArg,
+				checkResult: expectJSON[pollResult]("a map from keys to lists of [offset, message]"),
 			},
-			{name: "commit_offsets", help: "record that a log was processed up to an offset", fields: []string{"key", "offset"}, encode: offsets, checkArgs: checkOffsetArg},
+			{name: "commit_offsets", help: "record that a log was processed up to an offset",
+				fields: []string{"key", "offset"}, encode: offsets, checkArgs: checkOffsetArg},
 			{
-				name: "list_committed_offsets", help: "ask for the committed offset of a log", fields: []string{"key"}, resultField: "offsets",
+				name: "list_committed_offsets", help: "ask for the committed offset of a log",
+				fields: []string{"key"}, resultField: "offsets",
 				encode:      func(args []string) map[string]any { return map[string]any{"keys": args} },
 				checkResult: expectJSON[map[string]int]("a map from keys to integers"),
 			},
 		},
 		properties: []engine.Property{{
 			ID: "LOG", Name: "clients see one log", Short: "one log", Breach: "an inconsistent log",
-			Statement: "Each offset holds one message that was sent, and each message has one offset. A poll neither skips nor reorders messages, and committed offsets do not run ahead of the clients.",
+			Statement: "Each offset holds one message that was sent, and each message has one offset. " +
+				"A poll neither skips nor reorders messages, and committed offsets do not run ahead of the clients.",
 			OnHistory: checkLog,
 		}},
 		final: &finalReads{requests: pollAcknowledged, check: checkFinalPolls, needsReliableNetwork: true},
@@ -130,7 +135,8 @@ func checkRecords(records []logRecord, ops []*engine.Op) string {
 			bothSent := earlier.op.Name == "send" && r.op.Name == "send"
 			switch {
 			case earlier.offset == r.offset && (earlier.message != r.message || bothSent):
-				return fmt.Sprintf("offset %d holds %s for %s and %s for %s", r.offset, earlier.message, earlier.op.Client, r.message, r.op.Client)
+				return fmt.Sprintf("offset %d holds %s for %s and %s for %s", r.offset,
+					earlier.message, earlier.op.Client, r.message, r.op.Client)
 			case earlier.offset != r.offset && earlier.message == r.message && sends == 1:
 				return fmt.Sprintf("the message %s was sent once, but is at the offsets %d and %d", r.message, earlier.offset, r.offset)
 			case bothSent && earlier.op.Client == r.op.Client && earlier.offset > r.offset:
@@ -152,7 +158,8 @@ func checkPoll(poll *engine.Op, records []logRecord) string {
 		for _, known := range records {
 			comesLater := slices.ContainsFunc(revealed, func(r logRecord) bool { return r.offset == known.offset })
 			if next <= known.offset && known.offset < r.offset && !comesLater {
-				return fmt.Sprintf("%s polled from offset %d and got offset %d, but not the message %s at offset %d", poll.Client, from, r.offset, known.message, known.offset)
+				return fmt.Sprintf("%s polled from offset %d and got offset %d, but not the message %s at offset %d",
+					poll.Client, from, r.offset, known.message, known.offset)
 			}
 		}
 		next = r.offset + 1

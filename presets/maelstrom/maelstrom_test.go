@@ -73,7 +73,8 @@ func TestSearchFindsPlantedBugs(t *testing.T) {
 			r := exploretest.Search(t, w, explore.Options{Workers: 1})
 			switch {
 			case row.breaks == "" && (r.Broken != nil || !r.Exhausted):
-				t.Errorf("got Exhausted = %v and violation %q, want an exhaustive search without one\n%s", r.Exhausted, r.Why, enginetest.Lines(r.Trace))
+				t.Errorf("got Exhausted = %v and violation %q, want an exhaustive search without one\n%s",
+					r.Exhausted, r.Why, enginetest.Lines(r.Trace))
 			case row.breaks != "" && (r.Broken == nil || r.Broken.ID != row.breaks || (row.steps > 0 && len(r.Trace) != row.steps)):
 				t.Errorf("want %s in %d steps; %s\n%s", row.breaks, row.steps, r.Why, enginetest.Lines(r.Trace))
 			}
@@ -162,7 +163,8 @@ func fieldText(w *engine.World, node engine.NodeID, id string) string {
 func TestSeqKVServesStaleReads(t *testing.T) {
 	w := newWorld(t, "stale", "nodes=2 workload=g-counter service=seq-kv", "c1 add 1", engine.Menu{})
 	for _, line := range []string{"call c2 read", "deliver c2>n1", "deliver n1>seq-kv", "deliver seq-kv>n1", "deliver n1>c2",
-		"call c1 add 1", "deliver c1>n0", "deliver n0>seq-kv", "deliver seq-kv>n0", "deliver n0>seq-kv", "deliver seq-kv>n0", "deliver n0>c1"} {
+		"call c1 add 1", "deliver c1>n0", "deliver n0>seq-kv", "deliver seq-kv>n0",
+		"deliver n0>seq-kv", "deliver seq-kv>n0", "deliver n0>c1"} {
 		w = mustTake(t, w, line)
 	}
 	read := func(w *engine.World) string {
@@ -216,7 +218,8 @@ func TestRecordingPlaysWithoutPrograms(t *testing.T) {
 	with := script.Registry{maelstrom.Protocol(func(m *maelstrom.Memory) maelstrom.Programs {
 		return cachingPrograms{maelstromtest.Ask("once")(m), kept}
 	})}
-	s, err := script.Parse("f", []byte("synod: 1\nprotocol: own\nparams:\n  nodes: 2\n---\ncall c1 broadcast 7\ndeliver c1>n0\ndeliver n0>n1\n"))
+	s, err := script.Parse("f",
+		[]byte("synod: 1\nprotocol: own\nparams:\n  nodes: 2\n---\ncall c1 broadcast 7\ndeliver c1>n0\ndeliver n0>n1\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -274,7 +277,8 @@ func recordAndReplay(t *testing.T, program, params string, steps ...string) *eng
 // Requests wait for init_ok, and a recording stores the responses to all that a node then gets at once.
 func TestRequestsWaitForInit(t *testing.T) {
 	w := recordAndReplay(t, "tso", "  nodes: 1\n  workload: unique-ids\n  service: lin-tso\n",
-		"call c1 generate", "call c2 generate", "deliver c2>n0", "deliver c1>n0", "deliver n0>lin-tso", "deliver lin-tso>n0", "deliver n0>c1")
+		"call c1 generate", "call c2 generate", "deliver c2>n0", "deliver c1>n0",
+		"deliver n0>lin-tso", "deliver lin-tso>n0", "deliver n0>c1")
 	if got, want := w.History().Last().Value, `"0-3"`; got != want {
 		t.Errorf("c1 got the ID %s, want %s", got, want)
 	}
@@ -288,7 +292,8 @@ func TestRecordingStoresMessagesToSelf(t *testing.T) {
 }
 
 func TestFailedInitIsReported(t *testing.T) {
-	for program, want := range map[string]string{"stillborn": "n0 exited: exit status 3", "greets": "n0 answered init with hello; expected", "tso": "add --service lin-tso"} {
+	for program, want := range map[string]string{"stillborn": "n0 exited: exit status 3",
+		"greets": "n0 answered init with hello; expected", "tso": "add --service lin-tso"} {
 		_, err := engine.New(maelstrom.Protocol(maelstromtest.Ask(program)), engine.Config{})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", program, err, want)
@@ -300,9 +305,12 @@ func TestFailedInitIsReported(t *testing.T) {
 // output.
 func FuzzLine(f *testing.F) {
 	for _, s := range []string{
-		`{"src":"n0","dest":"n1","body":{"type":"tell","message":7}}`, `{"dest":"c1","body":{"type":"read_ok","in_reply_to":1,"messages":[1,"two",{"a":null}]}}`,
-		`{"dest":"n1","body":{"type":"a b"}}`, `{"dest":"n1","body":[]}`, `{}`, `hello`, `{"dest":"n1","body":{"type":"x","text":"  two  blanks é 😀 \u0007 ) ~2"}} `,
-		`{"dest":"n1","body":{"type":"x","msg_id":1e400,"in_reply_to":-5}}`, "", "\x00\xff", "{\"\x00\":1}", `{"dest":"n9","body":{"type":"x"}}`,
+		`{"src":"n0","dest":"n1","body":{"type":"tell","message":7}}`,
+		`{"dest":"c1","body":{"type":"read_ok","in_reply_to":1,"messages":[1,"two",{"a":null}]}}`,
+		`{"dest":"n1","body":{"type":"a b"}}`, `{"dest":"n1","body":[]}`, `{}`, `hello`,
+		`{"dest":"n1","body":{"type":"x","text":"  two  blanks é 😀 \u0007 ) ~2"}} `,
+		`{"dest":"n1","body":{"type":"x","msg_id":1e400,"in_reply_to":-5}}`, "", "\x00\xff",
+		"{\"\x00\":1}", `{"dest":"n9","body":{"type":"x"}}`,
 	} {
 		f.Add(s)
 	}
@@ -311,7 +319,8 @@ func FuzzLine(f *testing.F) {
 		if again := maelstrom.Line(normalized); again != normalized {
 			t.Errorf("Line(%q) = %q, but Line of that = %q; want it unchanged", line, normalized, again)
 		}
-		w, err := engine.New(maelstrom.Protocol(func(*maelstrom.Memory) maelstrom.Programs { return fixedOutput(normalized) }), engine.Config{})
+		w, err := engine.New(maelstrom.Protocol(func(*maelstrom.Memory) maelstrom.Programs { return fixedOutput(normalized) }),
+			engine.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -52,28 +52,42 @@ word calm period: Ten seconds without faults, after which every node is read. It
 // that a file has recorded. If ask is nil, only recorded steps can be played.
 func Protocol(ask func(*Memory) Programs) *engine.Protocol {
 	return &engine.Protocol{
-		Name: Name, Title: "Your own programs, written for Maelstrom", Outside: true, Rules: engine.MustRules(rules), Terms: vocabulary.MustTerms(terms),
+		Name: Name, Title: "Your own programs, written for Maelstrom", Outside: true,
+		Rules: engine.MustRules(rules), Terms: vocabulary.MustTerms(terms),
 		About: "The nodes are programs that synod own starts. Without them, a recording plays as far as it was recorded.",
 		Params: []engine.Param{
 			{Name: "nodes", Singular: "node", Help: "the number of programs: n0, n1 and so on", Default: "3", Min: 1, Max: 25},
-			{Name: "clients", Singular: "client", Help: "the number of clients; c1 sends to n0, c2 to n1 and so on", Default: "2", Min: 1, Max: 25},
-			{Name: "servers", Help: "the node that each client sends to, if that differs: n2-n0 for c1 to n2 and c2 to n0", Kind: engine.Word, Default: inTurn},
-			{Name: "workload", Help: "the requests of clients, and the properties to check", Kind: engine.Word, Default: "broadcast", Choices: Workloads()},
-			{Name: "topology", Help: "the neighbours that broadcast nodes are given", Kind: engine.Word, Default: "total", Choices: topologies},
-			{Name: "service", Help: "the service that the programs may use", Kind: engine.Word, Default: "none", Choices: slices.Concat([]string{"none"}, services, []string{"all"})},
-			{Name: "isolation", Help: "the isolation level of txn-rw-register", Kind: engine.Word, Default: "read-committed", Choices: []string{"read-committed", "read-uncommitted"}},
+			{Name: "clients", Singular: "client", Help: "the number of clients; c1 sends to n0, c2 to n1 and so on",
+				Default: "2", Min: 1, Max: 25},
+			{Name: "servers", Help: "the node that each client sends to, if that differs: n2-n0 for c1 to n2 and c2 to n0",
+				Kind: engine.Word, Default: inTurn},
+			{Name: "workload", Help: "the requests of clients, and the properties to check",
+				Kind: engine.Word, Default: "broadcast", Choices: Workloads()},
+			{Name: "topology", Help: "the neighbours that broadcast nodes are given",
+				Kind: engine.Word, Default: "total", Choices: topologies},
+			{Name: "service", Help: "the service that the programs may use", Kind: engine.Word, Default: "none",
+				Choices: slices.Concat([]string{"none"}, services, []string{"all"})},
+			{Name: "isolation", Help: "the isolation level of txn-rw-register", Kind: engine.Word, Default: "read-committed",
+				Choices: []string{"read-committed", "read-uncommitted"}},
 			{Name: "timeouts", Help: "clients may give up on a request", Kind: engine.Bool, Default: "false"},
-			{Name: "revision", Help: "the version of this model: synod own writes 2, and 1 replays older recordings", Default: "1", Min: 1, Max: 2},
+			{Name: "revision", Help: "the version of this model: synod own writes 2, and 1 replays older recordings",
+				Default: "1", Min: 1, Max: 2},
 		},
 		Roles: []engine.Role{
-			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest}, Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Help: "the client gives up; its request may still take effect"}}},
-			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Leads: reportsLeading, Timers: []engine.TimerSpec{{Name: timerName, Help: "time passes until the program sends a message, for at most ten seconds"}}},
-			{ID: "service", Plural: "services", Column: 2, Client: true, Timers: []engine.TimerSpec{{Name: refreshTimerPrefix + engine.AnyNode, Help: engine.AnyNode + " sees the latest writes"}}},
+			{ID: "client", Plural: "clients", Client: true, Calls: allCallSpecs(), Workload: engine.Workload{Next: nextRequest},
+				Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true,
+					Help: "the client gives up; its request may still take effect"}}},
+			{ID: "node", Plural: "nodes", Column: 1, Peers: true, Hub: true, Leads: reportsLeading,
+				Timers: []engine.TimerSpec{{Name: timerName,
+					Help: "time passes until the program sends a message, for at most ten seconds"}}},
+			{ID: "service", Plural: "services", Column: 2, Client: true,
+				Timers: []engine.TimerSpec{{Name: refreshTimerPrefix + engine.AnyNode, Help: engine.AnyNode + " sees the latest writes"}}},
 		},
 		Facts: []engine.FactKind{
 			{ID: "ended", Glyph: "✗", Milestone: true, Says: "{node} exited: {value}"},
 			{ID: "noise", Glyph: "!", Milestone: true, Says: "malformed output: {value}"},
-			{ID: "otherwise", Glyph: "≠", Milestone: true, Says: "{node} responds differently than before: {value}. The run continues with the new response"},
+			{ID: "otherwise", Glyph: "≠", Milestone: true,
+				Says: "{node} responds differently than before: {value}. The run continues with the new response"},
 		},
 		Build: func(cfg engine.Config) (engine.Setup, error) { return buildSetup(cfg, ask) },
 	}
@@ -91,7 +105,8 @@ func allCallSpecs() (all []engine.CallSpec) {
 			}
 			for n, name := range o.fields {
 				if n == len(all[i].Args) {
-					all[i].Args = append(all[i].Args, engine.ArgSpec{Name: name, Optional: o.name == "read" || n >= len(o.fields)-o.optional})
+					all[i].Args = append(all[i].Args,
+						engine.ArgSpec{Name: name, Optional: o.name == "read" || n >= len(o.fields)-o.optional})
 				}
 			}
 		}
@@ -129,7 +144,8 @@ func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, er
 	if ask != nil {
 		programs = ask(known)
 	}
-	o := options{legacy: cfg.Int("revision") == 1, timeouts: cfg.Bool("timeouts"), allowDirtyReads: cfg.Word("isolation") == "read-uncommitted"}
+	o := options{legacy: cfg.Int("revision") == 1, timeouts: cfg.Bool("timeouts"),
+		allowDirtyReads: cfg.Word("isolation") == "read-uncommitted"}
 	load := findWorkload(cfg.Word("workload"), o)
 	nodes := make([]engine.NodeID, cfg.Int("nodes"))
 	for i := range nodes {
@@ -151,7 +167,8 @@ func buildSetup(cfg engine.Config, ask func(*Memory) Programs) (engine.Setup, er
 		p := program{programs: programs, at: initialPlace(id), id: id, workload: load, legacy: o.legacy, peers: peers}
 		p.init = encodePacket(controlClient, id, newBody("init", map[string]any{"msg_id": 1, "node_id": id, "node_ids": nodes}))
 		if load.name == "broadcast" {
-			p.init += "\n" + encodePacket(controlClient, id, newBody("topology", map[string]any{"msg_id": 2, "topology": buildTopology(cfg.Word("topology"), nodes)}))
+			p.init += "\n" + encodePacket(controlClient, id,
+				newBody("topology", map[string]any{"msg_id": 2, "topology": buildTopology(cfg.Word("topology"), nodes)}))
 		}
 		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "node", Begins: true, Node: p})
 	}

@@ -59,7 +59,8 @@ func TestProjectorHasNoTintsAndNoPanel(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := openAfterFirstPromise(t, o)
-			p.expectEmphasis(map[string]string{"Prepare 1.P1 ▶": "solid", "Prepare 1.P1 ▸": "plain", "A1 promises": "plain", "step 2": "plain"})
+			p.expectEmphasis(map[string]string{"Prepare 1.P1 ▶": "solid", "Prepare 1.P1 ▸": "plain",
+				"A1 promises": "plain", "step 2": "plain"})
 		})
 	}
 }
@@ -167,11 +168,13 @@ func TestKeyBarWithoutARowAboveKeepsItsKeys(t *testing.T) {
 }
 
 func TestProjectorDoesNotFillAnOldMessageToACrashedNode(t *testing.T) {
-	openPresetWith(t, 80, 24, "raft-old-entry", Options{Layout: "presenter", At: "9"}).expectEmphasis(map[string]string{"vote? term 4": "plain"})
+	openPresetWith(t, 80, 24, "raft-old-entry",
+		Options{Layout: "presenter", At: "9"}).expectEmphasis(map[string]string{"vote? term 4": "plain"})
 }
 
 func TestMessageThatAQuestionAsksAboutIsSolid(t *testing.T) {
-	openPresetWith(t, 80, 24, "paused-leader", Options{At: "20"}).expect("✂ R1–auth cut").expectEmphasis(map[string]string{"c2's read ▶": "solid"})
+	openPresetWith(t, 80, 24, "paused-leader",
+		Options{At: "20"}).expect("✂ R1–auth cut").expectEmphasis(map[string]string{"c2's read ▶": "solid"})
 }
 
 func TestPresenterSetsTheStepApartFromItsHeadline(t *testing.T) {
@@ -191,7 +194,8 @@ func TestShortVerdictTakesOneRow(t *testing.T) {
 }
 
 func TestClientsTimerStaysOnItsLine(t *testing.T) {
-	p := start(t, 80, 24, clusterOptions(t, "multi-paxos resend=open announce=false", Options{Play: &tui.Simulation{Seed: 411, Clients: true}}))
+	p := start(t, 80, 24, clusterOptions(t, "multi-paxos resend=open announce=false",
+		Options{Play: &tui.Simulation{Seed: 411, Clients: true}}))
 	p.press("space", "g").repeat(40, "right").runCommands("crash S2").repeat(7, "right").expect("next: c1's retry timer fires")
 	if _, y := p.locate("▶▶"); !strings.Contains(p.row(y), "c1  put(x, rice)") {
 		t.Errorf("want the timer beside c1's request:\n%s", p.screenText())
@@ -200,7 +204,8 @@ func TestClientsTimerStaysOnItsLine(t *testing.T) {
 
 func TestClosingKeepsTheMessagesInFlight(t *testing.T) {
 	const recording = "../../presets/testdata/recordings/2027-01-02/multi-paxos-leader-crash-saved.synod"
-	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.", "◀ Accepted slot 9")
+	openFile(t, 80, 24, recording, Options{NoRecord: true, Replay: true}).pressAndWait("G").expect("The recording ends here.",
+		"◀ Accepted slot 9")
 }
 
 func TestNarrowestKeyBarOffersToHeal(t *testing.T) {

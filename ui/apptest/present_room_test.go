@@ -93,7 +93,8 @@ func TestNotesFollowTheProjectorBackAndForth(t *testing.T) {
 }
 
 func TestNotesOfARecordedLectureNameTheSecondEndingAtItsFork(t *testing.T) {
-	const recorded = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose pear\ndeliver P1>A1\n> Alpha.\nback 1\nyou crash A3\n> Bravo.\n# the end of the recording\n"
+	const recorded = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou call P1 propose pear\ndeliver P1>A1\n> Alpha.\n" +
+		"back 1\nyou crash A3\n> Bravo.\n# the end of the recording\n"
 	useTempDataFolder(t)
 	p, expectNotes := giveLecture(t, entryOf(t, "endings", recorded)), followNotes(t, entryOf(t, "endings", recorded))
 
@@ -178,7 +179,8 @@ func TestRightArrowLeadsFromAnEarlierEndingToTheNext(t *testing.T) {
 }
 
 func TestNotesFollowARecordingWithAnUndo(t *testing.T) {
-	const text = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou crash A3\nundo 1\nyou crash A2\nyou call P1 propose pear\n> Alpha.\n# the end of the recording\n"
+	const text = "synod: 1\nprotocol: paxos\nencoding: 10\n---\nyou crash A3\nundo 1\nyou crash A2\n" +
+		"you call P1 propose pear\n> Alpha.\n# the end of the recording\n"
 	for _, key := range []string{"pgdown", "right"} {
 		useTempDataFolder(t)
 		scene := entryOf(t, "undone", text)

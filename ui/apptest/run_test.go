@@ -143,7 +143,8 @@ func TestPredictionCanBeSkipped(t *testing.T) {
 }
 
 func TestPredictionOffScriptIsAskedOnce(t *testing.T) {
-	p := openPresetWith(t, 80, 24, "basic-paxos", Options{}).press(nextPage, "right", "s", "down", "enter").expect("step 2 of 2", "free play")
+	p := openPresetWith(t, 80, 24, "basic-paxos", Options{}).press(nextPage, "right",
+		"s", "down", "enter").expect("step 2 of 2", "free play")
 	p.press("Q", "pgup", "enter").expect("What will", "step 2 of 2").press("enter").expect("step 3 of 3")
 }
 
@@ -157,14 +158,16 @@ func TestPlaylistMovesBetweenScenes(t *testing.T) {
 	p.expect("1 of 3 in the list").press("(").expect("the first in the list")
 	p.press(")").expect("2 of 3 in the list: Chosen, and nobody knows", "step 0").stepTo(16)
 	p.press("P", "left", "pgdown").press("left", "left").expect("14 P2 must propose pear")
-	p.press("pgdown").press("P").press("P").expect("step 16").press("P", "pgdown", "pgdown").expect("3 of 3 in the list: A stale read", " 0  A stale read")
+	p.press("pgdown").press("P").press("P").expect("step 16").press("P", "pgdown",
+		"pgdown").expect("3 of 3 in the list: A stale read", " 0  A stale read")
 	p.press("P", "P", ")").expect("the last in the list").press("(").expect("2 of 3", "step 0")
 	openSample(t, 80, 24).press(")").expect("No lecture is open")
 }
 
 // The screen needs no code for a protocol: its fields, messages, property, panel and search all work.
 func TestUnknownProtocolIsFullyDisplayed(t *testing.T) {
-	s, err := script.Parse("lock.synod", []byte("synod: 1\ntitle: A lock\nprotocol: lock\noff: [one-holder]\nmenu: {calls: [c1 lock, c2 lock]}\n---\n"))
+	s, err := script.Parse("lock.synod",
+		[]byte("synod: 1\ntitle: A lock\nprotocol: lock\noff: [one-holder]\nmenu: {calls: [c1 lock, c2 lock]}\n---\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -94,9 +94,11 @@ func TestEveryRuleToggleGivesReplayableRun(t *testing.T) {
 			continue
 		}
 		opened := func() *program {
-			return start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"}).repeat(60, "right")
+			return start(t, 64, 20, Options{Open: preset.Script, Name: preset.Name, NoRecord: true, Layout: "presenter"}).repeat(60,
+				"right")
 		}
-		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules), func(r engine.Rule) bool { return !r.Switch })
+		switches := slices.DeleteFunc(slices.Clone(opened().session().Time.Cursor().World.System().Protocol().Rules),
+			func(r engine.Rule) bool { return !r.Switch })
 		for _, rule := range switches {
 			p := opened().press("y").selectSwitch(rule.ID).press("enter")
 			p.repeat(40, "right").screenText()
@@ -152,14 +154,16 @@ func TestSystemDifferencesPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	lock := enginetest.Lock()
-	lock.Labels = vocabulary.MustLabels("[shop] A shop\nversion: shops of 1900\ndiffers: A shop closes at night. | The sign on its door\ndiffers: It has \x1bno sign. | Nobody")
+	lock.Labels = vocabulary.MustLabels("[shop] A shop\nversion: shops of 1900\ndiffers: A shop closes at night. " +
+		"| The sign on its door\ndiffers: It has \x1bno sign. | Nobody")
 	m, err := newModel(Options{Open: s, Name: "lock", NoRecord: true}, script.Registry{lock})
 	if err != nil {
 		t.Fatal(err)
 	}
 	m.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	p := &program{t: t, m: m}
-	p.expect("S caveats").press("S").expect("where A shop differs", "This describes shops of 1900, unless another version", "A shop closes at night.", "│     The sign on its door", "It has")
+	p.expect("S caveats").press("S").expect("where A shop differs", "This describes shops of 1900, unless another version",
+		"A shop closes at night.", "│     The sign on its door", "It has")
 	if _, below, _ := strings.Cut(p.screenText(), "its door"); strings.Trim(strings.Split(below, "\n")[1], "│ ") != "" {
 		t.Errorf("want a blank line between two differences, got:\n%s", p.screenText())
 	}
@@ -176,7 +180,8 @@ func TestCustomNodeNamesAreShownAndAccepted(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := start(t, 200, 60, Options{Open: s, NoRecord: true}).stepTo(13).press("shift+tab", showAnswer, nextPage, "right")
-	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear", "web-us's Accept 2.web-us apple reaches db-eu-2")
+	p.expect("─ db-eu-2 ", "db-eu-2 (A2) · acceptor", "a broken promise (P1a): db-eu-2 accepted pear",
+		"web-us's Accept 2.web-us apple reaches db-eu-2")
 	p.press("v", "V").expect("db-eu-1", "web-us").press("V")
 	p.press("s").runCommands("crash db-eu-1").expect("db-eu-1 down", "db-eu-1 crashes")
 	if log := p.session().Journal.Text(); !strings.Contains(log, "\nyou crash A1 ") || !strings.Contains(log, "A1: db-eu-1") {
@@ -203,9 +208,11 @@ func TestCustomNodeNamesReplaceIDsInAllOutput(t *testing.T) {
 		}
 		var out strings.Builder
 		for what, err := range map[string]error{
-			"plain text": r.Text(&out, transcript.Options{}), "Mermaid": export.Diagram{Run: r, Stretch: export.Whole(r)}.Mermaid(&out), "ShiViz": export.ShiViz(&out, r, export.Whole(r)),
-			"SVG": export.Picture{Line: r.Line(), From: 1, To: r.End.Step}.SVG(&out), "handout": export.Handout{Runs: []*transcript.Run{r}}.Write(&out),
-			"figure": writeFigure(&out, r),
+			"plain text": r.Text(&out, transcript.Options{}), "Mermaid": export.Diagram{Run: r, Stretch: export.Whole(r)}.Mermaid(&out),
+			"ShiViz":  export.ShiViz(&out, r, export.Whole(r)),
+			"SVG":     export.Picture{Line: r.Line(), From: 1, To: r.End.Step}.SVG(&out),
+			"handout": export.Handout{Runs: []*transcript.Run{r}}.Write(&out),
+			"figure":  writeFigure(&out, r),
 		} {
 			if err != nil {
 				t.Errorf("%s: %s: %v", name, what, err)

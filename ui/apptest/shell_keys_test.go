@@ -58,8 +58,10 @@ func TestNewKeyYieldsToSettings(t *testing.T) {
 	if _, err := tui.FindKeyConflict(keys); err != nil {
 		t.Error(err)
 	}
-	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I", "I").expect("You dropped").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
-	openPresetWith(t, 120, 40, "stale-read", Options{Keys: keymap.Overrides{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
+	openFile(t, 120, 40, "testdata/lesson.synod", Options{Keys: keys}).press("enter").expect("I drop").press("I",
+		"I").expect("You dropped").press("ctrl+p").typeText("told").press("enter").expect("> Client operations")
+	openPresetWith(t, 120, 40, "stale-read",
+		Options{Keys: keymap.Overrides{"drop": {"I"}, "told": {"f9"}}}).press("f9").expect("> Client operations")
 }
 
 func TestPanesMentionReboundKeys(t *testing.T) {

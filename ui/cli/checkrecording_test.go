@@ -63,7 +63,8 @@ func TestCheckFailsEveryPinnedRecordingWithAViolation(t *testing.T) {
 func TestCheckFailsEveryRandomRunWithAViolation(t *testing.T) {
 	testenv.NeedLong(t, "it records and checks random runs")
 	clusters := []string{
-		"store --with -tombstones", "store --with -persist-before-ack", "store --with -compare-versions", "store --with -unknown-is-not-failed",
+		"store --with -tombstones", "store --with -persist-before-ack", "store --with -compare-versions",
+		"store --with -unknown-is-not-failed",
 		"paxos --with -persist-promise", "paxos --with -quorum-of-votes", "paxos --with -persist-tried", "paxos --with -check-promise",
 	}
 	violated := 0
@@ -98,7 +99,8 @@ func TestRecordingIsCheckedForWhatItHasViolated(t *testing.T) {
 		{"--property NO-STALE-AFTER-ACK", "no", "NO-STALE-AFTER-ACK"},
 		{"--at 1", "no", "NO-STALE-AFTER-ACK"},
 	} {
-		_, out := runMain(append([]string{"check", latestRecordings + "store-delete-comes-back.synod", "--json"}, strings.Fields(row.flags)...)...)
+		_, out := runMain(append([]string{"check", latestRecordings + "store-delete-comes-back.synod", "--json"},
+			strings.Fields(row.flags)...)...)
 		var got Checked
 		if err := json.Unmarshal([]byte(out), &got); err != nil || got.Answer != row.answer || got.Property != row.property {
 			t.Errorf("check %s: got %s about %s (%v), want %s about %s", row.flags, got.Answer, got.Property, err, row.answer, row.property)
@@ -127,7 +129,8 @@ func TestFileFromANewerReleaseSaysSo(t *testing.T) {
 			status, out := runOnText(strings.Replace(file, change[0], change[1], 1), "run", "-")
 			saysNewer := strings.Contains(out, "a newer synod wrote")
 			if status == 0 || saysNewer != (file == newer) {
-				t.Errorf("with %q: got status %d and\n%s\nwant an error that blames a newer synod: %t", change[1], status, out, file == newer)
+				t.Errorf("with %q: got status %d and\n%s\nwant an error that blames a newer synod: %t",
+					change[1], status, out, file == newer)
 			}
 		}
 	}

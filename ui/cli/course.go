@@ -22,7 +22,8 @@ import (
 var courseSubcommands = []string{"review", "reset", "export", "map"}
 
 func (a *app) courseCommand() *cobra.Command {
-	cmd := newCommand("course [LESSON | TRACK | review | reset [LESSON] | export | map] [--plain] [--layout NAME]", cobra.ArbitraryArgs, a.runCourse)
+	cmd := newCommand("course [LESSON | TRACK | review | reset [LESSON] | export | map] [--plain] [--layout NAME]",
+		cobra.ArbitraryArgs, a.runCourse)
 	a.addPlainFlag(cmd)
 	a.addScreenFlags(cmd)
 	return cmd
@@ -72,7 +73,8 @@ func findLesson(id string) (presets.Lesson, error) {
 	for _, track := range tracks.All() {
 		names = append(append(names, track.Name), track.Lessons...)
 	}
-	return presets.Lesson{}, usageErrorf("there is no lesson '%s'; expected %s; %ssynod course lists them", id, usertext.Nearest(id, names), suggestSearch(id))
+	return presets.Lesson{},
+		usageErrorf("there is no lesson '%s'; expected %s; %ssynod course lists them", id, usertext.Nearest(id, names), suggestSearch(id))
 }
 
 func (a *app) openLesson(id string) error {
@@ -91,7 +93,8 @@ func (a *app) openNextLesson() error {
 	if err != nil {
 		return err
 	}
-	if err := a.printLines("synod in plain mode. This is your next lesson; synod list shows all scenarios, and synod open NAME --plain opens one."); err != nil {
+	if err := a.printLines("synod in plain mode. This is your next lesson; " +
+		"synod list shows all scenarios, and synod open NAME --plain opens one."); err != nil {
 		return err
 	}
 	return a.openLesson(nextLesson(p))

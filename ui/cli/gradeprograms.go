@@ -112,7 +112,8 @@ func studentFolders(args, command []string) (folders []string, err error) {
 		}
 		before := len(folders)
 		for _, e := range entries {
-			if path := filepath.Join(arg, e.Name()); !strings.HasPrefix(e.Name(), ".") && !strings.HasPrefix(e.Name(), "__") && isFolder(path) {
+			if path := filepath.Join(arg, e.Name()); !strings.HasPrefix(e.Name(), ".") &&
+				!strings.HasPrefix(e.Name(), "__") && isFolder(path) {
 				folders = append(folders, path)
 			}
 		}
@@ -124,7 +125,8 @@ func studentFolders(args, command []string) (folders []string, err error) {
 }
 
 // gradeProgram grades the program in one folder. With --trace, it saves the failing run there.
-func (a *app) gradeProgram(ctx context.Context, workload, folder string, command []string, f *programGradeFlags, progress func(done float64)) (d gradeResult, err error) {
+func (a *app) gradeProgram(ctx context.Context, workload, folder string, command []string, f *programGradeFlags,
+	progress func(done float64)) (d gradeResult, err error) {
 	programs, err := subprocess.New(command, folder, func(line string) { a.warnf("%s: %s", folder, line) })
 	if err != nil {
 		return d, err
@@ -156,7 +158,8 @@ func (a *app) gradeProgram(ctx context.Context, workload, folder string, command
 	}
 	to := f.trace
 	to.path = filepath.Join(folder, f.trace.path)
-	return d, a.writeOutput(context.Background(), &to, generated.Trace("grade"), userdata.Text(findingScript(g.Trial, g.Failure).Hear(g.Failure.Start).Print()))
+	return d, a.writeOutput(context.Background(), &to, generated.Trace("grade"),
+		userdata.Text(findingScript(g.Trial, g.Failure).Hear(g.Failure.Start).Print()))
 }
 
 // gradeEffort is how much was tried on a program.
@@ -168,7 +171,8 @@ type gradeEffort struct {
 }
 
 func (e *gradeEffort) String() string {
-	return fmt.Sprintf("%s and %s with %s, seed %d", prose.Count(e.Trials, "trial", "trials"), prose.Count(e.Runs, "random run", "random runs"), prose.Count(e.Steps, "step", "steps"), e.Seed)
+	return fmt.Sprintf("%s and %s with %s, seed %d", prose.Count(e.Trials, "trial", "trials"),
+		prose.Count(e.Runs, "random run", "random runs"), prose.Count(e.Steps, "step", "steps"), e.Seed)
 }
 
 // programGradeFlags holds the options of synod grade for programs.

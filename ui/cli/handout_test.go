@@ -35,7 +35,9 @@ func TestEveryLessonHasAHandout(t *testing.T) {
 				t.Errorf("%s: steps after a question reveal its answer: %s", l.ID, asked)
 			}
 		}
-		if n := len(l.Questions()); !strings.Contains(page, fmt.Sprintf("**Question %d.**", n)) || !strings.Contains(answers, fmt.Sprintf("**Answer %d.** ", n)) || !strings.Contains(answers, fmt.Sprintf("The exercise, in %d steps:", l.Exercise().Head.Lesson.Par)) {
+		if n := len(l.Questions()); !strings.Contains(page, fmt.Sprintf("**Question %d.**", n)) ||
+			!strings.Contains(answers, fmt.Sprintf("**Answer %d.** ", n)) ||
+			!strings.Contains(answers, fmt.Sprintf("The exercise, in %d steps:", l.Exercise().Head.Lesson.Par)) {
 			t.Errorf("%s: questions, answers or the solution are missing\n%s", l.ID, page)
 		}
 		file := filepath.Join(t.TempDir(), "exercise.synod")
@@ -46,7 +48,8 @@ func TestEveryLessonHasAHandout(t *testing.T) {
 		if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if status := Main([]string{"grade", file, file}, strings.NewReader(""), &out, &errs); status != exitFailure || strings.Contains(out.String(), "solution:") {
+		if status := Main([]string{"grade", file, file}, strings.NewReader(""), &out, &errs); status != exitFailure ||
+			strings.Contains(out.String(), "solution:") {
 			t.Errorf("%s: grading the unsolved exercise gave status %d, want 1 and no solution: %s", l.ID, status, &errs)
 		}
 	}

@@ -72,7 +72,8 @@ func (a *app) writeProgramLab(dir string, force bool) error {
 			return err
 		}
 	}
-	return a.printLines("Created a lab in " + dir + "; its README.md describes it. Next, in its folder python or go: synod own -- ./run broadcast")
+	return a.printLines("Created a lab in " + dir +
+		"; its README.md describes it. Next, in its folder python or go: synod own -- ./run broadcast")
 }
 
 // programLabFiles returns the files of programLabArchive, as pairs of name and content.

@@ -29,9 +29,11 @@ type Waits struct {
 // livenessConflicts maps each flag that cannot be used in a liveness check to the reason. They ask
 // another question, or reduce the search in a way that could hide a cycle.
 var livenessConflicts = map[string]string{
-	"goal": "asks a different question", "unknown": "asks a different question", "node": "asks a different question", "property": "asks a different question",
-	"invariant": "asks a different question", "rpc": "omits steps that a liveness check needs", "symmetry": "omits states that a liveness check needs",
-	"workers": "has no effect on a liveness check, which uses one worker",
+	"goal": "asks a different question", "unknown": "asks a different question",
+	"node": "asks a different question", "property": "asks a different question",
+	"invariant": "asks a different question", "rpc": "omits steps that a liveness check needs",
+	"symmetry": "omits states that a liveness check needs",
+	"workers":  "has no effect on a liveness check, which uses one worker",
 }
 
 // livenessFlag returns the name of the flag that asks for a liveness check. It rejects flags that
@@ -84,7 +86,8 @@ func (a *app) checkLiveness(cmd *cobra.Command, arg string, sf *searchFlags) err
 
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss), skippedSteps: ss.skippedSteps, replacedCalls: ss.replacedCalls}
+	plan := &searchPlan{world: w, at: ss.at, menu: ss.menu, options: o, query: sf.buildQuery(ss),
+		skippedSteps: ss.skippedSteps, replacedCalls: ss.replacedCalls}
 
 	// Ever checks that every fair run reaches the goal. The answer reports the time and memory that this takes.
 	r, err := plan.measure(func() (*explore.Report, error) {
@@ -134,7 +137,8 @@ func (sf *searchFlags) livenessStartState(ss *searchStart) (*engine.World, error
 		}
 	}
 	if network == engine.SentSet {
-		return nil, usageErrorf("liveness cannot be checked on --net %s, which redelivers old messages forever; expected %s or %s", engine.SentSet, engine.Bag, engine.Fifo)
+		return nil, usageErrorf("liveness cannot be checked on --net %s, which redelivers old messages forever; expected %s or %s",
+			engine.SentSet, engine.Bag, engine.Fifo)
 	}
 	if err := sf.validateForNetwork(network); err != nil {
 		return nil, err

@@ -35,7 +35,8 @@ func forkPrograms(programs *subprocess.Programs) stress.Fork {
 
 // findingScript returns a finding as a file that fails when it is run.
 func findingScript(title string, f *stress.Finding) *script.Script {
-	s := &script.Script{Head: script.Head{Version: script.LanguageVersion, Title: title, Protocol: maelstrom.Name, Config: f.Start.System().Config()}}
+	s := &script.Script{Head: script.Head{Version: script.LanguageVersion, Title: title,
+		Protocol: maelstrom.Name, Config: f.Start.System().Config()}}
 	for _, c := range f.Run {
 		s.Entries = append(s.Entries, script.Entry{Kind: script.Choose, Choice: c})
 	}
@@ -164,7 +165,8 @@ func (a *app) usesDeepSearch() bool {
 	deep := true
 	a.programs.cmd.Flags().Visit(func(f *pflag.Flag) {
 		isFault := slices.Contains(boundFlags[:], f.Name) && f.Value.String() != "0"
-		deep = deep && !isFault && !slices.Contains([]string{"call", "timed", "never", "assume", "at", "limit", "off", "with", "no-repair"}, f.Name)
+		deep = deep && !isFault &&
+			!slices.Contains([]string{"call", "timed", "never", "assume", "at", "limit", "off", "with", "no-repair"}, f.Name)
 	})
 	return deep
 }
@@ -191,7 +193,8 @@ func (a *app) deepSearchOptions(ss *searchStart, sf *searchFlags) (o stress.Opti
 	if sf.property != "" && sf.property != "all" {
 		p := modelcheck.Property(ss.world.System(), sf.property)
 		if p == nil {
-			return o, usageErrorf("there is no property '%s'; expected %s", sf.property, usertext.Nearest(sf.property, propertyNames(ss.world.System())))
+			return o, usageErrorf("there is no property '%s'; expected %s", sf.property,
+				usertext.Nearest(sf.property, propertyNames(ss.world.System())))
 		}
 		o.Property = p.ID
 	}
@@ -219,7 +222,8 @@ func (a *app) runDeepSearch(ss *searchStart, sf *searchFlags) error {
 	if err != nil {
 		return usageErrorf("%w", err)
 	}
-	r := &explore.WalkReport{Runs: found.Runs, Steps: found.Steps, Seed: o.Seed, Score: make(engine.Score, len(ss.world.System().Properties()))}
+	r := &explore.WalkReport{Runs: found.Runs, Steps: found.Steps, Seed: o.Seed,
+		Score: make(engine.Score, len(ss.world.System().Properties()))}
 	copy(r.Score, found.Score)
 	var file *script.Script
 	var writeErr, stopped error
@@ -228,7 +232,8 @@ func (a *app) runDeepSearch(ss *searchStart, sf *searchFlags) error {
 		r.Broken, r.Why, r.Run, r.Found, r.Trace = f.Property, f.Why, found.Runs, f.Found, f.Run
 		file = findingScript(fmt.Sprintf("A violation of %s, from random runs with seed %d", f.Property.ID, o.Seed), f)
 		if recording := *file; sf.trace.isFile() {
-			writeErr = a.writeOutput(context.Background(), &sf.trace, generated.Trace("walk"), userdata.Text(recording.Hear(f.Start).Print()))
+			writeErr = a.writeOutput(context.Background(), &sf.trace, generated.Trace("walk"),
+				userdata.Text(recording.Hear(f.Start).Print()))
 		}
 	} else {
 		r.Unjudged = found.Undecided(o.Property)

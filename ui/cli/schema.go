@@ -35,11 +35,13 @@ func headerSchema() any {
 		"network":  jsonObject{"enum": script.Networks()},
 		"menu":     menu, "check": menu,
 		"off": list, "never": list, "properties": list, "start": list, "solution": list, "sources": list,
-		"hints": jsonObject{"anyOf": []jsonObject{several(script.Hints, script.Hints), {"type": "array", "items": inParts("hints"), "minItems": 1}}},
+		"hints": jsonObject{"anyOf": []jsonObject{several(script.Hints, script.Hints),
+			{"type": "array", "items": inParts("hints"), "minItems": 1}}},
 		"needs": oneOrMany(inParts("needs")), "lost": oneOrMany(inParts("lost")),
 		"names": jsonObject{"type": "object", "additionalProperties": text},
 		"speed": jsonObject{"type": "number", "minimum": 0.1, "maximum": 100}, "pauses": enumSchema(true, false),
-		"begin": integerSchema(0, 0), "end": integerSchema(0, 0), "figure": jsonObject{"type": []string{"integer", "string"}}, "guided": enumSchema(true, false), "moves": enumSchema(true, false), "encoding": integerSchema(1, 0), "par": integerSchema(1, 0),
+		"begin": integerSchema(0, 0), "end": integerSchema(0, 0), "figure": jsonObject{"type": []string{"integer", "string"}},
+		"guided": enumSchema(true, false), "moves": enumSchema(true, false), "encoding": integerSchema(1, 0), "par": integerSchema(1, 0),
 	}
 	properties := jsonObject{}
 	for _, key := range script.HeadKeys() {

@@ -54,17 +54,23 @@ func (sf *searchFlags) addTo(cmd *cobra.Command, defaultProperty string) {
 	f.BoolVar(&sf.noRepair, "no-repair", false, "crashed hosts stay down, and cut links stay cut")
 	f.BoolVar(&sf.timers, "timers", false, "let timers fire at any time, even if the file says fire: false, and early in a liveness check")
 	f.StringArrayVar(&sf.limits, "limit", nil, "NAME=N: a protocol-specific bound, such as ballots=2")
-	f.StringArrayVar(&sf.never, "never", nil, "exclude a step, such as 'crash S1', 'fire * election' or\n'fire S2 election while up(\"S1\")'")
+	f.StringArrayVar(&sf.never, "never", nil,
+		"exclude a step, such as 'crash S1', 'fire * election' or\n'fire S2 election while up(\"S1\")'")
 	f.StringArrayVar(&sf.calls, "call", nil, "allow a call in addition to the file's, such as 'c1 get k'")
-	f.BoolVar(&sf.inOrder, "in-order", false, "make the calls one after another, in the order given, each after the one before it has succeeded")
-	f.StringArrayVar(&sf.assume, "assume", nil, "change the start state: 'S2 wiped', a start line such as 'A1 promised 2.P2',\nor a late copy of an earlier message, such as 'A2>P2 promise'")
+	f.BoolVar(&sf.inOrder, "in-order", false,
+		"make the calls one after another, in the order given, each after the one before it has succeeded")
+	f.StringArrayVar(&sf.assume, "assume", nil,
+		"change the start state: 'S2 wiped', a start line such as 'A1 promised 2.P2',\n"+
+			"or a late copy of an earlier message, such as 'A2>P2 promise'")
 	f.StringArrayVar(&sf.off, "off", nil, "a rule to switch off")
 	f.StringVar(&sf.property, "property", "", "the property to check, or all; by default, "+defaultProperty)
 	sf.trace.option = "--trace"
 	f.StringVar(&sf.trace.path, "trace", "", "write the counterexample or witness run to this file")
 	sf.trace.addForceFlag(cmd)
 	f.BoolVar(&sf.asJSON, "json", false, "print the result as JSON")
-	f.StringVar(&sf.at, "at", "", "where to start: a step, a mark, a point such as b7, or end; by default, the start of a\nscenario, or its mark check-start, and the end of a recording")
+	f.StringVar(&sf.at, "at", "",
+		"where to start: a step, a mark, a point such as b7, or end; by default, the start of a\n"+
+			"scenario, or its mark check-start, and the end of a recording")
 	f.DurationVar(&sf.timeout, "timeout", 0, "stop after this time, such as 30s")
 }
 

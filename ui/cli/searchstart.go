@@ -178,7 +178,8 @@ func (ss *searchStart) moveTo(at string) error {
 	}
 	p := findPoint(r, at)
 	if p == nil {
-		return usageErrorf("--at %s is not a point of the run; expected a step from 0 to %d, a mark, a point such as b7, or %s", at, r.End.Step, tui.AtEnd)
+		return usageErrorf("--at %s is not a point of the run; expected a step from 0 to %d, a mark, a point such as b7, or %s",
+			at, r.End.Step, tui.AtEnd)
 	}
 
 	ss.world = p.World

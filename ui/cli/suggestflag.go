@@ -30,7 +30,8 @@ var outputExtensions = []string{"gif", "png", "svg", "html", "cast"}
 
 // expectedValues describes the values of the flag types whose own errors quote Go's parsers.
 var expectedValues = map[string]string{
-	"bool": "true or false", "int": "a whole number", "int64": "a whole number", "uint": "a whole number from 0", "uint64": "a whole number from 0",
+	"bool": "true or false", "int": "a whole number", "int64": "a whole number",
+	"uint": "a whole number from 0", "uint64": "a whole number from 0",
 	"float64": "a number, such as 2 or 0.5", "duration": "a time with its unit, such as 2s or 500ms",
 }
 

@@ -23,7 +23,8 @@ var echoTool = engine.Tool{
 		{Name: "from", Help: "a source", Kind: engine.File, Default: "here", Choices: []string{"here"}},
 	},
 	Run: func(c engine.ToolCall) (engine.ToolAnswer, error) {
-		said := fmt.Sprintf("%v %v %v %v %v %v", c.Int("n"), c.Float("share"), c.Word("colour"), c.Words("list"), c.Bool("loud"), c.Words("from"))
+		said := fmt.Sprintf("%v %v %v %v %v %v", c.Int("n"), c.Float("share"), c.Word("colour"),
+			c.Words("list"), c.Bool("loud"), c.Words("from"))
 		return engine.ToolAnswer{Doc: panel.Doc{panel.Text{{Text: said}}}, Data: said}, nil
 	},
 }

@@ -336,7 +336,8 @@ func (r *repl) takeNumbered(number int) {
 			continue
 		}
 		if row.Prompt {
-			r.refuse("it needs arguments; type: %s %s", r.formatChoice(row.Choice), strings.TrimPrefix(narrate.Usage(row.Spec), row.Choice.Kind+" "))
+			r.refuse("it needs arguments; type: %s %s", r.formatChoice(row.Choice),
+				strings.TrimPrefix(narrate.Usage(row.Spec), row.Choice.Kind+" "))
 			return
 		}
 
@@ -488,7 +489,8 @@ func (r *repl) printHistory(name string) {
 	case name != "" && !slices.Contains(names, name):
 		r.refuse("there is no history '%s'; expected %s.", name, usertext.Nearest(name, names))
 	default:
-		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed, Name: name, Asks: r.session.Lesson.Question() != nil})
+		r.printSentences(history.View{At: at, Delayed: r.session.Sim.Instructions().Delayed,
+			Name: name, Asks: r.session.Lesson.Question() != nil})
 	}
 }
 

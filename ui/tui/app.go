@@ -98,8 +98,10 @@ func newApp(o Options, protocols script.Registry) *app {
 	if o.inBrowser() {
 		shell = *o.Shell
 	}
-	a.env = runview.Env{Protocols: protocols, Program: o.Program, NoRecord: o.NoRecord, Yield: shell.Rest, Motion: o.Motion, BoxLinks: o.BoxLinks, ASCII: o.ASCII}
-	a.keyConfig = keymap.Config{Overrides: o.Keys, Globals: a.globalActions(), ASCII: o.ASCII, Browser: o.inBrowser(), CanSuspend: canSuspend}
+	a.env = runview.Env{Protocols: protocols, Program: o.Program, NoRecord: o.NoRecord, Yield: shell.Rest,
+		Motion: o.Motion, BoxLinks: o.BoxLinks, ASCII: o.ASCII}
+	a.keyConfig = keymap.Config{Overrides: o.Keys, Globals: a.globalActions(), ASCII: o.ASCII,
+		Browser: o.inBrowser(), CanSuspend: canSuspend}
 	a.defaultKeys = []keymap.Table{a.Bind(runscreen.DefaultKeys()), a.Bind(scenariolist.DefaultKeys())}
 	a.prompts, a.animator = prompt.NewEditor(a), animation.New(a)
 	if o.Lecture != nil {
@@ -117,7 +119,8 @@ func newApp(o Options, protocols script.Registry) *app {
 	a.runScreen = runscreen.New(a, runscreen.Config{
 		Env: &a.env, Layout: layout.ParseMode(o.Layout),
 		Playlist: list,
-		Speed:    o.Speed, Replay: o.Replay, NoHold: o.NoHold, ASCII: o.ASCII, Browser: o.inBrowser(), Lecture: a.lecture, Follower: a.follower,
+		Speed:    o.Speed, Replay: o.Replay, NoHold: o.NoHold, ASCII: o.ASCII,
+		Browser: o.inBrowser(), Lecture: a.lecture, Follower: a.follower,
 	})
 	return a
 }

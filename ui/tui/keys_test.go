@@ -26,7 +26,8 @@ func TestKeyTablesHaveUniqueKeysAndDescriptions(t *testing.T) {
 				actions[key] = b.Action
 			}
 			if c := b.Command(); c.Help == "" || textwidth.Cells(c.Name) > 34 || !unicode.IsUpper(rune(c.Name[0])) {
-				t.Errorf("%s: got title %q and sentence %q, want a capitalized title of at most 34 cells, and a line in actions.txt", b.Action, c.Name, c.Help)
+				t.Errorf("%s: got title %q and sentence %q, want a capitalized title of at most 34 cells, and a line in actions.txt",
+					b.Action, c.Name, c.Help)
 			}
 		}
 	}

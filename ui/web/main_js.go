@@ -27,7 +27,8 @@ func Main() {
 	debug.SetMemoryLimit(memoryLimit)
 	host := js.Global().Get("synod")
 	script.BuiltAt = script.TimeOfVersion(host.Get("version").String())
-	o := tui.Options{Program: "synod " + host.Get("version").String(), Motion: !host.Get("still").Bool(), Theme: host.Get("theme").String(), Layout: host.Get("layout").String()}
+	o := tui.Options{Program: "synod " + host.Get("version").String(), Motion: !host.Get("still").Bool(),
+		Theme: host.Get("theme").String(), Layout: host.Get("layout").String()}
 	for i, scenes := 0, host.Get("scenes"); i < scenes.Length(); i++ {
 		o.Offer = append(o.Offer, readScene(scenes.Index(i))...)
 	}
@@ -46,7 +47,8 @@ func Main() {
 		Answer: func(question, answer int) { host.Call("answer", question, answer) },
 	}
 	p, err := NewPage(o, func(f Frame) {
-		host.Call("draw", f.Rows, f.Colours, f.Title, f.Said, f.Selected, f.Address, f.IsUnsaved, f.X, f.Y, f.Mouse, f.Buttons, f.Least[0], f.Least[1])
+		host.Call("draw", f.Rows, f.Colours, f.Title, f.Said, f.Selected, f.Address, f.IsUnsaved,
+			f.X, f.Y, f.Mouse, f.Buttons, f.Least[0], f.Least[1])
 	})
 	if err != nil {
 		host.Call("fail", err.Error())

@@ -11,7 +11,8 @@ import (
 // ChosenKind declares the fact that a quorum has accepted a value in the ballot that is its key.
 func ChosenKind() engine.FactKind {
 	return engine.FactKind{
-		ID: votes.Chosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen: {value} in {key}", Predicate: "chosen",
+		ID: votes.Chosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen",
+		Says: "chosen: {value} in {key}", Predicate: "chosen",
 		Quorum: votes.Choosers, DescribeQuorum: AcceptQuorum,
 		Headline: "★ {value} is chosen{again} in ballot {key}.",
 		Reason:   "A quorum ({quorum}) has accepted it in that ballot. That alone makes it chosen, whether or not any node knows it.",

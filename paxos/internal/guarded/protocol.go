@@ -41,7 +41,8 @@ func Properties() []engine.Property {
 	const source = "Burrows, The Chubby lock service, 2006, §2.4"
 	return []engine.Property{
 		{ID: "MUTEX", Name: "one holder at a time", Short: "one holder", Source: source,
-			Statement: "Mutual exclusion: the resource accepts no write from an earlier lock holder after one from a later holder.", Reads: []string{factWrote}, OnFact: checkMutex},
+			Statement: "Mutual exclusion: the resource accepts no write from an earlier lock holder after one from a later holder.",
+			Reads:     []string{factWrote}, OnFact: checkMutex},
 		{ID: "SOME-FENCED", Name: "an old holder is rejected", Short: "refused", Sometimes: true, Source: source,
 			Statement: "The resource rejects a write with an old fencing token.", Reads: []string{factFenced}, OnFact: votes.Reached},
 	}
@@ -61,7 +62,8 @@ func checkMutex(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	case top.Kind == "":
 		return engine.Verdict{}
 	case ParseToken(top.Key) > ParseToken(fresh.Key):
-		return engine.Breaks(fmt.Sprintf("%s accepted '%s', written with %s, after '%s', written with %s", fresh.Node, fresh.Value, fresh.Key, top.Value, top.Key))
+		return engine.Breaks(fmt.Sprintf("%s accepted '%s', written with %s, after '%s', written with %s",
+			fresh.Node, fresh.Value, fresh.Key, top.Value, top.Key))
 	}
 	return engine.Holds()
 }

@@ -18,7 +18,8 @@ func Reached(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }
 func P1a(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	top, promised := before.Top(Promise, fresh.Node)
 	if b, _ := ballot.ParseAt(fresh.Key); promised && b.Less(ballot.Parse(top.Key)) {
-		return engine.Breaks(fmt.Sprintf("%s accepted %s in %s after it had promised %s", fresh.Node, quoteIfSpaced(fresh.Value), fresh.Key, top.Key))
+		return engine.Breaks(fmt.Sprintf("%s accepted %s in %s after it had promised %s",
+			fresh.Node, quoteIfSpaced(fresh.Value), fresh.Key, top.Key))
 	}
 	return engine.Holds()
 }
@@ -27,10 +28,12 @@ func P1a(before engine.Facts, fresh engine.Fact) engine.Verdict {
 func OneValue(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(Vote, fresh.Key) {
 		if f.Value != fresh.Value && f.Node == fresh.Node {
-			return engine.Breaks(fmt.Sprintf("%s accepted both %s and %s", f.Node, quoteIfSpaced(f.Value), quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s accepted both %s and %s", f.Node, quoteIfSpaced(f.Value),
+				quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
 		}
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("%s accepted %s but %s accepted %s", f.Node, quoteIfSpaced(f.Value), fresh.Node, quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s accepted %s but %s accepted %s", f.Node, quoteIfSpaced(f.Value),
+				fresh.Node, quoteIfSpaced(fresh.Value))).At("in " + fresh.Key)
 		}
 	}
 	return engine.Holds()
@@ -112,7 +115,8 @@ func Learn(before engine.Facts, fresh engine.Fact) engine.Verdict {
 
 // Pairs calls judge on each pair of a Chosen fact and a fact of the given kinds in which one of the
 // two is fresh. It returns the first violation or, without one, Holds if any pair holds.
-func Pairs(before engine.Facts, fresh engine.Fact, judge func(chosen, f engine.Fact) engine.Verdict, kinds ...string) (verdict engine.Verdict) {
+func Pairs(before engine.Facts, fresh engine.Fact,
+	judge func(chosen, f engine.Fact) engine.Verdict, kinds ...string) (verdict engine.Verdict) {
 	judgePair := func(chosen, f engine.Fact) bool {
 		if v := judge(chosen, f); v.State > verdict.State {
 			verdict = v

@@ -21,7 +21,8 @@ func (c *cluster) parseStart(lines []string) (st startState, err error) {
 	for _, line := range lines {
 		words := strings.Fields(line)
 		switch {
-		case len(words) != 3 || !slices.Contains(c.servers, engine.NodeID(words[0])) || words[1] != "holds" || !usertext.IsWord(words[2]) || words[2] == Nothing:
+		case len(words) != 3 || !slices.Contains(c.servers, engine.NodeID(words[0])) || words[1] != "holds" ||
+			!usertext.IsWord(words[2]) || words[2] == Nothing:
 			err = fmt.Errorf("'%s'; expected a server and a value, such as 'S1 holds 0'", line)
 		case st.value.Cast() && st.value.Value != words[2]:
 			err = fmt.Errorf("'%s'; another server holds %s, and there is only one start value", line, st.value.Value)

@@ -32,8 +32,10 @@ func Protocol() *engine.Protocol {
 		Title: "CASPaxos", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText, ballot.Terms),
 		Params: []engine.Param{
-			{Name: "proposers", Singular: "proposer", Help: "number of proposers", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
-			{Name: "acceptors", Singular: "acceptor", Help: "number of acceptors", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
+			{Name: "proposers", Singular: "proposer", Help: "number of proposers",
+				Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
+			{Name: "acceptors", Singular: "acceptor", Help: "number of acceptors",
+				Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 			{Name: "quorum", Help: "quorums: " + sets.Forms, Kind: engine.Words, Default: "majority"},
 			{Name: "piggyback", Kind: engine.Bool, Default: "false",
 				Help: "piggyback the proposer's next Prepare on its Accept, which saves a round trip"},

@@ -44,7 +44,8 @@ func (c *cluster) parseStartLine(d *startState, words []string) error {
 	b := ballot.Parse(words[2])
 	p := slices.Index(c.proposers, b.By)
 	if b.String() != words[2] || b.Round < 1 || b.Round > maxRound || p < 0 {
-		return fmt.Errorf("'%s' is not a ballot; expected a round from 1 to %d and a proposer, such as 1.%s", words[2], maxRound, c.proposers[0])
+		return fmt.Errorf("'%s' is not a ballot; expected a round from 1 to %d and a proposer, such as 1.%s",
+			words[2], maxRound, c.proposers[0])
 	}
 	a := slices.Index(c.acceptors, engine.NodeID(words[0]))
 	switch what := words[1]; {

@@ -37,8 +37,9 @@ func (c *cluster) safetyProperties() []engine.Property {
 		{ID: "ONE-VOTE", Name: "one vote per ballot", Source: sourcePaper,
 			Statement: "No acceptor votes for two values in one ballot.", Reads: []string{factVote}, OnFact: checkOneVote},
 		{ID: "P2b", Name: "P2b", Breach: "a conflicting proposal (P2b)", Source: sourcePaper,
-			Statement: "Once a value is chosen, no higher ballot is opened to all proposals, and any value proposed in one is the chosen value.",
-			Reads:     []string{factOpen, factFree, factBound, factChosen}, OnFact: checkP2b},
+			Statement: "Once a value is chosen, no higher ballot is opened to all proposals, " +
+				"and any value proposed in one is the chosen value.",
+			Reads: []string{factOpen, factFree, factBound, factChosen}, OnFact: checkP2b},
 	}
 }
 
@@ -62,13 +63,16 @@ func (c *cluster) reachabilityProperties() []engine.Property {
 			Statement: "A classic quorum votes for one value.", Reads: []string{factChosen},
 			OnFact: reachedIf(func(f engine.Fact) bool { return !isFast(ballot.Parse(f.Key)) })},
 		{ID: "SOME-COLLIDED", Name: "a collision", Sometimes: true, Source: sourcePaper,
-			Statement: "The votes of a fast ballot are split so that no value can be chosen in it.", Reads: []string{factCollided}, OnFact: votes.Reached},
+			Statement: "The votes of a fast ballot are split so that no value can be chosen in it.",
+			Reads:     []string{factCollided}, OnFact: votes.Reached},
 		{ID: "SOME-BOUND", Name: "a value is adopted", Sometimes: true, Source: sourcePaper,
 			Statement: "A coordinator must propose a value that may have been chosen.", Reads: []string{factBound}, OnFact: votes.Reached},
 		{ID: "SOME-FREE", Name: "a ballot is free after votes", Sometimes: true, Source: sourcePaper,
-			Statement: "A coordinator receives earlier votes and can tell that nothing was chosen.", Reads: []string{factFree}, OnFact: votes.Reached},
+			Statement: "A coordinator receives earlier votes and can tell that nothing was chosen.",
+			Reads:     []string{factFree}, OnFact: votes.Reached},
 		{ID: "SOME-LEARNT", Name: "a value is learned", Sometimes: true, Source: "Paxos Made Simple §2.3",
-			Statement: "A proposer, a coordinator or a learner learns the chosen value.", Reads: []string{factLearnt}, Listeners: 1, OnFact: votes.Reached},
+			Statement: "A proposer, a coordinator or a learner learns the chosen value.",
+			Reads:     []string{factLearnt}, Listeners: 1, OnFact: votes.Reached},
 	}
 }
 

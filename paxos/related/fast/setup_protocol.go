@@ -43,7 +43,8 @@ func Protocol() *engine.Protocol {
 // paramSpecs declares the protocol's configuration parameters.
 func paramSpecs() []engine.Param {
 	return []engine.Param{
-		{Name: "coordinators", Singular: "coordinator", Help: "number of coordinators", Kind: engine.Int, Default: "1", Min: 1, Max: members.Most},
+		{Name: "coordinators", Singular: "coordinator", Help: "number of coordinators",
+			Kind: engine.Int, Default: "1", Min: 1, Max: members.Most},
 		{Name: "proposers", Singular: "proposer", Help: "number of proposers", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 		{Name: "acceptors", Singular: "acceptor", Help: "number of acceptors", Kind: engine.Int, Default: "4", Min: 1, Max: members.Most},
 		{Name: "learners", Singular: "learner", Help: "number of learners", Kind: engine.Int, Default: "1", Max: members.Most},

@@ -64,7 +64,8 @@ func (c *cluster) parseStartLine(d *startState, words []string) error {
 func (c *cluster) parseBallot(word string) (Ballot, error) {
 	b := ballot.Parse(word)
 	if b.String() != word || b.Round < 1 || b.Round > maxRound || !slices.Contains(c.coordinators, b.By) {
-		return b, fmt.Errorf("'%s' is not a ballot; expected a round from 1 to %d and a coordinator, such as 1.%s", word, maxRound, c.coordinators[0])
+		return b, fmt.Errorf("'%s' is not a ballot; expected a round from 1 to %d and a coordinator, such as 1.%s",
+			word, maxRound, c.coordinators[0])
 	}
 	return b, nil
 }

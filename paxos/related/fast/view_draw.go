@@ -79,5 +79,6 @@ func acceptorHeld(n engine.Node) votes.Held {
 
 // coordinatorSays returns the caption of a coordinator.
 func coordinatorSays() func(engine.Node) []string {
-	return declare.Phrases("{tried} {phase|idle}", "proposes {accepting}", "promises {promises}", "accepted {accepted}", "reported {reported}")
+	return declare.Phrases("{tried} {phase|idle}", "proposes {accepting}", "promises {promises}",
+		"accepted {accepted}", "reported {reported}")
 }

@@ -33,7 +33,8 @@ func factKinds() []engine.FactKind {
 		{ID: factFinalized, Says: "{node} finalized {value}"},
 		{ID: factDropped, Milestone: true, Says: "{node} drops {value}"},
 		{ID: factRead, Done: "read", Says: "{node} answers a read with {value}"},
-		{ID: factDecided, Done: "decided", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value}", Predicate: "decided"},
+		{ID: factDecided, Done: "decided", Glyph: "★", Milestone: true, Decision: "decided",
+			Says: "decided: {value}", Predicate: "decided"},
 	}
 }
 
@@ -85,8 +86,9 @@ func (c *cluster) properties() []engine.Property {
 		{ID: "ONE-LEADER-PER-EPOCH", Name: "one writer per epoch", Short: "one writer", Source: sourceManager,
 			Statement: "An epoch has one writer.", Reads: []string{factEpoch}, OnFact: checkOneWriterPerEpoch},
 		{ID: "NO-STALE-AFTER-ACK", Name: "no stale read", Breach: "a stale read", Source: "Apache Hadoop, HDFSHighAvailabilityWithQJM.md",
-			Statement: "A read from a NameNode reflects every edit acknowledged before it: no deleted file appears, and every created file does.",
-			Reads:     []string{factRead}, OnFact: checkNoStaleRead},
+			Statement: "A read from a NameNode reflects every edit acknowledged before it: " +
+				"no deleted file appears, and every created file does.",
+			Reads: []string{factRead}, OnFact: checkNoStaleRead},
 		{ID: "SOME-WRITER", Name: "a writer is established", Source: sourceManager, Sometimes: true,
 			Statement: "A majority promises an epoch to a NameNode.", Reads: []string{factEpoch}, OnFact: votes.Reached},
 		{ID: "SOME-DURABLE", Name: "an edit is durable", Source: sourceManager, Sometimes: true,
@@ -94,7 +96,8 @@ func (c *cluster) properties() []engine.Property {
 		{ID: "SOME-DECIDED", Name: "a segment is decided", Source: sourceManager, Sometimes: true,
 			Statement: "A segment is decided.", Reads: []string{factDecided}, OnFact: votes.Reached},
 		{ID: "SOME-DROPPED", Name: "edits are truncated", Source: sourceJournal, Sometimes: true,
-			Statement: "Recovery truncates transactions that a JournalNode had written.", Reads: []string{factDropped}, OnFact: votes.Reached},
+			Statement: "Recovery truncates transactions that a JournalNode had written.",
+			Reads:     []string{factDropped}, OnFact: votes.Reached},
 	}
 }
 
@@ -211,7 +214,8 @@ func checkNoStaleRead(before engine.Facts, fresh engine.Fact) (verdict engine.Ve
 			switch {
 			case r.epoch == headerEpoch: // not a client's edit
 			case r.epoch > shown.epoch || r.last > shown.last:
-				return engine.Breaks(fmt.Sprintf("%s shows a client the files as of edit %d, but %s had acknowledged edit %s before. If that deleted a file, the client still sees it",
+				return engine.Breaks(fmt.Sprintf("%s shows a client the files as of edit %d, but %s had acknowledged edit %s before. "+
+					"If that deleted a file, the client still sees it",
 					fresh.Node, shown.last, f.Node, formatRange(r.first, r.last)))
 			default:
 				verdict = engine.Holds()
@@ -253,7 +257,8 @@ func checkPromiseKept(id engine.NodeID, before, after engine.Node) engine.Verdic
 			return breaks("accepts "+formatRange(d.first, d.last), d.epoch)
 		}
 	}
-	if old, _ := was.segments.get(was.openSegment); was.openSegment != 0 && was.openSegment == cur.openSegment && len(was.recoveries) == len(cur.recoveries) {
+	if old, _ := was.segments.get(was.openSegment); was.openSegment != 0 && was.openSegment == cur.openSegment &&
+		len(was.recoveries) == len(cur.recoveries) {
 		now, _ := cur.segments.get(cur.openSegment)
 		for _, epoch := range now.epochs[min(len(old.epochs), len(now.epochs)):] {
 			if epoch != headerEpoch && epoch < was.lastPromisedEpoch {

@@ -31,7 +31,8 @@ func Protocol() *engine.Protocol {
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
 			{Name: "namenodes", Singular: "namenode", Help: "NameNodes", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
-			{Name: "journalnodes", Singular: "journalnode", Help: "JournalNodes", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
+			{Name: "journalnodes", Singular: "journalnode", Help: "JournalNodes",
+				Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 			{Name: "begin", Kind: engine.Word, Default: "active", Choices: []string{"active", "standby"},
 				Help: "active: NN1 is the writer of epoch 1, with its first segment open; standby: there is no writer"},
 			{Name: "fencing", Kind: engine.Word, Default: "none", Choices: []string{"none", "kill"},

@@ -8,7 +8,8 @@ import (
 )
 
 func (j journalnode) AppendTo(b []byte) []byte {
-	for _, n := range []int{j.lastPromisedEpoch, j.lastWriterEpoch, j.openSegment, j.serial, j.download.epoch, j.download.serial, j.download.segment, j.download.last} {
+	for _, n := range []int{j.lastPromisedEpoch, j.lastWriterEpoch, j.openSegment, j.serial, j.download.epoch,
+		j.download.serial, j.download.segment, j.download.last} {
 		b = engine.AppendInt(b, int64(n))
 	}
 	b = engine.AppendString(engine.AppendString(b, j.download.source), string(j.download.writer))
@@ -36,13 +37,15 @@ func (j journalnode) Fields() []engine.Field {
 		fields[4].Text = "segment " + itoa(j.openSegment)
 	}
 	if f := j.download; f.writer != "" {
-		fields = append(fields, engine.Field{ID: "downloads", Text: fmt.Sprintf("segment %d from %s for %s", f.segment, f.source, f.writer)})
+		fields = append(fields, engine.Field{ID: "downloads",
+			Text: fmt.Sprintf("segment %d from %s for %s", f.segment, f.source, f.writer)})
 	}
 	return fields
 }
 
 func (n namenode) AppendTo(b []byte) []byte {
-	for _, x := range []int{int(n.phase), n.epoch, n.serial, int(n.succeeded), int(n.failed), int(n.outOfSync), n.segment, n.last, n.batchSize, int(n.unfenced)} {
+	for _, x := range []int{int(n.phase), n.epoch, n.serial, int(n.succeeded), int(n.failed),
+		int(n.outOfSync), n.segment, n.last, n.batchSize, int(n.unfenced)} {
 		b = engine.AppendInt(b, int64(x))
 	}
 	for _, x := range []int{n.best.last, n.best.acceptedInEpoch, n.best.lastWriterEpoch} {

@@ -82,13 +82,15 @@ func (c *cluster) drawLog(w *engine.World, selected engine.NodeID) panel.Doc {
 	for _, id := range c.journalnodes {
 		j := w.Node(id).(journalnode)
 		row := panel.GridRow{Label: panel.Span{Text: string(id), Node: string(id), Bold: id == selected}}
-		row.Cells = append(row.Cells, panel.Span{Text: itoa(j.lastPromisedEpoch)}, panel.Span{Text: itoa(j.lastWriterEpoch)}, panel.Span{Text: j.recoveries.String()})
+		row.Cells = append(row.Cells, panel.Span{Text: itoa(j.lastPromisedEpoch)},
+			panel.Span{Text: itoa(j.lastWriterEpoch)}, panel.Span{Text: j.recoveries.String()})
 		for tx := range last {
 			row.Cells = append(row.Cells, j.txCell(w.Facts(), tx+1))
 		}
 		grid.Rows = append(grid.Rows, row)
 	}
-	return panel.Doc{grid, panel.Text{{Text: "Below each transaction: its writer's epoch. s: start of a segment, the same on each node. f: finalized. Highlighted: differs from what was decided."}}}
+	return panel.Doc{grid, panel.Text{{Text: "Below each transaction: its writer's epoch. s: start of a segment, the same on each node. " +
+		"f: finalized. Highlighted: differs from what was decided."}}}
 }
 
 func (j journalnode) txCell(facts engine.Facts, tx int) panel.Span {

@@ -29,7 +29,8 @@ func factKinds() []engine.FactKind {
 		{ID: factAgain, Says: "{key} repeats the proposal of {value}"},
 		{ID: factVote, Done: "accepted", Says: "{node} accepted {value} in {key}"},
 		{
-			ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "decided", Says: "decided: {value} in {key}", Predicate: "decided",
+			ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "decided",
+			Says: "decided: {value} in {key}", Predicate: "decided",
 			Quorum: votes.Choosers, DescribeQuorum: card.AcceptQuorum,
 			Headline: "★ Decided in ballot {key}: {value}.",
 			Reason:   "A quorum ({quorum}) has accepted that proposal. A replica's row changes only when it gets a commit.",

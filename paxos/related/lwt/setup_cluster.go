@@ -35,7 +35,8 @@ type cluster struct {
 	awaitCommit            bool // the client's response waits for the commit
 	onlyQuorum             bool // a coordinator contacts one quorum, which rotates by round
 	// Rules that can be switched off; see rules.txt.
-	checkPromise, finishInProgress, commitBeforeNext, emptyProposal, emptyScrubs, honestOutcome, incompletePromises, eachVoter, repairRow bool
+	checkPromise, finishInProgress, commitBeforeNext, emptyProposal, emptyScrubs,
+	honestOutcome, incompletePromises, eachVoter, repairRow bool
 }
 
 func newCluster(cfg engine.Config) (*cluster, error) {

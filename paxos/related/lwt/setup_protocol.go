@@ -37,8 +37,10 @@ func Protocol() *engine.Protocol {
 		Title: "Lightweight transactions", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
-			{Name: "coordinators", Singular: "coordinator", Help: "number of coordinators", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
-			{Name: "replicas", Singular: "replica", Help: "number of replicas of the partition", Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
+			{Name: "coordinators", Singular: "coordinator", Help: "number of coordinators",
+				Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
+			{Name: "replicas", Singular: "replica", Help: "number of replicas of the partition",
+				Kind: engine.Int, Default: "3", Min: 1, Max: members.Most},
 			{Name: "quorum", Help: "quorums: " + sets.Forms, Kind: engine.Words, Default: "majority"},
 			{Name: "contact", Kind: engine.Word, Default: "all", Choices: []string{"all", "quorum"}, Most: "all",
 				Help: "which replicas a coordinator sends to: all, or one quorum, a different one in each round"},
@@ -54,7 +56,8 @@ func Protocol() *engine.Protocol {
 				Column: 0, Hue: true, Clock: true, Calls: callSpecs(),
 				Timers: []engine.TimerSpec{
 					{Name: retryTimer, Ticks: [2]int{110, 200}, Help: "retry with a higher ballot"},
-					{Name: timeoutTimer, Timeout: true, Ticks: [2]int{400, 400}, Bar: true, Help: "stop waiting and report the outcome to the client"},
+					{Name: timeoutTimer, Timeout: true, Ticks: [2]int{400, 400}, Bar: true,
+						Help: "stop waiting and report the outcome to the client"},
 				}},
 			{ID: "replica", Plural: "replicas", Column: 1, Hub: true, Alike: true, Strip: replicaStrip()},
 		},

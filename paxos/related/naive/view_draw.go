@@ -21,7 +21,8 @@ var majorityText string
 func (c *cluster) drawMajority(*engine.World, engine.NodeID) panel.Doc {
 	paragraphs := strings.Split(strings.TrimSpace(majorityText), "\n\n")
 	n := len(c.nodes)
-	return panel.Doc{unwrapParagraph(paragraphs[0]), c.intersectionTable(n), unwrapParagraph(paragraphs[1]), majorityTable(n), unwrapParagraph(paragraphs[2])}
+	return panel.Doc{unwrapParagraph(paragraphs[0]), c.intersectionTable(n), unwrapParagraph(paragraphs[1]),
+		majorityTable(n), unwrapParagraph(paragraphs[2])}
 }
 
 // unwrapParagraph returns s as panel text, with line breaks replaced by spaces.

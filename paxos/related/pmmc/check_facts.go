@@ -31,10 +31,13 @@ func factKinds() []engine.FactKind {
 		{ID: factCommand, Done: "proposed", Says: "{node} proposes {value} in {key}", FormatValue: describeCommand},
 		{ID: factPromise, Says: "{node} has adopted {key}", Less: votes.ByBallot},
 		{ID: factVote, Done: "accepted", Says: "{node} has accepted {value} in {key}", FormatValue: describeCommand},
-		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen for slot {key}: {value}", Predicate: "chosen for slot {key}", Quorum: slotChoosers, FormatValue: describeCommand,
-			Headline: "{value} is chosen for slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.", Mark: "★ slot {key}"},
+		{ID: factChosen, Done: "chosen", Glyph: "★", Milestone: true, Decision: "chosen", Says: "chosen for slot {key}: {value}",
+			Predicate: "chosen for slot {key}", Quorum: slotChoosers, FormatValue: describeCommand,
+			Headline: "{value} is chosen for slot {key}.", Reason: "{quorum}, a majority, accepted it in the same ballot.",
+			Mark: "★ slot {key}"},
 		{ID: factDecided, Done: "decided", Says: "{node} knows that slot {key} is {value}", FormatValue: describeCommand},
-		{ID: factPerformed, Done: "performed", Glyph: "✓", Milestone: true, Says: "{node} performs slot {key}: {value}", FormatValue: describeCommand},
+		{ID: factPerformed, Done: "performed", Glyph: "✓", Milestone: true,
+			Says: "{node} performs slot {key}: {value}", FormatValue: describeCommand},
 		{ID: factPreempted, Milestone: true, Says: "{node} is preempted: {value} is above {key}"},
 	}
 }

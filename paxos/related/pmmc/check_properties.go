@@ -22,7 +22,8 @@ func (c *cluster) properties() []engine.Property {
 		engine.Property{ID: "SOME-PREEMPTED", Name: "a leader is preempted", Sometimes: true, Source: sourcePaper + "§3",
 			Statement: "Some leader learns of a higher ballot than its own.", Reads: []string{factPreempted}, OnFact: votes.Reached},
 		engine.Property{ID: "SOME-BOUND", Name: "a value is adopted", Sometimes: true, Source: sourcePaper + "§2.3",
-			Statement: "A second ballot proposes a command for a slot that already has an accepted one.", Reads: []string{factCommand}, OnFact: reachedReproposal},
+			Statement: "A second ballot proposes a command for a slot that already has an accepted one.",
+			Reads:     []string{factCommand}, OnFact: reachedReproposal},
 	)
 }
 
@@ -34,11 +35,13 @@ func (c *cluster) safetyProperties() []engine.Property {
 		{ID: "AGREE", Name: "agreement in each slot", Source: "Paxos Made Simple §2.1",
 			Statement: "No two different commands are chosen for one slot.", Reads: []string{factChosen}, OnFact: checkAgreement},
 		{ID: "LEARN", Name: "decided is chosen", Source: "Paxos Made Simple §2.1",
-			Statement: "A replica considers a command decided only if it was chosen for that slot.", Reads: []string{factDecided}, OnFact: checkLearntIsChosen},
+			Statement: "A replica considers a command decided only if it was chosen for that slot.",
+			Reads:     []string{factDecided}, OnFact: checkLearntIsChosen},
 		{ID: "VALID", Name: "validity", Source: "Paxos Made Simple §2.1",
 			Statement: "Only a command that a client sent is chosen.", Reads: []string{factChosen}, OnFact: checkValidity},
 		{ID: "PREFIX", Name: "in slot order", Source: sourcePaper + "§2.1, R2 and R3",
-			Statement: "A replica performs a slot's command only after those of all slots before it.", Reads: []string{factPerformed}, OnFact: checkInOrder},
+			Statement: "A replica performs a slot's command only after those of all slots before it.",
+			Reads:     []string{factPerformed}, OnFact: checkInOrder},
 		{ID: "EXACTLY-ONCE", Name: "performed once", Source: sourcePaper + "§2.1",
 			Statement: "No replica performs a command twice.", Reads: []string{factPerformed}, OnFact: checkPerformedOnce},
 		{ID: "R5", Name: "within the window", Source: sourcePaper + "§2.1, R5",
@@ -48,7 +51,8 @@ func (c *cluster) safetyProperties() []engine.Property {
 		{ID: "A2", Name: "only in the adopted ballot", Source: sourcePaper + "§2.2, A2",
 			Statement: "An acceptor accepts a pvalue only in the ballot it has adopted.", Reads: []string{factVote}, OnFact: checkA2},
 		{ID: "A4", Name: "one command per ballot and slot", Source: sourcePaper + "§2.2, A4; §2.3",
-			Statement: "All pvalues accepted in one ballot for one slot have the same command.", Reads: []string{factVote}, OnFact: votes.OneValue},
+			Statement: "All pvalues accepted in one ballot for one slot have the same command.",
+			Reads:     []string{factVote}, OnFact: votes.OneValue},
 		{ID: "A5", Name: "chosen stays chosen", Source: sourcePaper + "§2.2, A5; §2.3",
 			Statement: "Once a majority has accepted a command for a slot, commanders of higher ballots propose the same command.",
 			Reads:     []string{factCommand}, OnFact: c.checkA5},
@@ -70,7 +74,8 @@ func reachedReproposal(before engine.Facts, fresh engine.Fact) engine.Verdict {
 func checkReplicasAgree(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	for f := range before.With(factDecided, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("%s has %s but %s has %s", f.Node, f.Value, fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s has %s but %s has %s", f.Node, f.Value,
+				fresh.Node, fresh.Value)).At("in slot " + fresh.Key)
 		}
 	}
 	return engine.Holds()
@@ -91,12 +96,14 @@ func checkLearntIsChosen(before engine.Facts, fresh engine.Fact) engine.Verdict 
 	if before.Has(engine.Fact{Kind: factChosen, Key: fresh.Key, Value: fresh.Value}) {
 		return engine.Holds()
 	}
-	return engine.Breaks(fmt.Sprintf("%s considers %s decided in slot %s, but no majority has accepted it", fresh.Node, fresh.Value, fresh.Key))
+	return engine.Breaks(fmt.Sprintf("%s considers %s decided in slot %s, but no majority has accepted it",
+		fresh.Node, fresh.Value, fresh.Key))
 }
 
 // checkValidity checks that every chosen command was sent by a client.
 func checkValidity(before engine.Facts, fresh engine.Fact) engine.Verdict {
-	if before.Has(engine.Fact{Kind: factRequest, Node: parseCommand(fresh.Value).clientID(), Key: parseCommand(fresh.Value).ID, Value: fresh.Value}) {
+	if before.Has(engine.Fact{Kind: factRequest, Node: parseCommand(fresh.Value).clientID(),
+		Key: parseCommand(fresh.Value).ID, Value: fresh.Value}) {
 		return engine.Holds()
 	}
 	return engine.Breaks(fmt.Sprintf("%s is chosen for slot %s, but no client sent it", fresh.Value, fresh.Key))
@@ -185,7 +192,8 @@ func (c *cluster) checkA5(before engine.Facts, fresh engine.Fact) engine.Verdict
 		switch {
 		case !lower.Less(b) || !c.quorum.Has(votes.For(c.acceptors, before, f.Key, f.Value)):
 		case f.Value != fresh.Value:
-			return engine.Breaks(fmt.Sprintf("%s is chosen for slot %d in %s, but %s proposes %s in %s", f.Value, slot, lower, fresh.Node, fresh.Value, b))
+			return engine.Breaks(fmt.Sprintf("%s is chosen for slot %d in %s, but %s proposes %s in %s",
+				f.Value, slot, lower, fresh.Node, fresh.Value, b))
 		default:
 			verdict = engine.Holds()
 		}

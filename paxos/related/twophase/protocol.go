@@ -33,7 +33,8 @@ func Protocol() *engine.Protocol {
 		Title: "Two-phase commit", About: aboutText,
 		Terms: vocabulary.MustTerms(termsText),
 		Params: []engine.Param{
-			{Name: "databases", Singular: "database", Help: "number of participating databases", Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
+			{Name: "databases", Singular: "database", Help: "number of participating databases",
+				Kind: engine.Int, Default: "2", Min: 1, Max: members.Most},
 		},
 		Roles: []engine.Role{
 			{ID: "coordinator", Plural: "coordinators", Workload: engine.Workload{Next: commitOnce}, Column: 0,

@@ -23,8 +23,10 @@ const (
 
 func factKinds() []engine.FactKind {
 	return append([]engine.FactKind{
-		{ID: factEstablished, Glyph: "♛", Milestone: true, Decision: "established", Says: "{node} leads epoch {key}, and its history has {value}", FormatValue: describeText},
-		{ID: factDelivered, Done: "delivered", Glyph: "★", Milestone: true, Decision: "committed", Says: "{node} delivers {value}, as its transaction {key}", FormatValue: describeText},
+		{ID: factEstablished, Glyph: "♛", Milestone: true, Decision: "established",
+			Says: "{node} leads epoch {key}, and its history has {value}", FormatValue: describeText},
+		{ID: factDelivered, Done: "delivered", Glyph: "★", Milestone: true, Decision: "committed",
+			Says: "{node} delivers {value}, as its transaction {key}", FormatValue: describeText},
 		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} removes {value}", FormatValue: describeText},
 		{ID: factWoken, Done: "woken", Says: "{node} wakes {value}, with transaction {key}"},
 		{ID: factHolds, Glyph: "◆", Milestone: true, Says: "{node} believes that it holds the lock, with {key}"},
@@ -44,10 +46,12 @@ func (c *cluster) properties() []engine.Property {
 			Statement: "No two peers deliver different transactions at the same position.",
 			Reads:     []string{factDelivered}, OnFact: checkAgreement},
 		{ID: "ONE-TXN-PER-ZXID", Name: "one transaction per zxid", Short: "numbers", Source: sourceSpec,
-			Statement: "No two different transactions with the same zxid are delivered.", Reads: []string{factDelivered}, OnFact: checkOneTxnPerZxid},
+			Statement: "No two different transactions with the same zxid are delivered.",
+			Reads:     []string{factDelivered}, OnFact: checkOneTxnPerZxid},
 		{ID: "PRIMARY-ORDER", Name: "primary order", Short: "order", Source: sourceSpec,
-			Statement: "A peer delivers a leader's transactions in that leader's order, without gaps, and before those of any later leader.",
-			Reads:     []string{factDelivered}, OnFact: checkPrimaryOrder},
+			Statement: "A peer delivers a leader's transactions in that leader's order, " +
+				"without gaps, and before those of any later leader.",
+			Reads: []string{factDelivered}, OnFact: checkPrimaryOrder},
 		{ID: "PREFIX", Name: "delivered stays", Short: "delivered stays", Source: sourceInternals,
 			Statement: "The transactions that a peer has delivered remain a prefix of its history.", OnNode: checkDeliveredPrefix},
 		{ID: "ONE-LEADER-PER-EPOCH", Name: "one leader per epoch", Short: "one leader", Source: sourceSpec,
@@ -63,7 +67,8 @@ func (c *cluster) properties() []engine.Property {
 			Statement: "A transaction that one leader proposed is not delivered until a later leader takes over.",
 			Reads:     []string{factDelivered}, OnFact: checkInherited},
 		{ID: "SOME-CUT", Name: "a history is truncated", Sometimes: true, Source: sourceInternals,
-			Statement: "A peer removes transactions that its leader does not have.", Reads: []string{factTruncated}, OnFact: holdsOnAnyFact},
+			Statement: "A peer removes transactions that its leader does not have.",
+			Reads:     []string{factTruncated}, OnFact: holdsOnAnyFact},
 	}
 	if c.hasTree {
 		all = append(all, lockProperties()...)
@@ -110,7 +115,8 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factDelivered, fresh.Key) {
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("%s delivered %s but %s delivers %s", f.Node, describeText(f.Value), fresh.Node, describeText(fresh.Value))).At("at position " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s delivered %s but %s delivers %s", f.Node, describeText(f.Value),
+				fresh.Node, describeText(fresh.Value))).At("at position " + fresh.Key)
 		}
 		if f.Node != fresh.Node {
 			verdict = engine.Holds()
@@ -147,7 +153,8 @@ func checkPrimaryOrder(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	}
 	switch {
 	case now.counter > 1 && last.zxid != (zxid{now.epoch, now.counter - 1}):
-		return engine.Breaks(fmt.Sprintf("%s delivers %s without having delivered transaction %s", fresh.Node, now.describe(), zxid{now.epoch, now.counter - 1}))
+		return engine.Breaks(fmt.Sprintf("%s delivers %s without having delivered transaction %s",
+			fresh.Node, now.describe(), zxid{now.epoch, now.counter - 1}))
 	case now.epoch <= last.epoch && now.counter == 1:
 		return engine.Breaks(fmt.Sprintf("%s delivers %s after %s", fresh.Node, now.describe(), last.describe()))
 	}
@@ -163,7 +170,8 @@ func checkDeliveredPrefix(id engine.NodeID, before, after engine.Node) engine.Ve
 	}
 	now := after.(peer)
 	if persistent.CommonPrefix(was.history, now.history) < was.committed {
-		return engine.Breaks(fmt.Sprintf("%s had delivered %s, but its history now has %s", id, was.history[:was.committed].describe(), now.history.describe()))
+		return engine.Breaks(fmt.Sprintf("%s had delivered %s, but its history now has %s", id,
+			was.history[:was.committed].describe(), now.history.describe()))
 	}
 	return engine.Holds()
 }
@@ -207,7 +215,8 @@ func checkHistoryHasAll(established engine.Fact, all iter.Seq[engine.Fact]) (ver
 		}
 		position, _ := strconv.Atoi(delivered.Key)
 		if inPlace := position <= len(txns) && txns[position-1] == delivered.Value; !inPlace && !slices.Contains(txns, delivered.Value) {
-			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s leads epoch %s without it", delivered.Node, describeText(delivered.Value), established.Node, established.Key))
+			return engine.Breaks(fmt.Sprintf("%s delivered %s, but %s leads epoch %s without it", delivered.Node,
+				describeText(delivered.Value), established.Node, established.Key))
 		}
 		verdict = engine.Holds()
 	}

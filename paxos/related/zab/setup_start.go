@@ -16,7 +16,8 @@ const startLineHint = "a line such as 'p1 logged tea@1.1'"
 // is not checked for reachability.
 func (c *cluster) applyStartLines(lines []string, specs []engine.NodeSpec) error {
 	if len(lines) > 0 && c.startsWithLeader {
-		return &engine.ConfigError{Key: "start", Err: fmt.Errorf("with a leader at the start histories are empty; expected begin: looking, or no start lines")}
+		return &engine.ConfigError{Key: "start",
+			Err: fmt.Errorf("with a leader at the start histories are empty; expected begin: looking, or no start lines")}
 	}
 	epoch := 0
 	for _, line := range lines {
@@ -59,7 +60,8 @@ func (c *cluster) applyStartLine(line string, specs []engine.NodeSpec) (txn, err
 	i := slices.IndexFunc(specs, func(s engine.NodeSpec) bool { return s.ID == engine.NodeID(words[0]) })
 	p := specs[i].Node.(peer)
 	if t.String() != words[2] || !usertext.IsWord(t.value) || t.counter < 1 || t.epoch < 1 || t.compare(p.history.lastZxid()) <= 0 {
-		return txn{}, fmt.Errorf("'%s' is not a transaction that follows %s; expected a value and a zxid, such as tea@1.1", words[2], p.history.lastZxid())
+		return txn{}, fmt.Errorf("'%s' is not a transaction that follows %s; expected a value and a zxid, such as tea@1.1",
+			words[2], p.history.lastZxid())
 	}
 	p = p.appendTxns(t)
 	p.flushed = len(p.history)

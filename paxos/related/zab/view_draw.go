@@ -50,7 +50,8 @@ func (c *cluster) drawHistories(w *engine.World, selected engine.NodeID) panel.D
 	for _, id := range c.peers {
 		p := w.Node(id).(peer)
 		row := panel.GridRow{Label: panel.Span{Text: string(id), Node: string(id), Bold: id == selected}}
-		row.Cells = append(row.Cells, panel.Span{Text: itoa(p.acceptedEpoch)}, panel.Span{Text: itoa(p.currentEpoch)}, panel.Span{Text: p.roleText()})
+		row.Cells = append(row.Cells, panel.Span{Text: itoa(p.acceptedEpoch)},
+			panel.Span{Text: itoa(p.currentEpoch)}, panel.Span{Text: p.roleText()})
 		for i := range longest {
 			row.Cells = append(row.Cells, historyCell(p, leader, i))
 		}

@@ -113,7 +113,8 @@ func (r Report) availabilityTable() panel.Table {
 		t.Rows = append(t.Rows, panel.Cells(phrase(line.id), strconv.Itoa(line.r), strconv.Itoa(line.w)))
 	}
 	for i, d := range r.Reads.Down {
-		t.Rows = append(t.Rows, panel.Cells(phrase("row-down", prose.Digits(d.P)), prose.Digits(d.Probability), prose.Digits(r.Writes.Down[i].Probability)))
+		t.Rows = append(t.Rows, panel.Cells(phrase("row-down", prose.Digits(d.P)),
+			prose.Digits(d.Probability), prose.Digits(r.Writes.Down[i].Probability)))
 	}
 	return t
 }
@@ -226,13 +227,15 @@ func (r Report) stalenessDoc() panel.Doc {
 	if r.BackInTime.Writes == 1 {
 		id = "back-one"
 	}
-	return panel.Doc{t, panel.Paragraph(phrase(id, prose.Digits(r.BackInTime.Writes), prose.Digits(r.BackInTime.Probability), prose.Digits(r.BackInTime.NothingNew)))}
+	return panel.Doc{t, panel.Paragraph(phrase(id, prose.Digits(r.BackInTime.Writes),
+		prose.Digits(r.BackInTime.Probability), prose.Digits(r.BackInTime.NothingNew)))}
 }
 
 // glossaryDoc defines each figure and cites its source.
 func (r Report) glossaryDoc() panel.Doc {
 	var doc panel.Doc
-	for _, id := range []string{"meaning-minimal", "meaning-resilience", "meaning-down", "meaning-load", "meaning-capacity", "meaning-missed"} {
+	for _, id := range []string{"meaning-minimal", "meaning-resilience", "meaning-down",
+		"meaning-load", "meaning-capacity", "meaning-missed"} {
 		w := phrases.Find(id)
 		if r.phases && id == "meaning-missed" {
 			continue

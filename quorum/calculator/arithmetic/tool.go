@@ -21,7 +21,8 @@ const nodePrefix = "A"
 // Tool returns the declaration of the command synod quorum.
 func Tool() engine.Tool {
 	return engine.Tool{Name: "quorum", Help: helpText, Run: runTool, Params: []engine.Param{
-		{Name: "n", Help: "number of nodes; default: 3, or as many as --weights, --grid or --sets has", Kind: engine.Int, Min: 1, Max: sets.Max},
+		{Name: "n", Help: "number of nodes; default: 3, or as many as --weights, --grid or --sets has",
+			Kind: engine.Int, Min: 1, Max: sets.Max},
 		{Name: "r", Help: "read quorums: a number of nodes or votes, majority, or with --grid a shape such as rows", Kind: engine.Words},
 		{Name: "w", Help: "write quorums, in the same notation; both default to majority", Kind: engine.Words},
 		{Name: "weights", Help: "the votes of each node, such as 2,1,1", Kind: engine.Words},
@@ -33,10 +34,12 @@ func Tool() engine.Tool {
 		{Name: "read-capacity", Help: "reads per second that a node can serve: one number, or one per node", Kind: engine.Words},
 		{Name: "write-capacity", Help: "the same for writes", Kind: engine.Words},
 		{Name: "versions", Help: "how many versions a read may miss; default: a few common values", Kind: engine.Int, Min: 1, Max: 1000},
-		{Name: "writes-between", Help: "number of writes of a key between two reads by a client", Kind: engine.Float, Default: "1", Max: 1000},
+		{Name: "writes-between", Help: "number of writes of a key between two reads by a client",
+			Kind: engine.Float, Default: "1", Max: 1000},
 		{Name: "partition", Help: "the sides of a partition, such as A1+A2,A3; a node that is not listed is down", Kind: engine.Words},
 		{Name: "paxos", Help: "use Paxos terms: reads are Phase 1, writes are Phase 2", Kind: engine.Bool, Default: "false"},
-		{Name: "example", Help: "an example or exercise from the literature, with its answer; other flags modify it", Kind: engine.Word, Choices: exampleNames()},
+		{Name: "example", Help: "an example or exercise from the literature, with its answer; other flags modify it",
+			Kind: engine.Word, Choices: exampleNames()},
 	}}
 }
 

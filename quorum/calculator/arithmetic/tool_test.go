@@ -57,9 +57,11 @@ func TestTextbookExamples(t *testing.T) {
 			t.Errorf("%s: %v", c.line, err)
 			continue
 		}
-		if r.ReadWrite.Always != c.meet || r.WriteWrite.Always != c.writes || r.Reads.Resilience != c.reads || r.Writes.Resilience != c.writesResilient {
+		if r.ReadWrite.Always != c.meet || r.WriteWrite.Always != c.writes || r.Reads.Resilience != c.reads ||
+			r.Writes.Resilience != c.writesResilient {
 			t.Errorf("%s: intersection %v, %v and resilience %d, %d; want %v, %v and %d, %d", c.line,
-				r.ReadWrite.Always, r.WriteWrite.Always, r.Reads.Resilience, r.Writes.Resilience, c.meet, c.writes, c.reads, c.writesResilient)
+				r.ReadWrite.Always, r.WriteWrite.Always, r.Reads.Resilience, r.Writes.Resilience,
+				c.meet, c.writes, c.reads, c.writesResilient)
 		}
 	}
 }
@@ -132,7 +134,8 @@ func TestInvalidFlagsAreRejected(t *testing.T) {
 
 // FuzzAsk runs the tool with arbitrary flags.
 func FuzzAsk(f *testing.F) {
-	for _, line := range []string{"n=5 r=2 w=4", "weights=2,1,1 r=2 w=3 p=0.5", "grid=2x3 r=rows w=cover-rows", "sets=A1+A2/A2", "partition=A1,A2 reads=0", "sets=+,/ n=2"} {
+	for _, line := range []string{"n=5 r=2 w=4", "weights=2,1,1 r=2 w=3 p=0.5", "grid=2x3 r=rows w=cover-rows",
+		"sets=A1+A2/A2", "partition=A1,A2 reads=0", "sets=+,/ n=2"} {
 		f.Add(line)
 	}
 	f.Fuzz(func(t *testing.T, line string) {

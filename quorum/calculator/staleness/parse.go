@@ -42,7 +42,8 @@ func Text(latency string) string {
 }
 
 // syntaxHelp describes the latency syntax, for error messages.
-const syntaxHelp = "a name, a file, or an expression such as 'exp(0.5)', '90% pareto(1, 2) + 10% constant(20)', 'W = exp(0.1); ARS = exp(1); far = 75'"
+const syntaxHelp = "a name, a file, or an expression such as 'exp(0.5)', '90% pareto(1, " +
+	"2) + 10% constant(20)', 'W = exp(0.1); ARS = exp(1); far = 75'"
 
 // Parse parses a latency model: a built-in name, one distribution for all four messages, or
 // assignments such as "W = exp(0.1); ARS = exp(1)".
@@ -160,7 +161,8 @@ func parseCall(text string) (Dist, error) {
 		}
 		words := strings.Split(inside, ",")
 		if !closed || len(words) != len(c.args) {
-			return nil, fmt.Errorf("'%s' is not a valid distribution; expected %s with %d argument(s) in parentheses", text, name, len(c.args))
+			return nil, fmt.Errorf("'%s' is not a valid distribution; expected %s with %d argument(s) in parentheses",
+				text, name, len(c.args))
 		}
 		args := make([]float64, len(words))
 		for i, w := range words {

@@ -131,7 +131,8 @@ func formatPercent(x float64) string {
 // Doc returns the report for display.
 func (r Report) Doc() panel.Doc {
 	doc := panel.Doc{
-		panel.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W), prose.Number(r.Trials), fmt.Sprint(r.Seed))),
+		panel.Paragraph(phrase("head", strconv.Itoa(r.N), strconv.Itoa(r.R), strconv.Itoa(r.W),
+			prose.Number(r.Trials), fmt.Sprint(r.Seed))),
 		panel.Paragraph(phrase("latencies", r.Latency)),
 	}
 	for _, t := range r.Times {
@@ -139,7 +140,8 @@ func (r Report) Doc() panel.Doc {
 		if t.Messages != allLegs {
 			which = strings.Join(strings.Split(t.Messages, ""), ", ")
 		}
-		doc = append(doc, panel.Paragraph(phrase("read", prose.Number(t.Count), which, formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
+		doc = append(doc, panel.Paragraph(phrase("read", prose.Number(t.Count), which,
+			formatMs(t.Least), formatMs(t.Median), formatMs(t.Greatest))))
 	}
 	if len(r.ReadAs) > 0 {
 		doc = append(doc, panel.Paragraph(strings.Join(r.ReadAs, " ")))
@@ -165,7 +167,8 @@ func (r Report) Doc() panel.Doc {
 func (r Report) consistencyTable() panel.Table {
 	t := panel.Table{Head: []string{"ms after the write", "P(consistent) %", "95 % interval"}}
 	for _, i := range r.Consistent {
-		t.Rows = append(t.Rows, panel.Cells(prose.Digits(i.T), formatPercent(i.Probability), formatPercent(i.Low)+" to "+formatPercent(i.High)))
+		t.Rows = append(t.Rows, panel.Cells(prose.Digits(i.T), formatPercent(i.Probability),
+			formatPercent(i.Low)+" to "+formatPercent(i.High)))
 	}
 	return t
 }
@@ -174,7 +177,8 @@ func (r Report) consistencyTable() panel.Table {
 func (r Report) visibilityTable() panel.Table {
 	t := panel.Table{Head: []string{"consistent reads", "ms after the write", "95 % interval"}}
 	for _, u := range r.Within {
-		cells := panel.Cells(strconv.FormatFloat(100*u.Part, 'f', -1, 64)+" %", prose.Digits(u.T), prose.Digits(u.Low)+" to "+prose.Digits(u.High))
+		cells := panel.Cells(strconv.FormatFloat(100*u.Part, 'f', -1, 64)+" %", prose.Digits(u.T),
+			prose.Digits(u.Low)+" to "+prose.Digits(u.High))
 		switch {
 		case u.Few:
 			cells[1].Text, cells[2].Text = "", phrase("few", prose.Number(int(100/(1-u.Part)+0.5)))

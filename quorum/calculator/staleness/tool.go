@@ -21,11 +21,14 @@ func Tool() engine.Tool {
 		{Name: "n", Help: "N: replicas per key", Kind: engine.Int, Default: "3", Min: 1, Max: maxReplicas},
 		{Name: "r", Help: "R: replies that a read waits for", Kind: engine.Int, Default: "1", Min: 1, Max: maxReplicas},
 		{Name: "w", Help: "W: acks that a write waits for", Kind: engine.Int, Default: "1", Min: 1, Max: maxReplicas},
-		{Name: "latency", Help: "message latency: a name, a file, or an expression such as 'exp(0.5)'", Kind: engine.File, Default: "lnkd-disk", Choices: Names()},
-		{Name: "t", Help: "times after the write to report, in ms, such as 1,10,100; default: where the result changes", Kind: engine.Words},
+		{Name: "latency", Help: "message latency: a name, a file, or an expression such as 'exp(0.5)'",
+			Kind: engine.File, Default: "lnkd-disk", Choices: Names()},
+		{Name: "t", Help: "times after the write to report, in ms, such as 1,10,100; default: where the result changes",
+			Kind: engine.Words},
 		{Name: "trials", Help: "number of trials", Kind: engine.Int, Default: "1000000", Min: 1, Max: 1e9},
 		{Name: "seed", Help: "random seed; the same seed gives the same result", Kind: engine.Int, Default: "1", Max: math.MaxInt},
-		{Name: "workers", Singular: "worker", Help: "number of parallel workers; 0: one per processor. It does not affect the result", Kind: engine.Int, Default: "0", Max: 1024},
+		{Name: "workers", Singular: "worker", Help: "number of parallel workers; 0: one per processor. It does not affect the result",
+			Kind: engine.Int, Default: "0", Max: 1024},
 	}}
 }
 

@@ -84,7 +84,8 @@ func runWithFlags(fields ...string) (Report, panel.Doc, error) {
 
 func TestToolReportsAndValidates(t *testing.T) {
 	r, doc, err := runWithFlags("latency=measured|7", "trials=1000", "t=0|1", "n=2")
-	if err != nil || len(doc) == 0 || len(r.Consistent) != 2 || r.Consistent[0].Probability != 1 || r.ReadMs[2].Ms != 14 || r.Latency != "measured" {
+	if err != nil || len(doc) == 0 || len(r.Consistent) != 2 || r.Consistent[0].Probability != 1 ||
+		r.ReadMs[2].Ms != 14 || r.Latency != "measured" {
 		t.Errorf("constant 7 ms: got %+v, %v; want two times, consistent at once, and reads of 14 ms", r, err)
 	}
 	r, _, err = runWithFlags("trials=20000")
@@ -110,7 +111,8 @@ func TestToolReportsAndValidates(t *testing.T) {
 
 // FuzzLatency runs the tool with arbitrary latency expressions and files.
 func FuzzLatency(f *testing.F) {
-	for _, text := range append(Names(), "nr;ms\n1;1.234,5\n2;#N/A\n", "1,5 ms\n\"2,5\",3", "W\tARS\n1\t2", "W = exp(1); ARS = 30% constant(0) + 70% pareto(1, 0.1); far = 1e6", "1 2 3\nW: 4", "100% 5") {
+	for _, text := range append(Names(), "nr;ms\n1;1.234,5\n2;#N/A\n", "1,5 ms\n\"2,5\",3", "W\tARS\n1\t2",
+		"W = exp(1); ARS = 30% constant(0) + 70% pareto(1, 0.1); far = 1e6", "1 2 3\nW: 4", "100% 5") {
 		f.Add(text, false)
 		f.Add(text, true)
 	}

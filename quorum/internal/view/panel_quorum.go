@@ -46,7 +46,8 @@ func (s *Cluster) availabilityTable(w *engine.World, keys []string, reads, write
 			}
 		}
 		t.Rows = append(t.Rows, []panel.Span{
-			{Text: key}, {Text: strconv.Itoa(up.Size()) + " of " + strconv.Itoa(s.TotalReplicas())}, quorumSpan(reads.Has(up)), quorumSpan(writes.Has(up)),
+			{Text: key}, {Text: strconv.Itoa(up.Size()) + " of " + strconv.Itoa(s.TotalReplicas())},
+			quorumSpan(reads.Has(up)), quorumSpan(writes.Has(up)),
 		})
 	}
 	return t
@@ -77,7 +78,8 @@ func (row decisionRow) level() string {
 // drawDecisions draws the result of a read of three replicas, and the reply that decides it, for
 // each combination of options and each reply order. The configured row is marked.
 func (s *Cluster) drawDecisions(*engine.World, engine.NodeID) panel.Doc {
-	doc := panel.Doc{panel.Text{{Text: "n is a not-found reply and v a reply with the value, in order of arrival; @2: decided at the second reply. " +
+	doc := panel.Doc{panel.Text{{Text: "n is a not-found reply and v a reply with the value, " +
+		"in order of arrival; @2: decided at the second reply. " +
 		"Marked: the current parameters."}}}
 	grid := panel.Grid{Columns: replyOrders}
 	for _, row := range s.decisionRows() {

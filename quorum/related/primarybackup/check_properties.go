@@ -38,9 +38,11 @@ func factKinds() []engine.FactKind {
 		{ID: factJoined, Says: "admitted, with its previous epoch: {value}"},
 		{ID: factLeads, Says: "{node} leads epoch {key} with the log {value}"},
 		{ID: factCommitted, Done: "committed", Says: "{node} knows that {value} is committed, at {key}"},
-		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed", Says: "acknowledged: {value} at offset {key}", Predicate: "acknowledged"},
+		{ID: factAcked, Done: "acknowledged", Glyph: "★", Milestone: true, Decision: "committed",
+			Says: "acknowledged: {value} at offset {key}", Predicate: "acknowledged"},
 		{ID: factTruncated, Glyph: "✂", Milestone: true, Says: "{node} truncates its log at offset {key}, dropping {value}",
-			Headline: "{node} truncates its log at offset {key}.", Reason: "It drops {value}, to be sure that it holds nothing that its leader lacks.", Mark: "truncate"},
+			Headline: "{node} truncates its log at offset {key}.",
+			Reason:   "It drops {value}, to be sure that it holds nothing that its leader lacks.", Mark: "truncate"},
 		{ID: factFenced, Glyph: "⊘", Milestone: true, Says: "{node} refuses {value}, which is still in epoch {key}"},
 		{ID: factServed, Done: "read", Says: "{node}, in epoch {value}, answers a read of epoch {key}"},
 		{ID: factRefused, Says: "{node} refuses the request {key}: {value}"},
@@ -48,8 +50,10 @@ func factKinds() []engine.FactKind {
 }
 
 const (
-	replicationSources = "PacificA; Kafka documentation, Design, Replication; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring"
-	ackSources         = "Kafka documentation, Design, Replication; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring"
+	replicationSources = "PacificA; Kafka documentation, Design, Replication; The Google File System §3.1; Apache Hadoop, " +
+		"DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring"
+	ackSources = "Kafka documentation, Design, Replication; The Google File System §3.1; Apache Hadoop, " +
+		"DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring"
 )
 
 // properties declares the invariants, then the reachability properties. Package presets adds those
@@ -70,17 +74,21 @@ func (s *settings) invariants() []engine.Property {
 		{ID: "PREFIX", Name: "committed stays", Breach: "a forgotten commit", Source: replicationSources,
 			Statement: "The records that a member knows to be committed remain a prefix of its log, unless it loses its disk.",
 			OnNode:    checkCommittedPrefix},
-		{ID: "PRIMARY-ORDER", Name: "primary order", Breach: "a write out of order", Source: "KIP-101; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring",
+		{ID: "PRIMARY-ORDER", Name: "primary order", Breach: "a write out of order",
+			Source:    "KIP-101; The Google File System §3.1; Apache Hadoop, DataStreamer; RabbitMQ 3.13, Classic Queue Mirroring",
 			Statement: "No member appends a record from one leader after a record from a later leader.", OnNode: checkPrimaryOrder},
 		{ID: "ONE-LEADER-PER-EPOCH", Name: "one leader per epoch", Source: replicationSources,
 			Statement: "No two members lead the same epoch.", Reads: []string{factLeads}, OnFact: checkOneLeader},
-		{ID: "EPOCH-CURRENT", Name: "only current copies", Breach: "a stale copy in use", Source: "The Google File System §4.5; KIP-320; Apache Hadoop, BlockManager",
-			Statement: "No member counts as in sync with a copy older than the authority's epoch, and none answers a client from a copy older than the epoch that the client knows.",
-			Reads:     []string{factJoined, factServed}, OnFact: checkEpochCurrent},
+		{ID: "EPOCH-CURRENT", Name: "only current copies", Breach: "a stale copy in use",
+			Source: "The Google File System §4.5; KIP-320; Apache Hadoop, BlockManager",
+			Statement: "No member counts as in sync with a copy older than the authority's epoch, " +
+				"and none answers a client from a copy older than the epoch that the client knows.",
+			Reads: []string{factJoined, factServed}, OnFact: checkEpochCurrent},
 		{ID: "IN-SYNC-HAS-ALL", Name: "in sync means complete", Breach: "an incomplete copy", Source: replicationSources,
 			Statement: "Every member that the authority counts as in sync has every record that was acknowledged.",
 			OnWorld:   s.checkInSyncHasAll, AtRest: true},
-		{ID: "SAME-COPIES", Name: "copies are identical", Breach: "a diverged copy", Source: "The Google File System §2.7; Apache Hadoop, DataStreamer",
+		{ID: "SAME-COPIES", Name: "copies are identical", Breach: "a diverged copy",
+			Source:    "The Google File System §2.7; Apache Hadoop, DataStreamer",
 			Statement: "No two members in sync hold different records at the same offset.", OnWorld: s.checkSameCopies, AtRest: true},
 		{ID: "ONCE", Name: "no duplicate records", Breach: "a duplicate", Source: "The Google File System §2.7",
 			Statement: "No record appears twice in one log.", OnNode: checkNoDuplicates},
@@ -100,12 +108,16 @@ func (s *settings) reachability() []engine.Property {
 	every := func(engine.Fact) bool { return true }
 	return []engine.Property{
 		some("SOME-ACKED", "a record is acknowledged", "Some record is acknowledged.", factAcked, every),
-		some("SOME-LEADER", "the leader changes", "Some later epoch has a leader.", factLeads, func(f engine.Fact) bool { return f.Key != "1" }),
-		some("SOME-OUT", "a member is removed", "Fewer than all members are in sync.", factInSync, func(f engine.Fact) bool { return len(strings.Fields(f.Value)) < len(s.members) }),
+		some("SOME-LEADER", "the leader changes", "Some later epoch has a leader.", factLeads,
+			func(f engine.Fact) bool { return f.Key != "1" }),
+		some("SOME-OUT", "a member is removed", "Fewer than all members are in sync.", factInSync, func(f engine.Fact) bool {
+			return len(strings.Fields(f.Value)) < len(s.members)
+		}),
 		some("SOME-BACK", "a member is readmitted", "A member that was removed is in sync again.", factJoined, every),
 		some("SOME-CUT", "a log is truncated", "Some member truncates its log.", factTruncated, every),
 		some("SOME-FENCED", "an old epoch is refused", "Some member refuses a request from an old epoch.", factFenced, every),
-		some("SOME-TOO-FEW", "too few are in sync", "A record is refused because too few members are in sync.", factRefused, func(f engine.Fact) bool { return f.Value == "too-few-in-sync" }),
+		some("SOME-TOO-FEW", "too few are in sync", "A record is refused because too few members are in sync.",
+			factRefused, func(f engine.Fact) bool { return f.Value == "too-few-in-sync" }),
 	}
 }
 
@@ -188,10 +200,12 @@ func checkAgreement(before engine.Facts, fresh engine.Fact) engine.Verdict {
 	verdict := engine.Verdict{}
 	for f := range before.With(factCommitted, fresh.Key) {
 		if f.Value != fresh.Value && f.Node == fresh.Node {
-			return engine.Breaks(fmt.Sprintf("%s considered %s committed, but now has %s", f.Node, f.Value, fresh.Value)).At("at offset " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s considered %s committed, but now has %s",
+				f.Node, f.Value, fresh.Value)).At("at offset " + fresh.Key)
 		}
 		if f.Value != fresh.Value {
-			return engine.Breaks(fmt.Sprintf("%s considers %s committed, but %s has %s", f.Node, f.Value, fresh.Node, fresh.Value)).At("at offset " + fresh.Key)
+			return engine.Breaks(fmt.Sprintf("%s considers %s committed, but %s has %s", f.Node,
+				f.Value, fresh.Node, fresh.Value)).At("at offset " + fresh.Key)
 		}
 		verdict = engine.Holds()
 	}
@@ -279,7 +293,8 @@ func (s *settings) checkInSyncHasAll(w *engine.World) engine.Verdict {
 	for _, id := range s.idsOf(inSync) {
 		m := w.Node(id).(member)
 		if missing := acked.findMissing(m); missing != nil {
-			return engine.Breaks(fmt.Sprintf("%s counts as in sync, but lacks the acknowledged %s at offset %d", id, missing.record.value, missing.offset))
+			return engine.Breaks(fmt.Sprintf("%s counts as in sync, but lacks the acknowledged %s at offset %d",
+				id, missing.record.value, missing.offset))
 		}
 	}
 	return engine.Holds()

@@ -78,7 +78,8 @@ func (c client) onResponse(from engine.NodeID, response engine.Body, fx *engine.
 		fx.Why("read-done", b.text, string(from))
 		return c.finishCall(engine.OK, lastValue(b.log), b.text, fx)
 	case located:
-		fx.Why("locate-done", b.config.number(), b.config.describe(c.settings), leaderName(b.config.leader), c.formatInOrder(b.config.leader, b.config.inSync))
+		fx.Why("locate-done", b.config.number(), b.config.describe(c.settings), leaderName(b.config.leader),
+			c.formatInOrder(b.config.leader, b.config.inSync))
 		c.conf = b.config
 		return c.finishCall(engine.OK, leaderName(b.config.leader), b.config.describe(c.settings), fx)
 	case refused:

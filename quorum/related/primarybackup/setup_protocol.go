@@ -154,8 +154,9 @@ func roles() []engine.Role {
 	return []engine.Role{
 		{ID: roleClient, Plural: "clients", Workload: engine.Workload{Next: nextRequest},
 			Column: 0, Hue: true, Client: true, Calls: clientCalls(),
-			Says:   declare.Phrases("pending: {waits}", "result: {told}"),
-			Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{120, 120}, Bar: true, Help: "stop waiting for a reply"}}},
+			Says: declare.Phrases("pending: {waits}", "result: {told}"),
+			Timers: []engine.TimerSpec{{Name: timeoutTimer, Timeout: true, Ticks: [2]int{120, 120},
+				Bar: true, Help: "stop waiting for a reply"}}},
 		{ID: roleMember, Plural: "members", Implied: impliedTimers, Suspends: suspendsMemberTimer, Early: isEarly,
 			Column: 1, Peers: true, Hub: true, Clock: true, Timers: memberTimers,
 			Losses:  []engine.Loss{{ID: lossDisk, Help: "the disk is replaced by an empty one"}},

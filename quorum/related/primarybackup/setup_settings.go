@@ -189,7 +189,8 @@ func (s *settings) configNotes() []string {
 		notes = append(notes, "min-in-sync is 1: a leader that is alone in sync acknowledges records that no other member has.")
 	}
 	if s.lease > 0 {
-		notes = append(notes, fmt.Sprintf("Leases last %d ticks and are only as reliable as the clocks. 'wait N' advances all clocks, and 'clock %s +N' one of them.", s.lease, s.members[0]))
+		notes = append(notes, fmt.Sprintf("Leases last %d ticks and are only as reliable as the clocks. "+
+			"'wait N' advances all clocks, and 'clock %s +N' one of them.", s.lease, s.members[0]))
 	}
 	if s.lease == 1 {
 		notes = append(notes, "A lease of 1 tick cannot be renewed before it expires, so some requests fail at every tick.")

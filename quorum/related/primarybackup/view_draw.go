@@ -69,7 +69,8 @@ func (s *settings) drawLogs(w *engine.World, selected engine.NodeID) panel.Doc {
 		grid.Rows = append(grid.Rows, s.logRow(a, w.Node(id).(member), leader, longest, id == selected))
 	}
 	return panel.Doc{grid, ackedTable(w.Facts(), longest),
-		panel.Text{{Text: "* known by that member to be committed. Highlighted: differs from the log of the leader that the authority named."}}}
+		panel.Text{{Text: "* known by that member to be committed. Highlighted: " +
+			"differs from the log of the leader that the authority named."}}}
 }
 
 func (s *settings) logRow(a authority, m member, leader entries, longest int, selected bool) panel.GridRow {

@@ -67,7 +67,8 @@ func TestSearchTakesNoBannedStep(t *testing.T) {
 // Reductions respect bans: nodes that a ban distinguishes are not symmetric, and a banned reply is
 // not merged with its request.
 func TestReductionsRespectBans(t *testing.T) {
-	setup := enginetest.Setup{Settings: "acceptors=3", Off: "adopt-highest-vote", Network: engine.SentSet, Menu: engine.Menu{NoFire: true}, Calls: pearOrApple}
+	setup := enginetest.Setup{Settings: "acceptors=3", Off: "adopt-highest-vote", Network: engine.SentSet,
+		Menu: engine.Menu{NoFire: true}, Calls: pearOrApple}
 	for line, breaks := range map[string]bool{
 		"deliver A1>P2":                             true,
 		"deliver *>P2 promise":                      false,
@@ -77,7 +78,8 @@ func TestReductionsRespectBans(t *testing.T) {
 	} {
 		w := worldWithBans(t, setup, "paxos", line)
 		every := explore.Reductions{Advisory: true, Sinks: true, RPC: true, Symmetry: true}
-		for _, reduce := range testenv.PickRows(t, []explore.Reductions{every}, []explore.Reductions{{}, {Symmetry: true}, {RPC: true}, every}) {
+		for _, reduce := range testenv.PickRows(t, []explore.Reductions{every},
+			[]explore.Reductions{{}, {Symmetry: true}, {RPC: true}, every}) {
 			r := exploretest.Search(t, w, explore.Options{Property: "AGREE", Reduce: reduce})
 			if (r.Broken != nil) != breaks {
 				t.Errorf("never %s, %v: broken = %v, want %v", line, r.Reduced, r.Broken != nil, breaks)
@@ -91,7 +93,8 @@ func TestReductionsRespectBans(t *testing.T) {
 func TestRaftLeaderStaysWhileAFollowerHearsIt(t *testing.T) {
 	const goal = `field("S1", "role") contains "follows"`
 	setup := enginetest.Setup{
-		Settings: "servers=3 pre-vote=true check-quorum=true", Network: engine.SentSet, Start: "S1 log -@1, S2 log -@1, S3 log -@1, S1 leads",
+		Settings: "servers=3 pre-vote=true check-quorum=true", Network: engine.SentSet,
+		Start:  "S1 log -@1, S2 log -@1, S3 log -@1, S1 leads",
 		Menu:   engine.Menu{NoRepair: true, Bounds: []engine.Bound{{Limit: "terms", N: 3}, {Limit: "quorum-checks", N: 0}}},
 		Before: "fire S1 beat\ndeliver S1>S2 append\ndeliver S2>S1\ndeliver S1>S3 append\ndeliver S3>S1\ncut S1 S3", OnBag: true,
 	}

@@ -50,5 +50,6 @@ func encodeWithoutNetwork(w *engine.World) []byte {
 	for i, h := range parts.Hosts {
 		b = checker.AppendHost(b, i, h)
 	}
-	return slices.Concat(b, engine.AppendInt(nil, int64(checker.FactsTerm(parts.Facts))), engine.AppendInt(nil, int64(checker.HistoryTerm(parts.History))))
+	return slices.Concat(b, engine.AppendInt(nil, int64(checker.FactsTerm(parts.Facts))),
+		engine.AppendInt(nil, int64(checker.HistoryTerm(parts.History))))
 }

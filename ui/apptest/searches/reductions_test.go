@@ -25,12 +25,15 @@ var reductionCases = []struct {
 	broken        string
 }{
 	{"acceptors=2", "", engine.SentSet, engine.Menu{NoFire: true}, "AGREE LEARN P1a LEARN-AGREE", ""},
-	{"acceptors=2", "adopt-highest-vote", engine.SentSet, engine.Menu{NoFire: true}, "AGREE LEARN P1a LEARN-AGREE P2c", "AGREE LEARN-AGREE P2c"},
+	{"acceptors=2", "adopt-highest-vote", engine.SentSet, engine.Menu{NoFire: true},
+		"AGREE LEARN P1a LEARN-AGREE P2c", "AGREE LEARN-AGREE P2c"},
 	{"acceptors=2 nacks=true", "", engine.SentSet, engine.Menu{NoFire: true}, "AGREE LEARN P1a", ""},
 	{"acceptors=2 nacks=true", "check-promise", engine.SentSet, engine.Menu{NoFire: true}, "AGREE LEARN P1a", "AGREE P1a"},
-	{"acceptors=2 learners=2 quorum1=1", "quorum-of-votes", engine.SentSet, engine.Menu{NoFire: true}, "LEARN LEARN-AGREE", "LEARN LEARN-AGREE"},
+	{"acceptors=2 learners=2 quorum1=1", "quorum-of-votes", engine.SentSet,
+		engine.Menu{NoFire: true}, "LEARN LEARN-AGREE", "LEARN LEARN-AGREE"},
 	{"acceptors=2 learners=2 proposers=1", "", engine.SentSet, engine.Menu{NoFire: true}, "AGREE LEARN LEARN-AGREE SOME-LEARNT", ""},
-	{"acceptors=2 learners=0", "persist-promise", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1}, "PROMISE-MONO ONE-VALUE-PER-BALLOT P1a", "PROMISE-MONO P1a"},
+	{"acceptors=2 learners=0", "persist-promise", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1},
+		"PROMISE-MONO ONE-VALUE-PER-BALLOT P1a", "PROMISE-MONO P1a"},
 	{"acceptors=2 learners=0", "", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1}, "PROMISE-MONO AGREE P1a", ""},
 	{"acceptors=2 learners=0 proposers=1", "", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1, NoRepair: true}, "AGREE VALID", ""},
 	{"acceptors=2 hosts=true", "adopt-highest-vote", engine.SentSet, engine.Menu{NoFire: true}, "AGREE P2c", "AGREE P2c"},
@@ -56,10 +59,12 @@ func TestReductionsKeepVerdicts(t *testing.T) {
 		for property := range strings.FieldsSeq(c.properties) {
 			want := strings.Contains(" "+c.broken+" ", " "+property+" ")
 			for _, mix := range mixes {
-				reduce := explore.Reductions{Advisory: mix&1 != 0, Sinks: mix&2 != 0, RPC: mix&4 != 0, Symmetry: mix&8 != 0, Slow: mix&16 != 0}
+				reduce := explore.Reductions{Advisory: mix&1 != 0, Sinks: mix&2 != 0,
+					RPC: mix&4 != 0, Symmetry: mix&8 != 0, Slow: mix&16 != 0}
 				r := exploretest.Search(t, w, explore.Options{Property: property, Reduce: reduce})
 				if (r.Broken != nil) != want || (!want && !r.Exhausted && !r.Found) {
-					t.Errorf("%s, off %s, %s, %v: broken %v in %d steps, exhausted %v", c.settings, c.off, property, r.Reduced, r.Broken != nil, r.Length, r.Exhausted)
+					t.Errorf("%s, off %s, %s, %v: broken %v in %d steps, exhausted %v", c.settings, c.off,
+						property, r.Reduced, r.Broken != nil, r.Length, r.Exhausted)
 				}
 			}
 		}
@@ -138,11 +143,15 @@ var rpcCases = []struct {
 	{"crashes that stay", "acceptors=2", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1, NoRepair: true}, 8, false},
 	{"crashes and restarts", "acceptors=2", engine.SentSet, engine.Menu{NoFire: true, Crashes: 1}, 7, false},
 	{"cuts", "acceptors=2", engine.SentSet, engine.Menu{NoFire: true, Cuts: 1}, 6, false},
-	{"refusals and retries", "acceptors=2 nacks=true", engine.SentSet, engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}}, 6, false},
-	{"a bag", "acceptors=2 nacks=true", engine.Bag, engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}, Dups: 1, Drops: 1}, 5, false},
+	{"refusals and retries", "acceptors=2 nacks=true", engine.SentSet,
+		engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}}, 6, false},
+	{"a bag", "acceptors=2 nacks=true", engine.Bag,
+		engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}, Dups: 1, Drops: 1}, 5, false},
 	{"only answers are cut off", "acceptors=2", engine.SentSet, engine.Menu{NoFire: true}, 7, true},
-	{"answers wait on their link", "acceptors=2 nacks=true", engine.Fifo, engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}}, 7, true},
-	{"links in order", "acceptors=2 nacks=true", engine.Fifo, engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}, Cuts: 1}, 7, false},
+	{"answers wait on their link", "acceptors=2 nacks=true", engine.Fifo,
+		engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}}, 7, true},
+	{"links in order", "acceptors=2 nacks=true", engine.Fifo,
+		engine.Menu{Bounds: []engine.Bound{{Limit: "ballots", N: 2}}, Cuts: 1}, 7, false},
 }
 
 func TestRPCReductionMatchesReferenceSearch(t *testing.T) {
@@ -153,7 +162,8 @@ func TestRPCReductionMatchesReferenceSearch(t *testing.T) {
 		}
 		worlds, steps := countStatesWith(w, c.depth, takeRPCStep)
 		for workers := 1; workers <= 2; workers++ {
-			r := exploretest.Search(t, w, explore.Options{Property: "AGREE", Depth: c.depth, Workers: workers, Reduce: explore.Reductions{RPC: true}})
+			r := exploretest.Search(t, w,
+				explore.Options{Property: "AGREE", Depth: c.depth, Workers: workers, Reduce: explore.Reductions{RPC: true}})
 			if got, want := fmt.Sprint(r.States, r.Steps), fmt.Sprint(worlds, steps); got != want {
 				t.Errorf("%s, %d workers: states and steps = %s, reference search has %s", c.name, workers, got, want)
 			}
@@ -177,7 +187,8 @@ func TestSlowReductionKeepsVerdicts(t *testing.T) {
 		}
 		var verdicts [2]string
 		for slow := range verdicts {
-			r, err := explore.Search(context.Background(), w, explore.Options{MaxStates: 40_000, Reduce: explore.Reductions{Slow: slow == 1}})
+			r, err := explore.Search(context.Background(), w,
+				explore.Options{MaxStates: 40_000, Reduce: explore.Reductions{Slow: slow == 1}})
 			if err != nil {
 				t.Fatal(p.Name, err)
 			}

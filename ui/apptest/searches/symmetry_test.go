@@ -53,7 +53,8 @@ func TestSymmetryVisitsEachClassOnce(t *testing.T) {
 		{"acceptors=3 nacks=true", engine.Menu{NoFire: true, Cuts: 1}, 4, false},
 		{"acceptors=2 learners=2", engine.Menu{NoFire: true, Crashes: 1}, 5, true},
 	} {
-		w := enginetest.Setup{Settings: c.settings, Network: engine.SentSet, Menu: c.menu, Calls: pearOrApple}.World(t, findProtocol("paxos"))
+		w := enginetest.Setup{Settings: c.settings, Network: engine.SentSet, Menu: c.menu,
+			Calls: pearOrApple}.World(t, findProtocol("paxos"))
 		classes, take := map[uint64]bool{}, takeStep
 		if c.rpc {
 			take = takeRPCStep // a crash and its restart are two steps of one host
@@ -62,7 +63,8 @@ func TestSymmetryVisitsEachClassOnce(t *testing.T) {
 		for _, w := range worlds {
 			classes[canonicalFingerprint(w)] = true
 		}
-		r := exploretest.Search(t, w, explore.Options{Property: "AGREE", Depth: c.depth, Reduce: explore.Reductions{Symmetry: true, RPC: c.rpc}})
+		r := exploretest.Search(t, w,
+			explore.Options{Property: "AGREE", Depth: c.depth, Reduce: explore.Reductions{Symmetry: true, RPC: c.rpc}})
 		if r.States != len(classes) {
 			t.Errorf("%s: %d worlds under symmetry; there are %d classes", c.settings, r.States, len(classes))
 		}
@@ -91,7 +93,8 @@ func TestSymmetricNodesBehaveAlike(t *testing.T) {
 		}
 		tried++
 		if w, other := findAsymmetry(w, 50); w != nil {
-			t.Errorf("%s: two states differ only by a renaming but have different successors:\n%s\n%s", p.Name, w.AppendTo(nil), other.AppendTo(nil))
+			t.Errorf("%s: two states differ only by a renaming but have different successors:\n%s\n%s",
+				p.Name, w.AppendTo(nil), other.AppendTo(nil))
 		}
 	}
 	if want := testenv.Pick(1, 20); tried < want {

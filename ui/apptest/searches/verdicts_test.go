@@ -41,7 +41,8 @@ func TestEveryCallWithViaDeclaresItsNodes(t *testing.T) {
 
 // With requests that may go to any node, the search still agrees with the reference search.
 func TestAnyViaMatchesReferenceSearch(t *testing.T) {
-	for _, name := range testenv.Sample(t, []string{"stale-read", "log-basic", "raft-basic", "in-sync-all", "lock-in-line", "order-lost"}, 3) {
+	for _, name := range testenv.Sample(t,
+		[]string{"stale-read", "log-basic", "raft-basic", "in-sync-all", "lock-in-line", "order-lost"}, 3) {
 		p, _ := presets.Find(name)
 		w, routed := withAnyVia(searchStart(t, p))
 		if !routed {
@@ -153,7 +154,8 @@ func stretchAndCompare(t *testing.T, name string, w *engine.World, c engine.Choi
 		other = stretched.Flight[i].Choice(c.Verb)
 	}
 	want := w.Checker().Build(stretch(takeStep(w, c)))
-	got := w.Checker().Build(w.Checker().Renumber(takeStep(w.Checker().Build(stretched), other).Checker().Apart(), func(n int) int { return n }))
+	got := w.Checker().Build(w.Checker().Renumber(takeStep(w.Checker().Build(stretched), other).Checker().Apart(),
+		func(n int) int { return n }))
 	if got.Fingerprint()-w.Checker().HistoryTerm(got.History()) != want.Fingerprint()-w.Checker().HistoryTerm(want.History()) {
 		t.Errorf("%s: %s has another effect once the numbers %v above %d are raised", name, c.Line(), numbers, gap)
 	}
@@ -213,7 +215,8 @@ func TestLivelocksPlayForManyRounds(t *testing.T) {
 			}
 		}
 		if now := slices.Max(w.Checker().Numbers(w.Checker().Apart())); w.InFlight() != inFlight || now < highest+rounds {
-			t.Errorf("%s: got %d messages and number %d after %d rounds, want %d and at least %d", c.preset, w.InFlight(), now, rounds, inFlight, highest+rounds)
+			t.Errorf("%s: got %d messages and number %d after %d rounds, want %d and at least %d",
+				c.preset, w.InFlight(), now, rounds, inFlight, highest+rounds)
 		}
 	}
 }

@@ -36,7 +36,8 @@ func TestReachAlsoSearchesWithoutRepairs(t *testing.T) {
 		w := enginetest.Setup{Before: x.before, Menu: engine.Menu{Crashes: 1}, Calls: "c1 lock, c2 lock"}.World(t, enginetest.Lock())
 		r, unrepaired, err := modelcheck.Reach(context.Background(), w, explore.Options{Goal: x.goal})
 		if err != nil || !r.Found || (unrepaired != nil) != x.asked || (x.asked && (unrepaired.Found || !unrepaired.Exhausted)) {
-			t.Errorf("%s: got found = %v, unrepaired = %+v, error %v; want found, with a second search: %v", name, r.Found, unrepaired, err, x.asked)
+			t.Errorf("%s: got found = %v, unrepaired = %+v, error %v; want found, with a second search: %v",
+				name, r.Found, unrepaired, err, x.asked)
 		}
 	}
 }
@@ -68,7 +69,8 @@ func TestDefaultFaultModel(t *testing.T) {
 	h := script.Head{}
 	h.Config.Menu = engine.Menu{Crashes: engine.Any, Drops: 3, Dups: 1, Cuts: 2, Ticks: 5, Bounds: []engine.Bound{{Limit: "waits", N: 1}}}
 	m := modelcheck.Menu(h, p)
-	if m.Crashes != 1 || m.Drops+m.Dups+m.Cuts != 0 || m.Ticks != 5 || len(m.Bounds) != 2 || m.Bounds[0].N != 1 || m.Bounds[1] != (engine.Bound{Limit: "asks", N: 2}) {
+	if m.Crashes != 1 || m.Drops+m.Dups+m.Cuts != 0 || m.Ticks != 5 || len(m.Bounds) != 2 ||
+		m.Bounds[0].N != 1 || m.Bounds[1] != (engine.Bound{Limit: "asks", N: 2}) {
 		t.Errorf("got %+v, want 1 crash, 5 ticks, no network faults, waits=1 and asks=2", m)
 	}
 	if len(h.Config.Menu.Bounds) != 1 {
@@ -111,7 +113,8 @@ func TestUnmetListsObservedValues(t *testing.T) {
 			t.Fatal(err)
 		}
 		more := modelcheck.Say(r, w, modelcheck.About{Goal: goal, Unmet: modelcheck.Unmet(w, goal)}).More
-		if i := slices.IndexFunc(more, func(line string) bool { return strings.Contains(line, "never true") }); (i < 0 && want != "") || (i >= 0 && more[i] != want) {
+		if i := slices.IndexFunc(more, func(line string) bool { return strings.Contains(line, "never true") }); (i < 0 && want != "") ||
+			(i >= 0 && more[i] != want) {
 			t.Errorf("%s: got notes %q, want %q", goal, more, want)
 		}
 	}
@@ -128,7 +131,8 @@ func TestInFlightQueryUsesBag(t *testing.T) {
 		return engine.Holds()
 	}
 	judged := calls
-	judged.Judges = []engine.Property{{ID: "BUSY", OnWorld: quiet}, {ID: "REST", OnWorld: func(*engine.World) engine.Verdict { return engine.Holds() }, AtRest: true}}
+	judged.Judges = []engine.Property{{ID: "BUSY", OnWorld: quiet},
+		{ID: "REST", OnWorld: func(*engine.World) engine.Verdict { return engine.Holds() }, AtRest: true}}
 	for name, x := range map[string]struct {
 		setup  enginetest.Setup
 		about  modelcheck.About
@@ -138,10 +142,12 @@ func TestInFlightQueryUsesBag(t *testing.T) {
 		losses int // in the search
 		length int // of the run that is found; 0: none
 	}{
-		"a goal":                           {calls, modelcheck.About{Goal: `flight() == 0 and len(facts("granted")) > 0`}, "", 0, engine.Bag, engine.Any, 3},
-		"one that can never be":            {calls, modelcheck.About{Goal: `flight("grant") > 1`}, "", 0, engine.Bag, engine.Any, 0},
-		"what else":                        {calls, modelcheck.About{Goal: `len(facts("granted")) > 0`}, "", 0, engine.SentSet, 0, 2},
-		"what is ruled out":                {calls, modelcheck.About{Goal: `outcome("c1.1") == "ok"`}, "call c2 * while flight() > 0", 2, engine.Bag, 2, 3},
+		"a goal": {calls, modelcheck.About{Goal: `flight() == 0 and len(facts("granted")) > 0`},
+			"", 0, engine.Bag, engine.Any, 3},
+		"one that can never be": {calls, modelcheck.About{Goal: `flight("grant") > 1`}, "", 0, engine.Bag, engine.Any, 0},
+		"what else":             {calls, modelcheck.About{Goal: `len(facts("granted")) > 0`}, "", 0, engine.SentSet, 0, 2},
+		"what is ruled out": {calls, modelcheck.About{Goal: `outcome("c1.1") == "ok"`},
+			"call c2 * while flight() > 0", 2, engine.Bag, 2, 3},
 		"a property of whole worlds":       {judged, modelcheck.About{Property: &judged.Judges[0]}, "", 0, engine.Bag, engine.Any, 3},
 		"one that looks at nothing flying": {judged, modelcheck.About{Property: &judged.Judges[1]}, "", 0, engine.SentSet, 0, 0},
 	} {
@@ -175,10 +181,12 @@ func TestInFlightQueryUsesBag(t *testing.T) {
 		}
 		cfg := from.System().Config()
 		if cfg.Network != x.net || cfg.Menu.Drops != x.losses || r.Length != x.length {
-			t.Errorf("%s: got network %s, %d losses, length %d; want %s, %d, %d", name, cfg.Network, cfg.Menu.Drops, r.Length, x.net, x.losses, x.length)
+			t.Errorf("%s: got network %s, %d losses, length %d; want %s, %d, %d", name, cfg.Network,
+				cfg.Menu.Drops, r.Length, x.net, x.losses, x.length)
 		}
 		more := modelcheck.Say(r, from, x.about).More
-		if said := slices.ContainsFunc(more, func(line string) bool { return strings.Contains(line, "in flight") }); said != (x.net == engine.Bag) {
+		if said := slices.ContainsFunc(more,
+			func(line string) bool { return strings.Contains(line, "in flight") }); said != (x.net == engine.Bag) {
 			t.Errorf("%s: got notes %q, want one on messages in flight exactly if the network is a bag", name, more)
 		}
 	}

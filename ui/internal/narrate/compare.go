@@ -35,7 +35,8 @@ type Comparison struct {
 // Compare returns the first question that two runs answer differently. Swapping the runs gives the
 // same question.
 func Compare(sides [2]Side) Comparison {
-	for _, ask := range []func([2]Side) (Comparison, bool){compareScripted, compareViolations, compareResponses, compareDecisions, compareLeaderLogs, compareMessageCounts} {
+	for _, ask := range []func([2]Side) (Comparison, bool){compareScripted, compareViolations, compareResponses,
+		compareDecisions, compareLeaderLogs, compareMessageCounts} {
 		c, differ := ask(sides)
 		if !differ {
 			continue
@@ -319,7 +320,9 @@ func (s *Side) holdersOf(value string) (who []string, first Gist) {
 // hasValue reports whether any node holds value or any operation has it as an argument.
 func (s *Side) hasValue(value string) bool {
 	who, _ := s.holdersOf(value)
-	return len(who) > 0 || slices.ContainsFunc(s.world().History().Ops(), func(op *engine.Op) bool { return carries(strings.Join(op.Args, " "), value) })
+	return len(who) > 0 || slices.ContainsFunc(s.world().History().Ops(), func(op *engine.Op) bool {
+		return carries(strings.Join(op.Args, " "), value)
+	})
 }
 
 // undecidedAnswer returns the answer of a run in which value is not decided.

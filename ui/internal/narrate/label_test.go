@@ -52,7 +52,8 @@ func checkChoicesParseBack(t *testing.T, preset string, w *engine.World) {
 				c, err = w.Resolve(c)
 			}
 			if c != want {
-				t.Errorf("%s, labels %s: %q parses as %q, want %q (error: %v)", preset, w.System().Labels(), line, c.Line(), want.Line(), err)
+				t.Errorf("%s, labels %s: %q parses as %q, want %q (error: %v)", preset,
+					w.System().Labels(), line, c.Line(), want.Line(), err)
 			}
 		}
 	}

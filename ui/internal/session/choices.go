@@ -266,7 +266,8 @@ func (s *Session) chooseContinuation(p *timeline.Point) {
 // DescribeViolation returns a message naming the invariant that the step to p violated. It returns "" if there
 // is none, or if it must not be revealed yet.
 func (s *Session) DescribeViolation(p *timeline.Point) string {
-	if p.Parent == nil || s.Lesson.Hushed || s.Lesson.Quizzing || !s.Inquiry.debug.StopsAtViolations() || (p == s.Time.Cursor() && s.Lesson.HidesOutcome()) {
+	if p.Parent == nil || s.Lesson.Hushed || s.Lesson.Quizzing || !s.Inquiry.debug.StopsAtViolations() ||
+		(p == s.Time.Cursor() && s.Lesson.HidesOutcome()) {
 		return ""
 	}
 	if i := narrate.NewViolation(p); i >= 0 {

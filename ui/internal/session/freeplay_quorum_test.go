@@ -52,7 +52,8 @@ func TestHintIsStoredAndHandedOffAtTheFirstTry(t *testing.T) {
 			c.do("call c1 put lunch pear via B")
 			c.run(6)
 			if op := c.world().History().Last(); op.Outcome != engine.OK || c.field("dev5", "lunch for dev3") == "" {
-				t.Fatalf("seed %d, %v down: the put is %s and E holds %v, want ok and a hint for C", seed, down, op.Outcome, c.world().Node("dev5").Fields())
+				t.Fatalf("seed %d, %v down: the put is %s and E holds %v, want ok and a hint for C",
+					seed, down, op.Outcome, c.world().Node("dev5").Fields())
 			}
 			c.run(20)
 			if !c.IsIdle() {
@@ -60,8 +61,10 @@ func TestHintIsStoredAndHandedOffAtTheFirstTry(t *testing.T) {
 			}
 			c.do("restart C")
 			c.run(8)
-			if got := c.field("dev3", "lunch"); !strings.HasPrefix(got, "pear") || c.field("dev5", "lunch for dev3") != "" || strings.Contains(c.field("dev2", "down"), "dev3") {
-				t.Errorf("seed %d, %v down: C holds %q and B suspects %s, want pear, no hint and no suspicion of C", seed, down, got, c.field("dev2", "down"))
+			if got := c.field("dev3", "lunch"); !strings.HasPrefix(got, "pear") || c.field("dev5", "lunch for dev3") != "" ||
+				strings.Contains(c.field("dev2", "down"), "dev3") {
+				t.Errorf("seed %d, %v down: C holds %q and B suspects %s, want pear, no hint and no suspicion of C",
+					seed, down, got, c.field("dev2", "down"))
 			}
 		}
 	}

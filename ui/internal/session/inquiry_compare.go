@@ -71,7 +71,8 @@ func (a *comparisonQuestion) evalAt(p *timeline.Point) (question, answer string)
 func (sec *Second) Compare(left, right *timeline.Point, call [2]func(string) string) narrate.Comparison {
 	if sec.Run == nil && right.Step < left.Step && left.State().Protocol().Name != right.State().Protocol().Name {
 		no := narrate.Answer{Gist: narrate.Gist{Word: "no"}, Why: "Compare with one of its own scenarios instead."}
-		return narrate.Comparison{Question: "Can the protocol take these steps?", Answers: [2]narrate.Answer{{Gist: narrate.Gist{Word: "yes"}}, no}}
+		return narrate.Comparison{Question: "Can the protocol take these steps?",
+			Answers: [2]narrate.Answer{{Gist: narrate.Gist{Word: "yes"}}, no}}
 	}
 
 	var sides [2]narrate.Side
@@ -130,7 +131,8 @@ func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*Second, 
 	s := in.session
 	if run := in.findRun(words); run != nil {
 		title := "branch " + run[len(run)-1].Branch.Name
-		return &Second{Words: words, Title: title, Pairs: timeline.InStep(s.Time.Start(), run), Run: run, head: &s.Script.Head, account: s.Inputs}, nil
+		return &Second{Words: words, Title: title, Pairs: timeline.InStep(s.Time.Start(), run),
+			Run: run, head: &s.Script.Head, account: s.Inputs}, nil
 	}
 	switch target := runname.FindWithoutFiles(words); target.Kind {
 	case runname.Scenario:
@@ -143,7 +145,8 @@ func (in *Inquiry) OpenNamed(words string, protocols script.Registry) (*Second, 
 		return in.OpenScript(linked, "link", protocols)
 	}
 	if !IsChange(words) {
-		return nil, errors.New("'" + words + "' is not a branch, a scenario or a change; expected one such as b, first-steps, or " + hintChange)
+		return nil, errors.New("'" + words + "' is not a branch, a scenario or a change; expected one such as b, first-steps, or " +
+			hintChange)
 	}
 	return in.mirrorWithChange(words, protocols)
 }
@@ -166,7 +169,8 @@ func (in *Inquiry) mirrorWithChange(words string, protocols script.Registry) (*S
 	case err != nil:
 		return nil, err
 	}
-	return &Second{Words: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Time.Start(), w), head: &head, account: s.Inputs}, nil
+	return &Second{Words: words, Title: "same steps, " + words, Pairs: timeline.Shadow(s.Time.Start(), w),
+		head: &head, account: s.Inputs}, nil
 }
 
 // changedStart applies the configuration change that words describes to head, and returns the
@@ -198,7 +202,8 @@ func noCommonNodesError(mine, other *engine.System, twin string) error {
 			instead = "; a scenario that can be compared with this one: " + p.Name
 		}
 	}
-	return fmt.Errorf("%s has %s, and none of %s: it cannot take these steps%s", name, strings.Join(other.NodeNames(), " "), strings.Join(mine.NodeNames(), " "), instead)
+	return fmt.Errorf("%s has %s, and none of %s: it cannot take these steps%s", name,
+		strings.Join(other.NodeNames(), " "), strings.Join(mine.NodeNames(), " "), instead)
 }
 
 // portConfig returns the part of a configuration that protocol p understands: the network and the
@@ -227,7 +232,8 @@ func (in *Inquiry) OpenScript(other *script.Script, name string, protocols scrip
 
 	run, events := doc.JudgedPoint().Line(), doc.Events()
 	mine := rundoc.Load(script.NewPlayer(s.Script, s.Time.Start().World)).JudgedPoint().Line()
-	two := &Second{Words: name, Title: narrate.Clean(other.Head.Title), Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, head: &other.Head}
+	two := &Second{Words: name, Title: narrate.Clean(other.Head.Title),
+		Pairs: timeline.Abreast(s.Time.Start(), run, mine), Run: run, head: &other.Head}
 	two.doc = doc
 	two.texts = slices.DeleteFunc(events, func(event script.Event) bool { return !recfile.IsText(*event.Entry) || !event.Point.On(run) })
 	for _, event := range two.texts {
@@ -238,7 +244,8 @@ func (in *Inquiry) OpenScript(other *script.Script, name string, protocols scrip
 	if len(mine) > 1 && len(run) > 1 {
 		two.Mine, two.Moments = mine, timeline.Moments(mine, run)
 	}
-	two.questions = [2]comparisonQuestion{comparisonQuestionOf(s.Script, s.Time.Start().World.System()), comparisonQuestionOf(other, w.System())}
+	two.questions = [2]comparisonQuestion{comparisonQuestionOf(s.Script, s.Time.Start().World.System()),
+		comparisonQuestionOf(other, w.System())}
 	return two, nil
 }
 

@@ -37,7 +37,8 @@ func SourceOf(recording, file *script.Script, name string, protocols script.Regi
 	if file != nil && wasChangedFrom(recording, file) {
 		file = reapplyChanges(recording, file, protocols)
 	}
-	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > variant.EncodingVersion || !haveSameSystem(&recording.Head, &file.Head) {
+	if file == nil || recording.Head.Encoding == 0 || recording.Head.Encoding > variant.EncodingVersion ||
+		!haveSameSystem(&recording.Head, &file.Head) {
 		return nil
 	}
 	source := *file
@@ -117,7 +118,8 @@ func reapplyChanges(recording, unchanged *script.Script, protocols script.Regist
 	// A variant has the steps of one branch. The earliest releases adapted no scenario.
 	var variants []*script.Script
 	for _, source := range slices.Compact(append(adapted, file)) {
-		variants = append(variants, listVariants(source, recording.Head.Config, protocols, withShadows, withScheduler, onlyOriginalSteps)...)
+		variants = append(variants,
+			listVariants(source, recording.Head.Config, protocols, withShadows, withScheduler, onlyOriginalSteps)...)
 	}
 	return findFollowed(variants, recording, protocols)
 }
@@ -173,8 +175,10 @@ func listVariants(file *script.Script, cfg engine.Config, protocols script.Regis
 // haveSameSystem reports whether two headers describe the same cluster with the same rules.
 func haveSameSystem(a, b *script.Head) bool {
 	x, y := &a.Config, &b.Config
-	return a.Protocol == b.Protocol && x.Network == y.Network && slices.EqualFunc(x.Settings, y.Settings, isSameSetting) && slices.Equal(x.Off, y.Off) &&
-		slices.Equal(x.Mutations, y.Mutations) && slices.Equal(x.Names, y.Names) && slices.Equal(x.Start, y.Start) && slices.Equal(x.Heard, y.Heard)
+	return a.Protocol == b.Protocol && x.Network == y.Network &&
+		slices.EqualFunc(x.Settings, y.Settings, isSameSetting) && slices.Equal(x.Off, y.Off) &&
+		slices.Equal(x.Mutations, y.Mutations) && slices.Equal(x.Names, y.Names) &&
+		slices.Equal(x.Start, y.Start) && slices.Equal(x.Heard, y.Heard)
 }
 
 // isSameSetting reports whether two settings are equal, whether their words are written as a list or in

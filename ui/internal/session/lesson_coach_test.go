@@ -54,8 +54,10 @@ func TestCoachIsCorrectAfterDetour(t *testing.T) {
 			for _, c := range next[:min(successors, len(next))] {
 				s.Jump(at)
 				s.Take(c)
-				if next := s.runCoach(t); next != nil && s.Lesson.exercise.here.Reached == nil && ((w.unreachable && !next.unreachable) || (!w.unreachable && !next.unreachable && len(next.steps) < len(w.steps)-1)) {
-					t.Errorf("%s, %s: got unreachable = %v and %d steps, but after %s the goal is %d steps away", l.ID, at.ID(), w.unreachable, len(w.steps), c.Line(), len(next.steps))
+				if next := s.runCoach(t); next != nil && s.Lesson.exercise.here.Reached == nil &&
+					((w.unreachable && !next.unreachable) || (!w.unreachable && !next.unreachable && len(next.steps) < len(w.steps)-1)) {
+					t.Errorf("%s, %s: got unreachable = %v and %d steps, but after %s the goal is %d steps away", l.ID,
+						at.ID(), w.unreachable, len(w.steps), c.Line(), len(next.steps))
 				}
 			}
 			s.Jump(at)

@@ -35,7 +35,8 @@ func Protocol() *engine.Protocol {
 		About: "Processes A, B, C and so on stamp their events with a Lamport clock and a vector\nclock. " +
 			"B2 is the second event of B. A receive is an event of its own.\n",
 		Terms: vocabulary.MustTerms(termsText), Rules: engine.MustRules(rulesText), Build: buildSetup,
-		Params: []engine.Param{{Name: "processes", Singular: "process", Help: "number of processes", Kind: engine.Int, Default: "3", Min: 2, Max: 6}},
+		Params: []engine.Param{{Name: "processes", Singular: "process", Help: "number of processes",
+			Kind: engine.Int, Default: "3", Min: 2, Max: 6}},
 		Roles: []engine.Role{{
 			ID: "process", Plural: "processes", Hub: true, Hue: true, Says: declare.Phrases("clock {lamport}", "{vector}"),
 			Workload: engine.Workload{Think: [2]int{20, 80}, Next: nextEvent},

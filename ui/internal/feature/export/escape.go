@@ -116,7 +116,8 @@ func findURL(s string) (at, end int) {
 	}
 	at, end = found[2], len(s)
 	if i := strings.IndexFunc(s[at:], func(r rune) bool {
-		return unicode.IsSpace(r) || r == '<' || r == '>' || r == '"' || (r >= 0x80 && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r))
+		return unicode.IsSpace(r) || r == '<' || r == '>' || r == '"' ||
+			(r >= 0x80 && !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r))
 	}); i >= 0 {
 		end = at + i
 	}
@@ -161,7 +162,8 @@ func (p markdownEscaper) formatLink(url string, delimited bool) string {
 	case !entityReference.MatchString(url):
 		return "<" + url + ">"
 	}
-	return "[" + strings.ReplaceAll(p.escapeInline(url), "]", `\]`) + "](<" + entityStart.ReplaceAllString(linkEscaper.Replace(to), "&amp;$1") + ">)"
+	return "[" + strings.ReplaceAll(p.escapeInline(url), "]",
+		`\]`) + "](<" + entityStart.ReplaceAllString(linkEscaper.Replace(to), "&amp;$1") + ">)"
 }
 
 // markdownWidth is the line width of Markdown output. Tables, headings, code blocks and long words

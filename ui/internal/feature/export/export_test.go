@@ -153,7 +153,9 @@ func TestPictureWithoutMessagesShowsNodes(t *testing.T) {
 	if content := svgText(t, renderDiagram(t, r, 1, 2)); !strings.Contains(content, "c1") || !strings.Contains(content, "partitioned") {
 		t.Errorf("diagram = %q, want c1 and the partition", content)
 	}
-	if content := svgText(t, renderDiagram(t, playScript(t, "synod: 1\ntitle: T\nprotocol: lock\n---\n> nothing yet\n"), 1, 0)); !strings.Contains(content, "K") {
+	if content := svgText(t,
+		renderDiagram(t, playScript(t, "synod: 1\ntitle: T\nprotocol: lock\n---\n> nothing yet\n"),
+			1, 0)); !strings.Contains(content, "K") {
 		t.Errorf("empty diagram = %q, want node K", content)
 	}
 }
@@ -163,7 +165,8 @@ func TestMarkdownShowsEveryKindOfStep(t *testing.T) {
 }
 
 func TestMarkdownKeepsAnEndingsStateOutOfTheNextChapter(t *testing.T) {
-	const src = "synod: 1\ntitle: T\nprotocol: lock\n---\n== First\ncall c1 lock\n== Second\nback 1\ncall c2 lock\n== Moral\n> Either may ask.\n"
+	const src = "synod: 1\ntitle: T\nprotocol: lock\n---\n== First\ncall c1 lock\n== Second\nback 1\n" +
+		"call c2 lock\n== Moral\n> Either may ask.\n"
 	var got []string
 	for line := range strings.Lines(renderMarkdown(t, playScript(t, src), 1, 100)) {
 		if heading, ok := strings.CutPrefix(line, "## "); ok {
@@ -211,7 +214,8 @@ func TestNoControlCharacterIsWritten(t *testing.T) {
 	for i := range r.Script.Entries {
 		r.Script.Entries[i].Text += "\x1b]0;x\a"
 	}
-	more := renderWith(t, writeMermaid, r, export.Whole(r)) + renderWith(t, export.ShiViz, r, export.Whole(r)) + renderWith(t, export.ITF, r, export.Whole(r))
+	more := renderWith(t, writeMermaid, r, export.Whole(r)) + renderWith(t, export.ShiViz, r,
+		export.Whole(r)) + renderWith(t, export.ITF, r, export.Whole(r))
 	for _, c := range renderDiagram(t, r, 1, 100) + renderMarkdown(t, r, 1, 100) + more {
 		if (c < ' ' && c != '\n') || (c >= 0x7f && c < 0xa0) || c == 0x202e {
 			t.Fatalf("an export contains the control character %q", c)
@@ -225,7 +229,8 @@ func TestMarkdownWrapsSafely(t *testing.T) {
 	for _, sign := range []string{"-", "+", "===", "2.", "12)"} {
 		broken := false
 		for n := range 75 {
-			r := playScript(t, "synod: 1\ntitle: T\nprotocol: lock\n---\n> "+strings.Repeat("x", n+1)+" "+sign+" and more of it, so that the line is too long to be one\ncall c1 lock\n")
+			r := playScript(t, "synod: 1\ntitle: T\nprotocol: lock\n---\n> "+strings.Repeat("x",
+				n+1)+" "+sign+" and more of it, so that the line is too long to be one\ncall c1 lock\n")
 			for line := range strings.Lines(renderMarkdown(t, r, 1, 1)) {
 				rest, quoted := strings.CutPrefix(line, "> ")
 				if quoted && strings.HasPrefix(rest, sign) {
@@ -257,7 +262,8 @@ func TestMarkdownEscapesUserText(t *testing.T) {
 		{"R&D & <x> &lt; 1 < 2 > 1 | C#", "R&amp;D & &lt;x> &amp;lt; 1 < 2 > 1 | C#"},
 		{`a\b *c* _d_ ~~e~~ [f](g) ![h](i) ` + "`j`", `a\\b \*c\* \_d\_ \~\~e\~\~ \[f](g) !\[h](i) ` + "\\`j\\`"},
 		{"$5 and $6", "$5 and $6"}, {"$x$", "&#36;x&#36;"},
-		{"- no list", `\- no list`}, {"12. no list", `12\. no list`}, {"# no title", `\# no title`}, {"> no quotation", "&gt; no quotation"}, {"1.P1 is a ballot", "1.P1 is a ballot"},
+		{"- no list", `\- no list`}, {"12. no list", `12\. no list`}, {"# no title", `\# no title`},
+		{"> no quotation", "&gt; no quotation"}, {"1.P1 is a ballot", "1.P1 is a ballot"},
 	} {
 		r := playScript(t, "synod: 1\ntitle: T\nprotocol: lock\n---\n> x\ncall c1 lock\n")
 		r.Events[0].Entry.Text = c.written

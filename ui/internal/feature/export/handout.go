@@ -316,7 +316,8 @@ func (h *handoutWriter) writeAnswers() {
 				right = append(right, optionLetter(i)+") "+h.escapeText(a.Text))
 			}
 		}
-		h.writeParagraph("", fmt.Sprintf("**Answer %d.** %s. %s", n+1, strings.TrimSuffix(strings.Join(right, "; "), "."), h.escapeText(q.entry.Reason())))
+		h.writeParagraph("", fmt.Sprintf("**Answer %d.** %s. %s", n+1,
+			strings.TrimSuffix(strings.Join(right, "; "), "."), h.escapeText(q.entry.Reason())))
 		h.writeLine("")
 		h.writeEvents(q.events)
 	}

@@ -161,7 +161,8 @@ func (m *momentIndex) findEndpoint(name string) (endpoint, error) {
 			known = append(known, p.Name)
 		}
 	}
-	return endpoint{}, fmt.Errorf("there is no step, mark or chapter '%s'; expected a step such as 3, or %s", narrate.Clean(name), usertext.Nearest(name, known))
+	return endpoint{}, fmt.Errorf("there is no step, mark or chapter '%s'; expected a step such as 3, or %s",
+		narrate.Clean(name), usertext.Nearest(name, known))
 }
 
 // endpointAt returns the endpoint for the first moment at which the run reaches p.

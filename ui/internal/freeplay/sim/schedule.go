@@ -132,7 +132,8 @@ func (sc *schedule) drawTicks(ticks [2]int) time.Duration {
 
 // nextEvent returns the earliest event and its time, which is not before now. Ties go to messages,
 // then timers, then requests, each in the order of their list.
-func (sc *schedule) nextEvent(s Settings, now time.Duration, isSkipped func(engine.Choice) bool) (earliest engine.Choice, at time.Duration, found bool) {
+func (sc *schedule) nextEvent(s Settings, now time.Duration,
+	isSkipped func(engine.Choice) bool) (earliest engine.Choice, at time.Duration, found bool) {
 	now = now.Truncate(time.Millisecond) // due times are whole milliseconds
 	keepIfEarliest := func(c engine.Choice, due time.Duration) {
 		if (!found || due < at) && !isSkipped(c) {

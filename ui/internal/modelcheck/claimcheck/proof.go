@@ -90,7 +90,8 @@ func Narration(ctx context.Context, s *script.Script, protocols script.Registry,
 }
 
 // checkEntries checks the claims of all entries of one kind.
-func checkEntries(ctx context.Context, s *script.Script, protocols script.Registry, o explore.Options, kind script.EntryKind) ([]Proof, error) {
+func checkEntries(ctx context.Context, s *script.Script, protocols script.Registry,
+	o explore.Options, kind script.EntryKind) ([]Proof, error) {
 	w, err := s.World(protocols)
 	if err != nil {
 		return nil, err

@@ -78,7 +78,8 @@ func (t *InputTracker) addInput(ev *script.Event) {
 func (t *InputTracker) addStep(p *timeline.Point) (sentences []string) {
 	for _, in := range slices.Concat(t.left, t.earlier[p.Parent]) {
 		isInForce := slices.Contains(t.queue.Calls, in.choice) || delay.Set(p.Timing.Delayed).Has(in.choice)
-		if sentence := narrate.Clean(in.name + " is given up, because the run has gone back."); !isInForce && !slices.Contains(sentences, sentence) {
+		if sentence := narrate.Clean(in.name + " is given up, because the run has gone back."); !isInForce &&
+			!slices.Contains(sentences, sentence) {
 			sentences = append(sentences, sentence)
 		}
 	}

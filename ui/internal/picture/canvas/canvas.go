@@ -178,7 +178,8 @@ func (c *Canvas) drawTruncated(x, y, end int, s string, st Style) int {
 // drawClipped draws as much of s as fits before column end, and returns the x after it.
 func (c *Canvas) drawClipped(x, y, end int, s string, st Style) int {
 	for len(s) > 0 {
-		if n := textwidth.SimpleGlyphLen(s); n > 0 && (n == len(s) || textwidth.SimpleGlyphLen(s[n:]) > 0) { // fast path: no combining character follows
+		if n := textwidth.SimpleGlyphLen(s); n > 0 && (n == len(s) || textwidth.SimpleGlyphLen(s[n:]) > 0) {
+			// fast path: no combining character follows
 			if x+1 > end {
 				return x
 			}
@@ -206,7 +207,8 @@ func (c *Canvas) drawClipped(x, y, end int, s string, st Style) int {
 // change the direction of text.
 func isControl(cluster string) bool {
 	for _, r := range cluster {
-		if (r < 0xa0 && r >= 0x7f) || r == 0xfffd || (r >= 0x200e && r <= 0x200f) || (r >= 0x2028 && r <= 0x202e) || (r >= 0x2066 && r <= 0x2069) {
+		if (r < 0xa0 && r >= 0x7f) || r == 0xfffd || (r >= 0x200e && r <= 0x200f) ||
+			(r >= 0x2028 && r <= 0x202e) || (r >= 0x2066 && r <= 0x2069) {
 			return true
 		}
 	}

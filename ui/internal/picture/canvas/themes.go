@@ -39,12 +39,14 @@ func Named(name string) *Theme {
 // Contrast returns a theme for dark backgrounds and weak projectors, with only the brightest
 // colours.
 func Contrast() *Theme {
-	return Theme{projected: true, shade: mustParseColour("235"), colours: newPalette("255", "255", "226", "202", "120", "229", "147", "184", "225", "42", "135", "247")}.withNewCache()
+	return Theme{projected: true, shade: mustParseColour("235"),
+		colours: newPalette("255", "255", "226", "202", "120", "229", "147", "184", "225", "42", "135", "247")}.withNewCache()
 }
 
 // ContrastLight is like Contrast, for light backgrounds.
 func ContrastLight() *Theme {
-	return Theme{light: true, projected: true, shade: mustParseColour("255"), colours: newPalette("16", "16", "127", "124", "23", "89", "21", "130", "54", "29", "52", "242")}.withNewCache()
+	return Theme{light: true, projected: true, shade: mustParseColour("255"),
+		colours: newPalette("16", "16", "127", "124", "23", "89", "21", "130", "54", "29", "52", "242")}.withNewCache()
 }
 
 // Sixteen returns t for a terminal with 16 colours, keeping the user's overrides. The colours are
@@ -68,7 +70,8 @@ func (t *Theme) Sixteen() *Theme {
 			few[s] = t.colours[s]
 		}
 	}
-	return Theme{colours: few, light: t.light, overridden: t.overridden, mono: t.mono, dims: t.dims || t.colours[Muted] != nil}.withNewCache()
+	return Theme{colours: few, light: t.light, overridden: t.overridden, mono: t.mono, dims: t.dims ||
+		t.colours[Muted] != nil}.withNewCache()
 }
 
 // With returns a copy of t in which role has the colour value: 0 to 255, or #rrggbb. The role "fresh" follows "select"
@@ -114,16 +117,17 @@ func mustParseColour(value string) ansi.Color {
 
 // Theme maps each role to a colour, and each style to its SGR escape sequence.
 type Theme struct {
-	colours     [numRoles]color.Color
-	codes       *[numRoles * attributeCombos]atomic.Pointer[string] // cache for SGR
-	mono        bool                                                // no colours except the user's overrides
-	shade       color.Color                                         // behind shaded styles, or nil; grey, because 256 colours include no dim hues
-	tints       [numRoles]color.Color                               // behind tints, where chosen by hand; findTint finds the others
-	dims        bool                                                // it has no grey, and uses the faint attribute instead
-	projected   bool                                                // tints are solid, to carry to the back row
-	boldColours bool                                                // coloured text is bold, for the same reason
-	light       bool                                                // for light backgrounds
-	overridden  [numRoles]bool                                      // the roles that the user has overridden
+	colours [numRoles]color.Color
+	codes   *[numRoles * attributeCombos]atomic.Pointer[string] // cache for SGR
+	mono    bool                                                // no colours except the user's overrides
+	// behind shaded styles, or nil; grey, because 256 colours include no dim hues
+	shade       color.Color
+	tints       [numRoles]color.Color // behind tints, where chosen by hand; findTint finds the others
+	dims        bool                  // it has no grey, and uses the faint attribute instead
+	projected   bool                  // tints are solid, to carry to the back row
+	boldColours bool                  // coloured text is bold, for the same reason
+	light       bool                  // for light backgrounds
+	overridden  [numRoles]bool        // the roles that the user has overridden
 }
 
 // IsLight reports whether the theme is for a light background.
@@ -205,7 +209,8 @@ func Dark() *Theme {
 
 // Light returns the default theme for light backgrounds.
 func Light() *Theme {
-	return Theme{light: true, shade: mustParseColour("255"), colours: newPalette("240", "241", "127", "124", "23", "89", "27", "130", "54", "29", "52", "246")}.withNewCache()
+	return Theme{light: true, shade: mustParseColour("255"),
+		colours: newPalette("240", "241", "127", "124", "23", "89", "27", "130", "54", "29", "52", "246")}.withNewCache()
 }
 
 // Mono returns a theme without colours. Weight and glyphs carry the same information.

@@ -32,7 +32,8 @@ func TestSimpleGlyphsAgreeWithLibrary(t *testing.T) {
 
 // Width must agree with ansi.StringWidth.
 func FuzzWidth(f *testing.F) {
-	for _, s := range []string{"", "plain", "P1─1a 1.P1▸", "★ chosen: 梨", "e\u0301", "▸\ufe0f", "\x1b[31mred\x1b[m", "a\tb\r\n", "🇫🇷🇫", "\xff\xfe", "\u200d·", "«é»"} {
+	for _, s := range []string{"", "plain", "P1─1a 1.P1▸", "★ chosen: 梨", "e\u0301", "▸\ufe0f",
+		"\x1b[31mred\x1b[m", "a\tb\r\n", "🇫🇷🇫", "\xff\xfe", "\u200d·", "«é»"} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {

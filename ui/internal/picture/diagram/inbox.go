@@ -150,7 +150,8 @@ func (sb *builder) addIncomingValues(x *Row) {
 			continue
 		}
 		for _, c := range st.Lands(e.Message) {
-			h := Held{Col: sb.columnIndex(c.Key), Text: sb.axis.trimAffixes(sb.p.Named(narrate.Cell(sb.strip, c))), Coming: true, Message: e.Message}
+			h := Held{Col: sb.columnIndex(c.Key), Text: sb.axis.trimAffixes(sb.p.Named(narrate.Cell(sb.strip, c))),
+				Coming: true, Message: e.Message}
 			if h.Text != "" && h.Col >= 0 && !slices.ContainsFunc(x.Held, func(o Held) bool { return o.Col == h.Col }) {
 				x.Held = append(x.Held, h)
 			}
@@ -173,7 +174,9 @@ func Ordered(w *engine.World, all []engine.Choice) []engine.Choice {
 // one.
 func (sb *builder) actorRow(c engine.Choice) int {
 	return slices.IndexFunc(sb.s.Rows, func(x Row) bool {
-		return slices.ContainsFunc(x.Nodes, func(id engine.NodeID) bool { return id == c.Actor() || string(sb.sys.HostOf(id)) == string(c.Actor()) })
+		return slices.ContainsFunc(x.Nodes, func(id engine.NodeID) bool {
+			return id == c.Actor() || string(sb.sys.HostOf(id)) == string(c.Actor())
+		})
 	})
 }
 

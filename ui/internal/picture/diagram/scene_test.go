@@ -214,7 +214,8 @@ func TestPictureShowsExpectedSymbols(t *testing.T) {
 // If the axis is too long, the oldest columns fold into one that shows how many values it holds.
 func TestLongLogIsFolded(t *testing.T) {
 	r := playPreset(t, "gap-and-no-op")
-	if picture := r.drawLastStep(80); !strings.Contains(picture, "… 3") || !strings.Contains(picture, "+3") || !strings.Contains(picture, "lunch=soup") {
+	if picture := r.drawLastStep(80); !strings.Contains(picture, "… 3") || !strings.Contains(picture, "+3") ||
+		!strings.Contains(picture, "lunch=soup") {
 		t.Errorf("at width 80, want three folded columns and lunch=soup, got:\n%s", picture)
 	}
 	if picture := r.drawLastStep(140); strings.Contains(picture, "…") || !strings.Contains(picture, "fruit=pear") {

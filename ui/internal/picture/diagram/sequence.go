@@ -212,7 +212,8 @@ func (sb *builder) formatEndpoints(from, to engine.NodeID) string {
 // addInFlight adds arrows for the undelivered messages that were sent in step from or later.
 func (t *Time) addInFlight(flight []engine.Envelope, from int) {
 	for _, e := range flight {
-		w := Arrow{From: t.LaneOf(e.From), To: t.LaneOf(e.To), Sent: int(e.Sent), Copy: e.Copy, Hue: t.mentionedHue(e.Key, string(e.From), string(e.To))}
+		w := Arrow{From: t.LaneOf(e.From), To: t.LaneOf(e.To), Sent: int(e.Sent), Copy: e.Copy,
+			Hue: t.mentionedHue(e.Key, string(e.From), string(e.To))}
 		if w.Sent >= from && w.From != w.To {
 			t.Under = append(t.Under, w)
 		}

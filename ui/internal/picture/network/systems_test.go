@@ -43,7 +43,8 @@ func TestRealSystemsShowTheirSubject(t *testing.T) {
 		step     int
 		want     []string
 	}{
-		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)", "c2 (lock-2) watches lock-1", "zxid  1.1 ★", "1.3 ★", "▏lock-3"}},
+		{"lock-in-line", 25, []string{"The lock /door", "held by  c1 (lock-1)",
+			"c2 (lock-2) watches lock-1", "zxid  1.1 ★", "1.3 ★", "▏lock-3"}},
 		{"etcd-wait-is-over", 8, []string{"c1 holds door", "c2 waits for door"}},
 		{"etcd-leader-loss", 22, []string{"as S2 has applied it", "fruit = pear"}},
 		{"rmq-redelivery", 21, []string{"ready           m1 requeued", "unacknowledged  none"}},
@@ -115,7 +116,8 @@ func TestRealSystemsUseTheirOwnTerms(t *testing.T) {
 			account := narrate.Tell(p)
 			moment, _ := explain.MomentAt(p)
 			texts := strings.Split(paint(r.net.Layout(v, 80, 17), false).String(), "\n")
-			texts = append(texts, statusText(r.net, v), account.Did, account.Why, account.Consequence, moment.Headline, moment.Reason, moment.Mark)
+			texts = append(texts, statusText(r.net, v), account.Did, account.Why, account.Consequence,
+				moment.Headline, moment.Reason, moment.Mark)
 			for _, text := range texts {
 				if term := foreign.FindString(ruleIDPattern.ReplaceAllString(text, "")); term != "" {
 					t.Errorf("%s, step %d: got %q in: %s", scenario.Name, p.Step, term, text)

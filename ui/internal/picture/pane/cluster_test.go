@@ -14,7 +14,8 @@ import (
 // duelRun returns a run in which A3 is down, A2 is cut off from P1, and P2 has pre-empted P1.
 func duelRun(t testing.TB) *fixture {
 	s := newFixture(t, presets.Protocols().Find("paxos"), engine.Config{Menu: engine.Menu{Crashes: engine.Any, Cuts: engine.Any}})
-	s.takeChoices(t, "call P1 propose pear\ndeliver P1>A1\ndeliver P1>A2\ncrash A3\ndeliver A1>P1\ndeliver A2>P1\ncall P2 propose apple\ncut P1 A2\ndeliver P2>A2")
+	s.takeChoices(t, "call P1 propose pear\ndeliver P1>A1\ndeliver P1>A2\ncrash A3\ndeliver A1>P1\ndeliver A2>P1\n"+
+		"call P2 propose apple\ncut P1 A2\ndeliver P2>A2")
 	return s
 }
 
@@ -91,7 +92,8 @@ func TestClusterMarksDifferences(t *testing.T) {
 		t.Errorf("without a comparison, want no ≠, got:\n%s", got)
 	}
 	v.Apart = &pane.Apart{Beside: other.view().World}
-	if got := drawCluster(v, 118, 20).String(); !strings.Contains(got, "[pear≠") || !strings.Contains(got, "◂ ≠P1 accept") || strings.Contains(got, "█≠") {
+	if got := drawCluster(v, 118, 20).String(); !strings.Contains(got, "[pear≠") ||
+		!strings.Contains(got, "◂ ≠P1 accept") || strings.Contains(got, "█≠") {
 		t.Errorf("compared with a vote for pear, want ≠ on the value and the message but not the wall, got:\n%s", got)
 	}
 }

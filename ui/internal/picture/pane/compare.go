@@ -126,7 +126,8 @@ func labelledLines(label string, st canvas.Style, text string, ink canvas.Style,
 // firstDifferenceLines returns First as labelled lines.
 func (b *Beside) firstDifferenceLines(w int) []line {
 	if b.Node != "" {
-		return labelledLines("to "+b.View[0].World.System().Protocol().NodeName(b.Node), canvas.Select.Bold(), "the two are indistinguishable: its local state is the same in both.", canvas.Plain.Bold(), w)
+		return labelledLines("to "+b.View[0].World.System().Protocol().NodeName(b.Node), canvas.Select.Bold(),
+			"the two are indistinguishable: its local state is the same in both.", canvas.Plain.Bold(), w)
 	}
 	return labelledLines("first", canvas.Select.Bold(), b.First(), canvas.Plain.Bold(), w)
 }
@@ -158,7 +159,8 @@ func (b *Beside) describeFirst() string {
 	case f.Still:
 		return step + ": the other run waits for the next shared event; this one continues: " + narrate.Choice(p, f.Left.Choice)
 	case !f.Left.Choice.SameAddress(f.Right.Choice):
-		return step + ": this run takes " + narrate.Choice(p, f.Left.Choice) + "; the other run, " + narrate.Choice(f.Right.State().Protocol(), f.Right.Choice)
+		return step + ": this run takes " + narrate.Choice(p,
+			f.Left.Choice) + "; the other run, " + narrate.Choice(f.Right.State().Protocol(), f.Right.Choice)
 	}
 	here, there := b.View[0].visibleStepText(f.Left).Did, b.View[1].visibleStepText(f.Right).Did
 	if here == there {

@@ -55,7 +55,8 @@ func (f *fixture) view() *pane.View {
 	p := f.run.Cursor()
 	v := &pane.View{
 		Title: "a title", World: p.World, Point: p, Timeline: f.run, Step: p.Explain(),
-		Script: f.entries, Answers: f.answers, Found: f.word, Scroll: f.scroll, Space: f.space, Focus: pane.OnLog, Cache: &f.cache, Still: &f.still,
+		Script: f.entries, Answers: f.answers, Found: f.word, Scroll: f.scroll, Space: f.space,
+		Focus: pane.OnLog, Cache: &f.cache, Still: &f.still,
 	}
 	if f.player != nil {
 		v.Source = f.player.Script()
@@ -70,7 +71,8 @@ func (f *fixture) view() *pane.View {
 		v.Rows = append(v.Rows, session.Row{Choice: c})
 	}
 	if specs := p.World.System().CallSpecs("P2"); len(specs) > 0 {
-		v.Rows = append(v.Rows, session.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name}, Prompt: true, Spec: &specs[0]})
+		v.Rows = append(v.Rows, session.Row{Choice: engine.Choice{Verb: engine.CallOp, From: "P2", Kind: specs[0].Name},
+			Prompt: true, Spec: &specs[0]})
 	}
 	for _, m := range p.World.Waiting() {
 		v.Rows = append(v.Rows, session.Row{Choice: m.Choice(engine.DeliverMsg), Blocked: p.World.Blocked(m.Message)})

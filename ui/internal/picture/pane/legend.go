@@ -46,7 +46,8 @@ func (v *View) abbreviatedKinds() (kinds []*engine.Kind) {
 	p := v.World.Protocol()
 	for i := range p.Kinds {
 		k := &p.Kinds[i]
-		if k.Short != "" && !strings.HasPrefix(strings.ToLower(k.Name), strings.ToLower(k.Short)) && slices.ContainsFunc(v.World.Flight(), func(e engine.Envelope) bool { return e.Kind == k.ID }) {
+		if k.Short != "" && !strings.HasPrefix(strings.ToLower(k.Name), strings.ToLower(k.Short)) &&
+			slices.ContainsFunc(v.World.Flight(), func(e engine.Envelope) bool { return e.Kind == k.ID }) {
 			kinds = append(kinds, k)
 		}
 	}

@@ -11,7 +11,8 @@ type Keys map[string]string
 
 // DefaultKeys returns the default bindings of those actions.
 func DefaultKeys() Keys {
-	return Keys{"zoom": "z", "panels": "p", "page down": "pgdn", "forward": "→", "take": "enter", "layout": "P", "check": "w", "select above": "↑", "select": "↓", "show": "b", "back": "←", "hint": "H", "script": "home", "fog": "f"}
+	return Keys{"zoom": "z", "panels": "p", "page down": "pgdn", "forward": "→", "take": "enter", "layout": "P", "check": "w",
+		"select above": "↑", "select": "↓", "show": "b", "back": "←", "hint": "H", "script": "home", "fog": "f"}
 }
 
 var defaultKeys = DefaultKeys()

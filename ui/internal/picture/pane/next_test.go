@@ -19,7 +19,8 @@ func TestListScrollsOnlyAtEdge(t *testing.T) {
 	isSelected := func(line string) bool { return strings.HasPrefix(line, ">") }
 
 	for _, x := range []struct{ selected, rows, first int }{
-		{0, 30, 0}, {5, 30, 0}, {6, 30, 0}, {7, 30, 3}, {6, 30, 3}, {4, 30, 3}, {3, 30, 0}, {29, 30, 22}, {25, 26, 18}, {3, 4, 0}, {0, 1, 0},
+		{0, 30, 0}, {5, 30, 0}, {6, 30, 0}, {7, 30, 3}, {6, 30, 3}, {4, 30, 3}, {3, 30, 0},
+		{29, 30, 22}, {25, 26, 18}, {3, 4, 0}, {0, 1, 0},
 	} {
 		v.Rows = slices.Repeat([]session.Row{crash}, x.rows)
 		v.Selected = x.selected

@@ -281,7 +281,8 @@ const maxNodeFacts = 400
 
 // cachedFacts returns up to limit facts of a node as text, by kind and newest first.
 func (s *sheet) cachedFacts(id engine.NodeID, limit int) []string {
-	if c := s.v.Cache; c != nil && c.nodeFacts.at == s.v.Point && c.nodeFacts.held == s.v.Held && c.nodeFacts.node == id && c.nodeFacts.limit >= limit {
+	if c := s.v.Cache; c != nil && c.nodeFacts.at == s.v.Point && c.nodeFacts.held == s.v.Held &&
+		c.nodeFacts.node == id && c.nodeFacts.limit >= limit {
 		return c.nodeFacts.facts
 	}
 	out := s.formatFacts(id, limit)

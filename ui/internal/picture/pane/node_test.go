@@ -37,11 +37,17 @@ func TestDocument(t *testing.T) {
 	v := paxosRun(t)
 	doc := panel.Doc{
 		panel.Text{{Text: "R + W is 4, more than N: every read quorum meets "}, {Text: "P1", Node: "P1"}, {Text: "'s write quorum."}},
-		panel.Table{Head: []string{"replica", "cart"}, Rows: [][]panel.Span{{{Text: "A1", Node: "A1"}, {Text: "pear", Bold: true}}, {{Text: "A2", Node: "A2"}, {Text: "nothing"}}}},
-		panel.Grid{Columns: []string{"A1", "A2"}, Rows: []panel.GridRow{{Label: panel.Span{Text: "1.P1", Node: "P1"}, Cells: []panel.Span{{Text: "pear"}, {Text: "-"}}}}},
-		panel.Tree{Label: panel.Span{Text: "start"}, Below: []panel.Tree{{Label: panel.Span{Text: "a"}, Below: []panel.Tree{{Label: panel.Span{Text: "a1"}}}}, {Label: panel.Span{Text: "b"}}}},
+		panel.Table{Head: []string{"replica", "cart"},
+			Rows: [][]panel.Span{{{Text: "A1", Node: "A1"}, {Text: "pear", Bold: true}}, {{Text: "A2", Node: "A2"}, {Text: "nothing"}}}},
+		panel.Grid{Columns: []string{"A1", "A2"},
+			Rows: []panel.GridRow{{Label: panel.Span{Text: "1.P1", Node: "P1"}, Cells: []panel.Span{{Text: "pear"}, {Text: "-"}}}}},
+		panel.Tree{Label: panel.Span{Text: "start"},
+			Below: []panel.Tree{{Label: panel.Span{Text: "a"}, Below: []panel.Tree{{Label: panel.Span{Text: "a1"}}}},
+				{Label: panel.Span{Text: "b"}}}},
 		panel.Plot{Title: "staleness", Values: []float64{0, 1, 2, 3, 5, 8, 5, 3}},
-		panel.Bars{Title: "load", Bars: []panel.Bar{{Label: panel.Span{Text: "P1", Node: "P1"}, Value: 3}, {Label: panel.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
+		panel.Bars{Title: "load",
+			Bars: []panel.Bar{{Label: panel.Span{Text: "P1", Node: "P1"}, Value: 3},
+				{Label: panel.Span{Text: "P2", Node: "P2"}, Value: 1.5}}},
 	}
 	c := canvas.New(44, 34, canvas.Mono(), false)
 	pane.Document(c, doc, v)

@@ -13,7 +13,8 @@ func poll() *engine.Protocol {
 	return &engine.Protocol{
 		Name: "poll", Title: "A poll", Build: buildPoll, Rules: engine.MustRules(pollRules),
 		Roles: []engine.Role{
-			{ID: "asker", Plural: "askers", Hue: true, Calls: []engine.CallSpec{{Name: "ask", Args: []engine.ArgSpec{{Name: "value"}}, Help: "ask all voters"}}},
+			{ID: "asker", Plural: "askers", Hue: true,
+				Calls: []engine.CallSpec{{Name: "ask", Args: []engine.ArgSpec{{Name: "value"}}, Help: "ask all voters"}}},
 			{ID: "voter", Plural: "voters", Column: 1, Hub: true},
 			{ID: "watcher", Plural: "watchers", Column: 2},
 		},
@@ -49,20 +50,23 @@ func buildPoll(cfg engine.Config) (engine.Setup, error) {
 		Derive: elect, Notes: []string{"three voters, two make a majority"},
 		Properties: []engine.Property{
 			{ID: "AGREE", Name: "one winner", Statement: "No two values are ever elected.", Reads: []string{"elected"}, OnFact: oneWinner},
-			{ID: "TRUE", Name: "what is seen was elected", Reads: []string{"seen"}, OnFact: func(before engine.Facts, f engine.Fact) engine.Verdict {
-				for range before.With("elected", "") {
-					return engine.Holds()
-				}
-				return engine.Breaks(string(f.Node) + " saw " + f.Value)
-			}},
-			{ID: "WON", Name: "somebody wins", Sometimes: true, Reads: []string{"elected"}, OnFact: func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }},
+			{ID: "TRUE", Name: "what is seen was elected", Reads: []string{"seen"},
+				OnFact: func(before engine.Facts, f engine.Fact) engine.Verdict {
+					for range before.With("elected", "") {
+						return engine.Holds()
+					}
+					return engine.Breaks(string(f.Node) + " saw " + f.Value)
+				}},
+			{ID: "WON", Name: "somebody wins", Sometimes: true, Reads: []string{"elected"},
+				OnFact: func(engine.Facts, engine.Fact) engine.Verdict { return engine.Holds() }},
 		},
 	}
 	for _, id := range []engine.NodeID{"P1", "P2"} {
 		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: id, Role: "asker", Node: asker{}})
 	}
 	for i := range 3 {
-		s.Nodes = append(s.Nodes, engine.NodeSpec{ID: engine.NodeID("A" + strconv.Itoa(i+1)), Role: "voter", Node: voter{once: cfg.On("once")}})
+		s.Nodes = append(s.Nodes,
+			engine.NodeSpec{ID: engine.NodeID("A" + strconv.Itoa(i+1)), Role: "voter", Node: voter{once: cfg.On("once")}})
 	}
 	s.Nodes = append(s.Nodes, engine.NodeSpec{ID: "L1", Role: "watcher", Node: watcher{}})
 	return s, nil

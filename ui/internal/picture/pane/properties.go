@@ -132,7 +132,8 @@ func (v *verdict) sortRank() int {
 func (v *verdict) reasonLines(w int) []line {
 	switch {
 	case v.state == engine.Broken:
-		return wrapLine(line{mark: "✗", style: canvas.Danger.Bold(), x: 2, text: cmp.Or(v.Breach, v.Name) + ": " + v.Broken, ink: canvas.Danger.Bold()}, w, false)
+		return wrapLine(line{mark: "✗", style: canvas.Danger.Bold(), x: 2, text: cmp.Or(v.Breach, v.Name) + ": " + v.Broken,
+			ink: canvas.Danger.Bold()}, w, false)
 	case v.state == engine.Unjudged || v.Off != "":
 		mark, text, _ := strings.Cut(narrate.Property(*v.Property, v.Tally), " ")
 		return wrapLine(line{mark: mark, style: v.style(), x: 2, text: text}, w, false)

@@ -177,7 +177,8 @@ func boldQuoteLines(text string, w int) []line {
 // questionLines renders a question with its numbered answers and, once it is answered, the solution
 // and its reason.
 func questionLines(v *View, e *script.Entry, w int) []line {
-	question := line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text), ink: canvas.Plain.Bold(), hasMarkOnce: true}
+	question := line{mark: "?", style: canvas.Select.Bold(), x: 3, text: cleanParagraphs(e.Text),
+		ink: canvas.Plain.Bold(), hasMarkOnce: true}
 	out := question.wrap(w)
 	if given := cmp.Or(v.Answers[e], v.Tried[e]); given > 0 && e.Answers[given-1].Because != "" {
 		for place, l := range answerLines(v, e) {

@@ -66,7 +66,8 @@ type stubSystem struct {
 func (sys stubSystem) world(t testing.TB) *engine.World {
 	t.Helper()
 	calls := []engine.CallSpec{
-		{Name: "send", Args: []engine.ArgSpec{{Name: "to"}, {Name: "kind"}, {Name: "key"}, {Name: "text", Optional: true}, {Name: "more", Optional: true}}},
+		{Name: "send", Args: []engine.ArgSpec{{Name: "to"}, {Name: "kind"}, {Name: "key"},
+			{Name: "text", Optional: true}, {Name: "more", Optional: true}}},
 		{Name: "set", Args: []engine.ArgSpec{{Name: "value"}}},
 		{Name: "agree", Args: []engine.ArgSpec{{Name: "one"}, {Name: "other"}}},
 	}
@@ -88,7 +89,8 @@ func (sys stubSystem) world(t testing.TB) *engine.World {
 			n          int
 		}{{"left", sys.leftName, sys.left}, {"hub", "A", sys.hub}, {"right", sys.rightName, sys.right}} {
 			for i := range g.n {
-				s.Nodes = append(s.Nodes, engine.NodeSpec{ID: engine.NodeID(fmt.Sprint(g.name, i+1)), Role: g.role, Node: stubNode{sys.fields}})
+				s.Nodes = append(s.Nodes,
+					engine.NodeSpec{ID: engine.NodeID(fmt.Sprint(g.name, i+1)), Role: g.role, Node: stubNode{sys.fields}})
 			}
 		}
 		return s, nil

@@ -159,7 +159,8 @@ func (v *View) Nodes() []engine.NodeID {
 // did, which requires both to be in the same section of the picture.
 func (v *View) Arrange(id, at engine.NodeID) bool {
 	sys := v.World.System()
-	if sys.Role(id) == nil || sys.Role(at) == nil || sys.HostOf(id) == sys.HostOf(at) || pictureSection(sys, id) != pictureSection(sys, at) {
+	if sys.Role(id) == nil || sys.Role(at) == nil || sys.HostOf(id) == sys.HostOf(at) ||
+		pictureSection(sys, id) != pictureSection(sys, at) {
 		return false
 	}
 	var hosts []engine.HostID

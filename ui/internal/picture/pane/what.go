@@ -177,11 +177,13 @@ type whatContent struct {
 // defaultPriority is the order in which blocks get space. Narration is low, because it is long and
 // restates the step. The explanation of an answer is high, because the user has just read what
 // precedes it.
-var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock, blockageBlock, narrationBlock, chapterBlock, reasonBlock}
+var defaultPriority = [blockCount]int{questionBlock, answeredBlock, stepBlock, outcomeBlock,
+	blockageBlock, narrationBlock, chapterBlock, reasonBlock}
 
 // lessonPriority is the order in a lesson, whose narration matters more than the step's
 // description.
-var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock, outcomeBlock, blockageBlock, chapterBlock, reasonBlock}
+var lessonPriority = [blockCount]int{questionBlock, answeredBlock, narrationBlock, stepBlock,
+	outcomeBlock, blockageBlock, chapterBlock, reasonBlock}
 
 // longStep is the number of lines beyond which the description of a step yields to the narration
 // and the picture.

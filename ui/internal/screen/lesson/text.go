@@ -162,7 +162,8 @@ func (s *Screen) addTask(b *textBlock) {
 // addGoal adds the exercise's goal and its parts.
 func (s *Screen) addGoal(b *textBlock) {
 	r := s.reader.Run
-	b.addParagraph("◇ ", fmt.Sprintf("%s (%s)", widget.AsSentence(narrate.Clean(r.Script.Head.Lesson.Task)), r.Lesson.DescribePace()), canvas.Plain.Bold())
+	b.addParagraph("◇ ", fmt.Sprintf("%s (%s)", widget.AsSentence(narrate.Clean(r.Script.Head.Lesson.Task)), r.Lesson.DescribePace()),
+		canvas.Plain.Bold())
 	var parts []string
 	for _, p := range r.Lesson.GoalParts() {
 		parts = append(parts, p.Mark+" "+p.Text)

@@ -58,7 +58,8 @@ var (
 
 // New returns the screen for a kind of problem. It has no end if count is 0.
 func New(host Host, kind string, seed uint64, count int) *Screen {
-	s := &Screen{host: host, name: tracks.Practice{Kind: kind}.Name(), session: practice.NewSession(practice.NewSeries(notation.Kind(kind), seed), count)}
+	s := &Screen{host: host, name: tracks.Practice{Kind: kind}.Name(),
+		session: practice.NewSession(practice.NewSeries(notation.Kind(kind), seed), count)}
 	s.keys = host.Bind(s.bindings())
 	return s
 }
@@ -71,8 +72,10 @@ func (s *Screen) bindings() keymap.Table {
 		keymap.NewNumbered(keymap.Teach, "answer", 4, "Pick an answer", s.pick).InFooterIf(3, func() bool { return !s.isAnswered() }),
 		keymap.New(keymap.Run, "select above", "up k", "Select the one above", keymap.With(s.move, -1)),
 		keymap.New(keymap.Run, "select", "down j", "Select the one below", keymap.With(s.move, 1)),
-		keymap.New(keymap.Run, "on", "enter space right", "The next problem", s.advance).Fixed().InFooterIf(3, s.isAnswered).WithFooterWord("next"),
-		keymap.New(keymap.View, "witness", "w", "The run that refutes it", s.showWitness).InFooterIf(4, func() bool { return s.session.HasWitness() }),
+		keymap.New(keymap.Run, "on", "enter space right", "The next problem",
+			s.advance).Fixed().InFooterIf(3, s.isAnswered).WithFooterWord("next"),
+		keymap.New(keymap.View, "witness", "w", "The run that refutes it", s.showWitness).InFooterIf(4,
+			func() bool { return s.session.HasWitness() }),
 		keymap.New(keymap.More, "help", "? f1", "Menu", keymap.Global),
 		keymap.New(keymap.More, "commands", "ctrl+p", "Search the menu…", keymap.Global),
 		keymap.New(keymap.More, "suspend", "ctrl+z", "Suspend", keymap.Global),

@@ -138,7 +138,8 @@ func (r reader) refuse(typed string) Reading {
 	switch near, nodes := r.listNearCommands(word), findNodes(word, r.sys); {
 	case len(nodes) == 1 && len(r.sys.CallSpecs(nodes[0])) == 1:
 		name := r.sys.Protocol().NodeName(nodes[0])
-		return Reading{Problem: problem + "; the only operation of " + name + " is call " + name + " " + narrate.Usage(&r.sys.CallSpecs(nodes[0])[0])}
+		return Reading{Problem: problem + "; the only operation of " + name + " is call " +
+			name + " " + narrate.Usage(&r.sys.CallSpecs(nodes[0])[0])}
 	case findCommand(word) != nil:
 		return Reading{Problem: problem + ": " + word + " takes no argument"}
 	case word == "seed":
@@ -251,7 +252,8 @@ func (r reader) refuseAmbiguous(typed, rephrased string) (refusal Reading, ok bo
 	}
 
 	word, rest := cutWord(typed)
-	if _, spec := r.parseCall(rephrased); spec != nil && spec.Name == "get" && word == "read" && r.namesNode(rest) && r.entrance != Requests {
+	if _, spec := r.parseCall(rephrased); spec != nil && spec.Name == "get" &&
+		word == "read" && r.namesNode(rest) && r.entrance != Requests {
 		return r.suggest(rest+" may be a node or a key", [][]string{{"state " + rest, "get " + rest}})
 	}
 	return Reading{}, false
@@ -266,7 +268,8 @@ func (r reader) refuseOperands(typed, verb, rest string) Reading {
 	}
 
 	if steps := r.listSeveralSteps(verb, rest); steps != nil {
-		return Reading{Problem: "a line can have only one step; write " + strings.Join(steps, " and then "), Suggestions: steps, Remedy: steps, isAdvice: true}
+		return Reading{Problem: "a line can have only one step; write " + strings.Join(steps, " and then "),
+			Suggestions: steps, Remedy: steps, isAdvice: true}
 	}
 
 	// "stop" and "start" have many objects, and a node is only one of them.

@@ -267,7 +267,8 @@ func (f *File) readSetting(e entry, names []string) error {
 			return nil
 		}
 	}
-	return f.errorAt(e.line, fmt.Errorf("there is no setting '%s'; expected %s", e.name, usertext.Nearest(e.name, append([]string{"keys", "themes"}, names...))))
+	return f.errorAt(e.line,
+		fmt.Errorf("there is no setting '%s'; expected %s", e.name, usertext.Nearest(e.name, append([]string{"keys", "themes"}, names...))))
 }
 
 func (f *File) readKeys(e entry) error {

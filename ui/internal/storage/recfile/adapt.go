@@ -49,7 +49,8 @@ func Adapt(original, changed *script.Script, variants []*script.Script, protocol
 	warnOfRuleBackOn(original, &adapted)
 
 	isMarkTaken := func(e script.Entry) bool {
-		return e.Kind == script.Mark && slices.ContainsFunc(OfKind(adapted.Entries, script.Mark), func(m script.Entry) bool { return m.Text == e.Text })
+		return e.Kind == script.Mark &&
+			slices.ContainsFunc(OfKind(adapted.Entries, script.Mark), func(m script.Entry) bool { return m.Text == e.Text })
 	}
 	for _, v := range variants[branch:] {
 		shared, rest := CutCommonSteps(v.Entries[1:], line)

@@ -61,7 +61,8 @@ func (u *upgrader) findWhatIf(p *timeline.Point, stepsLeft, line int) (whatIf sc
 		return WhatIfOf(rest), true
 	}
 
-	u.warnf(line, "the script of this what-if is missing, so playing on and comparing lack its last %d steps; repeat the fault in that script", stepsLeft)
+	u.warnf(line, "the script of this what-if is missing, so playing on and comparing lack its last "+
+		"%d steps; repeat the fault in that script", stepsLeft)
 	return whatIf, false
 }
 

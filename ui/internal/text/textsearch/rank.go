@@ -43,7 +43,8 @@ var relatedWords = []string{
 }
 
 // fillerWords say little about the subject of a question, however rare they are in the documents.
-const fillerWords = " s t don doesn isn we you me they them their its this these so but as than then just really still must up out goes too many while between actually exactly although something else mean idea difference not please show explain example scenario "
+const fillerWords = " s t don doesn isn we you me they them their its this these so but as than then just really still must up out goes " +
+	"too many while between actually exactly although something else mean idea difference not please show explain example scenario "
 
 // Index ranks documents by how well they match a query, even if they lack some of its words.
 type Index struct {
@@ -175,7 +176,8 @@ func (idx *Index) scoreDocuments(keywords []string) (hits []Hit) {
 	for i, d := range idx.documents {
 		if weightedSums[i] != 0 {
 			bonus := scorePhrases(d.Phrases, keywords, importance)
-			hits = append(hits, Hit{Index: i, Score: (1 + d.Bias) * (weightedSums[i] + bonus) / totalImportance, Words: keywordsFound[i], IsByPrefix: isByPrefix[i]})
+			hits = append(hits, Hit{Index: i, Score: (1 + d.Bias) * (weightedSums[i] + bonus) / totalImportance,
+				Words: keywordsFound[i], IsByPrefix: isByPrefix[i]})
 		}
 	}
 	return hits

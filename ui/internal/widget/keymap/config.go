@@ -45,7 +45,8 @@ func (c *Config) Apply(table Table) Table {
 	return table
 }
 
-var arrowWords = strings.NewReplacer("shift+→", "S-right", "shift+←", "S-left", "shift+↑", "S-up", "shift+↓", "S-down", "→", "right", "←", "left", "↑", "up", "↓", "down")
+var arrowWords = strings.NewReplacer("shift+→", "S-right", "shift+←", "S-left", "shift+↑", "S-up",
+	"shift+↓", "S-down", "→", "right", "←", "left", "↑", "up", "↓", "down")
 
 // Legible spells out the arrows in a label on an ASCII screen, where they would look like the
 // keys < > ^ and v.
@@ -122,7 +123,8 @@ func (o Overrides) Conflict(sections []Section) (action string, err error) {
 				if o.keysFor(&b) == nil {
 					overridden, owner = owner, overridden
 				}
-				return overridden, fmt.Errorf("the key '%s' for %s already belongs to %s; give that another key too", key, overridden, owner)
+				return overridden, fmt.Errorf("the key '%s' for %s already belongs to %s; give that another key too",
+					key, overridden, owner)
 			}
 		}
 	}

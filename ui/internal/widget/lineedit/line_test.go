@@ -78,7 +78,8 @@ func TestCombiningMarkJoinsLetter(t *testing.T) {
 func TestInsertStopsAtLongest(t *testing.T) {
 	l := parseLine("ab|cd")
 	if left := l.Insert(strings.Repeat("水", Longest)); utf8.RuneCountInString(left) != 4 || utf8.RuneCountInString(l.text) != Longest {
-		t.Errorf("got %d runes left over and %d in the line, want 4 and %d", utf8.RuneCountInString(left), utf8.RuneCountInString(l.text), Longest)
+		t.Errorf("got %d runes left over and %d in the line, want 4 and %d",
+			utf8.RuneCountInString(left), utf8.RuneCountInString(l.text), Longest)
 	}
 	if !strings.HasSuffix(l.withCursor(), "水|cd") {
 		t.Errorf("the line ends in %q, want the cursor before cd", l.withCursor()[len(l.text)-10:])
@@ -186,7 +187,8 @@ func (m *model) applyKey(key string) {
 func TestRandomEditsMatchModel(t *testing.T) {
 	names := slices.Sorted(maps.Keys(moveKeys))
 	names = append(names, slices.Sorted(maps.Keys(deleteKeys))...)
-	pieces := []string{"a", "B", " ", "  ", "水", "e\u0301", "\u0301", "👩", "\u200d", "🏽", "🇩", "🇪", "한", "ᄒ", "ᅡ", "क", "्", "\xff", "pear "}
+	pieces := []string{"a", "B", " ", "  ", "水", "e\u0301", "\u0301", "👩", "\u200d",
+		"🏽", "🇩", "🇪", "한", "ᄒ", "ᅡ", "क", "्", "\xff", "pear "}
 	testenv.CheckProperty(t, func(t *rapid.T) {
 		l, m := &Line{}, &model{}
 		for range rapid.IntRange(1, 40).Draw(t, "keys") {

@@ -139,7 +139,8 @@ func TestWrongRuleFailsEveryRound(t *testing.T) {
 			hasFailed := false
 			forEachDecision(t, Find(student.role), seed, func(d *Decision) {
 				if answer := student.answer(d.Question); answer != "" {
-					err := d.Decide(slices.IndexFunc(d.Options, func(o string) bool { return strings.HasPrefix(o, answer) }), recordInMemory)
+					err := d.Decide(slices.IndexFunc(d.Options, func(o string) bool { return strings.HasPrefix(o, answer) }),
+						recordInMemory)
 					hasFailed = hasFailed || (err == nil && d.Outcome != Right)
 				}
 			})

@@ -47,9 +47,10 @@ type RunOptions struct{ ASCII, Messages bool }
 
 // Formats lists the formats in the order of the help text.
 var Formats = []Format{
-	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true, WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
-		return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
-	}},
+	{Name: "md", Holds: Everything &^ Timing, AnyEnding: true,
+		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+			return export.Page{Run: r, From: s.From, To: s.To, ASCII: o.ASCII}.Markdown(out)
+		}},
 	{Name: "svg", WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
 		line := r.Line()
 		title := explain.TitleWithSystem(line[0].State().System(), r.Script.Head.Title)
@@ -59,20 +60,25 @@ var Formats = []Format{
 	{Name: "gif", Holds: Everything, Timed: true, Animated: true, Binary: true, WriteFilm: (*export.Film).GIF},
 	{Name: "html", Holds: Everything, Cards: true, Timed: true, WriteFilm: (*export.Film).HTML},
 	{Name: "txt", Holds: Notes | Chapters | Branches, WriteFilm: (*export.Film).Text},
-	{Name: "cast", Holds: Everything, Timed: true, Animated: true, WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 2) }},
-	{Name: "cast3", Holds: Everything, Extension: "cast", Timed: true, Animated: true, WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 3) }},
-	{Name: "mermaid", Holds: Notes | Chapters, Extension: "mmd", MaxLength: export.MermaidMost, WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
-		return export.Diagram{Run: r, Stretch: s, ASCII: o.ASCII}.Mermaid(out)
-	}},
+	{Name: "cast", Holds: Everything, Timed: true, Animated: true,
+		WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 2) }},
+	{Name: "cast3", Holds: Everything, Extension: "cast", Timed: true, Animated: true,
+		WriteFilm: func(f *export.Film, out io.Writer) error { return f.Cast(out, 3) }},
+	{Name: "mermaid", Holds: Notes | Chapters, Extension: "mmd", MaxLength: export.MermaidMost,
+		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+			return export.Diagram{Run: r, Stretch: s, ASCII: o.ASCII}.Mermaid(out)
+		}},
 	{Name: "shiviz", Extension: "log", WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, _ RunOptions) error {
 		return export.ShiViz(out, r, s)
 	}},
-	{Name: "itf", Extension: "itf.json", FullStates: true, WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
-		return export.ITF(JSONWriter(out, o.ASCII), r, s)
-	}},
-	{Name: "json", AllBranches: true, Holds: Notes | Chapters | Questions | Branches, WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
-		return export.JSON(JSONWriter(out, o.ASCII), r, s)
-	}},
+	{Name: "itf", Extension: "itf.json", FullStates: true,
+		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+			return export.ITF(JSONWriter(out, o.ASCII), r, s)
+		}},
+	{Name: "json", AllBranches: true, Holds: Notes | Chapters | Questions | Branches,
+		WriteRun: func(out io.Writer, r *transcript.Run, s export.Stretch, o RunOptions) error {
+			return export.JSON(JSONWriter(out, o.ASCII), r, s)
+		}},
 }
 
 // FormatNames returns the names of the formats.

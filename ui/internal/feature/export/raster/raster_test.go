@@ -122,7 +122,8 @@ func TestCharactersDiffer(t *testing.T) {
 
 // Each style renders differently, and a reversed cell is the negative of a normal one.
 func TestStylesRenderDifferently(t *testing.T) {
-	styles := []canvas.Style{canvas.Plain, canvas.Danger, canvas.Plain.Bold(), canvas.Plain.Underline(), canvas.Plain.Reverse(), canvas.Danger.Reverse()}
+	styles := []canvas.Style{canvas.Plain, canvas.Danger, canvas.Plain.Bold(), canvas.Plain.Underline(),
+		canvas.Plain.Reverse(), canvas.Danger.Reverse()}
 	var all [][]uint8
 	for _, st := range styles {
 		p, _ := drawPicture(t, 3, 1, 1, func(c *canvas.Canvas) { c.Text(0, 0, "Rap", st) })

@@ -145,7 +145,8 @@ func hasResult(session *session.Session, end *timeline.Point) bool {
 func describeExtent(picture *history.Picture, end *timeline.Point) string {
 	switch {
 	case picture != nil && picture.Chart().HasOtherKeys:
-		return "The picture is the history of the key " + narrate.Clean(picture.Chart().Key) + " up to step " + narrate.Count(picture.At.Step) + "."
+		return "The picture is the history of the key " + narrate.Clean(picture.Chart().Key) +
+			" up to step " + narrate.Count(picture.At.Step) + "."
 	case picture != nil && picture.At != end:
 		return "The picture is the history up to step " + narrate.Count(picture.At.Step) + "."
 	}

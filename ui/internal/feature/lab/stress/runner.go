@@ -218,7 +218,8 @@ const maxDrainSteps = 2000
 // lost if the fault model allows that, and all others arrive.
 func (r *runner) finish() {
 	sys := r.w.System()
-	if (r.only != "" && r.only != keptID) || !slices.ContainsFunc(sys.Properties(), func(p engine.Property) bool { return p.ID == keptID }) {
+	if (r.only != "" && r.only != keptID) ||
+		!slices.ContainsFunc(sys.Properties(), func(p engine.Property) bool { return p.ID == keptID }) {
 		return
 	}
 	for n := 0; n < maxDrainSteps && len(r.flight) > 0 && !r.isOver(); n++ {
@@ -279,7 +280,8 @@ func (r *runner) trimConfig(cfg engine.Config) engine.Config {
 		note(m.To)
 	}
 	switch {
-	case r.broken.ID == keptID && (len(used) > 0 || r.w.System().Config().Word("workload") != "broadcast"): // the calm period may use others
+	case r.broken.ID == keptID && (len(used) > 0 || r.w.System().Config().Word("workload") != "broadcast"):
+		// the calm period may use others
 	case len(used) == 0:
 		cfg = withSetting(cfg, "service", "none")
 	case len(used) == 1:

@@ -82,7 +82,8 @@ func keyFrom(q *Question, sections []answer.Section) string {
 	case strings.Contains(q.Prompt, "chosen"):
 		return strings.Replace(firstWord(sections[0]), "Nothing", "no value", 1)
 	case strings.Contains(q.Prompt, "strongest"):
-		return modelOptions[slices.IndexFunc(append(sections, answer.Section{Answer: "Yes"}), func(s answer.Section) bool { return firstWord(s) == "Yes" })]
+		return modelOptions[slices.IndexFunc(append(sections, answer.Section{Answer: "Yes"}),
+			func(s answer.Section) bool { return firstWord(s) == "Yes" })]
 	}
 	return ""
 }
@@ -199,7 +200,8 @@ func TestWitnessesOfLegalStatesViolateNothing(t *testing.T) {
 				player := script.NewPlayer(s, w)
 				for event, more := player.Next(); more; event, more = player.Next() {
 					if i := slices.IndexFunc(event.Point.Score, func(tally engine.Tally) bool { return tally.Broken != "" }); i >= 0 {
-						t.Errorf("%sthe witness %s violates %s: %s", q.Problem.Format(), name, w.System().Properties()[i].ID, event.Point.Score[i].Broken)
+						t.Errorf("%sthe witness %s violates %s: %s", q.Problem.Format(), name,
+							w.System().Properties()[i].ID, event.Point.Score[i].Broken)
 						break
 					}
 				}
@@ -281,7 +283,8 @@ func TestLaTeXExportMarksEachKey(t *testing.T) {
 				t.Errorf("%s: got no line %q", kind, want)
 			}
 		}
-		if i := strings.IndexFunc(text, func(r rune) bool { return r > '~' }); i >= 0 || strings.Contains(text, "%!") || strings.Count(text, "{") != strings.Count(text, "}") || strings.Count(text, `\CorrectChoice`) != 3 {
+		if i := strings.IndexFunc(text, func(r rune) bool { return r > '~' }); i >= 0 || strings.Contains(text, "%!") ||
+			strings.Count(text, "{") != strings.Count(text, "}") || strings.Count(text, `\CorrectChoice`) != 3 {
 			t.Errorf("%s: got\n%s\nwant ASCII with balanced braces and 3 keys", kind, text)
 		}
 	}

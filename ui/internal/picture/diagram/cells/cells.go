@@ -11,17 +11,20 @@ import (
 // Ruler measures in terminal cells. A column consists of its edge, where a wall is drawn, and the
 // text between two brackets.
 var Ruler = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 1, Frame: 1, Air: 1, Edge: 1, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 40, Stars: true,
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 1, Frame: 1, Air: 1, Edge: 1,
+	Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 40, Stars: true,
 }
 
 // Large is a Ruler for projectors, with taller hosts and thicker walls.
 var Large = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 3, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 60, Stars: true,
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: 3, Frame: 1, Air: 1, Edge: 2,
+	Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 60, Stars: true,
 }
 
 // Huge is like Large, with space to draw the value in focus in big letters.
 var Huge = &diagram.Ruler{
-	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: canvas.LettersHigh, Frame: 1, Air: 1, Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 90, Stars: true,
+	Text: textwidth.Cells, Say: textwidth.Cells, Line: 1, Lane: canvas.LettersHigh, Frame: 1, Air: 1,
+	Edge: 2, Sign: 1, Gap: 3, Margin: 1, Door: 24, Even: 90, Stars: true,
 	Value: func(s string) int { return max(textwidth.Cells(s), canvas.LettersWide(diagram.Unnumbered(s))) },
 }
 

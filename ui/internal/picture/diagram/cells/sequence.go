@@ -22,9 +22,10 @@ type Diagram struct {
 	// Terse leaves out the line at the current step, and the numbers of the sending steps. Time must run down.
 	Terse bool
 
-	Look  func(m *diagram.Moment) Look
-	Lane  func(l *diagram.Strand) Look
-	Mark  func(moment int, l *diagram.Strand) (Look, bool)                         // zoomed out: the symbol (Mark and Ink) of an event on a lane
+	Look func(m *diagram.Moment) Look
+	Lane func(l *diagram.Strand) Look
+	// zoomed out: the symbol (Mark and Ink) of an event on a lane
+	Mark  func(moment int, l *diagram.Strand) (Look, bool)
 	Write func(c *canvas.Canvas, x, y, most int, text string, st canvas.Style) int // writes text, colouring node names
 	Goes  func(c *canvas.Canvas, y, from, to int)                                  // is told where the arrow of Next is drawn; may be nil
 
@@ -285,7 +286,8 @@ func (d *Diagram) placeLanes(w int) {
 	}
 	isTight := d.Cell == 0 && spare < shares*labelGap
 	for i := 0; isTight && i+1 < len(d.Lanes); i++ {
-		if gap := max(textwidth.Cells(d.Lanes[i].Name), textwidth.Cells(d.Lanes[i+1].Name)) + 2; d.AreUnconnected(i, i+1) && shares > 1 && gap < spare/shares {
+		if gap := max(textwidth.Cells(d.Lanes[i].Name), textwidth.Cells(d.Lanes[i+1].Name)) + 2; d.AreUnconnected(i, i+1) &&
+			shares > 1 && gap < spare/shares {
 			gaps[i], spare, shares = gap, spare-gap, shares-1
 		}
 	}
@@ -307,7 +309,8 @@ func (d *Diagram) placeLanes(w int) {
 }
 
 // transposed maps line glyphs to their counterparts for time running right.
-var transposed = map[string]string{"│": "─", "║": "═", "┃": "━", "╎": "╌", "─": "│", "━": "┃", "╌": "╎", "├": "┬", "┤": "┴", "▸": "↓", "◂": "↑"}
+var transposed = map[string]string{"│": "─", "║": "═", "┃": "━", "╎": "╌", "─": "│",
+	"━": "┃", "╌": "╎", "├": "┬", "┤": "┴", "▸": "↓", "◂": "↑"}
 
 // xy converts a position on the time axis and one across the lanes to canvas coordinates.
 func (d *Diagram) xy(at, across int) (x, y int) {

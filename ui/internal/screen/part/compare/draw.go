@@ -83,7 +83,8 @@ func (c *Comparison) showBeat(beat *timeline.Beat) {
 		steps = v.Pictured()
 	}
 	steps = steps[:min(len(steps), maxMeasuredSteps)]
-	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Order: v.Order, Keys: v.Keys, Cache: cache, Still: still, Speed: v.Speed, Line: steps}
+	*right = pane.View{Title: c.view.Title[1], World: p.State(), Point: p, Order: v.Order, Keys: v.Keys,
+		Cache: cache, Still: still, Speed: v.Speed, Line: steps}
 	if !beat.Still || c.view.Over > 0 {
 		right.Step = p.Explain()
 		if right.Step != nil {
@@ -378,7 +379,8 @@ func (c *Comparison) choosePictures(f *runview.Frame, r canvas.Rect) pictureKind
 		return stateGrids
 	case c.endings != nil: // a list of fields makes a poor last slide
 		return networks
-	case hasSameNodes && c.validAt == nil && !c.HasHistories() && r.W/2 < minRunWidth && c.view.Question == nil && c.view.View[0].Covered == 0:
+	case hasSameNodes && c.validAt == nil && !c.HasHistories() && r.W/2 < minRunWidth &&
+		c.view.Question == nil && c.view.View[0].Covered == 0:
 		return differences
 	}
 	return networks
@@ -447,7 +449,8 @@ func (c *Comparison) drawRun(f *runview.Frame, i int, kind pictureKind, title, p
 func (c *Comparison) fitTitle(i, w int) string {
 	view := c.view
 	if textwidth.Cells(view.SideTitle(i)) > w && (c.second.Run == nil || c.adapted != nil) && c.validAt == nil {
-		view.Title = [2]string{cmp.Or(narrate.Alterations(view.View[0].World.System()), view.Title[0]), cmp.Or(c.second.Words, view.Title[1])}
+		view.Title = [2]string{cmp.Or(narrate.Alterations(view.View[0].World.System()), view.Title[0]),
+			cmp.Or(c.second.Words, view.Title[1])}
 	}
 	return view.SideTitle(i)
 }

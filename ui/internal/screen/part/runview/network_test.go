@@ -30,7 +30,8 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runview.Open(s, "found.run", &runview.Env{Protocols: script.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
+	r, err := runview.Open(s, "found.run",
+		&runview.Env{Protocols: script.Registry{maelstrom.Protocol(maelstromtest.Ask("once"))}, NoRecord: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +44,9 @@ func TestMessagesThatAreNeverDeliveredAreDimmed(t *testing.T) {
 		r.Refresh()
 		dimmed := map[engine.NodeID]bool{}
 		for _, chip := range r.Network().Layout(r.NetworkView(&r.View), 80, 17).Chips {
-			if chip.Messages != nil && slices.ContainsFunc(r.View.World.Flight(), func(e engine.Envelope) bool { return e.Message == chip.Messages[0].Message }) {
+			if chip.Messages != nil && slices.ContainsFunc(r.View.World.Flight(), func(e engine.Envelope) bool {
+				return e.Message == chip.Messages[0].Message
+			}) {
 				dimmed[chip.Messages[0].To] = slices.ContainsFunc(chip.Line, isGrey)
 			}
 		}
@@ -83,7 +86,8 @@ func TestAbandonedMessagesAreOnlyCountedExceptAtAQuestion(t *testing.T) {
 
 		pic := r.Network().Layout(r.NetworkView(&r.View), 80, 17)
 		if len(pic.Chips) != c.want || len(pic.Undrawn) != 5-c.want {
-			t.Errorf("before %q: got %d messages drawn and %d counted, want %d of 5 drawn", c.rest, len(pic.Chips), len(pic.Undrawn), c.want)
+			t.Errorf("before %q: got %d messages drawn and %d counted, want %d of 5 drawn",
+				c.rest, len(pic.Chips), len(pic.Undrawn), c.want)
 		}
 	}
 }

@@ -229,7 +229,8 @@ func (r *Run) Refresh() {
 	v.Script = moments.WithoutHeadings(r.Script, r.Time.Cursor(), r.textAtCursor())
 	v.End, v.NextMove = r.LastStep(), r.nextMove()
 	v.Found, v.Record = r.Inquiry.SearchText, r.Journal.Path()
-	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Lesson.HidesOutcome(), r.Lesson.HasDeferredQuestion(), r.Lesson.IsQuestionSkipped(), r.Lesson.Titles()
+	v.Held, v.AsksLater, v.Leaves, v.Titles = r.Lesson.HidesOutcome(), r.Lesson.HasDeferredQuestion(),
+		r.Lesson.IsQuestionSkipped(), r.Lesson.Titles()
 	if r.IsAnnouncing() && r.Time.Cursor().Step > 0 { // they may be another visit's, and its own are in the text
 		v.Titles = nil
 	}

@@ -67,7 +67,9 @@ type paxosRow struct {
 
 // areAcceptors reports whether rows such as "A1: (1, 7)", which might also be Raft logs, are votes.
 func areAcceptors(rows []line) bool {
-	return !slices.ContainsFunc(rows, func(l line) bool { return !acceptorName().MatchString(l.name) || !tupleOrNone().MatchString(l.body) })
+	return !slices.ContainsFunc(rows, func(l line) bool {
+		return !acceptorName().MatchString(l.name) || !tupleOrNone().MatchString(l.body)
+	})
 }
 
 func (r *paxosReader) readDirective(l line) bool {
@@ -115,7 +117,8 @@ func (row *paxosRow) readState() (isEvidence bool, err error) {
 		}
 	}
 	switch {
-	case paxosWord().MatchString(s) || slices.ContainsFunc(tokens, ballotWord().MatchString) || (len(tokens) > 2 && slices.ContainsFunc(tokens, valueWord().MatchString)):
+	case paxosWord().MatchString(s) || slices.ContainsFunc(tokens, ballotWord().MatchString) ||
+		(len(tokens) > 2 && slices.ContainsFunc(tokens, valueWord().MatchString)):
 		isEvidence, err = !isLogEntry, row.readFields(tokens)
 	case word().MatchString(downWord().ReplaceAllString(l.remark, "")):
 		err = errUnreadable("a promise or 'down'", l.remark)
@@ -123,7 +126,8 @@ func (row *paxosRow) readState() (isEvidence bool, err error) {
 		err = fmt.Errorf("it is not clear what the parts of '%s' mean", usertext.Short(strings.TrimSpace(l.body)))
 	default:
 		err = row.readVote(tokens)
-		isEvidence = row.value != "" && !ballotToken().MatchString(row.value) && (strings.ContainsAny(s, "(<[,") || acceptorName().MatchString(l.name))
+		isEvidence = row.value != "" && !ballotToken().MatchString(row.value) &&
+			(strings.ContainsAny(s, "(<[,") || acceptorName().MatchString(l.name))
 	}
 	return isEvidence, err
 }
@@ -234,7 +238,8 @@ func (row *paxosRow) readPromise(token string) error {
 
 func (row *paxosRow) readVote(tokens []string) error {
 	switch {
-	case len(tokens) <= 2 && !slices.ContainsFunc(tokens, func(t string) bool { return t != "-" && t != "0" }) && !slices.Equal(tokens, []string{"0", "0"}):
+	case len(tokens) <= 2 && !slices.ContainsFunc(tokens, func(t string) bool { return t != "-" && t != "0" }) &&
+		!slices.Equal(tokens, []string{"0", "0"}):
 		return nil
 	case len(tokens) > 2:
 		odd := slices.IndexFunc(tokens, otherWord().MatchString)
@@ -269,7 +274,9 @@ func splitBallot(token string) (round, proposer int, hasProposer bool) {
 
 // findNumbering returns the numbering that all ballots fit. It rewrites "promised 0" to none.
 func (r *paxosReader) findNumbering(nodes int) (n acceptors.Numbering, err error) {
-	n.FromZero = slices.ContainsFunc(r.rows, func(row paxosRow) bool { return row.accepted != "" && atoi(number().FindString(row.accepted)) == 0 })
+	n.FromZero = slices.ContainsFunc(r.rows, func(row paxosRow) bool {
+		return row.accepted != "" && atoi(number().FindString(row.accepted)) == 0
+	})
 	var plain, dotted bool
 	for i := range r.rows {
 		row := &r.rows[i]
@@ -320,7 +327,8 @@ func (r *paxosReader) unifyRows() error {
 			row.entries = nil
 			continue
 		case !row.isTrace && (row.entries == nil || isPast):
-			return row.errorf("%s has a state, but others have received messages; expected one notation for all, such as 'p1 a1x'", row.name)
+			return row.errorf("%s has a state, but others have received messages; expected one notation for all, such as 'p1 a1x'",
+				row.name)
 		case len(row.entries) > maxTraceEntries:
 			return row.errorf("the row has more than %d entries; expected a shorter figure", maxTraceEntries)
 		}
@@ -444,7 +452,8 @@ func (r *paxosReader) finish(p *Problem) (err error) {
 		st.Acceptors[i].HasPromise = true
 	}
 	if open := len(st.OpenBallots()); open > maxOpenBallots || (open > 0 && len(st.Ballots()) > maxBallotsWithOpen) {
-		return &Error{Problem: fmt.Sprintf("too many Accepts lack a value; expected at most %d ballots such as 'a2?', among at most %d", maxOpenBallots, maxBallotsWithOpen)}
+		return &Error{Problem: fmt.Sprintf("too many Accepts lack a value; expected at most %d ballots such as 'a2?', among at most %d",
+			maxOpenBallots, maxBallotsWithOpen)}
 	}
 	return nil
 }

@@ -130,13 +130,15 @@ func TestTraceOfEveryRandomRunIsPossible(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
 	for i := range testenv.Pick(5, 60) {
 		acceptors := 3 + i%3
-		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors), Menu: engine.Menu{Drops: engine.Any, Dups: 2, Crashes: 2}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
+		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors),
+			Menu: engine.Menu{Drops: engine.Any, Dups: 2, Crashes: 2}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
 		w, rows := setup.World(t, paxos.Protocol()), make([]string, acceptors)
 		for range 20 + r.IntN(60) {
 			next, c := step(r, w)
 			if a := slices.Index([]engine.NodeID{"A1", "A2", "A3", "A4", "A5"}, c.Actor()); a >= 0 && next != w {
 				ballot := strings.NewReplacer(".P", []string{".", ""}[i%2]).Replace(c.Key)
-				entry := map[string]string{"deliver prepare": "p" + ballot, "deliver accept": "a" + ballot + c.Text, "crash ": "crash", "restart ": "restart"}
+				entry := map[string]string{"deliver prepare": "p" + ballot, "deliver accept": "a" + ballot + c.Text,
+					"crash ": "crash", "restart ": "restart"}
 				rows[a] += strings.Repeat(" ", 1+r.IntN(1+i%4)) + entry[c.Verb.String()+" "+c.Kind]
 			}
 			w = next
@@ -148,7 +150,8 @@ func TestTraceOfEveryRandomRunIsPossible(t *testing.T) {
 		st := read(t, notation.Paxos, figure).Paxos
 		reach := st.Reach()
 		if want := w.Facts().Count("chosen") > 0; reach.Verdict != verdict.Yes || want != (reach.Chosen != "") {
-			t.Fatalf("%sgot %v %v with %q chosen, want Yes and a chosen value: %t", figure, reach.Verdict, reach.Violation, reach.Chosen, want)
+			t.Fatalf("%sgot %v %v with %q chosen, want Yes and a chosen value: %t", figure,
+				reach.Verdict, reach.Violation, reach.Chosen, want)
 		}
 		file, err := witness.Paxos(st, reach, "")
 		replay(t, figure, file, err)
@@ -157,7 +160,8 @@ func TestTraceOfEveryRandomRunIsPossible(t *testing.T) {
 
 func TestWrongPlanIsRejected(t *testing.T) {
 	st := read(t, notation.Raft, "S1: 1\nS2: 2\nS3: 2").Raft
-	plan := raftlog.Plan{{Number: 1, Leader: 0, Voters: []int{1}, Appended: 1, Copies: []int{0, 0, 1}}, {Number: 2, Leader: 1, Voters: []int{2}, Appended: 1, Copies: []int{0, 0, 1}}}
+	plan := raftlog.Plan{{Number: 1, Leader: 0, Voters: []int{1}, Appended: 1, Copies: []int{0, 0, 1}},
+		{Number: 2, Leader: 1, Voters: []int{2}, Appended: 1, Copies: []int{0, 0, 1}}}
 	if _, err := witness.Raft(st, plan, true, witness.Occurs); err == nil {
 		t.Error("S3 votes for a less up-to-date log: got a witness, want an error")
 	}
@@ -205,7 +209,8 @@ func TestEveryRaftStateOfARandomRunCanOccur(t *testing.T) {
 	r := rand.New(rand.NewPCG(4, 4))
 	for i := range testenv.Pick(6, 90) {
 		servers := 3 + i%3
-		setup := enginetest.Setup{Settings: fmt.Sprintf("servers=%d noop=%v batch=%d", servers, i%4 > 0, i%2), Menu: engine.Menu{Crashes: engine.Any},
+		setup := enginetest.Setup{Settings: fmt.Sprintf("servers=%d noop=%v batch=%d", servers, i%4 > 0, i%2),
+			Menu:  engine.Menu{Crashes: engine.Any},
 			Calls: "c1 append a via S1, c1 append b via S2, c1 append c via S3, c1 append d via S1, c1 append e via S2"}
 		w, problem := walk(t, r, setup.World(t, raft.Protocol()), 40+r.IntN(200)), ""
 		for s := range servers {
@@ -234,7 +239,8 @@ func TestEveryPaxosStateOfARandomRunCanOccur(t *testing.T) {
 	r := rand.New(rand.NewPCG(6, 6))
 	for i := range testenv.Pick(3, 120) {
 		acceptors := 3 + i%3
-		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors), Menu: engine.Menu{Drops: engine.Any, Crashes: 1}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
+		setup := enginetest.Setup{Settings: fmt.Sprintf("acceptors=%d proposers=3 learners=0", acceptors),
+			Menu: engine.Menu{Drops: engine.Any, Crashes: 1}, Calls: "P1 propose x, P2 propose y, P3 propose z"}
 		problem := paxosProblem(walk(t, r, setup.World(t, paxos.Protocol()), 20+r.IntN(60)), acceptors)
 		st := read(t, notation.Paxos, problem).Paxos
 		reach := st.Reach()
@@ -251,7 +257,8 @@ func TestEveryPaxosStateOfARandomRunCanOccur(t *testing.T) {
 // visit calls f for every state that the model checker reaches.
 func visit(t *testing.T, w *engine.World, f func(*engine.World)) {
 	t.Helper()
-	report := exploretest.Search(t, w, explore.Options{Workers: 1, Full: true, Goal: func(w *engine.World) (bool, error) { f(w); return false, nil }})
+	report := exploretest.Search(t, w,
+		explore.Options{Workers: 1, Full: true, Goal: func(w *engine.World) (bool, error) { f(w); return false, nil }})
 	if !report.Exhausted {
 		t.Fatalf("the search stopped after %d states: %s", report.States, report.Stopped)
 	}
@@ -260,7 +267,8 @@ func visit(t *testing.T, w *engine.World, f func(*engine.World)) {
 func TestPaxosReachAgreesWithTheModelChecker(t *testing.T) {
 	testenv.NeedLong(t, "it compares every state with a search")
 	reached := map[string]bool{}
-	setup := enginetest.Setup{Settings: "learners=0", Menu: engine.Menu{NoFire: true}, Network: engine.SentSet, Calls: "P1 propose x, P2 propose y"}
+	setup := enginetest.Setup{Settings: "learners=0", Menu: engine.Menu{NoFire: true},
+		Network: engine.SentSet, Calls: "P1 propose x, P2 propose y"}
 	visit(t, setup.World(t, paxos.Protocol()), func(w *engine.World) { reached[paxosProblem(w, 3)] = true })
 	var rows []string
 	for _, promise := range []string{"-", "1.P1", "1.P2"} {
@@ -271,7 +279,8 @@ func TestPaxosReachAgreesWithTheModelChecker(t *testing.T) {
 	for i := range len(rows) * len(rows) * len(rows) {
 		problem := fmt.Sprintf("A1: %s\nA2: %s\nA3: %s\n", rows[i%len(rows)], rows[i/len(rows)%len(rows)], rows[i/len(rows)/len(rows)])
 		// The solver lets any proposer want any value, but P2 wants y.
-		want := reached[problem] || (!strings.Contains(problem, "P1 x") && !strings.Contains(problem, "y") && reached[strings.ReplaceAll(problem, "x", "y")])
+		want := reached[problem] ||
+			(!strings.Contains(problem, "P1 x") && !strings.Contains(problem, "y") && reached[strings.ReplaceAll(problem, "x", "y")])
 		if got := read(t, notation.Paxos, problem).Paxos.Reach().Verdict; got != verdict.Of(want) {
 			t.Fatalf("%sgot %v, want %v", problem, got, verdict.Of(want))
 		}
@@ -293,7 +302,8 @@ func TestElectableAndSafeAgreeWithTheModelChecker(t *testing.T) {
 			}
 		}
 		st := read(t, notation.Raft, problem).Raft
-		setup := enginetest.Setup{Start: strings.Join(start, "\n"), Network: engine.SentSet, Menu: engine.Menu{Bounds: []engine.Bound{{Limit: "terms", N: 4}}}}
+		setup := enginetest.Setup{Start: strings.Join(start, "\n"), Network: engine.SentSet,
+			Menu: engine.Menu{Bounds: []engine.Bound{{Limit: "terms", N: 4}}}}
 		var winners []int
 		safe := raftlog.MaxEntries
 		var first raftlog.Log
