@@ -13,15 +13,22 @@ import (
 	"strings"
 )
 
-// buildFlags are those of the programs, here and in .ci/page. Without inlining, a program is a fifth smaller.
-var buildFlags = []string{"-trimpath", "-gcflags=synod/...=-l", "-ldflags=-s -w"}
+// buildFlags are those of the programs. Without inlining, a program is a fifth smaller. Go's runtime keeps it, for the
+// speed of its allocator and maps.
+var buildFlags = []string{"-trimpath", "-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=internal/...=", "-ldflags=-s -w"}
+
+// The programs, as the last arguments of go build.
+var (
+	terminalPackage = []string{"."}
+	coursePackage   = []string{"-tags=course", "synod/ui/site/course"}
+)
 
 // programCompression is the level of gzip for the programs, which every visitor downloads.
 const programCompression = 8
 
 // compileWasm builds a package of the running program's source, and returns the gzipped WebAssembly module. args are
 // the last arguments of go build.
-func compileWasm(ctx context.Context, progress Progress, args ...string) (wasm []byte, err error) {
+func compileWasm(ctx context.Context, progress Progress, args []string) (wasm []byte, err error) {
 	const compiled, linked = 0.8, 0.9 // shares of the work
 	progress(0)
 	err = withToolchain(ctx, func(tc toolchain) error {
@@ -47,6 +54,9 @@ func compileWasm(ctx context.Context, progress Progress, args ...string) (wasm [
 	}
 
 	progress(linked)
+	if wasm, err = joinDataSegments(wasm); err != nil {
+		return nil, err
+	}
 	return compress(ctx, wasm)
 }
 

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -33,7 +34,7 @@ func Built(ctx context.Context, progress Progress) (*Program, error) {
 	if released != nil {
 		return released, nil
 	}
-	wasm, err := userCache().load(wasmFile, func() ([]byte, error) { return compileWasm(ctx, progress, ".") })
+	wasm, err := userCache().load(wasmFile, func() ([]byte, error) { return compileWasm(ctx, progress, terminalPackage) })
 	if err != nil {
 		return nil, err
 	}
@@ -47,10 +48,40 @@ func Built(ctx context.Context, progress Progress) (*Program, error) {
 // AddCourse sets p.Course, in the way of Built.
 func (p *Program) AddCourse(ctx context.Context, progress Progress) (err error) {
 	if p.Course == nil {
-		compile := func() ([]byte, error) { return compileWasm(ctx, progress, "-tags=course", "synod/ui/site/course") }
+		compile := func() ([]byte, error) { return compileWasm(ctx, progress, coursePackage) }
 		p.Course, err = userCache().load("course.bin", compile)
 	}
 	return err
+}
+
+// WriteReleased writes the files that a release embeds to dir. It builds them from the working directory, which is the
+// root of a checkout.
+func WriteReleased(ctx context.Context, dir string) error {
+	quiet := func(float64) {}
+	files := map[string]func() ([]byte, error){
+		"synod.wasm.gz":  func() ([]byte, error) { return compileWasm(ctx, quiet, terminalPackage) },
+		"course.wasm.gz": func() ([]byte, error) { return compileWasm(ctx, quiet, coursePackage) },
+		runnerFile:       func() ([]byte, error) { return readRunner(ctx) },
+		"source.zip": func() ([]byte, error) {
+			var archive bytes.Buffer
+			err := archiveSource(&archive, os.DirFS("."))
+			return archive.Bytes(), err
+		},
+	}
+
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	for name, build := range files {
+		content, err := build()
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // mainSourceDir returns the source directory of the running program's main package.

@@ -57,8 +57,8 @@ func CopySource(dir string, source fs.FS) error {
 	})
 }
 
-// ArchiveSource writes the files that CopySource copies as a zip archive.
-func ArchiveSource(out io.Writer, source fs.FS) error {
+// archiveSource writes the files that CopySource copies as a zip archive.
+func archiveSource(out io.Writer, source fs.FS) error {
 	archive := zip.NewWriter(out)
 	err := walkSource(source, func(name string, text []byte) error {
 		file, err := archive.Create(name)

@@ -41,7 +41,7 @@ func TestCopyOfTheSourceHasNoBuildProducts(t *testing.T) {
 	}
 
 	var packed bytes.Buffer
-	if err := ArchiveSource(&packed, checkout); err != nil {
+	if err := archiveSource(&packed, checkout); err != nil {
 		t.Fatal(err)
 	}
 	archive, err := zip.NewReader(bytes.NewReader(packed.Bytes()), int64(packed.Len()))
