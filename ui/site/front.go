@@ -11,7 +11,6 @@ import (
 	"synod/engine"
 	"synod/internal/prose"
 	"synod/presets"
-	"synod/ui/internal/feature/export/cards"
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/narrate"
 )
@@ -70,14 +69,13 @@ func (b *builder) writePlayPage(out io.Writer) error {
 }
 
 // writeClusterPage writes a page that plays the demo until the program has loaded.
-func (b *builder) writeClusterPage(out io.Writer, p page) (err error) {
-	if b.demo == nil {
-		if b.demo, err = cards.RecordDemo(); err != nil {
-			return err
-		}
+func (b *builder) writeClusterPage(out io.Writer, p page) error {
+	demo, err := b.demo()
+	if err != nil {
+		return err
 	}
-	first := &b.demo.Portrait[0]
-	p.data, p.scripts = b.demo, []string{"storage.js", "program.js", "play.js"}
-	p.parts["picture"] = staticPicture(first.Drawing, b.demo.Shapes, first.Description)
+	first := &demo.Portrait[0]
+	p.data, p.scripts = demo, []string{"storage.js", "program.js", "play.js"}
+	p.parts["picture"] = staticPicture(first.Drawing, demo.Shapes, first.Description)
 	return b.writePage(out, p)
 }

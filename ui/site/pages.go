@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"synod/presets"
 	"synod/ui/internal/feature/export/cardpage"
@@ -51,7 +52,7 @@ type builder struct {
 	settings  Settings
 	lessons   []presets.Lesson
 	scenarios []scenario
-	demo      *cards.Demo // nil until a page needs it
+	demo      func() (*cards.Demo, error) // records it once
 }
 
 // cardFiles returns the front page, the play page, the card pages with their indexes, and their
@@ -60,7 +61,7 @@ func cardFiles(p *Program, s Settings) []File {
 	if s.Live != "" {
 		return nil
 	}
-	b := &builder{program: p, settings: s, lessons: siteLessons(s), scenarios: siteScenarios(s)}
+	b := &builder{program: p, settings: s, lessons: siteLessons(s), scenarios: siteScenarios(s), demo: sync.OnceValues(cards.RecordDemo)}
 	script := func(name, text string) File { return File{assetFolder + name, generated.Beside(), stringWriter(text)} }
 	return slices.Concat([]File{
 		{assetFolder + courseFile, generated.Known("site", "packed program", isGzippedWasm), stringWriter(string(p.Course))},
