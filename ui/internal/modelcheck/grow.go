@@ -234,7 +234,7 @@ type grower struct {
 	*Case
 	largest            model
 	statesLeft         int // of the budget
-	statesUsed         int
+	statesUsed         int // by all searches, also those that the budget does not cover
 	hasTriedRandomRuns bool
 }
 
@@ -346,10 +346,10 @@ func (g *grower) searchUpTo(ctx context.Context, m model, budget int, onEarly fu
 	}
 
 	statesUsed := min(report.States, budget)
+	g.statesUsed += statesUsed
 	if m.isExtra && m.majorities != "" { // it must not cost a later model its counterexample
 		statesUsed = 0
 	}
-	g.statesUsed += statesUsed
 	g.statesLeft = max(1, g.statesLeft-statesUsed) // a budget of 0 would mean no limit
 	return &attempt{model: m, world: start, report: report}, nil
 }
@@ -385,7 +385,11 @@ func (g *grower) canMakeAllCalls(ctx context.Context, a *attempt) bool {
 		Rest:   g.Options.Rest,
 		Tally:  g.Options.Tally,
 	})
-	return err == nil && r.Found
+	if err != nil {
+		return false
+	}
+	g.statesUsed += r.States
+	return r.Found
 }
 
 // announce reports a completed model as an interim result.
