@@ -221,10 +221,7 @@ func (p *searchPlan) nextSteps(r *explore.Report, sf *searchFlags) (lines []stri
 	if command := p.suggestCalls(r, sf); command != "" {
 		lines = append(lines, "No client makes a call in this model. With the usual ones: "+command)
 	}
-	if p.hasLarger {
-		lines = append(lines, "To search on: "+sf.rerunCommand([]modelcheck.Flag{{Name: "timeout", Value: "5m"}}))
-	}
-	return append(lines, p.scriptNotes(r, sf)...)
+	return slices.Concat(lines, p.suggestLongerSearch(r, sf), p.scriptNotes(r, sf))
 }
 
 // scriptNotes returns the notes that the file's own steps contradict the verdict, and that the search took its

@@ -37,7 +37,10 @@ func TestMain(m *testing.M) {
 	if d, err := time.ParseDuration(os.Getenv(backgroundTimeoutVariable)); err == nil {
 		terminal.BackgroundTimeout = d
 	}
-	shorterRunTimeout = time.Hour
+	shorterRunTimeout, defaultTimeout = time.Hour, time.Hour
+	if d, err := time.ParseDuration(os.Getenv("SYNOD_TEST_DEFAULT_TIMEOUT")); err == nil {
+		defaultTimeout = d
+	}
 	followUpStates = 5_000                       // most tests ignore the follow-up searches
 	if os.Getenv("SYNOD_TEST_FOLLOW_UP") != "" { // set by scripts that read their results
 		followUpStates = searchplan.FollowUpBudget

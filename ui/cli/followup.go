@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -36,7 +37,7 @@ func (p *searchPlan) followUp(ctx context.Context, r *explore.Report, sf *search
 	factor := min(max(1, int(sf.timeout/followUpTime)), maxFactor)
 	budget := factor * followUpStates
 	if p.isBuiltIn {
-		budget = min(budget, checkplan.BriefBudget)
+		budget = min(budget, checkplan.BriefBudget/2) // the same share as of a usual search
 	}
 	return searchplan.RunFollowUp(ctx, p.baseCase(), r, budget)
 }
@@ -58,9 +59,9 @@ func (p *searchPlan) trySmallerModels(r *explore.Report, sf *searchFlags) modelc
 	}
 
 	var grace time.Duration // no limit
-	if hasTimeout {
+	if hasTimeout || p.isOpenEnded(sf) {
 		const shortest = 2 * time.Second
-		grace = min(max(sf.timeout, shortest), followUpTime)
+		grace = min(max(cmp.Or(sf.timeout, defaultTimeout), shortest), followUpTime)
 	}
 	ctx, stop := interruptibleContext(grace)
 	defer stop()

@@ -3,12 +3,16 @@
 package cli
 
 import (
+	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"synod/internal/testenv"
+	"synod/ui/internal/feature/export/clip"
 )
 
 // recordMinutes lets a seeded cluster run, and returns the path of its recording.
@@ -72,35 +76,71 @@ func TestMarkdownNamesEachNewEntryOfALongLogOnce(t *testing.T) {
 	}
 }
 
-// BenchmarkLongRecording reports the processor time that a recording of 9 minutes and one of 90 take, and their ratio.
-func BenchmarkLongRecording(b *testing.B) {
-	uses := []struct{ name, command, step string }{
-		{"run", "run", ""},
-		{"reopen", "play", "@last"},
-		{"markdown", "export --format md", ""},
-		{"svg", "export --format svg", ""},
-	}
-	for _, system := range []string{"multi-paxos", "kafka"} {
-		short, long := recordMinutes(b, system, 9), recordMinutes(b, system, 90)
-		for _, use := range uses {
-			b.Run(system+"/"+use.name, func(b *testing.B) {
-				var shortSeconds, longSeconds float64
-				for b.Loop() {
-					shortSeconds += processorSeconds(b, append(strings.Fields(use.command), short+use.step)...)
-					longSeconds += processorSeconds(b, append(strings.Fields(use.command), long+use.step)...)
-				}
-				b.ReportMetric(shortSeconds/float64(b.N), "s/9min")
-				b.ReportMetric(longSeconds/float64(b.N), "s/90min")
-				b.ReportMetric(longSeconds/shortSeconds, "ratio")
-			})
-		}
+func TestCheckOfARecordingEndsByItself(t *testing.T) {
+	cmd := synodProcess(t, "check", recordMinutes(t, "multi-paxos", 1))
+	cmd.Env = append(cmd.Env, "SYNOD_TEST_DEFAULT_TIMEOUT=1ns") // the search would take minutes
+	out, _ := cmd.Output()
+
+	hasStopped := strings.Contains(string(out), "stopped by its default limit") && strings.Contains(string(out), "--timeout 5m")
+	if status := cmd.ProcessState.ExitCode(); status != exitUnfinished || !hasStopped {
+		t.Errorf("got status %d and\n%s\nwant %d, the limit, and a command that searches on", status, out, exitUnfinished)
 	}
 }
 
-func processorSeconds(b *testing.B, args ...string) float64 {
-	cmd := synodProcess(b, args...)
-	if err := cmd.Run(); err != nil {
-		b.Fatal(err)
+// BenchmarkLongRecording reports the processor time that a recording of 9 minutes and one of 90 take, their ratio, and
+// that of the outputs' sizes. If SYNOD_BASELINE is the absolute path of another build, the two run in alternation.
+func BenchmarkLongRecording(b *testing.B) {
+	type use struct{ name, command, step string }
+	uses := []use{{"run", "run", ""}, {"reopen", "play", "@last"}}
+	for _, format := range clip.Formats {
+		if !format.FullStates {
+			uses = append(uses, use{format.Name, "export --format " + format.Name, ""})
+		}
 	}
-	return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+
+	for _, system := range []string{"multi-paxos", "raft", "zookeeper", "store", "kafka"} {
+		b.Run(system, func(b *testing.B) {
+			short, long := recordMinutes(b, system, 9), recordMinutes(b, system, 90)
+			for _, use := range uses {
+				b.Run(use.name, func(b *testing.B) {
+					command := strings.Fields(use.command)
+					shortArgs, longArgs := append(slices.Clone(command), short+use.step), append(command, long+use.step)
+					for b.Loop() {
+						if baseline := os.Getenv("SYNOD_BASELINE"); baseline != "" {
+							reportGrowth(b, "baseline-", otherProcess(b, baseline, shortArgs), otherProcess(b, baseline, longArgs))
+						}
+						reportGrowth(b, "", synodProcess(b, shortArgs...), synodProcess(b, longArgs...))
+					}
+					b.ReportMetric(0, "ns/op") // it would include the baseline
+				})
+			}
+		})
+	}
+}
+
+// otherProcess is like synodProcess, for the program at path.
+func otherProcess(b *testing.B, path string, args []string) *exec.Cmd {
+	cmd := synodProcess(b, args...)
+	cmd.Path = path
+	return cmd
+}
+
+// reportGrowth runs a command on the short and the long recording, and reports under units that start with prefix.
+func reportGrowth(b *testing.B, prefix string, short, long *exec.Cmd) {
+	shortSeconds, shortBytes := measureCommand(b, short)
+	longSeconds, longBytes := measureCommand(b, long)
+
+	b.ReportMetric(shortSeconds, prefix+"s/9min")
+	b.ReportMetric(longSeconds, prefix+"s/90min")
+	b.ReportMetric(longSeconds/shortSeconds, prefix+"time-ratio")
+	b.ReportMetric(longBytes/shortBytes, prefix+"size-ratio")
+}
+
+// measureCommand returns the processor time of a command, and the size of its output.
+func measureCommand(b *testing.B, cmd *exec.Cmd) (seconds, bytes float64) {
+	out, err := cmd.Output()
+	if err != nil {
+		b.Fatalf("%s: %v", cmd, err)
+	}
+	return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds(), float64(len(out))
 }

@@ -78,6 +78,9 @@ func (c *Case) tighterBounds() (out []Change) {
 	if c.About.Fair != nil { // a fair run must make its calls and fire its timers, and a removed node could not
 		return c.fewerFaults()
 	}
+	if smaller := fewerNodes(sys); sys.Protocol().Outside && !m.NoFire && smaller != nil {
+		return []Change{withoutTimers(smaller[0])} // a program is too slow for any model that is tightened in only one way
+	}
 	for _, l := range sys.Protocol().Limits {
 		i := slices.IndexFunc(m.Bounds, func(b engine.Bound) bool { return b.Limit == l.Name })
 		switch {
@@ -133,6 +136,14 @@ func fewerNodes(sys *engine.System) (out []Change) {
 		}
 	}
 	return out
+}
+
+// withoutTimers returns a change of settings under which, in addition, no timer fires.
+func withoutTimers(ch Change) Change {
+	ch.What = phrase("and-no-timers", ch.What)
+	ch.Flags = []Flag{{Name: "with", Value: ch.settings + " fire=false"}}
+	ch.editMenu = func(m *engine.Menu) { m.NoFire = true }
+	return ch
 }
 
 // timerBans returns a change for each kind of timer that bans it from firing.
