@@ -11,7 +11,8 @@ const (
 	customSection = "\x00\x02\x01x"
 
 	// splitModule has "cd" at address 5, and "ab" at address 1. Like Go's linker, it pads the section's size.
-	splitModule = wasmHeader + memorySection + "\x0b\x8f\x80\x80\x80\x00\x02" + "\x00\x41\x05\x0b\x02cd" + "\x00\x41\x01\x0b\x02ab" + customSection
+	splitModule = wasmHeader + memorySection + "\x0b\x8f\x80\x80\x80\x00\x02" +
+		"\x00\x41\x05\x0b\x02cd" + "\x00\x41\x01\x0b\x02ab" + customSection
 )
 
 func TestJoinedSegmentsInitializeTheSameMemory(t *testing.T) {
