@@ -218,6 +218,7 @@ type historyModel struct {
 	lifts   []stepPath // the user's steps beyond the trim's end
 
 	opened  *runContent
+	taken   map[stepPath]bool      // the steps that the user has added or redone in this sitting
 	actedAt map[stepPath]stepFates // by point, the fates before the user's latest action there
 	spared  map[stepPath]stepFates // by step of the file that the user has repeated, the fates before that
 }
@@ -232,6 +233,7 @@ func (m *historyModel) begin(opened, current *runContent, isBuiltIn bool) {
 		deleted: map[string]bool{},
 		trim:    current.trim,
 		opened:  opened,
+		taken:   map[stepPath]bool{},
 		actedAt: map[stepPath]stepFates{},
 		spared:  map[stepPath]stepFates{},
 	}
@@ -250,7 +252,8 @@ func (m *historyModel) begin(opened, current *runContent, isBuiltIn bool) {
 
 // take notes that the user has taken a step that was not kept. Taking an undone step again restores the later ones too, but
 // a wait may precede another fault.
-func (m *historyModel) take(path stepPath, isWait, isByUser bool) {
+func (m *historyModel) take(path stepPath, isWait, liftsTrim bool) {
+	m.taken[path] = true
 	if undo := m.undoOf[path]; m.fates[path] == cutStep && undo > 0 && !isWait {
 		for later, fate := range m.fates {
 			if fate == cutStep && path.leadsTo(later) && m.undoOf[later] == undo {
@@ -260,7 +263,7 @@ func (m *historyModel) take(path stepPath, isWait, isByUser bool) {
 	}
 
 	m.fates[path] = keptStep
-	if isByUser && !m.trim.precedesEnd(path) {
+	if liftsTrim && !m.trim.precedesEnd(path) {
 		m.lifts = append(m.lifts, path)
 	}
 }

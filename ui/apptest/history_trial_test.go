@@ -174,9 +174,15 @@ func (h *historyTrial) beginRun(isResumed bool) {
 	}
 
 	h.current = s
+	before := h.model
 	h.model.begin(contentOf(s.History.Opened()), contentOf(s.History.Doc()), s.Script.BuiltIn)
-	if isResumed {
-		h.shown.addAll(h.model.fates)
+	if !isResumed {
+		return
+	}
+
+	h.shown.addAll(h.model.fates)
+	if before.trim == h.model.opened.trim { // the file still has it, even if it rests or is lifted
+		h.model.trim, h.model.lifts = before.trim, before.lifts
 	}
 }
 
@@ -237,7 +243,8 @@ func (h *historyTrial) observe() {
 			m.spared[path] = before
 		}
 		if m.fates[path] != keptStep {
-			m.take(path, p.Choice.Verb == engine.Wait, isByUser)
+			isAside := h.m.app.RunScreen.IsPresenting() && h.session().History.Doc().IsWhatIf(p)
+			m.take(path, p.Choice.Verb == engine.Wait, isByUser && !isAside)
 		}
 	}
 	h.checkSecrecy()
@@ -417,7 +424,7 @@ func (h *historyTrial) undo() bool {
 		return false
 	}
 
-	if next := h.cursor().Step + 1; (h.cursor() != from || wasDelay) && next < len(line) {
+	if next := h.cursor().Step + 1; next < len(line) && (h.cursor() != from || (wasDelay && line[next].At.Timing.Delayed != "")) {
 		h.model.undo(pathOf(line[next].At))
 	}
 	h.observe()
@@ -508,7 +515,7 @@ func (h *historyTrial) tryFault(n int) bool {
 		command = cmp.Or(h.nameRepetition(n), command)
 	}
 
-	before := maps.Clone(h.model.fates)
+	before, taken := maps.Clone(h.model.fates), maps.Clone(h.model.taken)
 	if !h.intervene(command) || strings.Contains(h.m.app.Status(), "eleased") {
 		return false
 	}
@@ -521,7 +528,7 @@ func (h *historyTrial) tryFault(n int) bool {
 	}
 
 	if path := pathOf(h.cursor()); h.cursor() != at {
-		if first := path.upTo(at.Step + 1); before[first] == keptStep && h.model.opened.steps[first] == "" {
+		if first := path.upTo(at.Step + 1); before[first] == keptStep && (taken[first] || h.model.opened.steps[first] == "") {
 			return false
 		}
 	}

@@ -116,6 +116,7 @@ func (a *app) runScreen(s *script.Script, name string) error {
 		Shown: f.shown,
 		Warn:  func(text string) { fmt.Fprintln(a.errs, a.sanitize(text)) },
 	})
+	options.Opened = collectRarely() // playing a long recording leaves much garbage
 	return tui.Run(options)
 }
 

@@ -53,6 +53,7 @@ type Options struct {
 	Play     *Simulation       // if set, the cluster leaves Open at At and runs by itself
 	NoHold   bool              // playing does not hold at key moments
 	BoxLinks bool              // draw the network's links with box characters instead of braille
+	Opened   func()            // if set, Run calls it once the first screen is ready
 	Recorded func(path string) // if set, Run calls it on exit with the last recording, if it made any
 	Warn     func(text string) // if set, Run calls it on exit with each line for the user, such as where unsaved edits are
 

@@ -23,6 +23,9 @@ var ErrInterrupted error = Ended{syscall.SIGINT}
 // a panic or a signal. The error is the script's, the terminal's, an Ended or a *Left.
 func Run(o Options) error {
 	m, err := New(o)
+	if o.Opened != nil {
+		o.Opened()
+	}
 	if err != nil {
 		return err
 	}

@@ -125,7 +125,7 @@ func (s *Session) recordStep(p *timeline.Point, author whatif.Author) {
 		s.abandonInputsAfter(p.Parent)
 	}
 	if isWrittenAgain {
-		s.History.Repeat(p, s.Inputs.StatedAuthor(p), inputs)
+		s.History.Append(p, s.Inputs.StatedAuthor(p), inputs)
 	}
 	s.History.Take(p, s.Inputs.StatedAuthor(p), inputs)
 }

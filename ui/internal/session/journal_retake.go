@@ -126,7 +126,10 @@ func (r *retaker) repeatDeletions() {
 		return
 	}
 
-	r.deleteTexts(func(kind script.EntryKind) bool { return r.texts[kind] == 0 })
+	played := r.History.Opened().Visits()[r.followed].Text()
+	r.deleteTexts(func(kind script.EntryKind) bool {
+		return r.texts[kind] == 0 && slices.ContainsFunc(played, func(e *script.Entry) bool { return e.Kind == kind })
+	})
 }
 
 // deleteTexts deletes some kinds of text at the cursor.
@@ -164,6 +167,9 @@ func (r *retaker) findNextVisit() *rundoc.Visit {
 // retakeEntry repeats what the user did in an entry of a recording, and reports whether it could.
 func (r *retaker) retakeEntry(e *script.Entry) bool {
 	if e.Moves() {
+		if r.hasInputs && r.isScriptStep(e) { // it has these inputs already
+			r.inputs, r.hasInputs = nil, false
+		}
 		r.applyInputs()
 		clear(r.texts)
 	}
@@ -197,6 +203,17 @@ func (r *retaker) retakeEntry(e *script.Entry) bool {
 		r.inputs, r.hasInputs = recfile.AddInput(r.inputs, own), true
 	}
 	return true
+}
+
+// isScriptStep reports whether e, with the inputs before it, is the open script's next step.
+func (r *retaker) isScriptStep(e *script.Entry) bool {
+	next, at := r.findNextVisit(), r.Time.Cursor()
+	if e.Kind != script.Choose || next == nil || !next.IsStep || next.At.Parent != at || r.History.Opened().Visits()[r.followed].At != at {
+		return false
+	}
+
+	c, err := at.World.Resolve(e.Choice)
+	return err == nil && c == next.At.Choice && e.Timing(at) == next.At.Timing && recfile.Transition(next.Inputs, r.inputs) == nil
 }
 
 // applyInputs makes the inputs since the last move pending, unless the open script has made the same ones.

@@ -13,7 +13,7 @@ import (
 // Snapshot returns the whole run as a recording, wherever the cursor is: every step and branch, and the user's edits.
 //
 // The snapshot of a lesson or an exercise has only what the student has been shown, and ends at the cursor. That of a built-in
-// scenario which the user has left lacks the rest of the script, since a what-if has its steps.
+// scenario which the user has left lacks the rest of the script, since a what-if has its steps, unless the trim is there.
 func (j *Journal) Snapshot() (*script.Script, error) {
 	return j.parseCopy(j.copyRun(j.session.History.Doc(), j.session.History.SavedEnd()))
 }
@@ -54,8 +54,9 @@ func (j *Journal) SnapshotOfLine() (snapshot *script.Script, nameOf func(*timeli
 func (j *Journal) copyRun(d *rundoc.Doc, end *timeline.Point) rundoc.Copy {
 	s := j.session
 	hasLeftScript := d.FirstVisit(end).IsOwn || s.Inputs.PendingAt(end).LeavesScript
+	trimsOtherLine := d.Trim().Through != nil && !d.Trim().Through.LeadsTo(end)
 	includes := func(*rundoc.Visit) bool { return true }
-	if d.HasTask() || (s.Script.BuiltIn && hasLeftScript) {
+	if d.HasTask() || (s.Script.BuiltIn && hasLeftScript && !trimsOtherLine) {
 		includes = s.History.IsRevealed
 	}
 	return d.Copy(j.made, includes, j.positionAt(end))

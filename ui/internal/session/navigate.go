@@ -119,7 +119,7 @@ func (s *Session) visitEnding(end *timeline.Point) {
 		return
 	}
 
-	s.lastVisited[s.Time.CurrentBranch()] = s.Time.Cursor()
 	last := cmp.Or(s.lastVisited[end.Branch], end)
+	s.lastVisited[s.Time.CurrentBranch()] = s.Time.Cursor() // which may be the same, if an undone step continues it
 	s.jumpTowards(end, min(last.Step, end.Step))
 }

@@ -34,9 +34,11 @@ func (s *Session) Undo() string {
 	}
 	s.revealRecording()
 	if last.IsDelay() && last.StepAfterDelay == nil {
-		s.playAhead(s.Time.Cursor().Step + 1) // a delay of the script belongs to its next step
+		s.playAhead(s.Time.Cursor().Step + 1)
 	}
-	last = s.LastIntervention()
+	if revealed := s.LastIntervention(); !last.IsDelay() || revealed.Delay == last.Delay { // the next step may have that delay
+		last = revealed
+	}
 
 	hadTrim := s.History.Doc().Trim().Through != nil
 	var description string

@@ -21,7 +21,7 @@ import (
 
 // listEndings returns the last point of each ending, or nil if the run has only one.
 func listEndings(r *runview.Run) (endings []*timeline.Point) {
-	endings = slices.DeleteFunc(r.Endings(), r.Inputs.HasFaultInWhatIf)
+	endings = rundoc.WithoutWhatIfs(r.Endings(), r.Inputs.HasFaultInWhatIf)
 	if len(endings) < 2 {
 		return nil
 	}

@@ -31,13 +31,18 @@ func DescribeRewind(from, to, next *timeline.Point) string {
 	if next == nil || next.Step <= to.Step {
 		return text
 	}
-	return text + " What if " + describeDeparture(next) + " instead?"
+	return text + " What if " + describeDeparture(next, from) + " instead?"
 }
 
-// describeDeparture returns a clause such as "A1 crashes" for the step with which a branch begins.
-func describeDeparture(p *timeline.Point) string {
+// describeDeparture returns a clause such as "A1 crashes" for the step with which a branch begins. A delay that the
+// line to left has too is no difference.
+func describeDeparture(p, left *timeline.Point) string {
 	c, w := p.Choice, p.Parent.State()
-	if delays := delay.Set(p.Timing.Delayed).AddedAt(p.Parent); len(delays) > 0 {
+	delays := delay.Set(p.Timing.Delayed).AddedAt(p.Parent)
+	if left != p.Parent && p.Parent.LeadsTo(left) {
+		delays = slices.DeleteFunc(delays, delay.Set(left.Up(left.Step-p.Step).Timing.Delayed).Has)
+	}
+	if len(delays) > 0 {
 		return narrate.Clean(explain.NameMessage(w, delays[0])) + " is " + fault.Delay.Mark
 	}
 

@@ -37,8 +37,7 @@ func (d *Doc) Copy(made script.Head, includes func(*Visit) bool, at Position) Co
 	}
 
 	trim := d.Trim().within(w.Has)
-	at = d.onTrimmedLine(trim, at)
-	w.setInputs(at.At, at.Pending)
+	w.endAt(d.onTrimmedLine(trim, at))
 
 	s := &script.Script{File: d.source.File, Head: withTrim(d.recordingHead(made), trim), Entries: w.entries}
 	s.Head.Config.Heard = w.unsaid
@@ -108,11 +107,7 @@ func (d *Doc) Addition(at Position) Addition {
 		at = Position{s.at, s.pending}
 	}
 
-	at = d.onTrimmedLine(trim, at)
-	for !s.Has(at.At) {
-		at.At = at.At.Parent
-	}
-	s.setInputs(at.At, at.Pending)
+	s.endAt(d.onTrimmedLine(trim, at))
 
 	add.Lines, add.Total, add.Head = s.flush(), s.moves+1, withTrim(*d.head, trim)
 	return add

@@ -174,12 +174,7 @@ func (d *Doc) Take(p *timeline.Point, author script.Author, inputs []script.Entr
 	next.jumpTo(p.Parent)
 
 	move, inputs := recordStep(p, author, inputs)
-	step := &Visit{At: p, Inputs: inputs, Author: author, IsStep: true}
-	next.addOwn(step, move)
-
-	if step.involvesUser() && d.trim.End > 0 && d.trim.Through.LeadsTo(p.Parent) {
-		next.lifts = append(slices.Clip(d.lifts), p)
-	}
+	next.addOwn(&Visit{At: p, Inputs: inputs, Author: author, IsStep: true}, move)
 	return next
 }
 

@@ -154,6 +154,7 @@ func (e *Editor) Reveal(id int) {
 }
 
 func (e *Editor) revealThrough(id int) {
+	defer e.log.addCuts(e.doc)
 	for v := e.Unrevealed(); v != nil && v.ID <= id; v = e.Unrevealed() {
 		e.revealed++
 		e.time.Jump(v.At)
@@ -459,9 +460,9 @@ func (e *Editor) FindCursor(t *Tour) int {
 	return t.Find(e.cursor.Visit)
 }
 
-// Endings returns the last point of each kept ending, as far as the run has been revealed.
+// Endings returns the last point of each kept ending, as far as the run has been revealed and the view's trim goes.
 func (e *Editor) Endings() (endings []*timeline.Point) {
-	t := e.Tour(View{Untrimmed: true})
+	t := e.Tour(View{Untrimmed: e.View.Untrimmed})
 	for i, stop := range t.Stops {
 		if p := stop.At; t.first[stop.point] == i && !p.IsConcealed() && !slices.ContainsFunc(p.Children(), t.Has) {
 			endings = append(endings, p)

@@ -52,7 +52,7 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 
 	// A student gets credit for a step that the lesson has shown only by taking it.
 	if !isKept || e.doc.HasTask() || !haveSameRequests(e.doc.stepTo(p).Inputs, inputs) {
-		e.setDoc(e.doc.Take(p, author, inputs))
+		e.Append(p, author, inputs)
 	} else if len(inputs) > 0 {
 		e.log.moveTo(e.doc, Position{At: p})
 	}
@@ -67,9 +67,14 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 	}
 }
 
-// Repeat adds a step that the run keeps once more. The caller must then pass it to Take.
-func (e *Editor) Repeat(p *timeline.Point, author script.Author, inputs []script.Entry) {
-	e.setDoc(e.doc.Take(p, author, inputs))
+// Append adds a step, even if the run keeps it already. The caller must then pass it to Take. A what-if in a lecture is an
+// aside, which must not show the class what the trim hides.
+func (e *Editor) Append(p *timeline.Point, author script.Author, inputs []script.Entry) {
+	d := e.doc.Take(p, author, inputs)
+	if !e.View.SkipAsides || !d.IsWhatIf(p) {
+		d = d.liftTrim()
+	}
+	e.setDoc(d)
 }
 
 // isOwnInput reports whether the user has made an input since the file was opened. It has no line number then.
@@ -252,6 +257,7 @@ func (e *Editor) StartLog(made script.Head, promisesEnd bool, out io.Writer) {
 			e.log.addVisit(e.doc, v)
 		}
 	}
+	e.log.addCuts(e.doc)
 }
 
 // LogPosition records a position at once, because the user may quit before there is another step.

@@ -12,10 +12,11 @@ import (
 // process. A nil log writes nothing.
 type log struct {
 	stream
-	out    io.Writer
-	moveOf map[int]int // by the ID of a visit, the number of moves up to its lines
-	head   script.Head // as the lines so far have it
-	trim   Trim        // likewise
+	out     io.Writer
+	moveOf  map[int]int // by the ID of a visit, the number of moves up to its lines
+	lastCut int         // the ID of the last jump that cuts one of those visits
+	head    script.Head // as the lines so far have it
+	trim    Trim        // likewise
 }
 
 func newLog(d *Doc, head script.Head, out io.Writer) *log {
@@ -52,9 +53,31 @@ func (l *log) addVisit(d *Doc, v *Visit) {
 	if l == nil {
 		return
 	}
-	l.writeVisit(d, v)
-	l.moveOf[v.ID] = l.moves
+	if _, isWritten := l.moveOf[v.ID]; isWritten {
+		l.jumpTo(v.At)
+	} else {
+		l.writeVisit(d, v)
+		l.moveOf[v.ID], l.lastCut = l.moves, max(l.lastCut, d.cuts[v.At])
+	}
 	l.commit(d)
+}
+
+// addCuts goes on in a recording up to the jumps that cut the steps so far. Without those, the steps would count as kept.
+func (l *log) addCuts(d *Doc) {
+	if l == nil || !d.IsRecording() || d.HasTask() {
+		return
+	}
+	if _, isWritten := l.moveOf[l.lastCut]; isWritten || l.lastCut == 0 {
+		return
+	}
+
+	at := l.at
+	for id := 0; id <= l.lastCut; id++ {
+		if _, isWritten := l.moveOf[id]; !isWritten {
+			l.addVisit(d, d.visits[id])
+		}
+	}
+	l.moveTo(d, Position{At: at})
 }
 
 // addEntry records an entry that has been added at p.

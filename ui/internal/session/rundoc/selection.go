@@ -39,7 +39,8 @@ func (d *Doc) selectPoints(view View) pointSet {
 	return shows
 }
 
-// findSkipped returns the first steps of the branches that a view skips. It skips none that leads to a text or to the trim.
+// findSkipped returns the first steps of the branches that a view skips. It skips none that leads to a text or to the trim,
+// except for a what-if of the current lecture.
 func (d *Doc) findSkipped(view View) pointSet {
 	skipped := d.newPointSet()
 	if view.SkipFalseStarts {
@@ -51,7 +52,8 @@ func (d *Doc) findSkipped(view View) pointSet {
 		if v.isFirst() {
 			isAside := view.SkipAsides && d.head.Lesson.ID == "" && len(recfile.OfKind(v.Inputs, script.WhatIf)) > 0
 			isImprovised := view.SkipOwn && v.IsOwn && !d.visits[v.parent].IsOwn
-			skipped[v.ID] = (skipped[v.ID] || isAside || isImprovised) && !isPrepared[v.ID]
+			isJustShown := isAside && v.IsOwn && view.SkipOwn // the class has seen it, with or without a note
+			skipped[v.ID] = isJustShown || ((skipped[v.ID] || isAside || isImprovised) && !isPrepared[v.ID])
 		}
 	}
 	return skipped

@@ -237,7 +237,7 @@ func (t *Tour) lineTo(i int) []Stop {
 // and "the what-if", and any other has numbers. A point that several endings share has "3 endings".
 func (t *Tour) NameEnding(p *timeline.Point) string {
 	isWhatIf := t.Doc.IsWhatIf
-	ofScript := slices.DeleteFunc(slices.Clone(t.Endings), isWhatIf)
+	ofScript := WithoutWhatIfs(t.Endings, isWhatIf)
 	ofWhatIfs := slices.DeleteFunc(slices.Clone(t.Endings), func(end *timeline.Point) bool { return !isWhatIf(end) })
 
 	switch {
@@ -249,6 +249,20 @@ func (t *Tour) NameEnding(p *timeline.Point) string {
 		return "the script"
 	}
 	return NameEnding(ofScript, p)
+}
+
+// WithoutWhatIfs returns the endings that a run would have without its what-ifs. One that follows the last step of an ending
+// stands for that.
+func WithoutWhatIfs(endings []*timeline.Point, isWhatIf func(*timeline.Point) bool) (others []*timeline.Point) {
+	for _, end := range endings {
+		for isWhatIf(end) {
+			end = end.Parent
+		}
+		if !slices.ContainsFunc(others, end.LeadsTo) {
+			others = append(slices.DeleteFunc(others, func(earlier *timeline.Point) bool { return earlier.LeadsTo(end) }), end)
+		}
+	}
+	return others
 }
 
 // NameEnding returns "ending 2" if only that one of several endings passes through p, "3 endings" if several do, and

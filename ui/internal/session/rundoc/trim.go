@@ -61,6 +61,18 @@ func (d *Doc) Trim() Trim {
 	return d.trim
 }
 
+// liftTrim returns the Doc with the end of its trim lifted, if the last visit is a fault or a request beyond that.
+func (d *Doc) liftTrim() *Doc {
+	step := d.last()
+	if !step.involvesUser() || d.trim.End == 0 || !d.trim.Through.LeadsTo(step.At.Parent) {
+		return d
+	}
+
+	next := d.fork()
+	next.lifts = append(slices.Clip(d.lifts), step.At)
+	return next
+}
+
 // SetTrim replaces the trim. It removes no step.
 func (d *Doc) SetTrim(t Trim) *Doc {
 	next := d.fork()

@@ -79,6 +79,14 @@ func (w *writer) setInputs(p *timeline.Point, inputs []script.Entry) {
 	w.pending = inputs
 }
 
+// endAt writes a final position, or the nearest point before it that the entries have.
+func (w *writer) endAt(at Position) {
+	for !w.Has(at.At) {
+		at.At = at.At.Parent
+	}
+	w.setInputs(at.At, at.Pending)
+}
+
 // writeStep writes a step after its inputs.
 func (w *writer) writeStep(v *Visit) {
 	move, inputs := *v.Move.Entry, v.Inputs

@@ -57,10 +57,10 @@ func (f *Format) ClipOf(r *transcript.Run, asReplay bool) (*Clip, error) {
 		c.Stretch.From, c.Stretch.To = trim.Begin+1, min(cmp.Or(trim.End, r.End.Step), r.End.Step)
 		return c, r.Doc.CheckTrim()
 	}
-	if !f.Timed {
+	if f.WriteFilm == nil || f.Holds&Branches == 0 { // it is no series of frames through all endings
 		return Of(r)
 	}
-	return ofTour(r, rundoc.View{SkipFalseStarts: asReplay && !r.Script.Head.NoPauses}, formOfReplay(r))
+	return ofTour(r, rundoc.View{SkipFalseStarts: asReplay && f.Timed && !r.Script.Head.NoPauses}, formOfReplay(r))
 }
 
 // formOfReplay returns how a replay of r ends. It does not jump to where a recording was saved.
