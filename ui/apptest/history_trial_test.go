@@ -239,7 +239,8 @@ func (h *historyTrial) observe() {
 		if m.fates[path] == cutStep && isByUser && before == nil {
 			h.judge(lawDrops, fmt.Sprintf("the cursor comes to the undone %s", path))
 		}
-		if isByUser && before != nil && m.opened.steps[path] != "" && m.spared[path] == nil {
+		isRedone := m.spared[path] != nil && m.spared[path][path] != keptStep
+		if isByUser && before != nil && m.opened.steps[path] != "" && !isRedone {
 			m.spared[path] = before
 		}
 		if m.fates[path] != keptStep {
@@ -414,17 +415,20 @@ func (h *historyTrial) nameRequest(n int) string {
 	return []string{"call P1 propose pear", "call P2 propose fig"}[n%2]
 }
 
-// undo presses backspace, and reports whether that has undone anything. A delay takes the step after it along.
+// undo presses backspace, and reports whether that has undone anything. A delay takes the step after it along, and a
+// request that still waits takes the user's later steps.
 func (h *historyTrial) undo() bool {
 	from, line := h.cursor(), slices.Clone(h.session().History.Line())
-	wasDelay := h.session().LastIntervention().IsDelay()
+	last, later := h.session().LastIntervention(), h.session().Time.Next()
+	wasDelay := last.IsDelay()
+	cutsLater := !wasDelay && last.Point == nil && later != nil && !h.session().IsScripted(later)
 	h.keys = append(h.keys, "backspace")
 	h.press("backspace")
 	if !strings.Contains(h.m.app.Status(), "Undone") {
 		return false
 	}
 
-	if next := h.cursor().Step + 1; next < len(line) && (h.cursor() != from || (wasDelay && line[next].At.Timing.Delayed != "")) {
+	if next := h.cursor().Step + 1; next < len(line) && (h.cursor() != from || cutsLater || (wasDelay && line[next].At.Timing.Delayed != "")) {
 		h.model.undo(pathOf(line[next].At))
 	}
 	h.observe()

@@ -43,10 +43,11 @@ func (e *Editor) Take(p *timeline.Point, author script.Author, inputs []script.E
 	isKept := isKnown && !e.doc.IsCut(p)
 	isByUser := (&Visit{Author: author, Inputs: inputs}).involvesUser()
 
-	// Going on after a delay that the file has is no repetition of it.
-	_, isRepeated := e.actions[p]
+	// Going on after a delay that the file has is no repetition of it. A step that the user has added or redone stays theirs.
 	isOwnAction := author == script.You || slices.ContainsFunc(inputs, isOwnInput)
-	if (isByUser && !isKept) || (isKept && isOwnAction && !isRepeated && !first.IsOwn) {
+	earlier, hasActed := e.actions[p]
+	isFromFile := isKept && !first.IsOwn && (!hasActed || earlier.doc.Keeps(p))
+	if (isByUser && !isKept) || (isOwnAction && isFromFile) {
 		e.actions[p] = action{e.doc, e.fileEnd}
 	}
 
