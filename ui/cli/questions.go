@@ -18,28 +18,28 @@ import (
 	"synod/ui/tui"
 )
 
-// Proved is the output of `synod check --questions --json`.
-type Proved struct {
+// proofJSON is the output of `synod check --questions --json`.
+type proofJSON struct {
 	Synod   int                `json:"synod"`
 	OK      bool               `json:"ok"` // every answer is marked as its claim turned out, or has no claim
-	Files   []ProvedFile       `json:"files"`
+	Files   []fileProofJSON    `json:"files"`
 	verdict claimcheck.Verdict // the worst so far
 }
 
-// ProvedFile is the result of checking the claims in one file.
-type ProvedFile struct {
-	Name      string         `json:"name"`
-	Error     string         `json:"error,omitempty"`
-	Questions int            `json:"questions"`
-	Unproved  int            `json:"unproved"` // questions with an answer whose claim is missing or vacuous
-	Answers   []ProvedAnswer `json:"answers"`
-	Narration []ProvedAnswer `json:"narration,omitempty"` // the narration's claims; Answer holds the paragraph
-	failed    int            // answers that are not as marked
-	untrue    int            // narration claims that were not proved
+// fileProofJSON is the result of checking the claims in one file.
+type fileProofJSON struct {
+	Name      string            `json:"name"`
+	Error     string            `json:"error,omitempty"`
+	Questions int               `json:"questions"`
+	Unproved  int               `json:"unproved"` // questions with an answer whose claim is missing or vacuous
+	Answers   []answerProofJSON `json:"answers"`
+	Narration []answerProofJSON `json:"narration,omitempty"` // the narration's claims; Answer holds the paragraph
+	failed    int               // answers that are not as marked
+	untrue    int               // narration claims that were not proved
 }
 
-// ProvedAnswer is one answer and the result of checking its claim.
-type ProvedAnswer struct {
+// answerProofJSON is one answer and the result of checking its claim.
+type answerProofJSON struct {
 	Line      int      `json:"line"` // of the question
 	Question  string   `json:"question"`
 	Answer    string   `json:"answer"`
@@ -81,7 +81,7 @@ func (a *app) proveQuestions(args []string, all bool, sf *searchFlags) error {
 	}
 	ctx, stop := interruptibleContext(sf.timeout)
 	defer stop()
-	out := Proved{Synod: transcript.FormatVersion, Files: []ProvedFile{}}
+	out := proofJSON{Synod: transcript.FormatVersion, Files: []fileProofJSON{}}
 	for _, scene := range scenes {
 		proofs, err := claimcheck.Narration(ctx, scene.Script, presets.Protocols(), o)
 		if err == nil {
@@ -131,8 +131,8 @@ func (a *app) scenesToProve(args []string, all bool) ([]tui.Scene, error) {
 }
 
 // addFile records the proofs of one file and returns its entry.
-func (p *Proved) addFile(name string, proofs []claimcheck.Proof, err error) *ProvedFile {
-	f := ProvedFile{Name: name, Answers: []ProvedAnswer{}}
+func (p *proofJSON) addFile(name string, proofs []claimcheck.Proof, err error) *fileProofJSON {
+	f := fileProofJSON{Name: name, Answers: []answerProofJSON{}}
 	if err != nil {
 		f.Error, p.verdict = err.Error(), claimcheck.False
 	}
@@ -167,8 +167,8 @@ func (p *Proved) addFile(name string, proofs []claimcheck.Proof, err error) *Pro
 	return &p.Files[len(p.Files)-1]
 }
 
-func newProvedAnswer(q *claimcheck.Proof) ProvedAnswer {
-	one := ProvedAnswer{
+func newProvedAnswer(q *claimcheck.Proof) answerProofJSON {
+	one := answerProofJSON{
 		Line: q.Question.Line, Answer: q.Said(), Right: q.Meant(), Verdict: q.Verdict().String(),
 		Holds: q.Holds, StoppedBy: q.Open, Worlds: q.Worlds, Length: q.Length, Loop: q.Loop, Untested: q.Untested, Bounds: q.Bounds,
 	}
@@ -186,7 +186,7 @@ func newProvedAnswer(q *claimcheck.Proof) ProvedAnswer {
 
 // printProofs prints a line for each claim, then a summary. If brief is set, it omits the claims
 // that are fine.
-func (a *app) printProofs(f *ProvedFile, proofs []claimcheck.Proof, brief bool) error {
+func (a *app) printProofs(f *fileProofJSON, proofs []claimcheck.Proof, brief bool) error {
 	var out []string
 	above := ""
 	for i := range proofs {
@@ -228,7 +228,7 @@ func (a *app) printProofs(f *ProvedFile, proofs []claimcheck.Proof, brief bool) 
 }
 
 // formatLine returns the verdict, the answer with its mark, and the claim with its evidence.
-func (p *ProvedAnswer) formatLine(q *claimcheck.Proof) string {
+func (p *answerProofJSON) formatLine(q *claimcheck.Proof) string {
 	verdict := p.Verdict
 	if q.Verdict() == claimcheck.False {
 		verdict = strings.ToUpper(verdict) // to stand out

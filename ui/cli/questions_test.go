@@ -27,14 +27,16 @@ func checkQuestions(t *testing.T, text string, args ...string) (status int, out,
 func TestWronglyMarkedAnswerFails(t *testing.T) {
 	p, _ := presets.Find("promise-lost")
 	right := string(p.Source)
-	if status, out, errs := checkQuestions(t, right); status != 0 || !strings.Contains(out, "proved     + Accept pear") || !strings.Contains(out, "x: 1 question, 2 claims of the narration\n") {
+	if status, out, errs := checkQuestions(t, right); status != 0 || !strings.Contains(out, "proved     + Accept pear") ||
+		!strings.Contains(out, "x: 1 question, 2 claims of the narration\n") {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
 	turned := strings.Replace(right, "- Refuse", "+ Refuse", 1)
-	if status, out, errs := checkQuestions(t, turned); status != 1 || !strings.Contains(out, "FALSE      + Refuse") || !strings.Contains(out, "1 answer not as marked") {
+	if status, out, errs := checkQuestions(t, turned); status != 1 || !strings.Contains(out, "FALSE      + Refuse") ||
+		!strings.Contains(out, "1 answer not as marked") {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
-	var all Proved
+	var all proofJSON
 	status, out, _ := checkQuestions(t, turned, "--json")
 	if err := json.Unmarshal([]byte(out), &all); err != nil || status != 1 || all.OK {
 		t.Fatalf("status %d, %v\n%s", status, err, out)
@@ -47,15 +49,19 @@ func TestWronglyMarkedAnswerFails(t *testing.T) {
 // Questions without claims are counted as unproved, and a stopped search proves nothing.
 func TestUnprovedQuestionsAreCounted(t *testing.T) {
 	const file = "synod: 1\nprotocol: paxos\nmenu:\n  calls:\n    - P1 propose pear\n---\n? Is pear chosen one day?\n+ perhaps\n%- no\n"
-	if status, out, errs := checkQuestions(t, strings.Replace(file, "%", "", 1)); status != 0 || !strings.Contains(out, "1 question, 1 unproved") {
+	if status, out, errs := checkQuestions(t, strings.Replace(file, "%", "", 1)); status != 0 ||
+		!strings.Contains(out, "1 question, 1 unproved") {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
-	if status, out, errs := checkQuestions(t, strings.Replace(file, "%", ": can chosen() == \"pear\"\n", 1), "--max-states", "10"); status != 3 || !strings.Contains(out, "unfinished + perhaps") {
+	if status, out, errs := checkQuestions(t, strings.Replace(file, "%", ": can chosen() == \"pear\"\n", 1), "--max-states",
+		"10"); status != 3 || !strings.Contains(out, "unfinished + perhaps") {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
 	// Without a proposal nothing is chosen, so agreement holds vacuously. That is not a proof.
 	const vacuous = "untested   - no : can break AGREE with calls=none (nothing was chosen in 1 state)\nx: 1 question, 1 unproved\n"
-	if status, out, errs := checkQuestions(t, strings.Replace(file, "%", ": can chosen() == \"pear\"\n", 1)+": can break AGREE with calls=none\n"); status != 1 || !strings.Contains(out, vacuous) {
+	if status, out, errs := checkQuestions(t,
+		strings.Replace(file, "%", ": can chosen() == \"pear\"\n", 1)+": can break AGREE with calls=none\n"); status != 1 ||
+		!strings.Contains(out, vacuous) {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
 }
@@ -64,7 +70,8 @@ func TestUnprovedQuestionsAreCounted(t *testing.T) {
 func TestNarrationClaimsAreProved(t *testing.T) {
 	const file = "synod: 1\nprotocol: paxos\n---\n> Nothing is chosen.\n: chosen() == \"\"\n>\n> Go on.\n: no claim because it is a wish\n"
 	status, out, errs := checkQuestions(t, file)
-	if want := "4 > Nothing is chosen.\n  proved     : chosen() == \"\" (holds)\n4 > Go on.\n  unproved   : no claim because it is a wish\nx: 0 questions, 2 claims of the narration\n"; status != 0 || out != want {
+	if want := "4 > Nothing is chosen.\n  proved     : chosen() == \"\" (holds)\n4 > Go on.\n" +
+		"  unproved   : no claim because it is a wish\nx: 0 questions, 2 claims of the narration\n"; status != 0 || out != want {
 		t.Errorf("unexpected result with status %d:\n%s%s", status, out, errs)
 	}
 	status, out, errs = checkQuestions(t, strings.Replace(file, "==", "!=", 1))
@@ -88,7 +95,8 @@ func TestLivenessClaimsAreChecked(t *testing.T) {
 		{oneCopy, `must up("c1")`, 1, "FALSE      - yes : must up(\"c1\") (holds: "},
 		{raft, `will len(facts("leads")) > 0`, 1, "no timeout fires early; "},
 	} {
-		if status, out, errs := checkQuestions(t, c.head+"---\n? Is that so one day?\n- yes\n: "+c.claim+"\n+ no\n"); status != c.status || !strings.Contains(out, c.line) {
+		if status, out, errs := checkQuestions(t, c.head+"---\n? Is that so one day?\n- yes\n: "+c.claim+"\n+ no\n"); status != c.status ||
+			!strings.Contains(out, c.line) {
 			t.Errorf("%s: got status %d, want %d and %q:\n%s%s", c.claim, status, c.status, c.line, out, errs)
 		}
 	}

@@ -171,8 +171,8 @@ func (a *app) appendFileContent(f *toolFlag, s engine.Setting) (engine.Setting, 
 	return s, nil
 }
 
-// Calculated is the output of a calculator command, such as synod quorum, with --json.
-type Calculated struct {
+// toolJSON is the output of a calculator command, such as synod quorum, with --json.
+type toolJSON struct {
 	Synod   int    `json:"synod"`
 	Tool    string `json:"tool"`
 	Stopped bool   `json:"stopped"`
@@ -259,7 +259,7 @@ func calculatorHint(name string) string {
 
 func (a *app) printTool(t *engine.Tool, answer engine.ToolAnswer, asJSON bool) error {
 	if asJSON {
-		return a.printJSON(Calculated{transcript.FormatVersion, t.Name, answer.Stopped, answer.Data})
+		return a.printJSON(toolJSON{transcript.FormatVersion, t.Name, answer.Stopped, answer.Data})
 	}
 	return a.printLines(strings.Split(strings.TrimSuffix(pane.Print(answer.Doc, a.textWidth(), a.ascii), "\n"), "\n")...)
 }
