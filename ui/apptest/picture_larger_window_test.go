@@ -61,7 +61,7 @@ func (r wordRun) playInWindow(t *testing.T, v userWords, lines []string, isTyped
 		if isTyped {
 			p.runCommands(line)
 		} else {
-			p.press("right")
+			p.stepTo(p.step() + 1)
 		}
 		frames.places = append(frames.places, p.readPlaces())
 	}

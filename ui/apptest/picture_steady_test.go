@@ -156,7 +156,7 @@ func TestScenarioKeepsStillAndCountsWhatItAbandons(t *testing.T) {
 			}
 
 			before, _ := p.turnPages().locateCursor()
-			after, _ := p.press(nextPage, "right").locateCursor()
+			after, _ := p.press("right").locateCursor()
 			isStepForward := p.session().Time.Cursor().Step == step+1 && len(p.session().Time.Branches()) == len(end)
 			if isStepForward && after >= 0 && after < before {
 				t.Errorf("%s: after step %d the cursor moves back from column %d to %d", scenario.Name, step, before, after)

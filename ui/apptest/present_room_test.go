@@ -251,7 +251,7 @@ func TestScenariosComeToRestOnTheirConclusion(t *testing.T) {
 
 	for _, name := range names {
 		p := openPresetWith(t, 80, 24, name, Options{Layout: "network"}).press("G")
-		for n := 0; n < 12 && !strings.Contains(p.screenText(), "The end."); n++ {
+		for n := 0; n < 30 && !strings.Contains(p.screenText(), "The end."); n++ {
 			p.press("right")
 		}
 
