@@ -40,7 +40,7 @@ func TestKeysResizePanes(t *testing.T) {
 func (p *program) countNodeMoves(steps int) map[engine.NodeID]int {
 	moved, was := map[engine.NodeID]int{}, map[engine.NodeID]int{}
 	for range steps {
-		p.press("right")
+		p.stepTo(p.step() + 1)
 		for _, n := range p.session().Time.Cursor().World.System().Nodes() {
 			_, y := p.locateNode(n.ID)
 			if before, seen := was[n.ID]; seen && y != before {
