@@ -431,6 +431,11 @@ func (h *historyTrial) undo() bool {
 	if next := h.cursor().Step + 1; next < len(line) && (h.cursor() != from || cutsLater || (wasDelay && line[next].At.Timing.Delayed != "")) {
 		h.model.undo(pathOf(line[next].At))
 	}
+
+	isOwnDelay := func(e script.Entry) bool { return e.Kind == script.Delay && e.Line == 0 }
+	if slices.ContainsFunc(h.session().Inputs.PendingAt(h.cursor()).Lines, isOwnDelay) { // the next step follows that action
+		h.model.actedAt[pathOf(h.cursor())] = maps.Clone(h.model.fates)
+	}
 	h.observe()
 	return true
 }

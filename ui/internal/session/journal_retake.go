@@ -45,9 +45,7 @@ func (j *Journal) Continue(recording *script.Script) {
 	r.repeatDeletions()
 	r.finish()
 
-	if h, old := &recording.Head, j.Header(); recfile.IsTrimmed(h) && (h.Begin != old.Begin || h.End != old.End) {
-		j.ReplaceTrim(rundoc.NewTrim(h.Begin, h.End, s.History.Doc().LineThrough(s.Time.Cursor())))
-	}
+	r.repeatTrim(recording)
 	_ = j.EditHeader(recording.Head) // it comes from a file
 	if left != nil {
 		s.Jump(left)
@@ -130,6 +128,21 @@ func (r *retaker) repeatDeletions() {
 	r.deleteTexts(func(kind script.EntryKind) bool {
 		return r.texts[kind] == 0 && slices.ContainsFunc(played, func(e *script.Entry) bool { return e.Kind == kind })
 	})
+}
+
+// repeatTrim replaces the script's trim, if the user has changed or deleted it.
+func (r *retaker) repeatTrim(recording *script.Script) {
+	h, doc := &recording.Head, r.History.Doc()
+	old := doc.Trim()
+	if recfile.IsTrimmed(h) {
+		old = old.Within(r.names.Has) // a recording has only as much of it as it has reached
+	} else if !slices.ContainsFunc(recording.Entries, recfile.IsTrimDeletion) {
+		return
+	}
+
+	if h.Begin != old.Begin || h.End != old.End {
+		r.Journal.ReplaceTrim(rundoc.NewTrim(h.Begin, h.End, doc.LineThrough(r.Time.Cursor())))
+	}
 }
 
 // deleteTexts deletes some kinds of text at the cursor.

@@ -36,7 +36,7 @@ func (d *Doc) Copy(made script.Head, includes func(*Visit) bool, at Position) Co
 		}
 	}
 
-	trim := d.Trim().within(w.Has)
+	trim := d.Trim().Within(w.Has)
 	w.endAt(d.onTrimmedLine(trim, at))
 
 	s := &script.Script{File: d.source.File, Head: withTrim(d.recordingHead(made), trim), Entries: w.entries}

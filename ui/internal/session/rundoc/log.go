@@ -17,10 +17,11 @@ type log struct {
 	lastCut int         // the ID of the last jump that cuts one of those visits
 	head    script.Head // as the lines so far have it
 	trim    Trim        // likewise
+	set     Trim        // as the script or the user has last set it
 }
 
 func newLog(d *Doc, head script.Head, out io.Writer) *log {
-	l := &log{stream: stream{d.newRecorder(), script.Blank}, out: out, moveOf: map[int]int{}, head: head}
+	l := &log{stream: stream{d.newRecorder(), script.Blank}, out: out, moveOf: map[int]int{}, head: head, set: d.trim}
 	l.head.Config.Heard = nil
 	if trim := d.Trim(); !d.IsRecording() && trim.End == 0 { // the step at which a scenario opens is no edit of the user's
 		l.head.Begin, l.trim.Begin = trim.Begin, trim.Begin
@@ -42,9 +43,9 @@ func (l *log) commit(d *Doc) {
 	}
 	l.head.Title, l.head.Speed, l.head.NoPauses = d.head.Title, d.head.Speed, d.head.NoPauses
 
-	if trim := d.Trim().within(l.Has); trim != l.trim {
+	if trim := d.Trim().Within(l.Has); trim != l.trim || d.trim != l.set {
 		l.add(recfile.TrimEdit(trim.Begin, trim.End, l.NameOf(trim.Through)))
-		l.trim = trim
+		l.trim, l.set = trim, d.trim
 	}
 	l.write(l.flush())
 }

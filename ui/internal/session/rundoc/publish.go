@@ -49,7 +49,7 @@ func (t *Tour) Script(form Form) *script.Script {
 		s.Head.Begin, s.Head.End = trim.Begin, 0 // the entries stop at the end
 		s.Head.Figure = ""                       // it may refer to steps that are gone
 	} else {
-		s.Head = withTrim(s.Head, d.Trim().within(t.Has))
+		s.Head = withTrim(s.Head, d.Trim().Within(t.Has))
 	}
 	if len(s.Head.Config.Heard) > 0 {
 		s.Head.Config.Heard = w.unsaid

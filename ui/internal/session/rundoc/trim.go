@@ -29,8 +29,8 @@ func (t Trim) first() *timeline.Point { return t.Through.Up(max(0, t.Through.Ste
 // withoutEnd returns the trim that goes on to the end of the run.
 func (t Trim) withoutEnd() Trim { return NewTrim(t.Begin, 0, t.Through) }
 
-// within returns as much of the trim as applies to a part of the run.
-func (t Trim) within(has func(*timeline.Point) bool) Trim {
+// Within returns as much of the trim as applies to a part of the run.
+func (t Trim) Within(has func(*timeline.Point) bool) Trim {
 	switch {
 	case t.Through == nil || has(t.Through):
 		return t

@@ -182,6 +182,10 @@ func (o *outline) applyTrimEdit(h *script.Head, begin, end int, point string) er
 	}
 
 	h.Begin, h.End = begin, end
+	if !IsTrimmed(h) {
+		o.add(script.Entry{Kind: script.Blank, Text: trimWord})
+	}
+
 	o.trimmed = o.byName[point]
 	if o.trimmed == nil {
 		o.trimmed = o.current().at.firstTip().ancestorAt(max(begin, end))
@@ -266,6 +270,11 @@ func (v *visit) applyTextEdit(word, quoted string) error {
 func IsDeletion(e script.Entry, kind script.EntryKind) bool {
 	return e.Kind == script.Blank && e.Text == textWords[kind]
 }
+
+const trimWord = "trim"
+
+// IsTrimDeletion is IsDeletion for the trim.
+func IsTrimDeletion(e script.Entry) bool { return e.Kind == script.Blank && e.Text == trimWord }
 
 func unquoteEdit(quoted string) (string, error) {
 	text, err := strconv.Unquote(quoted)
