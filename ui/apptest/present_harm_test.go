@@ -9,7 +9,7 @@ import (
 	"synod/internal/prose"
 	"synod/internal/testenv"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 // presenterText returns the text above the picture of a presenter's frame, on one line.
@@ -67,7 +67,7 @@ func TestPresenterTellsWhatANodeDoesWithARuleOff(t *testing.T) {
 		if step == nil || p.m.app.RunScreen.Run().IsAnnouncing() {
 			return
 		}
-		off := witness.RulesOff(step.From.System())
+		off := rulescenario.RulesOff(step.From.System())
 		if !slices.ContainsFunc(step.Whys, func(why engine.Why) bool { return slices.Contains(off, why.Rule) }) {
 			return
 		}

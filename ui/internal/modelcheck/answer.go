@@ -16,7 +16,7 @@ import (
 	"synod/engine/timeline"
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 //go:embed words.txt
@@ -282,9 +282,9 @@ func (a About) witnessNotes(r *explore.Report, w *engine.World) (out []string) {
 	}
 
 	p := w.System().Protocol()
-	for _, rule := range witness.RulesOff(w.System()) {
-		known, _ := witness.Find(p, rule)
-		if note := witness.Describe(p, rule); note != "" {
+	for _, rule := range rulescenario.RulesOff(w.System()) {
+		known, _ := rulescenario.Find(p, rule)
+		if note := rulescenario.Describe(p, rule); note != "" {
 			out = append(out, strings.TrimSpace(note+" "+known.Remark))
 		}
 	}
@@ -376,7 +376,7 @@ func (a About) coverageNotes(r *explore.Report, w *engine.World) (out []string) 
 // switched off unnecessary, and names the limits that may hide one.
 func (a About) switchedOffNotes(r *explore.Report, w *engine.World) []string {
 	isForProgress := func(rule string) bool { // no larger search would find a counterexample
-		known, _ := witness.Find(w.System().Protocol(), rule)
+		known, _ := rulescenario.Find(w.System().Protocol(), rule)
 		return known.IsForProgress
 	}
 	off := slices.DeleteFunc(slices.Clone(w.System().Config().Off), isForProgress)

@@ -19,7 +19,7 @@ import (
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/outlook"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 	"synod/ui/internal/session/rundoc"
 )
 
@@ -514,9 +514,9 @@ func (s *Search) listCaveats(report *explore.Report) (caveats []string) {
 	if assumption := narrate.Resting(s.modelStart); assumption != "" {
 		caveats = append(caveats, assumption)
 	}
-	if rules := witness.RulesOff(sys); len(rules) > 0 {
+	if rules := rulescenario.RulesOff(sys); len(rules) > 0 {
 		latest := rules[len(rules)-1]
-		caveats = append(caveats, cmp.Or(witness.Describe(sys.Protocol(), latest), fmt.Sprintf(msgRuleMayBeNeeded, latest)))
+		caveats = append(caveats, cmp.Or(rulescenario.Describe(sys.Protocol(), latest), fmt.Sprintf(msgRuleMayBeNeeded, latest)))
 	}
 	return caveats
 }

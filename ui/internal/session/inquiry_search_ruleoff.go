@@ -14,7 +14,7 @@ import (
 	"synod/ui/internal/freeplay/playbook"
 	"synod/ui/internal/modelcheck"
 	"synod/ui/internal/modelcheck/searchplan"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 // This file connects StartSafetyQuery to package searchplan, which shows why a rule that is off is needed.
@@ -29,7 +29,7 @@ type ruleSearch struct {
 // newRuleSearch returns the search that replaces a first safety check while a rule is off, or nil.
 func newRuleSearch(s *Session, check *safetyCheck) (r *ruleSearch, err error) {
 	sys := check.askedAt.World.System()
-	r = &ruleSearch{check: check, rules: witness.RulesOff(sys)}
+	r = &ruleSearch{check: check, rules: rulescenario.RulesOff(sys)}
 	if len(r.rules) == 0 || !check.hasBudget() {
 		return nil, nil
 	}
@@ -128,7 +128,7 @@ func (s *Search) offerFailure(f *searchplan.Failure) modelcheck.Answer {
 	}
 
 	var answer modelcheck.Answer
-	answer.Question, answer.Short = f.Describe(witness.RulesOff(s.at.World.System()))
+	answer.Question, answer.Short = f.Describe(rulescenario.RulesOff(s.at.World.System()))
 	answer.Statement = answer.Question + " " + answer.Short
 	s.title = answer.Question
 	return answer

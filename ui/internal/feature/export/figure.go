@@ -18,7 +18,7 @@ import (
 	"synod/ui/internal/feature/export/transcript"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 	"synod/ui/internal/picture/diagram"
 	"synod/ui/internal/picture/diagram/vector"
 	"synod/ui/internal/picture/exhibit"
@@ -75,7 +75,7 @@ const (
 // SVG writes the figure as an SVG document.
 func (f *Figure) SVG(out io.Writer) error {
 	title := f.Run.Script.Head.Title
-	if sys := f.Run.End.State().System(); len(witness.RulesOff(sys)) == 0 { // or else the real system would not behave so
+	if sys := f.Run.End.State().System(); len(rulescenario.RulesOff(sys)) == 0 { // or else the real system would not behave so
 		title = explain.TitleWithSystem(sys, title)
 	}
 	return f.writeScaled(out, title, false)

@@ -10,7 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/modelcheck"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 // Failure is a run that goes wrong.
@@ -25,7 +25,7 @@ type Failure struct {
 	head     script.Head
 	end      *timeline.Point
 	cause    divergence // of the last of Rules
-	witness  witness.Witness
+	witness  rulescenario.Witness
 	notes    map[int][]string // the scenario's narration, by step
 }
 

@@ -10,7 +10,7 @@ import (
 	"synod/engine/timeline"
 	"synod/ui/internal/modelcheck"
 	"synod/ui/internal/narrate"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 // This file answers the question "What goes wrong without this rule?" with a run.
@@ -76,9 +76,9 @@ type Question struct {
 // Answer returns the most telling run that fails. If there is none, it returns the search from the beginning.
 func (q Question) Answer(ctx context.Context) (*Failure, *modelcheck.Case, error) {
 	sys := q.Here.At.World.System()
-	rules := witness.RulesOff(sys)
+	rules := rulescenario.RulesOff(sys)
 	s := selection{protocol: q.Protocol, rule: rules[len(rules)-1]}
-	known, _ := witness.Find(q.Protocol, s.rule)
+	known, _ := rulescenario.Find(q.Protocol, s.rule)
 
 	var err error
 	if source := q.FindScenario(known.Scenario); source != nil {
@@ -115,7 +115,7 @@ func (q Question) Answer(ctx context.Context) (*Failure, *modelcheck.Case, error
 
 // budgetFromBeginning returns the number of states for the search of the user's cluster. A run with the calls of the
 // user's file is worth a wait, and so is one that nothing can replace.
-func (q Question) budgetFromBeginning(known witness.Witness, hasWitness bool) int {
+func (q Question) budgetFromBeginning(known rulescenario.Witness, hasWitness bool) int {
 	hasFallback := hasWitness || q.DefaultCluster != nil
 	switch {
 	case q.HasOwnCalls || !hasFallback:
@@ -209,7 +209,7 @@ func (s *selection) findPastHarm(here Start) (*Failure, error) {
 		if err := f.play(line[0].World, steps); err != nil {
 			return nil, err
 		}
-		if err := f.blame(witness.RulesOff(sys)); err != nil {
+		if err := f.blame(rulescenario.RulesOff(sys)); err != nil {
 			return nil, err
 		}
 
@@ -266,11 +266,11 @@ func playCounterexample(protocol *engine.Protocol, start Start, origin Origin, m
 	if err := f.play(line[0].World, slices.Concat(shared, found)); err != nil {
 		return nil, err
 	}
-	return f, f.blame(witness.RulesOff(start.At.World.System()))
+	return f, f.blame(rulescenario.RulesOff(start.At.World.System()))
 }
 
 // playWitness returns the failure in a rule's scenario, with the author's notes but without questions.
-func playWitness(p *engine.Protocol, known witness.Witness, source *script.Script) (*Failure, error) {
+func playWitness(p *engine.Protocol, known rulescenario.Witness, source *script.Script) (*Failure, error) {
 	f := &Failure{Origin: Scenario, protocol: p, head: source.Head, witness: known, notes: map[int][]string{}}
 	f.head.Begin, f.head.End, f.head.Guided = 0, 0, true
 	isWrittenForRuleOn := source.Head.Config.On(known.Rule)

@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"synod/presets"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 )
 
 func TestEveryWitnessFailsOnlyWithoutItsRule(t *testing.T) {
 	for _, p := range presets.Protocols() {
-		for _, known := range witness.List(p.Name) {
+		for _, known := range rulescenario.List(p.Name) {
 			preset, ok := presets.Find(known.Scenario)
 			if !ok || preset.Script.Head.Protocol != p.Name {
 				t.Fatalf("%s has no scenario %s", p.Name, known.Scenario)
@@ -33,7 +33,7 @@ func TestEveryWitnessFailsOnlyWithoutItsRule(t *testing.T) {
 // A scenario's ending may be rewritten without a look at the table of witnesses.
 func TestWitnessThatKeepsItsEndingHasOne(t *testing.T) {
 	for _, p := range presets.Protocols() {
-		for _, known := range witness.List(p.Name) {
+		for _, known := range rulescenario.List(p.Name) {
 			if !known.KeepsEnding {
 				continue
 			}

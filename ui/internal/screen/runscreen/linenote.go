@@ -8,7 +8,7 @@ import (
 	"synod/internal/prose"
 	"synod/ui/internal/narrate"
 	"synod/ui/internal/narrate/explain"
-	"synod/ui/internal/narrate/witness"
+	"synod/ui/internal/narrate/rulescenario"
 	"synod/ui/internal/picture/algorithm"
 	"synod/ui/internal/picture/canvas"
 	"synod/ui/internal/picture/pane"
@@ -64,7 +64,7 @@ func (p *plan) describeSelectedLine(r *runview.Run) (text, extras []widget.Parag
 			remarks = append(remarks, effect)
 
 			if rule.Breaks != "" { // what goes wrong matters more than how
-				without = witness.DescribeHarm(rule)
+				without = rulescenario.DescribeHarm(rule)
 				extras = append(extras, widget.Paragraph{Text: "If off: " + rule.Off})
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"synod/ui/internal/feature/export/cards"
-	"synod/ui/internal/picture/track"
+	"synod/ui/internal/picture/webtimeline"
 )
 
 // Run is the cards of one run.
@@ -28,7 +28,7 @@ type Recording struct {
 
 // Timeline is the timeline of a recording at one width.
 type Timeline struct {
-	track.Row
+	webtimeline.Row
 	Columns []int `json:"columns"` // of the cursor, for each card
 }
 

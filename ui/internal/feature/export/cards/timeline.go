@@ -6,7 +6,7 @@ import (
 
 	"synod/ui/internal/narrate/explain"
 	"synod/ui/internal/narrate/moments"
-	"synod/ui/internal/picture/track"
+	"synod/ui/internal/picture/webtimeline"
 	"synod/ui/internal/session/pace"
 )
 
@@ -16,7 +16,7 @@ import (
 // toneHeadline marks the first line of a caption.
 const toneHeadline = "headline"
 
-// timelineRow is the timeline of a running cluster. Programs can reach its fields, so it cannot embed a track.Row.
+// timelineRow is the timeline of a running cluster. Programs can reach its fields, so it cannot embed a webtimeline.Row.
 type timelineRow struct {
 	Width  int             `json:"width"`
 	Cursor int             `json:"cursor"`
@@ -34,14 +34,14 @@ type timelineLabel struct {
 
 // layOutTimeline returns the timeline, and keeps it for seekColumn.
 func (c *Cluster) layOutTimeline(landscape bool) *timelineRow {
-	width := track.PortraitWidth
+	width := webtimeline.PortraitWidth
 	if landscape {
-		width = track.LandscapeWidth
+		width = webtimeline.LandscapeWidth
 	}
 	outline, step := c.pacer.Outline(), c.session.Time.Cursor().Step
 	outline.FaultsFirst = true
 	c.row = outline.LayOut(width)
-	row := track.Of(&c.row)
+	row := webtimeline.Of(&c.row)
 	t := &timelineRow{Width: row.Width, Cursor: c.row.Column(step), End: row.End, Step: step, Labels: []timelineLabel{}}
 	for _, l := range row.Labels {
 		t.Labels = append(t.Labels, timelineLabel{Remark{l.Text, l.Tone}, l.X, l.Width})

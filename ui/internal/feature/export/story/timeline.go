@@ -7,7 +7,7 @@ import (
 	"synod/ui/internal/feature/export/cardpage"
 	"synod/ui/internal/feature/export/cards"
 	"synod/ui/internal/narrate/moments"
-	"synod/ui/internal/picture/track"
+	"synod/ui/internal/picture/webtimeline"
 	"synod/ui/internal/session/pace"
 )
 
@@ -18,7 +18,7 @@ import (
 func (st *story) layOutTimelines() (portrait, landscape cardpage.Timeline) {
 	shown := slices.DeleteFunc(slices.Clone(st.visits), func(v *visit) bool { return v.isCut })
 	outline := st.outlineVisits(shown)
-	return st.layOutTimeline(outline, shown, track.PortraitWidth), st.layOutTimeline(outline, shown, track.LandscapeWidth)
+	return st.layOutTimeline(outline, shown, webtimeline.PortraitWidth), st.layOutTimeline(outline, shown, webtimeline.LandscapeWidth)
 }
 
 // outlineVisits returns an outline whose steps are indexes into visits.
@@ -64,7 +64,7 @@ func (v *visit) markNote() string {
 // layOutTimeline returns the outline of some visits at a width.
 func (st *story) layOutTimeline(outline *moments.Outline, visits []*visit, width int) cardpage.Timeline {
 	row := outline.LayOut(width)
-	t := cardpage.Timeline{Row: track.Of(&row), Columns: make([]int, len(st.page.Cards))}
+	t := cardpage.Timeline{Row: webtimeline.Of(&row), Columns: make([]int, len(st.page.Cards))}
 	for i, v := range visits {
 		for n := range len(v.cards) + len(v.closing) {
 			t.Columns[v.first+n] = placeCursor(&row, i)

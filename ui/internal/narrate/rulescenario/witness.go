@@ -1,6 +1,6 @@
-// Package witness knows in which scenario a rule matters. That scenario is the rule's witness: it goes wrong without
+// Package rulescenario knows in which scenario a rule matters. That scenario is the rule's witness: it goes wrong without
 // the rule. The model checker names it if a search with the rule off finds nothing, and the screen offers to play it.
-package witness
+package rulescenario
 
 import (
 	_ "embed" // for go:embed

@@ -1,5 +1,5 @@
-// Package track is the timeline of a run on a web page. Free play and the page of a recording share it.
-package track
+// Package webtimeline is the timeline of a run on a web page. Free play and the page of a recording share it.
+package webtimeline
 
 import "synod/ui/internal/narrate/moments"
 
